@@ -8,6 +8,7 @@ export const WORKER_JOB_LOADERS = {
   gradeClass: async () => (await import('../features/homework/job/grading.ts')).gradeClass,
   makeVariant: async () => (await import('../features/homework/job/assignment-jobs.ts')).makeVariantFile,
   checkAssignment: async () => (await import('../features/homework/job/assignment-jobs.ts')).checkAssignment,
+  checkVariants: async () => (await import('../features/homework/job/variant-check.ts')).checkVariants,
   exportFile: async () => (await import('../features/export/job/export.ts')).exportFile,
   createDocumentPdf: async () => (await import('../runtime/pdf/browser-pdf.ts')).createDocumentPdf,
   solveTable: async () => (await import('../features/log-table/job/table-jobs.ts')).solveTable,

@@ -20,7 +20,10 @@ export interface AssignmentOptions {
   readonly answerPoints?: number;
   readonly hints?: readonly string[];
   readonly solversOff?: true;
-  /** Set if each student gets a variant: `on`, or `built-in:ID` if the variants also rename the nodes of that built-in assignment. */
+  /**
+   * Set if each student gets a variant. `on` renames only values. `nodes:123,231` also selects one of the listed node orders, and
+   * `built-in:ID` selects one of the orders of that built-in assignment.
+   */
   readonly variants?: string;
   /** A warm-up may be solvable by a blind strategy. */
   readonly warmUp?: true;
@@ -54,7 +57,7 @@ export function applyAssignmentOption(options: AssignmentOptions, goalCount: num
   if (word === 'answer-points' && value !== null) return { ...options, answerPoints: value };
   if (word === 'hint' && rest !== '') return { ...options, hints: [...(options.hints ?? []), rest] };
   if (word === 'solvers' && rest === 'off') return { ...options, solversOff: true };
-  if (word === 'variants' && /^(on|built-in:[a-z-]+)$/.test(rest)) return { ...options, variants: rest };
+  if (word === 'variants' && /^(on|built-in:[a-z-]+|nodes:[1-9]+(,[1-9]+)*)$/.test(rest)) return { ...options, variants: rest };
   if (word === 'warm-up' && rest === '') return { ...options, warmUp: true };
   return (word === 'solvers' && rest === 'on') || (word === 'variants' && rest === 'off') ? options : null;
 }

@@ -1,5 +1,5 @@
 // Builds a run's initial disks from a scenario's `holds` lines, and recovers those lines from the disks.
-import { sameJson } from '../../base/json.ts';
+import { canonicalJson } from '../../base/json.ts';
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { NodeId, Slot } from '../../base/units.ts';
 import { higherBallot, NO_BALLOT } from '../../protocols/common/ballot.ts';
@@ -69,8 +69,13 @@ export function storedStateToHoldsLine({ node, promised, votedFor, entries }: St
 const withoutDefaultValue = (entry: SlotEntry): SlotEntry =>
   entryCommandText(entry) === entryCommandText({ ...entry, value: null }) ? { ...entry, value: null } : entry;
 
-/** Returns lines that give exactly these disks, or null if `holds` lines cannot express the disks. */
-export function disksToHoldsLines(disks: Disks, config: WorldConfig): readonly HoldsLine[] | null {
+/**
+ * Returns lines that give these disks, or null if `holds` lines cannot express the disks. The lines determine the numbers of the client
+ * sessions. A student's variant of a table has other numbers, and needs `ignoreSessions`.
+ */
+export function disksToHoldsLines(disks: Disks, config: WorldConfig, ignoreSessions = false): readonly HoldsLine[] | null {
+  const keyOf = (result: Result<Disks>): string =>
+    ignoreSessions ? canonicalJson(result).replace(/"session":\d+/g, '') : canonicalJson(result);
   const read = protocolSimulationOf(config).tableDisks?.fromDisks(disks);
   const states = hasTerms(config) ? read?.map((s) => ({ ...s, entries: s.entries.map(withoutDefaultValue) })) : read;
   if (states?.length !== config.nodes || states.some((s) => s.entries.length > MAX_ENTRIES_PER_NODE)) return null;
@@ -81,6 +86,6 @@ export function disksToHoldsLines(disks: Disks, config: WorldConfig): readonly H
   return (
     candidates
       .map((candidate) => candidate.map((state) => storedStateToHoldsLine(state, config)))
-      .find((lines) => sameJson(holdsLinesToDisks(lines, config), ok(disks))) ?? null
+      .find((lines) => keyOf(holdsLinesToDisks(lines, config)) === keyOf(ok(disks))) ?? null
   );
 }

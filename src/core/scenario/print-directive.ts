@@ -54,8 +54,8 @@ export const formatOrdinal = (n: number): string =>
   `${n}${n % 100 > 10 && n % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th')}`;
 
 /** Prints a run's initial state as scenario directives: `cluster` for the configuration, and `holds` for the disks. */
-export function printRunHeader({ config, disks }: RunHeader): readonly string[] {
-  const table = disks === undefined ? [] : disksToHoldsLines(disks, config);
+export function printRunHeader({ config, disks, student }: RunHeader): readonly string[] {
+  const table = disks === undefined ? [] : disksToHoldsLines(disks, config, student !== undefined);
   const held = table ?? throwUnexpectedToken('disks of an earlier run', 'a run that begins with empty disks, or with a table of votes');
   return [printClusterDirective(config), ...held.map(printHoldsLine)];
 }

@@ -58,12 +58,13 @@ const KEYS = 'xyzwabcdefghijklmnopqrstuv';
 const CAS_WRITE_PPM = 120_000;
 const DELETE_WRITE_PPM = 30_000;
 
+/** Returns the keys that simulated clients use when the `keys` setting is `count`. */
+export const listClientKeys = (count: number): readonly string[] => KEYS.slice(0, count).split('');
+
 /** Draws a client's next operation. `last` is its previous result, which supplies the expected version for compare-and-set. */
 function drawOperation(config: WorldConfig, stream: RandomStream, last: SimClientSession['last']): Operation {
   const key =
-    config.hotPercent > 0 && randomBelow(stream, 100) < config.hotPercent
-      ? KEYS[0]!
-      : pickRandom(stream, KEYS.slice(0, config.keys).split(''));
+    config.hotPercent > 0 && randomBelow(stream, 100) < config.hotPercent ? KEYS[0]! : pickRandom(stream, listClientKeys(config.keys));
   const value = String(1 + randomBelow(stream, 99));
   if (randomBelow(stream, 100) < config.readPercent) return { op: 'get', key };
   if (randomChance(stream, DELETE_WRITE_PPM)) return { op: 'delete', key };

@@ -30,7 +30,7 @@ export function* runToTable({ header, journal, events }: FlattenedRun): Generato
   const { config, disks } = header;
   const unsupported = journal.find(({ event, input }) => event < events && input.kind in UNSUPPORTED_INPUTS);
   if (unsupported !== undefined) return errorResult(`The run ${UNSUPPORTED_INPUTS[unsupported.input.kind]}, which a table cannot express.`);
-  if (disks !== undefined && disksToHoldsLines(disks, config) === null)
+  if (disks !== undefined && disksToHoldsLines(disks, config, true) === null)
     return errorResult('The run starts from the disks of an earlier run, so its complete logs are unknown.');
   const tooLong = errorResult(`The logs have more than ${MAX_TABLE_SLOTS} slots, which is the limit of a table. Choose an earlier event.`);
   const reader = nodeStateReaderOf(header);

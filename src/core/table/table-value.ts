@@ -5,7 +5,7 @@ import { formatEntry, formatOperation, NOOP, type Entry, type Operation } from '
 import { NO_OP_KEYWORD, readOperation, TokenReader, tryParse } from '../scenario/token-reader.ts';
 import type { TableEntry } from './log-table.ts';
 
-const BARE_VALUE_KEY = 'v';
+export const BARE_VALUE_KEY = 'v';
 const BARE_VALUE = /^[^\s=]{0,39}[^\s=,]$/;
 const NO_OP_SPELLINGS = [NO_OP_KEYWORD, 'noop', formatEntry(NOOP)];
 

@@ -25,7 +25,7 @@ export const assignmentContentKey = (a: GradableAssignment): string =>
     a.variants,
   ]);
 
-/** @throws RejectedError if the assignment is invalid or cannot be determined */
+/** @throws UserFacingError if the assignment is invalid or cannot be determined */
 export async function chooseAssignment({ assignment: given, handIns }: GradingRequest): Promise<AssignmentSelection<GradableAssignment>> {
   const unowned = handIns.filter(({ student }) => student === '');
   const assignmentIds: number[] = [];

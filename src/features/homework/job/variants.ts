@@ -3,28 +3,39 @@
 // - The student ID enters the run's digests, which does not affect any event.
 // - Command values from 1 to 99 are permuted. The protocols treat values as opaque and all short values have the same size, so every
 //   solution of the base assignment carries over.
-// - A built-in assignment also has its nodes rotated or mirrored. Node IDs break ties, so a test solves each of these arrangements.
+// - The nodes may be renamed. Node IDs break ties, so each arrangement must have been solved: by a test for a built-in assignment, and by
+//   `checkVariants` for a teacher's assignment.
 import { digestText } from '../../../base/digest.ts';
 import { sameJson } from '../../../base/json.ts';
 import { ANNOTATION_LIMITS, makeRunAnnotations } from '../../../core/history/run-annotations.ts';
 import { printAssignment } from '../../../core/scenario/assignment.ts';
-import type { InputJournalEntry } from '../../../core/sim/inputs.ts';
+import { listClientKeys } from '../../../core/sim/clients.ts';
+import { initialMembers } from '../../../core/sim/config.ts';
+import { BARE_VALUE_KEY } from '../../../core/table/table-value.ts';
 import { writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
 import { digestAfterReplay, truncatedRunDigests } from '../../../core/trace/truncate-run.ts';
+import { formatOperation } from '../../../protocols/common/entry.ts';
 import { isUserFacingError, UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
 import { findAssignmentInTrace, readGradingAssignment, type GradableAssignment } from './load-assignment.ts';
-
-type AssignmentStart = ReturnType<typeof readChallengeStartState>;
+import {
+  hasRenamableDisks,
+  invertOrder,
+  listStartOperations,
+  renameNodesInText,
+  renameStartNodes,
+  renameStartOperations,
+  type AssignmentStart,
+  type NodeOrder,
+} from './rename-start.ts';
 
 const VALUE_COUNT = 99;
 const COMMAND = /^([A-Za-z]\w{0,9})=([1-9]\d?)$/;
 const COMMAND_IN_PROSE = /(?<![\w=-])[A-Za-z]\w{0,9}=[1-9]\d?(?![\w%]|\.\d)/g;
 
 interface Renaming {
-  /** Renames the nodes in any text. */
-  readonly nodes: (text: string) => string;
+  readonly order: NodeOrder;
   /** Renames the value of a command such as `x=4`. Returns any other word unchanged. */
   readonly command: (word: string) => string;
 }
@@ -37,37 +48,90 @@ function findBuiltInSource({ variants = '' }: GradableAssignment): GradableAssig
   return readGradingAssignment(source.id, source.text, () => '');
 }
 
+export const listRotationsAndMirrors = (count: number): readonly NodeOrder[] =>
+  Array.from({ length: 2 * count }, (_, shift) =>
+    Array.from({ length: count }, (_, i) => (((shift < count ? i : count - i) + shift) % count) + 1),
+  );
+
+/** Returns the arrangements of the nodes from which the student ID selects. */
+export function listNodeOrders(assignment: GradableAssignment, { header: { config } }: AssignmentStart): readonly NodeOrder[] {
+  const { variants = '' } = assignment;
+  const members = initialMembers(config.nodes);
+  if (findBuiltInSource(assignment) !== null) return listRotationsAndMirrors(config.nodes);
+  if (!variants.startsWith('nodes:')) return [members];
+  return variants
+    .slice('nodes:'.length)
+    .split(',')
+    .map((digits) => {
+      const order = Array.from(digits, Number);
+      if (
+        sameJson(
+          order.toSorted((a, b) => a - b),
+          members,
+        )
+      )
+        return order;
+      throw new UserFacingError(`Found the node order ${digits} in “variants”; expected each of the digits ${members.join('')} once.`);
+    });
+}
+
+/** Returns the keys that simulated clients write. Their values are the same in every variant, and a goal may refer to them. */
+function listSimulatedKeys({ header: { config }, journal }: AssignmentStart): readonly string[] {
+  const highest = (field: 'clients' | 'keys'): number =>
+    journal.reduce(
+      (max, { input }) => (input.kind === 'set' && input.field === field ? Math.max(max, Number(input.value)) : max),
+      config[field],
+    );
+  return highest('clients') === 0 ? [] : listClientKeys(highest('keys'));
+}
+
+const listGoalCommands = ({ goals }: GradableAssignment): readonly string[] =>
+  [...new Set(goals.flatMap((goal) => goal.split(/\s+/)))].filter((word) => COMMAND.test(word));
+const keyOf = (command: string): string => command.split('=')[0]!;
+
+function listRenamedKeys(assignment: GradableAssignment, start: AssignmentStart): ReadonlySet<string> {
+  if (!hasRenamableDisks(start)) return new Set();
+  const keys = new Set([...listStartOperations(start).map(({ key }) => key), ...listGoalCommands(assignment).map(keyOf)]);
+  for (const key of listSimulatedKeys(start)) keys.delete(key);
+  // A text can name a table's value `v=5` as just `5`, which cannot be recognized as a value.
+  if (start.header.disks !== undefined) keys.delete(BARE_VALUE_KEY);
+  return keys;
+}
+
+export interface GoalCommands {
+  /** The commands in the goals whose value differs between variants, and that the student has to send. */
+  readonly varyingCommands: readonly string[];
+  /** The keys that simulated clients write, whose values cannot differ. */
+  readonly simulatedKeys: readonly string[];
+}
+
+export function classifyGoalCommands(assignment: GradableAssignment, start: AssignmentStart): GoalCommands {
+  const keys = listRenamedKeys(assignment, start);
+  const alreadySent = new Set(listStartOperations(start).map(formatOperation));
+  return {
+    varyingCommands: listGoalCommands(assignment).filter((command) => keys.has(keyOf(command)) && !alreadySent.has(command)),
+    simulatedKeys: listSimulatedKeys(start),
+  };
+}
+
 /** `start` and `assignment` may belong to the base assignment or to a variant, because a renaming keeps the keys and the settings. */
 function makeRenaming(assignment: GradableAssignment, start: AssignmentStart, student: string, direction: 1 | -1): Renaming {
-  const { header, journal } = start;
   const hash = digestText(`${assignment.variants} ${student}`);
   const offset = direction * (1 + (hash % (VALUE_COUNT - 1)));
-  const count = findBuiltInSource(assignment) === null ? 0 : header.config.nodes;
-  const arrangement = Math.floor(hash / VALUE_COUNT) % Math.max(1, 2 * count);
-  const order = Array.from({ length: count }, (_, i) => ((arrangement < count ? i : count - i) + arrangement) % count);
-  // Simulated clients and initial disks have values of their own, to which a goal may refer.
-  const hasOtherValues =
-    header.disks !== undefined ||
-    header.config.clients > 0 ||
-    journal.some(({ input }) => input.kind === 'set' && input.field === 'clients');
-  const keys = new Set([
-    ...journal.flatMap(({ input }) => (input.kind === 'command' ? [input.operation.key] : [])),
-    ...assignment.goals.flatMap((goal) => goal.split(/\s+/).flatMap((word) => COMMAND.exec(word)?.[1] ?? [])),
-  ]);
+  const orders = listNodeOrders(assignment, start);
+  const order = orders[Math.floor(hash / VALUE_COUNT) % orders.length]!;
+  const keys = listRenamedKeys(assignment, start);
   return {
-    nodes: (text) =>
-      text.replace(/\bn([1-9])\b/g, (name, digit: string) => {
-        const index = Number(digit) - 1;
-        return index >= count ? name : `n${(direction === 1 ? order[index]! : order.indexOf(index)) + 1}`;
-      }),
+    order: direction === 1 ? order : invertOrder(order),
     command: (word) => {
       const [, key = '', value] = COMMAND.exec(word) ?? [];
-      return hasOtherValues || !keys.has(key) ? word : `${key}=${((Number(value) - 1 + offset + VALUE_COUNT) % VALUE_COUNT) + 1}`;
+      return keys.has(key) ? `${key}=${((Number(value) - 1 + offset + VALUE_COUNT) % VALUE_COUNT) + 1}` : word;
     },
   };
 }
 
-const renameProse = ({ nodes, command }: Renaming, text: string): string => nodes(text).replace(COMMAND_IN_PROSE, command);
+const renameProse = ({ order, command }: Renaming, text: string): string =>
+  renameNodesInText(order, text).replace(COMMAND_IN_PROSE, command);
 
 function renameTexts(assignment: GradableAssignment, renaming: Renaming): GradableAssignment {
   const { title, question, goals, hints } = assignment;
@@ -75,18 +139,17 @@ function renameTexts(assignment: GradableAssignment, renaming: Renaming): Gradab
     ...assignment,
     title: renameProse(renaming, title),
     question: renameProse(renaming, question),
-    goals: goals.map((goal) => renaming.nodes(goal).replace(/\S+/g, renaming.command)),
+    goals: goals.map((goal) => renameNodesInText(renaming.order, goal).replace(/\S+/g, renaming.command)),
     ...(hints !== undefined && { hints: hints.map((hint) => renameProse(renaming, hint)) }),
   };
 }
 
-const renameValues = (journal: readonly InputJournalEntry[], { command }: Renaming): readonly InputJournalEntry[] =>
-  journal.map((entry) => {
-    const { input } = entry;
-    if (input.kind !== 'command' || !('value' in input.operation)) return entry;
-    const { key, value } = input.operation;
-    return { ...entry, input: { ...input, operation: { ...input.operation, value: command(`${key}=${value}`).slice(key.length + 1) } } };
-  });
+const renameValues = (start: AssignmentStart, { command }: Renaming): AssignmentStart =>
+  renameStartOperations(start, (operation) =>
+    'value' in operation
+      ? { ...operation, value: command(`${operation.key}=${operation.value}`).slice(operation.key.length + 1) }
+      : operation,
+  );
 
 /** Returns the assignment with a trace that ends at `start` and contains the assignment, so that the page can open it. */
 function withStart(
@@ -125,10 +188,13 @@ export function createVariant(base: GradableAssignment, student: string, engine?
     throw new UserFacingError(
       `The assignment differs from “${source.title}”; expected “variants on” instead of “variants ${base.variants}”.`,
     );
-  const start = source === null ? baseStart : readChallengeStartState(renaming.nodes(source.scenario), baseStart.header.config.engine);
-  const header = { ...start.header, student };
-  const journal = renameValues(start.journal, renaming);
-  return withStart(renameTexts(base, renaming), { ...start, header, journal }, digestAfterReplay(header, journal, start.startEvent));
+  const arranged =
+    source === null
+      ? renameStartNodes(baseStart, renaming.order)
+      : readChallengeStartState(renameNodesInText(renaming.order, source.scenario), baseStart.header.config.engine);
+  const { journal, startEvent, ...renamed } = renameValues(arranged, renaming);
+  const header = { ...renamed.header, student };
+  return withStart(renameTexts(base, renaming), { header, journal, startEvent }, digestAfterReplay(header, journal, startEvent));
 }
 
 /** Whether two assignments have the same start, goals and deadline, and therefore the same solutions. */
@@ -153,7 +219,9 @@ export function toBaseAssignment(assignment: GradableAssignment): GradableAssign
   const inverse = makeRenaming(assignment, start, student, -1);
   const source = findBuiltInSource(assignment);
   const baseStart =
-    source === null ? { ...start, header, journal: renameValues(start.journal, inverse) } : readChallengeStartState(source.scenario);
+    source === null
+      ? renameStartNodes(renameValues({ ...start, header }, inverse), inverse.order)
+      : readChallengeStartState(source.scenario);
   return withStart(renameTexts(assignment, inverse), baseStart, null);
 }
 

@@ -1,19 +1,10 @@
 // Tries the strategies that need no understanding of an assignment: only play, restart nodes, elect nodes, and their combinations.
 import type { Micros, NodeId } from '../../../base/units.ts';
-import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
 import type { ScenarioCondition } from '../../../core/scenario/condition.ts';
-import { GoalTracker } from '../../../core/scenario/goal-tracker.ts';
-import type { AnyEventRecord, Violation } from '../../../core/sim/events.ts';
+import type { AnyEventRecord } from '../../../core/sim/events.ts';
 import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-
-/** The state at the start of an assignment. `record` is the last event before the start, if there is one. */
-export interface BlindStart {
-  readonly world: AnyWorld;
-  readonly checks: InvariantChecks;
-  readonly record: AnyEventRecord | null;
-  readonly violation: Violation | null;
-}
+import { beginAttempt, type StartState } from './attempt.ts';
 
 export interface BlindCheck {
   /** The first strategy that reaches every goal, or null. */
@@ -31,7 +22,7 @@ interface Strategy {
 
 const MAX_EVENTS_PER_PLAY = 20_000;
 
-/** The last two recoveries repair every fault and restart all nodes. */
+/** The second to last recovery repairs every fault; `listStrategies` relies on that position. */
 function listRecoveries({ nodes }: AnyWorld, pauseMicros: Micros): readonly Strategy[] {
   const down = nodes.filter(({ status }) => status === 'crashed' || status === 'paused');
   const restartExcept = (except: NodeId): readonly SimulationInput[] =>
@@ -77,44 +68,35 @@ function listStrategies(world: AnyWorld): readonly Strategy[] {
     .sort((a, b) => a.phrases.length - b.phrases.length);
 }
 
-function runStrategy(start: BlindStart, { steps }: Strategy, tracker: GoalTracker): void {
-  const world = start.world.clone();
-  const checks = start.checks.clone();
-  let { violation } = start;
+function* runStrategy(world: AnyWorld, { steps }: Strategy, maxEventsPerPlay: number): Generator<AnyEventRecord> {
   let clock = world.now;
-  const observe = (record: AnyEventRecord): void => {
-    const found = checks.observe(record, world);
-    violation ??= found;
-    tracker.observe(record, world, violation, checks);
-  };
-  if (start.record !== null) tracker.observe(start.record, world, violation, checks);
   for (const step of steps) {
     if (typeof step !== 'number') {
-      observe(world.apply(step, clock));
+      yield world.apply(step, clock);
       continue;
     }
     const end = clock + step;
     const isDue = (): boolean => (world.nextAt() ?? Infinity) <= end;
-    for (let n = 0; n < MAX_EVENTS_PER_PLAY && isDue() && !tracker.finished; n++) observe(world.step()!);
-    if (tracker.finished) return;
+    for (let n = 0; n < maxEventsPerPlay && isDue(); n++) yield world.step()!;
     clock = isDue() ? world.now : end;
   }
 }
 
 /** Yields after each strategy, and stops at the first strategy that reaches every goal. */
 export function* tryBlindStrategies(
-  start: BlindStart,
+  start: StartState,
   goals: readonly ScenarioCondition[],
   by: Micros | null,
+  maxEventsPerPlay: number = MAX_EVENTS_PER_PLAY,
 ): Generator<void, BlindCheck> {
-  const tracked = goals.map((condition) => ({ text: '', condition }));
   let reachedBy: BlindCheck['reachedBy'] = goals.map(() => null);
   for (const strategy of listStrategies(start.world)) {
-    const tracker = new GoalTracker(tracked, start.world.events, by);
-    runStrategy(start, strategy, tracker);
+    const attempt = beginAttempt(start, goals, by);
+    attempt.follow(runStrategy(attempt.world, strategy, maxEventsPerPlay));
+    const reached = attempt.listReached();
     const name = strategy.phrases.length === 0 ? 'only press Play' : `${strategy.phrases.join(', ')}, and press Play`;
-    reachedBy = reachedBy.map((earlier, i) => earlier ?? (tracker.state[i]!.event === null ? null : name));
-    if (tracker.state.every(({ event }) => event !== null)) return { passedBy: name, reachedBy };
+    reachedBy = reachedBy.map((earlier, i) => earlier ?? (reached[i] ? name : null));
+    if (reached.every(Boolean)) return { passedBy: name, reachedBy };
     yield;
   }
   return { passedBy: null, reachedBy };

@@ -24,6 +24,8 @@ export interface AssignmentDraft {
   /** One hint on each line. */
   readonly hints: string;
   readonly hasVariants: boolean;
+  /** The `variants` option that the variant check has found for these goals. */
+  readonly checkedVariants?: string;
   readonly allowsSolvers: boolean;
   readonly isWarmUp: boolean;
   /** The assignment at the starting point from which the draft was filled in, if any. */
@@ -34,7 +36,7 @@ export interface AssignmentDraft {
 export function printDraft({ question, goals, within, answerPoints, hints, original, ...draft }: AssignmentDraft): string {
   const by = within === null ? null : (useRunState.getState().frame?.at ?? 0) + within;
   const conditions = goals.map(({ condition }) => condition);
-  // Variants with renamed nodes are tested only for the goals of the built-in assignment.
+  // An arrangement of the nodes is known to be solvable only for the goals with which it was checked.
   const isUnchanged = original !== null && sameJson([original.goals, original.by], [conditions, by]);
   return printAssignment({
     question,
@@ -43,7 +45,7 @@ export function printDraft({ question, goals, within, answerPoints, hints, origi
     points: goals.map(({ points }) => points),
     answerPoints,
     hints: hints.split('\n').flatMap((line) => line.replace(/\s+/g, ' ').trim() || []),
-    ...(draft.hasVariants && { variants: (isUnchanged ? original.variants : undefined) ?? 'on' }),
+    ...(draft.hasVariants && { variants: draft.checkedVariants ?? (isUnchanged ? original.variants : undefined) ?? 'on' }),
     ...(!draft.allowsSolvers && { solversOff: true }),
     ...(draft.isWarmUp && { warmUp: true }),
   });
@@ -90,12 +92,12 @@ export async function previewAssignment(draft: AssignmentDraft): Promise<boolean
   return file !== null && (await openTraceFile({ name: file.name, text: file.text })).ok;
 }
 
-/** Opens a student's variant of the open assignment as a new run. Resolves to whether it succeeded. */
-export async function openVariant(title: string, student: string): Promise<boolean> {
+/** Opens a student's variant of the open assignment as a new run. */
+export async function openVariant(title: string, student: string): Promise<void> {
   const text = await requestOrShowError('Your variant could not be created', async () =>
     runJob('makeVariant', { trace: (await engine.request('save')).text, student }),
   );
-  return text !== null && (await openTraceFile({ name: title, text })).ok;
+  if (text !== null) await openTraceFile({ name: title, text });
 }
 
 /** Downloads the run as a submission file named after the student. */
@@ -180,7 +182,7 @@ export async function startAssignmentDraft(): Promise<void> {
   });
 }
 
-/** Returns the bookmark's question without revealing the right answer, or its text if it has no question. */
+/** Returns the bookmark's question without revealing the right answer, or the bookmark's text if it has no question. */
 function questionOf({ text, question }: BookmarkViewModel): string {
   if (question === undefined) return text;
   return [question.ask, ...question.answers.map((a) => `– ${a.text}`)].join('\n');

@@ -133,7 +133,7 @@ function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {
           </p>
         )}
         {isOffBranch && (
-          <Status className="task-astray">
+          <Status className="task-warning">
             This branch forks before the start of the assignment, so it cannot be submitted.{' '}
             <Button size="sm" icon={RotateCcw} onClick={() => void goToBookmark(bookmark)}>
               Back to the assignment

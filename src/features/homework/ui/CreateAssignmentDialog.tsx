@@ -1,33 +1,29 @@
 // Creates an assignment (question, goals, time limit) at the playhead, shared as a link or file. Later events are not included.
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { Download, Eye, Link, Trash2 } from 'lucide-react';
 import { pluralize } from '../../../base/format.ts';
 import { formatTime } from '../../../base/units.ts';
 import { ANNOTATION_LIMITS } from '../../../core/history/run-annotations.ts';
 import { findGoalWarnings } from '../../../core/scenario/warnings.ts';
-import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
-import { Status } from '../../../ui/kit/Status.tsx';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
-import { errorMessageOf } from '../../../ui/state/actions.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
-import type { BlindCheck } from '../model/blind-strategies.ts';
 import {
   copyAssignmentLink,
   downloadAssignment,
   editAssignmentDraft as change,
   previewAssignment,
   printDraft,
-  requestAssignment,
   startAssignmentDraft,
   useAssignmentDraft,
   type AssignmentDraft,
 } from '../state/assignment-actions.ts';
+import { BlindCheckStatus, useBlindCheck, useVariantCheck, VariantCheckStatus } from './AssignmentChecks.tsx';
 import { describeGoal } from './describe-goal.ts';
 import { GoalPicker } from './GoalPicker.tsx';
 import { PointsField } from './PointsField.tsx';
@@ -38,12 +34,14 @@ const MAX_QUESTION_LENGTH = 1_500;
 const MAX_ASSIGNMENT_LENGTH = ANNOTATION_LIMITS.bookmarkText - 200;
 
 export function CreateAssignmentDialog() {
-  const draft = useAssignmentDraft();
+  const edited = useAssignmentDraft();
   const event = useRunState((s) => s.frame?.event ?? 0);
   const at = useRunState((s) => s.frame?.at ?? 0);
   const frozenEngine = useFrozenEngine();
   useEffect(() => void startAssignmentDraft(), []);
-  const check = useBlindCheck(draft, event);
+  const check = useBlindCheck(edited, event);
+  const variantCheck = useVariantCheck(edited, event);
+  const draft = variantCheck === null || typeof variantCheck === 'string' ? edited : { ...edited, checkedVariants: variantCheck.variants };
   const excess = printDraft(draft).length - MAX_ASSIGNMENT_LENGTH;
   const problem =
     draft.goals.length === 0
@@ -51,7 +49,8 @@ export function CreateAssignmentDialog() {
       : excess > 0
         ? `Shorten the question or the hints by ${pluralize(excess, 'character')}.`
         : '';
-  const ready = problem === '';
+  // The result of the variant check is part of the assignment.
+  const ready = problem === '' && (!draft.hasVariants || variantCheck !== null);
   if (frozenEngine !== null)
     return (
       <Dialog open onClose={closeDialog} title="Make an assignment" text="First replay this run on the current engine.">
@@ -67,7 +66,7 @@ export function CreateAssignmentDialog() {
       text={`Students start at the current event: ${formatTime(at)} ms, after ${pluralize(event, 'event')}. Later events, your notes and your bookmarks are not included.`}
       actions={
         <>
-          {!ready && <p className="kit-note assign-missing">{problem}</p>}
+          {problem !== '' && <p className="kit-note assign-missing">{problem}</p>}
           <Button
             icon={Eye}
             disabled={!ready}
@@ -110,6 +109,7 @@ export function CreateAssignmentDialog() {
           </ul>
         )}
         {draft.goals.length > 0 && <BlindCheckStatus check={check} isWarmUp={draft.isWarmUp} />}
+        {draft.goals.length > 0 && draft.hasVariants && <VariantCheckStatus check={variantCheck} />}
         <GoalPicker
           onAdd={(condition) =>
             !draft.goals.some((g) => g.condition === condition) && change({ goals: [...draft.goals, { condition, points: 1 }] })
@@ -149,7 +149,7 @@ function AssignmentSettings({ draft }: { readonly draft: AssignmentDraft }) {
       />
       <ToggleSwitch
         label="A variant for each student"
-        sentence="Students enter their student ID. A copied run does not pass."
+        sentence="Students enter their student ID. A classmate’s file does not pass."
         checked={draft.hasVariants}
         onChange={(hasVariants) => change({ hasVariants })}
       />
@@ -161,49 +161,12 @@ function AssignmentSettings({ draft }: { readonly draft: AssignmentDraft }) {
       />
       <ToggleSwitch
         label="Warm-up"
-        sentence="Labels the assignment as a warm-up, which may be solvable blindly."
+        sentence="Labels the assignment as a warm-up. A blind strategy may solve a warm-up."
         checked={draft.isWarmUp}
         onChange={(isWarmUp) => change({ isWarmUp })}
       />
     </div>
   );
-}
-
-/** Delays the check while the teacher is typing a time limit. */
-const CHECK_DELAY_MS = 300;
-
-/** Returns null while the check is running, and a string if it failed. */
-function useBlindCheck({ goals, within }: AssignmentDraft, event: number): BlindCheck | string | null {
-  const key = goals.length === 0 ? '' : JSON.stringify([goals.map(({ condition }) => condition), within, event]);
-  const [result, setResult] = useState<{ readonly key: string; readonly check: BlindCheck | string } | null>(null);
-  useEffect(() => {
-    if (key === '') return undefined;
-    const cancel = new AbortController();
-    const start = async (): Promise<BlindCheck> => {
-      const { text } = await requestAssignment({ ...useAssignmentDraft.getState(), question: '', hints: '' });
-      return runJob('checkAssignment', text, { signal: cancel.signal });
-    };
-    const finish = (check: BlindCheck | string): void => void (cancel.signal.aborted || setResult({ key, check }));
-    const timer = setTimeout(() => void start().catch(errorMessageOf).then(finish), CHECK_DELAY_MS);
-    return () => {
-      clearTimeout(timer);
-      cancel.abort();
-    };
-  }, [key]);
-  return result?.key === key ? result.check : null;
-}
-
-function BlindCheckStatus({ check, isWarmUp }: { readonly check: BlindCheck | string | null; readonly isWarmUp: boolean }) {
-  const passedBy = typeof check === 'string' ? null : (check?.passedBy ?? null);
-  const text =
-    check === null
-      ? 'Trying blind strategies…'
-      : typeof check === 'string'
-        ? `The blind strategies could not be tried: ${check}`
-        : passedBy === null
-          ? 'Only playing, restarting nodes or starting elections does not reach every goal. Use Preview to confirm that you can solve it.'
-          : `Students can pass without understanding: ${passedBy}.${isWarmUp ? '' : ' Make a goal stricter, or mark the assignment as a warm-up.'}`;
-  return <Status className={passedBy === null || isWarmUp ? 'kit-sentence' : 'task-astray'}>{text}</Status>;
 }
 
 type DraftGoal = AssignmentDraft['goals'][number];
@@ -223,7 +186,7 @@ function GoalRow({ goal, reachedBy, onChange }: GoalRowProps) {
   return (
     <li className="kit-row">
       <span>
-        {description} <code>{goal.condition}</code>
+        {description}
         {reachedBy !== null && <small>A blind strategy reaches this goal: {reachedBy}.</small>}
         {warnings.length > 0 && <small>Warning: {warnings.join(' ')}</small>}
       </span>

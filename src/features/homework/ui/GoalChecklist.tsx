@@ -1,6 +1,6 @@
 // Shows the status of each goal, refreshed when the run changes. A goal stays reached while the branch contains the event that reached it.
 import { useEffect, useState } from 'react';
-import { Circle, CircleCheck } from 'lucide-react';
+import { Check, Flag } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { pointsOfGoal, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import type { GoalProgress } from '../../../core/scenario/goal-tracker.ts';
@@ -21,7 +21,7 @@ interface GoalChecklistProps {
 
 export function GoalChecklist({ assignment, from }: GoalChecklistProps) {
   const { goals, by } = assignment;
-  const { reached, refusal } = useReachedGoals(assignment, from);
+  const { reached, error } = useReachedGoals(assignment, from);
   const tip = useRunState((s) => s.run?.tipAt ?? 0);
   const showsPoints = assignment.points !== undefined || assignment.answerPoints !== undefined;
   const late = by !== null && tip > by;
@@ -35,7 +35,8 @@ export function GoalChecklist({ assignment, from }: GoalChecklistProps) {
         ))}
       </ul>
       <p className="kit-sentence">
-        A goal counts as soon as it holds{goals.length > 1 ? ', in any order' : ''}. It does not have to hold at the end.
+        Synod checks the goals as you work. A goal counts as soon as it holds{goals.length > 1 ? ', in any order' : ''}, and does not have
+        to hold at the end.
       </p>
       {by !== null && (
         <p className="kit-sentence" data-tone={late && remaining > 0 ? 'bad' : undefined}>
@@ -43,9 +44,9 @@ export function GoalChecklist({ assignment, from }: GoalChecklistProps) {
           simulated time.
         </p>
       )}
-      {refusal !== '' && (
+      {error !== '' && (
         <p className="kit-sentence" data-tone="bad">
-          {refusal}
+          {error}
         </p>
       )}
       <Status skipInitial className="unseen">
@@ -66,11 +67,13 @@ function GoalItem({ goal, points, reached }: GoalItemProps) {
   const event = reached?.event ?? null;
   return (
     <li className="kit-row task-goal" data-reached={event !== null || undefined}>
-      {event === null ? <Circle className="kit-icon" aria-hidden /> : <CircleCheck className="kit-icon" aria-hidden />}
+      {event === null ? <Flag className="kit-icon" aria-hidden /> : <Check className="kit-icon" aria-hidden />}
       <span>
         {description}
-        {points !== null && <span className="task-points"> ({formatPoints(points)})</span>}
-        <span className="unseen">{event === null ? ' (not reached)' : ' (reached)'}</span>
+        <small>
+          {event === null ? 'Not reached yet' : 'Reached'}
+          {points !== null && ` · ${formatPoints(points)}`}
+        </small>
       </span>
       {event !== null && (
         <Button size="sm" variant="quiet" tooltip="Go to the event that reached this goal" onClick={() => void seekToEvent(event + 1)}>
@@ -83,19 +86,21 @@ function GoalItem({ goal, points, reached }: GoalItemProps) {
 
 const REFRESH_INTERVAL_MS = 300;
 
-function useReachedGoals(
-  { goals, by }: HomeworkAssignment,
-  from: number,
-): { readonly reached: readonly GoalProgress[]; readonly refusal: string } {
-  const [state, setState] = useState<{ readonly reached: readonly GoalProgress[]; readonly refusal: string }>({ reached: [], refusal: '' });
+interface ReachedGoals {
+  readonly reached: readonly GoalProgress[];
+  readonly error: string;
+}
+
+function useReachedGoals({ goals, by }: HomeworkAssignment, from: number): ReachedGoals {
+  const [state, setState] = useState<ReachedGoals>({ reached: [], error: '' });
   const queryKey = JSON.stringify([goals, by, from]);
   useEffect(() => {
     let ended = false;
     const [goalList, until, first] = JSON.parse(queryKey) as [string[], number | null, number];
     const refresh = (): void => {
       engine.request('goals', { goals: goalList, by: until, from: first }).then(
-        (reply) => !ended && setState({ reached: reply.goals, refusal: '' }),
-        (error: unknown) => !ended && !(error instanceof EngineLostError) && setState({ reached: [], refusal: errorMessageOf(error) }),
+        (reply) => !ended && setState({ reached: reply.goals, error: '' }),
+        (cause: unknown) => !ended && !(cause instanceof EngineLostError) && setState({ reached: [], error: errorMessageOf(cause) }),
       );
     };
     refresh();

@@ -28,19 +28,16 @@ import './grades.css';
 interface GradesFooterProps {
   readonly grading: GradingState;
   readonly rows: readonly GradeRow[];
-  /** True if the grading dialog is showing the students' lesson answers. */
-  readonly lessons: boolean;
-  /** True on the gradebook tab, which has its own file to save. */
-  readonly gradebook: boolean;
+  readonly view: View | null;
 }
 
 /** Footer of the grading dialog: progress, file pickers and CSV export. */
-function GradesFooter({ grading, rows, lessons, gradebook }: GradesFooterProps) {
+function GradesFooter({ grading, rows, view }: GradesFooterProps) {
   const { stage, assignment, answers } = grading;
   const { items } = useContentItems();
   const busy = stage === 'reading' || stage === 'working';
   const save = (decimals: CsvDecimalStyle): void =>
-    lessons
+    view === 'lessons'
       ? downloadText('answers.csv', formatLessonAnswersCsv(answers, decimals), 'text/csv')
       : downloadText(
           'grades.csv',
@@ -55,7 +52,7 @@ function GradesFooter({ grading, rows, lessons, gradebook }: GradesFooterProps) 
       </Button>
       <SubmissionPickers />
       <FilePicker label="Load assignment file" icon={ClipboardCheck} mode="files" onFiles={(files) => void importAssignmentFiles(files)} />
-      {!gradebook && (lessons || (assignment !== null && rows.length > 0)) && (
+      {view !== 'gradebook' && (view === 'lessons' || (assignment !== null && rows.length > 0)) && (
         <>
           <Button icon={Download} variant="primary" disabled={busy} onClick={() => save('1.5')}>
             Save as CSV
@@ -196,11 +193,7 @@ export function GradesDialog() {
       onClose={closeDialog}
       title="Grade submissions"
       width="full"
-      actions={
-        grading.stage === 'idle' && view === null ? undefined : (
-          <GradesFooter grading={grading} rows={rows} lessons={view === 'lessons'} gradebook={view === 'gradebook'} />
-        )
-      }
+      actions={grading.stage === 'idle' && view === null ? undefined : <GradesFooter grading={grading} rows={rows} view={view} />}
     >
       {view === null ? (
         <NoSubmissions />

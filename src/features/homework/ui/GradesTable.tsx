@@ -69,7 +69,7 @@ const TableRow = memo(function TableRow({ row, goals, isOpen }: RowProps) {
       <th scope="row" title={row.path}>
         {row.name}
         {row.author !== '' && <small>name in the file: {row.author}</small>}
-        {row.graded?.variantId !== undefined && <small>ID {row.graded.variantId}</small>}
+        {row.graded?.variantId !== undefined && <small>student ID {row.graded.variantId}</small>}
       </th>
       <GoalCells row={row} goals={goals} />
       <td className="grades-points">
@@ -131,29 +131,30 @@ function Notes({ row }: { readonly row: GradeRow }) {
   return (
     <>
       {sameRun.length > 0 && (
-        <span className="grades-same">
+        <span className="grades-flag">
           <Copy className="kit-icon" aria-hidden /> Same run as {sameRun.join(', ')}
           {graded?.firstActs === '' && sameAnswer.length === 0 && ' (few actions, so possibly a coincidence)'}
         </span>
       )}
       {sameStart.length > 0 && (
-        <span className="grades-same">
+        <span className="grades-flag">
           <Copy className="kit-icon" aria-hidden /> Same first actions as {sameStart.join(', ')}
         </span>
       )}
       {sameAnswer.length > 0 && (
-        <span className="grades-same">
+        <span className="grades-flag">
           <Copy className="kit-icon" aria-hidden /> Same answer as {sameAnswer.join(', ')}
         </span>
       )}
       {graded?.solversUsed !== undefined && (
-        <span className="grades-same">Used {formatWordList(graded.solversUsed.map((id) => SOLVER_NAMES[id]))}.</span>
+        <span className="grades-flag">Used {formatWordList(graded.solversUsed.map((id) => SOLVER_NAMES[id]))}.</span>
       )}
-      {graded?.answer.trim() === '' && gradingErrorOf(row) === '' && <span className="grades-same">The written answer is empty.</span>}
+      {graded?.answer.trim() === '' && gradingErrorOf(row) === '' && <span className="grades-flag">The written answer is empty.</span>}
+      {score?.idCheck === 'accepted' && <span className="grades-flag">Graded although the student ID failed the check.</span>}
       {(score?.idCheck === 'rejected' || score?.idCheck === 'accepted') && (
         <Button size="sm" onClick={() => updateMark(row.markKey, { idAccepted: score.idCheck === 'rejected' })}>
-          {score.idCheck === 'rejected' ? 'Accept this ID' : 'Undo “Accept this ID”'}
-          <span className="unseen"> for {row.name}</span>
+          {score.idCheck === 'rejected' ? 'Ignore the ID and grade this run' : 'Reject this run again'}
+          <span className="unseen"> of {row.name}</span>
         </Button>
       )}
       {graded?.altered === true && <span>The assignment in this file was modified.</span>}

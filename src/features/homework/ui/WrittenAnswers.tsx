@@ -47,7 +47,7 @@ function WrittenAnswer({ row, question, max }: { readonly row: GradeRow; readonl
       <h4 className="kit-row-wrap">
         {name}
         {gradingErrorOf(row) !== '' && <span className="grades-error">The run cannot be graded</span>}
-        {row.sameAnswer.length > 0 && <span className="grades-same">Same answer as {row.sameAnswer.join(', ')}</span>}
+        {row.sameAnswer.length > 0 && <span className="grades-flag">Same answer as {row.sameAnswer.join(', ')}</span>}
         <Button
           size="sm"
           variant="quiet"
