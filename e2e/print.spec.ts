@@ -9,6 +9,8 @@ import { drawLogTableFigure } from '../src/core/print/table-figure.ts';
 import { toLatex } from '../src/core/print/to-latex.ts';
 import { drawRunFigure } from '../src/core/print/run-figure.ts';
 import { toTikz } from '../src/core/print/to-tikz.ts';
+import { listWorksheetQuestions } from '../src/features/handouts/model/worksheet.ts';
+import { LESSONS } from '../src/features/lessons/model/index.ts';
 import { writeDocumentPdf } from '../src/runtime/pdf/document-pdf.ts';
 import { makeRunCursor } from '../src/runtime/traces/run-walker.ts';
 import { compileLatex, readPdfPages } from './print-tools.ts';
@@ -104,19 +106,15 @@ test('a TikZ figure of each view compiles in a plain article', () => {
 });
 
 for (const format of ['pdf', 'latex'])
-  test(`a worksheet as ${format} has several questions on a page`, () => {
-    const { stdout } = spawnSync(process.execPath, [
-      '--import',
-      'tsx',
-      'tools/synod.ts',
-      'handout',
-      'worksheet',
-      'leader-dies',
-      '--format',
-      format,
-    ]);
-    const pages = readPdfPages(format === 'pdf' ? stdout : compileLatex(stdout.toString(), test.info().outputPath()));
-    const questions = pages.map((page) => page.split('Why?').length - 1);
-    expect(questions.reduce((sum, count) => sum + count)).toBe(10);
-    expect(pages.length).toBeLessThanOrEqual(6);
-  });
+  for (const paper of ['a4', 'letter'])
+    test(`worksheets as ${format} on ${paper} have several whole questions on a page, in order`, () => {
+      const command = ['tools/synod.ts', 'handout', 'worksheet', '--format', format, '--paper', paper];
+      const { stdout } = spawnSync(process.execPath, ['--import', 'tsx', ...command], { maxBuffer: 100_000_000 });
+      const folder = test.info().outputPath();
+      const pages = readPdfPages(format === 'pdf' ? stdout : compileLatex(stdout.toString(), folder));
+      const numbers = pages.map((page) => Array.from(page.matchAll(/Question (\d+)/g), ([, number]) => Number(number)));
+      expect(numbers.flat()).toEqual(LESSONS.flatMap(listWorksheetQuestions).map(({ number }) => number));
+      expect(pages.map((page) => page.split('Reason:').length - 1)).toEqual(numbers.map((onPage) => onPage.length));
+      expect(numbers.flat().length / pages.length).toBeGreaterThan(3);
+      if (format === 'latex') expect(readFileSync(`${folder}/document.log`, 'utf8')).not.toContain('Overfull');
+    });

@@ -1,9 +1,11 @@
 // `synod handout`: exports lessons for printing or for other tools. Accepts built-in lesson IDs and lesson files.
 import { existsSync } from 'node:fs';
 import { toLatex } from '../core/print/to-latex.ts';
-import { generateLessonSnapshots, type LessonFrameSource } from '../features/handouts/model/stop-frames.ts';
+import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
+import { generateLessonFrames, type LessonFrameSource } from '../features/handouts/model/step-frames.ts';
 import { HANDOUT_FORMATS } from '../features/handouts/model/handouts.ts';
 import { buildWorksheetDocument } from '../features/handouts/model/worksheet-document.ts';
+import { findWorksheetWarning } from '../features/handouts/model/worksheet.ts';
 import { LESSONS, type Lesson } from '../features/lessons/model/index.ts';
 import { parseLesson } from '../features/lessons/model/parse-lesson.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
@@ -11,7 +13,7 @@ import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputText } from './files.ts';
 import { printLessonWarnings } from './lesson-command.ts';
 import { validateLessonOnAnyEngine, type CheckedLesson } from './lesson-engine.ts';
-import { writeOutput } from './output.ts';
+import { printStderr, writeOutput } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 
 type LoadedLesson = Pick<CheckedLesson, 'frames'> & { readonly lesson: Lesson };
@@ -20,9 +22,13 @@ export async function handoutCommand({ files, format, paper, onePerPage, out, pr
   const [kind, ...lessonNames] = files;
   const handout = HANDOUT_FORMATS.find((h) => h.id === kind)!;
   const loaded: LoadedLesson[] = [];
-  for (const name of lessonNames) loaded.push(await loadLessonByName(name));
+  for (const name of lessonNames) {
+    loaded.push(await loadLessonByName(name));
+    const warning = handout.id === 'worksheet' ? findWorksheetWarning(loaded.at(-1)!.lesson) : null;
+    if (warning !== null) printStderr(sanitizeForTerminal(`${name}: warning: ${warning}`));
+  }
   const lessons = lessonNames.length === 0 ? LESSONS : loaded.map(({ lesson }) => lesson);
-  const frames: LessonFrameSource = (lesson) => loaded.find((each) => each.lesson === lesson)?.frames ?? generateLessonSnapshots(lesson);
+  const frames: LessonFrameSource = (lesson) => loaded.find((each) => each.lesson === lesson)?.frames ?? generateLessonFrames(lesson);
   await withProgress('handout', progress, async (pace) => {
     if (format !== 'pdf' && format !== 'latex') return writeOutput(out, handout.make(lessons, { frames, onePerPage }), pace);
     const work = buildWorksheetDocument(lessons, { frames, onePerPage });

@@ -4,7 +4,7 @@ import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 const STYLE = `
 @page { margin: 16mm; }
 * { box-sizing: border-box; }
-body { max-width: 180mm; margin: 0 auto; padding: 8mm; color: #141922; background: #fff; font: 11pt/1.45 Inter, system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif; }
+body { max-width: 180mm; margin: 0 auto; padding: 8mm; overflow-wrap: break-word; color: #141922; background: #fff; font: 11pt/1.45 Inter, system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif; }
 h1 { margin: 0 0 2mm; font-size: 18pt; line-height: 1.2; }
 h2 { margin: 7mm 0 2mm; font-size: 13pt; break-after: avoid; }
 h3, h4 { margin: 4mm 0 1mm; font-size: 11pt; break-after: avoid; }
@@ -13,19 +13,20 @@ ul, ol { margin: 0 0 3mm; padding-left: 6mm; }
 li { margin-bottom: 1mm; break-inside: avoid; }
 code { font: 0.95em 'JetBrains Mono', Consolas, Menlo, 'DejaVu Sans Mono', monospace; }
 img { display: block; }
-.worksheet { font-size: 9pt; line-height: 1.35; }
-.worksheet h2 { margin-top: 4mm; font-size: 11pt; }
-.exercise { break-inside: avoid; }
-.answer { display: flex; flex-wrap: wrap-reverse; gap: 0 5mm; align-items: flex-end; justify-content: center; }
-.answer > div { flex: 1 1 60mm; }
-.lesson + .lesson, .starts-page { break-before: page; }
-.who { display: flex; gap: 8mm; margin: 4mm 0; }
-.who span { flex: 1; border-bottom: 0.3mm solid #141922; }
-.ask { margin-top: 3mm; font-weight: 600; }
-.options { padding: 0; list-style: none; }
-.options li { display: flex; gap: 3mm; }
-.options li::before { content: ''; flex: none; width: 4mm; height: 4mm; margin-top: 0.8mm; border: 0.35mm solid #141922; }
-.why { height: 12mm; border-bottom: 0.3mm solid #8b94a2; color: #5a6473; }
+.worksheet { font-size: 9.5pt; line-height: 1.3; }
+.worksheet h2 { margin: 5mm 0 1mm; font-size: 10pt; }
+.question { break-inside: avoid; }
+.prompt { display: flex; flex-flow: row-reverse wrap; gap: 2mm 5mm; align-items: flex-start; justify-content: center; }
+.prompt > div { flex: 1 1 60mm; min-width: 0; }
+.lesson + .lesson, .one-per-page .question + .question { break-before: page; }
+.blanks { display: flex; align-items: flex-end; gap: 2mm; height: 7mm; margin: 0; }
+.blanks span { flex: 1; border-bottom: 0.2mm solid #5a6473; }
+.blanks + .note { margin-top: 3mm; }
+.ask { font-weight: 600; }
+.options { margin: 0; padding: 0; list-style: none; }
+.options li { display: flex; gap: 2mm; }
+.options span { min-width: 0; }
+.options li::before { content: ''; flex: none; width: 3mm; height: 3mm; margin-top: 0.6mm; border: 0.25mm solid #141922; }
 .facts { display: grid; grid-template-columns: 32mm 1fr; gap: 1mm 4mm; margin: 3mm 0; }
 .facts dt { color: #5a6473; }
 .facts dd { margin: 0; }

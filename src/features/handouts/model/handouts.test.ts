@@ -4,7 +4,8 @@ import { rightAnswerOf } from '../../lessons/model/lesson.ts';
 import { simulateToLessonStop } from '../../lessons/model/testing.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import { markdownToPrintBlocks } from './markup-to-print.ts';
-import { drawLessonFigure, generateLessonSnapshots } from './stop-frames.ts';
+import { drawQuestionFigure } from './question-figure.ts';
+import { generateLessonFrames } from './step-frames.ts';
 import { HANDOUT_FORMATS } from './handouts.ts';
 import { renderInlineHtml, toBase64 } from './markup.ts';
 
@@ -12,8 +13,8 @@ const lesson = LESSONS.find((l) => l.id === 'gaps') ?? LESSONS[0]!;
 const renderHandout = (id: string): string => [...HANDOUT_FORMATS.find((h) => h.id === id)!.make([lesson])].join('');
 const questions = lesson.stops.flatMap((s) => (s.question === null ? [] : [s.question]));
 
-it('captures a frame at each stop of the lesson', () => {
-  const frames = [...generateLessonSnapshots(lesson)];
+it('captures a frame at each step of the lesson', () => {
+  const frames = [...generateLessonFrames(lesson)];
   expect(frames.length).toBe(lesson.stops.length);
   frames.forEach((frame, stop) => {
     const { runner } = simulateToLessonStop(lesson, stop);
@@ -21,34 +22,16 @@ it('captures a frame at each stop of the lesson', () => {
   });
 });
 
-it('puts every question on the worksheet with its image and without answers', () => {
-  const sheet = renderHandout('worksheet');
-  expect(sheet.match(/<img /g)?.length).toBeGreaterThanOrEqual(questions.length);
-  for (const q of questions) {
-    expect(sheet).toContain(renderInlineHtml(q.ask));
-    for (const o of q.options) {
-      expect(sheet).toContain(renderInlineHtml(o.text));
-      expect(sheet).not.toContain(renderInlineHtml(o.reply));
-    }
-  }
-});
-
-it.each([false, true])('never prints a question on the page that tells its outcome (one per page: %s)', (onePerPage) => {
-  const failover = LESSONS.find((l) => l.id === 'leader-dies')!;
-  const sheet = [...HANDOUT_FORMATS.find((h) => h.id === 'worksheet')!.make([failover], { onePerPage })].join('');
-  const pages = sheet
-    .split('class="exercise starts-page"')
-    .map((page) => Array.from(page.matchAll(/class="ask">(\d+)\./g), ([, n]) => n).join());
-  expect(pages.join(' ')).toBe(onePerPage ? '1 2 3 4 5 6 7 8 9 10' : '1,6 2,7 3,8 4,9 5,10');
-  expect(sheet.match(/Continue with “/g)?.length).toBe(onePerPage ? undefined : 9);
-});
-
 it('draws the figure of a question without the caption and the global view', () => {
   const failover = LESSONS.find((l) => l.id === 'leader-dies')!;
   const index = failover.stops.findIndex((stop) => stop.id === 'gap');
-  const figure = drawLessonFigure(failover, failover.stops[index]!, [...generateLessonSnapshots(failover)][index]!, 'both');
+  const step = { ...failover.stops[index]!, worksheet: { details: [] } };
+  const frame = [...generateLessonFrames(failover)][index]!;
+  const draw = (...text: string[]) => drawQuestionFigure(failover, { step, text, ask: 'Why?' }, frame, 'both')!;
+  const figure = draw();
   expect(toSvg(figure)).toContain('slot 5: no-op (2.n3, shaded)');
   expect(toSvg(figure)).not.toMatch(/global view|applied/);
+  expect(toSvg(draw('See the “Chosen” row.'))).toContain('global view');
 });
 
 it('keeps the formatting, lists, tables, links and images of a lesson in a print document', () => {

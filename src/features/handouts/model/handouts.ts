@@ -1,7 +1,7 @@
 // Lesson export formats for printing and for other tools.
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import { generateMoodleXml } from './moodle.ts';
-import { generateLessonSnapshots } from './stop-frames.ts';
+import { generateLessonFrames } from './step-frames.ts';
 import { generateTeacherNotes } from './teacher-notes.ts';
 import { generateWorksheetHtml } from './worksheet-html.ts';
 import type { WorksheetOptions } from './worksheet.ts';
@@ -9,10 +9,10 @@ import type { WorksheetOptions } from './worksheet.ts';
 export interface HandoutFormat {
   readonly id: 'moodle' | 'worksheet' | 'notes';
   readonly title: string;
-  readonly sentence: string;
-  readonly type: string;
+  readonly description: string;
+  readonly mimeType: string;
   readonly extension: string;
-  /** Yields the file in chunks, one per lesson step, because simulation can be slow. */
+  /** Yields the file in chunks, at least one for each simulated lesson step, because simulation can be slow. */
   readonly make: (lessons: readonly Lesson[], options?: Partial<WorksheetOptions>) => Generator<string>;
 }
 
@@ -20,24 +20,24 @@ export const HANDOUT_FORMATS: readonly HandoutFormat[] = [
   {
     id: 'moodle',
     title: 'Questions for Moodle',
-    sentence: 'Every question with its picture. Import the file into Moodle’s question bank as “Moodle XML format”.',
-    type: 'application/xml',
+    description: 'Every question with its feedback. Import the file into Moodle’s question bank as “Moodle XML format”.',
+    mimeType: 'application/xml',
     extension: 'xml',
     make: (lessons, options) => generateMoodleXml(lessons, options?.frames),
   },
   {
     id: 'worksheet',
     title: 'Worksheet',
-    sentence: 'Printable questions without answers, each with a figure and space for an explanation.',
-    type: 'text/html',
+    description: 'The questions in order, with space for an explanation. The answer key is in the notes for the teacher.',
+    mimeType: 'text/html',
     extension: 'html',
-    make: (lessons, options) => generateWorksheetHtml(lessons, { onePerPage: false, frames: generateLessonSnapshots, ...options }),
+    make: (lessons, options) => generateWorksheetHtml(lessons, { onePerPage: false, frames: generateLessonFrames, ...options }),
   },
   {
     id: 'notes',
     title: 'Notes for the teacher',
-    sentence: 'Learning goal, duration, what to show at each step, correct answers and common mistakes.',
-    type: 'text/html',
+    description: 'The learning goal, the duration, the worksheet’s answer key, and the answer and common mistakes for each step.',
+    mimeType: 'text/html',
     extension: 'html',
     make: generateTeacherNotes,
   },

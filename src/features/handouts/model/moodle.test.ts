@@ -78,9 +78,9 @@ describe('Moodle export', () => {
   });
 
   it('embeds each image and references it from the question text', () => {
-    // Review questions have no cluster image.
-    const shown = questions.filter((q) => q.attributes['type'] === 'multichoice' && !onlyChild(q, 'idnumber').text.includes('-recall-'));
-    expect(shown.length).toBe(LESSONS.flatMap((l) => l.stops.filter((s) => s.question !== null)).length);
+    const shown = questions.filter((q) => q.attributes['type'] === 'multichoice' && textOf(onlyChild(q, 'questiontext')).includes('<img'));
+    const illustrated = LESSONS.flatMap((l) => l.stops).filter((s) => s.question !== null && s.worksheet?.mode !== 'no figure');
+    expect(shown.length).toBe(illustrated.length);
     for (const q of shown) {
       const text = onlyChild(q, 'questiontext');
       const picture = onlyChild(text, 'file');

@@ -10,41 +10,49 @@ import {
 } from '../../../core/print/moodle-xml.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { drawLessonFigure, generateLessonSnapshots, type LessonFrameSource } from './stop-frames.ts';
 import { renderInlineHtml, renderBlocksHtml, renderFigureHtml, renderHtmlWithInlineStart, toBase64 } from './markup.ts';
+import { drawQuestionFigure } from './question-figure.ts';
+import { generateLessonFrames, type LessonFrameSource } from './step-frames.ts';
+import { listWorksheetQuestions } from './worksheet.ts';
 
-export function* generateMoodleXml(lessons: readonly Lesson[], frames: LessonFrameSource = generateLessonSnapshots): Generator<string> {
+export function* generateMoodleXml(lessons: readonly Lesson[], frames: LessonFrameSource = generateLessonFrames): Generator<string> {
   yield MOODLE_XML_START;
   const allocateId = makeMoodleIdAllocator();
   for (const lesson of lessons) {
     yield renderMoodleCategory([lesson.title], renderHtmlWithInlineStart(lesson.intro));
-    let stop = 0;
-    for (const frame of frames(lesson)) yield renderStopQuestion(lesson, lesson.stops[stop++]!, frame, allocateId);
+    let index = 0;
+    for (const frame of frames(lesson)) yield renderStepQuestion(lesson, lesson.stops[index++]!, frame, allocateId);
     yield (lesson.recall ?? []).map((question, i) => renderRecallQuestion(lesson, question, i + 1, allocateId)).join('');
   }
   yield MOODLE_XML_END;
 }
 
-function renderStopQuestion(lesson: Lesson, stop: LessonStop, frame: Frame, allocateId: MoodleIdAllocator): string {
-  const { question } = stop;
+/**
+ * A question that is prepared for the worksheet has the same text here. Any other question has its step's text, because a quiz may ask it
+ * alone. That text may answer another question, so the name, which only teachers see, has a warning.
+ */
+function renderStepQuestion(lesson: Lesson, step: LessonStop, frame: Frame, allocateId: MoodleIdAllocator): string {
+  const { question } = step;
   if (question === null) return '';
-  const picture = drawLessonFigure(lesson, stop, frame, 'both');
-  const file = `${lesson.id}-${stop.id}.svg`;
-  const questionParts = [
-    renderBlocksHtml(stop.prose),
-    `<p>${renderFigureHtml(picture, `@@PLUGINFILE@@/${file}`)}</p>`,
+  const preparedText = listWorksheetQuestions(lesson).find((each) => each.step === step && each.isPrepared)?.text;
+  const text = preparedText ?? step.prose;
+  const figure = drawQuestionFigure(lesson, { step, text, ask: question.ask }, frame, 'both');
+  const fileName = `${lesson.id}-${step.id}.svg`;
+  const parts = [
+    renderBlocksHtml(text),
+    figure === null ? '' : `<p>${renderFigureHtml(figure, `@@PLUGINFILE@@/${fileName}`)}</p>`,
     `<p><strong>${renderInlineHtml(question.ask)}</strong></p>`,
   ];
   return renderMoodleQuestion({
-    id: allocateId(`${lesson.id}-${stop.id}`),
-    name: `${lesson.title}: ${stop.title}`,
-    html: questionParts.join('\n'),
-    file: { name: file, base64: toBase64(toSvg(picture)) },
+    id: allocateId(`${lesson.id}-${step.id}`),
+    name: `${lesson.title}: ${step.title}${preparedText === undefined ? ' (ask separately)' : ''}`,
+    html: parts.filter((part) => part !== '').join('\n'),
+    ...(figure !== null && { file: { name: fileName, base64: toBase64(toSvg(figure)) } }),
     ...renderAnswers(question),
   });
 }
 
-/** Renders a review question, which has no image of the cluster. */
+/** Renders a review question, which has no figure. */
 const renderRecallQuestion = (lesson: Lesson, question: LessonQuestion, number: number, allocateId: MoodleIdAllocator): string =>
   renderMoodleQuestion({
     id: allocateId(`${lesson.id}-recall-${number}`),

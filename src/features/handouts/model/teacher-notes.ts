@@ -1,53 +1,61 @@
-// Teacher notes for a lesson: aim, duration, things to show at each lesson step, and common student mistakes.
+// Teacher notes for a lesson: the learning goal, the duration, the worksheet's answer key, and each step's answer and common mistakes.
 import { pluralize } from '../../../base/format.ts';
-import { rightAnswerOf, type Lesson, type LessonStop, type LessonQuestion } from '../../lessons/model/lesson.ts';
-import { estimateLessonMinutes } from '../../lessons/model/duration.ts';
-import { COURSE_QUESTIONS } from '../../lessons/model/questions.ts';
+import { optionLabel } from '../../../core/print/document.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
-import { renderInlineHtml, renderHtmlWithInlineStart } from './markup.ts';
+import { estimateLessonMinutes } from '../../lessons/model/duration.ts';
+import { rightAnswerOf, type Lesson, type LessonStop, type LessonQuestion } from '../../lessons/model/lesson.ts';
+import { COURSE_QUESTIONS } from '../../lessons/model/questions.ts';
 import { generateHandoutPage } from './handout-page.ts';
+import { renderInlineHtml, renderHtmlWithInlineStart } from './markup.ts';
+import { listWorksheetQuestions, type WorksheetQuestion } from './worksheet.ts';
 
 export const generateTeacherNotes = (lessons: readonly Lesson[]): Generator<string> =>
-  generateHandoutPage(
-    lessons.length === 1 ? `${lessons[0]!.title}: notes for the teacher` : 'Synod: notes for the teacher',
-    notes(lessons),
-  );
+  generateHandoutPage(`${lessons.length === 1 ? lessons[0]!.title : 'Synod'}: notes for the teacher`, lessons.map(renderLesson));
 
-function* notes(lessons: readonly Lesson[]): Generator<string> {
-  for (const lesson of lessons)
-    yield `<section class="lesson">
+function renderLesson(lesson: Lesson): string {
+  const worksheet = listWorksheetQuestions(lesson);
+  const topics = COURSE_QUESTIONS.filter(({ id }) => lesson.teaches.includes(id));
+  const facts = [
+    ['Learning goal', renderHtmlWithInlineStart(lesson.intro)],
+    ['Duration', `About ${pluralize(estimateLessonMinutes(lesson), 'minute')} of self-study`],
+    ['Questions covered', topics.map(({ ask }) => escapeXml(ask)).join('<br>')],
+    ['Worksheet key', worksheet.map(formatKeyEntry).join(', ')],
+  ] as const;
+  const steps = lesson.stops.map((step, i) => renderStep(step, i + 1, worksheet.find((question) => question.step === step)?.number));
+  return `<section class="lesson">
 <h1>${escapeXml(lesson.title)}</h1>
 <dl class="facts">
-<dt>Learning goal</dt><dd>${renderHtmlWithInlineStart(lesson.intro)}</dd>
-<dt>Duration</dt><dd>about ${pluralize(estimateLessonMinutes(lesson), 'minute')} of self-study</dd>
-${renderTopics(lesson)}</dl>
-${lesson.stops.map(renderStop).join('')}</section>
+${facts.flatMap(([name, html]) => (html === '' ? [] : [`<dt>${name}</dt><dd>${html}</dd>`])).join('\n')}
+</dl>
+${steps.join('')}</section>
 `;
 }
 
-function renderTopics({ teaches }: Lesson): string {
-  const topics = COURSE_QUESTIONS.filter((q) => teaches.includes(q.id));
-  return topics.length === 0 ? '' : `<dt>Questions covered</dt><dd>${topics.map((q) => escapeXml(q.ask)).join('<br>')}</dd>\n`;
-}
+const formatKeyEntry = ({ number, options }: WorksheetQuestion): string =>
+  `${number}&nbsp;${optionLabel(options.findIndex((option) => option.right))}`;
 
-function renderStop({ title, look, question, task }: LessonStop, i: number): string {
-  const highlights = look.map((l) => l.label).filter((label) => label !== '');
+function renderStep({ title, look, question, task }: LessonStop, number: number, worksheetNumber: number | undefined): string {
+  const highlights = look.map(({ label }) => label).filter((label) => label !== '');
   const lines = [
-    `<h2>${i + 1}. ${escapeXml(title)}</h2>`,
+    `<h2>Step ${number}: ${escapeXml(title)}</h2>`,
     highlights.length === 0 ? '' : `<p><strong>Show:</strong> ${highlights.map(renderInlineHtml).join('; ')}.</p>`,
-    question === null ? '' : renderQuestion(question),
     task === null ? '' : `<p><strong>Task:</strong> ${renderInlineHtml(task.ask)}</p>`,
+    question === null ? '' : renderQuestion(question, worksheetNumber),
   ];
   return `${lines.filter((line) => line !== '').join('\n')}\n`;
 }
 
-function renderQuestion(question: LessonQuestion): string {
+function renderQuestion(question: LessonQuestion, worksheetNumber: number | undefined): string {
   const { text, reason } = rightAnswerOf(question);
-  const wrong = question.options.filter((o) => !o.right);
-  return `<p><strong>Ask:</strong> ${renderInlineHtml(question.ask)}</p>
-<div><strong>Correct answer:</strong> ${renderInlineHtml(text)} – ${renderHtmlWithInlineStart([reason])}</div>
+  const place = worksheetNumber === undefined ? 'not on the worksheet' : `worksheet question ${worksheetNumber}`;
+  const mistakes = question.options.filter(({ right }) => !right);
+  return `<p><strong>Ask</strong> (${place}): ${renderInlineHtml(question.ask)}</p>
+<div><strong>Correct answer:</strong> ${renderOption(text, reason)}</div>
 <h3>Common mistakes</h3>
 <ul>
-${wrong.map((o) => `<li>“${renderInlineHtml(o.text)}”${o.reply === '' ? '' : ` – ${renderHtmlWithInlineStart([o.reply])}`}</li>`).join('\n')}
+${mistakes.map((option) => `<li>${renderOption(option.text, option.reply)}</li>`).join('\n')}
 </ul>`;
 }
+
+const renderOption = (text: string, explanation: string): string =>
+  `“${renderInlineHtml(text)}”${explanation === '' ? '' : ` – ${renderHtmlWithInlineStart([explanation])}`}`;

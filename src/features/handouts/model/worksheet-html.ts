@@ -1,55 +1,46 @@
 // Renders worksheets as one HTML page.
+import { optionLabel } from '../../../core/print/document.ts';
 import { escapeXml, toSvg } from '../../../core/view/drawing/to-svg.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import { generateHandoutPage } from './handout-page.ts';
 import { renderBlocksHtml, renderFigureHtml, renderInlineHtml, toBase64 } from './markup.ts';
 import {
-  generateExercises,
-  placeExercises,
-  WORKSHEET_INSTRUCTIONS,
+  illustrateQuestions,
+  worksheetInstructions,
   worksheetTitle,
-  type PlacedExercise,
-  type WorksheetExercise,
+  type IllustratedQuestion,
   type WorksheetOptions,
 } from './worksheet.ts';
 
 export const generateWorksheetHtml = (lessons: readonly Lesson[], options: WorksheetOptions): Generator<string> =>
   generateHandoutPage(worksheetTitle(lessons), generateSheets(lessons, options));
 
-function* generateSheets(lessons: readonly Lesson[], options: WorksheetOptions): Generator<string> {
+function* generateSheets(lessons: readonly Lesson[], { frames, onePerPage }: WorksheetOptions): Generator<string> {
   for (const lesson of lessons) {
-    yield `<section class="lesson worksheet">
+    const questions = yield* illustrateQuestions(lesson, frames);
+    yield `<section class="lesson worksheet${onePerPage ? ' one-per-page' : ''}">
 <h1>${escapeXml(lesson.title)}</h1>
-<p class="who">Name <span></span> Date <span></span></p>
-${renderBlocksHtml(lesson.intro)}
-<p class="note">${WORKSHEET_INSTRUCTIONS}</p>
+<p class="blanks">Name <span></span> Date <span></span></p>
+<p class="note">${worksheetInstructions(lesson)}</p>
+${questions.map(renderQuestion).join('')}</section>
 `;
-    const exercises: WorksheetExercise[] = [];
-    for (const exercise of generateExercises(lesson, options.frames)) {
-      if (exercise !== null) exercises.push(exercise);
-      yield '';
-    }
-    yield `${placeExercises(exercises, options).map(renderExercise).join('')}</section>\n`;
   }
 }
 
-function renderExercise({ stops, figure, question, task, startsPage, directions }: PlacedExercise): string {
-  const parts = [
-    ...(question === null
-      ? []
-      : [
-          `<p class="ask">${question.number}. ${renderInlineHtml(question.ask)}</p>`,
-          `<ul class="options">\n${question.options.map((option) => `<li><span>${renderInlineHtml(option)}</span></li>`).join('\n')}\n</ul>`,
-          '<p class="why">Why?</p>',
-        ]),
-    ...(task === null ? [] : [`<p class="ask">At the computer: ${renderInlineHtml(task)}</p>`, '<p class="why">What did you see?</p>']),
-    ...(directions === null ? [] : [`<p class="note">${escapeXml(directions)}</p>`]),
-  ];
-  return `<div class="exercise${startsPage ? ' starts-page' : ''}">
-${stops.map(({ title, prose }) => `<h2>${escapeXml(title)}</h2>\n${renderBlocksHtml(prose)}`).join('\n')}
-<div class="answer">
-<div>\n${parts.join('\n')}\n</div>
-${renderFigureHtml(figure, `data:image/svg+xml;base64,${toBase64(toSvg(figure))}`)}
+function renderQuestion({ number, text, ask, options, figure }: IllustratedQuestion): string {
+  return `<div class="question">
+<h2>Question ${number}</h2>
+${renderBlocksHtml(text)}
+<div class="prompt">
+${figure === null ? '' : renderFigureHtml(figure, `data:image/svg+xml;base64,${toBase64(toSvg(figure))}`)}
+<div>
+<p class="ask">${renderInlineHtml(ask)}</p>
+<ul class="options">
+${options.map((option, i) => `<li>${optionLabel(i)} <span>${renderInlineHtml(option.text)}</span></li>`).join('\n')}
+</ul>
+<p class="blanks">Reason: <span></span></p>
+<p class="blanks"><span></span></p>
+</div>
 </div>
 </div>
 `;

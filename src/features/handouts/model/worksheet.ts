@@ -1,77 +1,91 @@
 // The content of a lesson's worksheet, which worksheet-html.ts and worksheet-document.ts render.
+//
+// A step's title and text usually state the answer to the previous question, and the introduction summarizes the answers. A worksheet
+// therefore prints none of them, except for the text that the lesson player shows before the first question.
 import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
-import type { Lesson, LessonStop } from '../../lessons/model/lesson.ts';
+import type { Lesson, LessonQuestion, LessonStop } from '../../lessons/model/lesson.ts';
 import { optionDisplayOrder } from '../../lessons/model/option-order.ts';
-import { drawLessonFigure, type LessonFrameSource } from './stop-frames.ts';
+import { drawQuestionFigure } from './question-figure.ts';
+import type { LessonFrameSource } from './step-frames.ts';
 
 export interface WorksheetOptions {
-  /** Puts one exercise on each page instead of two. */
   readonly onePerPage: boolean;
   readonly frames: LessonFrameSource;
 }
 
-export interface WorksheetExercise {
-  /** The steps since the previous exercise. The last step has the question or task. */
-  readonly stops: readonly LessonStop[];
-  readonly figure: VectorImage;
-  /** `ask` and `options` are inline Markdown. */
-  readonly question: { readonly number: number; readonly ask: string; readonly options: readonly string[] } | null;
-  readonly task: string | null;
+export interface WorksheetQuestion {
+  /** Counts the printed questions from 1. */
+  readonly number: number;
+  readonly step: LessonStop;
+  /** Markdown blocks that describe the situation. */
+  readonly text: readonly string[];
+  /** Inline Markdown. */
+  readonly ask: string;
+  /** In print order. */
+  readonly options: LessonQuestion['options'];
+  /** False if the question has lost its step's text and has no replacement. Its figure may also show an earlier answer. */
+  readonly isPrepared: boolean;
 }
 
-/** A wider figure leaves too little room for the question beside it. */
-export const MAX_SIDE_FIGURE_WIDTH = 295;
+export interface IllustratedQuestion extends WorksheetQuestion {
+  readonly figure: VectorImage | null;
+}
+
+const MAX_LISTED_STEPS = 5;
+const NO_QUESTIONS = 'This lesson has no questions for a worksheet.';
 
 export const worksheetTitle = (lessons: readonly Lesson[]): string =>
   lessons.length === 1 ? `${lessons[0]!.title}: worksheet` : 'Synod: worksheets';
 
-export const WORKSHEET_INSTRUCTIONS = 'The questions follow one run. Answer them in the order of their numbers, and give your reasons.';
-
-export interface PlacedExercise extends WorksheetExercise {
-  readonly startsPage: boolean;
-  /** Tells the student where to continue, or is null if no directions are needed. */
-  readonly directions: string | null;
+export function listWorksheetQuestions(lesson: Lesson): WorksheetQuestion[] {
+  const firstIndex = lesson.stops.findIndex((step) => step.question !== null);
+  const openingText = lesson.stops.slice(0, firstIndex + 1).flatMap((step) => step.prose);
+  const questions = lesson.stops.flatMap((step, index) => {
+    const { question, worksheet } = step;
+    if (question === null || worksheet?.mode === 'omit') return [];
+    const details = worksheet?.details ?? [];
+    const defaultText = index === firstIndex ? openingText : details;
+    const text = worksheet?.text === undefined ? defaultText : [worksheet.text, ...details];
+    const options = optionDisplayOrder(lesson, index).map((i) => question.options[i]!);
+    const isPrepared = index === firstIndex || worksheet !== undefined;
+    return [{ step, text, ask: question.ask, options, isPrepared }];
+  });
+  return questions.map((question, i) => ({ ...question, number: i + 1 }));
 }
 
-/**
- * Returns the exercises in print order. An exercise's text describes the outcome of the previous exercise, so the two never share a page:
- * the first half of the lesson runs along the top of the pages, and the second half along the bottom.
- */
-export function placeExercises(
-  exercises: readonly WorksheetExercise[],
-  { onePerPage }: Pick<WorksheetOptions, 'onePerPage'>,
-): PlacedExercise[] {
-  const pages = onePerPage || exercises.length <= 2 ? exercises.length : Math.ceil(exercises.length / 2);
-  const place = (exercise: WorksheetExercise, index: number): PlacedExercise => {
-    const next = pages === exercises.length ? undefined : exercises[index + 1];
-    const where = index + 1 === pages ? 'below the first section of this worksheet' : 'on a later page';
-    const directions = next === undefined ? null : `Continue with “${next.stops[0]!.title}” ${where}.`;
-    return { ...exercise, startsPage: index > 0 && index < pages, directions };
-  };
-  const placed = exercises.map(place);
-  return placed.slice(0, pages).flatMap((upper, page) => [upper, ...placed.slice(page + pages, page + pages + 1)]);
-}
-
-/**
- * Yields once for each step of the lesson: null if the step has no exercise. The steps after the last exercise are left out, because they
- * only give its answer.
- */
-export function* generateExercises(lesson: Lesson, frames: LessonFrameSource): Generator<WorksheetExercise | null> {
-  let [index, first, number] = [0, 0, 0];
+/** Returns the questions with their figures. Yields after each lesson step, because simulation can be slow. */
+export function* illustrateQuestions(lesson: Lesson, frames: LessonFrameSource): Generator<string, IllustratedQuestion[]> {
+  const questions = listWorksheetQuestions(lesson);
+  const illustrated: IllustratedQuestion[] = [];
+  let index = 0;
   for (const frame of frames(lesson)) {
-    const stop = lesson.stops[index++]!;
-    const { question, task } = stop;
-    if (question === null && task === null) {
-      yield null;
-      continue;
-    }
-    const options = optionDisplayOrder(lesson, index - 1).map((i) => question!.options[i]!.text);
-    yield {
-      stops: lesson.stops.slice(first, index),
-      figure: drawLessonFigure(lesson, stop, frame, 'log'),
-      question: question && { number: ++number, ask: question.ask, options },
-      task: task?.ask ?? null,
-    };
-    first = index;
+    const step = lesson.stops[index++]!;
+    const question = questions.find((each) => each.step === step);
+    if (question !== undefined) illustrated.push({ ...question, figure: drawQuestionFigure(lesson, question, frame, 'log') });
+    yield '';
   }
+  return illustrated;
+}
+
+export function worksheetInstructions(lesson: Lesson): string {
+  const questions = listWorksheetQuestions(lesson);
+  if (questions.length === 0) return NO_QUESTIONS;
+  const instructions = 'Mark one answer for each question, and give your reason.';
+  if (questions.every((question) => question.isPrepared)) return instructions;
+  return `${instructions} The figures follow the run, so cover the later questions until you reach them.`;
+}
+
+/** Returns a message for the teacher if the lesson's worksheet needs attention, and otherwise null. */
+export function findWorksheetWarning(lesson: Lesson): string | null {
+  const questions = listWorksheetQuestions(lesson);
+  if (questions.length === 0) return NO_QUESTIONS;
+  const titles = questions.filter((question) => !question.isPrepared).map(({ step }) => `“${step.title}”`);
+  if (titles.length === 0) return null;
+  const more = titles.length > MAX_LISTED_STEPS ? ` and ${titles.length - MAX_LISTED_STEPS} more` : '';
+  return [
+    'The worksheet leaves out the text of these steps, because it may answer an earlier question:',
+    `${titles.slice(0, MAX_LISTED_STEPS).join(', ')}${more}.`,
+    'If a question needs more than its figure, add “- Worksheet text: …” to its step.',
+    'If a figure shows an earlier answer, add “- Worksheet: no figure”.',
+  ].join(' ');
 }

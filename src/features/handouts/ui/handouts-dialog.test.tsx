@@ -53,3 +53,9 @@ it('explains why a lesson that does not run has no handout', async () => {
   saveHandout(ownLesson('leader n2'), 'HTML');
   expect((await screen.findByRole('alert', {}, { timeout: 60_000 })).textContent).toContain('does not reach all of its steps');
 });
+
+it('names the steps whose questions need a worksheet text', () => {
+  const lesson = ownLesson('leader n1');
+  saveHandout(`${lesson}\n## Later\n\n${lesson.slice(lesson.indexOf('### Question'))}`, 'HTML');
+  expect(screen.getByText(/leaves out the text of these steps/).textContent).toContain(': “Later”.');
+});

@@ -10,7 +10,7 @@ import { selectLessonEngine } from '../../lessons/state/lesson-engine.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { findUserLesson } from '../../lessons/state/user-lessons.ts';
 import type { HandoutFormat } from '../model/handouts.ts';
-import { generateLessonSnapshots } from '../model/stop-frames.ts';
+import { generateLessonFrames } from '../model/step-frames.ts';
 import { buildWorksheetDocument } from '../model/worksheet-document.ts';
 
 export interface HandoutRequest {
@@ -28,24 +28,24 @@ export interface HandoutFile {
 }
 
 /** `onProgress` receives the number of completed lesson steps. Rejects if `signal` aborts. */
-export async function makeHandout(request: HandoutRequest, onProgress: (stops: number) => void, signal: AbortSignal): Promise<HandoutFile> {
+export async function makeHandout(request: HandoutRequest, onProgress: (steps: number) => void, signal: AbortSignal): Promise<HandoutFile> {
   const { handout, format, paper, onePerPage } = request;
   const lessons = await Promise.all(request.lessons.map(prepareLesson));
-  const drive = async <Step, Value>(work: Generator<Step, Value>): Promise<{ readonly steps: Step[]; readonly value: Value }> => {
-    const steps: Step[] = [];
+  const runToEnd = async <Chunk, Value>(work: Generator<Chunk, Value>): Promise<{ readonly chunks: Chunk[]; readonly value: Value }> => {
+    const chunks: Chunk[] = [];
     for (;;) {
       const next = work.next();
-      if (next.done === true) return { steps, value: next.value };
-      onProgress(steps.push(next.value));
+      if (next.done === true) return { chunks, value: next.value };
+      onProgress(chunks.push(next.value));
       await new Promise((resolve) => setTimeout(resolve));
       signal.throwIfAborted();
     }
   };
   if (handout.id !== 'worksheet' || format === 'html') {
-    const { steps } = await drive(handout.make(lessons, { onePerPage }));
-    return { content: new Blob(steps, { type: `${handout.type};charset=utf-8` }), extension: handout.extension };
+    const { chunks } = await runToEnd(handout.make(lessons, { onePerPage }));
+    return { content: new Blob(chunks, { type: `${handout.mimeType};charset=utf-8` }), extension: handout.extension };
   }
-  const { value } = await drive(buildWorksheetDocument(lessons, { onePerPage, frames: generateLessonSnapshots }));
+  const { value } = await runToEnd(buildWorksheetDocument(lessons, { onePerPage, frames: generateLessonFrames }));
   const document = { ...value, paper };
   if (format === 'latex') return { content: new Blob([toLatex(document)], { type: 'application/x-tex' }), extension: 'tex' };
   return { content: await runJob('createDocumentPdf', document, { signal }), extension: 'pdf' };
@@ -63,18 +63,4 @@ async function prepareLesson(lesson: Lesson): Promise<Lesson> {
     if (!loadAndSetUpScenario(scenarioUpToLessonStop(prepared, stop)).ok)
       throw new Error('The lesson does not reach all of its steps. Open it in the lesson editor to see the error.');
   return prepared;
-}
-
-/** Prints HTML from a hidden iframe. The iframe stays until the next call, because some browsers read it while printing. */
-export function printPage(html: string): void {
-  document.getElementById('printed')?.remove();
-  const frame = document.createElement('iframe');
-  frame.id = 'printed';
-  frame.title = 'Handout to print';
-  frame.tabIndex = -1;
-  frame.setAttribute('aria-hidden', 'true');
-  frame.style.cssText = 'position:fixed;width:0;height:0;border:0';
-  frame.onload = () => frame.contentWindow?.print();
-  frame.srcdoc = html;
-  document.body.append(frame);
 }

@@ -225,7 +225,8 @@ class Classifier {
     const isTaskText = field === 'try' || field === 'done';
     // A list item such as “Try this: …” counts as a task field only if it is next to a goal field.
     if (isTaskText && !exact && !hasGoal) return null;
-    return { kind: 'field', line, field, text: isTaskText || field === 'look at' ? this.fragment(found.text) : literalValue(found.text) };
+    const isMarkdown = isTaskText || field === 'look at' || field === 'worksheet text';
+    return { kind: 'field', line, field, text: isMarkdown ? this.fragment(found.text) : literalValue(found.text) };
   }
 
   /** A misspelled lesson field or a misplaced answer option is valid Markdown, so it would go unnoticed without a warning. */

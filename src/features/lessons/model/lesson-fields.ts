@@ -1,8 +1,8 @@
 // Names and parsers for the fields of a lesson, which are list items such as `- Speed: 10 ms a second`.
 import { USER_CLIENT_ID } from '../../../base/units.ts';
 import { readMicros } from '../../../core/scenario/token-reader.ts';
-import { LESSON_PANELS, PANEL_BY_BOARD_VIEW, type LessonHighlight } from './lesson.ts';
 import { truncateText } from '../../../base/format.ts';
+import { LESSON_PANELS, PANEL_BY_BOARD_VIEW, WORKSHEET_MODES, type LessonHighlight } from './lesson.ts';
 
 const LESSON_FIELDS = {
   teaches: 'Teaches',
@@ -12,7 +12,16 @@ const LESSON_FIELDS = {
   ballots: 'Ballots',
   engine: 'Engine',
 } as const;
-const STOP_FIELDS = { 'look at': 'Look at', speed: 'Speed', try: 'Try', goal: 'Goal', done: 'Done' } as const;
+const STOP_FIELDS = {
+  'look at': 'Look at',
+  speed: 'Speed',
+  try: 'Try',
+  goal: 'Goal',
+  done: 'Done',
+  // `FIELD_PATTERN` tries the names in order, so the longer name comes first.
+  'worksheet text': 'Worksheet text',
+  worksheet: 'Worksheet',
+} as const;
 
 export type LessonField = keyof typeof LESSON_FIELDS | keyof typeof STOP_FIELDS;
 
@@ -32,6 +41,9 @@ export interface ParsedLessonField {
   readonly text: string;
 }
 
+/** The only values of these fields. An item with another value, such as “Worksheet: see page 3”, is ordinary text. */
+const FIELD_KEYWORDS: Readonly<Partial<Record<LessonField, readonly string[]>>> = { ballots: ['hidden'], worksheet: WORKSHEET_MODES };
+
 const FIELD_PATTERN = new RegExp(`^(${Object.keys(LESSON_FIELD_LABELS).join('|')})(\\s*:|\\s)\\s*`, 'i');
 
 /** Returns null if the list item is not a lesson field such as `Speed: 10 ms a second`. */
@@ -44,8 +56,7 @@ export function parseLessonField(item: string): ParsedLessonField | null {
   // The colon of a URL, as in “Look at [the paper](https://…)”, does not make the item a field.
   if (field === 'look at' && /^[^:]*:\/\//.test(item)) return null;
   const text = item.slice(match[0].length);
-  // Any other item that starts with “Ballots:” is ordinary text.
-  return field === 'ballots' && text.trim() !== 'hidden' ? null : { field, exact, text };
+  return FIELD_KEYWORDS[field]?.includes(text.trim()) === false ? null : { field, exact, text };
 }
 
 /** Shortens a text to one line, for quoting in an error or warning. */

@@ -61,6 +61,20 @@ export interface LessonStop {
   readonly look: readonly LessonHighlight[];
   readonly question: LessonQuestion | null;
   readonly task: LessonTask | null;
+  /** Absent if the step has no worksheet field and no text between its question and the options. */
+  readonly worksheet?: LessonWorksheetSettings;
+}
+
+/** The values of a step's `Worksheet` field. */
+export const WORKSHEET_MODES = ['no figure', 'omit'] as const;
+
+/** Controls how a step's question appears in handouts for students. */
+export interface LessonWorksheetSettings {
+  /** The `Worksheet text` field: Markdown that describes the question's situation without answering another question. */
+  readonly text?: string;
+  /** The blocks of the step's text that are between the question and its options. */
+  readonly details: readonly string[];
+  readonly mode?: (typeof WORKSHEET_MODES)[number];
 }
 
 export const LESSON_PANELS = [

@@ -121,6 +121,8 @@ it.each([
   ['<details>a</details>', 9, /HTML is shown as text/],
   ['- Sped: 5 ms a second', 9, /fields allowed here/],
   ['- Engine: 4', 9, /fields allowed here/],
+  ['- Worksheet: omit', 9, /step has no question/],
+  ['- Worksheet: no picture\n- Speed: 5 ms a second', 9, /fields allowed here/],
   ['Text\n---', 9, /subheading/],
   ['```\ncrash n1\n```', 9, /runs as a scenario/],
   ['```\nif b > promised\n```', 9, /shown as text/],
@@ -129,6 +131,9 @@ it.each([
 ])('warns about %j', (body, line, says) => {
   expect(parseLesson(START + body)).toMatchObject({ mistakes: [], warnings: [{ line, says: expect.stringMatching(says) }] });
 });
+
+it('reads an item that starts with “Worksheet:” as text unless it has one of the field’s values', () =>
+  expect(proseOf('- Worksheet: see page 3')).toContain('Worksheet: see page 3'));
 
 describe('the header', () => {
   it('can be front matter', () => {

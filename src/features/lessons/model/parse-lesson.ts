@@ -15,7 +15,14 @@ import {
   findLessonGoalWarnings,
   findLinesWithoutEffect,
 } from './lesson-scenarios.ts';
-import type { Lesson, LessonStop, LessonHighlight, LessonAnswerOption, LessonQuestion } from './lesson.ts';
+import {
+  WORKSHEET_MODES,
+  type Lesson,
+  type LessonStop,
+  type LessonHighlight,
+  type LessonAnswerOption,
+  type LessonQuestion,
+} from './lesson.ts';
 import { blocksToPlainText } from '../../../core/markdown/markup.ts';
 import { lastLessonStopPerRun } from './stop-scenario.ts';
 
@@ -60,6 +67,8 @@ interface SectionDraft {
   readonly title: string;
   readonly id: string;
   readonly prose: string[];
+  /** The blocks of `prose` that are between the question and its options. */
+  readonly questionDetails: string[];
   readonly look: LessonHighlight[];
   readonly fields: Map<LessonField, SourceLine>;
   readonly scenario: SourceLine[];
@@ -128,6 +137,7 @@ class LessonParser {
       return this.takeAnswer(block, this.questionDraft);
     if (kind === 'example') this.part.exampleLine ??= line;
     this.part.prose.push(text);
+    if (this.questionDraft !== null) this.part.questionDetails.push(text);
   }
 
   private takeScenario({ line, text }: SourceLine): void {
@@ -140,7 +150,17 @@ class LessonParser {
   private takeHeading({ line, text }: SourceLine, kind: 'title' | 'stop', id: string): void {
     this.questionDraft = null;
     if (text === '') return this.reportError(line, 'This heading is empty. Add a title.');
-    const part: SectionDraft = { line, title: text, id, prose: [], look: [], fields: new Map(), scenario: [], questionDraft: null };
+    const part: SectionDraft = {
+      line,
+      title: text,
+      id,
+      prose: [],
+      questionDetails: [],
+      look: [],
+      fields: new Map(),
+      scenario: [],
+      questionDraft: null,
+    };
     this.part = part;
     if (kind === 'title') {
       if (this.head !== null)
@@ -246,7 +266,18 @@ class LessonParser {
       look: part.look,
       question: part.questionDraft === null ? null : this.question(part.questionDraft),
       task: this.task(part),
+      ...this.worksheet(part),
     };
+  }
+
+  private worksheet({ fields, questionDetails, questionDraft }: SectionDraft): Pick<LessonStop, 'worksheet'> {
+    const [textField, modeField] = [fields.get('worksheet text'), fields.get('worksheet')];
+    const field = textField ?? modeField;
+    if (field !== undefined && questionDraft === null)
+      this.diagnostics.warn(field.line, 'This field has no effect, because the step has no question.');
+    if (field === undefined && questionDetails.length === 0) return {};
+    const mode = WORKSHEET_MODES.find((name) => name === modeField?.text.trim());
+    return { worksheet: { details: questionDetails, ...(textField && { text: textField.text }), ...(mode && { mode }) } };
   }
 
   private pace({ fields }: SectionDraft): number | null {

@@ -36,11 +36,13 @@ const heading = (marks: string, { title, id }: { readonly title: string; readonl
 const printPace = (pace: number): string => `${printMicros(Math.round(pace * 1_000_000)).replace(/(?<=\d)(?=[a-z])/, ' ')} a second`;
 
 function writeStop(stop: LessonStop, scenario: string): string {
-  const { pace, prose, look, task, question } = stop;
+  const { pace, prose, look, task, question, worksheet } = stop;
   const items = [
     ...(pace === undefined ? [] : [`- Speed: ${printPace(pace)}`]),
     ...look.map((l) => `- ${printLook(l)}`),
     ...(task === null ? [] : [`- Try: ${task.ask}`, `- Goal: ${task.goal}`, `- Done: ${task.done}`]),
+    ...(worksheet?.text === undefined ? [] : [`- Worksheet text: ${worksheet.text}`]),
+    ...(worksheet?.mode === undefined ? [] : [`- Worksheet: ${worksheet.mode}`]),
   ];
   return [
     heading('##', stop),

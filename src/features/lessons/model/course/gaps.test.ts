@@ -133,7 +133,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     }) => findChosenByQuorum(w, 6) === null && [2, 3, 4].every((n) => promised(w, n) === '2.n3'),
     'n3 also crashes, after its Accepts reach only n4.': 'reasoning',
     'n5 starts an election with 3.n5 and gets promises from n2 and n4.': 'reasoning',
-    'In slot 6, n5 has voted for f=6 and n4 for the no-op.': ({ world: w }) => nodeVoteText(w, 5, 6) === '1.n1 f=6',
+    'In slot 6, n5 has voted in 1.n1 for f=6, and n4 in 2.n3 for n3’s entry.': ({ world: w }) => nodeVoteText(w, 5, 6) === '1.n1 f=6',
     'What must n5 propose there?': 'reasoning',
   },
   highest: {

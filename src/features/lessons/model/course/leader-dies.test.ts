@@ -151,7 +151,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'In slot 4, n3 has counted only two votes so far.': ({ world: w }) =>
       !nodeKnowsSlotChosen(w, 3, 4) && countVotesReceived(w, 3, 4) === 2,
     'Its log therefore has a gap at slot 4.': ({ world: w }) => jsonEqual(appliedIndexes(w, 3), [3]),
-    'When may n3 apply the no-op in slot 5?': 'reasoning',
+    'When may n3 apply the entry in slot 5?': 'reasoning',
   },
   applied: {
     'n3 has applied slots 4 to 6 in order: x=4, a no-op and z=6.': ({ world: w }) =>
@@ -199,7 +199,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         [4, 5, 6, 7].map((s) => chosenEntryText(w, 1, s)),
         ['x=4', '∅', 'z=6', 'y=5'],
       ),
-    'Suppose n3 had ignored the reported votes and proposed new commands in slots 4, 5 and 6.': 'reasoning',
+    'Suppose n3 had ignored the old votes and proposed new commands in slots 4, 5 and 6.': 'reasoning',
   },
 };
 

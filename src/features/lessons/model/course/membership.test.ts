@@ -54,7 +54,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'Once n4 has caught up, n1 stops proposing new commands, waits until all open slots are chosen, and proposes the new configuration.':
       'reasoning',
     'You send f=6 now.': 'reasoning',
-    'It will be proposed but not yet chosen when n4 catches up.': 'reasoning',
+    'It will be proposed but not yet chosen when the change begins.': 'reasoning',
   },
   draining: {
     'n4 has told n1 that it has applied slot 3.': ({ world: w }) => w.node(1).node.leadership!.acks.get(4)?.appliedIndex === 3,
@@ -130,7 +130,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'Its Phase 1 quorum of n2 and n3 does not overlap with n4 and n5, the quorum that chose b=3.': ({ world: w }) =>
       [4, 5].every((n) => nodeVoteText(w, n, 3) === '1.n1 b=3') && [2, 3].every((n) => !syncedVoteTexts(w, n, 3).includes('1.n1 b=3')),
     'So no promise told n2 about that entry.': ({ world: w }) => nodeVoteText(w, 3, 3) === '',
-    'What should n2 have done before proposing in slot 3?': 'reasoning',
+    'With every rule enabled, what must n2 do before it may propose in slot 3?': 'reasoning',
   },
   rule: {
     'After n2 applied slot 1, it also asked the new members n4 and n5 for promises.': (at) =>

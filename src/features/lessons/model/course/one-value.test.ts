@@ -55,7 +55,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       hasEventText(at, /^n1 now knows that t=2 is chosen in slot 1, because n2’s vote completes a quorum of 2 in ballot 1\.n1/),
     'n2 and n3 do not know yet.': ({ world: w }) => !nodeKnowsSlotChosen(w, 2, 1) && !nodeKnowsSlotChosen(w, 3, 1),
     'n1 would tell them next, but it is about to crash.': 'reasoning',
-    'n1 crashes before it can tell the others.': ({ world: w }) => jsonEqual(listInFlightMessages(w, 'Heartbeat'), []),
+    'Suppose n1 counts both votes and crashes before it tells the others.': ({ world: w }) =>
+      jsonEqual(listInFlightMessages(w, 'Heartbeat'), []),
     'What is the status of t=2?': 'reasoning',
   },
   other: {
@@ -73,9 +74,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       chosenEntryText(at.world, 3, 1) === 't=2' &&
       nodeVoteText(at.world, 2, 1) === '2.n3 t=2',
     'n3 proposes t=3 in slot 2 instead.': ({ world: w }) => nodeVoteText(w, 3, 2) === '2.n3 t=3',
-    'n3 saw only one vote for t=2, so it could not tell whether that value was chosen.': (at) =>
-      hasEventText(at, /the highest reported ballot \(1\.n1, from n2\)\./),
-    'Why did it have to propose t=2 anyway?': 'reasoning',
+    'n3 saw only one vote for t=2, from n2.': (at) => hasEventText(at, /the highest reported ballot \(1\.n1, from n2\)\./),
   },
 };
 

@@ -80,13 +80,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       everyNode(w, (n) => chosenEntryText(w, n, 1) === 'y=1'),
     'Its old vote for x=7 no longer matters.': ({ world: w }) => nodeVoteText(w, 1, 1) === '2.n2 y=1',
     'If n1’s promise had been part of n2’s quorum, n2 would have had to propose x=7.': 'reasoning',
-    'Now the same failure is replayed with the rule enabled, so n1 is partitioned and has proposed x=7.': 'reasoning',
+    'Now the same failure is replayed with the correct protocol, so n1 is partitioned and has proposed x=7.': 'reasoning',
     'What will n1 tell you?': 'reasoning',
   },
   right: {
     'n1 has proposed x=7 in slot 1.': ({ world: w, runner }) =>
       nodeVoteText(w, 1, 1) === '1.n1 x=7' && isN1Isolated(w) && jsonEqual(runner.header.config.switches, []),
-    'n1 crashes as before, and you never get a reply.': ({ world: w }) =>
+    'Suppose n1 crashes before you get any reply.': ({ world: w }) =>
       jsonEqual(syncedVoteTexts(w, 1, 1), ['1.n1 x=7']) &&
       jsonEqual(
         w.sessions.map((s) => [s.state, s.acknowledged]),
@@ -103,8 +103,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       ),
     'You resend the request to n2 with the same ID, you#1, which stands for your session and sequence number 1.': (at) =>
       at.eventTexts.at(-1) === 'You time out without knowing whether x=7 took effect. The request (you#1) is retried at n2.',
-    'Meanwhile n1 restarts, with its vote for x=7 from your first attempt.': ({ world: w }) =>
-      jsonEqual(syncedVoteTexts(w, 1, 1), ['1.n1 x=7']),
+    'Meanwhile n1 restarts with its old vote for x=7.': ({ world: w }) => jsonEqual(syncedVoteTexts(w, 1, 1), ['1.n1 x=7']),
     'How many times will x=7 take effect?': 'reasoning',
   },
   done: {

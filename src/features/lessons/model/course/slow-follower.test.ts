@@ -104,8 +104,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         (n) =>
           floor(w, n) === 100 && nodeKnowsSlotChosen(w, n, 101) && syncedVoteTexts(w, n, 101).length > 0 && durableCheckpoint(w, n) === 150,
       ),
-    'n5 restarts now.': 'reasoning',
-    'n1 will send it 55 entries of 64 bytes each instead of a checkpoint of 1,002 bytes.': ({ world: w }) =>
+    'Suppose n5 restarts now, and n1 sends it 55 entries of 64 bytes each instead of a checkpoint of 1,002 bytes.': ({ world: w }) =>
       w.node(1).node.checkpoint!.bytes === 1002 && w.node(1).node.leadership!.nextSlot === 155,
   },
   entries: {

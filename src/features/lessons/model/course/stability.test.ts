@@ -122,7 +122,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       nodeKnowsSlotChosen(at.world, 1, 2) &&
       jsonEqual([countSent(at, 'Prepare'), countSent(at, 'Accept')], [4, 8]) &&
       at.world.now - timeOf(at, /^n1 proposes x=2/) === 21_000,
-    'Next, the first cluster runs again with the 38 ms timeout and a 150 ms lease.': 'reasoning',
+    'Next, a new cluster starts with the 38 ms timeout and a 150 ms lease.': 'reasoning',
     'What will happen during 60 commands?': 'reasoning',
   },
   lease: {

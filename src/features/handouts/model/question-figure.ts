@@ -1,0 +1,47 @@
+// Draws the figure of a lesson question for students.
+import type { BoardView } from '../../../core/history/run-annotations.ts';
+import { defaultFigureSlots } from '../../../core/print/log-figure.ts';
+import { drawRunFigure, hasFigureData } from '../../../core/print/run-figure.ts';
+import { boardLogOf } from '../../../core/view/board/draw-log.ts';
+import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import type { Lesson, LessonStop } from '../../lessons/model/lesson.ts';
+
+/** The number of slots in a figure, unless the step highlights more. */
+export const FIGURE_SLOTS = 4;
+
+const GLOBAL_VIEW_REFERENCE = /\b(chosen|committed)\W{0,3}row\b|global view/i;
+
+export const highlightedSlots = ({ look }: LessonStop): number[] => look.flatMap(({ slots = [] }) => slots);
+export const highlightedView = ({ look }: LessonStop): BoardView | undefined => look[0]?.view;
+
+interface PrintedQuestion {
+  readonly step: LessonStop;
+  /** The Markdown blocks that are printed with the question. */
+  readonly text: readonly string[];
+  readonly ask: string;
+}
+
+/**
+ * Returns null if the step asks for no figure. The figure has no caption, and has the global view only if the printed text refers to it,
+ * because both may give the answer. `defaultView` applies if the step names no view.
+ */
+export function drawQuestionFigure(
+  lesson: Lesson,
+  { step, text, ask }: PrintedQuestion,
+  frame: Frame,
+  defaultView: BoardView,
+): VectorImage | null {
+  if (step.worksheet?.mode === 'no figure') return null;
+  const namedView = highlightedView(step);
+  const log = boardLogOf({ frame });
+  const fallbackView = log.last === 0 ? 'cluster' : defaultView;
+  const focus = highlightedSlots(step);
+  const count = focus.length === 0 ? FIGURE_SLOTS : Math.max(FIGURE_SLOTS, Math.max(...focus) - Math.min(...focus) + 1);
+  return drawRunFigure(frame, {
+    view: namedView !== undefined && hasFigureData(frame, namedView) ? namedView : fallbackView,
+    answers: [...text, ask].some((block) => GLOBAL_VIEW_REFERENCE.test(block)) ? 'all' : 'known',
+    slots: defaultFigureSlots(log, focus, count),
+    hidesBallots: lesson.hidesBallots === true,
+  });
+}
