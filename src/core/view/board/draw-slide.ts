@@ -5,9 +5,10 @@ import type { Frame } from '../frame.ts';
 import { answerOptionLetter } from '../labels.ts';
 import { THEME_COLORS, type ImageTheme } from '../drawing/image-themes.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
-import { estimateTextWidth, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';
-import { makeGroupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapesWithHeight } from '../drawing/shapes.ts';
+import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';
+import { makeGroupShape, lineShape, rectShape, textShape, type ImageShape } from '../drawing/shapes.ts';
 import { describeBoard, drawBoard } from './draw-board.ts';
+import { drawQuestionPanel } from './draw-question.ts';
 import { withoutAnswers } from './without-answers.ts';
 import type { VectorImage } from '../drawing/to-svg.ts';
 
@@ -36,9 +37,8 @@ export const isQuestionSlide = ({ question, revealed }: LectureSlideContent): bo
 
 /** Smallest text size as a fraction of the width: 24 px at a width of 1920 px. */
 const MIN_TEXT_FRACTION = 1 / 80;
-const QUESTION_WIDTH_FRACTION = 0.36;
 /** The footer's height, as a multiple of the smallest text size. */
-const FOOTER_HEIGHT = 1.2;
+const FOOTER_HEIGHT = 0.8;
 
 export function drawLectureSlide(
   frame: Frame,
@@ -50,11 +50,12 @@ export function drawLectureSlide(
   const { reason = '', question, revealed } = shown;
   const sentence = isQuestionSlide(shown) && isGeneratedCaption(shown.sentence, frame) ? 'Question' : shown.sentence;
   const headerHeight = size * (reason === '' ? 5.2 : 7.6);
-  const side = question === null ? 0 : width * QUESTION_WIDTH_FRACTION;
   const margin = size * 1.2;
   const complete = { frame, step: frame.board?.step ?? null, t, progress, colors: c };
   const scene = isQuestionSlide(shown) ? withoutAnswers(complete) : complete;
   const bodyHeight = height - headerHeight - (footer === undefined ? 0 : size * FOOTER_HEIGHT);
+  const panel = question && drawQuestionPanel(question, revealed, { width, height: bodyHeight, text: size }, c);
+  const side = panel?.width ?? 0;
   const board = drawBoard(scene, view, { width: width - side - 2 * margin, height: bodyHeight - 2 * margin, text: size * 1.15 });
   const shapes: ImageShape[] = [
     rectShape(0, 0, width, height, 0, { fill: c.surface }),
@@ -62,11 +63,8 @@ export function drawLectureSlide(
     lineShape(0, headerHeight, width, headerHeight, { stroke: c.line, width: 1.25 }),
     makeGroupShape(margin, headerHeight + margin, board.shapes),
   ];
-  if (question !== null)
-    shapes.push(
-      rectShape(width - side, headerHeight, side, height - headerHeight, 0, { fill: c.sunken }),
-      makeGroupShape(width - side, headerHeight, drawQuestion({ ...question, revealed }, side, bodyHeight, size, c)),
-    );
+  if (panel !== null)
+    shapes.push(makeGroupShape(width - side, headerHeight, [rectShape(0, 0, side, height - headerHeight, 0, { fill: c.sunken }), ...panel.shapes]));
   if (footer !== undefined) shapes.push(...drawFooter(footer, width, height, size, c));
   const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerOptionLetter(i)}: ${a.text}`)];
   const answer = question === null || !revealed ? [] : [...question.answers.filter((a) => a.right).map((a) => a.text), question.why];
@@ -95,7 +93,7 @@ function drawFooter(
   c: ThemeColors,
 ): ImageShape[] {
   const [margin, baseline] = [size * 1.2, height - size * 0.8];
-  const room = width * (1 - QUESTION_WIDTH_FRACTION) - 2 * margin;
+  const room = width - 2 * margin - size * 8;
   return [
     textShape(margin, baseline, truncateToWidth(title, size, room), size, c.ink3),
     textShape(width - margin, baseline, page, size, c.ink3, { anchor: 'end' }),
@@ -104,10 +102,9 @@ function drawFooter(
 
 function drawSentence(sentence: string, width: number, height: number, size: number, c: ThemeColors): ImageShape[] {
   const room = width - size * 2.4;
-  // Use the largest font size at which the text fits without truncation.
-  const [fontSize, lines] = [1.9, 1.5, 1.25]
-    .map((scale, i) => [size * scale, wrapToWidth(sentence, size * scale, room, i + 2)] as const)
-    .find(([, found], i) => i === 2 || !found.at(-1)?.endsWith('…'))!;
+  // The largest font size at which the text fits is used. More lines need a smaller size.
+  const layouts = [1.9, 1.6, 1.2].map((scale, i) => [size * scale, wrapToWidth(sentence, size * scale * BOLD_WIDTH_FACTOR, room, i + 1)] as const);
+  const [fontSize, lines] = layouts.find(([, wrapped]) => wrapped.at(-1)?.endsWith('…') !== true) ?? layouts.at(-1)!;
   const step = fontSize * 1.25;
   const top = (height - lines.length * step) / 2 + fontSize * 0.95;
   return lines.map((line, i) => textShape(size * 1.2, top + i * step, line, fontSize, c.ink, { weight: 600 }));
@@ -115,60 +112,9 @@ function drawSentence(sentence: string, width: number, height: number, size: num
 
 function drawExplanation(headline: string, reason: string, width: number, size: number, c: ThemeColors): ImageShape[] {
   const room = width - size * 2.4;
-  const fontSize = Math.max(size * 1.1, Math.min(size * 2.1, (size * room) / estimateTextWidth(headline, size)));
+  const fontSize = Math.max(size * 1.1, Math.min(size * 2.1, room / estimateTextWidth(headline, BOLD_WIDTH_FACTOR)));
   return [
-    textShape(size * 1.2, size * 2.9, truncateToWidth(headline, fontSize, room + 1), fontSize, c.ink, { weight: 700 }),
+    textShape(size * 1.2, size * 2.9, truncateToWidth(headline, fontSize * BOLD_WIDTH_FACTOR, room + 1), fontSize, c.ink, { weight: 700 }),
     ...wrapToWidth(reason, size * 1.25, room, 2).map((line, i) => textShape(size * 1.2, size * (5 + i * 1.6), line, size * 1.25, c.ink2)),
   ];
 }
-
-type QuestionContent = BookmarkQuestion & Pick<LectureSlideContent, 'revealed'>;
-
-/** Font sizes to try, largest first, as multiples of the smallest text size. */
-const FONT_SCALES = [1.7, 1.45, 1.25, 1.1, 1];
-
-function drawQuestion(content: QuestionContent, width: number, height: number, size: number, c: ThemeColors): ImageShape[] {
-  const drawn = FONT_SCALES.map((scale) => layoutQuestion(content, width, size * scale, c));
-  const best = drawn.find((d) => d.height <= height - size * 2) ?? drawn.at(-1)!;
-  return [makeGroupShape(0, Math.max(size, (height - best.height) / 2), best.shapes)];
-}
-
-const MAX_LINES = 8;
-
-function layoutQuestion({ ask, answers, why, revealed }: QuestionContent, width: number, size: number, c: ThemeColors): ShapesWithHeight {
-  const shapes: ImageShape[] = [];
-  const pad = size * 0.9;
-  const step = size * 1.28;
-  let y = 0;
-  for (const line of wrapToWidth(ask, size * 1.15, width - 2 * pad, MAX_LINES)) {
-    y += step * 1.15;
-    shapes.push(textShape(pad, y - size * 0.35, line, size * 1.15, c.ink, { weight: 700 }));
-  }
-  y += size * 0.7;
-  answers.forEach((answer, i) => {
-    const right = revealed && answer.right;
-    const lines = wrapToWidth(answer.text, size * (right ? 1.04 : 1), width - 2 * pad - size * 2.8, MAX_LINES);
-    const height = lines.length * step + size * 0.75;
-    const ink = revealed && !right ? c.ink3 : c.ink;
-    shapes.push(
-      rectShape(pad, y, width - 2 * pad, height, size * 0.4, { fill: c.surface, stroke: right ? c.ok : c.line, width: right ? 3 : 1.5 }),
-    );
-    const middle = y + size * 0.37 + step * 0.72;
-    shapes.push(
-      right
-        ? pathShape(checkPath(pad + size * 0.6, middle - size * 0.72, size * 0.8), { stroke: c.ok, width: size * 0.16, round: true })
-        : textShape(pad + size, middle, answerOptionLetter(i), size, revealed ? c.ink3 : c.ink2, { weight: 700, anchor: 'middle' }),
-    );
-    lines.forEach((line, k) => shapes.push(textShape(pad + size * 2, middle + k * step, line, size, ink, { weight: right ? 700 : 400 })));
-    y += height + size * 0.5;
-  });
-  if (revealed && why !== '')
-    for (const line of wrapToWidth(why, size * 0.95, width - 2 * pad, MAX_LINES)) {
-      y += step * 0.95;
-      shapes.push(textShape(pad, y, line, size * 0.95, c.ink));
-    }
-  return { shapes, height: y + size * 0.4 };
-}
-
-const checkPath = (x: number, y: number, w: number): string =>
-  `M${x.toFixed(1)} ${(y + w * 0.5).toFixed(1)}L${(x + w * 0.36).toFixed(1)} ${(y + w * 0.86).toFixed(1)}L${(x + w).toFixed(1)} ${(y + w * 0.14).toFixed(1)}`;
