@@ -6,19 +6,15 @@ import { create as openFont } from 'fontkit';
 import type { PrintDocument } from '../core/print/document.ts';
 import type { VectorImage } from '../core/view/drawing/to-svg.ts';
 import { writeDocumentPdf } from '../runtime/pdf/document-pdf.ts';
-import { PdfFile } from '../runtime/pdf/pdf-file.ts';
+import { writeImagesPdf } from '../runtime/pdf/pdf-file.ts';
 import type { PdfFonts, SystemFont } from '../runtime/pdf/pdf-fonts.ts';
 import { PACKAGE_ROOT } from './package-root.ts';
 
 export const createDocumentPdf = async (document: PrintDocument): Promise<Uint8Array> =>
   new Uint8Array(await (await writeDocumentPdf(document, loadFonts())).arrayBuffer());
 
-/** Writes one page for each image. */
-export async function createImagesPdf(title: string, images: Iterable<VectorImage>): Promise<Uint8Array> {
-  const file = new PdfFile(title, loadFonts());
-  for (const image of images) file.addImagePage(image);
-  return new Uint8Array(await (await file.finish()).arrayBuffer());
-}
+export const createImagesPdf = async (title: string, images: Iterable<VectorImage>): Promise<Uint8Array> =>
+  new Uint8Array(await (await writeImagesPdf(title, images, loadFonts())).arrayBuffer());
 
 function loadFonts(): PdfFonts {
   let failures = 0;

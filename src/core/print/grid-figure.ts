@@ -45,7 +45,7 @@ interface GridLayout {
   /** The left edge of each label column. */
   readonly labelXs: readonly number[];
   readonly cellHeight: number;
-  /** The rows are repeated for each band. */
+  /** The columns, divided into bands that fit the width. Each band repeats all rows. */
   readonly bands: readonly (readonly Column[])[];
 }
 
@@ -77,14 +77,14 @@ function layOutGrid({ labelHeadings, firstSlot, rows }: LogGrid, size: number): 
     return Math.max(2 * size, textWidth + size * 0.7);
   });
   const cells = widths.flatMap((_, offset) => cellsAt(offset));
-  const lines = cells.reduce((most, cell) => Math.max(most, linesOf(cell, size).length), 1);
+  const lines = cells.reduce((most, cell) => Math.max(most, wrapCellText(cell, size).length), 1);
   const hasSecondLine = cells.some((cell) => cell.detail !== '') || notes.some((note) => note !== '');
   const equal = splitIntoBands(Array<number>(slots).fill(widths.reduce((a, b) => Math.max(a, b))), left);
   const bands = equal.length === 1 ? equal : splitIntoBands(widths, left);
   return { size, labelXs: [...labelXs, left], cellHeight: lines * (size + 1) + (hasSecondLine ? 13 : 6), bands };
 }
 
-const linesOf = (cell: GridCell, size: number): string[] => wrapToWidth(cell.text, size, MAX_TEXT_WIDTH, MAX_CELL_LINES);
+const wrapCellText = (cell: GridCell, size: number): string[] => wrapToWidth(cell.text, size, MAX_TEXT_WIDTH, MAX_CELL_LINES);
 
 function splitIntoBands(widths: readonly number[], left: number): Column[][] {
   const bands: Column[][] = [];
@@ -155,7 +155,7 @@ function drawCells({ cells }: GridRow, columns: readonly Column[], { size, cellH
   const texts = columns.flatMap(({ offset, x, width }) => {
     const cell = cells[offset] ?? null;
     if (cell === null) return [];
-    const lines = linesOf(cell, size);
+    const lines = wrapCellText(cell, size);
     const top = (cellHeight - lines.length * (size + 1) - (cell.detail === '' ? 0 : 9)) / 2;
     const centered = (y: number, text: string, textSize: number): ImageShape =>
       textShape(x + width / 2, top + y, text, textSize, ink, { anchor: 'middle' });

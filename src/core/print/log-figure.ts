@@ -6,6 +6,7 @@ import { firstBoardSlot, focusOfStep } from '../view/board/board-frame.ts';
 import { isNodeDown, type BoardScene } from '../view/board/board-scene.ts';
 import { boardLogOf } from '../view/board/draw-log.ts';
 import type { LogCellViewModel, LogViewModel, NodeViewModel } from '../view/frame.ts';
+import { spellOutCell } from '../view/log-cells.ts';
 import type { FigurePart } from './figure-style.ts';
 import { drawLogGridFigure, type GridCell, type GridRow } from './grid-figure.ts';
 
@@ -20,7 +21,7 @@ interface LogFigureOptions {
   readonly slots?: { readonly first: Slot; readonly last: Slot };
 }
 
-/** The number of slots that fit side by side. */
+/** This many slots usually fit side by side. */
 const DEFAULT_SLOTS = 8;
 
 /** Returns the whole log if it is not much longer than `count`, and otherwise `count` slots around `focus` or the end of the log. */
@@ -44,9 +45,8 @@ export function drawLogFigure({ frame, step, hidesBallots = false }: BoardScene,
   const toCell = (cell: LogCellViewModel | undefined): GridCell | null => {
     if (cell === undefined || cell.state === 'empty' || cell.state === 'gap') return null;
     if (cell.state === 'folded') return { text: t.checkpointAbbreviation, detail: '', marked: false };
-    const text = cell.noop ? 'no-op' : cell.text.replace(/^(\S+)\?$/, 'read $1');
     const marked = answers !== 'none' && (cell.state === 'chosen' || cell.state === 'applied');
-    return { text, detail: hidesBallots ? '' : (cell.ballot?.text ?? ''), marked, dashed: cell.state === 'written' };
+    return { text: spellOutCell(cell), detail: hidesBallots ? '' : (cell.ballot?.text ?? ''), marked, dashed: cell.state === 'written' };
   };
   const takeover = step?.takeover;
   const toRow = (node: NodeViewModel): GridRow => {

@@ -45,7 +45,7 @@ function textCommand(text: TextShape, { x, y, scale, opacity }: PlacedShape, col
     `text=${color(text.fill)}`,
     ...(text.halo === undefined ? [] : [`fill=${color(text.halo)}`, 'inner sep=0.5pt']),
     ...opacityOption('text', opacity),
-    `font=\\fontsize{${size}}{${size}}${font}`,
+    `font=\\frenchspacing\\fontsize{${size}}{${size}}${font}`,
   ];
   return `\\node[${options.join(',')}] at ${point(x + text.x * scale, y + text.y * scale)} {${escapeLatex(text.text)}};`;
 }

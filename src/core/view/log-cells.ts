@@ -14,3 +14,6 @@ export const makeLogCell = (state: LogCellViewModel['state'], entry: Entry, ball
   noop: entry.type === 'noop',
   command: entryCommandName(entry),
 });
+
+/** Returns a cell's value in words where the compact text has a symbol: `no-op` for `∅`, and `read x` for `x?`. */
+export const spellOutCell = ({ noop, text }: LogCellViewModel): string => (noop ? 'no-op' : text.replace(/^(\S+)\?$/, 'read $1'));

@@ -4,17 +4,13 @@ import type { PrintDocument } from '../../core/print/document.ts';
 import type { VectorImage } from '../../core/view/drawing/to-svg.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { writeDocumentPdf } from './document-pdf.ts';
-import { PdfFile } from './pdf-file.ts';
+import { writeImagesPdf } from './pdf-file.ts';
 import type { PdfFonts, TextBitmap } from './pdf-fonts.ts';
 
 export const createDocumentPdf = async (document: PrintDocument): Promise<Blob> => writeDocumentPdf(document, await loadFonts());
 
-/** Writes one page for each image. */
-export async function createImagesPdf(title: string, images: Iterable<VectorImage>): Promise<Blob> {
-  const file = new PdfFile(title, await loadFonts());
-  for (const image of images) file.addImagePage(image);
-  return file.finish();
-}
+export const createImagesPdf = async (title: string, images: Iterable<VectorImage>): Promise<Blob> =>
+  writeImagesPdf(title, images, await loadFonts());
 
 async function loadFonts(): Promise<PdfFonts> {
   const [regular, bold, mono] = await Promise.all([

@@ -14,6 +14,16 @@ export interface PdfBitmap {
   readonly draw: (left: number, top: number, scale: number) => void;
 }
 
+/** Writes one page for each image, of exactly the image's size. */
+export function writeImagesPdf(title: string, images: Iterable<VectorImage>, fonts: PdfFonts): Promise<Blob> {
+  const file = new PdfFile(title, fonts);
+  for (const image of images) {
+    file.addPage(image.width, image.height);
+    file.drawImage(image, 0, 0, 1);
+  }
+  return file.finish();
+}
+
 export class PdfFile {
   readonly text: PdfTypesetter;
   readonly #pdf: SearchableDocument;
@@ -28,12 +38,6 @@ export class PdfFile {
   /** The size is in points. */
   addPage(width: number, height: number): void {
     this.#pdf.addPage({ size: [width, height], margin: 0 });
-  }
-
-  /** Adds a page of exactly the image's size. */
-  addImagePage(image: VectorImage): void {
-    this.addPage(image.width, image.height);
-    this.drawImage(image, 0, 0, 1);
   }
 
   drawImage({ shapes }: Pick<VectorImage, 'shapes'>, left: number, top: number, imageScale: number): void {

@@ -23,7 +23,7 @@ export interface BoardScene {
   readonly hidesBallots?: boolean;
   /** Set by `withoutAnswers`. The log then has no global view, and the description is as brief as the drawing. */
   readonly hidesAnswers?: boolean;
-  /** A printed figure wraps long message labels instead of truncating them, and omits a label that would cover a card or another label. */
+  /** A printed figure wraps long message labels instead of truncating them, and omits a label that would cover a card, another label or its arrowhead. */
   readonly isPrinted?: boolean;
   /** Virtual time, which positions the messages in flight. */
   readonly t: Micros;

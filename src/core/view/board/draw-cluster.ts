@@ -65,8 +65,9 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea): BoardClust
       Math.max(...lines.map((text, row) => estimateTextWidth(text, layout.text * (row === 0 || scene.isPrinted === true ? 1.02 : 0.88)))) +
       layout.text * 0.9;
     const taken = [...cards.values(), ...labels.values()];
+    const arrowhead = { ...line[1], w: layout.text, h: layout.text };
     const box = rankLabelPositions(line, w, layout.text * (0.5 + 1.1 * lines.length), [...taken, ...otherArrows], area).find(
-      (position) => scene.isPrinted !== true || taken.every((other) => overlapArea(position, other) === 0),
+      (position) => scene.isPrinted !== true || [...taken, arrowhead].every((other) => overlapArea(position, other) === 0),
     );
     if (box === undefined) continue;
     labels.set(message.id, box);

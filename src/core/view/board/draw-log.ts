@@ -5,9 +5,9 @@ import type { Slot } from '../../../base/units.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { ballotColor, nodeColor } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, rectShape, textShape, type ImageShape } from '../drawing/shapes.ts';
-import { estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
+import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
 import type { LogCellViewModel, LogViewModel, NodeViewModel } from '../frame.ts';
-import { EMPTY_CELL } from '../log-cells.ts';
+import { EMPTY_CELL, spellOutCell } from '../log-cells.ts';
 import { firstBoardSlot, focusOfStep } from './board-frame.ts';
 import { isNodeDown, stepCaptionOf, type BoardArea, type BoardScene } from './board-scene.ts';
 
@@ -219,11 +219,11 @@ function drawCell(
   }
   const color = ballotColor(c, cell.ballot);
   const isKnown = cell.state === 'chosen' || cell.state === 'applied';
-  const value = cell.noop ? 'no-op' : cell.text.startsWith('{') ? 'members' : cell.text.replace(/^(\S+)\?$/, 'read $1');
+  const value = cell.text.startsWith('{') ? 'members' : spellOutCell(cell);
   const ballot = hidesBallots === true ? '' : (cell.ballot?.text ?? '');
   const pad = text * 0.4;
   const ballotSize = Math.min(text * 0.85, h * 0.55);
-  const room = w - 2 * pad - (ballot === '' ? 0 : estimateTextWidth(ballot, ballotSize) + pad * 0.4);
+  const room = (w - 2 * pad - (ballot === '' ? 0 : estimateTextWidth(ballot, ballotSize) + pad * 0.4)) / BOLD_WIDTH_FACTOR;
   const largest = Math.min(text * 1.3, h * 0.7);
   const size = Math.max(largest * 0.62, Math.min(largest, (largest * room) / estimateTextWidth(value, largest)));
   return at([

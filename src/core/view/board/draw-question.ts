@@ -35,13 +35,20 @@ export function drawQuestionPanel(
   { width, height, text }: SlideBody,
   colors: ThemeColors,
 ): { readonly width: number; readonly shapes: readonly ImageShape[] } {
-  const draw = ([share, scale]: (typeof LAYOUTS)[number]): ShapesWithHeight => drawQuestion(question, revealed, width * share, text * scale, colors);
+  const draw = ([share, scale]: (typeof LAYOUTS)[number]): ShapesWithHeight =>
+    drawQuestion(question, revealed, width * share, text * scale, colors);
   const layout = LAYOUTS.find((candidate) => draw(candidate).height <= height - text * 2) ?? LAYOUTS.at(-1)!;
   const panel = draw(layout);
   return { width: width * layout[0], shapes: [makeGroupShape(0, (height - panel.height) / 2, panel.shapes)] };
 }
 
-function drawQuestion({ ask, answers, why }: BookmarkQuestion, revealed: boolean, width: number, size: number, c: ThemeColors): ShapesWithHeight {
+function drawQuestion(
+  { ask, answers, why }: BookmarkQuestion,
+  revealed: boolean,
+  width: number,
+  size: number,
+  c: ThemeColors,
+): ShapesWithHeight {
   const shapes: ImageShape[] = [];
   const pad = size * 0.9;
   const room = width - 2 * pad;

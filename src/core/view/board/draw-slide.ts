@@ -64,7 +64,9 @@ export function drawLectureSlide(
     makeGroupShape(margin, headerHeight + margin, board.shapes),
   ];
   if (panel !== null)
-    shapes.push(makeGroupShape(width - side, headerHeight, [rectShape(0, 0, side, height - headerHeight, 0, { fill: c.sunken }), ...panel.shapes]));
+    shapes.push(
+      makeGroupShape(width - side, headerHeight, [rectShape(0, 0, side, height - headerHeight, 0, { fill: c.sunken }), ...panel.shapes]),
+    );
   if (footer !== undefined) shapes.push(...drawFooter(footer, width, height, size, c));
   const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerOptionLetter(i)}: ${a.text}`)];
   const answer = question === null || !revealed ? [] : [...question.answers.filter((a) => a.right).map((a) => a.text), question.why];
@@ -103,7 +105,9 @@ function drawFooter(
 function drawSentence(sentence: string, width: number, height: number, size: number, c: ThemeColors): ImageShape[] {
   const room = width - size * 2.4;
   // The largest font size at which the text fits is used. More lines need a smaller size.
-  const layouts = [1.9, 1.6, 1.2].map((scale, i) => [size * scale, wrapToWidth(sentence, size * scale * BOLD_WIDTH_FACTOR, room, i + 1)] as const);
+  const layouts = [1.9, 1.6, 1.2].map(
+    (scale, i) => [size * scale, wrapToWidth(sentence, size * scale * BOLD_WIDTH_FACTOR, room, i + 1)] as const,
+  );
   const [fontSize, lines] = layouts.find(([, wrapped]) => wrapped.at(-1)?.endsWith('…') !== true) ?? layouts.at(-1)!;
   const step = fontSize * 1.25;
   const top = (height - lines.length * step) / 2 + fontSize * 0.95;

@@ -20,7 +20,7 @@ export function toSvg({ width, height, title, description, shapes }: VectorImage
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-labelledby="title says" font-family="${escapeXml(IMAGE_FONT_FAMILY)}">`,
     `<title id="title">${escapeXml(title)}</title>`,
     `<desc id="says">${escapeXml(description)}</desc>`,
-    ...shapes.filter(isVisible).map(print),
+    ...shapes.filter(isVisible).map(printShape),
     '</svg>\n',
   ].join('\n');
 }
@@ -28,7 +28,7 @@ export function toSvg({ width, height, title, description, shapes }: VectorImage
 // A rectangle without fill or stroke serves only as a click target or selection outline on the web page.
 const isVisible = (shape: ImageShape): boolean => shape.kind !== 'rect' || shape.fill !== undefined || shape.stroke !== undefined;
 
-function print(shape: ImageShape): string {
+function printShape(shape: ImageShape): string {
   if (shape.kind === 'path' || shape.kind === 'rect') return printPath(shape);
   return shape.kind === 'text' ? printText(shape) : printGroup(shape);
 }
@@ -41,7 +41,7 @@ function printGroup({ x, y, scale = 1, clip, opacity, description, shapes }: Gro
   const transform = transforms.filter((m) => m !== '').join(' ');
   const place = transform === '' ? '' : ` transform="${transform}"`;
   const title = description === undefined ? '' : `<title>${escapeXml(description)}</title>\n`;
-  return `<g${place}${opacityAttribute('opacity', opacity)}>\n${title}${clipped(shapes.filter(isVisible).map(print).join('\n'), clip)}\n</g>`;
+  return `<g${place}${opacityAttribute('opacity', opacity)}>\n${title}${clipped(shapes.filter(isVisible).map(printShape).join('\n'), clip)}\n</g>`;
 }
 
 // Clips with a nested `<svg>`, which unlike `<clipPath>` needs no ID.

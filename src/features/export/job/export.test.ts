@@ -131,8 +131,9 @@ describe('GIF palette', () => {
       const palette = buildGifPalette(theme);
       expect(palette.length).toBe(256);
       const has = new Set(palette.slice(0, 255).map((c) => c.join()));
-      const { surface, ink, nodes } = THEME_COLORS[theme];
-      for (const hex of [surface, ink, ...nodes]) expect(has).toContain([1, 3, 5].map((i) => parseInt(hex.slice(i, i + 2), 16)).join());
+      const { surface, ink, highlight, nodes } = THEME_COLORS[theme];
+      for (const hex of [surface, ink, highlight, ...nodes])
+        expect(has).toContain([1, 3, 5].map((i) => parseInt(hex.slice(i, i + 2), 16)).join());
     }
   });
 });

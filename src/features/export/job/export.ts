@@ -9,7 +9,8 @@ import { traceToLessonText } from './lesson.ts';
 import { exportImageFile } from './image-job.ts';
 import { exportMessagePictures } from './message-pictures-job.ts';
 import { exportTextFile } from './text-job.ts';
-import { exportLectureSlides, exportLectureVideo } from './lecture-job.ts';
+import { exportLectureVideo } from './lecture-video-job.ts';
+import { exportLectureSlides } from './slides-job.ts';
 
 const scope = self as unknown as { readonly fonts?: FontFaceSet };
 

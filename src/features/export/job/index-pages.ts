@@ -1,4 +1,4 @@
-// Markdown and HTML index pages for a ZIP of slides. All user-written text is escaped.
+// Markdown and HTML index pages for a ZIP of pictures. All user-written text is escaped.
 import { formatTime, type EventNumber, type Micros } from '../../../base/units.ts';
 import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/image-themes.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';

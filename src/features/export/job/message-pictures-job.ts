@@ -1,4 +1,4 @@
-// Exports a ZIP with one numbered, captioned image per message in an event range, plus two index pages. Slides are counted first so that an
+// Exports a ZIP with one numbered, captioned image per message in an event range, plus two index pages. Pictures are counted first so that an
 // oversized export is rejected before drawing.
 import { strToU8 } from 'fflate';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
@@ -20,49 +20,49 @@ export async function exportMessagePictures(
   report: ProgressCallback,
 ): Promise<ExportedFile> {
   cursor.to(job.from, report);
-  const count = countSlides(cursor.fork(), job, report);
-  const maxSlides = MAX_SLIDE_IMAGES[job.as];
+  const count = countPictures(cursor.fork(), job, report);
+  const maxPictures = MAX_SLIDE_IMAGES[job.as];
   if (count === 0)
     throw new UserFacingError(
       `No message ${job.messages === 'arrive' ? 'arrives' : 'is sent or arrives'} from event ${job.from} to event ${job.to}.`,
     );
-  if (count > maxSlides)
+  if (count > maxPictures)
     throw new UserFacingError(
-      `There would be ${formatInteger(count)} pictures; expected at most ${formatInteger(maxSlides)} as ${job.as.toUpperCase()}. Choose fewer events.`,
+      `There would be ${formatInteger(count)} pictures; expected at most ${formatInteger(maxPictures)} as ${job.as.toUpperCase()}. Choose fewer events.`,
     );
   const zip = new ZipWriter();
-  const slides: SlideIndexEntry[] = [];
+  const entries: SlideIndexEntry[] = [];
   while (cursor.event < job.to) {
     const record = cursor.on();
     if (record === null) break;
-    if (!isSlideEvent(record, job.messages)) continue;
+    if (!hasPicture(record, job.messages)) continue;
     const frame = cursor.frame();
-    const name = `${String(slides.length + 1).padStart(String(count).length, '0')}-event-${frame.event}.${job.as}`;
+    const name = `${String(entries.length + 1).padStart(String(count).length, '0')}-event-${frame.event}.${job.as}`;
     const picture = drawPicture(frame, { title, theme: job.theme, view: job.log ? 'both' : 'cluster' });
     zip.add(name, new Uint8Array(await (await encodeImage(picture, job.as, job.scale)).arrayBuffer()), job.as === 'svg');
-    slides.push({ name, event: frame.event, at: frame.at, sentence: frame.sentence });
-    report('Drawing', slides.length, count);
+    entries.push({ name, event: frame.event, at: frame.at, sentence: frame.sentence });
+    report('Drawing', entries.length, count);
   }
-  zip.add('index.md', strToU8(renderMarkdownIndex(title, slides)), true);
-  zip.add('index.html', strToU8(renderHtmlIndex(title, job.theme, slides)), true);
+  zip.add('index.md', strToU8(renderMarkdownIndex(title, entries)), true);
+  zip.add('index.html', strToU8(renderHtmlIndex(title, job.theme, entries)), true);
   return { file: zip.end(), extension: '.zip', note: `${formatInteger(count)} pictures, listed in index.html.` };
 }
 
-function countSlides(cursor: RunCursor, job: MessagePicturesJob, report: ProgressCallback): number {
+function countPictures(cursor: RunCursor, job: MessagePicturesJob, report: ProgressCallback): number {
   let count = 0;
   while (cursor.event < job.to) {
     if (cursor.event % 500 === 0) report('Counting the messages', cursor.event - job.from, job.to - job.from);
     const record = cursor.on();
     if (record === null) break;
-    if (isSlideEvent(record, job.messages)) count++;
+    if (hasPicture(record, job.messages)) count++;
   }
   return count;
 }
 
 const isShownMessage = (f: AnyInFlightMessage): boolean => f.from !== f.to && !isHeartbeat(f.message);
 
-/** Returns whether an event gets a slide. Heartbeats and messages from a node to itself are skipped. */
-function isSlideEvent(record: AnyEventRecord, messages: MessagePicturesJob['messages']): boolean {
+/** Returns whether an event gets a picture. Heartbeats and messages from a node to itself are skipped. */
+function hasPicture(record: AnyEventRecord, messages: MessagePicturesJob['messages']): boolean {
   const { happening: h } = record;
   const waits = record.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
   const arrives = h.kind === 'deliver' && isShownMessage(h.flight) && !waits;

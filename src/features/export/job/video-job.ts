@@ -24,7 +24,9 @@ export interface VideoFrameEncoder {
 
 export type VideoEncoderFactory = (canvas: ExportCanvas, job: VideoExportJob) => Promise<VideoFrameEncoder>;
 
-const HEIGHT_RATIO = 9 / 16;
+/** The canvas has the proportions of a slide. Its height is even, as H.264 requires. */
+export const makeVideoCanvas = (width: number): ReturnType<typeof makeCanvas> =>
+  makeCanvas(width, 2 * Math.round((width * SLIDE_SIZE.height) / SLIDE_SIZE.width / 2));
 
 export async function exportVideo(
   job: VideoExportJob,
@@ -34,20 +36,14 @@ export async function exportVideo(
 ): Promise<ExportedFile> {
   cursor.to(job.from, report);
   const plan = planVideo(cursor, job, report);
-  const height = 2 * Math.round((job.width * HEIGHT_RATIO) / 2);
-  const { canvas, context } = makeCanvas(job.width, height);
+  const { canvas, context } = makeVideoCanvas(job.width);
   const encoder = await makeEncoder(canvas, job);
   const moving = countAnimatedFrames(plan);
   const total = countVideoFrames(plan);
   let k = 0;
-  for (const frame of generateVideoFrames(cursor, plan)) {
-    const shown = { sentence: frame.frame.sentence, question: null, revealed: false };
-    const picture = drawLectureSlide(frame.frame, shown, {
-      ...SLIDE_SIZE,
-      theme: job.theme,
-      view: job.log ? 'both' : 'cluster',
-      t: frame.t,
-    });
+  for (const { frame, t } of generateVideoFrames(cursor, plan)) {
+    const shown = { sentence: frame.sentence, question: null, revealed: false };
+    const picture = drawLectureSlide(frame, shown, { ...SLIDE_SIZE, theme: job.theme, view: job.log ? 'both' : 'cluster', t });
     paintImage(context, picture, job.width / SLIDE_SIZE.width);
     k++;
     const held = k < moving ? 0 : total - moving;

@@ -10,7 +10,7 @@ import type { TextShape } from '../../../core/view/drawing/shapes.ts';
 import type { RunCursor } from '../../../runtime/engines/engine.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import type { SlidesAudience } from '../model/bookmark-slides.ts';
-import { exportLectureSlides } from './lecture-job.ts';
+import { exportLectureSlides } from './slides-job.ts';
 
 const openFailover = (): RunCursor => makeRunCursor({ name: 'test', text: `${DEFAULT_SCENARIO.text}\nrun 150ms` });
 const noOp = [...openFailover().steps!(0, Infinity)].findLast(({ kind }) => kind === 'no-op')!;
@@ -40,21 +40,26 @@ describe('a question slide', () => {
     },
   );
 
-  it.each(['Which value is safe? ', 'Какое значение безопасно? ', '哪个值是安全的'])('fits the longest texts, and moves nothing for the answer: %s', (words) => {
-    const fill = (length: number): string => words.repeat(length).slice(0, length);
-    const { bookmarkTitle, ask, answers, answer, why } = ANNOTATION_LIMITS;
-    const options = Array.from({ length: answers }, (_, i) => ({ text: fill(answer), right: i === 0 }));
-    const content = { sentence: fill(bookmarkTitle), question: { ask: fill(ask), answers: options, why: fill(why) } };
-    const footer = { title: fill(ANNOTATION_LIMITS.title), page: '200 / 200' };
-    const frame = openFailover().frame();
-    const [asked, answered] = [false, true].map((revealed) =>
-      drawLectureSlide(frame, { ...content, revealed }, { ...SLIDE_SIZE, theme: 'light', view: 'log', footer }),
-    );
-    expect(findTextCollisions(answered!)).toEqual([]);
-    expect(textsOf(answered!).filter((text) => text.endsWith('…')).length).toBeLessThanOrEqual(1);
-    const lastOption = [asked!, answered!].map(({ shapes }) => flattenShapes(shapes).find(({ shape }) => shape.kind === 'text' && shape.text === 'F'));
-    expect(lastOption[1]).toMatchObject({ ...lastOption[0], shape: { y: (lastOption[0]!.shape as TextShape).y } });
-  });
+  it.each(['Which value is safe? ', 'Какое значение безопасно? ', '哪个值是安全的'])(
+    'fits the longest texts, and moves nothing for the answer: %s',
+    (words) => {
+      const fill = (length: number): string => words.repeat(length).slice(0, length);
+      const { bookmarkTitle, ask, answers, answer, why } = ANNOTATION_LIMITS;
+      const options = Array.from({ length: answers }, (_, i) => ({ text: fill(answer), right: i === 0 }));
+      const content = { sentence: fill(bookmarkTitle), question: { ask: fill(ask), answers: options, why: fill(why) } };
+      const footer = { title: fill(ANNOTATION_LIMITS.title), page: '200 / 200' };
+      const frame = openFailover().frame();
+      const [asked, answered] = [false, true].map((revealed) =>
+        drawLectureSlide(frame, { ...content, revealed }, { ...SLIDE_SIZE, theme: 'light', view: 'log', footer }),
+      );
+      expect(findTextCollisions(answered!)).toEqual([]);
+      expect(textsOf(answered!).filter((text) => text.endsWith('…')).length).toBeLessThanOrEqual(1);
+      const lastOption = [asked!, answered!].map(({ shapes }) =>
+        flattenShapes(shapes).find(({ shape }) => shape.kind === 'text' && shape.text === 'F'),
+      );
+      expect(lastOption[1]).toMatchObject({ ...lastOption[0], shape: { y: (lastOption[0]!.shape as TextShape).y } });
+    },
+  );
 
   it('hides a title that Synod suggested', async () => {
     const cursor = openFailover();

@@ -1,0 +1,41 @@
+// Exports a run's bookmarks or steps as slides.
+import { pluralize } from '../../../base/format.ts';
+import { SLIDE_SIZE } from '../../../core/view/board/draw-picture.ts';
+import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
+import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
+import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
+import type { ExportedFile, LectureSlidesJob } from './export-types.ts';
+import { encodeImage, encodePdf } from './image-job.ts';
+import { describeLectureSource, listPauses, seekToPause } from './lecture-pauses.ts';
+import { ZipWriter } from './zip-file.ts';
+
+/** Scale factor for rasterized slides, high enough for projectors and print. */
+const RASTER_SCALE = 2;
+
+export async function exportLectureSlides(
+  { as, theme, source, audience }: LectureSlidesJob,
+  title: string,
+  cursor: RunCursor,
+  report: ProgressCallback,
+): Promise<ExportedFile> {
+  const pauses = listPauses(source, cursor, audience);
+  const count = pauses.reduce((sum, pause) => sum + pause.stills.length, 0);
+  function* drawSlides(): Generator<VectorImage> {
+    let drawn = 0;
+    for (const pause of pauses)
+      for (const { shown } of pause.stills) {
+        const footer = { title, page: `${drawn + 1} / ${count}` };
+        yield drawLectureSlide(seekToPause(cursor, pause, shown, report), shown, { ...SLIDE_SIZE, theme, view: pause.view, footer });
+        report('Drawing', ++drawn, count);
+      }
+  }
+  const note = `${pluralize(count, 'slide')} from ${describeLectureSource(source, pauses)}.`;
+  if (as === 'pdf') return { file: await encodePdf(title, drawSlides()), extension: '.pdf', note };
+  const zip = new ZipWriter();
+  let number = 0;
+  for (const slide of drawSlides()) {
+    const file = await encodeImage(slide, as, RASTER_SCALE);
+    zip.add(`${String(++number).padStart(String(count).length, '0')}.${as}`, new Uint8Array(await file.arrayBuffer()), as === 'svg');
+  }
+  return { file: zip.end(), extension: '.zip', note };
+}
