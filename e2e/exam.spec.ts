@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { strFromU8, unzipSync } from 'fflate';
 import { generatePracticeQuestion } from '../src/features/exam/model/generate-question.ts';
+import { describeWrongOption } from '../src/features/exam/model/question.ts';
 import { expect, test } from './lab.ts';
 
 test('a student answers a linked question, gets feedback, plays a run and continues', async ({ lab, page }) => {
@@ -11,7 +12,7 @@ test('a student answers a linked question, gets feedback, plays a run and contin
   const dialog = page.getByRole('dialog', { name: 'Exam questions' });
   await dialog.getByRole('radio').nth(wrongIndex).check();
   await dialog.getByRole('button', { name: 'Check' }).click();
-  await expect(dialog.getByRole('status')).toHaveText(`Not correct. ${options[wrongIndex]!.feedback}`);
+  await expect(dialog.getByRole('status')).toHaveText(`Not correct. ${describeWrongOption(options[wrongIndex]!)}`);
   await expect(dialog.getByRole('group', { name: 'Question', exact: true })).toBeFocused();
   await page.keyboard.press('abcd'[correctIndex]!);
   await page.keyboard.press('Enter');

@@ -22,15 +22,16 @@ for (const format of ['PDF', 'LaTeX']) {
     const variants = [...generateVariants(request)];
     const sheets = (await printPages(format, buildExamSheets(request, variants), 'sheets')).map(withoutSpaces);
     expect(sheets[0]).toContain(withoutSpaces(MARKUP_TITLE));
-    expect(sheets.join()).not.toMatch(/987654321|correct|Solution/);
+    expect(sheets.join()).not.toMatch(/987654321|Answer:|Verdict/);
     for (const [index, variant] of variants.entries())
-      for (const [number, { prompt, options }] of variant.entries()) {
+      for (const [number, { setup, options }] of variant.entries()) {
         const page = sheets.find((text) => text.includes(`Variant${index + 1},page`) && text.includes(`Question${number + 1}`));
-        for (const text of [prompt, `(d)${options[3]!.text}`]) expect(page).toContain(withoutSpaces(text));
+        // The prompt and the options are beside the table, so their lines alternate with the table's rows in the extracted text.
+        for (const text of [setup, `(d)${options[3]!.text.slice(0, 20)}`]) expect(page).toContain(withoutSpaces(text));
       }
     const key = (await printPages(format, buildAnswerKey(request, variants), 'key')).map(withoutSpaces);
     expect(key[0]).toContain(`2${variants[1]!.map(({ correctIndex }) => `(${'abcd'[correctIndex]!})`).join('')}`);
-    expect(key.join('').match(/\(correct\)/g)).toHaveLength(20);
+    expect(key.join('').match(/Answer:\([a-d]\)/g)).toHaveLength(20);
   });
 
   test(`${format} accepts titles in other scripts, with control characters, and without spaces`, async () => {

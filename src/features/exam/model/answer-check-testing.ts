@@ -19,6 +19,9 @@ interface Vote {
 }
 type Votes = readonly (Vote | null)[];
 
+const toVotes = (table: ExamQuestion['table']): Votes[] =>
+  table.rows.map((row) => row.entries.map((entry) => entry && { round: entry.ballot.round, value: entry.value! }));
+
 function majoritiesOf<T>(all: readonly T[]): T[][] {
   const subsets = all.reduce<T[][]>((found, item) => [...found, ...found.map((subset) => [...subset, item])], [[]]);
   return subsets.filter((subset) => isMajority(subset, all));
@@ -52,7 +55,7 @@ function chosenVote(rows: readonly Votes[], slot: number): Vote | undefined {
 }
 
 function solvePaxos({ kind, table, prompt }: ExamQuestion): (option: string) => boolean {
-  const rows = table.rows.map((row): Votes => row.entries.map((entry) => entry && { round: entry.ballot.round, value: entry.value! }));
+  const rows = toVotes(table);
   const slots = upTo(rows[0]!.length);
   if (kind.topic !== 'possible' && !hasPaxosHistory(rows)) throw new Error('No history leads to the table.');
   switch (kind.topic) {
@@ -216,4 +219,26 @@ function solveRaft({ kind, table, prompt }: ExamQuestion): (option: string) => b
       return (option) => sameSet(numbersIn(option), lastSafe === log.length ? [] : [lastSafe + 1, log.length]);
     }
   }
+}
+
+/** Returns the reasons in a Multi-Paxos solution that name voters or a Phase 1 outcome that the table contradicts. */
+export function findFalsePaxosReasons({ kind, table, prompt, solution }: ExamQuestion): string[] {
+  const rows = [...toVotes(table), ...(kind.topic === 'possible' ? [[]] : [])];
+  const falseSteps = solution.filter(({ label, reason }) => {
+    const slot = numbersIn(kind.topic === 'proposed' ? prompt : label).at(-1)!;
+    const named = (reason.match(/n\d/g) ?? []).map((name) => rows[numbersIn(name)[0]! - 1]!);
+    const [, value, round] = /voted for (\S+) in ballot (\d+)/.exec(reason) ?? [];
+    if (value !== undefined) return named.some((votes) => votes[slot - 1]?.value !== value || votes[slot - 1]!.round !== Number(round));
+    if (reason.startsWith('Every majority includes')) return isMajority(rows.slice(named.length), rows);
+    if (reason.includes('may have promised'))
+      return !isMajority(named, rows) || !['free', label.split(' ')[0]].includes(adoptedValue(named, slot, numbersIn(label)[0]));
+    if (!reason.startsWith('With promises')) return false;
+    const adopted = adoptedValue(named, slot);
+    const isWanted =
+      kind.topic === 'lost'
+        ? adopted !== rows[numbersIn(prompt)[0]! - 1]![slot - 1]!.value
+        : label === (adopted === 'free' ? 'Free slot' : `Value ${adopted}`);
+    return !isMajority(named, rows) || !isWanted || !reason.includes(` ${adopted}`);
+  });
+  return falseSteps.map((step) => step.reason);
 }

@@ -1,17 +1,20 @@
 // Lays out an exam as two print documents: the sheets for students, and the answer key.
 import { pluralize } from '../../../base/format.ts';
-import { optionLabel, type PrintBlock, type PrintDocument, type PrintSection, type PrintText } from '../../../core/print/document.ts';
+import { boldText, optionLabel, type PrintBlock, type PrintDocument, type PrintSection, type PrintText } from '../../../core/print/document.ts';
 import { drawLogTableFigure } from '../../../core/print/table-figure.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { examTitleOf, type ExamRequest } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
-import { formatQuestionKind, topicTitleOf, type ExamQuestion } from './question.ts';
-import { integersBetween } from './sampling.ts';
+import { correctOptionOf, describeMisconception, formatQuestionKind, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion, type QuestionKind } from './question.ts';
+import { formatAlternatives, integersBetween } from './sampling.ts';
 
 const VARIANTS_PER_TABLE = 10;
+/** The relative widths of a solution's columns: subject, verdict and reason. */
+const SOLUTION_WIDTHS = [24, 19, 57];
 
 const paragraph = (text: PrintText): PrintBlock => ({ kind: 'paragraph', text });
 const heading = (level: 1 | 2 | 3, text: string): PrintBlock => ({ kind: 'heading', level, text });
+const group = (blocks: readonly PrintBlock[]): PrintBlock => ({ kind: 'group', blocks });
 const labeled = (label: string, text: string): PrintText => [{ text: label, bold: true }, ` ${text}`];
 
 /** The sheets contain neither answers nor the seed, from which the answers could be generated. */
@@ -23,20 +26,21 @@ export function buildExamSheets(request: ExamRequest, variants: readonly ExamVar
       heading(1, title),
       { kind: 'fields', labels: ['Name', 'Student ID'] },
       paragraph(labeled(`Variant ${index + 1}.`, 'Mark exactly one option for each question.')),
-      ...questions.map((question, i): PrintBlock => ({
-        kind: 'group',
-        blocks: [...renderStem(question, i), { kind: 'options', options: question.options.map((option) => option.text) }],
-      })),
+      ...questions.map((question, i) => group(renderQuestion(question, i))),
     ],
   }));
   return { title, paper: request.paper, duplex: request.duplex, sections };
 }
 
-const renderStem = (question: ExamQuestion, index: number): PrintBlock[] => [
+/** The table is beside the text, so that a five-question exam fits on one double-sided sheet. */
+const renderQuestion = ({ setup, table, prompt, options }: ExamQuestion, index: number): PrintBlock[] => [
   heading(3, `Question ${index + 1}`),
-  paragraph(question.setup),
-  { kind: 'figure', image: drawLogTableFigure(question.table) },
-  paragraph(question.prompt),
+  paragraph(setup),
+  {
+    kind: 'sideFigure',
+    image: drawLogTableFigure(table),
+    blocks: [paragraph(prompt), { kind: 'options', options: options.map((option) => option.text) }],
+  },
 ];
 
 /** The first section is for the teacher. Each further section solves one variant, and can be given to students after the exam. */
@@ -45,15 +49,17 @@ export function buildAnswerKey(request: ExamRequest, variants: readonly ExamVari
   const solutions = variants.map((questions, index): PrintSection => ({
     header: title,
     footer: `Variant ${index + 1}`,
-    blocks: [heading(2, `Solutions of variant ${index + 1}`), ...questions.flatMap(renderSolution)],
+    blocks: [heading(2, `Solutions of variant ${index + 1}`), ...questions.map((question, i) => group([...renderQuestion(question, i), ...renderSolution(question)]))],
   }));
   const overview: PrintSection = { footer: 'Overview', blocks: [heading(1, title), ...renderOverview(request, variants)] };
   return { title, paper: request.paper, duplex: request.duplex, sections: [overview, ...solutions] };
 }
 
 function renderOverview({ seed, questions }: ExamRequest, variants: readonly ExamVariant[]): PrintBlock[] {
-  const describe = ({ kind, misconception }: ExamQuestion): PrintText =>
-    labeled(`${topicTitleOf(kind)}.`, `${protocolUiTextsOf(kind).title}, ${kind.difficulty}. Misconception: “${misconception}”.`);
+  const describe = (kind: QuestionKind, index: number): PrintText => {
+    const misconceptions = formatAlternatives([...new Set(variants.map((variant) => `“${variant[index]!.misconception}”`))]);
+    return labeled(`${topicTitleOf(kind)}.`, `${protocolUiTextsOf(kind).title}, ${kind.difficulty}. Misconception: ${misconceptions}.`);
+  };
   const answerRows = variants.map((variant, index) => [String(index + 1), ...variant.map(({ correctIndex }) => optionLabel(correctIndex))]);
   const header = ['Var.', ...questions.map((_, index) => `Q${index + 1}`)];
   // Short tables repeat the header, so that every page has one.
@@ -70,21 +76,21 @@ function renderOverview({ seed, questions }: ExamRequest, variants: readonly Exa
       },
     ]),
     heading(2, 'Questions'),
-    { kind: 'list', start: 1, items: variants[0]!.map(describe) },
+    { kind: 'list', start: 1, items: questions.map(describe) },
     heading(2, 'Correct options'),
     ...answerTables,
   ];
 }
 
-function renderSolution(question: ExamQuestion, index: number): PrintBlock[] {
-  const options = question.options.map(({ text, misconception }, i): PrintText => {
-    const option = `${optionLabel(i)} ${text}`;
-    if (i === question.correctIndex) return [{ text: `${option} (correct)`, bold: true }];
-    return misconception === null ? option : [option, { text: ` (misconception: “${misconception}”)`, italic: true }];
-  });
-  const steps = question.solution.map(({ label, text }) => labeled(`${label}:`, text));
+function renderSolution(question: ExamQuestion): PrintBlock[] {
+  const steps = question.solution.map(({ label, verdict, isInAnswer, reason }) => [label, isInAnswer ? boldText(verdict) : verdict, reason]);
+  const mistakes = question.options.flatMap(({ misconception }, index) =>
+    misconception === null ? [] : [paragraph(labeled(`Why not ${optionLabel(index)}?`, describeMisconception(misconception)))],
+  );
   return [
-    { kind: 'group', blocks: [...renderStem(question, index), ...options.map(paragraph)] },
-    { kind: 'group', blocks: [paragraph(labeled('Solution.', question.rule)), { kind: 'list', items: steps }] },
+    paragraph(boldText(`Answer: ${optionLabel(question.correctIndex)} ${correctOptionOf(question).text}`)),
+    { kind: 'table', widths: SOLUTION_WIDTHS, rows: [SOLUTION_HEADINGS, ...steps] },
+    ...mistakes,
+    paragraph(labeled('Rule.', question.rule)),
   ];
 }

@@ -5,10 +5,11 @@ import type { LogTable } from '../../../core/table/log-table.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 import { examTitleOf, type ExamRequest } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
-import { topicTitleOf, type ExamQuestion } from './question.ts';
+import { correctOptionOf, describeWrongOption, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
 import { toTableGrid } from './table-grid.ts';
 
 const paragraph = (text: string): string => `<p>${escapeXml(text)}</p>`;
+const strong = (text: string): string => `<strong>${escapeXml(text)}</strong>`;
 
 export function renderExamMoodleXml(request: ExamRequest, variants: readonly ExamVariant[]): string {
   const allocateId = makeMoodleIdAllocator();
@@ -28,30 +29,47 @@ export function renderExamMoodleXml(request: ExamRequest, variants: readonly Exa
 }
 
 function renderQuestion(question: ExamQuestion, id: string, name: string): string {
-  const steps = question.solution.map(({ label, text }) => `<li><strong>${escapeXml(label)}:</strong> ${escapeXml(text)}</li>`);
   return renderMoodleQuestion({
     id,
     name,
-    html: `${paragraph(question.setup)}\n${renderTable(question.table)}\n<p><strong>${escapeXml(question.prompt)}</strong></p>`,
-    feedbackHtml: `${paragraph(question.rule)}\n<ul>${steps.join('')}</ul>`,
-    options: question.options.map(({ text, feedback }, index) => {
+    html: `${paragraph(question.setup)}\n${renderLogTable(question.table)}\n<p>${strong(question.prompt)}</p>`,
+    feedbackHtml: renderSolution(question),
+    options: question.options.map((option, index) => {
       const right = index === question.correctIndex;
-      return { html: paragraph(text), feedbackHtml: paragraph(right ? 'Correct.' : feedback), right };
+      return { html: paragraph(option.text), feedbackHtml: paragraph(right ? 'Correct.' : describeWrongOption(option)), right };
     }),
   });
 }
 
-/** Inline styles, because a Moodle question has no style sheet of its own. */
-const CELL_STYLE = 'style="border:1px solid #8b94a2;padding:0.2em 0.6em;text-align:center"';
+/** Moodle shuffles the options, so the solution names the answer by its text instead of its letter. */
+function renderSolution(question: ExamQuestion): string {
+  const rows = question.solution.map(({ label, verdict, isInAnswer, reason }) => [
+    escapeXml(label),
+    isInAnswer ? strong(verdict) : escapeXml(verdict),
+    escapeXml(reason),
+  ]);
+  return [
+    `<p>${strong(`Answer: ${correctOptionOf(question).text}`)}</p>`,
+    renderTable(SOLUTION_HEADINGS, rows, 'left'),
+    `<p>${strong('Rule.')} ${escapeXml(question.rule)}</p>`,
+  ].join('\n');
+}
 
-function renderTable(table: LogTable): string {
+function renderLogTable(table: LogTable): string {
   const { promisedHeading, slotHeading, slots, rows } = toTableGrid(table);
   const headings = ['Node', ...(promisedHeading === null ? [] : [promisedHeading]), ...slots.map((slot) => `${slotHeading} ${slot}`)];
   const body = rows.map(({ node, promised, cells }) => {
     const entries = cells.map((cell) => (cell === null ? '' : cell.value === null ? cell.ballot : `${cell.value} in ${cell.ballot}`));
-    const data = [...(promised === null ? [] : [promised]), ...entries].map((text) => `<td ${CELL_STYLE}>${escapeXml(text)}</td>`);
-    return `<tr><th scope="row" ${CELL_STYLE}>${node}</th>${data.join('')}</tr>`;
+    return [node, ...(promised === null ? [] : [promised]), ...entries].map(escapeXml);
   });
-  const head = headings.map((text) => `<th scope="col" ${CELL_STYLE}>${text}</th>`).join('');
-  return `<table style="border-collapse:collapse;margin:0 0 0.8em"><thead><tr>${head}</tr></thead><tbody>${body.join('')}</tbody></table>`;
+  return renderTable(headings, body, 'center');
+}
+
+/** The cells are HTML, and the first cell of each row is its heading. The styles are inline, because a question has no style sheet. */
+function renderTable(headings: readonly string[], rows: readonly (readonly string[])[], align: 'left' | 'center'): string {
+  const style = `style="border:1px solid #8b94a2;padding:0.2em 0.6em;text-align:${align}"`;
+  const head = headings.map((html) => `<th scope="col" ${style}>${html}</th>`).join('');
+  const body = rows.map((cells) => cells.map((html, k) => (k === 0 ? `<th scope="row" ${style}>${html}</th>` : `<td ${style}>${html}</td>`)));
+  const bodyHtml = body.map((cells) => `<tr>${cells.join('')}</tr>`).join('');
+  return `<table style="border-collapse:collapse;margin:0 0 0.8em"><thead><tr>${head}</tr></thead><tbody>${bodyHtml}</tbody></table>`;
 }

@@ -6,7 +6,7 @@ import { renderExamMoodleXml } from './exam-moodle.ts';
 import { DEFAULT_EXAM, standardQuestions, type ExamRequest } from './exam-request.ts';
 import { describeShape, generateVariants } from './exam.ts';
 import { generatePracticeQuestion } from './generate-question.ts';
-import { formatQuestionKind, listQuestionKinds, type ExamQuestion } from './question.ts';
+import { correctOptionOf, formatQuestionKind, listQuestionKinds, type ExamQuestion } from './question.ts';
 
 const REQUEST: ExamRequest = { ...DEFAULT_EXAM, questions: standardQuestions('raft', 'easy'), variants: 3, seed: 123_456_789 };
 const VARIANTS = [...generateVariants(REQUEST)];
@@ -18,7 +18,9 @@ describe('variants', () => {
     (_, kind) => {
       const questions = [...generateVariants({ questions: [kind], variants: 30, seed: 5 })].flat();
       expect(new Set(questions.map(describeShape)).size).toBe(30);
-      expect(new Set(questions.map(({ misconception, table }) => `${misconception} ${table.rows.length}`)).size).toBe(1);
+      // The two misconceptions about committing old-term entries count as one.
+      const recipes = questions.map(({ misconception, table }) => `${/old-term/.exec(misconception)?.[0] ?? misconception} ${table.rows.length}`);
+      expect(new Set(recipes).size).toBe(1);
       expect(new Set(questions.map(({ correctIndex }) => correctIndex)).size).toBe(4);
       const answers = questions.map(({ options, correctIndex }) => options[correctIndex]!.text);
       expect(answers.filter((answer, index) => answer === answers[index + 1])).toEqual([]);
@@ -58,7 +60,7 @@ describe('variants', () => {
 });
 
 const flatten = (blocks: readonly PrintBlock[]): PrintBlock[] =>
-  blocks.flatMap((block) => (block.kind === 'group' ? flatten(block.blocks) : [block]));
+  blocks.flatMap((block) => ('blocks' in block ? flatten(block.blocks) : [block]));
 const blocksOf = <K extends PrintBlock['kind']>(section: PrintSection, kind: K): Extract<PrintBlock, { kind: K }>[] =>
   flatten(section.blocks).filter((block): block is Extract<PrintBlock, { kind: K }> => block.kind === kind);
 
@@ -80,6 +82,15 @@ describe('documents', () => {
     expect(JSON.stringify(solutions)).not.toContain('123456789');
     expect(solutions).toHaveLength(3);
   });
+
+  it('give the answer first, then a verdict for each candidate, then the misconceptions', () => {
+    const question = VARIANTS[0]![2]!;
+    const blocks = flatten(buildAnswerKey(REQUEST, [[question, ...VARIANTS[0]!.slice(1)]]).sections[1]!.blocks);
+    const [answer, table, mistake] = blocks.slice(blocks.findIndex((block) => block.kind === 'options') + 1);
+    expect(JSON.stringify(answer)).toContain(`Answer: (${'abcd'[question.correctIndex]!}) ${correctOptionOf(question).text}`);
+    expect(JSON.stringify(table).match(/Can(not)? win/g)).toHaveLength(5);
+    expect(JSON.stringify(mistake)).toMatch(/Why not \([a-d]\)\?.*Misconception: /);
+  });
 });
 
 describe('Moodle export', () => {
@@ -97,10 +108,16 @@ describe('Moodle export', () => {
     const questions = elements.filter((element) => element.attributes['type'] === 'multichoice');
     expect(new Set(questions.map((question) => child(question, 'idnumber').text)).size).toBe(15);
     for (const [index, element] of questions.entries()) {
-      const { options, correctIndex, table } = VARIANTS[index % 3]![Math.floor(index / 3)]!;
+      const { options, correctIndex, table, solution } = VARIANTS[index % 3]![Math.floor(index / 3)]!;
       const answers = element.children.filter((each) => each.name === 'answer');
       expect(answers.map((answer) => [textOf(answer), answer.attributes['fraction']])).toEqual(
         options.map(({ text }, i) => [`<p>${text}</p>`, i === correctIndex ? '100' : '0']),
+      );
+      const feedback = parseXml(`<div>${textOf(child(element, 'generalfeedback'))}</div>`);
+      expect(child(feedback.children[0]!, 'strong').text).toBe(`Answer: ${options[correctIndex]!.text}`);
+      expect(child(feedback.children[1]!, 'tbody').children.map((row) => row.children[2]!.text)).toEqual(solution.map((step) => step.reason));
+      expect(answers.map((answer) => textOf(child(answer, 'feedback')).includes('Misconception'))).toEqual(
+        options.map((option) => option.misconception !== null),
       );
       const html = parseXml(`<div>${textOf(child(element, 'questiontext'))}</div>`);
       const cells = child(child(html, 'table'), 'tbody').children.map((row) =>

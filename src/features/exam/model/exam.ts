@@ -1,9 +1,10 @@
 // An exam is a list of question kinds, generated in several variants from one seed.
 import { makeRandomStream, type RandomStream } from '../../../base/prng.ts';
+import { shuffled } from '../../../base/shuffle.ts';
 import type { ExamRequest } from './exam-request.ts';
 import { generateQuestion, listRecipes, type QuestionRecipe } from './generate-question.ts';
-import type { ExamQuestion, QuestionKind } from './question.ts';
-import { countWhere, shuffled } from './sampling.ts';
+import { correctOptionOf, type ExamQuestion, type QuestionKind } from './question.ts';
+import { countWhere } from './sampling.ts';
 
 /** The questions of one sheet. */
 export type ExamVariant = readonly ExamQuestion[];
@@ -25,7 +26,7 @@ export function* generateVariants({
       const question = generateQuestion(recipe, random);
       const [shape, table] = [describeShape(question), JSON.stringify([question.prompt, question.table])];
       // Neighbors in the exam room get consecutive variants, so these must not share an answer.
-      const isSimilar = usedShapes.has(shape) || (previous !== undefined && answerOf(previous) === answerOf(question));
+      const isSimilar = usedShapes.has(shape) || (previous !== undefined && correctOptionOf(previous).text === correctOptionOf(question).text);
       if (usedTables.has(table) || (isSimilar && attempt < MAX_REDRAWS)) continue;
       usedShapes.add(shape);
       usedTables.add(table);
@@ -39,8 +40,6 @@ export function* generateVariants({
     yield previous;
   }
 }
-
-const answerOf = ({ options, correctIndex }: ExamQuestion): string => options[correctIndex]!.text;
 
 /** A question targets the same misconception in every variant, and avoids the misconceptions of earlier questions where it can. */
 function chooseRecipes(kinds: readonly QuestionKind[], seed: number): QuestionRecipe[] {

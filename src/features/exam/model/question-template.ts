@@ -3,7 +3,7 @@
 import type { RandomStream } from '../../../base/prng.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import type { TableClaim, TableDecision } from '../../../core/table/table-solver.ts';
-import type { QuestionDifficulty } from './question.ts';
+import type { Misconception, QuestionDifficulty } from './question.ts';
 
 /** A set of a draft's items. Bit 0 stands for the first item. Every answer, right or wrong, is such a set. */
 export type ItemSet = number;
@@ -17,12 +17,8 @@ export const firstItems = (count: number): ItemSet => (1 << count) - 1;
 
 export const countItems = (set: ItemSet): number => (set === 0 ? 0 : (set & 1) + countItems(set >> 1));
 
-export interface Misconception {
-  /** The false belief, as the answer key names it. */
-  readonly name: string;
-  /** One or two sentences that correct the belief. */
-  readonly correction: string;
-}
+/** Ends a prompt whose options are lists. Without it, a list with additional items would also be defensible. */
+export const askForExactList = (plural: string): string => `Choose the option that lists all such ${plural} and no others.`;
 
 export interface DraftItem {
   readonly label: string;
@@ -31,8 +27,15 @@ export interface DraftItem {
   readonly counterclaim?: TableClaim;
   /** The table that the claim is about, if it is not the question's table. */
   readonly table?: LogTable;
-  /** Replaces the solver's reason. */
-  readonly explanation?: string;
+  /** Returns the reason for the solver's verdict in one sentence. The solver's own reason is too long for a line of a solution. */
+  explain(holds: boolean, quorum: TableDecision['quorum']): string;
+}
+
+/** Describes items that are consecutive indexes or ballots, so that a solution can merge neighbors with the same reason. */
+interface ItemRanges {
+  /** The index or round of each item. */
+  readonly positions: readonly number[];
+  format(first: number, last: number): string;
 }
 
 export type ClaimDecider = (claim: TableClaim) => TableDecision;
@@ -44,27 +47,37 @@ export interface QuestionDraft<MisconceptionId extends string = string> {
   readonly items: readonly DraftItem[];
   /** The answer that each misconception gives. A misconception that does not apply is omitted. */
   readonly mistakes: Readonly<Partial<Record<MisconceptionId, ItemSet>>>;
+  readonly ranges?: ItemRanges;
+  /** Groups of items that the table does not tell apart. An option that splits a group would be visibly wrong. */
+  readonly twins?: readonly ItemSet[];
   formatAnswer(answer: ItemSet): string;
   /** Returns false if the answer would need more than the template's rule, or would depend on how the question is read. */
   isClear?(answer: ItemSet, decide: ClaimDecider): boolean;
 }
 
+export interface DraftRequest<MisconceptionId extends string = string> {
+  readonly difficulty: QuestionDifficulty;
+  readonly target: MisconceptionId;
+  /** Selects one of two kinds of correct answer. It is drawn once per question, because rejection sampling favors the more common kind. */
+  readonly useAlternative: boolean;
+}
+
 export interface QuestionTemplate<MisconceptionId extends string = string> {
   /**
-   * `subset`: the answer is a non-empty set of the items whose claims hold. `prefix`: these items are the first so many. `exception`: the
+   * `subset`: the answer is a non-empty set of the items whose claims hold. `prefix`: the items whose claims hold precede all others. `exception`: the
    * items are the four options, and the answer is the only item whose claim does not hold.
    */
   readonly form: 'subset' | 'prefix' | 'exception';
   readonly rule: string;
+  /** The words for an item whose claim holds, and for an item whose claim does not. */
+  readonly verdicts: { readonly yes: string; readonly no: string };
   readonly misconceptions: Readonly<Record<MisconceptionId, Misconception>>;
   /** Each question targets one of these misconceptions, whose answer is always among the wrong options. */
   readonly targets: Readonly<Record<QuestionDifficulty, readonly NoInfer<MisconceptionId>[]>>;
+  /** For a target that forces the answer, a misconception about the same rule that half of the questions target instead. */
+  readonly opposites?: Readonly<Partial<Record<NoInfer<MisconceptionId>, NoInfer<MisconceptionId>>>>;
   /** Returns null if the random state does not suit the topic. */
-  draft(
-    random: RandomStream,
-    difficulty: QuestionDifficulty,
-    target: NoInfer<MisconceptionId>,
-  ): QuestionDraft<NoInfer<MisconceptionId>> | null;
+  draft(random: RandomStream, request: DraftRequest<NoInfer<MisconceptionId>>): QuestionDraft<NoInfer<MisconceptionId>> | null;
 }
 
 export const defineTemplate = <Id extends string>(template: QuestionTemplate<Id>): QuestionTemplate => template;

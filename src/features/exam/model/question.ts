@@ -23,20 +23,36 @@ interface QuestionEvidence {
   readonly claim: TableClaim;
 }
 
+/** One line of a worked solution. */
 export interface SolutionStep {
   /** The subject of the step, such as `Slot 2` or `n3`. */
   readonly label: string;
-  readonly text: string;
+  /** One to three words, such as `Chosen` or `Cannot win`. */
+  readonly verdict: string;
+  /** Whether the correct option includes the subject. */
+  readonly isInAnswer: boolean;
+  /** One sentence that names the nodes and ballots behind the verdict. */
+  readonly reason: string;
   /** Null if no run can show the step, because it explains why something cannot happen. */
   readonly evidence: QuestionEvidence | null;
 }
 
+/** The column headings for the label, the verdict and the reason of the steps. */
+export const SOLUTION_HEADINGS = ['Case', 'Verdict', 'Reason'] as const;
+
+export interface Misconception {
+  /** The false belief, as a statement. */
+  readonly name: string;
+  /** One or two sentences that correct the belief. */
+  readonly correction: string;
+}
+
 export interface QuestionOption {
   readonly text: string;
-  /** Why the option is wrong. Empty for the correct option. */
-  readonly feedback: string;
-  /** The name of the misconception that leads to this option, if there is one. */
-  readonly misconception: string | null;
+  /** One fact about the table that contradicts the option. Empty for the correct option. */
+  readonly refutation: string;
+  /** The misconception that leads to this option, or null if there is none. */
+  readonly misconception: Misconception | null;
 }
 
 export interface ExamQuestion {
@@ -70,6 +86,14 @@ const TOPIC_TITLES: Readonly<Record<ProtocolName, Readonly<Record<QuestionTopic,
     lost: 'Entries that can be lost',
   },
 };
+
+export const correctOptionOf = ({ options, correctIndex }: ExamQuestion): QuestionOption => options[correctIndex]!;
+
+export const describeMisconception = ({ name, correction }: Misconception): string => `Misconception: “${name}.” ${correction}`;
+
+/** The feedback for a student who chose a wrong option. It leaves most of the solution for the student's next try. */
+export const describeWrongOption = ({ refutation, misconception }: QuestionOption): string =>
+  misconception === null ? refutation : `${refutation} ${describeMisconception(misconception)}`;
 
 export const topicTitleOf = ({ protocol, topic }: Omit<QuestionKind, 'difficulty'>): string => TOPIC_TITLES[protocol][topic];
 

@@ -1,15 +1,6 @@
 // Random selection and small counting helpers for the question templates.
 import { randomBelow, type RandomStream } from '../../../base/prng.ts';
 
-export function shuffled<T>(random: RandomStream, items: readonly T[]): T[] {
-  const result = [...items];
-  for (let i = result.length - 1; i > 0; i--) {
-    const j = randomBelow(random, i + 1);
-    [result[i], result[j]] = [result[j]!, result[i]!];
-  }
-  return result;
-}
-
 export const percentChance = (random: RandomStream, percent: number): boolean => randomBelow(random, 100) < percent;
 
 /** Returns the integers from `first` to `last`, inclusive. */

@@ -6,7 +6,8 @@ import { countWhere, integersBetween, subsetsOfSize } from './sampling.ts';
 
 export interface WrongAnswerRequest {
   readonly form: QuestionTemplate['form'];
-  readonly itemCount: number;
+  /** For each item, the smallest set of items by which an arbitrary wrong answer may differ from the correct answer. */
+  readonly units: readonly ItemSet[];
   readonly correct: ItemSet;
   /** The answer of the targeted misconception, which must be an option. */
   readonly target: ItemSet;
@@ -36,12 +37,11 @@ export function chooseWrongAnswers(random: RandomStream, request: WrongAnswerReq
   return best.length === 0 ? null : pickRandom(random, best);
 }
 
-function listCandidates({ form, itemCount, correct, target, mistakes }: WrongAnswerRequest): ItemSet[][] {
-  const singles = integersBetween(0, itemCount - 1).map((index) => 1 << index);
+function listCandidates({ form, units, correct, target, mistakes }: WrongAnswerRequest): ItemSet[][] {
   // The fourth option combines both errors. Every disputed item is then in exactly two options, so counting mentions reveals nothing.
   if (form === 'subset')
-    return [...mistakes, ...singles.map((item) => correct ^ item)].map((other) => [target, other, correct ^ target ^ other]);
-  const answers = form === 'prefix' ? integersBetween(0, itemCount).map(firstItems) : singles;
+    return [...mistakes, ...units.map((unit) => correct ^ unit)].map((other) => [target, other, correct ^ target ^ other]);
+  const answers = form === 'prefix' ? integersBetween(0, units.length).map(firstItems) : units;
   return subsetsOfSize(answers, 2).map((others) => [target, ...others]);
 }
 

@@ -51,11 +51,9 @@ function PreviewedQuestion({ number, question, showAnswer }: PreviewedQuestionPr
         <TranslatableText text={question.prompt} />
       </p>
       <ul className="kit-stack-tight">
-        {question.options.map(({ text, misconception }, index) => (
+        {question.options.map(({ text }, index) => (
           <li key={index}>
             <TranslatableText text={`${optionLabel(index)} ${text}`} />
-            {showAnswer && index === question.correctIndex && <b> (correct)</b>}
-            {showAnswer && misconception !== null && <i>{` (misconception: “${misconception}”)`}</i>}
           </li>
         ))}
       </ul>

@@ -1,4 +1,5 @@
 // The form that describes an exam.
+import { useId, useState } from 'react';
 import { Plus, Shuffle, Trash2 } from 'lucide-react';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
@@ -19,6 +20,11 @@ const FORMAT_OPTIONS: readonly ChoiceOption<ExamFormat>[] = [
   },
 ];
 
+const EXAM_DIFFICULTY_OPTIONS: readonly ChoiceOption<QuestionDifficulty | 'mixed'>[] = [
+  ...DIFFICULTY_OPTIONS,
+  { value: 'mixed', label: 'Per question' },
+];
+
 const PAPER_OPTIONS: readonly ChoiceOption<ExamRequest['paper']>[] = [
   { value: 'a4', label: 'A4' },
   { value: 'letter', label: 'Letter' },
@@ -26,9 +32,6 @@ const PAPER_OPTIONS: readonly ChoiceOption<ExamRequest['paper']>[] = [
 
 export function ExamSettings({ request }: { readonly request: ExamRequest }) {
   const { title, questions, variants, seed, format, paper, duplex } = request;
-  const { protocol, difficulty } = questions[0]!;
-  const changeAll = (change: Partial<QuestionKind>): void =>
-    changeExamRequest({ questions: questions.map((kind) => ({ ...kind, ...change })) });
   return (
     <div className="kit-form exam-settings">
       <div className="exam-title-row">
@@ -53,16 +56,7 @@ export function ExamSettings({ request }: { readonly request: ExamRequest }) {
         sentence={FORMAT_OPTIONS.find(({ value }) => value === format)!.sentence}
         onChange={(value) => changeExamRequest({ format: value })}
       />
-      <div className="exam-pair">
-        <Segmented label="Protocol" value={protocol} options={PROTOCOL_OPTIONS} onChange={(value) => changeAll({ protocol: value })} />
-        <Segmented<QuestionDifficulty | 'mixed'>
-          label="Difficulty"
-          value={questions.every((kind) => kind.difficulty === difficulty) ? difficulty : 'mixed'}
-          options={DIFFICULTY_OPTIONS}
-          onChange={(value) => value !== 'mixed' && changeAll({ difficulty: value })}
-        />
-      </div>
-      <QuestionList questions={questions} />
+      <QuestionSettings questions={questions} />
       <NumberField
         label="Seed"
         value={seed}
@@ -86,13 +80,36 @@ export function ExamSettings({ request }: { readonly request: ExamRequest }) {
   );
 }
 
-function QuestionList({ questions }: { readonly questions: readonly QuestionKind[] }) {
+/** The difficulty is set either for the whole exam or for each question, so that only one kind of control is visible. */
+function QuestionSettings({ questions }: { readonly questions: readonly QuestionKind[] }) {
+  const { protocol, difficulty } = questions[0]!;
+  const [isMixed, setIsMixed] = useState(questions.some((kind) => kind.difficulty !== difficulty));
+  const changeAll = (change: Partial<QuestionKind>): void =>
+    changeExamRequest({ questions: questions.map((kind) => ({ ...kind, ...change })) });
+  const changeDifficulty = (value: QuestionDifficulty | 'mixed'): void => {
+    setIsMixed(value === 'mixed');
+    if (value !== 'mixed') changeAll({ difficulty: value });
+  };
+  return (
+    <>
+      <Segmented label="Protocol" value={protocol} options={PROTOCOL_OPTIONS} onChange={(value) => changeAll({ protocol: value })} />
+      <Segmented label="Difficulty" value={isMixed ? 'mixed' : difficulty} options={EXAM_DIFFICULTY_OPTIONS} onChange={changeDifficulty} />
+      <QuestionList questions={questions} showDifficulty={isMixed} />
+    </>
+  );
+}
+
+function QuestionList({ questions, showDifficulty }: { readonly questions: readonly QuestionKind[]; readonly showDifficulty: boolean }) {
+  const labelId = useId();
   const change = (index: number, fields: Partial<QuestionKind>): void =>
     changeExamRequest({ questions: questions.map((kind, i) => (i === index ? { ...kind, ...fields } : kind)) });
   const last = questions.at(-1)!;
   const add = (): void => changeExamRequest({ questions: [...questions, { ...last, topic: topicAfter(last.topic) }] });
   return (
-    <div className="kit-stack-tight" role="group" aria-label="Questions">
+    <div className="kit-stack-tight" role="group" aria-labelledby={labelId}>
+      <div id={labelId} className="kit-choose-label">
+        Questions
+      </div>
       {questions.map(({ protocol, topic, difficulty }, index) => (
         <div key={index} className="exam-question-row">
           <span aria-hidden>{`${index + 1}.`}</span>
@@ -103,13 +120,13 @@ function QuestionList({ questions }: { readonly questions: readonly QuestionKind
             options={topicOptionsOf(protocol)}
             onChange={(value) => change(index, { topic: value })}
           />
-          <Select
+          {showDifficulty && (<div className="exam-question-difficulty"><Select
             bare
             label={`Difficulty of question ${index + 1}`}
             value={difficulty}
             options={DIFFICULTY_OPTIONS}
             onChange={(value) => change(index, { difficulty: value })}
-          />
+          /></div>)}
           <IconButton
             icon={Trash2}
             label={`Remove question ${index + 1}`}

@@ -10,7 +10,7 @@ import { TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
-import { topicTitleOf, type ExamQuestion } from '../model/question.ts';
+import { describeWrongOption, topicTitleOf, type ExamQuestion } from '../model/question.ts';
 import {
   changeQuestionFilter,
   checkAnswer,
@@ -27,7 +27,7 @@ import { QuestionStem } from './QuestionStem.tsx';
 import { WorkedSolution } from './WorkedSolution.tsx';
 
 export function QuestionDialog() {
-  const { filter, id, question, error, stage, firstTries } = useQuestionStore();
+  const { filter, id, question, error, firstTries } = useQuestionStore();
   useEffect(() => {
     if (useQuestionStore.getState().id === null) nextQuestion();
   }, []);
@@ -45,9 +45,6 @@ export function QuestionDialog() {
         )}
         {question === null && error === '' && <p className="kit-note">Generating a question…</p>}
         {question !== null && <AnswerForm question={question} />}
-        {question !== null && stage !== 'answering' && (
-          <WorkedSolution question={question} onPlay={(step) => void playSolutionStep(step)} />
-        )}
         {error !== '' && <p role="alert">{error}</p>}
       </div>
     </Dialog>
@@ -136,7 +133,7 @@ function AnswerForm({ question }: { readonly question: ExamQuestion }) {
   // The button that had the focus is disabled or removed after an answer, so the form takes the focus for its keys.
   useEffect(() => {
     if (form.current?.contains(document.activeElement) === false) form.current.focus({ preventScroll: true });
-    if (outcome !== 'answering') verdict.current?.scrollIntoView({ block: outcome === 'wrong' ? 'nearest' : 'center' });
+    if (outcome !== 'answering') verdict.current?.scrollIntoView({ block: outcome === 'wrong' ? 'nearest' : 'start' });
   }, [outcome]);
   return (
     <div ref={form} className="question-form" role="group" aria-label="Question" data-first="" tabIndex={-1} onKeyDown={handleKey}>
@@ -163,23 +160,24 @@ function AnswerForm({ question }: { readonly question: ExamQuestion }) {
           {isRejected && (
             <>
               <b>{'Not correct. '}</b>
-              <TranslatableText text={question.options[selected]!.feedback} />
+              <TranslatableText text={describeWrongOption(question.options[selected]!)} />
             </>
           )}
           {stage === 'correct' && <b>Correct.</b>}
-          {stage === 'revealed' && <b>{`The answer is ${optionLabel(question.correctIndex)}.`}</b>}
+          {stage === 'revealed' && <span className="unseen">{`The answer is ${optionLabel(question.correctIndex)}.`}</span>}
         </Status>
+        {stage !== 'answering' && <WorkedSolution question={question} rejected={rejected} onPlay={(step) => void playSolutionStep(step)} />}
       </div>
     </div>
   );
 }
 
-/** The keys A to D and 1 to 4 select an option. Enter checks the answer, and then continues. */
+/** The keys A to D and 1 to 4 select an option. Enter checks the answer and then continues, unless a button has the focus. */
 function handleKey(event: KeyboardEvent): void {
   if (event.altKey || event.ctrlKey || event.metaKey) return;
   const index = ['a', 'b', 'c', 'd', '1', '2', '3', '4'].indexOf(event.key.toLowerCase());
   if (index >= 0) selectOption(index % 4);
-  else if (event.key !== 'Enter' || event.repeat) return;
+  else if (event.key !== 'Enter' || event.repeat || event.target instanceof HTMLButtonElement) return;
   else if (useQuestionStore.getState().stage === 'answering') checkAnswer();
   else nextQuestion();
   event.preventDefault();

@@ -1,34 +1,54 @@
+// A question's solution: the answer, one line for each slot or candidate, the misconceptions behind wrong options, and the rule.
 import { Play } from 'lucide-react';
-import { Button } from '../../../ui/kit/Button.tsx';
+import { optionLabel } from '../../../core/print/document.ts';
+import { IconButton } from '../../../ui/kit/Button.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
-import type { ExamQuestion, SolutionStep } from '../model/question.ts';
+import { correctOptionOf, describeMisconception, type ExamQuestion, type SolutionStep } from '../model/question.ts';
 
 interface WorkedSolutionProps {
   readonly question: ExamQuestion;
+  /** The indexes of the wrong options that the student chose. If there are none, every misconception is explained. */
+  readonly rejected?: readonly number[];
   /** If given, each step that a run can show gets a button. */
   readonly onPlay?: (step: SolutionStep) => void;
 }
 
-export function WorkedSolution({ question, onPlay }: WorkedSolutionProps) {
+export function WorkedSolution({ question, rejected = [], onPlay }: WorkedSolutionProps) {
+  const mistakes = question.options.flatMap(({ refutation, misconception }, index) => {
+    if (rejected.length > 0 ? !rejected.includes(index) : misconception === null) return [];
+    return [{ index, text: misconception === null ? refutation : describeMisconception(misconception) }];
+  });
   return (
-    <div className="kit-stack question-solution">
-      <p>
-        <b>Solution.</b> <TranslatableText text={question.rule} />
+    <section className="kit-stack question-solution" aria-label="Solution">
+      <p className="question-answer">
+        <TranslatableText text={`Answer: ${optionLabel(question.correctIndex)} ${correctOptionOf(question).text}`} />
       </p>
-      <ul className="kit-stack">
+      <ul className="question-steps">
         {question.solution.map((step) => (
           <li key={step.label}>
+            <b>
+              <TranslatableText text={step.label} />
+            </b>
+            <span className="question-step-verdict" data-in-answer={step.isInAnswer || undefined}>
+              {step.verdict}
+            </span>
             <p>
-              <b>{`${step.label}:`}</b> <TranslatableText text={step.text} />
+              <TranslatableText text={step.reason} />
             </p>
             {onPlay !== undefined && step.evidence !== null && (
-              <Button size="sm" icon={Play} aria-label={`Play the run: ${step.label}`} onClick={() => onPlay(step)}>
-                Play the run
-              </Button>
+              <IconButton size="sm" icon={Play} label={`Play the run: ${step.label}`} onClick={() => onPlay(step)} />
             )}
           </li>
         ))}
       </ul>
-    </div>
+      {mistakes.map(({ index, text }) => (
+        <p key={index}>
+          <b>{`Why not ${optionLabel(index)}?`}</b> <TranslatableText text={text} />
+        </p>
+      ))}
+      <p>
+        <b>Rule.</b> <TranslatableText text={question.rule} />
+      </p>
+    </section>
   );
 }

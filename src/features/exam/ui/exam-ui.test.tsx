@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { act, cleanup, configure, fireEvent, render, screen } from '@testing-library/react';
+import { act, cleanup, configure, fireEvent, render, screen, within } from '@testing-library/react';
 import { strFromU8, unzipSync } from 'fflate';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { parseFragment } from '../../../base/url-fragment.ts';
@@ -36,11 +36,33 @@ describe('practice', () => {
     openLink('question=raft:elected:easy&seed=3');
     render(<QuestionDialog />);
     await screen.findByRole('table');
-    expect(screen.queryByText('Solution.')).toBeNull();
+    expect(screen.queryByRole('region', { name: 'Solution' })).toBeNull();
     click('Show the answer');
     act(() => void openLink('question=raft:elected:easy&seed=3'));
-    expect(screen.getByText('Solution.')).toBeDefined();
+    expect(screen.getByRole('region', { name: 'Solution' })).toBeDefined();
     expect(useQuestionStore.getState().firstTries).toEqual([false]);
+  });
+
+  it('gives the answer, a verdict for each server, and the misconception behind the chosen option', async () => {
+    openLink('question=raft:elected:medium&seed=4');
+    render(<QuestionDialog />);
+    await screen.findByRole('table');
+    const { options, correctIndex } = useQuestionStore.getState().question!;
+    const wrong = options.findIndex((option) => option.misconception !== null);
+    for (const index of [wrong, correctIndex]) {
+      fireEvent.click(screen.getAllByRole('radio')[index]!);
+      click('Check');
+    }
+    const solution = screen.getByRole('region', { name: 'Solution' });
+    expect(solution.firstChild!.textContent).toBe(`Answer: (${'abcd'[correctIndex]!}) ${options[correctIndex]!.text}`);
+    const lines = within(solution).getAllByRole('listitem');
+    expect(lines.map((line) => /^(n\d)Can(not)? win/.exec(line.textContent)?.[1])).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
+    expect(solution.textContent.match(/Why not .*?“.*?”/g)).toEqual([
+      `Why not (${'abcd'[wrong]!})? Misconception: “${options[wrong]!.misconception!.name}.”`,
+    ]);
+
+    fireEvent.keyDown(within(solution).getAllByRole('button')[0]!, { key: 'Enter' });
+    expect(useQuestionStore.getState().stage).toBe('correct');
   });
 
   it.each(['question=raft:elected&seed=3', 'question=raft:elected:easy&seed=x', 'question=raft:elected:easy&seed=1e99'])(
@@ -75,6 +97,18 @@ describe('exam form', () => {
     const files = unzipSync(new Uint8Array(await vi.mocked(downloadFile).mock.lastCall![1].arrayBuffer()));
     expect(Object.keys(files)).toEqual(['consensus-exam.tex', 'consensus-exam-key.tex']);
     expect(strFromU8(files['consensus-exam.tex']!)).toContain(useExamStore.getState().preview![0]![1]!.prompt);
+  });
+
+  it('has one difficulty control, unless the teacher asks for a difficulty per question', async () => {
+    await renderForm();
+    const choose = (name: string): boolean => fireEvent.click(screen.getByRole('radio', { name }));
+    const countSelects = (): number => screen.queryAllByRole('combobox', { name: /^Difficulty/ }).length;
+    expect(countSelects()).toBe(0);
+    choose('Per question');
+    expect(countSelects()).toBe(1);
+    choose('Easy');
+    await screen.findByRole('table');
+    expect([countSelects(), useExamStore.getState().request.questions[0]!.difficulty]).toEqual([0, 'easy']);
   });
 
   it('shows progress, and saves nothing after Cancel', async () => {

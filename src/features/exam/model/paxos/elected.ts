@@ -1,12 +1,13 @@
 // “Which is the lowest ballot that wins Phase 1?” Any Multi-Paxos node can be elected, so the question is about the ballot.
 import { maxOf } from '../../../../base/arrays.ts';
+import { formatNodeList } from '../../../../base/format.ts';
+import { majorityOf } from '../../../../base/majority.ts';
 import { randomBetween } from '../../../../base/prng.ts';
 import { compareBallots, formatBallot, higherBallot, NO_BALLOT, type Ballot } from '../../../../protocols/common/ballot.ts';
 import { countItems, defineTemplate, firstItems, itemSetWhere, type ItemSet } from '../question-template.ts';
 import type { QuestionDifficulty } from '../question.ts';
 import { integersBetween } from '../sampling.ts';
 import { drawPaxosTable, type PaxosTableSize } from './random-table.ts';
-import { majorityOf } from '../../../../base/majority.ts';
 
 const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   easy: { nodes: 3, slots: 2, ballots: 2 },
@@ -14,9 +15,17 @@ const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   hard: { nodes: 7, slots: 2, ballots: 3 },
 };
 
+function explainPromises(promises: readonly Ballot[], ballot: Ballot, wins: boolean): string {
+  const nodes = promises.flatMap((promise, index) => (compareBallots(promise, ballot) < 0 ? [index + 1] : []));
+  if (nodes.length === promises.length) return `All ${nodes.length} acceptors have lower promises.`;
+  const have = nodes.length === 1 ? 'has a lower promise' : 'have lower promises';
+  return `${wins ? '' : 'Only '}${formatNodeList(nodes)} ${have} (${nodes.length} of ${promises.length}).`;
+}
+
 export const PAXOS_ELECTED = defineTemplate({
   form: 'prefix',
   rule: 'An acceptor promises any ballot that is higher than its current promise, and a candidate needs promises from a majority. Unlike in Raft, the candidate’s own log does not matter, because Phase 1 reports the votes that it lacks.',
+  verdicts: { yes: 'High enough', no: 'Too low' },
   misconceptions: {
     allPromises: {
       name: 'The ballot must exceed every promise',
@@ -36,7 +45,7 @@ export const PAXOS_ELECTED = defineTemplate({
     },
   },
   targets: { easy: ['allPromises', 'ownPromise'], medium: ['allPromises', 'votesOnly'], hard: ['roundsOnly', 'votesOnly', 'allPromises'] },
-  draft(random, difficulty) {
+  draft(random, { difficulty }) {
     const { nodes } = SIZES[difficulty];
     const table = drawPaxosTable(random, SIZES[difficulty], majorityOf(nodes));
     if (table === null) return null;
@@ -51,18 +60,30 @@ export const PAXOS_ELECTED = defineTemplate({
     const rounds = integersBetween(ownRound + 1, lastRound + 2).reverse();
     const roundsAbove = (ballot: Ballot): ItemSet => itemSetWhere(rounds, (round) => compareBallots({ round, node }, ballot) > 0);
     const voteBallots = table.rows.flatMap((row) => row.entries.flatMap((entry) => entry?.ballot ?? []));
+    const ballotOf = (round: number): string => formatBallot({ round, node });
     return {
-      setup: `The table shows the promise of each of ${nodes} Multi-Paxos acceptors, and its latest vote in each slot. Ballots are ordered by round and then by node, so 2.n3 < 3.n1 < 3.n2.`,
+      setup: `A Multi-Paxos cluster has ${nodes} acceptors. The table shows their promises and their latest votes. A ballot is a round and a node, compared in that order, so 2.n3 < 3.n1 < 3.n2.`,
       table,
-      prompt: `n${node} sends Prepare to every acceptor, including itself, and no other election starts. Which is the lowest ballot with which n${node} completes Phase 1?`,
-      items: rounds.map((round) => ({ label: `Ballot ${formatBallot({ round, node })}`, claim: { kind: 'elected', node, round } })),
+      prompt: `n${node} sends Prepare to every acceptor, including itself, and no other election starts. Which is the lowest ballot with which n${node} can complete Phase 1?`,
+      items: rounds.map((round) => ({
+        label: `Ballot ${ballotOf(round)}`,
+        claim: { kind: 'elected', node, round },
+        explain: (holds) => explainPromises(promises, { round, node }, holds),
+      })),
+      ranges: {
+        positions: rounds,
+        format(first, last) {
+          if (last === rounds[0]) return `${ballotOf(first)} and higher`;
+          return first === last ? ballotOf(first) : `${ballotOf(first)} to ${ballotOf(last)}`;
+        },
+      },
       mistakes: {
         allPromises: roundsAbove(promises.reduce(higherBallot)),
         votesOnly: roundsAbove(voteBallots.reduce(higherBallot, NO_BALLOT)),
         ownPromise: firstItems(rounds.length),
         roundsOnly: itemSetWhere(rounds, (round) => round > median.round),
       },
-      formatAnswer: (answer) => formatBallot({ round: rounds[0]! + 1 - countItems(answer), node }),
+      formatAnswer: (answer) => ballotOf(rounds[0]! + 1 - countItems(answer)),
     };
   },
 });

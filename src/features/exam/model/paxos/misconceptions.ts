@@ -1,5 +1,5 @@
 // False beliefs about Multi-Paxos that several topics target.
-import type { Misconception } from '../question-template.ts';
+import type { Misconception } from '../question.ts';
 
 export const MIXED_BALLOTS: Misconception = {
   name: 'A majority in any ballots means chosen',

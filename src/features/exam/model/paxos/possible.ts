@@ -1,16 +1,18 @@
 // “Which vote is impossible?” The table omits the last acceptor, and each option completes the table with one vote of that acceptor.
 import { maxOf } from '../../../../base/arrays.ts';
 import { formatNodeList } from '../../../../base/format.ts';
-import { pickRandom, randomBetween, type RandomStream } from '../../../../base/prng.ts';
+import { majorityOf } from '../../../../base/majority.ts';
+import { randomBetween, type RandomStream } from '../../../../base/prng.ts';
+import { shuffled } from '../../../../base/shuffle.ts';
 import type { NodeId, Slot } from '../../../../base/units.ts';
 import type { LogTable, TableEntry, TableRow } from '../../../../core/table/log-table.ts';
-import { defineTemplate, itemsIn, type DraftItem, type QuestionDraft } from '../question-template.ts';
+import { defineTemplate, itemsIn, type DraftItem, type DraftRequest, type QuestionDraft } from '../question-template.ts';
 import type { QuestionDifficulty } from '../question.ts';
-import { integersBetween, mostCommon, percentChance, shuffled, subsetsOfSize } from '../sampling.ts';
+import { integersBetween, mostCommon, subsetsOfSize } from '../sampling.ts';
 import { MIXED_BALLOTS, MOST_COMMON_VALUE } from './misconceptions.ts';
 import { drawPaxosVotes, requiredValue, VALUE_NAMES, type PaxosTableSize } from './random-table.ts';
-import { countSameBallot, countSameValue, highestVote, NO_OP, votesIn } from './votes.ts';
-import { majorityOf } from '../../../../base/majority.ts';
+import { countSameBallot, countSameValue, highestVote, majorityVote, NO_OP, votesIn } from './votes.ts';
+import { CELL_LEGEND, describeVoters } from './wording.ts';
 
 type MisconceptionId = 'mixedBallots' | 'mostCommon' | 'firstVoteBinds' | 'chosenIsUnanimous';
 
@@ -24,17 +26,17 @@ const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   medium: { nodes: 5, slots: 3, ballots: 2 },
   hard: { nodes: 5, slots: 4, ballots: 3 },
 };
-const CANDIDATES_PER_TABLE = 24;
 
 export const PAXOS_POSSIBLE = defineTemplate<MisconceptionId>({
   form: 'exception',
   rule: 'A ballot has at most one value in each slot. Its leader first collects promises from a majority, and must propose the value of the highest-ballot vote that they report.',
+  verdicts: { yes: 'Possible', no: 'Impossible' },
   misconceptions: {
     mixedBallots: MIXED_BALLOTS,
     mostCommon: MOST_COMMON_VALUE,
     firstVoteBinds: {
-      name: 'Any earlier vote binds later ballots',
-      correction: 'An earlier vote binds a leader only if it is the highest vote among the promises that this leader receives.',
+      name: 'Any earlier vote rules out other values',
+      correction: 'A leader must adopt an earlier vote only if it is the highest vote among the promises that this leader receives.',
     },
     chosenIsUnanimous: {
       name: 'A chosen slot has no other votes',
@@ -51,24 +53,28 @@ export const PAXOS_POSSIBLE = defineTemplate<MisconceptionId>({
 
 function draftPossibleVote(
   random: RandomStream,
-  difficulty: QuestionDifficulty,
-  target: MisconceptionId,
+  { difficulty, target, useAlternative }: DraftRequest<MisconceptionId>,
 ): QuestionDraft<MisconceptionId> | null {
   const size = SIZES[difficulty];
   const full = drawPaxosVotes(random, size);
   if (full === null) return null;
   const table: LogTable = { ...full, rows: full.rows.slice(0, -1) };
-  if (integersBetween(1, size.slots).some((slot) => votesIn(table.rows, slot).length === 0)) return null;
-  const candidates = drawCandidates(random, table, size);
-  const impossible = candidates.find((c) => findViolation(table, c) === (difficulty === 'easy' ? 'second value' : 'overwrites chosen'));
+  const columns = integersBetween(1, size.slots).map((slot) => votesIn(table.rows, slot));
+  if (columns.some((votes) => votes.length === 0)) return null;
+  if (difficulty !== 'easy' && columns.every((votes) => majorityVote(votes, size.nodes) === undefined)) return null;
+  const candidates = listCandidates(random, table, size);
+  const violation = difficulty === 'easy' ? 'second value' : 'overwrites chosen';
+  // The impossible vote has a value from the table as often as a new value.
+  const impossible = candidates.find((c) => findViolation(table, c) === violation && hasNewValue(table, c) === useAlternative);
   if (impossible === undefined) return null;
-  if (!candidates.some((candidate) => findMisconception(table, candidate) === target && isPossible(table, candidate))) return null;
-  const decoys = pickDecoys(table, candidates, target);
-  if (decoys.length < 3) return null;
+  // Of two options that differ only in the ballot, students would rightly guess that the higher ballot is the impossible one.
+  const others = candidates.filter(({ slot, vote }) => slot !== impossible.slot || vote.value !== impossible.vote.value);
+  const decoys = pickDecoys(table, others, impossible, target);
+  if (decoys === null) return null;
   const items = [toItem(table, impossible), ...decoys.map((decoy) => toItem(table, decoy))];
   const hidden = `n${size.nodes}`;
   return {
-    setup: `A Multi-Paxos cluster has ${size.nodes} acceptors. The table shows the latest vote of each acceptor except ${hidden} in each slot. In a cell, the letter is the value and the number is the ballot.`,
+    setup: `A Multi-Paxos cluster has ${size.nodes} acceptors. The table shows the latest votes of all except ${hidden}. ${CELL_LEGEND}`,
     table,
     prompt: `${hidden} has exactly one vote. Which of these votes is impossible?`,
     items,
@@ -83,29 +89,42 @@ function draftPossibleVote(
   };
 }
 
-/** Every candidate disagrees with some vote in its slot, so that the impossible vote does not stand out. */
-function drawCandidates(random: RandomStream, { rows }: LogTable, { slots }: PaxosTableSize): Candidate[] {
-  const allVotes = integersBetween(1, slots).flatMap((slot) => votesIn(rows, slot));
+/**
+ * Lists votes in random order, with a new ballot as likely to come first as a ballot within the table's range. Every candidate disagrees with
+ * some vote in its slot, so that the impossible vote does not stand out.
+ */
+function listCandidates(random: RandomStream, { rows }: LogTable, size: PaxosTableSize): Candidate[] {
+  const slots = integersBetween(1, size.slots);
+  const allVotes = slots.flatMap((slot) => votesIn(rows, slot));
   const lastRound = maxOf(allVotes.map((vote) => vote.ballot.round));
   const unusedValues = shuffled(random, VALUE_NAMES).filter((value) => allVotes.every((vote) => vote.value !== value));
-  const candidates = integersBetween(1, CANDIDATES_PER_TABLE).map((): Candidate => {
-    const slot = randomBetween(random, 1, slots);
-    const value = pickRandom(random, [unusedValues[slot]!, ...new Set(votesIn(rows, slot).map((vote) => vote.value))]);
-    return {
-      slot,
-      vote: { ballot: { round: percentChance(random, 50) ? lastRound + 1 : randomBetween(random, 1, lastRound), node: 0 }, value },
-    };
+  const candidates = slots.flatMap((slot) => {
+    const used = [...new Set(votesIn(rows, slot).map((vote) => vote.value))];
+    return [unusedValues[slot]!, ...(used.length > 1 ? used : [])].flatMap((value) =>
+      [randomBetween(random, 1, lastRound), lastRound + 1].map((round) => ({ slot, vote: { ballot: { round, node: 0 }, value } })),
+    );
   });
-  const distinct = new Map(candidates.map((candidate) => [formatCandidate(candidate), candidate]));
-  return [...distinct.values()].filter(({ slot, vote }) => votesIn(rows, slot).some((other) => other.value !== vote.value));
+  return shuffled(random, candidates);
 }
 
-/** Picks up to three possible votes, with as many different misconceptions as the candidates allow. */
-function pickDecoys(table: LogTable, candidates: readonly Candidate[], target: MisconceptionId): Candidate[] {
-  const possible = candidates.filter((candidate) => isPossible(table, candidate));
+const hasNewValue = ({ rows }: LogTable, { slot, vote }: Candidate): boolean => countSameValue(votesIn(rows, slot), vote) === 0;
+
+const hasHighestBallot = ({ rows }: LogTable, { vote }: Candidate): boolean =>
+  rows.every((row) => row.entries.every((entry) => entry === null || entry.ballot.round < vote.ballot.round));
+
+/**
+ * Picks three possible votes: one for the target, one that resembles the impossible vote, and otherwise as
+ * many different misconceptions as the candidates allow.
+ */
+function pickDecoys(table: LogTable, candidates: readonly Candidate[], impossible: Candidate, target: MisconceptionId): Candidate[] | null {
+  const targeted = candidates.find((c) => findMisconception(table, c) === target && isPossible(table, c));
+  if (targeted === undefined) return null;
+  const possible = [targeted, ...candidates.filter((c) => c !== targeted && isPossible(table, c))];
+  const lookalike = possible.find((c) => [hasNewValue, hasHighestBallot].every((test) => test(table, c) === test(table, impossible)));
+  if (lookalike === undefined || possible.length < 3) return null;
   const ids = possible.map((candidate) => findMisconception(table, candidate));
   const firstOfEach = possible.filter((_, index) => ids[index] !== null && ids.indexOf(ids[index]!) === index);
-  return [...new Set([possible[ids.indexOf(target)]!, ...firstOfEach, ...possible])].slice(0, 3);
+  return [...new Set([targeted, lookalike, ...firstOfEach, ...possible])].slice(0, 3);
 }
 
 const isPossible = (table: LogTable, candidate: Candidate): boolean =>
@@ -160,21 +179,29 @@ function explainsAllBallots(rows: readonly TableRow[]): boolean {
   return [...rounds].every((round) => findPhase1Quorum(rows, round) !== undefined);
 }
 
-const formatCandidate = ({ slot, vote }: Candidate): string => `${vote.value!} in ballot ${vote.ballot.round}, in slot ${slot}`;
+const formatCandidate = ({ slot, vote }: Candidate): string => `${vote.value!} in ballot ${vote.ballot.round}, slot ${slot}`;
 
-function toItem(table: LogTable, candidate: Candidate): DraftItem {
-  const item = { label: formatCandidate(candidate), claim: { kind: 'possible' }, table: withVote(table, candidate) } as const;
-  if (findViolation(table, candidate) !== null) return item;
+const toItem = (table: LogTable, candidate: Candidate): DraftItem => ({
+  label: formatCandidate(candidate),
+  claim: { kind: 'possible' },
+  table: withVote(table, candidate),
+  explain: (holds) => (holds ? explainPossible(table, candidate) : explainImpossible(table, candidate)),
+});
+
+function explainPossible(table: LogTable, candidate: Candidate): string {
+  const { rows } = withVote(table, candidate);
   const { round } = candidate.vote.ballot;
-  const quorum = findPhase1Quorum(item.table.rows, round)!;
-  const reports = keepVotesBelow(item.table.rows, round).filter((_, index) => quorum.includes(index + 1));
+  const quorum = findPhase1Quorum(rows, round)!;
+  const reports = keepVotesBelow(rows, round).filter((_, index) => quorum.includes(index + 1));
   const highest = highestVote(votesIn(reports, candidate.slot));
-  const outcome =
-    highest === undefined
-      ? `None of them has a vote from a lower ballot in slot ${candidate.slot}`
-      : `Their highest earlier vote in slot ${candidate.slot} is ${highest.value!} in ballot ${highest.ballot.round}`;
-  return {
-    ...item,
-    explanation: `The leader of ballot ${round} may have had promises from ${formatNodeList(quorum)}. ${outcome}, so a vote for ${candidate.vote.value!} is possible.`,
-  };
+  const outcome = highest === undefined ? 'they have no earlier vote here' : `their highest earlier vote is ${highest.value!} in ballot ${highest.ballot.round}`;
+  return `${formatNodeList(quorum)} may have promised ballot ${round}, and ${outcome}.`;
+}
+
+function explainImpossible(table: LogTable, { slot, vote }: Candidate): string {
+  const votes = votesIn(table.rows, slot);
+  const rival = votes.find((other) => other.ballot.round === vote.ballot.round && other.value !== vote.value);
+  if (rival !== undefined) return `${describeVoters(table.rows, slot, rival)}, and a ballot has only one value in a slot.`;
+  const chosen = majorityVote(votes, table.rows.length + 1)!;
+  return `${describeVoters(table.rows, slot, chosen)}, so every higher ballot must propose ${chosen.value!}.`;
 }

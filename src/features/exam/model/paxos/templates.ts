@@ -1,16 +1,18 @@
 // The Multi-Paxos question templates.
-import { formatWordList, pluralize } from '../../../../base/format.ts';
+import { formatWordList } from '../../../../base/format.ts';
+import { majorityOf } from '../../../../base/majority.ts';
 import { pickRandom, randomBetween } from '../../../../base/prng.ts';
-import type { TableEntry } from '../../../../core/table/log-table.ts';
-import { defineTemplate, itemSetWhere, itemsIn, type ItemSet, type QuestionTemplate } from '../question-template.ts';
+import type { Slot } from '../../../../base/units.ts';
+import type { TableEntry, TableRow } from '../../../../core/table/log-table.ts';
+import { askForExactList, defineTemplate, itemSetWhere, itemsIn, type DraftItem, type ItemSet, type QuestionTemplate } from '../question-template.ts';
 import type { QuestionDifficulty, QuestionTopic } from '../question.ts';
 import { formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
 import { PAXOS_ELECTED } from './elected.ts';
 import { ALL_ACCEPTORS, HIGHEST_BALLOT_WINS, MIXED_BALLOTS, MOST_COMMON_VALUE } from './misconceptions.ts';
 import { PAXOS_POSSIBLE } from './possible.ts';
 import { drawPaxosVotes, type PaxosTableSize } from './random-table.ts';
-import { countSameBallot, countSameValue, highestVote, NO_OP, votesIn } from './votes.ts';
-import { majorityOf } from '../../../../base/majority.ts';
+import { countSameBallot, countSameValue, highestVote, majorityVote, NO_OP, votesIn } from './votes.ts';
+import { describeVoters, describeVotes, explainChoice, explainOutvoted, explainPhase1, NO_LEADER } from './wording.ts';
 
 const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   easy: { nodes: 3, slots: 4, ballots: 3 },
@@ -25,28 +27,16 @@ const SINGLE_SLOT_SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = 
   hard: { nodes: 7, slots: 2, ballots: 4 },
 };
 
-const describeVotes = ({ nodes }: PaxosTableSize): string =>
-  `The table shows the latest vote of each of ${nodes} Multi-Paxos acceptors in each slot. In a cell, the letter is the value and the number is the ballot.`;
-
-const NO_LEADER = 'There is no leader, and no messages are in flight.';
-
 function formatSlots(slots: readonly number[]): string {
   return slots.length === 1 ? `Slot ${slots[0]!} only` : `Slots ${formatWordList(slots.map(String))}`;
 }
 
 const commonValueOf = (votes: readonly TableEntry[]): string | null => mostCommon(votes.map((vote) => vote.value));
 
-/** Returns a text such as `2 votes for X in ballot 1 and 1 vote for X in ballot 3`. */
-function tallyVotes(votes: readonly TableEntry[]): string {
-  const tallies = [...votes]
-    .sort((a, b) => a.ballot.round - b.ballot.round)
-    .map((vote) => `${pluralize(countSameBallot(votes, vote), 'vote')} for ${vote.value!} in ballot ${vote.ballot.round}`);
-  return formatWordList([...new Set(tallies)]);
-}
-
 const CHOSEN = defineTemplate({
   form: 'subset',
   rule: 'A value is chosen when a majority of the acceptors has voted for it in the same ballot. Each slot is decided on its own.',
+  verdicts: { yes: 'Chosen', no: 'Not proven' },
   misconceptions: {
     mixedBallots: MIXED_BALLOTS,
     mostCommon: {
@@ -68,28 +58,28 @@ const CHOSEN = defineTemplate({
     medium: ['mixedBallots', 'mostCommon', 'gapBlocks', 'conflictBlocks'],
     hard: ['mixedBallots', 'conflictBlocks'],
   },
-  draft(random, difficulty) {
+  draft(random, { difficulty }) {
     const size = SIZES[difficulty];
     const table = drawPaxosVotes(random, size);
     if (table === null) return null;
     const slots = integersBetween(1, size.slots);
     const columns = slots.map((slot) => votesIn(table.rows, slot));
     const majority = majorityOf(size.nodes);
-    const hasMajority = (votes: readonly TableEntry[]): boolean => votes.some((vote) => countSameBallot(votes, vote) >= majority);
+    const hasMajority = (votes: readonly TableEntry[]): boolean => majorityVote(votes, size.nodes) !== undefined;
     return {
-      setup: describeVotes(size),
+      setup: describeVotes(size.nodes),
       table,
-      prompt: 'Which option lists all slots in which the table proves that a value is chosen?',
-      items: columns.map((votes, index) => {
+      prompt: `In which slots does the table prove that a value is chosen? ${askForExactList('slots')}`,
+      items: columns.map((votes, index): DraftItem => {
         // If any vote in the slot is chosen, it is a vote of the ballot with the most voters.
         const strongest = votes.find((vote) => votes.every((other) => countSameBallot(votes, vote) >= countSameBallot(votes, other)));
         const node = table.rows.findIndex((row) => row.entries[index] === strongest) + 1;
         const slot = index + 1;
-        const item = { label: `Slot ${slot}`, claim: { kind: 'chosen', node, slot }, counterclaim: { kind: 'lost', node, slot } } as const;
-        if (hasMajority(votes)) return item;
         return {
-          ...item,
-          explanation: `The table proves no choice, because no ballot has ${majority} votes in slot ${slot}. It shows only ${tallyVotes(votes)}.`,
+          label: `Slot ${slot}`,
+          claim: { kind: 'chosen', node, slot },
+          counterclaim: { kind: 'lost', node, slot },
+          explain: () => explainChoice(table.rows, slot),
         };
       }),
       mistakes: {
@@ -107,6 +97,7 @@ const CHOSEN = defineTemplate({
 const PROPOSED = defineTemplate({
   form: 'subset',
   rule: 'A new leader adopts the value of the highest-ballot vote that its majority reports. The slot is free only if that majority reports no vote. Any majority may answer first.',
+  verdicts: { yes: 'Possible', no: 'Impossible' },
   misconceptions: {
     mostCommon: MOST_COMMON_VALUE,
     highestBallot: HIGHEST_BALLOT_WINS,
@@ -116,7 +107,7 @@ const PROPOSED = defineTemplate({
     },
     freeUnlessChosen: {
       name: 'A slot is free until a value is chosen',
-      correction: 'A leader cannot tell whether a reported vote was chosen, so one reported vote is enough to bind it.',
+      correction: 'A leader cannot tell whether a reported vote was chosen, so a single reported vote determines its proposal.',
     },
   },
   targets: {
@@ -124,7 +115,7 @@ const PROPOSED = defineTemplate({
     medium: ['mostCommon', 'highestBallot', 'anyVote', 'freeUnlessChosen'],
     hard: ['mostCommon', 'anyVote'],
   },
-  draft(random, difficulty) {
+  draft(random, { difficulty }) {
     const size = SINGLE_SLOT_SIZES[difficulty];
     const table = drawPaxosVotes(random, size);
     if (table === null) return null;
@@ -135,20 +126,23 @@ const PROPOSED = defineTemplate({
     if (values.length < (difficulty === 'easy' ? 2 : 3) || values.includes(NO_OP)) return null;
     const only = (value: string | null): ItemSet => itemSetWhere(values, (each) => each === value);
     const free = 1 << values.length;
-    const hasMajority = votes.some((vote) => countSameBallot(votes, vote) >= majorityOf(size.nodes));
-    // The vote with the highest ballot is the easiest for a value to be adopted from.
-    const holderOf = (value: string): number => {
+    const hasMajority = majorityVote(votes, size.nodes) !== undefined;
+    const toItem = (value: string | null): DraftItem => {
+      // If a leader can adopt the value at all, it can adopt it from the value's highest vote.
       const best = highestVote(votes.filter((vote) => vote.value === value));
-      return table.rows.findIndex((row) => row.entries[slot - 1] === best) + 1;
+      const node = best === undefined ? null : table.rows.findIndex((row) => row.entries[slot - 1] === best) + 1;
+      return {
+        label: value === null ? 'Free slot' : `Value ${value}`,
+        claim: { kind: 'proposed', node, slot },
+        explain: (holds, quorum) =>
+          holds ? explainPhase1(table.rows, slot, quorum) : explainOutvoted(table.rows, slot, best?.ballot.round ?? 0),
+      };
     };
     return {
-      setup: `${describeVotes(size)} ${NO_LEADER}`,
+      setup: `${describeVotes(size.nodes)} ${NO_LEADER}`,
       table,
-      prompt: `A new leader completes Phase 1 in a higher ballot, with promises from some majority. Which option lists all possible outcomes for slot ${slot}?`,
-      items: [
-        ...values.map((value) => ({ label: `Value ${value}`, claim: { kind: 'proposed', node: holderOf(value), slot } as const })),
-        { label: 'A free slot', claim: { kind: 'proposed', node: null, slot } },
-      ],
+      prompt: `A new leader completes Phase 1 in a higher ballot, with promises from some majority. Which outcomes are possible in slot ${slot}? ${askForExactList('outcomes')}`,
+      items: [...values, null].map(toItem),
       mistakes: {
         mostCommon: only(commonValueOf(votes)),
         highestBallot: only(highestVote(votes)!.value),
@@ -163,9 +157,18 @@ const PROPOSED = defineTemplate({
   },
 });
 
+function explainSafety(rows: readonly TableRow[], slot: Slot): string {
+  const votes = votesIn(rows, slot);
+  const chosen = majorityVote(votes, rows.length);
+  return chosen === undefined
+    ? `No ballot shows a majority, but the highest vote of every majority is for ${highestVote(votes)!.value!}.`
+    : `The value is chosen: ${describeVoters(rows, slot, chosen)}.`;
+}
+
 const LOST = defineTemplate({
   form: 'subset',
   rule: 'A value can be lost if some majority would let a new leader propose something else: that majority has no vote in the slot, or its highest-ballot vote is for another value.',
+  verdicts: { yes: 'Can be lost', no: 'Safe' },
   misconceptions: {
     mixedBallots: {
       ...MIXED_BALLOTS,
@@ -184,7 +187,7 @@ const LOST = defineTemplate({
     medium: ['mostCommon', 'highestBallot', 'unsafeUnlessChosen', 'allAcceptors'],
     hard: ['mixedBallots', 'unsafeUnlessChosen'],
   },
-  draft(random, difficulty) {
+  draft(random, { difficulty }) {
     const size = SIZES[difficulty];
     const table = drawPaxosVotes(random, size);
     const fullRows = table?.rows.filter((row) => row.entries.every((entry) => entry !== null && entry.value !== NO_OP)) ?? [];
@@ -195,19 +198,26 @@ const LOST = defineTemplate({
     const majority = majorityOf(size.nodes);
     const lostUnless = (isSafe: (votes: readonly TableEntry[], own: TableEntry) => boolean): ItemSet =>
       itemSetWhere(slots, (slot) => !isSafe(votesIn(table.rows, slot), row.entries[slot - 1]!));
+    const notChosen = lostUnless((votes, own) => majorityVote(votes, size.nodes)?.value === own.value);
     return {
-      setup: `${describeVotes(size)} ${NO_LEADER}`,
+      setup: `${describeVotes(size.nodes)} ${NO_LEADER}`,
       table,
-      prompt: `Which option lists all slots in which a value other than n${node}’s vote is chosen or can still be chosen?`,
-      items: slots.map((slot) => ({ label: `Slot ${slot}`, claim: { kind: 'lost', node, slot } })),
+      prompt: `In which slots can a value other than n${node}’s vote end up chosen? ${askForExactList('slots')}`,
+      items: slots.map((slot) => ({
+        label: `Slot ${slot}`,
+        claim: { kind: 'lost', node, slot },
+        explain: (holds, quorum) => (holds ? explainPhase1(table.rows, slot, quorum) : explainSafety(table.rows, slot)),
+      })),
       mistakes: {
         mixedBallots: lostUnless((votes, own) => countSameValue(votes, own) >= majority),
         mostCommon: lostUnless((votes, own) => commonValueOf(votes) === own.value),
         highestBallot: lostUnless((votes, own) => highestVote(votes)!.value === own.value),
         allAcceptors: lostUnless((votes, own) => countSameValue(votes, own) === size.nodes),
-        unsafeUnlessChosen: lostUnless((votes, own) => votes.some((v) => v.value === own.value && countSameBallot(votes, v) >= majority)),
+        unsafeUnlessChosen: notChosen,
       },
       formatAnswer: (answer) => formatSlots(itemsIn(slots, answer)),
+      // A value that is safe without being chosen is too subtle for an easy question.
+      isClear: (answer) => difficulty !== 'easy' || answer === notChosen,
     };
   },
 });

@@ -1,5 +1,6 @@
-// Ways to count the votes in a slot. Misconceptions are built from these; correct answers come from the solver.
-import type { Slot } from '../../../../base/units.ts';
+// Ways to count the votes in a slot. Misconceptions and explanations use these counts, but correct answers come from the solver.
+import { majorityOf } from '../../../../base/majority.ts';
+import type { NodeId, Slot } from '../../../../base/units.ts';
 import type { TableEntry, TableRow } from '../../../../core/table/log-table.ts';
 import { compareBallots, sameBallot } from '../../../../protocols/common/ballot.ts';
 import { countWhere } from '../sampling.ts';
@@ -16,3 +17,11 @@ export const countSameValue = (votes: readonly TableEntry[], { value }: TableEnt
 
 export const countSameBallot = (votes: readonly TableEntry[], { ballot }: TableEntry): number =>
   countWhere(votes, (vote) => sameBallot(vote.ballot, ballot));
+
+/** Returns a vote that a majority of `nodes` acceptors cast in one ballot. */
+export const majorityVote = (votes: readonly TableEntry[], nodes: number): TableEntry | undefined =>
+  votes.find((vote) => countSameBallot(votes, vote) >= majorityOf(nodes));
+
+/** Returns the acceptors that have a vote in the slot that passes the test. */
+export const nodesWhere = (rows: readonly TableRow[], slot: Slot, test: (vote: TableEntry) => boolean): NodeId[] =>
+  rows.flatMap((row, index) => (votesIn([row], slot).some(test) ? [index + 1] : []));

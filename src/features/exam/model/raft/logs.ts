@@ -1,4 +1,5 @@
 // Raft logs as lists of terms, and ways to compare them.
+import type { NodeId } from '../../../../base/units.ts';
 import type { LogTable, TableRow } from '../../../../core/table/log-table.ts';
 import { raftTermToBallot } from '../../../../protocols/common/ballot.ts';
 import { countWhere } from '../sampling.ts';
@@ -28,3 +29,20 @@ const toRow = ({ term, log }: RaftServer): TableRow => ({
 });
 
 export const toRaftTable = (servers: readonly RaftServer[]): LogTable => ({ protocol: 'raft', rows: servers.map(toRow) });
+
+/** Returns the servers whose logs pass the test. */
+export const serversWhere = (logs: readonly TermLog[], test: (log: TermLog) => boolean): NodeId[] =>
+  logs.flatMap((log, index) => (test(log) ? [index + 1] : []));
+
+/** Returns the servers whose logs allow them to vote for a candidate with the log `candidate`. */
+export const votersFor = (logs: readonly TermLog[], candidate: TermLog): NodeId[] =>
+  serversWhere(logs, (voter) => compareLogs(candidate, voter) >= 0);
+
+/** Counts the entries before the first difference between two logs. */
+export function countSharedEntries(a: TermLog, b: TermLog): number {
+  const index = a.findIndex((term, i) => b[i] !== term);
+  return index < 0 ? a.length : index;
+}
+
+/** Whether two logs have different entries at some index. */
+export const logsConflict = (a: TermLog, b: TermLog): boolean => !isPrefixOf(a, b) && !isPrefixOf(b, a);

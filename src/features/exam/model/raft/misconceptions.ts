@@ -1,5 +1,5 @@
 // False beliefs about Raft that several topics target.
-import type { Misconception } from '../question-template.ts';
+import type { Misconception } from '../question.ts';
 
 export const LONGEST_LOG: Misconception = {
   name: 'The longest log wins',

@@ -1,19 +1,27 @@
 // “Which log is impossible?” The table omits the last server, and each option completes the table with a log for that server.
-import { formatNodeList } from '../../../../base/format.ts';
+import { majorityOf } from '../../../../base/majority.ts';
 import { pickRandom, randomBetween, type RandomStream } from '../../../../base/prng.ts';
-import { defineTemplate, itemsIn, type DraftItem, type QuestionDraft } from '../question-template.ts';
+import { shuffled } from '../../../../base/shuffle.ts';
+import type { NodeId } from '../../../../base/units.ts';
+import { defineTemplate, itemsIn, type DraftItem, type DraftRequest, type QuestionDraft } from '../question-template.ts';
 import type { QuestionDifficulty } from '../question.ts';
-import { integersBetween, shuffled } from '../sampling.ts';
-import { compareLogs, isPrefixOf, lastTermOf, toRaftTable, type RaftServer, type TermLog } from './logs.ts';
+import { countWhere, integersBetween } from '../sampling.ts';
+import { compareLogs, countSharedEntries, isPrefixOf, lastTermOf, logsConflict, toRaftTable, votersFor, type TermLog } from './logs.ts';
 import { BEST_LOG_ONLY } from './misconceptions.ts';
 import { drawRaftCluster, type RaftCluster, type RaftClusterSize } from './random-cluster.ts';
-import { majorityOf } from '../../../../base/majority.ts';
+import { CELL_LEGEND, describeShare } from './wording.ts';
 
 type MisconceptionId = 'noConflicts' | 'noUniqueEntries' | 'hasCommitted' | 'bestLogOnly';
 
-interface Decoy {
+/** A log that an option gives to the hidden server. */
+interface OptionLog {
   readonly log: TermLog;
-  readonly explanation: string;
+  /** Why the log is possible or impossible. */
+  readonly reason: string;
+}
+
+/** A possible log. */
+interface Decoy extends OptionLog {
   readonly misconception: MisconceptionId | null;
 }
 
@@ -28,6 +36,7 @@ const MIN_OPTION_LENGTH = 3;
 export const RAFT_POSSIBLE = defineTemplate<MisconceptionId>({
   form: 'exception',
   rule: 'Terms never decrease along a log. Two logs that have the same term at an index are identical up to that index. An entry’s creator won an election, with a log at least as up to date as those of a majority.',
+  verdicts: { yes: 'Possible', no: 'Impossible' },
   misconceptions: {
     noConflicts: {
       name: 'A log cannot conflict with the latest leader’s log',
@@ -47,33 +56,41 @@ export const RAFT_POSSIBLE = defineTemplate<MisconceptionId>({
   draft: draftPossibleLog,
 });
 
-function draftPossibleLog(random: RandomStream, difficulty: QuestionDifficulty): QuestionDraft<MisconceptionId> | null {
+function draftPossibleLog(
+  random: RandomStream,
+  { difficulty, useAlternative }: DraftRequest<MisconceptionId>,
+): QuestionDraft<MisconceptionId> | null {
   const cluster = drawRaftCluster(random, SIZES[difficulty], 1);
   if (cluster === null) return null;
+  const isHard = difficulty === 'hard';
   // A hard question adds a term whose election the hidden server may have won.
-  const term = cluster.leaderships.at(-1)!.term + (difficulty === 'hard' ? 1 : 0);
-  const servers = difficulty === 'hard' ? cluster.servers.map((server) => ({ ...server, term })) : cluster.servers;
+  const term = cluster.leaderships.at(-1)!.term + (isHard ? 1 : 0);
+  const servers = isHard ? cluster.servers.map((server) => ({ ...server, term })) : cluster.servers;
+  const logs = servers.map((server) => server.log);
   const followerDecoys = shuffled(random, listFollowerLogs(cluster));
   if (followerDecoys.length === 0) return null;
-  const followerLogs = followerDecoys.map(({ log }) => log);
-  const impossible = IMPOSSIBLE_LOGS[difficulty](random, pickRandom(random, followerLogs), servers);
-  const leaderDecoys = difficulty === 'hard' ? followerLogs.flatMap((log) => toLeaderDecoy(log, servers, term) ?? []) : [];
+  // If a hard question always broke the election rule, the least up-to-date option would always be the answer.
+  const corrupt = difficulty === 'easy' ? breakTermOrder : isHard && !useAlternative ? breakElectionRule : breakLogMatching;
+  const { log: original } = pickRandom(random, followerDecoys);
+  const impossible = corrupt(random, isHard ? [...original, term] : original, logs);
+  const leaderDecoys = isHard ? followerDecoys.flatMap(({ log }) => toLeaderDecoy(log, logs, term) ?? []).slice(0, 2) : [];
   // Two possible logs must also end in the new term, or the impossible log would stand out.
-  if (difficulty === 'hard' && leaderDecoys.length < 2) return null;
-  const pool = [...leaderDecoys.slice(0, 2), ...followerDecoys];
+  if (impossible === null || (isHard && leaderDecoys.length < 2)) return null;
+  if (isHard && useAlternative && leaderDecoys.every(({ log }) => compareLogs(log.slice(0, -1), impossible.log.slice(0, -1)) >= 0)) return null;
+  const pool = [...leaderDecoys, ...followerDecoys];
   const firstOfEach = pool.filter(
     (decoy) => decoy.misconception !== null && pool.find((d) => d.misconception === decoy.misconception) === decoy,
   );
-  const decoys = [...new Set([...leaderDecoys.slice(0, 2), ...firstOfEach, ...pool])].slice(0, 3);
-  if (impossible === null || decoys.length < 3) return null;
-  const toItem = (log: TermLog): DraftItem => ({
+  const decoys = [...new Set([...leaderDecoys, ...firstOfEach, ...pool])].slice(0, 3);
+  if (decoys.length < 3 || isOddOneOut(impossible, decoys)) return null;
+  const items = [impossible, ...decoys].map(({ log, reason }): DraftItem => ({
     label: log.join(' '),
     claim: { kind: 'possible' },
     table: toRaftTable([...servers, { term, log }]),
-  });
-  const items = [toItem(impossible), ...decoys.map(({ log, explanation }) => ({ ...toItem(log), explanation }))];
+    explain: () => reason,
+  }));
   return {
-    setup: `A Raft cluster has ${HIDDEN_NODE} servers. The table shows the current term and the log of each server except n${HIDDEN_NODE}. A cell shows the term of its entry.`,
+    setup: `A Raft cluster has ${HIDDEN_NODE} servers. The table shows the current terms and the logs of all except n${HIDDEN_NODE}. ${CELL_LEGEND}`,
     table: toRaftTable(servers),
     prompt: `n${HIDDEN_NODE} is in term ${term}. Each option lists the terms of its entries, starting at index 1. Which log is impossible?`,
     items,
@@ -83,6 +100,14 @@ function draftPossibleLog(random: RandomStream, difficulty: QuestionDifficulty):
     formatAnswer: (answer) => itemsIn(items, answer)[0]!.label,
     isClear: (answer) => answer === 1,
   };
+}
+
+/** Whether the impossible log differs from the other options more than every decoy does, so that guessing would find it. */
+function isOddOneOut(impossible: OptionLog, decoys: readonly Decoy[]): boolean {
+  const othersOf = (option: OptionLog): TermLog[] => [impossible, ...decoys].filter((each) => each !== option).map(({ log }) => log);
+  const countShared = (option: OptionLog): number => othersOf(option).reduce((sum, log) => sum + countSharedEntries(option.log, log), 0);
+  const countConflicts = (option: OptionLog): number => countWhere(othersOf(option), (log) => logsConflict(option.log, log));
+  return !decoys.some((decoy) => countShared(decoy) <= countShared(impossible) && countConflicts(decoy) >= countConflicts(impossible));
 }
 
 /** The hidden server took no part in any election, so it may hold any prefix of any leader's log. */
@@ -99,45 +124,58 @@ function listFollowerLogs({ servers, leaderships }: RaftCluster): Decoy[] {
   return leaderships.flatMap(({ term, log: leaderLog }) =>
     integersBetween(Math.max(MIN_OPTION_LENGTH, leaderLog.indexOf(term) + 1), leaderLog.length).map((length) => {
       const log = leaderLog.slice(0, length);
-      const explanation = `n${HIDDEN_NODE} may have received the entries up to index ${length} from the leader of term ${term}, and no entries since.`;
-      return { log, explanation, misconception: findMisconception(log) };
+      const reason = `n${HIDDEN_NODE} may have received this log from the leader of term ${term}, and nothing since.`;
+      return { log, reason, misconception: findMisconception(log) };
     }),
   );
 }
 
-const votersFor = (log: TermLog, servers: readonly RaftServer[]): number[] => [
-  ...servers.flatMap((server, index) => (compareLogs(log, server.log) >= 0 ? [index + 1] : [])),
-  HIDDEN_NODE,
-];
+/** Returns the servers that can vote for the hidden server if it has `log`, including itself. */
+const votersForHidden = (logs: readonly TermLog[], log: TermLog): NodeId[] => votersFor([...logs, log], log);
 
 /** Returns the log of the hidden server after it won `term` with `log`, or null if it could not win. */
-function toLeaderDecoy(log: TermLog, servers: readonly RaftServer[], term: number): Decoy | null {
-  const voters = votersFor(log, servers);
+function toLeaderDecoy(log: TermLog, logs: readonly TermLog[], term: number): Decoy | null {
+  const voters = votersForHidden(logs, log);
   if (voters.length < majorityOf(HIDDEN_NODE)) return null;
   return {
     log: [...log, term],
-    explanation: `With the log ${log.join(' ')}, n${HIDDEN_NODE} may have won term ${term} with the votes of ${formatNodeList(voters)}, and then appended an entry.`,
+    reason: `With the log ${log.join(' ')}, n${HIDDEN_NODE} may have won term ${term}: ${describeShare(voters, HIDDEN_NODE)} could vote for it.`,
     misconception: voters.length < HIDDEN_NODE ? 'bestLogOnly' : null,
   };
 }
 
-type LogCorruption = (random: RandomStream, log: TermLog, servers: readonly RaftServer[]) => TermLog | null;
+/** Changes `log` so that it breaks one rule, given the `logs` of the other servers. Returns null if the log offers no way to do so. */
+type LogCorruption = (random: RandomStream, log: TermLog, logs: readonly TermLog[]) => OptionLog | null;
 
-/** Each difficulty breaks one rule. The result is null if the possible log `log` offers no way to break that rule. */
-const IMPOSSIBLE_LOGS: Readonly<Record<QuestionDifficulty, LogCorruption>> = {
-  // Terms decrease.
-  easy(random, log) {
-    const at = randomBetween(random, 1, log.length - 2);
-    return log[at]! < log[at + 1]! ? [...log.slice(0, at), log[at + 1]!, log[at]!, ...log.slice(at + 2)] : null;
-  },
-  // The log shares an entry with another log, but differs before that entry.
-  medium(random, log, servers) {
-    const at = randomBetween(random, 1, log.length - 2);
-    const changed = log.map((term, index) => (index === at ? log[at + pickRandom(random, [-1, 1])]! : term));
-    const breaksMatching = ({ log: other }: RaftServer): boolean =>
-      changed.some((term, index) => other[index] === term && !isPrefixOf(changed.slice(0, index), other));
-    return servers.some(breaksMatching) ? changed : null;
-  },
-  // The server has an entry of the newest term, but could not have won that term.
-  hard: (_, log, servers) => (votersFor(log, servers).length < majorityOf(HIDDEN_NODE) ? [...log, servers[0]!.term] : null),
+const breakTermOrder: LogCorruption = (random, log) => {
+  const at = randomBetween(random, 1, log.length - 2);
+  const [lower, higher] = [log[at]!, log[at + 1]!];
+  if (lower === higher) return null;
+  return {
+    log: [...log.slice(0, at), higher, lower, ...log.slice(at + 2)],
+    reason: `The term decreases from ${higher} at index ${at + 1} to ${lower} at index ${at + 2}.`,
+  };
+};
+
+const breakLogMatching: LogCorruption = (random, original, logs) => {
+  const at = randomBetween(random, 1, original.length - 2);
+  const log = original.map((term, index) => (index === at ? original[at + pickRandom(random, [-1, 1])]! : term));
+  for (const [server, other] of logs.entries()) {
+    const shared = countSharedEntries(log, other);
+    const match = log.findIndex((term, index) => index > shared && other[index] === term);
+    if (match >= 0)
+      return { log, reason: `This log and the log of n${server + 1} have the same term at index ${match + 1}, but differ at index ${shared + 1}.` };
+  }
+  return null;
+};
+
+/** The last entry of `log` has a term that no other log contains, so the hidden server must have been the leader of that term. */
+const breakElectionRule: LogCorruption = (_, log, logs) => {
+  const before = log.slice(0, -1);
+  const voters = votersForHidden(logs, before);
+  if (voters.length >= majorityOf(HIDDEN_NODE)) return null;
+  return {
+    log,
+    reason: `With the log ${before.join(' ')}, n${HIDDEN_NODE} cannot have won term ${lastTermOf(log)}: ${describeShare(voters, HIDDEN_NODE)} could vote for it.`,
+  };
 };

@@ -1,25 +1,28 @@
 // The Raft question templates.
 import { maxOf } from '../../../../base/arrays.ts';
 import { formatNodeList } from '../../../../base/format.ts';
+import { majorityOf } from '../../../../base/majority.ts';
 import { randomBetween } from '../../../../base/prng.ts';
 import type { NodeId } from '../../../../base/units.ts';
 import {
+  askForExactList,
   countItems,
   defineTemplate,
   firstItems,
   itemSetWhere,
   itemsIn,
   type ClaimDecider,
+  type DraftItem,
   type ItemSet,
   type QuestionTemplate,
 } from '../question-template.ts';
 import type { QuestionDifficulty, QuestionTopic } from '../question.ts';
 import { countWhere, formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
-import { compareLogs, countCopies, lastTermOf, toRaftTable, type TermLog } from './logs.ts';
+import { compareLogs, countCopies, lastTermOf, logsConflict, serversWhere, toRaftTable, type TermLog } from './logs.ts';
 import { ALL_SERVERS, ANY_SERVER, BEST_LOG_ONLY, LENGTHS_ONLY, LONGEST_LOG, OLD_TERM_MAJORITY } from './misconceptions.ts';
 import { RAFT_POSSIBLE } from './possible.ts';
 import { drawRaftCluster, type RaftClusterSize } from './random-cluster.ts';
-import { majorityOf } from '../../../../base/majority.ts';
+import { describeLogs, explainCandidates, explainCommitRule, explainElection, formatIndexRange, NO_LEADER } from './wording.ts';
 
 const SIZES: Readonly<Record<QuestionDifficulty, RaftClusterSize>> = {
   easy: { nodes: 3, length: 6, leaders: 2 },
@@ -34,11 +37,6 @@ const ELECTION_SIZES: Readonly<Record<QuestionDifficulty, RaftClusterSize>> = {
   hard: { nodes: 7, length: 7, leaders: 4 },
 };
 
-const describeLogs = ({ nodes }: RaftClusterSize): string =>
-  `The table shows the current term and the log of each of ${nodes} Raft servers. A cell shows the term of its entry.`;
-
-const NO_LEADER = 'All servers have just restarted, and no messages are in flight.';
-
 /** The nodes that could win an election if voters compared logs with `compare` and a candidate needed `votes` votes. */
 const winnersBy = (logs: readonly TermLog[], compare: (a: TermLog, b: TermLog) => number, votes = majorityOf(logs.length)): ItemSet =>
   itemSetWhere(logs, (log) => countWhere(logs, (voter) => compare(log, voter) >= 0) >= votes);
@@ -51,28 +49,16 @@ const countLogsReaching = (logs: readonly TermLog[], index: number): number => c
 const canNextLeaderLack = (logs: readonly TermLog[], node: NodeId, index: number, decide: ClaimDecider): boolean =>
   logs.some((log, i) => log[index - 1] !== logs[node - 1]![index - 1] && decide({ kind: 'elected', node: i + 1 }).verdict === 'yes');
 
-/** Applies the commit rule to one entry of the leader's log. */
-function explainCommitRule(logs: readonly TermLog[], log: TermLog, term: number, index: number): string {
-  const isOnMajority = (at: number): boolean => countCopies(logs, log, at) >= majorityOf(logs.length);
-  const describeCopies = (at: number): string => {
-    const holders = logs.flatMap((other, i) => (other[at - 1] === log[at - 1] ? [i + 1] : []));
-    return `on ${formatNodeList(holders)} (${holders.length} of ${logs.length} servers)`;
-  };
-  const copies = `The entry of term ${log[index - 1]!} at index ${index} is ${describeCopies(index)}`;
-  if (!isOnMajority(index)) return `${copies}, which is not a majority.`;
-  if (log[index - 1] === term) return `${copies} and has the leader’s term, so the leader commits it and all earlier entries.`;
-  const first = log.indexOf(term) + 1;
-  const oldTerm = `${copies}, but the leader counts copies only for entries of its own term`;
-  if (first === 0) return `${oldTerm}, and has no such entry yet.`;
-  const outcome = isOnMajority(first) ? `That entry is committed, and index ${index} with it` : 'That is not a majority';
-  return `${oldTerm}. Its first entry of term ${term}, at index ${first}, is ${describeCopies(first)}. ${outcome}.`;
-}
-
 const COMMITTED = defineTemplate({
   form: 'prefix',
   rule: 'A leader advances commitIndex to the highest entry of its own term that a majority stores. That also commits all earlier entries.',
+  verdicts: { yes: 'Committed', no: 'Not committed' },
   misconceptions: {
     oldTermMajority: OLD_TERM_MAJORITY,
+    oldTermBlocks: {
+      name: 'commitIndex cannot pass an old-term entry',
+      correction: 'An entry of an old term is committed as soon as a majority stores a later entry of the leader’s term.',
+    },
     allServers: ALL_SERVERS,
     lengthsOnly: LENGTHS_ONLY,
     leaderAlone: {
@@ -85,11 +71,15 @@ const COMMITTED = defineTemplate({
     medium: ['oldTermMajority', 'lengthsOnly', 'allServers'],
     hard: ['oldTermMajority', 'lengthsOnly', 'allServers'],
   },
-  draft(random, difficulty) {
+  // Wherever `oldTermMajority` gives a wrong answer, the correct answer is the unchanged commitIndex.
+  opposites: { oldTermMajority: 'oldTermBlocks' },
+  draft(random, { difficulty }) {
     const size = SIZES[difficulty];
     const cluster = drawRaftCluster(random, size);
     if (cluster === null) return null;
     const { node, term, log, committedBefore } = cluster.leaderships.at(-1)!;
+    const hasOldEntry = log[committedBefore] !== term;
+    if (difficulty === 'hard' && !hasOldEntry) return null;
     const logs = cluster.servers.map((server) => server.log);
     const majority = majorityOf(size.nodes);
     const indexes = integersBetween(committedBefore + 1, log.length);
@@ -97,17 +87,19 @@ const COMMITTED = defineTemplate({
       firstItems(Math.max(committedBefore, ...indexes.filter(test)) - committedBefore);
     const nextIndex = (answer: ItemSet): number => committedBefore + countItems(answer) + 1;
     return {
-      setup: describeLogs(size),
+      setup: describeLogs(size.nodes),
       table: toRaftTable(cluster.servers),
-      prompt: `n${node} became the leader of term ${term} with commitIndex ${committedBefore}. It now knows which of its entries each follower stores. What is its commitIndex after it applies the commit rule?`,
+      prompt: `n${node} became the leader of term ${term} with commitIndex ${committedBefore}. Assume that it knows which of its entries each follower now stores. What is its commitIndex after it applies the commit rule?`,
       items: indexes.map((index) => ({
         label: `Index ${index}`,
         claim: { kind: 'chosen', node, slot: index },
         counterclaim: { kind: 'lost', node, slot: index },
-        explanation: explainCommitRule(logs, log, term, index),
+        explain: () => explainCommitRule(logs, log, term, index),
       })),
+      ranges: { positions: indexes, format: formatIndexRange },
       mistakes: {
         oldTermMajority: upToLast((index) => countCopies(logs, log, index) >= majority),
+        ...(hasOldEntry ? { oldTermBlocks: 0 } : {}),
         allServers: upToLast((index) => log[index - 1] === term && countCopies(logs, log, index) === size.nodes),
         lengthsOnly: upToLast((index) => log[index - 1] === term && countLogsReaching(logs, index) >= majority),
         leaderAlone: firstItems(indexes.length),
@@ -124,6 +116,7 @@ const COMMITTED = defineTemplate({
 const ELECTED = defineTemplate({
   form: 'subset',
   rule: 'A candidate needs the votes of a majority, including its own. A server votes only if the candidate’s last entry has a higher term than its own last entry, or the same term and at least the same index.',
+  verdicts: { yes: 'Can win', no: 'Cannot win' },
   misconceptions: {
     longestLog: LONGEST_LOG,
     bestLogOnly: BEST_LOG_ONLY,
@@ -142,17 +135,18 @@ const ELECTED = defineTemplate({
     medium: ['longestLog', 'lastTermOnly', 'bestLogOnly'],
     hard: ['longestLog', 'currentTerm'],
   },
-  draft(random, difficulty) {
+  draft(random, { difficulty }) {
     const size = ELECTION_SIZES[difficulty];
     const cluster = drawRaftCluster(random, size);
     if (cluster === null) return null;
     const logs = cluster.servers.map((server) => server.log);
     const nodes = integersBetween(1, size.nodes);
     return {
-      setup: `${describeLogs(size)} ${NO_LEADER}`,
+      setup: `${describeLogs(size.nodes)} ${NO_LEADER}`,
       table: toRaftTable(cluster.servers),
-      prompt: 'Which option lists all servers that can become the next leader? A candidate may time out several times.',
-      items: nodes.map((node) => ({ label: `n${node}`, claim: { kind: 'elected', node } })),
+      prompt: `Which servers can become the next leader? ${askForExactList('servers')}`,
+      items: nodes.map((node) => ({ label: `n${node}`, claim: { kind: 'elected', node }, explain: () => explainElection(logs, logs[node - 1]!) })),
+      twins: logs.map((log) => itemSetWhere(logs, (other) => compareLogs(log, other) === 0)),
       mistakes: {
         longestLog: winnersBy(logs, compareLengths),
         bestLogOnly: winnersBy(logs, compareLogs, size.nodes),
@@ -168,6 +162,7 @@ const ELECTED = defineTemplate({
 const PROPOSED = defineTemplate({
   form: 'subset',
   rule: 'A Raft leader keeps its own log and adopts nothing from its voters. The possible entries are therefore those of the servers that can win the election.',
+  verdicts: { yes: 'Possible', no: 'Impossible' },
   misconceptions: {
     longestLog: LONGEST_LOG,
     bestLogOnly: BEST_LOG_ONLY,
@@ -178,7 +173,7 @@ const PROPOSED = defineTemplate({
     },
   },
   targets: { easy: ['bestLogOnly', 'anyServer'], medium: ['longestLog', 'mostCommon', 'anyServer'], hard: ['longestLog', 'mostCommon'] },
-  draft(random, difficulty) {
+  draft(random, { difficulty }) {
     const size = ELECTION_SIZES[difficulty];
     const cluster = drawRaftCluster(random, size);
     if (cluster === null) return null;
@@ -191,17 +186,23 @@ const PROPOSED = defineTemplate({
     const outcomesOf = (winners: ItemSet): ItemSet => itemSetWhere(outcomes, (term) => itemsIn(column, winners).includes(term));
     const commonTerm = mostCommon(column.filter((term) => term !== undefined));
     const noEntry = 1 << terms.length;
-    // Among the servers with an entry, the server with the most up-to-date log is the first that can be elected.
-    const holderOf = (term: number): NodeId =>
-      logs.indexOf(logs.filter((log) => log[index - 1] === term).sort((a, b) => compareLogs(b, a))[0]!) + 1;
+    const toItem = (term: number | undefined): DraftItem => {
+      const nodes = serversWhere(logs, (log) => log[index - 1] === term);
+      if (term === undefined)
+        return {
+          label: 'No entry',
+          claim: { kind: 'proposed', node: null, slot: index },
+          explain: () => (nodes.length === 0 ? `Every server has an entry at index ${index}.` : explainCandidates(logs, nodes, 'hasNoEntry')),
+        };
+      // If any server with the entry can be elected, the server with the most up-to-date log can.
+      const node = [...nodes].sort((a, b) => compareLogs(logs[b - 1]!, logs[a - 1]!))[0]!;
+      return { label: `Term ${term}`, claim: { kind: 'proposed', node, slot: index }, explain: () => explainCandidates(logs, nodes, 'hasEntry') };
+    };
     return {
-      setup: `${describeLogs(size)} ${NO_LEADER}`,
+      setup: `${describeLogs(size.nodes)} ${NO_LEADER}`,
       table: toRaftTable(cluster.servers),
-      prompt: `Which option lists everything that the next leader can have at index ${index} at the moment of its election?`,
-      items: [
-        ...terms.map((term) => ({ label: `Term ${term}`, claim: { kind: 'proposed', node: holderOf(term), slot: index } as const })),
-        { label: 'No entry', claim: { kind: 'proposed', node: null, slot: index } },
-      ],
+      prompt: `What can the next leader have at index ${index} at the moment of its election? ${askForExactList('possibilities')}`,
+      items: outcomes.map(toItem),
       mistakes: {
         longestLog: outcomesOf(winnersBy(logs, compareLengths)),
         bestLogOnly: outcomesOf(winnersBy(logs, compareLogs, size.nodes)),
@@ -219,6 +220,7 @@ const PROPOSED = defineTemplate({
 const LOST = defineTemplate({
   form: 'prefix',
   rule: 'An entry can be lost if a server without it can still win an election. That leader then overwrites the entry and all later entries.',
+  verdicts: { yes: 'Can be lost', no: 'Safe' },
   misconceptions: {
     oldTermMajority: {
       ...OLD_TERM_MAJORITY,
@@ -228,7 +230,7 @@ const LOST = defineTemplate({
     allServers: ALL_SERVERS,
     lengthsOnly: LENGTHS_ONLY,
     oldTermsSafe: {
-      name: 'Exactly the entries of the latest term can be lost',
+      name: 'Old entries are safe, and entries of the latest term are not',
       correction: 'The age of an entry does not decide whether it is safe. The logs of the servers that can win an election decide it.',
     },
   },
@@ -237,7 +239,7 @@ const LOST = defineTemplate({
     medium: ['oldTermMajority', 'lengthsOnly', 'allServers'],
     hard: ['oldTermMajority', 'allServers'],
   },
-  draft(random, difficulty) {
+  draft(random, { difficulty }) {
     const size = SIZES[difficulty];
     const cluster = drawRaftCluster(random, size);
     if (cluster === null) return null;
@@ -245,16 +247,25 @@ const LOST = defineTemplate({
     const node = randomBetween(random, 1, size.nodes);
     const log = logs[node - 1]!;
     if (log.length < size.length - 1) return null;
+    if (difficulty === 'hard' && !logs.some((other) => logsConflict(log, other))) return null;
     const majority = majorityOf(size.nodes);
     // In descending order, the entries that can be lost are a prefix.
     const indexes = integersBetween(1, log.length).reverse();
     const lostUnless = (isSafe: (index: number) => boolean): ItemSet => itemSetWhere(indexes, (index) => !isSafe(index));
     const latestTerm = maxOf(logs.map(lastTermOf));
     return {
-      setup: `${describeLogs(size)} ${NO_LEADER}`,
+      setup: `${describeLogs(size.nodes)} ${NO_LEADER}`,
       table: toRaftTable(cluster.servers),
-      prompt: `Which option lists all entries in the log of n${node} that can still be overwritten?`,
-      items: indexes.map((index) => ({ label: `Index ${index}`, claim: { kind: 'lost', node, slot: index } })),
+      prompt: `Which entries in the log of n${node} can still be overwritten? ${askForExactList('entries')}`,
+      items: indexes.map((index) => ({
+        label: `Index ${index}`,
+        claim: { kind: 'lost', node, slot: index },
+        explain() {
+          const lacking = serversWhere(logs, (other) => other[index - 1] !== log[index - 1]);
+          return lacking.length === 0 ? `Stored on all ${size.nodes} servers.` : explainCandidates(logs, lacking, 'lacksEntry');
+        },
+      })),
+      ranges: { positions: indexes, format: formatIndexRange },
       mistakes: {
         oldTermMajority: lostUnless((index) => countCopies(logs, log, index) >= majority),
         allServers: lostUnless((index) => countCopies(logs, log, index) === size.nodes),
@@ -263,11 +274,8 @@ const LOST = defineTemplate({
       },
       formatAnswer(answer) {
         const count = countItems(answer);
-        return count === 0
-          ? 'None'
-          : count === 1
-            ? `Index ${log.length} only`
-            : `Indexes ${log.length - count + 1} ${count === 2 ? 'and' : 'to'} ${log.length}`;
+        if (count === 0) return 'None';
+        return `${formatIndexRange(log.length - count + 1, log.length)}${count === 1 ? ' only' : ''}`;
       },
       isClear: (answer, decide) => itemsIn(indexes, answer).every((index) => canNextLeaderLack(logs, node, index, decide)),
     };
