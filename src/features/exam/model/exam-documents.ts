@@ -1,4 +1,5 @@
 // Lays out an exam as two print documents: the sheets for students, and the answer key.
+import { maxOf } from '../../../base/arrays.ts';
 import { pluralize } from '../../../base/format.ts';
 import { boldText, optionLabel, type PrintBlock, type PrintDocument, type PrintSection, type PrintText } from '../../../core/print/document.ts';
 import { drawLogTableFigure } from '../../../core/print/table-figure.ts';
@@ -9,8 +10,8 @@ import { correctOptionOf, describeMisconception, formatQuestionKind, SOLUTION_HE
 import { formatAlternatives, integersBetween } from './sampling.ts';
 
 const VARIANTS_PER_TABLE = 10;
-/** The relative widths of a solution's columns: subject, verdict and reason. */
-const SOLUTION_WIDTHS = [24, 19, 57];
+/** About as many characters fit in a line of the answer key. */
+const KEY_LINE_LENGTH = 100;
 
 const paragraph = (text: PrintText): PrintBlock => ({ kind: 'paragraph', text });
 const heading = (level: 1 | 2 | 3, text: string): PrintBlock => ({ kind: 'heading', level, text });
@@ -32,7 +33,7 @@ export function buildExamSheets(request: ExamRequest, variants: readonly ExamVar
   return { title, paper: request.paper, duplex: request.duplex, sections };
 }
 
-/** The table is beside the text, so that a five-question exam fits on one double-sided sheet. */
+/** The table is beside the text, which saves about a third of the paper. */
 const renderQuestion = ({ setup, table, prompt, options }: ExamQuestion, index: number): PrintBlock[] => [
   heading(3, `Question ${index + 1}`),
   paragraph(setup),
@@ -52,7 +53,7 @@ export function buildAnswerKey(request: ExamRequest, variants: readonly ExamVari
     blocks: [heading(2, `Solutions of variant ${index + 1}`), ...questions.map((question, i) => group([...renderQuestion(question, i), ...renderSolution(question)]))],
   }));
   const overview: PrintSection = { footer: 'Overview', blocks: [heading(1, title), ...renderOverview(request, variants)] };
-  return { title, paper: request.paper, duplex: request.duplex, sections: [overview, ...solutions] };
+  return { title, paper: request.paper, duplex: request.duplex, compact: true, sections: [overview, ...solutions] };
 }
 
 function renderOverview({ seed, questions }: ExamRequest, variants: readonly ExamVariant[]): PrintBlock[] {
@@ -84,12 +85,14 @@ function renderOverview({ seed, questions }: ExamRequest, variants: readonly Exa
 
 function renderSolution(question: ExamQuestion): PrintBlock[] {
   const steps = question.solution.map(({ label, verdict, isInAnswer, reason }) => [label, isInAnswer ? boldText(verdict) : verdict, reason]);
+  const widthOf = (field: 'label' | 'verdict'): number => maxOf(question.solution.map((step) => step[field].length)) + 4;
+  const widths = [widthOf('label'), widthOf('verdict'), KEY_LINE_LENGTH - widthOf('label') - widthOf('verdict')];
   const mistakes = question.options.flatMap(({ misconception }, index) =>
     misconception === null ? [] : [paragraph(labeled(`Why not ${optionLabel(index)}?`, describeMisconception(misconception)))],
   );
   return [
     paragraph(boldText(`Answer: ${optionLabel(question.correctIndex)} ${correctOptionOf(question).text}`)),
-    { kind: 'table', widths: SOLUTION_WIDTHS, rows: [SOLUTION_HEADINGS, ...steps] },
+    { kind: 'table', widths, rows: [SOLUTION_HEADINGS, ...steps] },
     ...mistakes,
     paragraph(labeled('Rule.', question.rule)),
   ];

@@ -29,7 +29,7 @@ export const PAXOS_ELECTED = defineTemplate({
   misconceptions: {
     allPromises: {
       name: 'The ballot must exceed every promise',
-      correction: 'The ballot need not exceed every promise, because a majority of the acceptors is enough.',
+      correction: 'Promises from a majority are enough, so a minority may reject the ballot.',
     },
     votesOnly: {
       name: 'Only the ballots of votes matter',

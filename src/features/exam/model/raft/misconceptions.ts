@@ -24,7 +24,7 @@ export const OLD_TERM_MAJORITY: Misconception = {
 
 export const ALL_SERVERS: Misconception = {
   name: 'Every server must store the entry',
-  correction: 'An entry does not have to reach every server. A majority can be enough.',
+  correction: 'A majority is enough for an entry of the leader’s term, and for all entries before it.',
 };
 
 export const LENGTHS_ONLY: Misconception = {

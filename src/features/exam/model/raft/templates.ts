@@ -169,7 +169,7 @@ const PROPOSED = defineTemplate({
     anyServer: ANY_SERVER,
     mostCommon: {
       name: 'The most common entry wins',
-      correction: 'The number of copies does not decide which entry survives. The winner of the election keeps its own log.',
+      correction: 'The winner of the election keeps its own log, however many copies another entry has.',
     },
   },
   targets: { easy: ['bestLogOnly', 'anyServer'], medium: ['longestLog', 'mostCommon', 'anyServer'], hard: ['longestLog', 'mostCommon'] },
@@ -231,7 +231,7 @@ const LOST = defineTemplate({
     lengthsOnly: LENGTHS_ONLY,
     oldTermsSafe: {
       name: 'Old entries are safe, and entries of the latest term are not',
-      correction: 'The age of an entry does not decide whether it is safe. The logs of the servers that can win an election decide it.',
+      correction: 'An entry of any term is safe exactly if every server that can win an election has it.',
     },
   },
   targets: {
