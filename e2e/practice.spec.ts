@@ -13,7 +13,7 @@ test('a student plays one node, sees the rule after a mistake, and gets topics t
   await test.step('a wrong move entered by keyboard shows the rule that it breaks', async () => {
     await expect(dialog.locator(':focus')).toHaveCount(1);
     await makeWrongMove(page);
-    await expect(dialog.getByText(/^This breaks rule [AD]\d\.$/)).toBeVisible();
+    await expect(dialog.getByText(/^Specification: .+ \(rule [AD]\d\)$/)).toBeVisible();
     await dialog.getByRole('button', { name: 'Show the answer' }).click();
     await expect(dialog.getByRole('button', { name: 'Next' })).toBeVisible();
   });
@@ -59,7 +59,7 @@ test('a student plays one node, sees the rule after a mistake, and gets topics t
 
 /** Tries several combinations of answers until one violates a protocol rule. */
 async function makeWrongMove(page: Page): Promise<void> {
-  const wrong = findPageText(page, /^This breaks rule/);
+  const wrong = findPageText(page, /^Not correct\./);
   for (const keys of ['111', '212', '312']) {
     for (const key of keys) await page.keyboard.press(key);
     await page.keyboard.press('Enter');

@@ -1,12 +1,27 @@
 // Lays out an exam as two print documents: the sheets for students, and the answer key.
 import { maxOf } from '../../../base/arrays.ts';
 import { pluralize } from '../../../base/format.ts';
-import { boldText, optionLabel, type PrintBlock, type PrintDocument, type PrintSection, type PrintText } from '../../../core/print/document.ts';
+import {
+  boldText,
+  optionLabel,
+  type PrintBlock,
+  type PrintDocument,
+  type PrintSection,
+  type PrintText,
+} from '../../../core/print/document.ts';
 import { drawLogTableFigure } from '../../../core/print/table-figure.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { examTitleOf, type ExamRequest } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
-import { correctOptionOf, describeMisconception, formatQuestionKind, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion, type QuestionKind } from './question.ts';
+import {
+  correctOptionOf,
+  describeMisconception,
+  formatQuestionKind,
+  SOLUTION_HEADINGS,
+  topicTitleOf,
+  type ExamQuestion,
+  type QuestionKind,
+} from './question.ts';
 import { formatAlternatives, integersBetween } from './sampling.ts';
 
 const VARIANTS_PER_TABLE = 10;
@@ -50,7 +65,10 @@ export function buildAnswerKey(request: ExamRequest, variants: readonly ExamVari
   const solutions = variants.map((questions, index): PrintSection => ({
     header: title,
     footer: `Variant ${index + 1}`,
-    blocks: [heading(2, `Solutions of variant ${index + 1}`), ...questions.map((question, i) => group([...renderQuestion(question, i), ...renderSolution(question)]))],
+    blocks: [
+      heading(2, `Solutions of variant ${index + 1}`),
+      ...questions.map((question, i) => group([...renderQuestion(question, i), ...renderSolution(question)])),
+    ],
   }));
   const overview: PrintSection = { footer: 'Overview', blocks: [heading(1, title), ...renderOverview(request, variants)] };
   return { title, paper: request.paper, duplex: request.duplex, compact: true, sections: [overview, ...solutions] };
@@ -84,7 +102,11 @@ function renderOverview({ seed, questions }: ExamRequest, variants: readonly Exa
 }
 
 function renderSolution(question: ExamQuestion): PrintBlock[] {
-  const steps = question.solution.map(({ label, verdict, isInAnswer, reason }) => [label, isInAnswer ? boldText(verdict) : verdict, reason]);
+  const steps = question.solution.map(({ label, verdict, isInAnswer, reason }) => [
+    label,
+    isInAnswer ? boldText(verdict) : verdict,
+    reason,
+  ]);
   const widthOf = (field: 'label' | 'verdict'): number => maxOf(question.solution.map((step) => step[field].length)) + 4;
   const widths = [widthOf('label'), widthOf('verdict'), KEY_LINE_LENGTH - widthOf('label') - widthOf('verdict')];
   const mistakes = question.options.flatMap(({ misconception }, index) =>

@@ -69,7 +69,9 @@ function renderLogTable(table: LogTable): string {
 function renderTable(headings: readonly string[], rows: readonly (readonly string[])[], align: 'left' | 'center'): string {
   const style = `style="border:1px solid #8b94a2;padding:0.2em 0.6em;text-align:${align}"`;
   const head = headings.map((html) => `<th scope="col" ${style}>${html}</th>`).join('');
-  const body = rows.map((cells) => cells.map((html, k) => (k === 0 ? `<th scope="row" ${style}>${html}</th>` : `<td ${style}>${html}</td>`)));
+  const body = rows.map((cells) =>
+    cells.map((html, k) => (k === 0 ? `<th scope="row" ${style}>${html}</th>` : `<td ${style}>${html}</td>`)),
+  );
   const bodyHtml = body.map((cells) => `<tr>${cells.join('')}</tr>`).join('');
   return `<table style="border-collapse:collapse;margin:0 0 0.8em"><thead><tr>${head}</tr></thead><tbody>${bodyHtml}</tbody></table>`;
 }

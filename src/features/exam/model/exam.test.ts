@@ -19,7 +19,9 @@ describe('variants', () => {
       const questions = [...generateVariants({ questions: [kind], variants: 30, seed: 5 })].flat();
       expect(new Set(questions.map(describeShape)).size).toBe(30);
       // The two misconceptions about committing old-term entries count as one.
-      const recipes = questions.map(({ misconception, table }) => `${/old-term/.exec(misconception)?.[0] ?? misconception} ${table.rows.length}`);
+      const recipes = questions.map(
+        ({ misconception, table }) => `${/old-term/.exec(misconception)?.[0] ?? misconception} ${table.rows.length}`,
+      );
       expect(new Set(recipes).size).toBe(1);
       expect(new Set(questions.map(({ correctIndex }) => correctIndex)).size).toBe(4);
       const answers = questions.map(({ options, correctIndex }) => options[correctIndex]!.text);
@@ -115,7 +117,9 @@ describe('Moodle export', () => {
       );
       const feedback = parseXml(`<div>${textOf(child(element, 'generalfeedback'))}</div>`);
       expect(child(feedback.children[0]!, 'strong').text).toBe(`Answer: ${options[correctIndex]!.text}`);
-      expect(child(feedback.children[1]!, 'tbody').children.map((row) => row.children[2]!.text)).toEqual(solution.map((step) => step.reason));
+      expect(child(feedback.children[1]!, 'tbody').children.map((row) => row.children[2]!.text)).toEqual(
+        solution.map((step) => step.reason),
+      );
       expect(answers.map((answer) => textOf(child(answer, 'feedback')).includes('Misconception'))).toEqual(
         options.map((option) => option.misconception !== null),
       );

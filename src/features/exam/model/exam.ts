@@ -26,7 +26,8 @@ export function* generateVariants({
       const question = generateQuestion(recipe, random);
       const [shape, table] = [describeShape(question), JSON.stringify([question.prompt, question.table])];
       // Neighbors in the exam room get consecutive variants, so these must not share an answer.
-      const isSimilar = usedShapes.has(shape) || (previous !== undefined && correctOptionOf(previous).text === correctOptionOf(question).text);
+      const isSimilar =
+        usedShapes.has(shape) || (previous !== undefined && correctOptionOf(previous).text === correctOptionOf(question).text);
       if (usedTables.has(table) || (isSimilar && attempt < MAX_REDRAWS)) continue;
       usedShapes.add(shape);
       usedTables.add(table);

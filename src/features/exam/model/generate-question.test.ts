@@ -125,7 +125,10 @@ it('never offers an option that separates two Raft servers with the same log', {
 
 it('varies whether commitIndex advances past an old-term entry, and explains both outcomes', () => {
   const questions = [1, 2, 3, 4, 5, 6].map((seed) =>
-    generateQuestion({ protocol: 'raft', topic: 'chosen', difficulty: 'hard', target: 'oldTermMajority' }, makeRandomStream(seed, 'commit')),
+    generateQuestion(
+      { protocol: 'raft', topic: 'chosen', difficulty: 'hard', target: 'oldTermMajority' },
+      makeRandomStream(seed, 'commit'),
+    ),
   );
   const isUnchanged = (question: ExamQuestion): boolean => question.prompt.includes(`with ${correctOptionOf(question).text}.`);
   expect(new Set(questions.map(isUnchanged)).size).toBe(2);

@@ -48,7 +48,11 @@ export function explainItems({ template, draft, decisions, correct }: SolvedDraf
 }
 
 /** Orders the steps as the reader meets them in the options or in the table, and merges neighbors in a range that have the same reason. */
-export function arrangeSteps({ template, draft }: SolvedDraft, steps: readonly SolutionStep[], answers: readonly ItemSet[]): SolutionStep[] {
+export function arrangeSteps(
+  { template, draft }: SolvedDraft,
+  steps: readonly SolutionStep[],
+  answers: readonly ItemSet[],
+): SolutionStep[] {
   if (template.form === 'exception') return answers.flatMap((answer) => itemsIn(steps, answer));
   const { ranges } = draft;
   if (ranges === undefined) return [...steps];

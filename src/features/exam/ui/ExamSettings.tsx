@@ -120,13 +120,17 @@ function QuestionList({ questions, showDifficulty }: { readonly questions: reado
             options={topicOptionsOf(protocol)}
             onChange={(value) => change(index, { topic: value })}
           />
-          {showDifficulty && (<div className="exam-question-difficulty"><Select
-            bare
-            label={`Difficulty of question ${index + 1}`}
-            value={difficulty}
-            options={DIFFICULTY_OPTIONS}
-            onChange={(value) => change(index, { difficulty: value })}
-          /></div>)}
+          {showDifficulty && (
+            <div className="exam-question-difficulty">
+              <Select
+                bare
+                label={`Difficulty of question ${index + 1}`}
+                value={difficulty}
+                options={DIFFICULTY_OPTIONS}
+                onChange={(value) => change(index, { difficulty: value })}
+              />
+            </div>
+          )}
           <IconButton
             icon={Trash2}
             label={`Remove question ${index + 1}`}

@@ -2,12 +2,11 @@
 // it reports and which slots it may treat as chosen (rules A1-A5, D2-D4, R2).
 import type { Slot } from '../../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/common/ballot.ts';
-import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { MessageType } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
 import { beginDiskReplay, replayRecord } from '../../../protocols/paxos/algorithm/recovery.ts';
-import { NONE_OF_THESE_CHOICE, type PracticeChoice, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
+import { labelEntry, NONE_OF_THESE_CHOICE, type PracticeChoice, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
 import {
   simulateNodeStep,
   incomingMessage,
@@ -116,7 +115,7 @@ function writeQuestion(s: PracticeDecisionPoint, records: Readonly<Partial<Recor
 }
 
 function recordText(r: DiskRecord): string {
-  if (r.type === 'vote') return `Its vote: slot ${r.slot}, ${formatBallot(r.ballot)}, ${formatEntry(r.entry)}`;
+  if (r.type === 'vote') return `Its vote: slot ${r.slot}, ${formatBallot(r.ballot)}, ${labelEntry(r.entry)}`;
   return r.type === 'promise' ? `Its promise of ${formatBallot(r.ballot)}` : r.type;
 }
 
@@ -131,7 +130,7 @@ function recoveredState(node: PaxosNode, record: DiskRecord | null): string {
 function sendTimingQuestion(s: PracticeDecisionPoint): PracticeQuestion {
   return {
     id: 'leave',
-    prompt: 'When is the reply sent?',
+    prompt: `How early can n${s.node.id} send the reply?`,
     choices: [
       { id: 'now', text: 'Immediately' },
       { id: 'synced', text: 'After fsync (flush to disk)' },

@@ -7,7 +7,7 @@ import type { PaxosNodeEffect } from '../../../protocols/paxos/algorithm/effects
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { PromiseMessage, ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';
 import { slotsBetween } from './acceptor.ts';
-import { yesNoChoices, type PracticeChoice, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
+import { yesNoChoices, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
 import { incomingMessage, messagesToSend, incomingSender, type PracticeDecisionPoint } from './situation.ts';
 
 /** An exercise omits situations in which the new leader must propose in more slots than this. */
@@ -27,17 +27,19 @@ export const TIMEOUT_QUESTIONS: PracticeQuestionSet = {
       { round, node: node.id },
       { round, node: node.promised.node === node.id || node.promised.node === 0 ? other : node.promised.node },
     ];
+    // The round varies the position of the correct choice.
+    const rotated = ballots.map((_, i) => ballots[(i + round) % ballots.length]!);
     return [
       {
         id: 'ballot',
-        prompt: `n${node.id} has not heard from a leader within its election timeout, so it starts an election. Which ballot does it use?`,
-        choices: ballots.filter((b) => b.round > 0).map((b) => ({ id: formatBallot(b), text: formatBallot(b) })),
+        prompt: `n${node.id} has not heard from a leader within its election timeout, so it starts an election in a new round. Which ballot does it use?`,
+        choices: rotated.filter((b) => b.round > 0).map((b) => ({ id: formatBallot(b), text: formatBallot(b) })),
         decided: (effects) => effects.flatMap((e) => (e.kind === 'candidate' ? [formatBallot(e.ballot)] : [])),
         rule: () => 'E1',
       },
       {
         id: 'leave',
-        prompt: 'When does it send Prepare?',
+        prompt: `How early can n${node.id} send Prepare?`,
         choices: [
           { id: 'now', text: 'Immediately' },
           { id: 'synced', text: 'After fsync of its own promise' },
@@ -96,15 +98,12 @@ export const reportedVotesIn = (s: PracticeDecisionPoint, slot: Slot): readonly 
   );
 
 function proposalQuestion(slot: Slot, reported: readonly ReportedVote[]): PracticeQuestion {
-  const entries = new Map<string, PracticeChoice>([['∅', { id: '∅', text: 'A no-op' }]]);
-  for (const { entry } of reported) {
-    const id = formatEntry(entry);
-    entries.set(id, { id, text: entry.type === 'noop' ? 'A no-op' : id });
-  }
+  // The vote with the highest ballot usually arrives last, so the order of arrival would give the answer away.
+  const commands = [...new Set(reported.flatMap(({ entry }) => (entry.type === 'noop' ? [] : [formatEntry(entry)])))].sort();
   return {
     id: `slot-${slot}`,
     prompt: `What does the new leader propose in slot ${slot}?`,
-    choices: [...entries.values(), { id: 'new', text: 'The next new command' }],
+    choices: [{ id: '∅', text: 'A no-op (∅)' }, ...commands.map((id) => ({ id, text: id })), { id: 'new', text: 'The next new command' }],
     after: { part: 'lead', choice: 'yes' },
     decided: (effects) => effects.flatMap((e) => (e.kind === 'propose' && e.slot === slot ? [entryOf(e)] : [])),
     rule: () => 'L3',

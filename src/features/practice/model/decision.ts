@@ -1,5 +1,6 @@
 // Questions of an exercise step. There is no answer key: each question lists its choices, derives the correct answer from the simulated
 // node's outputs, and names the rule that a wrong choice violates.
+import { formatEntry, type Entry } from '../../../protocols/common/entry.ts';
 import type { PaxosNodeEffect } from '../../../protocols/paxos/algorithm/effects.ts';
 import { simulateNodeStep, type PracticeDecisionPoint } from './situation.ts';
 
@@ -25,6 +26,9 @@ export interface PracticeQuestion {
 }
 
 export const NONE_OF_THESE_CHOICE: PracticeChoice = { id: 'none', text: 'None' };
+
+/** Spells out the symbol that messages use for a no-op. */
+export const labelEntry = (entry: Entry): string => (entry.type === 'noop' ? `${formatEntry(entry)} (no-op)` : formatEntry(entry));
 
 export const yesNoChoices = (noText: string): readonly PracticeChoice[] => [
   { id: 'yes', text: 'Yes' },

@@ -24,11 +24,11 @@ export interface PracticeLevel {
   readonly id: string;
   readonly title: string;
   readonly difficulty: 'Easy' | 'Medium' | 'Hard' | 'Expert';
-  readonly about: string;
+  readonly description: string;
   readonly nodes: number;
   readonly decisions: readonly PracticeQuestionSet[];
   /** IDs of the questions that are not asked at this difficulty level. */
-  readonly without: readonly string[];
+  readonly omittedQuestions: readonly string[];
   /** Every exercise of the current edition exposes at least one of these misconceptions, preferably the first. */
   readonly focus: readonly MisconceptionName[];
 }
@@ -46,41 +46,41 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
     id: 'acceptor',
     title: 'Acceptor',
     difficulty: 'Easy',
-    about:
+    description:
       'Promise, vote or reject, and decide what to write to disk first. A write survives a crash only after fsync has flushed it to disk.',
     nodes: 3,
     decisions: [PREPARE_QUESTIONS, ACCEPT_QUESTIONS],
-    without: ['reports'],
+    omittedQuestions: ['reports'],
     focus: ['a vote is never replaced'],
   },
   {
     id: 'follower',
     title: 'Follower',
     difficulty: 'Medium',
-    about: 'Also decide which votes a Promise reports, and which slots a follower knows to be chosen.',
+    description: 'Also decide which votes a Promise reports, and which slots a follower knows to be chosen.',
     nodes: 5,
     decisions: FOLLOWER_DECISIONS,
-    without: [],
+    omittedQuestions: [],
     focus: ['the commit index confirms every vote'],
   },
   {
     id: 'leader',
     title: 'Candidate and leader',
     difficulty: 'Hard',
-    about: 'Win an election, decide what to propose, and count votes until a slot is known to be chosen.',
+    description: 'Win an election, decide what to propose, and count votes until a slot is known to be chosen.',
     nodes: 5,
     decisions: LEADER_DECISIONS,
-    without: [],
+    omittedQuestions: [],
     focus: COMPETING_VALUES,
   },
   {
     id: 'node',
     title: 'All roles',
     difficulty: 'Expert',
-    about: 'Play follower, candidate and leader, like a node in a real cluster.',
+    description: 'Play follower, candidate and leader, like a node in a real cluster.',
     nodes: 5,
     decisions: [...FOLLOWER_DECISIONS, ...LEADER_DECISIONS],
-    without: [],
+    omittedQuestions: [],
     focus: COMPETING_VALUES,
   },
 ];
@@ -90,11 +90,11 @@ export interface ExerciseStep {
   readonly decision: string;
   readonly parts: readonly PracticeQuestion[];
   /** Explains what the simulated node did in this exercise step, and why. */
-  readonly told: string;
+  readonly description: string;
   /** The misconceptions that give a wrong answer in this step. */
   readonly misconceptions: readonly MisconceptionName[];
   /** Descriptions of the events that the node handled since the previous exercise step. */
-  readonly since: readonly string[];
+  readonly eventsSince: readonly string[];
 }
 
 export interface PracticeExercise {
@@ -129,9 +129,9 @@ function exerciseFromRun(level: PracticeLevel, seed: number, edition: ExerciseEd
     recorder.onEvent(record as EventRecord<MultiPaxos>, asPaxosWorld(world)),
   );
   const stream = makeRandomStream(runSeed, `practice ${level.id}`);
-  const choices = recorder.nodes.map(({ id, moments }) => ({
+  const choices = recorder.nodes.map(({ id, decisionPoints }) => ({
     id,
-    ...(edition === 1 ? selectByCategory(moments, stream) : selectByMisconception(moments, level.focus, stream)),
+    ...(edition === 1 ? selectByCategory(decisionPoints, stream) : selectByMisconception(decisionPoints, level.focus, stream)),
   }));
   const maxScore = Math.max(...choices.map((c) => c.score));
   const { id, steps } = pickRandom(
@@ -139,10 +139,10 @@ function exerciseFromRun(level: PracticeLevel, seed: number, edition: ExerciseEd
     choices.filter((c) => c.score === maxScore),
   );
   const inTimeOrder = [...steps].sort((a, b) => a.situation.event - b.situation.event);
-  return { level, seed, edition, node: id, steps: toExerciseSteps(inTimeOrder, recorder.nodes[id - 1]!.told), scenario };
+  return { level, seed, edition, node: id, steps: toExerciseSteps(inTimeOrder, recorder.nodes[id - 1]!.eventTexts), scenario };
 }
 
-type DecisionPoint = Omit<ExerciseStep, 'since'> & StepCandidate;
+type DecisionPoint = Omit<ExerciseStep, 'eventsSince'> & StepCandidate;
 
 interface EventText {
   readonly event: EventNumber;
@@ -151,8 +151,8 @@ interface EventText {
 
 interface NodeHistory {
   readonly id: NodeId;
-  readonly moments: DecisionPoint[];
-  readonly told: EventText[];
+  readonly decisionPoints: DecisionPoint[];
+  readonly eventTexts: EventText[];
   before: SimNode<MultiPaxos>;
 }
 
@@ -170,12 +170,13 @@ class DecisionRecorder {
     const actor = this.nodes[record.actor - 1];
     if (actor !== undefined) {
       const { text, topics } = describeEvent(record, world);
-      const moment = input === null ? null : this.decisionPointAt(actor.before, record, input, text);
-      if (moment !== null) actor.moments.push(moment);
-      if (!topics.includes('heartbeat')) actor.told.push({ event: record.number, text });
+      const point = input === null ? null : this.decisionPointAt(actor.before, record, input, text);
+      if (point !== null) actor.decisionPoints.push(point);
+      if (!topics.includes('heartbeat')) actor.eventTexts.push({ event: record.number, text });
     }
     for (const n of world.nodes)
-      if (this.nodes[n.id - 1] === undefined) this.nodes.push({ id: n.id, moments: [], told: [], before: cloneSimNode(world.rules, n) });
+      if (this.nodes[n.id - 1] === undefined)
+        this.nodes.push({ id: n.id, decisionPoints: [], eventTexts: [], before: cloneSimNode(world.rules, n) });
       else if (n.id === record.actor || record.happening.kind === 'input') this.nodes[n.id - 1]!.before = cloneSimNode(world.rules, n);
   }
 
@@ -183,7 +184,7 @@ class DecisionRecorder {
     before: SimNode<MultiPaxos>,
     record: EventRecord<MultiPaxos>,
     input: NodeInput,
-    told: string,
+    description: string,
   ): DecisionPoint | null {
     if (before.status !== 'up') return null;
     const { node, disk } = before;
@@ -193,7 +194,7 @@ class DecisionRecorder {
     const unsynced = records.slice(disk.durable);
     const situation: PracticeDecisionPoint = { event: record.number, at: record.at, node, unsynced, syncedPromise: synced.promised, input };
     for (const { id, parts: partsOf } of this.level.decisions) {
-      const parts = partsOf(situation)?.filter((p) => !this.level.without.includes(p.id));
+      const parts = partsOf(situation)?.filter((p) => !this.level.omittedQuestions.includes(p.id));
       if (parts === undefined) continue;
       const correct = computeCorrectAnswers(situation, parts);
       const misconceptions = findExposedMisconceptions(situation, id, parts, correct);
@@ -201,7 +202,7 @@ class DecisionRecorder {
         situation,
         decision: id,
         parts,
-        told,
+        description,
         misconceptions,
         firstAnswer: correct[parts[0]!.id]!.join(),
         kind: kindOf(id, parts, correct),
@@ -228,10 +229,10 @@ function kindOf(decision: string, parts: readonly PracticeQuestion[], correct: P
   return `${decision} ${categories.join(' ')}`;
 }
 
-function toExerciseSteps(moments: readonly DecisionPoint[], eventTexts: readonly EventText[]): readonly ExerciseStep[] {
-  return moments.map(({ situation, decision, parts, told: text, misconceptions }, i) => {
-    const from = moments[i - 1]?.situation.event ?? situation.event;
-    const since = eventTexts.filter((t) => t.event > from && t.event < situation.event).map((t) => t.text);
-    return { situation, decision, parts, told: text, misconceptions, since };
+function toExerciseSteps(decisionPoints: readonly DecisionPoint[], eventTexts: readonly EventText[]): readonly ExerciseStep[] {
+  return decisionPoints.map(({ situation, decision, parts, description, misconceptions }, i) => {
+    const from = decisionPoints[i - 1]?.situation.event ?? situation.event;
+    const eventsSince = eventTexts.filter((t) => t.event > from && t.event < situation.event).map((t) => t.text);
+    return { situation, decision, parts, description, misconceptions, eventsSince };
   });
 }

@@ -90,9 +90,9 @@ const explainWrite: Explainer = ({ s, self, correct }) => {
 };
 
 const explainReplyTiming: Explainer = ({ s, self, correct }) => {
-  if (correct['answer']![0] === 'Reject') return `The Reject commits ${self} to nothing, so it is sent immediately.`;
+  if (correct['answer']![0] === 'Reject') return `A Reject promises nothing, so ${self} can send it immediately.`;
   return isSynced(s)
-    ? `The ${nameRecord(s)} is already on disk, so the reply need not wait.`
+    ? `The ${nameRecord(s)} is already on disk, so the reply may be sent immediately. Waiting for fsync is also safe.`
     : `The reply waits for fsync, because until then a crash could erase the ${nameRecord(s)}.`;
 };
 
@@ -127,7 +127,7 @@ const explainLearnedSlots: Explainer = ({ s, self, correct, chosen }) => {
   const beyond = toSlots(chosen).filter((slot) => slot > commitIndex);
   return sentences(
     learned.length === 0
-      ? `Up to slot ${commitIndex}, no open slot of ${self} has a vote in the leader’s ballot ${formatBallot(ballot)}.`
+      ? `${self} did not vote in the leader’s ballot ${formatBallot(ballot)} in any of these slots up to ${commitIndex}.`
       : `In ${nameSlots(learned)}, ${self} voted in the leader’s ballot ${formatBallot(ballot)}, so it voted for the chosen entry.`,
     vote !== undefined &&
       `In slot ${outdated}, its vote for ${nameEntry(vote.entry)} is from ${formatBallot(vote.ballot)}, so the chosen entry may differ.`,
@@ -182,7 +182,7 @@ const explainStepDown: Explainer = ({ s, self, correct }) => {
   const { promised, refused } = incomingMessage(s, 'Reject')!;
   const { ballot } = s.node;
   return correct['stay']![0] === 'no'
-    ? `${formatAddress(incomingSender(s))} reports ballot ${formatBallot(promised)}, and ${compareWith(ballot, promised)}, so ${self} becomes a follower. One Reject is enough.`
+    ? `${formatAddress(incomingSender(s))} has seen ballot ${formatBallot(promised)}, which is higher than ${formatBallot(ballot)}, so ${self} becomes a follower. One Reject is enough.`
     : `The Reject refers to the earlier ballot ${formatBallot(refused)}. It reports ${formatBallot(promised)}, which is not above ${formatBallot(ballot)}, so ${self} continues.`;
 };
 

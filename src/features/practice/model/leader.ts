@@ -3,11 +3,18 @@
 import type { Slot } from '../../../base/units.ts';
 import { nodeBit } from '../../../protocols/common/members.ts';
 import { sameBallot } from '../../../protocols/common/ballot.ts';
-import { formatEntry, formatOperation } from '../../../protocols/common/entry.ts';
+import { formatOperation } from '../../../protocols/common/entry.ts';
 import type { ClientRequest } from '../../../protocols/common/client-messages.ts';
 import type { LeaderState } from '../../../protocols/paxos/algorithm/node.ts';
 import { toSlotChoiceIds, slotsBetween, makeSlotAnswerChoice } from './acceptor.ts';
-import { NONE_OF_THESE_CHOICE, yesNoChoices, type PracticeChoice, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
+import {
+  labelEntry,
+  NONE_OF_THESE_CHOICE,
+  yesNoChoices,
+  type PracticeChoice,
+  type PracticeQuestionSet,
+  type PracticeQuestion,
+} from './decision.ts';
 import { incomingMessage, messagesToSend, incomingSender, type PracticeDecisionPoint } from './situation.ts';
 
 const MAX_SLOTS = 6;
@@ -25,7 +32,7 @@ export const ACCEPTED_QUESTIONS: PracticeQuestionSet = {
     return [
       {
         id: 'chosen',
-        prompt: `Does n${s.node.id} now know that ${formatEntry(open.entry)} is chosen in slot ${m.slot}?`,
+        prompt: `Does n${s.node.id} now know that ${labelEntry(open.entry)} is chosen in slot ${m.slot}?`,
         choices: yesNoChoices('Not yet'),
         decided: (effects) => [effects.some((e) => e.kind === 'chosen' && e.slot === m.slot) ? 'yes' : 'no'],
         rule: () => 'R1',

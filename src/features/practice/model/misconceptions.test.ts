@@ -35,6 +35,16 @@ describe('an exercise', () => {
     }
   });
 
+  it('does not keep the correct entry or ballot in one position', () => {
+    const ballotQuestions = steps.filter((step) => step.decision === 'time-out').map((step) => ({ step, id: 'ballot' }));
+    for (const questions of [exercises.flatMap(contestedSlotsOf), ballotQuestions]) {
+      const positions = questions.map(({ step: { situation, parts }, id }) =>
+        parts.find((part) => part.id === id)!.choices.findIndex((choice) => choice.id === computeCorrectAnswers(situation, parts)[id]![0]),
+      );
+      expect(new Set(positions).size).toBeGreaterThan(1);
+    }
+  });
+
   // The rows of edition 1 were recorded with release 5eccacf.
   it.each([
     [1, 'acceptor', 7, 'n3 66 193 446 589 686 817 875 886'],

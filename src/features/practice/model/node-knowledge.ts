@@ -1,11 +1,14 @@
-// Formats a node's local state (memory and disk only) at a decision point, for display.
+// Formats a node's local state (memory and disk only) and its incoming message at a decision point, for display.
 import { formatAddress, type Slot } from '../../../base/units.ts';
-import { formatBallot } from '../../../protocols/common/ballot.ts';
+import { messageSpecOf } from '../../../core/sim/messages/table.ts';
+import { compareBallots, formatBallot } from '../../../protocols/common/ballot.ts';
 import { nodeBit } from '../../../protocols/common/members.ts';
 import { activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
-import { formatEntry } from '../../../protocols/common/entry.ts';
+import type { Message } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
-import { incomingMessage, incomingSender, type PracticeDecisionPoint } from './situation.ts';
+import { slotsBetween } from './acceptor.ts';
+import { labelEntry, type PracticeQuestion } from './decision.ts';
+import { incomingMessage, type PracticeDecisionPoint } from './situation.ts';
 
 export interface LocalSlotState {
   readonly slot: Slot;
@@ -30,31 +33,40 @@ export interface NodeKnowledge {
 const CONTEXT_SLOTS = 2;
 const MAX_SLOTS = 12;
 
-export function describeNodeKnowledge(s: PracticeDecisionPoint): NodeKnowledge {
+export function describeNodeKnowledge(s: PracticeDecisionPoint, questions: readonly PracticeQuestion[]): NodeKnowledge {
   const { node } = s;
   const { candidacy } = node;
   return {
-    facts: [...factsOf(node), ...sessionFactsOf(s)],
-    slots: shownSlots(s).map((slot) => slotOf(s, slot)),
+    facts: [...factsOf(s), ...sessionFactsOf(s)],
+    slots: shownSlots(s, questions).map((slot) => slotOf(s, slot)),
     promises:
       candidacy === null
         ? null
         : [...candidacy.promises].map(([from, p]) => ({
             from: formatAddress(from),
-            votes: p.votes.map((v) => `slot ${v.slot}: ${formatEntry(v.entry)} in ${formatBallot(v.ballot)}`).join('; '),
+            votes: p.votes.map((v) => `slot ${v.slot}: ${labelEntry(v.entry)} in ${formatBallot(v.ballot)}`).join('; '),
             chosenUpTo: p.chosenUpTo,
           })),
   };
 }
 
-function factsOf(node: PaxosNode): readonly (readonly [string, string])[] {
+/** Omits the details that no question depends on and that mislead: session names, and a heartbeat's round, which is not a ballot's round. */
+export function describeMessageFields(message: Message): NodeKnowledge['facts'] {
+  return messageSpecOf(message)
+    .fields(message)
+    .filter(([name]) => name !== 'Session' && name !== 'Round')
+    .map(([name, value]) => [name, name === 'Entry' && message.type === 'Accept' ? labelEntry(message.entry) : value]);
+}
+
+function factsOf({ node, syncedPromise }: PracticeDecisionPoint): NodeKnowledge['facts'] {
   const { leadership: l } = node;
+  const unsyncedNote = compareBallots(syncedPromise, node.promised) < 0 ? ' (not on disk yet)' : '';
   return [
     ['Role', roleOf(node)],
-    ['Promised', node.promised.round === 0 ? 'nothing yet' : formatBallot(node.promised)],
+    ['Promised', node.promised.round === 0 ? 'nothing yet' : `${formatBallot(node.promised)}${unsyncedNote}`],
     ['Highest round seen', String(node.roundSeen)],
     ['Known to be chosen', node.commitIndex === 0 ? 'nothing yet' : `up to slot ${node.commitIndex}`],
-    ['Members', `${activeMembers(node).map(formatAddress).join(', ')}`],
+    ['Members', activeMembers(node).map(formatAddress).join(', ')],
     ...(l === null
       ? []
       : ([
@@ -69,7 +81,7 @@ function sessionFactsOf(s: PracticeDecisionPoint): NodeKnowledge['facts'] {
   const request = incomingMessage(s, 'Request');
   if (request === null) return [];
   const sequence = s.node.machine.session(request.session)?.sequence;
-  return [[`Applied for ${formatAddress(incomingSender(s))}`, sequence === undefined ? 'no request yet' : `up to request ${sequence}`]];
+  return [['Applied for this client', sequence === undefined ? 'no request yet' : `up to request ${sequence}`]];
 }
 
 function roleOf({ role, ballot, leader, leaderBallot }: PaxosNode): string {
@@ -78,13 +90,18 @@ function roleOf({ role, ballot, leader, leaderBallot }: PaxosNode): string {
   return leader === 0 ? 'follower, no known leader' : `follower of ${formatAddress(leader)} in ballot ${formatBallot(leaderBallot)}`;
 }
 
-/** Selects the slots to show, starting shortly before the first unapplied slot or the first slot that a Prepare requests. */
-function shownSlots(s: PracticeDecisionPoint): readonly Slot[] {
+/**
+ * Selects the slots to show, starting shortly before the first unapplied slot or the first slot that a Prepare requests. A long log is cut at
+ * the front, except for the slots that the incoming Accept or a question refers to.
+ */
+function shownSlots(s: PracticeDecisionPoint, questions: readonly PracticeQuestion[]): readonly Slot[] {
   const { node } = s;
   const last = node.log.last();
   const firstRequested = incomingMessage(s, 'Prepare')?.firstSlot ?? node.commitIndex + 1;
   const first = Math.max(node.log.floor + 1, Math.min(firstRequested, node.appliedIndex + 1) - CONTEXT_SLOTS, last - MAX_SLOTS + 1);
-  return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
+  const choices = questions.flatMap((question) => (question.multiple === true ? question.choices : []));
+  const isNeeded = (slot: Slot): boolean => slot === incomingMessage(s, 'Accept')?.slot || choices.some(({ id }) => id === String(slot));
+  return slotsBetween(node.log.floor + 1, last).filter((slot) => slot >= first || isNeeded(slot));
 }
 
 function slotOf({ node, unsynced }: PracticeDecisionPoint, slot: Slot): LocalSlotState {
@@ -93,10 +110,10 @@ function slotOf({ node, unsynced }: PracticeDecisionPoint, slot: Slot): LocalSlo
   const open = node.leadership?.proposals.get(slot);
   return {
     slot,
-    entry: vote === undefined ? '' : formatEntry(vote.entry),
+    entry: vote === undefined ? '' : labelEntry(vote.entry),
     ballot: vote === undefined ? '' : formatBallot(vote.ballot),
     synced: !unsynced.some((r) => r.type === 'vote' && r.slot === slot),
-    chosen: chosen === undefined ? '' : formatEntry(chosen),
+    chosen: chosen === undefined ? '' : labelEntry(chosen),
     applied: slot <= node.appliedIndex,
     votes: open === undefined ? null : activeMembers(node).flatMap((m) => ((open.votes & nodeBit(m)) === 0 ? [] : [formatAddress(m)])),
   };

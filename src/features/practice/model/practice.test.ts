@@ -14,6 +14,7 @@ import {
   type PracticeAnswers,
 } from './decision.ts';
 import { PRACTICE_LEVELS, makeExercise, type ExerciseStep } from './exercise.ts';
+import { sameBallot } from '../../../protocols/common/ballot.ts';
 import { describeNodeKnowledge } from './node-knowledge.ts';
 import { recordFirstAttempt, rulesToPractice } from './score.ts';
 import { incomingMessage, simulateNodeStep, firstDiskRecordWritten } from './situation.ts';
@@ -57,9 +58,12 @@ group('exercises', () => {
   });
 
   it("show the node's local state", () => {
-    for (const { situation } of steps) {
-      const { facts, slots } = describeNodeKnowledge(situation);
-      expect(facts.find(([name]) => name === 'Promised')).toBeDefined();
+    for (const { situation, parts } of steps) {
+      const { facts, slots } = describeNodeKnowledge(situation, parts);
+      const hasUnsyncedPromise = !sameBallot(situation.syncedPromise, situation.node.promised);
+      expect(facts.find(([name]) => name === 'Promised')![1].endsWith('(not on disk yet)')).toBe(hasUnsyncedPromise);
+      const asked = parts.flatMap((part) => (part.multiple === true ? part.choices : [])).map((choice) => Number(choice.id));
+      expect(slots.map((s) => s.slot)).toEqual(expect.arrayContaining(asked.filter((slot) => slot <= situation.node.log.last())));
       expect(facts.some(([name]) => name.startsWith('Applied for'))).toBe(incomingMessage(situation, 'Request') !== null);
       for (const s of slots) expect(s.entry !== '').toBe(situation.node.log.vote(s.slot) !== undefined);
     }

@@ -7,9 +7,8 @@ import { applicableQuestions, computeCorrectAnswers, type PracticeAnswers, type 
 import { queueAnnouncement } from '../../../ui/state/announcements.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { NodeKnowledgeView, NodeFactList } from './NodeKnowledgeView.tsx';
-import { isClient, formatAddress } from '../../../base/units.ts';
+import { isClient, formatAddress, type Address, type NodeId } from '../../../base/units.ts';
 import { pluralize } from '../../../base/format.ts';
-import { messageSpecOf } from '../../../core/sim/messages/table.ts';
 import {
   checkExerciseAnswers,
   selectExerciseChoice,
@@ -19,21 +18,27 @@ import {
   usePracticeStore,
 } from '../state/practice-store.ts';
 import { explainAnswer } from '../model/explanations.ts';
+import { describeMessageFields } from '../model/node-knowledge.ts';
 import { RuleDetails } from './RuleDetails.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
+
+function describeSender(sender: Address, self: NodeId): string {
+  if (sender === self) return 'from itself, after fsync';
+  return isClient(sender) ? 'from a client' : `from ${formatAddress(sender)}`;
+}
 
 /** Shows the message or timeout that the node must handle, and the node's events since the previous step. */
 function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
   const { input, node } = step.situation;
   return (
     <>
-      {step.since.length > 0 && (
+      {step.eventsSince.length > 0 && (
         <details className="kit-note practice-since">
           <summary>
-            Since your last move: {pluralize(step.since.length, 'event')} at n{node.id}
+            Since your last move: {pluralize(step.eventsSince.length, 'event')} at n{node.id}
           </summary>
           <ol>
-            {step.since.map((text, i) => (
+            {step.eventsSince.map((text, i) => (
               <li key={i}>{text}</li>
             ))}
           </ol>
@@ -42,17 +47,13 @@ function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
       <section className="practice-message" aria-label="Incoming event">
         {input.kind === 'message' ? (
           <>
-            <h3>
-              {input.message.type} <span>{input.from === node.id ? 'from itself, after fsync' : `from ${formatAddress(input.from)}`}</span>
+            <h3 id="practice-event-title">
+              {input.message.type} <span>{describeSender(input.from, node.id)}</span>
             </h3>
-            <NodeFactList
-              facts={messageSpecOf(input.message)
-                .fields(input.message)
-                .filter(([name]) => !isClient(input.from) || name !== 'Session')}
-            />
+            <NodeFactList facts={describeMessageFields(input.message)} />
           </>
         ) : (
-          <h3 id="practice-comes">
+          <h3 id="practice-event-title">
             Election timeout <span>no message from a leader</span>
           </h3>
         )}
@@ -112,7 +113,7 @@ function MoveFeedback({ step }: { readonly step: ExerciseStep }) {
       {stage === 'wrong' && fault !== null && (
         <>
           <p>
-            <X className="kit-icon" aria-hidden /> <b>This breaks rule {fault.rule}.</b> {explainAnswer(step, fault.part, move)}
+            <X className="kit-icon" aria-hidden /> <b>Not correct.</b> {explainAnswer(step, fault.part, move)}
           </p>
           <RuleDetails code={fault.rule} />
         </>
@@ -120,7 +121,7 @@ function MoveFeedback({ step }: { readonly step: ExerciseStep }) {
       {stage === 'right' && (
         <p>
           <Check className="kit-icon" aria-hidden /> <b>Correct.</b>{' '}
-          {differsFromEngine(move, step) && `The rules allow your answer, but the simulator does this instead: ${step.told}`}
+          {differsFromEngine(move, step) && `The rules allow your answer, but the simulator does this instead: ${step.description}`}
         </p>
       )}
       {(stage === 'right' || stage === 'shown') && (
@@ -153,7 +154,14 @@ export function ExerciseStepView({ exercise, step, at }: StepProps) {
   // Take focus on mount so that the keyboard shortcuts work immediately.
   useEffect(() => view.current?.focus({ preventScroll: true }), []);
   return (
-    <div ref={view} className="practice" tabIndex={-1} role="group" aria-labelledby="practice-comes" onKeyDown={(e) => onKey(e, step)}>
+    <div
+      ref={view}
+      className="practice"
+      tabIndex={-1}
+      role="group"
+      aria-labelledby="practice-event-title"
+      onKeyDown={(e) => onKey(e, step)}
+    >
       <div className="kit-row-wrap kit-note practice-where">
         <p>
           {exercise.level.title} ({exercise.level.difficulty.toLowerCase()})
@@ -167,7 +175,7 @@ export function ExerciseStepView({ exercise, step, at }: StepProps) {
       <div className="practice-come">
         <IncomingEvent step={step} />
       </div>
-      <NodeKnowledgeView situation={step.situation} />
+      <NodeKnowledgeView step={step} />
       <div className="practice-move">
         {applicableQuestions(step.parts, move).map((part) => (
           <MovePartField

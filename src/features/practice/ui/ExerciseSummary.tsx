@@ -1,6 +1,7 @@
 // End screen of a practice exercise: the first-try score, the rules to practice, and follow-up actions.
 import { useState } from 'react';
 import { ArrowRight, Eye, Link, RotateCcw } from 'lucide-react';
+import { capitalize } from '../../../base/format.ts';
 import { withFragment } from '../../../base/url-fragment.ts';
 import type { PracticeExercise } from '../model/exercise.ts';
 import { rulesToPractice } from '../model/score.ts';
@@ -15,16 +16,16 @@ import {
   usePracticeStore,
 } from '../state/practice-store.ts';
 import { RuleDetails } from './RuleDetails.tsx';
-import { PRACTICE_RULE_LABELS } from './rule-labels.ts';
+import { formatRuleLabel } from './rule-labels.ts';
 
 const MAX_RULES_SHOWN = 3;
 
 export function ExerciseSummary({ exercise }: { readonly exercise: PracticeExercise }) {
-  const { firstTries, tallies, mistakeExplanations, showingSolution: solving } = usePracticeStore();
-  const wrong = rulesToPractice(tallies);
+  const { firstTries, tallies, mistakeExplanations, showingSolution } = usePracticeStore();
+  const weakRules = rulesToPractice(tallies);
   return (
     <div className="practice-finish">
-      {!solving && (
+      {!showingSolution && (
         <Status className="practice-score">
           <b>
             {firstTries.filter(Boolean).length} of {firstTries.length}
@@ -32,14 +33,15 @@ export function ExerciseSummary({ exercise }: { readonly exercise: PracticeExerc
           moves correct on the first try.
         </Status>
       )}
-      {wrong.length > 0 && (
+      {weakRules.length > 0 && (
         <>
           <h3>Rules to review</h3>
           <ul className="kit-stack-loose">
-            {wrong.slice(0, MAX_RULES_SHOWN).map((code) => (
+            {weakRules.slice(0, MAX_RULES_SHOWN).map((code) => (
               <li key={code}>
                 <p>
-                  <b>{PRACTICE_RULE_LABELS[code]}</b>: {tallies[code]!.right} of {tallies[code]!.right + tallies[code]!.wrong} right
+                  <b>{capitalize(formatRuleLabel(code))}</b>: {tallies[code]!.right} of {tallies[code]!.right + tallies[code]!.wrong}{' '}
+                  correct
                 </p>
                 <p>{mistakeExplanations[code]}</p>
                 <RuleDetails code={code} />

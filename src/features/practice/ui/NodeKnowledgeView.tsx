@@ -2,10 +2,10 @@
 import { useMemo } from 'react';
 import { HardDrive } from 'lucide-react';
 import { describeNodeKnowledge, type NodeKnowledge, type LocalSlotState } from '../model/node-knowledge.ts';
-import type { PracticeDecisionPoint } from '../model/situation.ts';
+import type { ExerciseStep } from '../model/exercise.ts';
 
-export function NodeKnowledgeView({ situation }: { readonly situation: PracticeDecisionPoint }) {
-  const known = useMemo(() => describeNodeKnowledge(situation), [situation]);
+export function NodeKnowledgeView({ step: { situation, parts } }: { readonly step: ExerciseStep }) {
+  const known = useMemo(() => describeNodeKnowledge(situation, parts), [situation, parts]);
   const { id } = situation.node;
   return (
     <section className="practice-known" aria-label={`What n${id} knows`}>

@@ -41,7 +41,7 @@ function ExercisePicker() {
           <li key={level.id}>
             <button type="button" className="practice-level" onClick={() => startExercise(level, seed)}>
               <b>{`${level.difficulty}: ${level.title}`}</b>
-              <span>{level.about}</span>
+              <span>{level.description}</span>
               <ArrowRight className="kit-icon" aria-hidden />
             </button>
           </li>

@@ -1,9 +1,10 @@
 // The specification's wording of a rule, collapsed so that the explanation of the actual situation comes first.
 import { RuleText } from '../../../ui/panels/rules/RuleText.tsx';
+import { formatRuleLabel } from './rule-labels.ts';
 
 export const RuleDetails = ({ code }: { readonly code: string }) => (
   <details className="kit-note practice-rule">
-    <summary>Rule {code} in the specification</summary>
+    <summary>{`Specification: ${formatRuleLabel(code)} (rule ${code})`}</summary>
     <RuleText code={code} />
   </details>
 );

@@ -1,7 +1,7 @@
 // Short labels for the rules that exercises cover, by rule code.
 import { formatWordList } from '../../../base/format.ts';
 
-export const PRACTICE_RULE_LABELS: Readonly<Record<string, string>> = {
+const PRACTICE_RULE_LABELS: Readonly<Record<string, string>> = {
   A1: 'when to promise',
   A2: 'what a promise reports',
   A3: 'when to vote',
@@ -24,5 +24,5 @@ export const PRACTICE_RULE_LABELS: Readonly<Record<string, string>> = {
   S2: 'duplicate commands',
 };
 
-const formatRuleLabel = (code: string): string => `${PRACTICE_RULE_LABELS[code] ?? 'a rule'} (${code})`;
+export const formatRuleLabel = (code: string): string => PRACTICE_RULE_LABELS[code] ?? `rule ${code}`;
 export const formatRuleLabels = (codes: readonly string[]): string => formatWordList(codes.map(formatRuleLabel));

@@ -8,8 +8,7 @@ export const MIXED_BALLOTS: Misconception = {
 
 export const MOST_COMMON_VALUE: Misconception = {
   name: 'The most common value wins',
-  correction:
-    'A new leader does not count votes. It adopts the vote with the highest ballot among the promises that it receives.',
+  correction: 'A new leader does not count votes. It adopts the vote with the highest ballot among the promises that it receives.',
 };
 
 export const HIGHEST_BALLOT_WINS: Misconception = {

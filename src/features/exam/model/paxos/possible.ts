@@ -194,7 +194,10 @@ function explainPossible(table: LogTable, candidate: Candidate): string {
   const quorum = findPhase1Quorum(rows, round)!;
   const reports = keepVotesBelow(rows, round).filter((_, index) => quorum.includes(index + 1));
   const highest = highestVote(votesIn(reports, candidate.slot));
-  const outcome = highest === undefined ? 'they have no earlier vote here' : `their highest earlier vote is ${highest.value!} in ballot ${highest.ballot.round}`;
+  const outcome =
+    highest === undefined
+      ? 'they have no earlier vote here'
+      : `their highest earlier vote is ${highest.value!} in ballot ${highest.ballot.round}`;
   return `${formatNodeList(quorum)} may have promised ballot ${round}, and ${outcome}.`;
 }
 

@@ -76,7 +76,8 @@ function draftPossibleLog(
   const leaderDecoys = isHard ? followerDecoys.flatMap(({ log }) => toLeaderDecoy(log, logs, term) ?? []).slice(0, 2) : [];
   // Two possible logs must also end in the new term, or the impossible log would stand out.
   if (impossible === null || (isHard && leaderDecoys.length < 2)) return null;
-  if (isHard && useAlternative && leaderDecoys.every(({ log }) => compareLogs(log.slice(0, -1), impossible.log.slice(0, -1)) >= 0)) return null;
+  if (isHard && useAlternative && leaderDecoys.every(({ log }) => compareLogs(log.slice(0, -1), impossible.log.slice(0, -1)) >= 0))
+    return null;
   const pool = [...leaderDecoys, ...followerDecoys];
   const firstOfEach = pool.filter(
     (decoy) => decoy.misconception !== null && pool.find((d) => d.misconception === decoy.misconception) === decoy,
@@ -164,7 +165,10 @@ const breakLogMatching: LogCorruption = (random, original, logs) => {
     const shared = countSharedEntries(log, other);
     const match = log.findIndex((term, index) => index > shared && other[index] === term);
     if (match >= 0)
-      return { log, reason: `This log and the log of n${server + 1} have the same term at index ${match + 1}, but differ at index ${shared + 1}.` };
+      return {
+        log,
+        reason: `This log and the log of n${server + 1} have the same term at index ${match + 1}, but differ at index ${shared + 1}.`,
+      };
   }
   return null;
 };

@@ -145,7 +145,11 @@ const ELECTED = defineTemplate({
       setup: `${describeLogs(size.nodes)} ${NO_LEADER}`,
       table: toRaftTable(cluster.servers),
       prompt: `Which servers can become the next leader? ${askForExactList('servers')}`,
-      items: nodes.map((node) => ({ label: `n${node}`, claim: { kind: 'elected', node }, explain: () => explainElection(logs, logs[node - 1]!) })),
+      items: nodes.map((node) => ({
+        label: `n${node}`,
+        claim: { kind: 'elected', node },
+        explain: () => explainElection(logs, logs[node - 1]!),
+      })),
       twins: logs.map((log) => itemSetWhere(logs, (other) => compareLogs(log, other) === 0)),
       mistakes: {
         longestLog: winnersBy(logs, compareLengths),
@@ -192,11 +196,16 @@ const PROPOSED = defineTemplate({
         return {
           label: 'No entry',
           claim: { kind: 'proposed', node: null, slot: index },
-          explain: () => (nodes.length === 0 ? `Every server has an entry at index ${index}.` : explainCandidates(logs, nodes, 'hasNoEntry')),
+          explain: () =>
+            nodes.length === 0 ? `Every server has an entry at index ${index}.` : explainCandidates(logs, nodes, 'hasNoEntry'),
         };
       // If any server with the entry can be elected, the server with the most up-to-date log can.
       const node = [...nodes].sort((a, b) => compareLogs(logs[b - 1]!, logs[a - 1]!))[0]!;
-      return { label: `Term ${term}`, claim: { kind: 'proposed', node, slot: index }, explain: () => explainCandidates(logs, nodes, 'hasEntry') };
+      return {
+        label: `Term ${term}`,
+        claim: { kind: 'proposed', node, slot: index },
+        explain: () => explainCandidates(logs, nodes, 'hasEntry'),
+      };
     };
     return {
       setup: `${describeLogs(size.nodes)} ${NO_LEADER}`,
