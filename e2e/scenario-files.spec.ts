@@ -41,7 +41,7 @@ test('a table of logs is answered while it is edited, plays an answer, and start
   await dialog.getByRole('button', { name: 'Examples' }).click();
   await page.getByRole('menuitem', { name: /a majority in different ballots/ }).click();
   await dialog.getByLabel('n3, promised').fill('2.3');
-  await expect(dialog.getByText('A vote also raises the promise (A3).')).toBeVisible();
+  await expect(dialog.getByText('A node that votes in a ballot also promises that ballot.')).toBeVisible();
   await expect(dialog.getByRole('button', { name: 'Start a run' })).toBeDisabled();
   await dialog.getByRole('button', { name: 'Undo' }).click();
   await dialog.getByText('Who can be elected?').click();

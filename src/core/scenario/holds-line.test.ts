@@ -21,24 +21,26 @@ const RAFT = 'cluster 3 exact protocol=raft timeout=10s';
 
 describe('Paxos votes', () => {
   it.each([
-    ['holds n1 promised 1.n1, voted 1 2.n1 x=1', 'A3'],
-    ['holds n1 voted 1 1.n1 x=1\nholds n2 voted 1 1.n1 x=2', 'L5'],
-    ['holds n1 voted 1 1.n1 x=1\nholds n2 promised none\nholds n3 promised none', 'L1'],
-    ['holds n1 voted 1 1.n1 x=1\nholds n2 voted 1 1.n1 x=1\nholds n3 voted 1 2.n3 x=2', 'L3'],
+    ['holds n1 promised 1.n1, voted 1 2.n1 x=1', 'also promises that ballot'],
+    ['holds n1 voted 1 1.n1 x=1\nholds n2 voted 1 1.n1 x=2', 'only one value in each slot'],
+    ['holds n1 voted 1 1.n1 x=1\nholds n2 promised none\nholds n3 promised none', 'needs promises from a majority'],
+    ['holds n1 voted 1 1.n1 x=1\nholds n2 voted 1 1.n1 x=1\nholds n3 voted 1 2.n3 x=2', 'the value with the highest ballot'],
   ])('are rejected with the violated rule: %s', (lines, rule) => {
-    expect(openResult(PAXOS, lines)).toMatch(new RegExp(`^Line 2: no run of the protocol leads to this table\\. .*\\(${rule}\\)`));
+    expect(openResult(PAXOS, lines)).toMatch(new RegExp(`^Line 2: no run of the protocol leads to this table\\. .*${rule}`));
   });
 
   it('are rejected if a ballot’s owner could use the ballot again, or does not exist', () => {
-    expect(openResult(PAXOS, 'holds n1 voted 1 1.n2 x=1', 'holds n2 promised none')).toMatch(/a run cannot start from this table.*\(D1\)/);
+    expect(openResult(PAXOS, 'holds n1 voted 1 1.n2 x=1', 'holds n2 promised none')).toMatch(
+      /a run cannot start from this table.*promises its own ballot/,
+    );
     expect(openResult(PAXOS, 'holds n1 promised 1.n4')).toContain('belongs to n4');
   });
 
   it('are checked against the cluster’s quorums and witnesses', () => {
     const lines = ['holds n3 voted 1 1.n3 x=1', 'holds n1 promised none'];
     expect(openResult(PAXOS, ...lines)).toBe('opens');
-    expect(openResult(`${PAXOS} quorum1=3`, ...lines)).toContain('(L1)');
-    expect(openResult(`${PAXOS} witnesses=1`, ...lines)).toContain('(W1)');
+    expect(openResult(`${PAXOS} quorum1=3`, ...lines)).toContain('a Phase 1 quorum of 3');
+    expect(openResult(`${PAXOS} witnesses=1`, ...lines)).toContain('a witness never starts an election');
   });
 
   it('may depend on a vote that was later overwritten', () => {

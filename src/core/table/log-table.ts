@@ -4,6 +4,10 @@ import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { Ballot } from '../../protocols/common/ballot.ts';
 import type { QuorumSettings } from '../../protocols/common/quorums.ts';
 
+/** The size of the largest cluster that a run can start with. */
+export const MAX_TABLE_NODES = 9;
+export const MAX_TABLE_SLOTS = 200;
+
 export interface TableEntry {
   /** The ballot of the node's latest vote, or the entry's term. A Paxos ballot with node 0 was written as `3`: its owner is unknown. */
   readonly ballot: Ballot;

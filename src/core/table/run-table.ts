@@ -7,8 +7,7 @@ import type { DiskRow, SimulationInput } from '../sim/inputs.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
 import { makeAnyWorld } from '../sim/world.ts';
 import type { FlattenedRun } from '../trace/exports/replay-events.ts';
-import type { LogTable } from './log-table.ts';
-import { MAX_TABLE_SLOTS } from './table-grid.ts';
+import { MAX_TABLE_SLOTS, type LogTable } from './log-table.ts';
 import { holdsLinesToTable } from './table-scenario.ts';
 
 /** A table assumes fixed members and disks that keep every synced record. */

@@ -3,8 +3,7 @@ import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { ScenarioDirective } from '../scenario/directive.ts';
 import { parseScenarioWithoutDisks } from '../scenario/parse-scenario.ts';
 import { readScenario } from '../scenario/scenario-json.ts';
-import type { LogTable } from './log-table.ts';
-import { MAX_TABLE_SLOTS } from './table-grid.ts';
+import { MAX_TABLE_SLOTS, type LogTable } from './log-table.ts';
 import { holdsLinesToTable } from './table-scenario.ts';
 
 const PASSIVE_DIRECTIVES: readonly ScenarioDirective['kind'][] = ['head', 'cluster', 'holds', 'show', 'expect', 'trace'];

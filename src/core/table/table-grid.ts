@@ -7,9 +7,6 @@ import type { LogTable, TableEntry, TableRow } from './log-table.ts';
 import { hasTerms } from './table-scenario.ts';
 import { formatTableBallot, normalizeValue, parseTableBallot, parseTableTerm } from './table-value.ts';
 
-/** The size of the largest cluster that a run can start with. */
-export const MAX_TABLE_NODES = 9;
-export const MAX_TABLE_SLOTS = 200;
 export const MAX_CELL_CHARACTERS = 100;
 
 export interface TableGrid extends Omit<LogTable, 'rows'> {

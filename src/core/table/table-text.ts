@@ -2,18 +2,9 @@
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import { formatInteger, type NodeId } from '../../base/units.ts';
 import { protocolNames, type ProtocolName } from '../../protocols/catalog.ts';
-import type { LogTable } from './log-table.ts';
+import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, type LogTable } from './log-table.ts';
 import { splitTableText } from './split-table-text.ts';
-import {
-  columnHeading,
-  isBlankCell,
-  MAX_TABLE_NODES,
-  MAX_TABLE_SLOTS,
-  parseEntryCell,
-  stateColumnsOf,
-  tableToGrid,
-  type TableGrid,
-} from './table-grid.ts';
+import { columnHeading, isBlankCell, parseEntryCell, stateColumnsOf, tableToGrid, type TableGrid } from './table-grid.ts';
 import { findTableLayout, type Column, type TableLayout } from './table-layout.ts';
 import { hasTerms } from './table-scenario.ts';
 

@@ -1,7 +1,11 @@
 // Test support for tables of logs.
+import { expect } from 'vitest';
 import { DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
+import { executeScenario } from '../scenario/open-scenario.ts';
+import { parseScenario } from '../scenario/parse-scenario.ts';
 import type { LogTable } from './log-table.ts';
 import { gridToTable } from './table-grid.ts';
+import type { TableClaim, TableSolver } from './table-solver.ts';
 import { readTableText } from './table-text.ts';
 
 /** Parses a table in any text format. Throws the message that a user would see. */
@@ -11,4 +15,15 @@ export function tableFromText(text: string): LogTable {
   const parsed = gridToTable(read.value.grid);
   if (!parsed.ok) throw new Error(parsed.errors[0]!.message);
   return parsed.table;
+}
+
+/** Runs the scenario that shows a claim, checks that the run meets its `expect` lines, and returns the scenario. */
+export function replayDemonstration(solver: TableSolver, table: LogTable, claim: TableClaim): string {
+  const text = solver.demonstrate(table, claim) ?? '';
+  const label = `${JSON.stringify(claim)}\n${text || JSON.stringify(table)}`;
+  expect(text.trimEnd().split('\n').at(-1), label).toMatch(/^expect /);
+  const scenario = parseScenario(text);
+  const run = scenario.ok ? executeScenario(scenario.value) : null;
+  expect(scenario.ok ? (run!.stuck ?? run!.opened.violation ?? run!.refusals[0] ?? null) : scenario.error, label).toBeNull();
+  return text;
 }

@@ -1,23 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
-import { executeScenario } from '../../../core/scenario/open-scenario.ts';
-import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
+import { replayDemonstration } from '../../../core/table/testing.ts';
 import { PAXOS_TABLE_SOLVER as solver } from './paxos-table-solver.ts';
 import { allClaims, paxosTable, randomPossibleTable, tablesOfRandomRun, type RandomTableShape } from './testing.ts';
 
-/** Replays a claim's demonstration, and returns its text. */
-function replay(table: LogTable, claim: TableClaim): string {
-  const text = solver.demonstrate(table, claim)!;
-  const parsed = parseScenario(text);
-  const label = `${JSON.stringify(claim)}\n${text}`;
-  expect(parsed.ok ? null : parsed.error, label).toBeNull();
-  const run = parsed.ok ? executeScenario(parsed.value) : null;
-  expect([run?.stuck, run?.opened.violation, run?.refusals], label).toEqual([null, null, []]);
-  expect(text.trimEnd().split('\n').at(-1)).toMatch(/^expect /);
-  return text;
-}
+const replay = (table: LogTable, claim: TableClaim): string => replayDemonstration(solver, table, claim);
 
 function replayAll(table: LogTable): void {
   for (const claim of allClaims(table))

@@ -1,10 +1,9 @@
-// Writes scenarios that start from a table and elect a leader with a given quorum.
+// Writes the scenario lines that elect the next leader with a given quorum.
 import { formatAddress, type NodeId, type Slot } from '../../../base/units.ts';
-import type { LogTable } from '../../../core/table/log-table.ts';
-import { tableToScenario } from '../../../core/table/table-scenario.ts';
+import { quorumOptionsOf } from '../../../core/table/table-scenario.ts';
 import { entryCommandText } from '../../../core/table/table-value.ts';
 import { NO_BALLOT } from '../../common/ballot.ts';
-import { lastReportedSlot, nextRound, reportedValue } from './next-leader-claims.ts';
+import { lastReportedSlot, nextRound, reportedValue } from './decide-future.ts';
 import { countNodes, hasNode, listNodes, type NodeSet } from './node-sets.ts';
 import { nodeIds, votesInSlot, type TableModel } from './table-model.ts';
 
@@ -12,13 +11,7 @@ import { nodeIds, votesInSlot, type TableModel } from './table-model.ts';
 export const commandText = (value: string): string => entryCommandText({ ballot: NO_BALLOT, value });
 
 /** Returns the `cluster` options of a demonstration. Checkpoints are off, because they would remove the votes that it checks. */
-export function clusterOptions({ table }: TableModel): string {
-  const sizes = Object.entries(table.quorums ?? {}).flatMap(([name, size]) => (size === 0 ? [] : [`${name}=${size}`]));
-  return ['election=lazy', 'checkpoint=0', ...sizes].join(' ');
-}
-
-/** Returns the lines that start a run from the completed table. */
-export const startLines = (model: TableModel, completed: LogTable): string[] => [tableToScenario(completed, clusterOptions(model))];
+export const clusterOptions = ({ table }: TableModel): string => ['election=lazy', 'checkpoint=0', ...quorumOptionsOf(table)].join(' ');
 
 export function electionLines(model: TableModel, leader: NodeId, quorum: NodeSet, round = nextRound(model)): string[] {
   const others = nodeIds(model.nodes).filter((node) => !hasNode(quorum, node));
@@ -36,9 +29,9 @@ export function proposalLines(model: TableModel, quorum: NodeSet, slot: Slot, av
   const lines = electionLines(model, leader, quorum);
   if (countNodes(quorum) < model.quorum2) lines.push('heal');
   const commands = slot - lastReportedSlot(model, quorum);
-  const fresh = avoided === 'new' ? 'other' : 'new';
-  if (commands > 0) lines.push(`command ${commandText(fresh)} to n${leader}${commands > 1 ? ` ${commands} times` : ''}`);
-  const proposed = commandText(reportedValue(votesInSlot(model, slot), quorum) ?? (commands > 0 ? fresh : 'no-op'));
+  const newValue = avoided === 'new' ? 'other' : 'new';
+  if (commands > 0) lines.push(`command ${commandText(newValue)} to n${leader}${commands > 1 ? ` ${commands} times` : ''}`);
+  const proposed = commandText(reportedValue(votesInSlot(model, slot), quorum) ?? (commands > 0 ? newValue : 'no-op'));
   return [
     ...lines,
     `run until chosen ${slot} on n${leader}`,

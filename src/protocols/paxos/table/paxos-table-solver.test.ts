@@ -29,7 +29,7 @@ const WITHOUT_PROMISES = paxosTable('? | 20.1:x', '? | -', '? | 22.3:y', '? | 20
 describe('whether a table is possible', () => {
   it('treats omitted promises as unknown', () => {
     expect(answer(WITHOUT_PROMISES)).toMatchInlineSnapshot(
-      `"yes: A run can reach this table. In one such run, the promises of Phase 1 come from n1, n2 and n5 for ballot 18.n5; n1, n2 and n3 for ballot 19.n1; n1, n2 and n4 for ballot 20.n1; n2, n3 and n5 for ballot 22.n3. In slot 1 of that run, n3 voted for y in ballot 19.n1 before voting in a higher ballot."`,
+      `"yes: A run can reach this table. In one such run, the promises of Phase 1 come from n1, n2 and n5 for ballot 18.n5; n1, n2 and n3 for ballot 19.n1; n1, n2 and n5 for ballot 20.n1; n2, n3 and n5 for ballot 22.n3. In slot 1 of that run, n3 voted for y in ballot 19.n1 before voting in a higher ballot."`,
     );
   });
 
@@ -41,10 +41,10 @@ describe('whether a table is possible', () => {
       answer(paxosTable('? | 1.1:x', '? | 1.1:x', '? | 2.3:y')),
     ]).toMatchInlineSnapshot(`
       [
-        "no: n1 voted in ballot 2.n1 but has promised only ballot 1.n1. A vote also raises the promise (A3).",
-        "no: In slot 1, n1 voted for x and n2 for y, both in ballot 1. A leader proposes only one value in a slot (L5).",
-        "no: Slot 2 has a vote in ballot 1.n1, but only n1 can have promised that ballot. A leader needs promises from a majority before it proposes (L1).",
-        "no: In slot 1, ballot 2.n3 cannot have proposed y. Every majority that can have promised this ballot reports a vote for another value: x in ballot 1.n1 (n1 and n2). The leader must propose the highest reported vote (L3).",
+        "no: n1 voted in ballot 2.n1 but has promised only ballot 1.n1. A node that votes in a ballot also promises that ballot.",
+        "no: In slot 1, n1 voted for x and n2 for y, both in ballot 1. A ballot has one leader, which proposes only one value in each slot.",
+        "no: Slot 2 has a vote in ballot 1.n1, but only n1 can have promised that ballot. A leader needs promises from a majority before it proposes.",
+        "no: In slot 1, ballot 2.n3 cannot have proposed y. Every majority that can have promised this ballot reports a vote for another value: x in ballot 1.n1 (n1 and n2). A leader must propose the value with the highest ballot among the votes that its promises report.",
       ]
     `);
   });
@@ -64,7 +64,7 @@ describe('whether a table is possible', () => {
   it('rejects an overwritten vote that would rule out another vote', () => {
     // y needs a vote of n3 in ballot 2, and z needs n3 to report nothing to ballot 3.
     expect(answer(paxosTable('4 | 1:x', '3 | 3:z', '4 | 4:y'))).toMatchInlineSnapshot(
-      `"no: In slot 1, ballot 4 cannot have proposed y. Every majority that can have promised this ballot reports a vote for another value: x in ballot 1 (n1). A higher vote for y that was later overwritten would explain this ballot, but would rule out another vote in the slot (L3)."`,
+      `"no: In slot 1, ballot 4 cannot have proposed y. Every majority that can have promised this ballot reports a vote for another value: x in ballot 1 (n1). A leader must propose the value with the highest ballot among the votes that its promises report. A higher vote for y that was later overwritten would explain this ballot, but would rule out another vote in the slot."`,
     );
   });
 
@@ -75,14 +75,29 @@ describe('whether a table is possible', () => {
   it('depends on the variant if a leader would need different promises for different slots', () => {
     const table = paxosTable('? | 1:e 1:a -', '? | 1:e - 1:b', '? | - 2:c 2:d');
     expect(solver.decide(table, { kind: 'possible' }).dependsOnVariant).toBe(true);
-    expect(answer(table)).toContain('no such sets explain slots 2 and 3 together');
+    expect(answer(table)).toContain('in one of the slots 2 and 3.');
     expect(answer(paxosTable('? | 1:a -', '? | - 1:b', '? | 2:c 2:d'))).toMatch(/^undecided: Each slot is possible by itself/);
+  });
+
+  it('retries with more unlisted ballots, and shares the steps between the slots', () => {
+    const manyBallots = paxosTable(
+      ...[
+        '3.3:x 1.2:z 2.5:y -',
+        '3.3:x 2.5:z 1.2:x 2.5:z',
+        '2.5:y - 3.3:no-op 2.5:z',
+        '1.2:no-op 3.3:x 3.3:no-op 1.2:x',
+        '2.5:y 3.3:x 3.3:no-op 3.3:y',
+      ].map((log) => `? | ${log}`),
+    );
+    expect(answer(manyBallots)).toMatch(/^yes/);
+    const hardFirstSlot = paxosTable('34 | 4:y 34:x', '34 | 34:x 8:z', '34 | 34:x 8:z', '13 | 4:y 13:no-op', '34 | 31:no-op 23:y');
+    expect(answer(hardFirstSlot)).toMatch(/^no: In slot 2/);
   });
 
   it('is possible, but starts no run, if only a textbook proposer can own a ballot', () => {
     const unpromised = paxosTable('? | 1.2:x', '0 | -', '1.2 | -');
     expect(answer(unpromised)).toMatch(
-      /^yes: Textbook Paxos allows this table.* n1 voted in ballot 1.n2, but n2 has not promised its own ballot.*\(D1\)\.$/,
+      /^yes: Textbook Paxos allows this table.* n1 voted in ballot 1.n2, but n2 has not promised its own ballot.* first\.$/,
     );
     expect(answer(unpromised, { kind: 'lost', node: 1, slot: 1 })).toMatch(/^yes/);
     expect(solver.complete(unpromised)).toBeNull();
@@ -170,9 +185,9 @@ describe('whether a value is chosen', () => {
     ]).toMatchInlineSnapshot(`
       [
         "yes: A majority (n1 and n2) voted for x in slot 1, all in ballot 1.",
-        "no: Only n1 and n2 voted in slot 1, and choosing x takes a Phase 2 quorum of 3.",
-        "no: In slot 1, ballot 22.n3 proposed y, so no lower ballot chose x (L3). No node has voted in a higher ballot.",
-        "no: In slot 1, ballot 20.n1 proposed x, so no lower ballot chose y (L3). Only n3 voted in a higher ballot, which is not a majority.",
+        "no: Only n1 and n2 voted in slot 1, and a value is chosen only when a Phase 2 quorum of 3 votes for it.",
+        "no: Once a value is chosen, every higher ballot proposes that value. In slot 1, ballot 22.n3 proposed y, so no lower ballot chose x. No node has voted in a higher ballot.",
+        "no: Once a value is chosen, every higher ballot proposes that value. In slot 1, ballot 20.n1 proposed x, so no lower ballot chose y. Only n3 voted in a higher ballot, which is not a majority.",
         "no: n2 has no vote in slot 1.",
       ]
     `);
@@ -180,13 +195,13 @@ describe('whether a value is chosen', () => {
 
   it('depends on the history if a voter may have overwritten its vote', () => {
     expect(chosen(paxosTable('? | 1:x', '? | 2:x', '? | -'), 1)).toMatchInlineSnapshot(
-      `"depends: The answer depends on the history, because the table shows no majority for x in one ballot of slot 1. If n2 voted for x in ballot 1 before voting in a higher ballot, x is chosen. Other runs reach the same table without choosing x."`,
+      `"depends: A value is chosen when a majority votes for it in one ballot. Slot 1 shows no such ballot for x, but a table shows only each node’s latest vote. If n2 voted for x in ballot 1 before voting in a higher ballot, x is chosen. Other runs reach the same table without choosing x."`,
     );
   });
 
   it('is yes if every history has the overwritten vote', () => {
     expect(chosen(paxosTable('3 | 1:x', '2 | 2:y', '3 | 3:y'), 2)).toMatchInlineSnapshot(
-      `"yes: The table shows no majority for y in one ballot of slot 1, but its votes are possible only if overwritten votes completed one. For example, n3 voted for y in ballot 2 before voting in a higher ballot."`,
+      `"yes: A value is chosen when a majority votes for it in one ballot. Slot 1 shows no such ballot for y, but every run that reaches the table had one. For example, n3 voted for y in ballot 2 before voting in a higher ballot."`,
     );
   });
 
@@ -200,7 +215,7 @@ describe('the next leader', () => {
 
   it('can be any node but a witness', () => {
     expect(answer(table, { kind: 'elected', node: 2 })).toMatchInlineSnapshot(
-      `"yes: A Paxos election does not compare logs, so n2 wins with any ballot above the promises of a majority (L1). For example, n1 and n2 can promise ballot 8.n2."`,
+      `"yes: A Paxos election does not compare logs, so n2 wins with any ballot above the promises of a majority. For example, n1 and n2 can promise ballot 8.n2."`,
     );
     expect(answer(withQuorums(paxosTable('? | -', '? | -', '? | -'), 0, 0, 1), { kind: 'elected', node: 3 })).toMatch(
       /^no: n3 is a witness/,
@@ -212,9 +227,9 @@ describe('the next leader', () => {
       answer(paxosTable(...promises.split(' ').map((promise) => `${promise} | -`)), { kind: 'elected', node: 1, round });
     expect([elected('2.1 7.2 3.3', 4), elected('2.1 7.2 3.3', 3), elected('5 1 1', 5), elected('2 7 ?', 4)]).toMatchInlineSnapshot(`
       [
-        "yes: n1 and n3 have not promised ballot 4.n1 or a higher ballot, so a majority can promise it (A1, L1).",
-        "no: n2 and n3 have already promised ballot 3.n1 or a higher ballot (A1). That leaves n1, which is not a majority.",
-        "no: n1 has already promised ballot 5, so its next ballot must be higher (E1).",
+        "yes: n1 and n3 have not promised ballot 4.n1 or a higher ballot, so a majority can promise ballot 4.n1.",
+        "no: n2 and n3 have already promised ballot 3.n1 or a higher ballot, and a node promises only ballots above its last promise. That leaves n1, which is not a majority.",
+        "no: n1 has already promised ballot 5, so its next ballot must be higher.",
         "depends: The answer depends on whether n3 has promised a ballot above ballot 4.",
       ]
     `);
@@ -229,12 +244,18 @@ describe('the next leader', () => {
       answer(split, { kind: 'proposed', node: 1, slot: 1 }),
     ]).toMatchInlineSnapshot(`
       [
-        "yes: If n1 and n2 promise the next ballot, the highest reported vote in slot 1 is x in ballot 1.n1 (n1), so the leader must propose x (L3).",
-        "no: Every majority includes a node with one of these votes in slot 1: x in ballot 1.n1 (n1) and y in ballot 2.n3 (n3). The next leader must propose the highest vote that is reported to it (L3).",
-        "yes: If n2 and n3 promise the next ballot, no promise reports a vote in slot 2, so the leader may propose any value (L3). Synod proposes a no-op, because a later slot has a vote.",
-        "no: Every majority includes a node with one of these votes in slot 1: y in ballot 2 (n2) and y in ballot 3 (n3). Each is higher than the last vote for x, in ballot 1, and the highest vote wins (L3).",
+        "yes: If n1 and n2 promise the next ballot, the reported vote with the highest ballot in slot 1 is x in ballot 1.n1 (n1), so the leader must propose x.",
+        "no: Every majority includes a node with one of these votes in slot 1: x in ballot 1.n1 (n1) and y in ballot 2.n3 (n3). A leader must propose the value with the highest ballot among the votes that its promises report.",
+        "yes: If n2 and n3 promise the next ballot, no promise reports a vote in slot 2, so the leader may propose any value. Synod proposes a no-op, because a later slot has a vote.",
+        "no: Every majority includes a node with one of these votes in slot 1: y in ballot 2 (n2) and y in ballot 3 (n3). The last vote for x has the lower ballot 1. A leader must propose the value with the highest ballot among the votes that its promises report.",
       ]
     `);
+  });
+
+  it('replaces a no-op in a gap only if a leader may fill gaps with commands', () => {
+    const lost = (...rows: string[]) => solver.decide(paxosTable(...rows), { kind: 'lost', node: 3, slot: 1 });
+    expect(lost('? | - 1:x', '? | - 1:x', '? | 2:no-op 2:x')).toMatchObject({ dependsOnVariant: true, quorum: [1, 2] });
+    expect(lost('? | - -', '? | - -', '? | 2:no-op 2:x').verdict).toBe('yes');
   });
 
   it('can replace a value unless every quorum reports it and no delayed Accept can change that', () => {
@@ -245,10 +266,10 @@ describe('the next leader', () => {
       answer(paxosTable('? | 1:x', '? | 3:x', '? | -'), { kind: 'lost', node: 1, slot: 1 }),
     ]).toMatchInlineSnapshot(`
       [
-        "yes: If n1 and n2 promise the next ballot, the highest reported vote in slot 1 is x in ballot 1.n1 (n1), so the leader must propose x (L3). That proposal can be chosen instead of y.",
-        "no: A majority (n1 and n2) voted for x in slot 1, all in ballot 1. So x is chosen, and every later leader must propose it (L3).",
-        "no: In every majority, the highest vote in slot 1 is for x: x in ballot 1 (n1) and x in ballot 2 (n2). Every later leader must propose it (L3).",
-        "depends: In every majority, the highest vote in slot 1 is for x, so x cannot be lost if no message is in flight. However, the table does not show that x is chosen. A delayed Accept for another value in ballot 2 could still reach n1 and n3 and change the highest vote of a quorum.",
+        "yes: If n1 and n2 promise the next ballot, the reported vote with the highest ballot in slot 1 is x in ballot 1.n1 (n1), so the leader must propose x. That proposal can be chosen instead of y.",
+        "no: A majority (n1 and n2) voted for x in slot 1, all in ballot 1. So x is chosen, and every later leader must propose x.",
+        "no: In every majority, the vote with the highest ballot in slot 1 is for x: x in ballot 1 (n1) and x in ballot 2 (n2). Every later leader must therefore propose x.",
+        "depends: In every majority, the vote with the highest ballot in slot 1 is for x, so x cannot be lost if no message is in flight. However, the table does not show that x is chosen. A delayed Accept for another value in ballot 2 could still reach n1 and n3 and change the highest vote of a quorum.",
       ]
     `);
   });

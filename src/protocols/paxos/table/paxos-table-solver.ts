@@ -1,48 +1,40 @@
 // The table solver of Multi-Paxos.
-import type { LogTable } from '../../../core/table/log-table.ts';
+import { memoizeByObject } from '../../../base/memoize.ts';
+import { MAX_TABLE_NODES, type LogTable } from '../../../core/table/log-table.ts';
+import { no, undecided } from '../../../core/table/table-decision.ts';
+import { tableToScenario } from '../../../core/table/table-scenario.ts';
 import type { TableClaim, TableDecision, TableSolver } from '../../../core/table/table-solver.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
-import { decideChosen, findVisibleChoice } from './chosen-claim.ts';
 import { completeTable, withPlainBallots } from './complete-table.ts';
-import { no, undecided } from './decisions.ts';
+import { decideChosen, findVisibleChoice } from './decide-chosen.ts';
+import { decideElected, decideLost, decideProposed } from './decide-future.ts';
+import { decidePossible, type Possibility } from './decide-possible.ts';
 import { expectTableLines, historyLines } from './history-scenario.ts';
-import { decideElected, decideLost, decideProposed } from './next-leader-claims.ts';
-import { commandText, electionLines, proposalLines, startLines } from './next-leader-scenario.ts';
+import { clusterOptions, commandText, electionLines, proposalLines } from './next-leader-scenario.ts';
 import { setOfNode } from './node-sets.ts';
-import { decidePossibility, describeSeparateProposer, findWitnessProblem, type Possibility } from './possibility.ts';
 import { buildTableModel, votesInSlot, type TableModel } from './table-model.ts';
+import { checkWitnesses, describeSeparateProposer } from './table-rules.ts';
 
 export const PAXOS_TABLE_SOLVER: TableSolver = { decide, demonstrate, complete };
 
-/** The largest cluster that a scenario can start with. The number of quorums doubles with each further node. */
-const MAX_NODES = 9;
+// Callers decide many claims about one table.
+const modelOf = memoizeByObject((table: LogTable): TableModel => buildTableModel(table));
+const possibilityOf = memoizeByObject((table: LogTable): Possibility => decidePossible(modelOf(table)));
 
-/** Tables are immutable, so all claims about one table share the work. */
-function cachePerTable<T extends object>(compute: (table: LogTable) => T): (table: LogTable) => T {
-  const cache = new WeakMap<LogTable, T>();
-  return (table) => {
-    if (!cache.has(table)) cache.set(table, compute(table));
-    return cache.get(table)!;
-  };
-}
-
-const modelOf = cachePerTable(buildTableModel);
-const possibilityOf = cachePerTable((table): Possibility => decidePossibility(modelOf(table)));
-const obstacleOf = cachePerTable((table) => ({ obstacle: findObstacle(modelOf(table)) }));
-
-// Returns the reason why the claims other than `possible` cannot be decided for this table.
-function findObstacle(model: TableModel): string | null {
+/** Returns the reason why the claims other than `possible` cannot be decided for this table, or null. */
+const obstacleOf = memoizeByObject((table: LogTable): string | null => {
+  const model = modelOf(table);
   const { quorum1, quorum2, nodes } = model;
   if (quorum1 + quorum2 <= nodes)
-    return `Quorums of ${quorum1} (Phase 1) and ${quorum2} (Phase 2) among ${nodes} nodes need not intersect, so Paxos guarantees nothing (F1).`;
-  return model.ambiguousBallot === null ? (findWitnessProblem(model)?.reason ?? null) : possibilityOf(model.table).decision.reason;
-}
+    return `Quorums of ${quorum1} (Phase 1) and ${quorum2} (Phase 2) among ${nodes} nodes need not intersect, so a leader can miss a chosen value.`;
+  return model.ambiguousBallot === null ? (checkWitnesses(model)?.reason ?? null) : possibilityOf(table).decision.reason;
+});
 
 function decide(table: LogTable, claim: TableClaim): TableDecision {
-  if (table.rows.length > MAX_NODES)
-    return undecided(`The table has ${table.rows.length} nodes, and the solver handles at most ${MAX_NODES}.`);
+  if (table.rows.length > MAX_TABLE_NODES)
+    return undecided(`The table has ${table.rows.length} nodes, and the solver handles at most ${MAX_TABLE_NODES}.`);
   if (claim.kind === 'possible') return possibilityOf(table).decision;
-  const { obstacle } = obstacleOf(table);
+  const obstacle = obstacleOf(table);
   if (obstacle !== null) return undecided(obstacle);
   const model = modelOf(table);
   if (claim.kind === 'elected') return decideElected(model, claim.node, claim.round);
@@ -55,15 +47,16 @@ function decide(table: LogTable, claim: TableClaim): TableDecision {
 }
 
 function complete(table: LogTable): LogTable | null {
-  return table.rows.length > MAX_NODES ? null : completeTable(modelOf(table), possibilityOf(table));
+  return table.rows.length > MAX_TABLE_NODES ? null : completeTable(possibilityOf(table));
 }
 
 function demonstrate(table: LogTable, claim: TableClaim): string | null {
   const decision = decide(table, claim);
   if (decision.verdict !== 'yes') return null;
-  if (describeSeparateProposer(modelOf(table)) !== null) return demonstrateRenumbered(modelOf(table), claim);
+  const { model } = possibilityOf(table);
+  if (describeSeparateProposer(model) !== null) return demonstrateRenumbered(model, claim);
   const completed = complete(table);
-  return completed === null ? null : `${demonstrationLines(modelOf(table), completed, claim, decision).join('\n')}\n`;
+  return completed === null ? null : `${demonstrationLines(model, completed, claim, decision).join('\n')}\n`;
 }
 
 // The engine cannot give the ballots their owners, so the run uses other ballots in the same order.
@@ -79,23 +72,23 @@ function demonstrateRenumbered(model: TableModel, claim: TableClaim): string | n
 }
 
 function demonstrationLines(model: TableModel, completed: LogTable, claim: TableClaim, decision: TableDecision): string[] {
-  const start = startLines(model, completed);
+  const start = tableToScenario(completed, clusterOptions(model));
   if (claim.kind === 'possible')
     return (
       historyLines(model) ?? [
         '# The solver found no run of Synod from empty disks, so this run starts at the table.',
-        ...start,
+        start,
         ...expectTableLines(completed),
       ]
     );
   const quorum = decision.quorum.reduce((set, node) => set | setOfNode(node), 0);
-  if (claim.kind === 'elected') return [...start, ...electionLines(model, claim.node, quorum, claim.round), `expect leader n${claim.node}`];
+  if (claim.kind === 'elected') return [start, ...electionLines(model, claim.node, quorum, claim.round), `expect leader n${claim.node}`];
   const votes = votesInSlot(model, claim.slot);
   const value = claim.node === null ? null : votes.values[claim.node - 1]!;
-  if (claim.kind !== 'chosen') return [...start, ...proposalLines(model, quorum, claim.slot, value)];
+  if (claim.kind !== 'chosen') return [start, ...proposalLines(model, quorum, claim.slot, value)];
   const expectation = `expect chosen ${claim.slot} ${commandText(value!)} in fact`;
-  if (findVisibleChoice(model, votes, value!) !== undefined) return [...start, expectation];
+  if (findVisibleChoice(model, votes, value!) !== undefined) return [start, expectation];
   // The disks lack the overwritten votes that chose the value. Without a run that casts these votes, the next leader chooses it again.
   const history = historyLines(model);
-  return history === null ? [...start, ...proposalLines(model, model.quorums[0]!, claim.slot, value)] : [...history, expectation];
+  return history === null ? [start, ...proposalLines(model, model.quorums[0]!, claim.slot, value)] : [...history, expectation];
 }

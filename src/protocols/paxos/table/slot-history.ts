@@ -5,7 +5,8 @@
 // highest vote that the quorum reported must have the ballot's value (rule L3). If no visible vote does, the search adds a vote that its
 // node later overwrote, and justifies that vote in turn.
 import { countNodes, isSubset, listNodes, nodesWhere, setOfNode, type NodeSet } from './node-sets.ts';
-import { highestRankAmong, NO_RANK, valueAt, votedRanks, votersAt, type Rank, type SlotVotes, type TableModel } from './table-model.ts';
+import { proposalFilterOf, type ProposalFilter } from './proposal-filter.ts';
+import { NO_RANK, valueAt, votedRanks, votersAt, type Rank, type SlotVotes, type TableModel } from './table-model.ts';
 
 export interface SlotProposal {
   readonly rank: Rank;
@@ -16,10 +17,13 @@ export interface SlotProposal {
   readonly quorum: NodeSet;
 }
 
+/** A proposal whose quorum the search has yet to find. */
+type PendingProposal = Omit<SlotProposal, 'quorum'>;
+
 /** The proposals of one slot, highest ballot first. */
 export type SlotHistory = readonly SlotProposal[];
 
-/** Limits the work of one or more searches. Mutable. */
+/** The number of steps that one or more searches may still take. Mutable. */
 export interface SearchBudget {
   steps: number;
 }
@@ -28,80 +32,16 @@ interface SlotConstraints {
   /** Returns the Phase 1 quorums that a ballot may use. By default, it may use any eligible nodes. */
   readonly quorumsAt?: (rank: Rank) => readonly NodeSet[];
   /** A value that must not get a Phase 2 quorum in any ballot. */
-  readonly unchosen?: string;
-  /** A ballot that must have no overwritten votes for the `unchosen` value. */
-  readonly unused?: Rank;
+  readonly unchosenValue?: string;
+  /** A ballot that must have no overwritten votes for `unchosenValue`. */
+  readonly excludedRank?: Rank;
   /** Overwritten votes that the history must contain. */
-  readonly required?: Omit<SlotProposal, 'quorum'>;
+  readonly requiredVotes?: PendingProposal;
   /** Lets a range of ballots have several values. The result may then be no real history, but a failure proves that none exists. */
   readonly widensRanges?: boolean;
 }
 
 type SlotSearchResult = SlotHistory | 'none' | 'out-of-budget';
-
-/** Tests whether a value can be proposed in a ballot, ignoring that overwritten votes also constrain other ballots. False is conclusive. */
-class ProposalFilter {
-  private readonly model: TableModel;
-  private readonly votes: SlotVotes;
-  private readonly known = new Map<string, boolean>();
-
-  constructor(model: TableModel, votes: SlotVotes) {
-    this.model = model;
-    this.votes = votes;
-  }
-
-  /** Whether the visible votes alone justify the proposal. */
-  allowsDirectly(rank: Rank, value: string): boolean {
-    const { ranks, values } = this.votes;
-    const { eligible } = this.model.ballots[rank]!;
-    const isSource = (r: Rank, i: number): boolean => r < rank && values[i] === value && ((eligible >> i) & 1) === 1;
-    return this.hasQuorumBelow(rank, Math.max(NO_RANK, ...ranks.filter(isSource)));
-  }
-
-  allows(rank: Rank, value: string): boolean {
-    const key = `${rank} ${value}`;
-    const allowed = this.known.get(key) ?? (this.allowsDirectly(rank, value) || this.allowsByOverwrittenVote(rank, value));
-    this.known.set(key, allowed);
-    return allowed;
-  }
-
-  /**
-   * Rates how easily a quorum justifies the table's votes in a ballot: 0 if the visible votes do, Infinity if nothing can, and otherwise
-   * the lowest ballot that the necessary overwritten vote can have.
-   */
-  quorumCost(rank: Rank, quorum: NodeSet): number {
-    const { votes } = this;
-    const value = valueAt(votes, rank);
-    const settled = quorum & nodesWhere(votes.ranks, (r) => r < rank);
-    const highest = highestRankAmong(votes, settled);
-    if (value === null || (valueAt(votes, highest) ?? value) === value) return 0;
-    for (let source = rank - 1; source > highest && settled !== quorum; source--) if (this.canHave(source, value)) return highest + 1;
-    return Infinity;
-  }
-
-  private canHave(rank: Rank, value: string): boolean {
-    return (valueAt(this.votes, rank) ?? value) === value && this.allows(rank, value);
-  }
-
-  private allowsByOverwrittenVote(rank: Rank, value: string): boolean {
-    for (let source = rank - 1; source >= 0 && this.hasQuorumBelow(rank, source); source--) if (this.canHave(source, value)) return true;
-    return false;
-  }
-
-  // Whether a quorum can have promised `rank` without reporting a visible vote above `source`.
-  private hasQuorumBelow(rank: Rank, source: Rank): boolean {
-    const quiet = nodesWhere(this.votes.ranks, (r) => r <= source || r >= rank);
-    return countNodes(quiet & this.model.ballots[rank]!.eligible) >= this.model.quorum1;
-  }
-}
-
-const FILTERS = new WeakMap<SlotVotes, ProposalFilter>();
-
-/** Returns the slot's filter, which keeps its results. */
-export function proposalFilterOf(model: TableModel, votes: SlotVotes): ProposalFilter {
-  if (!FILTERS.has(votes)) FILTERS.set(votes, new ProposalFilter(model, votes));
-  return FILTERS.get(votes)!;
-}
 
 export const findSlotHistory = (
   model: TableModel,
@@ -125,10 +65,10 @@ export function decideSlotHistory(
 /** A partial history. */
 interface SearchState {
   /** The proposals that still need a quorum, highest ballot first. */
-  readonly pending: readonly Omit<SlotProposal, 'quorum'>[];
+  readonly pending: readonly PendingProposal[];
   /** Each ban forbids votes of some nodes above a ballot, because these nodes reported no such vote to a higher ballot. */
   readonly bans: readonly { readonly nodes: NodeSet; readonly above: Rank }[];
-  /** The last widened range in which a proposal has claimed to be the first. */
+  /** The last widened range in which the search has placed a proposal before all others of that range. */
   readonly startedRange: Rank;
 }
 
@@ -150,10 +90,10 @@ class SlotSearch {
 
   run(): SlotSearchResult {
     const { votes } = this;
-    const { required } = this.constraints;
+    const { requiredVotes } = this.constraints;
     const visible = votedRanks(votes).map((rank) => ({ rank, value: valueAt(votes, rank)!, voters: votersAt(votes, rank) }));
     const pending = visible.reverse();
-    const start = required === undefined ? pending : withVotes(pending, required);
+    const start = requiredVotes === undefined ? pending : withVotes(pending, requiredVotes);
     if (!start.every((p) => this.filter.allows(p.rank, p.value) && !this.isForbiddenChoice(p))) return 'none';
     return this.justify({ pending: start, bans: [], startedRange: NO_RANK }) ?? (this.budget.steps <= 0 ? 'out-of-budget' : 'none');
   }
@@ -178,7 +118,11 @@ class SlotSearch {
     const rest = pending.slice(1);
     const isWidened = this.isWidened(rank);
     const overwriters = nodesWhere(this.votes.ranks, (r) => r >= rank);
-    const choices = (source: Rank, quorums: readonly NodeSet[], remaining: SearchState['pending']): (readonly [NodeSet, SearchState])[] => {
+    const choices = (
+      source: Rank,
+      quorums: readonly NodeSet[],
+      remaining: readonly PendingProposal[],
+    ): (readonly [NodeSet, SearchState])[] => {
       // A ban matters only for nodes that can have overwritten votes, and only if a ballot lies between the source and the proposal.
       const affected = source === rank - 1 && !isWidened ? 0 : overwriters;
       return leastRestrictive(quorums, affected).flatMap((quorum) => {
@@ -191,25 +135,25 @@ class SlotSearch {
     };
     const { eligible } = this.model.ballots[rank]!;
     let quorums = this.constraints.quorumsAt?.(rank) ?? this.model.quorums.filter((q) => isSubset(q, eligible));
-    const sources: { source: Rank; here: SearchState['pending']; reporters: NodeSet; quorums: readonly NodeSet[] }[] = [];
+    const sources: { source: Rank; proposals: readonly PendingProposal[]; reporters: NodeSet; quorums: readonly NodeSet[] }[] = [];
     for (let source = rank - 1; source >= 0 && quorums.length > 0; source--) {
-      const here = rest.filter((p) => p.rank === source);
-      const reporters = here.find((p) => p.value === value)?.voters ?? 0;
+      const proposals = rest.filter((p) => p.rank === source);
+      const reporters = proposals.find((p) => p.value === value)?.voters ?? 0;
       if (reporters !== 0) yield* choices(source, withAnyOf(quorums, reporters), rest);
-      sources.push({ source, here, reporters, quorums });
-      for (const { voters } of here) quorums = quorums.filter((q) => (q & voters) === 0);
+      sources.push({ source, proposals, reporters, quorums });
+      for (const { voters } of proposals) quorums = quorums.filter((q) => (q & voters) === 0);
     }
     yield* choices(NO_RANK, quorums, rest);
-    for (const { source, here, reporters, quorums: usable } of sources.reverse()) {
-      if (!this.mayAddVote(source, value, here)) continue;
+    for (const { source, proposals, reporters, quorums: usable } of sources.reverse()) {
+      if (!this.mayAddVote(source, value, proposals)) continue;
       for (const voters of listNodes(overwriters & ~reporters & ~bannedAt(bans, source)).map(setOfNode))
         if (!this.isForbiddenChoice({ rank: source, value, voters: reporters | voters }))
           yield* choices(source, withAnyOf(usable, voters), withVotes(rest, { rank: source, value, voters }));
     }
   }
 
-  private mayAddVote(rank: Rank, value: string, proposals: SearchState['pending']): boolean {
-    const isExcluded = rank === this.constraints.unused && value === this.constraints.unchosen;
+  private mayAddVote(rank: Rank, value: string, proposals: readonly PendingProposal[]): boolean {
+    const isExcluded = rank === this.constraints.excludedRank && value === this.constraints.unchosenValue;
     return (this.isWidened(rank) || (!isExcluded && proposals.every((p) => p.value === value))) && this.filter.allows(rank, value);
   }
 
@@ -217,8 +161,8 @@ class SlotSearch {
     return this.constraints.widensRanges === true && this.model.ballots[rank]!.isRange;
   }
 
-  private isForbiddenChoice({ rank, value, voters }: Omit<SlotProposal, 'quorum'>): boolean {
-    return value === this.constraints.unchosen && countNodes(voters) >= this.model.quorum2 && !this.isWidened(rank);
+  private isForbiddenChoice({ rank, value, voters }: PendingProposal): boolean {
+    return value === this.constraints.unchosenValue && countNodes(voters) >= this.model.quorum2 && !this.isWidened(rank);
   }
 
   private keyOf({ pending, bans, startedRange }: SearchState): string {
@@ -233,7 +177,7 @@ const withAnyOf = (quorums: readonly NodeSet[], nodes: NodeSet): NodeSet[] => qu
 
 const bannedAt = (bans: SearchState['bans'], rank: Rank): NodeSet => bans.reduce((all, b) => (rank > b.above ? all | b.nodes : all), 0);
 
-function withVotes(pending: SearchState['pending'], added: SearchState['pending'][number]): SearchState['pending'] {
+function withVotes(pending: readonly PendingProposal[], added: PendingProposal): readonly PendingProposal[] {
   const same = pending.find((p) => p.rank === added.rank && p.value === added.value);
   const merged = { ...added, voters: added.voters | (same?.voters ?? 0) };
   return [...pending.filter((p) => p !== same), merged].sort((a, b) => b.rank - a.rank);

@@ -1,7 +1,8 @@
 // Searches for a history of all slots. The slots depend on each other only through Phase 1, because a leader uses one set of promises for
 // every slot. The search fixes that set for one ballot after another, and repeats the search of each slot that used a different set.
 import { countNodes, isSubset, nodesWhere, setOfNode, type NodeSet } from './node-sets.ts';
-import { findSlotHistory, proposalFilterOf, type SearchBudget, type SlotHistory } from './slot-history.ts';
+import { proposalFilterOf } from './proposal-filter.ts';
+import { findSlotHistory, type SearchBudget, type SlotHistory } from './slot-history.ts';
 import { votersAt, type Rank, type SlotVotes, type TableModel } from './table-model.ts';
 
 export interface TableHistory {
@@ -28,7 +29,7 @@ export function distinctSlots({ slots }: TableModel): SlotVotes[] {
   return [...first.values()];
 }
 
-/** Returns null if no history is accepted within the budget. */
+/** Returns the result for the first history that the request accepts, or null if the search finds none within the budget. */
 export const findTableHistory = <T>(model: TableModel, request: HistoryRequest<T>, budget: SearchBudget): T | null =>
   new TableSearch(model, request, budget).extend(new Map(), []);
 
@@ -59,7 +60,9 @@ class TableSearch<T> {
       .sort((a, b) => failuresOf(b) - failuresOf(a) || this.candidatesAt(a).length - this.candidatesAt(b).length || b - a);
     if (rank === undefined)
       return this.request.accept({ quorums: new Map([...quorums].filter(([r]) => used.has(r))), slots: this.expandToAllSlots(histories) });
-    for (const quorum of this.candidatesAt(rank)) {
+    // A quorum that already justifies the ballot in one slot is the most likely to work for the other slots.
+    const inUse = histories.flatMap((history) => history.filter((p) => p.rank === rank).map((p) => p.quorum));
+    for (const quorum of new Set([...inUse, ...this.candidatesAt(rank)])) {
       const result = this.extend(new Map(quorums).set(rank, quorum), histories);
       if (result !== null || this.budget.steps <= 0) return result;
     }
@@ -95,6 +98,7 @@ class TableSearch<T> {
     const rated = model.quorumsOfAnySize.flatMap((quorum) => {
       if (!isSubset(quorum, eligible) || this.request.allowsQuorum?.(rank, quorum) === false) return [];
       const slotCosts = voted.reduce((sum, votes) => sum + proposalFilterOf(model, votes).quorumCost(rank, quorum), 0);
+      // The cost compares these counts in order. Each count is below 16.
       const cost = [quorum, owner & ~quorum, quorum & ~involved].reduce((total, nodes) => 16 * total + countNodes(nodes), slotCosts);
       return cost === Infinity ? [] : [{ quorum, cost }];
     });

@@ -1,12 +1,12 @@
 // Prepares a table for the solver. Only the order of ballots matters, so each ballot is replaced by its rank in an ascending list. The list
 // also has ballots that the table does not show, because their votes may have been overwritten.
+import { memoizeByObject } from '../../../base/memoize.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { LogTable, TableEntry } from '../../../core/table/log-table.ts';
-import { entryOperation, formatTableBallot, operationToValue } from '../../../core/table/table-value.ts';
+import { entryOperation, operationToValue } from '../../../core/table/table-value.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
 import { isWitness, quorumSize } from '../../common/quorums.ts';
 import { countNodes, listSetsOfAtLeast, nodesWhere, type NodeSet } from './node-sets.ts';
-import { majorityOf } from '../../../base/majority.ts';
 
 /** An index into `TableModel.ballots`. */
 export type Rank = number;
@@ -16,6 +16,10 @@ export const NO_RANK: Rank = -1;
 
 /** The number of unlisted ballots that the model keeps between two neighboring ballots of the table. */
 const UNLISTED_BALLOTS_PER_GAP = 2;
+/** The same number for a second attempt, which is slower but finds histories with more overwritten votes. */
+const REFINED_BALLOTS_PER_GAP = 4;
+/** The searches take time quadratic in the number of ballots, including the unlisted ones. */
+const MAX_SEARCHED_BALLOTS = 300;
 
 interface RankedBallot {
   readonly ballot: Ballot;
@@ -52,23 +56,26 @@ export interface TableModel {
   readonly promises: readonly (Rank | null)[];
   /** Each node's highest vote in any slot. */
   readonly highestVotes: readonly Rank[];
+  /** Each node's promise, or its highest vote if the promise is unknown. */
+  readonly lowestPromises: readonly Rank[];
   /** Element 0 is slot 1. */
   readonly slots: readonly SlotVotes[];
   /** A plain number whose round occurs with several owners, so that its order among them is unknown. */
   readonly ambiguousBallot: Ballot | null;
 }
 
-export function buildTableModel(table: LogTable): TableModel {
+export function buildTableModel(table: LogTable, unlistedPerGap = UNLISTED_BALLOTS_PER_GAP): TableModel {
   const { rows } = table;
   const nodes = rows.length;
   const settings = { nodes, quorum1: 0, quorum2: 0, witnesses: 0, ...table.quorums };
   const { listed, aliases, ambiguousBallot } = listBallots(table);
   const hasOwners = listed.some((b) => b.node > 0);
-  const all = addUnlistedBallots(listed, hasOwners ? listed.reduce((most, b) => Math.max(most, b.node), nodes) : 0);
+  const all = addUnlistedBallots(listed, hasOwners ? listed.reduce((most, b) => Math.max(most, b.node), nodes) : 0, unlistedPerGap);
   const ranks = new Map(all.map(({ ballot }, rank) => [ballotKey(ballot), rank]));
   const rankOf = (ballot: Ballot): Rank => ranks.get(ballotKey(aliases.get(ballotKey(ballot)) ?? ballot)) ?? NO_RANK;
   const promises = rows.map(({ promised }) => (promised === null ? null : rankOf(promised)));
   const slots = readSlots(table, rankOf);
+  const highestVotes = rows.map((_, i) => slots.reduce((highest, votes) => Math.max(highest, votes.ranks[i]!), NO_RANK));
   const quorum1 = quorumSize(settings, nodes, 'phase1');
   const quorumsOfAnySize = listSetsOfAtLeast(quorum1, nodes);
   return {
@@ -82,11 +89,19 @@ export function buildTableModel(table: LogTable): TableModel {
     hasOwners,
     ballots: all.map((b, rank) => ({ ...b, eligible: nodesWhere(promises, (promise) => promise === null || promise >= rank) })),
     promises,
-    highestVotes: rows.map((_, i) => slots.reduce((highest, votes) => Math.max(highest, votes.ranks[i]!), NO_RANK)),
+    highestVotes,
+    lowestPromises: promises.map((promise, i) => promise ?? highestVotes[i]!),
     slots,
     ambiguousBallot,
   };
 }
+
+export const isSearchable = (model: TableModel): boolean => model.ballots.length <= MAX_SEARCHED_BALLOTS;
+
+/** Returns a model with more unlisted ballots, or null if the given model omits none. */
+export const refinedModelOf = memoizeByObject(({ table, ballots }: TableModel): TableModel | null =>
+  ballots.some((b) => b.isRange) ? buildTableModel(table, REFINED_BALLOTS_PER_GAP) : null,
+);
 
 export const nodeIds = (nodes: number): NodeId[] => Array.from({ length: nodes }, (_, i) => i + 1);
 
@@ -119,11 +134,11 @@ function listBallots({ rows }: LogTable): ListedBallots {
 export const nextBallot = ({ round, node }: Ballot, owners: number): Ballot =>
   node > 0 && node < owners ? { round, node: node + 1 } : { round: round + 1, node: Math.min(owners, 1) };
 
-function addUnlistedBallots(listed: readonly Ballot[], owners: number): Omit<RankedBallot, 'eligible'>[] {
+function addUnlistedBallots(listed: readonly Ballot[], owners: number, perGap: number): Omit<RankedBallot, 'eligible'>[] {
   return listed.flatMap((ballot, i) => {
     const gap: Ballot[] = [];
     let next = nextBallot(listed[i - 1] ?? NO_BALLOT, owners);
-    for (; compareBallots(next, ballot) < 0 && gap.length < UNLISTED_BALLOTS_PER_GAP; next = nextBallot(next, owners)) gap.push(next);
+    for (; compareBallots(next, ballot) < 0 && gap.length < perGap; next = nextBallot(next, owners)) gap.push(next);
     const isRange = compareBallots(next, ballot) < 0;
     return [...gap.map((unlisted) => ({ ballot: unlisted, isListed: false, isRange })), { ballot, isListed: true, isRange: false }];
   });
@@ -156,12 +171,3 @@ export const votedRanks = ({ ranks }: SlotVotes): Rank[] => [...new Set(ranks)].
 /** Returns the highest ballot among these nodes' latest votes. */
 export const highestRankAmong = ({ ranks }: SlotVotes, nodes: NodeSet): Rank =>
   ranks.reduce((highest, rank, i) => (((nodes >> i) & 1) === 1 ? Math.max(highest, rank) : highest), NO_RANK);
-
-/** Names a ballot in a sentence: `ballot 3.n1`. */
-export const nameBallot = ({ ballots }: TableModel, rank: Rank): string => `ballot ${formatTableBallot(ballots[rank]!.ballot)}`;
-
-/** Names a quorum in a sentence: `majority`, or `Phase 1 quorum of 4`. */
-export function nameQuorum({ nodes, quorum1, quorum2 }: TableModel, phase: 1 | 2): string {
-  const size = phase === 1 ? quorum1 : quorum2;
-  return size === majorityOf(nodes) ? 'majority' : `Phase ${phase} quorum of ${size}`;
-}

@@ -1,5 +1,5 @@
 // Tables for the solver's tests and benchmark.
-import { makeRandomStream, randomBelow } from '../../../base/prng.ts';
+import { makeRandomStream, pickRandom, randomBelow, randomBetween } from '../../../base/prng.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { DiskRow } from '../../../core/sim/inputs.ts';
 import type { LogTable, TableEntry, TableRow } from '../../../core/table/log-table.ts';
@@ -68,6 +68,27 @@ export function randomPossibleTable(seed: number, { nodes, slots, ballots, hasOw
   }
   const visible = rows.map((row) => ({ ...row, promised: below(2) === 0 ? null : row.promised }));
   return { protocol: 'multi-paxos', rows: visible, ...(quorums === undefined ? {} : { quorums }) };
+}
+
+/** Returns random votes in up to six slots and six ballots. Each ballot has one value in a slot, but no run need reach the table. */
+export function inventedPaxosTable(seed: number, nodes: number): LogTable {
+  const random = makeRandomStream(seed, 'invented table');
+  const [hasOwners, showsPromises] = [randomBelow(random, 2) === 0, randomBelow(random, 2) === 0];
+  const maxStep = pickRandom(random, [1, 1, 2, 10]);
+  let round = 0;
+  const ballots = Array.from({ length: randomBetween(random, 2, 6) }, (): Ballot => {
+    round += randomBetween(random, 1, maxStep);
+    return { round, node: hasOwners ? randomBetween(random, 1, nodes) : 0 };
+  });
+  const proposals = Array.from({ length: pickRandom(random, [1, 1, 2, 3, 4, 6]) }, () =>
+    ballots.map((ballot) => ({ ballot, value: pickRandom(random, ['x', 'x', 'y', 'y', 'z', 'no-op']) })),
+  );
+  const rows = Array.from({ length: nodes }, (): TableRow => {
+    const entries = proposals.map((inSlot) => (randomBelow(random, 3) === 0 ? null : pickRandom(random, inSlot)));
+    const seen = [pickRandom(random, ballots), pickRandom(random, ballots), ...entries.flatMap((entry) => entry?.ballot ?? [])];
+    return { promised: showsPromises ? seen.reduce(higherBallot) : null, entries };
+  });
+  return { protocol: 'multi-paxos', rows };
 }
 
 /** Runs the engine on a lossy network with many elections, and returns the table on its disks after every `interval` events. */

@@ -39,7 +39,8 @@ describe('every interleaving of three servers', () => {
         const table = parseTable(text);
         const showsVotes = text.includes('v');
         const verdict = verdictOf(table);
-        if (verdict === 'no' || (verdict === 'undecided' && !showsVotes)) wrong.push(text);
+        const { reason } = RAFT_TABLE_SOLVER.decide(table, { kind: 'possible' });
+        if (verdict === 'no' || (verdict === 'undecided' && !showsVotes) || reason.includes('impossible')) wrong.push(text);
         for (const claim of showsVotes ? [] : allClaims(table)) {
           if (claim.kind !== 'chosen') continue;
           const { log } = states[0]![claim.node - 1]!;
@@ -109,7 +110,8 @@ describe('random runs of textbook Raft', () => {
       const wrong: string[] = [];
       for (const state of seeds.flatMap((seed) => walkStates(makeRandomStream(seed, 'textbook'), 5 + (seed % 3), 80))) {
         const table = makeTable(state);
-        if (verdictOf(table) === 'no') wrong.push(printTable(table));
+        const { verdict: possible, reason } = RAFT_TABLE_SOLVER.decide(table, { kind: 'possible' });
+        if (possible === 'no' || reason.includes('impossible')) wrong.push(printTable(table));
         state.forEach(({ log }, i) => {
           const verdict = verdictOf(table, { kind: 'chosen', node: i + 1, slot: log.length });
           const isEverywhere = state.every((s) => s.log[log.length - 1] === log.at(-1));

@@ -1,26 +1,14 @@
 // Decides the claims about a table's future: who can be elected, which entries the next leader has, and which entries can be lost.
 import { formatNodeList } from '../../../base/format.ts';
-import type { NodeId, Slot } from '../../../base/units.ts';
-import type { TableDecision } from '../../../core/table/table-solver.ts';
-import { electableServers, findLossPlan, type LossPlan, lowestFutureLeader, votersFor } from './future-leaders.ts';
-import { compareLogs, formatLogEnd, lastTerm, startsWith, termAt, type TermLog } from './table-logs.ts';
 import { majorityOf } from '../../../base/majority.ts';
+import type { NodeId, Slot } from '../../../base/units.ts';
+import { formatNodesWithVerb, no, undecided, yes } from '../../../core/table/table-decision.ts';
+import type { TableDecision } from '../../../core/table/table-solver.ts';
+import { analyzeLoss, electableServers, electableServersWith, type LossPlan, votersFor } from './future-leaders.ts';
+import { formatEntry, formatLogEnd, VOTING_RULE } from './phrases.ts';
+import { holdersOf, idsOf, lastTerm, otherServers, termAt, type TermLog } from './table-logs.ts';
 
-/** Formats servers as the subject of a verb: `n1 has`, `n1 and n2 have`. */
-export const withVerb = (nodes: readonly NodeId[], singular: string, plural: string): string =>
-  `${formatNodeList(nodes)} ${nodes.length === 1 ? singular : plural}`;
-
-/** An entry is identified by the prefix of a log that ends with it. */
-export const formatEntry = (entry: TermLog): string => `the entry of term ${lastTerm(entry)} at index ${entry.length}`;
-
-export const holdersOf = (logs: readonly TermLog[], entry: TermLog): NodeId[] =>
-  logs.flatMap((log, i) => (startsWith(log, entry) ? [i + 1] : []));
-
-const otherServers = (logs: readonly TermLog[], nodes: readonly NodeId[]): NodeId[] =>
-  logs.map((_, i) => i + 1).filter((id) => !nodes.includes(id));
-
-const onlyElectable = (electable: readonly NodeId[]): string => `Only ${formatNodeList(electable)} can win the next election (RE4)`;
-
+// Rule RE4.
 export function decideElected(logs: readonly TermLog[], node: NodeId): TableDecision {
   const log = logs[node - 1]!;
   const voters = votersFor(logs, node);
@@ -28,64 +16,46 @@ export function decideElected(logs: readonly TermLog[], node: NodeId): TableDeci
   const ending = log.length === 0 ? `n${node}’s log is empty.` : `n${node}’s log ends at ${formatLogEnd(log)}.`;
   const laterTerm = refusing.filter((id) => lastTerm(logs[id - 1]!) > lastTerm(log));
   const longer = refusing.filter((id) => !laterTerm.includes(id));
-  const refusals = [
-    ...(laterTerm.length > 0 ? [`${withVerb(laterTerm, 'has', 'have')} a later last term`] : []),
-    ...(longer.length > 0 ? [`${withVerb(longer, 'has', 'have')} a longer log with the same last term`] : []),
-  ].join(', and ');
-  const refused =
+  const comparisons = [
+    laterTerm.length > 0 && `${formatNodesWithVerb(laterTerm, 'has', 'have')} a later last term`,
+    longer.length > 0 && `${formatNodesWithVerb(longer, 'has', 'have')} a longer log with the same last term`,
+  ].filter((text) => text !== false);
+  const consequence =
+    refusing.length === 1 ? 'Its log is more up to date, so it refuses' : 'Their logs are more up to date, so they refuse';
+  const refusals =
     refusing.length === 0
-      ? 'No log is more up to date (RE4).'
-      : `${refusals}, so ${refusing.length === 1 ? `n${refusing[0]!} refuses` : 'they refuse'} to vote for n${node} (RE4).`;
-  const count = `${voters.length} of ${logs.length}`;
-  if (voters.length >= majorityOf(logs.length))
-    return {
-      verdict: 'yes',
-      reason: `${ending} ${refused} ${formatNodeList(voters)} can vote for n${node}: ${count}, a majority.`,
-      quorum: voters,
-    };
-  return {
-    verdict: 'no',
-    reason: `${ending} ${refused} Only ${formatNodeList(voters)} can vote for n${node}: ${count}, and ${majorityOf(logs.length)} votes are needed.`,
-    quorum: refusing,
-  };
+      ? 'No log has a later last term, or is longer with the same last term.'
+      : `${comparisons.join(', and ')}. ${consequence} to vote for n${node}.`;
+  const count = `${formatNodeList(voters)} can vote for n${node}: ${voters.length} of ${logs.length}`;
+  const majority = majorityOf(logs.length);
+  return voters.length >= majority
+    ? yes(`${ending} ${refusals} ${count}, a majority.`, voters)
+    : no(`${ending} ${refusals} Only ${count}, and ${majority} votes are needed.`, refusing);
 }
 
-/** Returns the servers that can win the next election and have `entry`. If `entry` is null, their log must end before `index`. */
-export function leadersWith(logs: readonly TermLog[], entry: TermLog | null, index: Slot): NodeId[] {
-  return electableServers(logs).filter((id) => (entry === null ? logs[id - 1]!.length < index : startsWith(logs[id - 1]!, entry)));
-}
-
+/** A null entry stands for the claim that the next leader's log can end before `index`. */
 export function decideKept(logs: readonly TermLog[], entry: TermLog | null, index: Slot): TableDecision {
   const electable = electableServers(logs);
-  const leaders = leadersWith(logs, entry, index);
+  const leaders = electableServersWith(logs, entry, index);
   const leader = leaders[0];
   if (leader === undefined) {
     const subject = electable.length === 1 ? `n${electable[0]!}` : 'each of them';
     const fact = entry === null ? `already has an entry at index ${index}` : `lacks ${formatEntry(entry)}`;
     const rule = entry === null ? 'A leader never overwrites its own entries' : 'A leader never takes entries from its followers';
-    return { verdict: 'no', reason: `${onlyElectable(electable)}, and ${subject} ${fact}. ${rule} (RL1).`, quorum: electable };
+    return no(
+      `Only ${formatNodesWithVerb(electable, 'has', 'have')} a log that is up to date enough to win the next election, and ${subject} ${fact}. ${rule}.`,
+      electable,
+    );
   }
   const voters = votersFor(logs, leader);
   const elected = `n${leader} can be elected by ${formatNodeList(voters)}`;
-  if (entry === null)
-    return { verdict: 'yes', reason: `${elected}, and has no entry at index ${index}. It can append a new entry there.`, quorum: voters };
+  if (entry === null) return yes(`${elected}, and has no entry at index ${index}. n${leader} can append a new entry there.`, voters);
   const lacking = electable.filter((id) => !leaders.includes(id));
   const others =
     lacking.length === 0
       ? 'Every server that can win the next election has this entry.'
-      : `${withVerb(lacking, 'lacks', 'lack')} this entry and can also be elected.`;
-  return {
-    verdict: 'yes',
-    reason: `${elected}, and keeps ${formatEntry(entry)}, because a leader never overwrites its own log (RL1). ${others}`,
-    quorum: voters,
-  };
-}
-
-/** Returns the plan that loses the entry, `safe` if no plan exists, or `unknown` if the search found none. */
-export function analyzeLoss(logs: readonly TermLog[], entry: TermLog): LossPlan | 'safe' | 'unknown' {
-  const bound = lowestFutureLeader(logs);
-  if (logs.every((log) => compareLogs(log, bound) < 0 || startsWith(log, entry))) return 'safe';
-  return findLossPlan(logs, entry) ?? 'unknown';
+      : `${formatNodesWithVerb(lacking, 'lacks', 'lack')} this entry and can also be elected.`;
+  return yes(`${elected}, and keeps ${formatEntry(entry)}, because a leader never overwrites its own log. ${others}`, voters);
 }
 
 export function decideLost(logs: readonly TermLog[], entry: TermLog): TableDecision {
@@ -93,30 +63,32 @@ export function decideLost(logs: readonly TermLog[], entry: TermLog): TableDecis
   const holders = holdersOf(logs, entry);
   const lacking = otherServers(logs, holders);
   if (plan === 'unknown')
-    return {
-      verdict: 'undecided',
-      reason: `Every server that can win the next election has ${formatEntry(entry)}. The solver could not decide whether ${formatNodeList(lacking)} can win a later election.`,
-      quorum: holders,
-    };
-  if (plan !== 'safe') return { verdict: 'yes', reason: explainLoss(logs, entry, plan), quorum: plan.voters };
-  const reason =
-    lacking.length === 0
-      ? `Every server has ${formatEntry(entry)}, so every future leader has it too.`
-      : `Only ${withVerb(lacking, 'lacks', 'lack')} ${formatEntry(entry)}, and ${lacking.length === 1 ? `n${lacking[0]!} cannot` : lacking.length === 2 ? 'neither can' : 'none of them can'} be elected without it: ` +
-        `too many of the other logs are more up to date (RE4). Every future leader therefore has this entry.`;
-  return { verdict: 'no', reason, quorum: holders };
+    return undecided(
+      `Every server that can win the next election has ${formatEntry(entry)}. ` +
+        `The solver could not decide whether ${formatNodeList(lacking)} can win a later election.`,
+      holders,
+    );
+  if (plan !== 'safe') return yes(explainLoss(logs, entry, plan), plan.voters);
+  if (lacking.length === 0) return no(`Every server has ${formatEntry(entry)}, so every future leader has it too.`, holders);
+  const cannot = lacking.length === 1 ? `n${lacking[0]!} cannot` : lacking.length === 2 ? 'neither can' : 'none of them can';
+  return no(
+    `Only ${formatNodesWithVerb(lacking, 'lacks', 'lack')} ${formatEntry(entry)}, and ${cannot} get a majority of the votes without it. ` +
+      `${VOTING_RULE} Every future leader therefore has this entry.`,
+    holders,
+  );
 }
 
 export function explainLoss(logs: readonly TermLog[], entry: TermLog, { overwrites, leader, voters }: LossPlan): string {
-  const other = termAt(logs[leader - 1]!, entry.length);
+  const otherTerm = termAt(logs[leader - 1]!, entry.length);
+  const election = `n${leader} can be elected by ${formatNodeList(voters)}, because none of them has a more up-to-date log.`;
   const result =
-    other === 0
-      ? `n${leader} has no entry at index ${entry.length}, so it can commit a new entry there in place of the entry of term ${lastTerm(entry)} (RL3).`
-      : `n${leader} then overwrites ${formatEntry(entry)} with its own entry of term ${other} (RL3).`;
-  if (overwrites.length === 0) return `n${leader} can be elected by ${formatNodeList(voters)}. ${result}`;
+    otherTerm === 0
+      ? `n${leader} has no entry at index ${entry.length}, so it can commit a new entry there in place of the entry of term ${lastTerm(entry)}.`
+      : `n${leader} then overwrites ${formatEntry(entry)} with its own entry of term ${otherTerm}.`;
+  if (overwrites.length === 0) return `${election} ${result}`;
   const steps = overwrites.map(
     ({ leader: earlier, copies }) =>
-      `n${earlier} is elected, replaces the newest entries of ${formatNodeList(copies.map(({ id }) => id))} with an entry from its own log, and crashes`,
+      `n${earlier} is elected, replaces the newest entries of ${formatNodeList(idsOf(copies))} with an entry from its own log, and crashes`,
   );
-  return `First ${steps.join('; then ')}. Now n${leader} can be elected by ${formatNodeList(voters)}. ${result}`;
+  return `First ${steps.join('; then ')}. Now ${election} ${result}`;
 }

@@ -1,25 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, pickRandom, randomBetween } from '../../../base/prng.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
-import { executeScenario, loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
-import { readScenario } from '../../../core/scenario/scenario-json.ts';
+import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
+import { replayDemonstration } from '../../../core/table/testing.ts';
 import { RAFT_TABLE_SOLVER } from './raft-table-solver.ts';
-import { allClaims, FIGURE_7, makeTable, parseTable, printTable, randomLogs } from './testing.ts';
+import { allClaims, FIGURE_7, makeTable, parseTable, randomLogs } from './testing.ts';
 
 const isConfirmed = (table: LogTable, claim: TableClaim): boolean => RAFT_TABLE_SOLVER.decide(table, claim).verdict === 'yes';
 
-/** Replays the demonstration and returns its text. */
-function replay(table: LogTable, claim: TableClaim): string {
-  const text = RAFT_TABLE_SOLVER.demonstrate(table, claim)!;
-  const scenario = readScenario(text);
-  const run = scenario.ok ? executeScenario(scenario.value) : null;
-  const problem = scenario.ok ? (run!.stuck ?? run!.opened.violation ?? run!.refusals[0] ?? null) : scenario.error;
-  expect(problem, `${printTable(table).slice(0, 200)}\n${text}`).toBeNull();
-  expect(text.trimEnd().split('\n').at(-1)).toMatch(/^expect /);
-  return text;
-}
+const replay = (table: LogTable, claim: TableClaim): string => replayDemonstration(RAFT_TABLE_SOLVER, table, claim);
 
 describe('demonstrations', () => {
   it.each([FIGURE_7, '1 2 4 t4 | 1 2 t4 | 1 2 t4 | 1 t4 | 1 3 t3', '1 2 | 1 2 | 1 2 | 1 | 1 3', '1 t9 | 1 t1 | t5', '1 1 3', ' | | '])(
@@ -40,6 +31,11 @@ describe('demonstrations', () => {
       for (const claim of allClaims(table))
         if (isConfirmed(table, claim)) replay(table, claim);
         else expect(RAFT_TABLE_SOLVER.demonstrate(table, claim)).toBeNull();
+  });
+
+  it('shows the future of a table that only a crash before an fsync explains', () => {
+    const table = parseTable('1 t1 v3 | t1 v2 | t1 v3');
+    for (const claim of allClaims(table).filter((c) => isConfirmed(table, c))) expect(replay(table, claim)).toContain('holds');
   });
 
   it('handles logs that are longer than the leader’s window', { tags: ['slow'] }, () => {

@@ -6,10 +6,10 @@ import { tableToScenario } from '../../../core/table/table-scenario.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
 import { entryCommandText, entryOperation } from '../../../core/table/table-value.ts';
 import { raftTermToBallot } from '../../common/ballot.ts';
-import { formatEntry, leadersWith } from './decide-future.ts';
-import { electableServers, findLossPlan } from './future-leaders.ts';
+import { electableServers, electableServersWith, findLossPlan } from './future-leaders.ts';
 import type { History } from './history.ts';
 import { commandLines, disconnectAll, electionLines, leadershipLines, SCRIPTED_CLUSTER_OPTIONS } from './leadership-script.ts';
+import { formatEntry } from './phrases.ts';
 import { compareLogs, EMPTY_LOG, lastTerm, prefixBeforeTerm, prefixOf, type TableServer, termAt, type TermLog } from './table-logs.ts';
 
 /** The user can have 64 unanswered commands, and a leader can have 64 uncommitted entries. */
@@ -19,9 +19,9 @@ const MAX_SCRIPTED_LEADERSHIPS = 16;
 /** Keeps each `run until` line below its limit of events. */
 const ENTRIES_PER_WAIT = 500;
 
-/** Requires the verdict "yes". `history` is a run that reaches the table. */
-export function writeDemonstration(table: LogTable, servers: readonly TableServer[], history: History, claim: TableClaim): string {
-  const [title, ...lines] = claim.kind === 'possible' ? showPossible(table, servers, history) : showFuture(table, servers, history, claim);
+/** Requires the verdict "yes". `history` is a run that reaches the table, or null if the table's possibility is undecided. */
+export function writeDemonstration(table: LogTable, servers: readonly TableServer[], history: History | null, claim: TableClaim): string {
+  const [title, ...lines] = claim.kind === 'possible' ? showPossible(table, servers, history!) : showFuture(table, servers, history, claim);
   return `title ${title!}\n${lines.join('\n')}\n`;
 }
 
@@ -67,18 +67,18 @@ function commandOf(table: LogTable, index: Slot, term: number): string {
 function showFuture(
   table: LogTable,
   servers: readonly TableServer[],
-  history: History,
+  history: History | null,
   claim: Exclude<TableClaim, { kind: 'possible' }>,
 ): string[] {
   const logs = servers.map((s) => s.log);
   const start = tableToScenario(table, SCRIPTED_CLUSTER_OPTIONS);
-  const term = maxOf(history.states.map((state) => state.term)) + 1;
+  const term = maxOf(history?.states.map((state) => state.term) ?? servers.map((s) => s.term ?? lastTerm(s.log))) + 1;
   if (claim.kind === 'elected')
     return [`n${claim.node} is elected`, start, '', ...electionLines(claim.node, term), `expect leader n${claim.node}`];
 
   const { slot } = claim;
   if (claim.node === null) {
-    const leader = leadersWith(logs, null, slot)[0]!;
+    const leader = electableServersWith(logs, null, slot)[0]!;
     return [`n${leader} appends a new entry at index ${slot}`, start, ...commitThrough(leader, logs[leader - 1]!, term, slot)];
   }
   const entry = prefixOf(logs[claim.node - 1]!, slot);
@@ -99,7 +99,7 @@ function showFuture(
   // The least up-to-date server that can be elected is the hardest test for a committed entry.
   const leader =
     claim.kind === 'proposed'
-      ? leadersWith(logs, entry, slot)[0]!
+      ? electableServersWith(logs, entry, slot)[0]!
       : electableServers(logs).toSorted((a, b) => compareLogs(logs[a - 1]!, logs[b - 1]!))[0]!;
   return [`n${leader} keeps ${formatEntry(entry)}`, start, ...before, ...commitThrough(leader, logs[leader - 1]!, term, slot)];
 }

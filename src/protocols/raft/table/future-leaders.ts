@@ -1,7 +1,7 @@
 // The leaders that can follow a table. The future starts from the disks: no server leads, and no message is in flight. Terms and votes do
 // not matter here, because a candidate can always try again in a higher term.
-import type { NodeId } from '../../../base/units.ts';
-import { commonPrefix, compareLogs, lastTerm, prefixOf, startsWith, type TermLog } from './table-logs.ts';
+import type { NodeId, Slot } from '../../../base/units.ts';
+import { commonPrefix, compareLogs, logKey, prefixOf, startsWith, type TermLog } from './table-logs.ts';
 import { majorityOf } from '../../../base/majority.ts';
 
 const MAX_STATES = 5000;
@@ -13,6 +13,10 @@ export const votersFor = (logs: readonly TermLog[], candidate: NodeId): NodeId[]
 export const electableServers = (logs: readonly TermLog[]): NodeId[] =>
   logs.map((_, i) => i + 1).filter((id) => votersFor(logs, id).length >= majorityOf(logs.length));
 
+/** Returns the servers that can win the next election and have `entry`. If `entry` is null, their log must end before `index`. */
+export const electableServersWith = (logs: readonly TermLog[], entry: TermLog | null, index: Slot): NodeId[] =>
+  electableServers(logs).filter((id) => (entry === null ? logs[id - 1]!.length < index : startsWith(logs[id - 1]!, entry)));
+
 /** Rule RL3: the shortest log that the leader can give the follower by overwriting an entry, or null if the logs do not conflict. */
 function overwriteFirstConflict(follower: TermLog, leader: TermLog): TermLog | null {
   const shared = commonPrefix(leader, follower).length;
@@ -23,7 +27,7 @@ function overwriteFirstConflict(follower: TermLog, leader: TermLog): TermLog | n
  * Returns a log such that every future leader's log is at least as up to date. The servers at or above the bound block all other
  * candidates. They stay at or above the bound, unless one of them can overwrite another with an older entry, which lowers the bound.
  */
-export function lowestFutureLeader(logs: readonly TermLog[]): TermLog {
+function lowestFutureLeader(logs: readonly TermLog[]): TermLog {
   let bound = logs.toSorted(compareLogs)[majorityOf(logs.length) - 1]!;
   for (;;) {
     const current = bound;
@@ -48,6 +52,13 @@ export interface LossPlan {
   readonly voters: readonly NodeId[];
 }
 
+/** Returns the plan that loses the entry, `safe` if no plan exists, or `unknown` if the search found none. */
+export function analyzeLoss(logs: readonly TermLog[], entry: TermLog): LossPlan | 'safe' | 'unknown' {
+  const bound = lowestFutureLeader(logs);
+  if (logs.every((log) => compareLogs(log, bound) < 0 || startsWith(log, entry))) return 'safe';
+  return findLossPlan(logs, entry) ?? 'unknown';
+}
+
 /** Searches breadth-first for the fewest elections after which a server without `entry`, a prefix of some log, is the leader. */
 export function findLossPlan(start: readonly TermLog[], entry: TermLog): LossPlan | null {
   const queue: { logs: readonly TermLog[]; overwrites: readonly Overwrite[] }[] = [{ logs: start, overwrites: [] }];
@@ -65,10 +76,7 @@ export function findLossPlan(start: readonly TermLog[], entry: TermLog): LossPla
       for (let subset = (1 << conflicts.length) - 1; subset > 0 && visited.size < MAX_STATES; subset--) {
         const copies = conflicts.filter((_, i) => (subset >> i) & 1);
         const next = logs.map((log, i) => copies.find(({ id }) => id === i + 1)?.log ?? log);
-        const key = next
-          .map((log) => `${log.length}.${lastTerm(log)}`)
-          .toSorted()
-          .join();
+        const key = next.map(logKey).toSorted().join();
         if (visited.has(key)) continue;
         visited.add(key);
         queue.push({ logs: next, overwrites: [...overwrites, { leader, voters: votersFor(logs, leader), copies }] });

@@ -1,4 +1,4 @@
-// Executes a sequence of leaders under the rules of textbook Raft, and accepts it only if it produces the table. Every "possible" verdict
+// Executes a sequence of leaders under the rules of Raft, and accepts it only if it produces the table. Every "possible" verdict
 // rests on this check, so the search that proposes the sequence cannot cause a wrong "yes".
 import type { NodeId } from '../../../base/units.ts';
 import {
@@ -15,12 +15,20 @@ import {
 } from './table-logs.ts';
 import { majorityOf } from '../../../base/majority.ts';
 
+/**
+ * In textbook Raft, a server stores its state before it sends a message. Synod's engine sends some messages before the fsync, so a leader
+ * can lose entries that it has sent (rule RL1), and a candidate can lose a term that it has revealed in a rejection.
+ */
+export type RaftVariant = 'textbook' | 'send-before-sync';
+
 /** One term with a leader. */
 export interface Leadership {
   readonly term: number;
   readonly leader: NodeId;
-  /** The leader's log at the end of the term. */
+  /** The leader's log with all entries of its term. */
   readonly log: TermLog;
+  /** The part of `log` that the leader keeps if it crashes before the fsync. Never set in textbook Raft. */
+  readonly logAfterCrash?: TermLog;
   /** The prefixes of the leader's log that followers receive. */
   readonly copies: readonly { readonly id: NodeId; readonly log: TermLog }[];
 }
@@ -44,19 +52,19 @@ export interface History {
 }
 
 /** Returns null if the leaderships break a rule or end in another state. Votes without a current term are ignored. */
-export function executeHistory(servers: readonly TableServer[], plan: readonly Leadership[]): History | null {
+export function executeHistory(servers: readonly TableServer[], plan: readonly Leadership[], variant: RaftVariant): History | null {
   const logs = servers.map(() => EMPTY_LOG);
   const states = servers.map((): TermAndVote => ({ term: 0, votedFor: null }));
   const leaderships: ElectedLeadership[] = [];
   const terms = new Set([...plan.map((l) => l.term), ...servers.map((s) => s.term ?? 0)]);
   for (const term of [...terms].filter((t) => t > 0).toSorted((a, b) => a - b)) {
     const leadership = plan.find((l) => l.term === term);
-    const votes = holdElection(servers, logs, term, leadership);
+    const votes = holdElection(servers, logs, term, leadership, variant);
     if (votes === null) return null;
     if (leadership !== undefined) {
       const copies = leadership.copies.filter(({ id, log }) => !startsWith(logs[id - 1]!, log));
       leaderships.push({ ...leadership, copies, voters: idsOf(servers).filter((id) => votes.get(id) === leadership.leader) });
-      logs[leadership.leader - 1] = leadership.log;
+      logs[leadership.leader - 1] = leadership.logAfterCrash ?? leadership.log;
       for (const { id, log } of copies) {
         if (!mayHaveReached(servers[id - 1]!, term) || !startsWith(leadership.log, log)) return null;
         logs[id - 1] = log;
@@ -86,7 +94,11 @@ export function replicateEarly(servers: readonly TableServer[], history: History
     const tryCopies = (added: Leadership['copies']): History | null => {
       const plan: readonly Leadership[] = best.leaderships;
       const kept = plan[i]!.copies.filter(({ id }) => !added.some((copy) => copy.id === id));
-      return executeHistory(servers, plan.with(i, { term, leader, log, copies: [...kept, ...added].toSorted((a, b) => a.id - b.id) }));
+      return executeHistory(
+        servers,
+        plan.with(i, { term, leader, log, copies: [...kept, ...added].toSorted((a, b) => a.id - b.id) }),
+        'textbook',
+      );
     };
     const withAll = tryCopies(copies);
     if (withAll !== null) best = withAll;
@@ -103,11 +115,13 @@ export function holdElection(
   servers: readonly TableServer[],
   logs: readonly TermLog[],
   term: number,
-  leadership?: Leadership,
+  leadership: Leadership | undefined,
+  variant: RaftVariant,
 ): Votes | null {
   const votes = castKnownVotes(servers, logs, term);
   if (votes === null) return null;
-  return (leadership === undefined ? startTerm(servers, term, votes) : electLeader(servers, logs, leadership, votes)) ? votes : null;
+  if (leadership !== undefined) return electLeader(servers, logs, leadership, votes) ? votes : null;
+  return startTerm(servers, term, votes) || variant === 'send-before-sync' ? votes : null;
 }
 
 function castKnownVotes(servers: readonly TableServer[], logs: readonly TermLog[], term: number): Votes | null {
@@ -132,6 +146,7 @@ function electLeader(servers: readonly TableServer[], logs: readonly TermLog[], 
   if (compareLogs(logs[leader - 1]!, electedWith) !== 0 || !mayHaveReached(servers[leader - 1]!, term)) return false;
   if (!votes.has(leader)) votes.set(leader, leader);
   const hasMajority = (): boolean => [...votes.values()].filter((vote) => vote === leader).length >= majorityOf(servers.length);
+  // A server whose term is given, or that receives entries, is in this term or a later one even without a vote.
   const joinsAnyway = (s: TableServer): number => Number(s.term !== null || copies.some(({ id }) => id === s.id));
   for (const server of servers.toSorted((a, b) => joinsAnyway(b) - joinsAnyway(a))) {
     const canVote = !votes.has(server.id) && mayHaveReached(server, term) && compareLogs(logs[server.id - 1]!, electedWith) <= 0;

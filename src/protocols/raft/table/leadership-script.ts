@@ -3,14 +3,14 @@
 import { formatNodeList } from '../../../base/format.ts';
 import { formatAddress, type NodeId, type Slot } from '../../../base/units.ts';
 import type { ElectedLeadership } from './history.ts';
-import { commonPrefix, lastTerm, prefixBeforeTerm, type TermLog } from './table-logs.ts';
+import { commonPrefix, lastTerm, otherServers, prefixBeforeTerm, type TermLog } from './table-logs.ts';
 
 /** No election timer fires, no command is retried, no log is truncated, and a silent follower gets a resend soon. */
 export const SCRIPTED_CLUSTER_OPTIONS = 'timeout=10s resend=30ms window=64 checkpoint=0 client-timeout=60s';
 
 /** Returns the line that connects the nodes of `group` and isolates every other node. */
 const connectOnly = (logs: readonly TermLog[], group: readonly NodeId[]): string => {
-  const alone = logs.map((_, i) => i + 1).filter((id) => !group.includes(id));
+  const alone = otherServers(logs, group);
   const groups = [group.toSorted((a, b) => a - b), ...alone.map((id) => [id])].filter((ids) => ids.length > 0);
   return groups.length === 1 ? 'heal' : `partition ${groups.map((ids) => ids.map(formatAddress).join(' ')).join(' | ')}`;
 };

@@ -29,7 +29,7 @@ describe('Figure 7 of the Raft paper', () => {
       verdict: 'yes',
       quorum: [2, 3, 6, 7],
       reason:
-        'n2’s log ends at index 9 (term 6). n5 has a later last term, and n1 and n4 have a longer log with the same last term, so they refuse to vote for n2 (RE4). n2, n3, n6 and n7 can vote for n2: 4 of 7, a majority.',
+        'n2’s log ends at index 9 (term 6). n5 has a later last term, and n1 and n4 have a longer log with the same last term. Their logs are more up to date, so they refuse to vote for n2. n2, n3, n6 and n7 can vote for n2: 4 of 7, a majority.',
     });
     expect(decide(FIGURE_7, { kind: 'elected', node: 7 }).reason).toContain('Only n7 can vote for n7: 1 of 7, and 4 votes are needed.');
   });
@@ -61,7 +61,7 @@ describe('Figure 8 of the Raft paper', () => {
   it('(c): the entry of term 2 is on a majority and can still be lost [RC2]', () => {
     expect([verdictsAlongLog(C, 'chosen', 1), verdictsAlongLog(C, 'lost', 1)]).toEqual(['ynn', 'nyy']);
     expect(decide(C, { kind: 'chosen', node: 1, slot: 2 }).reason).toBe(
-      'n1, n2 and n3 have the entry of term 2 at index 2, but a majority of copies is not enough (RC2). n5 can be elected by n2, n3, n4 and n5. n5 then overwrites the entry of term 2 at index 2 with its own entry of term 3 (RL3).',
+      'n1, n2 and n3 have the entry of term 2 at index 2, but a majority of copies is not enough. A leader commits only entries of its own term by counting copies, and earlier entries are committed along with them. n5 can be elected by n2, n3, n4 and n5, because none of them has a more up-to-date log. n5 then overwrites the entry of term 2 at index 2 with its own entry of term 3.',
     );
   });
 
@@ -78,7 +78,7 @@ describe('Figure 8 of the Raft paper', () => {
       verdict: 'no',
       quorum: [1, 2, 3],
       reason:
-        'The entries of term 3 need a leader that was elected with a log that ended at index 1 (term 1). But n1, n2 and n3 already had more up-to-date logs. That leaves at most 2 of the 3 votes needed (RE4, RE5).',
+        'The entries of term 3 need a leader that was elected with a log that ended at index 1 (term 1). But n1, n2 and n3 already had more up-to-date logs. A server refuses to vote for a candidate whose log is less up to date than its own: the later last term wins, and then the longer log. That leaves at most 2 of the 3 votes needed.',
     });
   });
 });
@@ -94,7 +94,12 @@ describe('impossible tables', () => {
     ['1 t1 v1 | t1 v2 | t1 v3', 'did not vote for that leader'],
     ['t2 v2 | t1 | ', 'n1 voted for n2 in term 2, but n2 is still in term 1.'],
     ['t1 v2 | t1 v3 | ', 'n2 voted for n3 in that term. A candidate votes for itself'],
-    ['1 t2 v2 | t2 v2 | t1', 'is more up to date than n2’s, so it would have refused'],
+    ['1 t2 v2 | t2 v2 | t1', 'n1 had a log that ended at index 1 (term 1), and n2 had an empty log. A server refuses'],
+    ['t2 v1 | 1 t2 v1 | t2 v1', 'n2 voted for n1 in term 2, but n2 had a log'],
+    ['t8 v1 | 6 t7 v3 | t8 v0', 'n2 voted for n3 in term 7, but n2 had a log that ended at index 1 (term 6), and n3 had an empty log.'],
+    ['1 2 t2 v0 | t2 v2 | t2 v2', 'only n2 can have received them. But n2 had an empty log when the term began'],
+    // n3's copy needs a leader after term 2, and the votes of term 3 elected none.
+    ['2 2 t3 v0 | 1 1 t3 v2 | 1 t3 v3', 'The entries of term 2 need a leader'],
     ['t0 v2 | | ', 'n1 has voted in term 0'],
     ['t1 v4 | | ', 'the cluster has only 3 servers'],
     // The copies of term 5 need a leader after term 6, but the servers with term 6 would refuse that leader.
@@ -134,15 +139,20 @@ it('finds a loss that takes two elections', () => {
   expect([possible(text).verdict, electable(text)]).toEqual(['yes', [1, 2, 3]]);
   expect(decide(text, { kind: 'lost', node: 1, slot: 1 })).toMatchObject({
     verdict: 'yes',
-    reason: expect.stringMatching(/^First n1 is elected, .* Now n4 can be elected by n2, n3, n4 and n5\./) as string,
+    reason: expect.stringMatching(/^First n1 is elected, .* Now n4 can be elected by n2, n3, n4 and n5,/) as string,
   });
 });
 
 it.each([
-  ['1 t1 v3 | t1 v2 | t1 v3', 'a leader sends an entry and then loses that entry'],
-  ['t2 v0 | t1 | t1', 'n1 is in term 2, but no server has voted in that term'],
-])('leaves %s undecided, which needs a crash before an fsync', (text, reason) => {
-  expect(possible(text)).toMatchObject({ verdict: 'undecided', reason: expect.stringContaining(reason) as string });
+  ['1 t1 v3 | t1 v2 | t1 v3', /n3 lacks the entry of term 1 at index 1.* n3 leads term 1, sends new entries, and then loses them/],
+  ['2 t2 v3 | t1 v2 | t2 v3', /n3 leads term 2, sends new entries/],
+  ['t2 v0 | t1 | t1', /n1 is in term 2, but no server has voted in that term.* a candidate reveals its new term/],
+])('says that %s is possible only with a crash before an fsync [RL1]', (text, reason) => {
+  expect(possible(text)).toMatchObject({ dependsOnVariant: true, reason: expect.stringMatching(reason) as string });
+});
+
+it('accepts a vote for a candidate whose log a later leader has overwritten', () => {
+  expect(possible('1 1 t2 v2 | 1 3 t3 v0 | 1 3 t3 v3 | 1 3 t3 v3 | t3 v3').verdict).toBe('yes');
 });
 
 it('answers “no” about a server or an entry that the table lacks', () => {

@@ -1,49 +1,37 @@
-// Raft's implementation of `TableSolver`.
+// The table solver of Raft.
+import { memoizeByObject } from '../../../base/memoize.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
+import { no } from '../../../core/table/table-decision.ts';
 import type { TableClaim, TableDecision, TableSolver } from '../../../core/table/table-solver.ts';
 import { raftTermToBallot } from '../../common/ballot.ts';
 import { decideCommitted } from './decide-committed.ts';
 import { decideElected, decideKept, decideLost } from './decide-future.ts';
 import { decidePossible, type Possibility } from './decide-possible.ts';
 import { writeDemonstration } from './demonstrate.ts';
-import { prefixOf, readServers, type TableServer } from './table-logs.ts';
+import { prefixOf, readServers } from './table-logs.ts';
 
-interface Analysis {
-  readonly servers: readonly TableServer[];
-  readonly possibility: () => Possibility;
-}
+export const RAFT_TABLE_SOLVER: TableSolver = { decide, demonstrate, complete };
 
 // Callers decide many claims about one table.
-const analyses = new WeakMap<LogTable, Analysis>();
-
-function analyze(table: LogTable): Analysis {
-  const known = analyses.get(table);
-  if (known !== undefined) return known;
-  const servers = readServers(table);
-  let possibility: Possibility | undefined;
-  const analysis = { servers, possibility: (): Possibility => (possibility ??= decidePossible(table, servers)) };
-  analyses.set(table, analysis);
-  return analysis;
-}
+const serversOf = memoizeByObject(readServers);
+const possibilityOf = memoizeByObject((table: LogTable): Possibility => decidePossible(table, serversOf(table)));
 
 function decide(table: LogTable, claim: TableClaim): TableDecision {
-  const { servers, possibility } = analyze(table);
-  if (claim.kind === 'possible') return possibility().decision;
+  if (claim.kind === 'possible') return possibilityOf(table).decision;
+  const servers = serversOf(table);
   const logs = servers.map((s) => s.log);
-  if (claim.node !== null && logs[claim.node - 1] === undefined)
-    return { verdict: 'no', reason: `The table has no server n${claim.node}.`, quorum: [] };
+  if (claim.node !== null && logs[claim.node - 1] === undefined) return no(`The table has no server n${claim.node}.`);
   if (claim.kind === 'elected') return decideElected(logs, claim.node);
   if (claim.node === null) return decideKept(logs, null, claim.slot);
   const log = logs[claim.node - 1]!;
-  if (claim.slot < 1 || claim.slot > log.length)
-    return { verdict: 'no', reason: `n${claim.node} has no entry at index ${claim.slot}.`, quorum: [] };
+  if (claim.slot < 1 || claim.slot > log.length) return no(`n${claim.node} has no entry at index ${claim.slot}.`);
   const entry = prefixOf(log, claim.slot);
-  if (claim.kind === 'chosen') return decideCommitted(servers, entry, () => possibility().history);
+  if (claim.kind === 'chosen') return decideCommitted(servers, entry, () => possibilityOf(table).history);
   return claim.kind === 'lost' ? decideLost(logs, entry) : decideKept(logs, entry, claim.slot);
 }
 
 function complete(table: LogTable): LogTable | null {
-  const { history } = analyze(table).possibility();
+  const { history } = possibilityOf(table);
   if (history === null) return null;
   const rows = table.rows.map((row, i) => {
     const { term, votedFor } = history.states[i]!;
@@ -53,9 +41,7 @@ function complete(table: LogTable): LogTable | null {
 }
 
 function demonstrate(table: LogTable, claim: TableClaim): string | null {
-  const { servers, possibility } = analyze(table);
-  const { history } = possibility();
-  return history === null || decide(table, claim).verdict !== 'yes' ? null : writeDemonstration(table, servers, history, claim);
+  const { decision, history } = possibilityOf(table);
+  if (decision.verdict === 'no' || decide(table, claim).verdict !== 'yes') return null;
+  return writeDemonstration(table, serversOf(table), history, claim);
 }
-
-export const RAFT_TABLE_SOLVER: TableSolver = { decide, complete, demonstrate };

@@ -7,13 +7,16 @@ import {
   idsOf,
   lastTerm,
   mayHaveReached,
+  mayHaveVotedFor,
+  mostUpToDate,
   prefixBeforeTerm,
   startsWith,
   type TableServer,
   type TermLog,
 } from './table-logs.ts';
-import { distinctByLog, hasQuorumIn, MAX_STATES, mayHaveVotedFor, mostUpToDate, startSearch, undoTerm, visit } from './undo-terms.ts';
+import { distinctByLog, MAX_STATES, markVisited, startSearch, undoTerm } from './undo-terms.ts';
 import { majorityOf } from '../../../base/majority.ts';
+import { possibleLeaders } from './vote-rules.ts';
 
 /** An election that cannot have been won. */
 export interface FailedElection {
@@ -35,21 +38,28 @@ function countVotes(
   leader: NodeId,
   electedWith: TermLog,
 ): FailedElection {
-  const present = servers.filter((s) => mayHaveReached(s, term));
-  const free = present.filter((s) => mayHaveVotedFor(s, term, leader));
-  const voters = free.filter((s) => compareLogs(logs[s.id - 1]!, electedWith) <= 0);
+  const inTerm = servers.filter((s) => mayHaveReached(s, term));
+  const available = inTerm.filter((s) => mayHaveVotedFor(s, term, leader));
+  const voters = available.filter((s) => compareLogs(logs[s.id - 1]!, electedWith) <= 0);
   const without = (all: readonly TableServer[], part: readonly TableServer[]): NodeId[] => idsOf(all.filter((s) => !part.includes(s)));
   return {
     term,
     electedWith,
-    behind: without(servers, present),
-    votedOtherwise: without(present, free),
-    refusing: without(free, voters),
+    behind: without(servers, inTerm),
+    votedOtherwise: without(inTerm, available),
+    refusing: without(available, voters),
     voters: idsOf(voters),
   };
 }
 
-/** An election, in some earlier term without entries, of a leader whose log starts with this log. */
+/** Returns the rows that can stand for the term's leader. Undoing a later term may have renumbered the servers that reached that term. */
+function leadersAfterRenumbering(servers: readonly TableServer[], term: number): TableServer[] {
+  const leaders = possibleLeaders(servers, term);
+  const hasLaterTerm = (server: TableServer): boolean => mayHaveReached(server, term + 1);
+  return servers.filter((s) => leaders.includes(s) || (hasLaterTerm(s) && leaders.some(hasLaterTerm)));
+}
+
+/** An election that must still be placed in an earlier term without entries. The winner's log starts with this log. */
 type PendingElection = TermLog;
 
 /**
@@ -63,6 +73,7 @@ function refuteRuns(
   onFailure: (election: FailedElection) => void,
 ): boolean {
   const search = startSearch(servers);
+  const leadersByTerm = new Map(search.terms.map((term) => [term, leadersAfterRenumbering(servers, term)]));
 
   // The leader of a term without entries may have had more entries than its bound: those of the table, and more of the same terms.
   function mayBeElected(logs: readonly TermLog[], term: number, bound: TermLog): boolean {
@@ -76,7 +87,7 @@ function refuteRuns(
     const term = search.terms[position];
     if (pending.some((log) => term === undefined || term <= lastTerm(log))) return false;
     if (term === undefined || search.visited.size > MAX_STATES) return true;
-    if (!visit(search, `${position}`, [...logs, ...pending])) return false;
+    if (!markVisited(search, `${position}`, [...logs, ...pending])) return false;
     if (search.entryTerms.has(term)) {
       if (!accepts(term, logs)) return false;
       const newest = mostUpToDate(logs);
@@ -88,25 +99,24 @@ function refuteRuns(
       if (pending.length === 0) onFailure(best);
       return false;
     }
-    if (!hasQuorumIn(servers, term)) return mayUndoFrom(position + 1, logs, pending);
+    const leaders = leadersByTerm.get(term)!;
+    if (leaders.length === 0) return mayUndoFrom(position + 1, logs, pending);
     // The bounds are the actual logs until some follower's log is undone, because only a follower can lose entries of an earlier term.
     const areExact = servers.every((s, i) => logs[i]!.length > 0 || s.log.length === 0);
-    const continueWith = (before: readonly TermLog[], leaders: readonly PendingElection[]): boolean =>
+    const continueWith = (before: readonly TermLog[], elections: readonly PendingElection[]): boolean =>
       mayUndoFrom(
         position + 1,
         before,
-        leaders.filter((log) => !mayBeElected(before, term, log)),
+        elections.filter((log) => !mayBeElected(before, term, log)),
       );
     return (
       continueWith(logs, pending) ||
-      distinctByLog(
-        servers.filter((s) => mayHaveReached(s, term)),
-        logs,
-      ).some(({ id }) => {
-        const { before, leadership } = undoTerm(servers, logs, term, id, logs[id - 1]!);
-        if (leadership.copies.length === 0) return false;
-        if (!areExact) return continueWith(before, [...pending, leadership.log]);
-        const voters = servers.filter((s, i) => mayHaveReached(s, term) && compareLogs(before[i]!, leadership.log) <= 0);
+      distinctByLog(leaders, logs).some(({ id }) => {
+        const leaderLog = logs[id - 1]!;
+        const { before, copies } = undoTerm(servers, logs, term, id, leaderLog);
+        if (copies.length === 0) return false;
+        if (!areExact) return continueWith(before, [...pending, leaderLog]);
+        const voters = servers.filter((s, i) => mayHaveReached(s, term) && compareLogs(before[i]!, leaderLog) <= 0);
         return voters.length >= majorityOf(servers.length) && continueWith(before, pending);
       })
     );
@@ -119,7 +129,7 @@ function refuteRuns(
   );
 }
 
-/** Proves that no run reaches the table, or returns null. The result is the election that fails in the history that gets furthest. */
+/** Proves that no run reaches the table, or returns null. The result is the failed election with the lowest term, and with the most votes in that term. */
 export function findFailedElection(servers: readonly TableServer[]): FailedElection | null {
   const failures: FailedElection[] = [];
   const onFailure = (election: FailedElection): void => void failures.push(election);

@@ -42,7 +42,19 @@ export const startsWith = (log: TermLog, prefix: TermLog): boolean => termAt(log
 /** Rule RE4: positive if `a` is more up to date than `b`, and 0 if the logs are equal. */
 export const compareLogs = (a: TermLog, b: TermLog): number => lastTerm(a) - lastTerm(b) || a.length - b.length;
 
-/** Returns the longest prefix of `log` that satisfies `test`, which must hold for every prefix of a prefix that satisfies it. */
+export const mostUpToDate = (logs: readonly TermLog[]): TermLog => logs.reduce((a, b) => (compareLogs(a, b) >= 0 ? a : b));
+
+/** Returns a string that is equal for equal logs. */
+export const logKey = (log: TermLog): string => `${log.length}.${lastTerm(log)}`;
+
+/** Returns the servers that have an entry, which is given as the prefix of a log that ends with it. */
+export const holdersOf = (logs: readonly TermLog[], entry: TermLog): NodeId[] =>
+  logs.flatMap((log, i) => (startsWith(log, entry) ? [i + 1] : []));
+
+export const otherServers = (logs: readonly TermLog[], excluded: readonly NodeId[]): NodeId[] =>
+  logs.map((_, i) => i + 1).filter((id) => !excluded.includes(id));
+
+/** Returns the longest prefix of `log` that satisfies `test`. If a prefix satisfies the test, all shorter prefixes must satisfy it too. */
 function longestPrefix(log: TermLog, test: (prefix: TermLog) => boolean): TermLog {
   let [low, high] = [0, log.length];
   while (low < high) {
@@ -69,5 +81,7 @@ export const mayHaveReached = (server: TableServer, term: number): boolean => se
 export const voteInTerm = (server: TableServer, term: number): TableServer['votedFor'] =>
   server.term === term ? server.votedFor : undefined;
 
-/** Formats the position of the last entry as `index 3 (term 2)`. */
-export const formatLogEnd = (log: TermLog): string => `index ${log.length} (term ${lastTerm(log)})`;
+export function mayHaveVotedFor(server: TableServer, term: number, candidate: NodeId): boolean {
+  const vote = voteInTerm(server, term);
+  return mayHaveReached(server, term) && (vote === undefined || vote === candidate);
+}

@@ -70,6 +70,19 @@ export function randomLogs(random: RandomStream, servers: number, terms: number,
   });
 }
 
+/** Returns random logs of up to seven terms. A third of the tables add current terms, and another third add terms and votes. */
+export function inventedRaftTable(seed: number, servers: number): LogTable {
+  const random = makeRandomStream(seed, 'invented table');
+  const terms = randomBetween(random, 2, 7);
+  const [detail, latestTerm, favorite] = [randomBelow(random, 3), terms + randomBelow(random, 2), randomBetween(random, 1, servers)];
+  const rows = randomLogs(random, servers, terms, 3).map((log, i) => ({
+    log,
+    ...(detail > 0 && { term: Math.max(log.at(-1) ?? 1, latestTerm - pickRandom(random, [0, 0, 0, 1, 2])) }),
+    ...(detail > 1 && { vote: pickRandom(random, [favorite, favorite, i + 1, 0]) }),
+  }));
+  return makeTable(rows);
+}
+
 /** Figure 7 of the Raft paper. n1 is the leader, and n2 to n7 are the followers (a) to (f). */
 export const FIGURE_7 =
   '1 1 1 4 4 5 5 6 6 6 | 1 1 1 4 4 5 5 6 6 | 1 1 1 4 | 1 1 1 4 4 5 5 6 6 6 6 | 1 1 1 4 4 5 5 6 6 6 7 7 | 1 1 1 4 4 4 4 | 1 1 1 2 2 2 3 3 3 3 3';

@@ -7,13 +7,12 @@ import {
   compareLogs,
   EMPTY_LOG,
   entryTermsOf,
-  lastTerm,
+  logKey,
   mayHaveReached,
   prefixBeforeTerm,
   startsWith,
   type TableServer,
   type TermLog,
-  voteInTerm,
 } from './table-logs.ts';
 import { majorityOf } from '../../../base/majority.ts';
 
@@ -21,6 +20,7 @@ import { majorityOf } from '../../../base/majority.ts';
 export const MAX_ENTRY_TERMS = 150;
 export const MAX_STATES = 40_000;
 
+/** Mutable. */
 interface Search {
   readonly servers: readonly TableServer[];
   readonly entryTerms: ReadonlySet<number>;
@@ -29,7 +29,7 @@ interface Search {
   readonly visited: Set<string>;
 }
 
-export const hasQuorumIn = (servers: readonly TableServer[], term: number): boolean =>
+const hasQuorumIn = (servers: readonly TableServer[], term: number): boolean =>
   servers.filter((s) => mayHaveReached(s, term)).length >= majorityOf(servers.length);
 
 export function startSearch(servers: readonly TableServer[]): Search {
@@ -41,10 +41,12 @@ export function startSearch(servers: readonly TableServer[]): Search {
   return { servers, entryTerms, terms: usable.toSorted((a, b) => b - a), visited: new Set() };
 }
 
-/** Returns false if the state was visited before. */
-export function visit({ visited }: Search, position: string, logs: readonly TermLog[]): boolean {
-  const key = `${position}:${logs.map((log) => `${log.length}.${lastTerm(log)}`).join()}`;
-  return !visited.has(key) && Boolean(visited.add(key));
+/** Records a state of the search. Returns false if the state was visited before. */
+export function markVisited({ visited }: Search, position: string, logs: readonly TermLog[]): boolean {
+  const key = `${position}:${logs.map(logKey).join()}`;
+  if (visited.has(key)) return false;
+  visited.add(key);
+  return true;
 }
 
 /** Returns the logs before the leader's election, and the followers' copies. */
@@ -54,21 +56,15 @@ export function undoTerm(
   term: number,
   leader: NodeId,
   log: TermLog,
-): { before: TermLog[]; leadership: Leadership } {
+): { before: TermLog[]; copies: Leadership['copies'] } {
   const copies = servers
     .filter((s, i) => s.id !== leader && mayHaveReached(s, term) && logs[i]!.length > 0 && startsWith(log, logs[i]!))
     .map(({ id }) => ({ id, log: logs[id - 1]! }));
   const before = logs.with(leader - 1, prefixBeforeTerm(log, term));
   for (const { id } of copies) before[id - 1] = EMPTY_LOG;
-  return { before, leadership: { term, leader, log, copies } };
+  return { before, copies };
 }
 
-export function mayHaveVotedFor(server: TableServer, term: number, candidate: NodeId): boolean {
-  const vote = voteInTerm(server, term);
-  return mayHaveReached(server, term) && (vote === undefined || vote === candidate);
-}
-
-export const mostUpToDate = (logs: readonly TermLog[]): TermLog => logs.reduce((a, b) => (compareLogs(a, b) >= 0 ? a : b));
-
+/** Keeps the first server with each log. */
 export const distinctByLog = (servers: readonly TableServer[], logs: readonly TermLog[]): TableServer[] =>
   servers.filter((s) => servers.find((other) => compareLogs(logs[other.id - 1]!, logs[s.id - 1]!) === 0) === s);

@@ -1,0 +1,8 @@
+/** Caches the results of a function whose argument is an immutable object. A result is kept as long as its argument is reachable. */
+export function memoizeByObject<A extends object, R>(compute: (argument: A) => R): (argument: A) => R {
+  const results = new WeakMap<A, R>();
+  return (argument) => {
+    if (!results.has(argument)) results.set(argument, compute(argument));
+    return results.get(argument) as R;
+  };
+}

@@ -1,0 +1,111 @@
+// Decides whether a value is chosen. A table shows only the latest votes, so a quorum may have voted in one ballot although the table no
+// longer shows it.
+import { dependsOnHistory, isUnsolved, no, undecided, yes } from '../../../core/table/table-decision.ts';
+import type { TableDecision } from '../../../core/table/table-solver.ts';
+import { countNodes, listNodes, nodesWhere, type NodeSet } from './node-sets.ts';
+import { describeBallot, describeOverwrittenVotes, describeQuorum, describeVotes, formatNodeSet } from './phrases.ts';
+import { decideSlotHistory, type SearchBudget, type SlotProposal } from './slot-history.ts';
+import {
+  isSearchable,
+  NO_RANK,
+  refinedModelOf,
+  valueAt,
+  votedRanks,
+  votersAt,
+  votesInSlot,
+  type Rank,
+  type SlotVotes,
+  type TableModel,
+} from './table-model.ts';
+
+const SEARCH_STEPS = 2000;
+
+/** Returns a ballot in which the table shows a Phase 2 quorum for the value. */
+export const findVisibleChoice = (model: TableModel, votes: SlotVotes, value: string): Rank | undefined =>
+  votedRanks(votes).find((rank) => valueAt(votes, rank) === value && countNodes(votersAt(votes, rank)) >= model.quorum2);
+
+export function decideChosen(model: TableModel, votes: SlotVotes, value: string): TableDecision {
+  const visible = findVisibleChoice(model, votes, value);
+  if (visible !== undefined) {
+    const voters = votersAt(votes, visible);
+    return yes(
+      `A ${describeQuorum(model, 2)} (${formatNodeSet(voters)}) voted for ${value} in slot ${votes.slot}, all in ${describeBallot(model, visible)}.`,
+      listNodes(voters),
+    );
+  }
+  const decision = searchForChoice(model, votes, value);
+  const refined = isUnsolved(decision) ? refinedModelOf(model) : null;
+  return refined === null ? decision : searchForChoice(refined, votesInSlot(refined, votes.slot), value);
+}
+
+// Looks for a history in which overwritten votes chose the value, and for a history in which the value is not chosen.
+function searchForChoice(model: TableModel, votes: SlotVotes, value: string): TableDecision {
+  const notVisible = `A value is chosen when a ${describeQuorum(model, 2)} votes for it in one ballot. Slot ${votes.slot} shows no such ballot for ${value}`;
+  const unsolved = undecided(`${notVisible}, and the solver could not decide whether a node has overwritten the missing votes.`);
+  if (!isSearchable(model)) return unsolved;
+  const budget: SearchBudget = { steps: SEARCH_STEPS };
+  const choice = findPossibleChoice(model, votes, value, budget);
+  if (choice === 'none') return explainNeverChosen(model, votes, value);
+  if (choice === 'unknown') return unsolved;
+  const withoutChoice = decideSlotHistory(model, votes, { unchosenValue: value }, budget);
+  if (withoutChoice === 'unknown') return unsolved;
+  const overwritten = `${describeOverwrittenVotes(model, votes, [choice])!} before voting in a higher ballot`;
+  const voters = listNodes(choice.voters);
+  return withoutChoice === 'none'
+    ? yes(`${notVisible}, but every run that reaches the table had one. For example, ${overwritten}.`, voters)
+    : dependsOnHistory(
+        `${notVisible}, but a table shows only each node’s latest vote. If ${overwritten}, ${value} is chosen. ` +
+          `Other runs reach the same table without choosing ${value}.`,
+        voters,
+      );
+}
+
+/** The nodes that can have voted in a ballot: its visible voters, and the nodes with a later vote. */
+const possibleVoters = ({ ranks }: SlotVotes, rank: Rank): NodeSet => nodesWhere(ranks, (r) => r >= rank);
+
+const highestOtherVote = (votes: SlotVotes, value: string): Rank | undefined =>
+  votedRanks(votes).findLast((r) => valueAt(votes, r) !== value);
+
+// Once a value is chosen, every higher ballot proposes it. Further votes for the value in that ballot therefore rule out no history, and
+// it is enough to try each ballot with all its possible voters.
+function findPossibleChoice(model: TableModel, votes: SlotVotes, value: string, budget: SearchBudget): SlotProposal | 'none' | 'unknown' {
+  const lowest = (highestOtherVote(votes, value) ?? NO_RANK) + 1;
+  const ranks = model.ballots.map((_, rank) => rank).filter((r) => r >= lowest && countNodes(possibleVoters(votes, r)) >= model.quorum2);
+  // A ballot with visible votes makes the clearest example.
+  const isVoted = (rank: Rank): number => Number(votes.ranks.includes(rank));
+  let result: 'none' | 'unknown' = 'none';
+  for (const rank of ranks.sort((a, b) => isVoted(b) - isVoted(a) || b - a)) {
+    const history = decideSlotHistory(model, votes, { requiredVotes: { rank, value, voters: possibleVoters(votes, rank) } }, budget);
+    if (typeof history !== 'string') return history.find((p) => p.rank === rank)!;
+    if (history === 'unknown') result = history;
+  }
+  return result;
+}
+
+function explainNeverChosen(model: TableModel, votes: SlotVotes, value: string): TableDecision {
+  const { slot } = votes;
+  const quorum = describeQuorum(model, 2);
+  const holders = nodesWhere(votes.values, (v) => v === value);
+  const other = highestOtherVote(votes, value);
+  const voters = possibleVoters(votes, (other ?? NO_RANK) + 1);
+  if (other === undefined && countNodes(voters) < model.quorum2)
+    return no(
+      `Only ${formatNodeSet(voters)} voted in slot ${slot}, and a value is chosen only when a ${quorum} votes for it.`,
+      listNodes(voters),
+    );
+  if (other === undefined || countNodes(voters) >= model.quorum2)
+    return no(
+      `In slot ${slot}, the votes for ${describeVotes(model, votes, voters)} do not form a ${quorum} for ${value} in one ballot. ` +
+        'No run that reaches the table has enough overwritten votes to complete such a ballot.',
+      listNodes(holders),
+    );
+  const higherBallots =
+    voters === 0
+      ? 'No node has voted in a higher ballot'
+      : `Only ${formatNodeSet(voters)} voted in a higher ballot, which is not a ${quorum}`;
+  return no(
+    `Once a value is chosen, every higher ballot proposes that value. In slot ${slot}, ${describeBallot(model, other)} proposed ` +
+      `${valueAt(votes, other)!}, so no lower ballot chose ${value}. ${higherBallots}.`,
+    listNodes(voters | votersAt(votes, other)),
+  );
+}

@@ -1,0 +1,151 @@
+// Decides the claims about the next leader: who can be elected, what it can propose, and which votes it can overwrite.
+import type { NodeId } from '../../../base/units.ts';
+import { dependsOnHistory, dependsOnVariant, formatNodesWithVerb, no, yes } from '../../../core/table/table-decision.ts';
+import type { TableDecision } from '../../../core/table/table-solver.ts';
+import { formatTableBallot, operationToValue } from '../../../core/table/table-value.ts';
+import { compareBallots, NO_BALLOT } from '../../common/ballot.ts';
+import { decideChosen } from './decide-chosen.ts';
+import { countNodes, hasNode, listNodes, nodesWhere, type NodeSet } from './node-sets.ts';
+import { describeBallot, describeQuorum, describeVotes, formatNodeSet, HIGHEST_VOTE_RULE } from './phrases.ts';
+import { decideSlotHistory, type SearchBudget } from './slot-history.ts';
+import { highestRankAmong, isSearchable, NO_RANK, valueAt, votersAt, type Rank, type SlotVotes, type TableModel } from './table-model.ts';
+
+const SEARCH_STEPS = 1000;
+
+/** Returns a round above every ballot of the table. */
+export const nextRound = ({ ballots }: TableModel): number => (ballots.at(-1)?.ballot.round ?? 0) + 1;
+
+/** Returns the highest slot in which one of these nodes has voted. A leader fills free slots below it with no-ops (rule L3). */
+export const lastReportedSlot = ({ slots }: TableModel, quorum: NodeSet): number =>
+  slots.findLast((votes) => highestRankAmong(votes, quorum) !== NO_RANK)?.slot ?? 0;
+
+/** Returns the value that a leader with these promises must propose, or null if the slot is free. */
+export const reportedValue = (votes: SlotVotes, quorum: NodeSet): string | null => valueAt(votes, highestRankAmong(votes, quorum));
+
+// A candidate counts its own promise, so a quorum of witnesses elects no leader.
+const electingQuorums = ({ quorums, replicas }: TableModel): NodeSet[] => quorums.filter((quorum) => (quorum & replicas) !== 0);
+
+export function decideElected(model: TableModel, node: NodeId, round: number | undefined): TableDecision {
+  if (!hasNode(model.replicas, node)) return no(`n${node} is a witness, and a witness never starts an election.`);
+  if (round !== undefined) return decideElectedInRound(model, node, round);
+  const quorum = model.quorums.find((q) => hasNode(q, node))!;
+  const ballot = formatTableBallot({ round: nextRound(model), node: model.hasOwners ? node : 0 });
+  return yes(
+    `A Paxos election does not compare logs, so n${node} wins with any ballot above the promises of a ${describeQuorum(model, 1)}. ` +
+      `For example, ${formatNodeSet(quorum)} can promise ballot ${ballot}.`,
+    listNodes(quorum),
+  );
+}
+
+// Rules A1, E1, L1.
+function decideElectedInRound(model: TableModel, node: NodeId, round: number): TableDecision {
+  const ballot = { round, node: model.hasOwners ? node : 0 };
+  const name = `ballot ${formatTableBallot(ballot)}`;
+  const quorum = describeQuorum(model, 1);
+  const have = (nodes: NodeSet): string => formatNodesWithVerb(listNodes(nodes), 'has', 'have');
+  const promises = model.lowestPromises.map((rank) => model.ballots[rank]?.ballot ?? NO_BALLOT);
+  const willing = nodesWhere(promises, (b) => (b.node === 0 ? b.round < round : compareBallots(b, ballot) < 0));
+  const refusing = nodesWhere(promises, () => true) & ~willing;
+  const unknown = willing & nodesWhere(model.promises, (promise) => promise === null);
+  const ownPromise = `n${node} has already promised ballot ${formatTableBallot(promises[node - 1]!)}`;
+  if (!hasNode(willing, node)) return no(`${ownPromise}, so its next ballot must be higher.`, [node]);
+  if (countNodes(willing) < model.quorum1)
+    return no(
+      `${have(refusing)} already promised ${name} or a higher ballot, and a node promises only ballots above its last promise. ` +
+        `That leaves ${formatNodeSet(willing)}, which is not a ${quorum}.`,
+      listNodes(refusing),
+    );
+  if (promises[node - 1]!.round === round)
+    return dependsOnVariant(
+      `Textbook Paxos allows ${name}. In Synod, ${ownPromise} and therefore starts its next election in a higher round.`,
+    );
+  const certain = willing & ~unknown;
+  if (hasNode(unknown, node) || countNodes(certain) < model.quorum1)
+    return dependsOnHistory(`The answer depends on whether ${have(unknown)} promised a ballot above ${name}.`, listNodes(unknown));
+  return yes(`${have(certain)} not promised ${name} or a higher ballot, so a ${quorum} can promise ${name}.`, listNodes(certain));
+}
+
+/** A null value stands for the claim that the next leader can find the slot free. The example quorum includes `holder` if possible. */
+export function decideProposed(model: TableModel, votes: SlotVotes, value: string | null, holder: NodeId | null): TableDecision {
+  const matching = electingQuorums(model).filter((q) => reportedValue(votes, q) === value);
+  const quorum = matching.find((q) => holder !== null && hasNode(q, holder)) ?? matching[0];
+  if (quorum !== undefined) return yes(describeReports(model, votes, quorum), listNodes(quorum));
+  const latest = value === null ? NO_RANK : Math.max(...votes.ranks.filter((_, i) => votes.values[i] === value));
+  const higher = nodesWhere(votes.ranks, (rank) => rank > latest);
+  const comparison = value === null ? '' : ` The last vote for ${value} has the lower ${describeBallot(model, latest)}.`;
+  return no(
+    `Every ${describeQuorum(model, 1)} includes a node with one of these votes in slot ${votes.slot}: ` +
+      `${describeVotes(model, votes, higher)}.${comparison} ${HIGHEST_VOTE_RULE}`,
+    listNodes(higher),
+  );
+}
+
+const describePromises = (quorum: NodeSet): string => `If ${formatNodesWithVerb(listNodes(quorum), 'promises', 'promise')} the next ballot`;
+
+function describeReports(model: TableModel, votes: SlotVotes, quorum: NodeSet): string {
+  const rank = highestRankAmong(votes, quorum);
+  if (rank === NO_RANK) {
+    const filling = lastReportedSlot(model, quorum) > votes.slot ? ' Synod proposes a no-op, because a later slot has a vote.' : '';
+    return `${describePromises(quorum)}, no promise reports a vote in slot ${votes.slot}, so the leader may propose any value.${filling}`;
+  }
+  const vote = describeVotes(model, votes, votersAt(votes, rank) & quorum);
+  return (
+    `${describePromises(quorum)}, the reported vote with the highest ballot in slot ${votes.slot} is ${vote}, ` +
+    `so the leader must propose ${valueAt(votes, rank)!}.`
+  );
+}
+
+export function decideLost(model: TableModel, votes: SlotVotes, value: string): TableDecision {
+  const { slot } = votes;
+  const others = electingQuorums(model).filter((q) => reportedValue(votes, q) !== value);
+  const refillsNoOp = (q: NodeSet): boolean =>
+    value === operationToValue(null) && reportedValue(votes, q) === null && lastReportedSlot(model, q) > slot;
+  const quorum = others.find((q) => !refillsNoOp(q));
+  if (quorum !== undefined)
+    return yes(`${describeReports(model, votes, quorum)} That proposal can be chosen instead of ${value}.`, listNodes(quorum));
+  if (others[0] !== undefined)
+    return dependsOnVariant(
+      `${describePromises(others[0])}, the leader finds a gap: the promises report a vote in a later slot, but none in slot ${slot}. ` +
+        'The no-op can be lost if a leader may put a client’s command in a gap, which Paxos allows. ' +
+        'A leader that fills every gap with a no-op, as in Synod, proposes the no-op again.',
+      listNodes(others[0]),
+    );
+  const chosen = decideChosen(model, votes, value);
+  if (chosen.verdict === 'yes')
+    return no(`${chosen.reason} So ${value} is chosen, and every later leader must propose ${value}.`, chosen.quorum);
+  const holders = nodesWhere(votes.values, (v) => v === value);
+  const reports = `In every ${describeQuorum(model, 1)}, the vote with the highest ballot in slot ${slot} is for ${value}`;
+  const delayed = findDelayedAccept(model, votes, value);
+  if (delayed === null)
+    return no(
+      `${reports}: ${describeVotes(model, votes, holders)}. Every later leader must therefore propose ${value}.`,
+      listNodes(holders),
+    );
+  return dependsOnHistory(
+    `${reports}, so ${value} cannot be lost if no message is in flight. However, the table does not show that ${value} is chosen. ` +
+      `A delayed Accept for another value in ${describeBallot(model, delayed.rank)} could still reach ${formatNodeSet(delayed.receivers)} and change ` +
+      'the highest vote of a quorum.',
+    listNodes(holders),
+  );
+}
+
+// Looks for a ballot that can have proposed another value, in which a node can still vote, and whose vote would then be the highest in
+// some quorum. The test errs on the side of finding such a ballot, so null is conclusive.
+function findDelayedAccept(model: TableModel, votes: SlotVotes, value: string): { rank: Rank; receivers: NodeSet } | null {
+  const top = Math.max(...votes.ranks);
+  let highestOther = NO_RANK;
+  const budget: SearchBudget = { steps: SEARCH_STEPS };
+  for (let rank = 0; rank < top; rank++) {
+    // These nodes need not have reported `value` to the ballot's leader.
+    const compatible = nodesWhere(votes.ranks, (r) => r <= highestOther || r >= rank);
+    const visible = valueAt(votes, rank);
+    if (visible === value || (visible === null && countNodes(compatible) < model.quorum1)) continue;
+    highestOther = rank;
+    const receivers = nodesWhere(model.lowestPromises, (promise) => promise <= rank);
+    const lower = nodesWhere(votes.ranks, (r) => r <= rank);
+    if (receivers === 0 || countNodes(lower) < model.quorum1) continue;
+    if (!isSearchable(model) || decideSlotHistory(model, votes, { unchosenValue: value, excludedRank: rank }, budget) !== 'none')
+      return { rank, receivers };
+  }
+  return null;
+}

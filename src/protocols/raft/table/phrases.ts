@@ -1,0 +1,15 @@
+// Phrases that the solver's reasons share.
+import { lastTerm, type TermLog } from './table-logs.ts';
+
+/** Rule RE4 in words. */
+export const VOTING_RULE =
+  'A server refuses to vote for a candidate whose log is less up to date than its own: the later last term wins, and then the longer log.';
+
+/** Formats the position of the last entry as `index 3 (term 2)`. */
+export const formatLogEnd = (log: TermLog): string => `index ${log.length} (term ${lastTerm(log)})`;
+
+/** Describes a log as it was at an earlier time. */
+export const describeLogEnd = (log: TermLog): string => (log.length === 0 ? 'an empty log' : `a log that ended at ${formatLogEnd(log)}`);
+
+/** An entry is identified by the prefix of a log that ends with it. */
+export const formatEntry = (entry: TermLog): string => `the entry of term ${lastTerm(entry)} at index ${entry.length}`;
