@@ -7,7 +7,7 @@ import { runToTable } from '../core/table/run-table.ts';
 import { scenarioToTable } from '../core/table/scenario-table.ts';
 import { answerTable, type TableAnswer } from '../core/table/table-answers.ts';
 import { gridToTable } from '../core/table/table-grid.ts';
-import { printMarkdownTable, readTableText } from '../core/table/table-text.ts';
+import { describeAssumedProtocol, printMarkdownTable, readTableText } from '../core/table/table-text.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { isFrozenEngine } from '../core/trace/version.ts';
 import { DEFAULT_PROTOCOL, protocolUiTextsOf } from '../protocols/catalog.ts';
@@ -66,7 +66,7 @@ function readTextTable({ name, text }: TraceOperationInput, { protocol }: CliOpt
   const parsed = gridToTable(grid);
   if (!parsed.ok) throw new UserFacingError(`${name}: ${parsed.errors[0]!.message}`);
   if (fitsBothProtocols && protocol === null)
-    printStderr(`The table fits both protocols and is read as ${protocolUiTextsOf(grid).title}. Use --protocol to choose.`);
+    printStderr(`${describeAssumedProtocol(grid)} Use --protocol to choose.`);
   return parsed.table;
 }
 

@@ -1,5 +1,4 @@
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { tableSolverOf } from '../../protocols/tables.ts';
+import { describe, expect, it } from 'vitest';
 import { loadAndSetUpScenario } from './open-scenario.ts';
 import { parseScenario, type Scenario } from './parse-scenario.ts';
 import { printRunHeader } from './print-directive.ts';
@@ -122,11 +121,8 @@ describe('Raft logs', () => {
   });
 
   it('open in the highest term if the solver cannot decide whether they are possible', () => {
-    const solver = tableSolverOf({ protocol: 'raft' });
-    onTestFinished(() => void vi.restoreAllMocks());
-    vi.spyOn(solver, 'decide').mockReturnValue({ verdict: 'undecided', reason: 'The search reached its limit.', quorum: [] });
-    vi.spyOn(solver, 'complete').mockReturnValue(null);
-    expect(openResult(RAFT, 'holds n1 log 1 3', 'expect term t3 on n2', 'timeout n1', 'run until chosen 3')).toBe('opens');
+    const manyTerms = Array.from({ length: 151 }, (_, i) => i + 1).join(' ');
+    expect(openResult(RAFT, `holds n1 log ${manyTerms}`, 'expect term t151 on n2', 'timeout n1', 'run until chosen 152')).toBe('opens');
   });
 
   it('keep the vote, and share a value between rows', () => {

@@ -2,7 +2,6 @@
 import { canonicalJson } from '../../base/json.ts';
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { NodeId, Slot } from '../../base/units.ts';
-import { higherBallot, NO_BALLOT } from '../../protocols/common/ballot.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { tableSolverOf } from '../../protocols/tables.ts';
 import type { WorldConfig } from '../sim/config.ts';
@@ -19,7 +18,7 @@ export function holdsLinesToDisks(lines: readonly HoldsLine[], config: WorldConf
   const table = holdsLinesToTable(lines, config, (slot) => columns.get(slot)!);
   const solver = tableSolverOf(table);
   const { verdict, reason } = solver.decide(table, { kind: 'possible' });
-  const completed = solver.complete(table) ?? (verdict === 'undecided' && hasTerms(table) ? withHighestTerms(table) : null);
+  const completed = solver.complete(table);
   if (completed === null) {
     const withSlots = reason.replace(/\b([Ss]lot) (\d+)/g, (text, word: string, column: string) =>
       Number(column) > slots.length ? text : `${word} ${slots[Number(column) - 1]}`,
@@ -42,12 +41,6 @@ function listColumnSlots(lines: readonly HoldsLine[]): readonly Slot[] {
   const used = [...new Set(lines.flatMap(entriesOfLine).map(({ slot }) => slot))].sort((a, b) => a - b);
   const last = used.at(-1) ?? 0;
   return last > MAX_ENTRIES_PER_NODE ? used : Array.from({ length: last }, (_, i) => i + 1);
-}
-
-/** Completes a table for which the solver found no history. A server that has voted for itself cannot help elect a second leader of its term. */
-function withHighestTerms(table: LogTable): LogTable {
-  const highest = table.rows.flatMap((row) => [row.promised ?? NO_BALLOT, row.entries.at(-1)?.ballot ?? NO_BALLOT]).reduce(higherBallot);
-  return { ...table, rows: table.rows.map((row, i) => ({ votedFor: i + 1, ...row, promised: row.promised ?? highest })) };
 }
 
 /** The committed entries are a prefix of the log, so a binary search finds the last one. */

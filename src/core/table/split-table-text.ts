@@ -13,8 +13,9 @@ const BRACKETED = /\([^()]{0,100}\)|⟨[^⟨⟩]{0,100}⟩|<[^<>]{0,100}>|\[[^[\
 const NAME_AND_COLON = /^(\(?\p{L}[\p{L}\d _]{0,20}\)?):(?=[\s[]|$)/u;
 /** An empty cell, or part of a horizontal rule. One or two dashes stand for a missing entry instead. */
 const EMPTY_OR_RULE = /^([-=─:+]{3,})?$/;
-/** A remark after a node's name, as in `S1 (leader)`. */
-const ROLE_AFTER_NAME = /(?<=[\p{L}\d]) ?\((?:(?:old|new) )?(?:leader|follower|candidate|crashed|down|dead|failed)\)/giu;
+/** A remark after a node's name, as in `S1 (leader)` or `leader for term 8`. */
+const ROLE_AFTER_NAME =
+  /(?<=[\p{L}\d]) ?\((?:(?:old|new) )?(?:leader|follower|candidate|crashed|down|dead|failed)\)|(?<=leader) \(?(?:(?:for|of|in) )?term \d{1,9}\)?/giu;
 /** A node's name and its first variable, as in `A1: n_p=5` or `S1 currentTerm = 3`. */
 const NAME_AND_VARIABLE =
   /^(\p{L}[\p{L}\d _]{0,20}?)[:\s]\s{0,20}(?=(?:n_?[pa]|v_?a|promised?|accepted\w{0,9}|min_?proposal|maxv?bal|(?:current_?)?term|voted_?for|log) ?=)/iu;
@@ -40,8 +41,10 @@ export function splitTableText(text: string): SplitText {
   if (lines.length > 0 && lines.every((line) => NAME_AND_VARIABLE.test(line.trim())))
     return toSplitText('spreadsheet', splitVariables(lines));
   const pipeLines = lines.filter((line) => line.includes('|'));
+  // Single dashes are a rule only below the first row. Elsewhere they are empty cells.
+  const isRule = (line: string, i: number): boolean => isMarkdownRule(line) || (i === 1 && /^[\s|-]*$/.test(line) && !/\|\s*\|/.test(line));
   if (pipeLines.some(isMarkdownRule) || isInMostLines((line) => line.includes('|')))
-    return toSplitText('markdown', pipeLines.filter((line) => !isMarkdownRule(line)).map(splitMarkdownRow));
+    return toSplitText('markdown', pipeLines.filter((line, i) => !isRule(line, i)).map(splitMarkdownRow));
   const isList = isInMostLines((line) => NAME_AND_COLON.test(line.trim()));
   const separators = isList ? ['\t'] : ['\t', ';', ','];
   const separator = separators.find((s) => isInMostLines((line) => line.replace(BRACKETED, '').includes(s)));
@@ -52,7 +55,9 @@ export function splitTableText(text: string): SplitText {
 function toSplitText(format: SplitText['format'], rows: readonly (readonly string[])[]): SplitText {
   return {
     format,
-    rows: rows.map((row) => row.map((cell) => cell.trim())).filter((row) => !row.every((cell) => EMPTY_OR_RULE.test(cell))),
+    rows: rows
+      .map((row) => row.map((cell) => cell.trim().replaceAll('\n', ' ')))
+      .filter((row) => !row.every((cell) => EMPTY_OR_RULE.test(cell))),
   };
 }
 
@@ -62,6 +67,7 @@ function splitMarkdownRow(line: string): string[] {
   const cells = line.trim().split(/(?<!\\)\|/);
   return cells.slice(cells[0] === '' ? 1 : 0, cells.at(-1) === '' ? -1 : undefined).map((cell) =>
     cell
+      .replace(/(?<!\\)<br ?\/?>/gi, ' ')
       .trim()
       .replace(/^(\*\*|[*`])(.+)\1$/, '$2')
       .replace(/\\([^\w\s]|_)/g, '$1'),

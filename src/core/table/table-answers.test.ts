@@ -28,7 +28,7 @@ it('distinguishes a value that a leader must propose from a slot that it may fil
   expect(summariesOf('n1,1.1 a,1.1 b\nn2,1.1 a,\nn3,,')).toMatchObject({
     chosen: 'Chosen: slot 1 (a).',
     proposed: 'Must propose: slot 1 (a). May propose: slot 2 (b). May write a new entry: slot 2.',
-    lost: 'Can be lost: slot 2 (b).',
+    lost: 'Can be lost: slot 2 (b). Cannot be lost: slot 1 (a).',
   });
 });
 
@@ -44,6 +44,6 @@ it('says that an entry of an old term on a majority can be lost', () => {
   expect(summariesOf('node term 1 2 3\nn1 4 1 2 4\nn2 4 1 2\nn3 4 1 2\nn4 4 1\nn5 3 1 3')).toMatchObject({
     chosen: 'Committed: index 1 (term 1).',
     elected: 'Can be elected: n1, n2, n3 and n5. Cannot be elected: n4.',
-    lost: 'Can be lost: index 2 (term 3), index 2 (term 2), index 3 (term 4).',
+    lost: 'Can be lost: index 2 (term 3), index 2 (term 2), index 3 (term 4). Cannot be lost: index 1 (term 1).',
   });
 });

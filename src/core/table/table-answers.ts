@@ -98,8 +98,10 @@ function answerSlotQuestion(table: LogTable, solver: TableSolver, question: Slot
     subject: describeEntries(table, range),
     outcome: range.outcome,
   }));
+  // The entries that cannot be lost answer the common question of which entries are safe.
+  const listed = question === 'lost' ? decided : decided.filter(({ decision }) => decision.verdict !== 'no');
   const { chosen } = protocolUiTextsOf(table);
-  const [title, nothing] = {
+  const [title, emptySummary] = {
     chosen: [`Which entries are ${chosen}?`, 'None.'],
     proposed: [
       `Which entries must or may a new leader ${leaderVerbOf(table)}?`,
@@ -107,7 +109,7 @@ function answerSlotQuestion(table: LogTable, solver: TableSolver, question: Slot
     ],
     lost: ['Which entries can still be lost?', 'None.'],
   }[question];
-  return { question, title: title!, summary: summarize(table, decided) || nothing!, findings };
+  return { question, title: title!, summary: summarize(table, listed) || emptySummary!, findings };
 }
 
 const leaderVerbOf = (table: LogTable): string => (hasTerms(table) ? 'keep' : 'propose');
@@ -171,14 +173,11 @@ function describeEntries(table: LogTable, { slot, lastSlot, node }: SlotRange): 
 
 const MAX_SUBJECTS_IN_SUMMARY = 8;
 
-/** Lists the entries whose verdict is not "no", grouped by outcome. */
+/** Lists the entries, grouped by outcome. */
 function summarize(table: LogTable, decided: readonly SlotRange[]): string {
   const keyOf = ({ node, slot }: SlotRange): unknown =>
     node !== null && hasTerms(table) ? table.rows[node - 1]!.entries[slot - 1]!.ballot : node;
-  const listed = mergeRanges(
-    decided.filter(({ decision }) => decision.verdict !== 'no'),
-    keyOf,
-  ).sort((a, b) => byVerdict(a.decision, b.decision));
+  const listed = mergeRanges(decided, keyOf).sort((a, b) => byVerdict(a.decision, b.decision));
   return [...new Set(listed.map((range) => range.outcome))]
     .map((outcome) => {
       const subjects = listed.filter((range) => range.outcome === outcome).map((range) => describeEntries(table, range));

@@ -1,4 +1,4 @@
-// Builds the decisions of the table solvers. A reason states each rule in words, because students read it without the specification.
+// Builds the decisions of the table solvers. A reason cites no rule codes, because students read it without the specification.
 import { formatNodeList } from '../../base/format.ts';
 import type { NodeId } from '../../base/units.ts';
 import type { TableDecision } from './table-solver.ts';

@@ -35,10 +35,15 @@ export function columnHeading(table: HasProtocolName, column: number): string {
 export const cellName = (table: HasProtocolName, row: number, column: number): string =>
   `n${row + 1}, ${columnHeading(table, column).toLowerCase()}`;
 
-const NOTHING = /^(|[-–—−·.∅⊥]|--+|none|nil|null|empty)$/i;
+const NOTHING = /^(|[-–—−·.∅⊥]|--+|-1|none|nil|null|empty|n\/a)$/i;
 const UNKNOWN = /^(|\?|unknown)$/i;
 
-export const isBlankCell = (text: string): boolean => NOTHING.test(text.trim());
+/** Also true for a vote without a ballot and a value, such as `(0, ⊥)`. */
+export function isBlankCell(text: string): boolean {
+  const [, ballot, value] = /^[(⟨<]([^,]*),([^,]*)[)⟩>]$/.exec(text.trim()) ?? [];
+  if (ballot === undefined) return NOTHING.test(text.trim());
+  return (ballot.trim() === '0' || NOTHING.test(ballot.trim())) && NOTHING.test(value!.trim());
+}
 
 /** Parses an entry such as `3.1 x`, `3:x`, `(3, x)`, `x@3` or `x (3.1)`. With terms, the value is optional. Returns null if invalid. */
 export function parseEntryCell(text: string, terms: boolean): TableEntry | null {
@@ -47,7 +52,9 @@ export function parseEntryCell(text: string, terms: boolean): TableEntry | null 
     .trim()
     .replace(/^[(⟨<](.*)[)⟩>]$/s, '$1')
     .replace(/\s+/g, ' ')
-    .trim();
+    .trim()
+    .replace(/^term ?(?=\d)/i, (word) => (terms ? '' : word))
+    .replace(/^[(⟨<](\d+), ?([ns]?\d+)[)⟩>]/i, '$1.$2');
   const ballotFirst = /^([^ ,:;]+)(?:(?:[,:;] ?| [,:;] | )(.+))?$/.exec(inner);
   const valueFirst = /^(.+?)(?: ?[@,] ?| | ?(?=\())\(?([^ ,@()]+)\)?$/.exec(inner);
   return toEntry(ballotFirst?.[1], ballotFirst?.[2], terms) ?? toEntry(valueFirst?.[2], valueFirst?.[1], terms);
@@ -62,10 +69,14 @@ function toEntry(ballotText: string | undefined, valueText: string | undefined, 
   return value === null ? null : { ballot, value };
 }
 
-// A spreadsheet may write the ballot 3.1 as 3,1, and the number 3 as 3.0.
+// A spreadsheet may write the ballot 3.1 as 3,1, and the number 3 as 3.0. Courses also write (3, 1), 3.S1 and b3.
 function parseBallotCell(text: string, terms: boolean): Ballot | null {
-  const word = text.toLowerCase().replace(',', '.').replace(/\.0+$/, '');
-  return terms ? parseTableTerm(word) : parseTableBallot(word);
+  const word = text
+    .toLowerCase()
+    .replace(/^[(⟨<](.*)[)⟩>]$/, '$1')
+    .replace(/, ?/, '.')
+    .replace(/\.0+$/, '');
+  return terms ? parseTableTerm(word) : parseTableBallot(word.replace(/^b/, '').replace('.s', '.n'));
 }
 
 /** Parses every cell, and returns the table or the invalid cells. */
@@ -89,23 +100,27 @@ export function gridToTable({ cells, ...settings }: TableGrid): ParsedGrid {
     const hasVote = terms && !UNKNOWN.test(texts[1]!);
     const votedFor =
       hasVote && !isBlankCell(texts[1]!)
-        ? (parseNodeCell(texts[1]!, cells.length) ?? reject(1, `a node from n1 to n${cells.length}, or none`))
+        ? (parseVoteCell(texts[1]!, row + 1, cells.length) ?? reject(1, `a node from n1 to n${cells.length}, or none`))
         : null;
     const end = texts.findLastIndex((text) => !isBlankCell(text)) + 1;
     const entries = texts.slice(firstSlotColumn, end).map((text, i) => {
       const column = firstSlotColumn + i;
       if (isBlankCell(text)) return terms ? reject(column, 'a term, because a log has no gaps') : null;
-      // Some lectures write ∞ as the ballot of a vote that the node knows to be chosen.
-      if (!terms && /^\(?∞/.test(text)) return reject(column, 'the ballot in which the value was chosen in place of ∞, such as 3:x');
       const entry = parseEntryCell(text, terms);
       if (entry !== null) checkOwner(column, entry.ballot);
-      return (
-        entry ?? reject(column, terms ? 'a term and an optional value, such as 3 or 3:x' : 'a ballot and a value, such as 3:x or 3.1:x')
-      );
+      return entry ?? reject(column, describeExpectedEntry(text, terms));
     });
     return { promised: promised ?? null, ...(hasVote ? { votedFor } : {}), entries };
   });
   return errors.length === 0 ? { ok: true, table: { ...settings, rows } } : { ok: false, errors };
+}
+
+function describeExpectedEntry(found: string, terms: boolean): string {
+  if (/^\(?0\b/.test(found)) return `${terms ? 'a term' : 'a ballot'} of at least 1`;
+  // Some lectures write ∞ as the ballot of a vote that the node knows to be chosen.
+  if (!terms && /^\(?∞/.test(found)) return 'the ballot in which the value was chosen in place of ∞, such as 3:x';
+  const value = found.split(' ').length > 2 ? 'one-word value' : 'value';
+  return terms ? `a term and an optional ${value}, such as 3 or 3:x` : `a ballot and a ${value}, such as 3:x or 3.1:x`;
 }
 
 /** Returns null if the promise is unknown, and undefined if the text is invalid. */
@@ -115,7 +130,8 @@ function parsePromiseCell(text: string, terms: boolean): Ballot | null | undefin
   return text === '0' ? NO_BALLOT : (parseBallotCell(text, terms) ?? undefined);
 }
 
-function parseNodeCell(text: string, nodes: number): NodeId | null {
+function parseVoteCell(text: string, voter: NodeId, nodes: number): NodeId | null {
+  if (/^(it)?self$/i.test(text)) return voter;
   const node = Number(/^[ns]?([1-9]\d?)$/i.exec(text)?.[1]);
   return node <= nodes ? node : null;
 }

@@ -4,8 +4,8 @@ import type { SplitText } from './split-table-text.ts';
 import { isBlankCell, parseEntryCell } from './table-grid.ts';
 
 export type Column =
-  /** `ballot` and `value` are the two halves of one slot's vote. `log` holds a whole log in one cell. */
-  | { readonly kind: 'name' | 'promised' | 'term' | 'votedFor' | 'ballot' | 'value' | 'log' | 'unused' }
+  /** `ballot` and `value` are the two halves of one slot's vote. `log` holds a whole log in one cell. `vote` is ambiguous by itself. */
+  | { readonly kind: 'name' | 'promised' | 'term' | 'votedFor' | 'vote' | 'ballot' | 'value' | 'log' | 'unused' }
   /** `ignored` is state that a node does not store, such as its role. */
   | { readonly kind: 'ignored'; readonly heading: string }
   | { readonly kind: 'slot'; readonly slot: number };
@@ -22,20 +22,24 @@ type Rows = SplitText['rows'];
 /** Heading patterns, matched without case, spaces and punctuation. They include the variable names of the best-known papers. */
 const HEADINGS: readonly (readonly [RegExp, Column])[] = [
   [/^((node|server|acceptor|replica|peer|process)s?(id|name)?|name|id|slot|(log)?index|)$/, { kind: 'name' }],
-  [/^((highest|last)?promised?(ballot)?|minproposal|maxbal|np)$/, { kind: 'promised' }],
+  [/^((highest|last|max)?promised?(ballot|proposal|round)?(id|n|number)?|minproposal|maxbal|np|rnd)$/, { kind: 'promised' }],
   [/^(current)?term$/, { kind: 'term' }],
   [/^votedfor$/, { kind: 'votedFor' }],
-  [/^((vote|accepted)?ballot|acceptedproposal|maxvbal|na)$/, { kind: 'ballot' }],
-  [/^((vote|accepted)?value|maxv?val|va)$/, { kind: 'value' }],
+  [/^((vote|accepted)?(ballot|proposal|round)(id|number)?|accepted(id|n|number)|maxvbal|na|vrnd)$/, { kind: 'ballot' }],
+  [/^((vote|accepted)?value|acceptedv|maxv?val|va|vval)$/, { kind: 'value' }],
   [/^(log|entries|terms)$/, { kind: 'log' }],
-  [/^(vote|voted|accepted)$/, { kind: 'slot', slot: 1 }],
+  [/^(last|highest)?(vote|voted|accepted)$/, { kind: 'vote' }],
 ];
 const IGNORED_HEADING = /^(role|state|status|(commit|next|match|firstunchosen)index|lastapplied|notes?|comments?|remarks?)$/;
 
 function parseHeading(text: string): Column | null {
   const number = /^(?:slot|(?:log ?)?index|entry|instance|#)?[ _]?(\d{1,9})$/i.exec(text)?.[1];
   if (number !== undefined) return { kind: 'slot', slot: Number(number) };
-  const word = text.toLowerCase().replace(/[^\p{L}\d]/gu, '');
+  // A remark in parentheses may follow the heading, as in `Accepted (n, v)`.
+  const word = text
+    .toLowerCase()
+    .replace(/(?<=\p{L}{2} ?)\([^()]{0,40}\)$/u, '')
+    .replace(/[^\p{L}\d]/gu, '');
   if (IGNORED_HEADING.test(word)) return { kind: 'ignored', heading: text };
   return HEADINGS.find(([pattern]) => pattern.test(word))?.[1] ?? null;
 }
@@ -51,12 +55,10 @@ const MAX_TITLE_ROWS = 5;
 const MAX_QUOTED_CHARACTERS = 40;
 
 export function findTableLayout(split: SplitText): Result<TableLayout> {
-  const turned = withNodesAsRows(withoutLeftMargin(split.rows), split.format);
-  if (!turned.ok) return turned;
-  const all = turned.value;
-  const headingIndex = all
-    .slice(0, MAX_TITLE_ROWS + 1)
-    .findIndex((row, i) => isHeadingRow(row, all.slice(i + 1), i === 0 && split.format === 'markdown'));
+  const transposed = withNodesAsRows(withoutLeftMargin(split.rows), split.format);
+  if (!transposed.ok) return transposed;
+  const all = transposed.value;
+  const headingIndex = findHeadingRow(all, split.format);
   const stray = all.slice(0, Math.max(0, headingIndex)).find((row) => NODE_NAME.test(row[0]!));
   if (stray !== undefined) return errorResult(`Found the row of “${stray[0]}” above the headings; expected the headings first.`);
   const rows = all.slice(headingIndex + 1);
@@ -78,13 +80,34 @@ export function findTableLayout(split: SplitText): Result<TableLayout> {
       );
     columns.push(column);
   }
-  return ok({ columns, rows });
+  return ok({ columns: resolveAmbiguousColumns(columns), rows });
+}
+
+/** `Vote` is `Voted for` beside a term, and otherwise the only slot. A `Ballot` before the only pair of `Ballot` and `Value` is the promise. */
+function resolveAmbiguousColumns(columns: readonly Column[]): Column[] {
+  const kinds = columns.map(({ kind }) => kind);
+  const promise = /^(name,)?ballot,(ballot,value|vote)$/.test(kinds.join()) ? kinds.indexOf('ballot') : -1;
+  const vote: Column = kinds.includes('term') ? { kind: 'votedFor' } : { kind: 'slot', slot: 1 };
+  return columns.map((column, i) => (i === promise ? { kind: 'promised' } : column.kind === 'vote' ? vote : column));
+}
+
+/** Returns -1 if the table has no headings. */
+function findHeadingRow(rows: Rows, format: SplitText['format']): number {
+  const index = rows
+    .slice(0, MAX_TITLE_ROWS + 1)
+    .findIndex((row, i) => isHeadingRow(row, rows.slice(i + 1), i === 0 && format === 'markdown'));
+  // A first row that starts with a word such as `Acceptor` and has no digit holds headings, even if the other headings are unknown.
+  const [corner = '', ...others] = rows[0] ?? [];
+  const hasUnknownHeadings =
+    rows.length > 1 && others.length > 0 && corner !== '' && parseHeading(corner)?.kind === 'name' && !/\d/.test(others.join());
+  return index < 0 && hasUnknownHeadings ? 0 : index;
 }
 
 function readColumn(heading: string, index: number, previous: Column | undefined, rows: Rows): Column | null {
   if (heading === '' && index > 0) {
     if (rows.every((row) => (row[index] ?? '') === '')) return { kind: 'unused' };
     // A heading over merged cells, or a row that is longer than the headings.
+    if (previous?.kind === 'vote') return { kind: 'slot', slot: 2 };
     return previous?.kind === 'log' ? previous : previous?.kind === 'slot' ? { kind: 'slot', slot: previous.slot + 1 } : null;
   }
   const column = parseHeading(heading);

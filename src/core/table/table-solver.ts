@@ -16,7 +16,7 @@ export type TableClaim =
 
 export interface TableDecision {
   readonly verdict: 'yes' | 'no' | 'undecided';
-  /** One to three sentences that name the table's nodes, ballots and values. */
+  /** A few sentences that name the table's nodes, ballots and values, and state the rule in words. */
   readonly reason: string;
   /** The nodes on which the verdict rests, such as the voters of an election. */
   readonly quorum: readonly NodeId[];

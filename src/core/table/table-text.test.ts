@@ -44,6 +44,12 @@ describe('Raft logs', () => {
     ['a rule under the headings', 'node 1 2 3\n---- -----\nS1 1 1 2\nS2 1\nS3 1 3'],
     ['names with subscripts', 'S₃ 1 3\nS₁ 1 1 2\nS₂ 1'],
     ['entries written as term.index', 'S1: 1.1 1.2 2.3\nS2: 1.1\nS3: 1.1 3.2'],
+    ['one digit for each term', 'a: 112\nb: 1\nc: 13'],
+    ['terms with a word', 'Server,1,2,3\nS1,term 1,Term 1,term2\nS2,T1,,\nS3,t1,t3,'],
+    ['a leader with its term', 'log index\t1\t2\t3\nleader for term 8\t1\t1\t2\n(a)\t1\n(b)\t1\t3'],
+    ['Markdown with a short rule', '| | 1 | 2 | 3 |\n|-|-|-|-|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | | |\n| S3 | 1 | 3 | |'],
+    ['pairs of index and term', 'node,term,log\nS1,,"(1,1) (2,1) (3,2)"\nS2,,"(1,1)"\nS3,,"(1,1) (2,3)"'],
+    ['pairs of term and index', 'node,term,log\nS1,,"(1,1) (1,2) (2,3)"\nS2,,"(1,1)"\nS3,,"(1,1) (3,2)"'],
     ['variables', 'S1: log=[1, 1, 2]\nS2: log=[1]\nS3: log = [1, 3]'],
     [
       'box drawing',
@@ -59,6 +65,16 @@ describe('Raft logs', () => {
     const expected = ['raft', '3|n2|1 x=1|3 add', '3|none|1|'];
     expect(cellsOf('server  current term  voted for  log\nA 3 B 1:x=1 3:add\nB 3 none 1')).toEqual(expected);
     expect(cellsOf('\tA\tB\ncurrentTerm\t3\t3\nvotedFor\tB\t-\n1\t1 x := 1\t1\n2\t(3, add)\t')).toEqual(expected);
+  });
+
+  it('can have a Vote column, a vote for oneself, and cells of two lines', () => {
+    const expected = ['raft', '2|n1|1 x←3', '2|n1|1 x←3'];
+    expect(cellsOf('Server\tTerm\tVote\t1\nA\t2\tself\t"1\nx←3"\nB\t2\tA\t"1\r\nx←3"')).toEqual(expected);
+    expect(cellsOf('Server|Term|Vote|1\n-|-|-|-\nA|2|A|1<br>x←3\nB|2|A|1<br/>x←3')).toEqual(expected);
+  });
+
+  it('keep terms of two digits', () => {
+    expect(cellsOf('S1 12\nS2 11')).toEqual(['raft', '||12', '||11']);
   });
 
   it('do not lose a first log that looks like a heading', () => {
@@ -87,7 +103,20 @@ describe('Raft logs', () => {
 });
 
 describe('Paxos votes', () => {
-  it.each(['3.n1 x', '3.1 x', '3.1:x', '(3.1, x)', '⟨3.1,x⟩', 'x@3.1', 'x (3.1)', 'v=x 3.n1', '(x, 3.1)'])('can be written %s', (cell) => {
+  it.each([
+    '3.n1 x',
+    '3.1 x',
+    '3.1:x',
+    '(3.1, x)',
+    '⟨3.1,x⟩',
+    'x@3.1',
+    'x (3.1)',
+    'v=x 3.n1',
+    '(x, 3.1)',
+    '((3, 1), x)',
+    'b3.1: x',
+    '3.S1 x',
+  ])('can be written %s', (cell) => {
     expect(cellsOf(`n1\t${cell}`)).toEqual(['multi-paxos', '|3.n1 x']);
   });
 
@@ -95,8 +124,17 @@ describe('Paxos votes', () => {
     ['slots', 'Node,Promised,Slot 1\nA1,3.1,3.1 x\nA2,none,\nA3,?,-'],
     ['words', 'promised vote\nA1 3.1 3.1:x\nA2 - -\nA3 ? -'],
     ['separate ballots and values', 'acceptor minProposal acceptedProposal acceptedValue\nA1 3.1 3.1 x\nA2 0 0 ⊥\nA3 ? - -'],
+    ['words with spaces in a vote', 'promised vote\nA1 3.1 3.1 x\nA2 - -\nA3 ? -'],
+    ['the variables of Fast Paxos', 'Acceptor,rnd,vrnd,vval\nA,3.A,3.A,x\nB,-1,-1,N/A\nC,,0,null'],
+    ['headings with IDs', 'Acceptor,Promised ID,Accepted ID,Accepted Value\nA,3.1,3.1,x\nB,0,,\nC,,,'],
+    ['two ballot columns', 'Acceptor,Ballot,Accepted ballot,Value\nA,3.1,3.1,x\nB,0,,\nC,,,'],
+    ['pairs', 'Acceptor\tPromised\tAccepted (n, v)\nA\t(3, 1)\t((3, 1), x)\nB\t⊥\t(0, ⊥)\nC\t?\t(-, -)'],
     ['decimal commas', 'Node;Promised ballot;Vote ballot;Vote value\n1;3,1;3,1;x\n2;0;;\n3;;;'],
   ])('are read from %s', (_, text) => expect(cellsOf(text)).toEqual(['multi-paxos', '3.n1|3.n1 x', 'none|', '|']));
+
+  it('can be no-ops in any case', () => {
+    expect(cellsOf('n1,1.1 NOOP,1.1 No-op')).toEqual(['multi-paxos', '|1.n1 no-op|1.n1 no-op']);
+  });
 
   it('keep their slot numbers', () => {
     expect(cellsOf('node,2,3\nn1,1 a,1 b')).toEqual(['multi-paxos', '||1 a|1 b']);
@@ -127,6 +165,9 @@ it.each([
   ['n1,3.4 x\nn2,', 'n1, slot 1: found “3.4 x”; expected a ballot of one of the 2 nodes'],
   ['node,term,voted for\nn1,3,n2', 'n1, voted for: found “n2”'],
   ['node,color,1,2\nn1,1,1,1', 'Column 2: found the heading “color”'],
+  ['Acceptor,seen,taken,content\nA,5,3,x', 'Column 2: found the heading “seen”'],
+  ['acceptor,maxBal,maxVBal,maxVal\na1,1,0,x', 'found “0 x”; expected a ballot of at least 1'],
+  ['node,promised,1\nn1,3,3 set x 1', 'expected a ballot and a one-word value'],
   ['n1 ∞:x 3.1:y\nn2 2.1:x', 'in place of ∞'],
   ['S1 S2\n1 1\n2', 'Write - in an empty cell'],
   ['S1,1\nS2,1\nTaken from the exam of last year,', 'in the first column; expected a node name'],

@@ -1,9 +1,10 @@
 // Reads a table of logs from pasted text or a file, and prints a table as Markdown. docs/guide/tables.md describes the formats.
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import { formatInteger, type NodeId } from '../../base/units.ts';
-import { protocolNames, type ProtocolName } from '../../protocols/catalog.ts';
+import { protocolNames, protocolUiTextsOf, type ProtocolName } from '../../protocols/catalog.ts';
 import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, type LogTable } from './log-table.ts';
-import { splitTableText } from './split-table-text.ts';
+import { expandIndexPairs, expandTermNotations, fillOmittedPrefix, joinSplitEntries, type Logs } from './log-notations.ts';
+import { splitTableText, type SplitText } from './split-table-text.ts';
 import { columnHeading, isBlankCell, parseEntryCell, stateColumnsOf, tableToGrid, type TableGrid } from './table-grid.ts';
 import { findTableLayout, type Column, type TableLayout } from './table-layout.ts';
 import { hasTerms } from './table-scenario.ts';
@@ -24,11 +25,11 @@ interface PastedTable {
 
 /** The cells of one row of the text, by their meaning. */
 interface NodeCells {
-  name: string;
-  promised: string;
-  votedFor: string;
-  /** Element 0 is slot 1. Slots without a column are holes. */
-  readonly slots: (string | undefined)[];
+  readonly name: string;
+  readonly promised: string;
+  readonly votedFor: string;
+  /** Element 0 is slot 1. */
+  readonly log: readonly string[];
 }
 
 /** Uses `defaultProtocol` unless the headings or the entries fit only the other protocol. */
@@ -47,48 +48,61 @@ export function readTableText(text: string, defaultProtocol: ProtocolName): Resu
   );
   const problem = findLayoutProblem({ ...layout.value, columns });
   if (problem !== null) return errorResult(problem);
-  const rows = withoutIndexSuffixes(layout.value.rows.map((row) => readNodeCells(row, columns)));
-  const sentence = rows.find(({ name }) => name.length > MAX_NAME_CHARACTERS || name.split(' ').length > 3 || /^(total|sum)$/i.test(name));
-  if (sentence !== undefined)
-    return errorResult(`Found “${sentence.name.slice(0, 40)}” in the first column; expected a node name, such as n1 or S1.`);
-  const slots = Math.max(1, ...rows.map((row) => row.slots.length));
-  if (slots > MAX_TABLE_SLOTS) return errorResult(`The table has ${slots} slots; expected at most ${MAX_TABLE_SLOTS}.`);
-  const numbered = columns.flatMap((column) => (column.kind === 'slot' ? [column.slot] : []));
-  const skipped = numbered.length === 0 ? 0 : Math.min(...numbered) - 1;
-  const terms = detectTerms(columns, rows);
-  const protocol = protocolNames().find((name) => hasTerms({ protocol: name }) === terms) ?? defaultProtocol;
-  const prefixTerm = skipped > 0 && hasTerms({ protocol }) ? lowestTermAt(rows, skipped + 1) : null;
-  if (prefixTerm !== null) for (const row of rows) for (let i = 0; i < skipped; i++) row.slots[i] = String(prefixTerm);
+  const rows = layout.value.rows.map((row) => readNodeCells(row, columns));
+  const misnamed = rows.find(({ name }) => name.length > MAX_NAME_CHARACTERS || name.split(' ').length > 3 || /^(total|sum)$/i.test(name));
+  if (misnamed !== undefined)
+    return errorResult(`Found “${misnamed.name.slice(0, 40)}” in the first column; expected a node name, such as n1 or S1.`);
   const nodes = numberNodes(rows.map((row) => row.name));
+  const renumbered = withNodeNumbers(rows, nodes);
+  const { logs, protocol, fitsBothProtocols, notes } = readLogs(renumbered, columns, split.format, defaultProtocol);
+  const slots = Math.max(1, ...logs.map((log) => log.length));
+  if (slots > MAX_TABLE_SLOTS) return errorResult(`The table has ${slots} slots; expected at most ${MAX_TABLE_SLOTS}.`);
   const cells = Array.from({ length: Math.max(...nodes) }, (_, i) => {
-    const { promised = '', votedFor = '', slots: entries = [] } = rows[nodes.indexOf(i + 1)] ?? {};
-    const candidate = rows.findIndex(({ name }) => name !== '' && plainName(name) === plainName(votedFor));
-    const state = [promised, candidate < 0 ? votedFor : `n${nodes[candidate]}`].slice(0, stateColumnsOf({ protocol }).length);
-    return [...state, ...Array.from({ length: slots }, (_, slot) => (isBlankCell(entries[slot] ?? '') ? '' : entries[slot]!))];
+    const row = nodes.indexOf(i + 1);
+    const { promised = '', votedFor = '' } = renumbered[row] ?? {};
+    const entries = Array.from({ length: slots }, (_, slot) => logs[row]?.[slot] ?? '').map((cell) => (isBlankCell(cell) ? '' : cell));
+    return [...[promised, votedFor].slice(0, stateColumnsOf({ protocol }).length), ...entries];
   });
   const renamed = rows.flatMap(({ name }, i) => (name === '' || name === `n${nodes[i]}` ? [] : [`${name} is n${nodes[i]}`]));
   const ignored = columns.flatMap((column) => (column.kind === 'ignored' ? [column.heading] : []));
-  const notes = [
-    renamed.length > 0 && `Node names: ${renamed.join(', ')}.`,
-    ignored.length > 0 && `Ignored columns: ${ignored.join(', ')}. The answers use only the state on disk.`,
-    isZeroBased && 'The text counts from 0, so every position is 1 higher here.',
-    prefixTerm !== null &&
-      `The text starts at index ${skipped + 1}. Every log is assumed to have entries of term ${prefixTerm} before that index.`,
+  const sentences = [
+    renamed.length > 0 ? `Node names: ${renamed.join(', ')}.` : '',
+    ignored.length > 0 ? `Ignored columns: ${ignored.join(', ')}. The answers use only the state on disk.` : '',
+    isZeroBased ? 'The text counts from 0, so every position is 1 higher here.' : '',
+    ...notes,
   ];
-  return ok({ grid: { protocol, cells }, fitsBothProtocols: terms === null, note: notes.filter((note) => note !== false).join(' ') });
+  return ok({ grid: { protocol, cells }, fitsBothProtocols, note: sentences.filter((sentence) => sentence !== '').join(' ') });
 }
 
-/** Some courses write a Raft entry as `TERM.INDEX`. If every entry is written in that way, returns the rows with only the terms. */
-function withoutIndexSuffixes(rows: readonly NodeCells[]): readonly NodeCells[] {
-  const hasSuffix = (text = '', i: number): boolean => isBlankCell(text) || /^\d+\.(\d+)$/.exec(text)?.[1] === String(i + 1);
-  if (!rows.every((row) => row.slots.every(hasSuffix))) return rows;
-  return rows.map((row) => ({ ...row, slots: row.slots.map((text) => text?.replace(/\.\d+$/, '')) }));
+export const describeAssumedProtocol = (grid: TableGrid): string =>
+  `The table fits both protocols and is read as ${protocolUiTextsOf(grid).title}.`;
+
+interface ReadLogs {
+  /** One entry in each cell. */
+  readonly logs: Logs;
+  readonly protocol: ProtocolName;
+  readonly fitsBothProtocols: boolean;
+  readonly notes: readonly string[];
 }
 
-function lowestTermAt(rows: readonly NodeCells[], slot: number): number | null {
-  const terms = rows.flatMap((row) => parseEntryCell(row.slots[slot - 1] ?? '', true)?.ballot.round ?? []);
-  return terms.length === 0 ? null : Math.min(...terms);
+function readLogs(
+  rows: readonly NodeCells[],
+  columns: readonly Column[],
+  format: SplitText['format'],
+  defaultProtocol: ProtocolName,
+): ReadLogs {
+  const given = rows.map((row) => row.log);
+  const expanded = expandTermNotations(format === 'words' ? joinSplitEntries(given) : given);
+  const terms = detectTerms(columns, expanded.logs);
+  const protocol = protocolNames().find((name) => hasTerms({ protocol: name }) === terms) ?? defaultProtocol;
+  const detected = { protocol, fitsBothProtocols: terms === null };
+  if (!hasTerms({ protocol })) return { ...detected, logs: expanded.logs, notes: [] };
+  const unpaired = expandIndexPairs(expanded.logs);
+  const completed = fillOmittedPrefix(unpaired.logs, slotNumbersOf(columns));
+  return { ...detected, logs: completed.logs, notes: [expanded.note, unpaired.note, completed.note] };
 }
+
+const slotNumbersOf = (columns: readonly Column[]): number[] => columns.flatMap((column) => (column.kind === 'slot' ? [column.slot] : []));
 
 function findLayoutProblem({ columns, rows }: TableLayout): string | null {
   if (rows.length > MAX_TABLE_NODES) return `The table has ${rows.length} rows; expected at most ${MAX_TABLE_NODES} nodes.`;
@@ -100,7 +114,7 @@ function findLayoutProblem({ columns, rows }: TableLayout): string | null {
   if (count('ballot') !== count('value')) return 'The table has unpaired Ballot and Value columns; expected one of each for every slot.';
   if ([count('slot'), count('ballot'), count('log')].filter((n) => n > 0).length > 1)
     return 'The table mixes ways to write entries; expected numbered slots, Ballot and Value columns, or a Log column.';
-  const slots = columns.flatMap((column) => (column.kind === 'slot' ? [column.slot] : []));
+  const slots = slotNumbersOf(columns);
   const outside = slots.find((slot) => slot > MAX_TABLE_SLOTS);
   if (outside !== undefined) return `The table has a column for slot ${outside}; expected slots from 1 to ${MAX_TABLE_SLOTS}.`;
   const repeated = slots.find((slot, i) => slots.indexOf(slot) !== i);
@@ -108,30 +122,48 @@ function findLayoutProblem({ columns, rows }: TableLayout): string | null {
 }
 
 function readNodeCells(row: readonly string[], columns: readonly Column[]): NodeCells {
-  const node: NodeCells = { name: '', promised: '', votedFor: '', slots: [] };
-  const halves: Record<'ballot' | 'value', string[]> = { ballot: [], value: [] };
-  for (const [i, column] of columns.entries()) {
-    const text = row[i] ?? '';
-    if (column.kind === 'name') node.name = text.replace(/:$/, '');
-    else if (column.kind === 'promised' || column.kind === 'term') node.promised = text;
-    else if (column.kind === 'votedFor') node.votedFor = text;
-    else if (column.kind === 'slot') node.slots[column.slot - 1] = text;
-    else if (column.kind === 'log') for (const [entry] of text.matchAll(/\([^()]{0,100}\)|[^\s,[\]]+/g)) node.slots.push(entry);
-    else if (column.kind === 'ballot' || column.kind === 'value') halves[column.kind].push(isBlankCell(text) ? '' : text);
-  }
-  for (const [i, ballot] of halves.ballot.entries())
-    node.slots.push(`${ballot.replace(',', '.').replace(/^0$/, '')} ${halves.value[i]}`.trim());
-  return node;
+  const cellsOf = (...kinds: readonly Column['kind'][]): string[] =>
+    columns.flatMap(({ kind }, i) => (kinds.includes(kind) ? [row[i] ?? ''] : []));
+  const [numbers, numberedCells] = [slotNumbersOf(columns), cellsOf('slot')];
+  const numbered = Array.from({ length: Math.max(0, ...numbers) }, (_, i) => numberedCells[numbers.indexOf(i + 1)] ?? '');
+  const listed = cellsOf('log').flatMap((text) => text.match(/\([^()]{0,100}\)|[^\s,[\]]+/g) ?? []);
+  const values = cellsOf('value');
+  const paired = cellsOf('ballot').map((ballot, i) => {
+    const value = isBlankCell(values[i]!) ? '' : values[i]!;
+    const hasBallot = !isBlankCell(ballot) && (ballot !== '0' || value !== '');
+    return `${hasBallot ? ballot.replace(/, ?/, '.') : ''} ${value}`.trim();
+  });
+  return {
+    name: (cellsOf('name')[0] ?? '').replace(/:$/, ''),
+    promised: cellsOf('promised', 'term')[0] ?? '',
+    votedFor: cellsOf('votedFor')[0] ?? '',
+    log: [...numbered, ...listed, ...paired],
+  };
+}
+
+/** Replaces the text's node names in votes, and in ballots such as `3.A`. */
+function withNodeNumbers(rows: readonly NodeCells[], nodes: readonly NodeId[]): NodeCells[] {
+  const renumber = (text: string): string => {
+    const row = rows.findIndex(({ name }) => name !== '' && plainName(name) === plainName(text));
+    return row < 0 ? text : `n${nodes[row]}`;
+  };
+  const renumberOwner = (text: string): string => text.replace(/(?<=^[(⟨<]?\d{1,9}\.)\p{L}[\p{L}\d]*/u, renumber);
+  return rows.map((row) => ({
+    ...row,
+    promised: renumberOwner(row.promised),
+    votedFor: renumber(row.votedFor),
+    log: row.log.map(renumberOwner),
+  }));
 }
 
 /** Returns whether the table has terms and not ballots, or null if it could have either. */
-function detectTerms(columns: readonly Column[], rows: readonly NodeCells[]): boolean | null {
+function detectTerms(columns: readonly Column[], logs: Logs): boolean | null {
   if (columns.some(({ kind }) => kind === 'term' || kind === 'votedFor')) return true;
   if (columns.some(({ kind }) => kind === 'promised' || kind === 'ballot')) return false;
-  const entries = rows.flatMap((row) => row.slots.map((text) => text ?? ''));
+  const entries = logs.flat();
   const [asTerms, asBallots] = [true, false].map((terms) => entries.filter((text) => parseEntryCell(text, terms) !== null).length);
   if (asTerms !== asBallots) return asTerms! > asBallots!;
-  const hasGap = rows.some(({ slots }) => /0.*1/.test(Array.from(slots, (text) => (isBlankCell(text ?? '') ? 0 : 1)).join('')));
+  const hasGap = logs.some((log) => log.some((text, i) => i > 0 && !isBlankCell(text) && isBlankCell(log[i - 1]!)));
   return hasGap ? false : null;
 }
 

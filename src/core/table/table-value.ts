@@ -11,7 +11,7 @@ const NO_OP_SPELLINGS = [NO_OP_KEYWORD, 'noop', formatEntry(NOOP)];
 
 /** Parses a value: a command, a single word, or a no-op (null). Returns undefined if the text is none of these. */
 function parseOperation(text: string): Operation | null | undefined {
-  if (NO_OP_SPELLINGS.includes(text)) return null;
+  if (NO_OP_SPELLINGS.includes(text.toLowerCase())) return null;
   const words = new TokenReader(text);
   const command = /[=?× ]/.test(text) ? tryParse('', () => readOperation(words)) : null;
   if (command?.ok === true && words.done) return command.value;

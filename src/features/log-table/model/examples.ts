@@ -30,13 +30,13 @@ export const TABLE_EXAMPLES: readonly TableExample[] = [
   {
     title: 'Raft: seven different logs',
     description: 'The logs in Figure 7 of the Raft paper. Who can be elected?',
-    text: `n1 1 1 1 4 4 5 5 6 6 6
-      n2 1 1 1 4 4 5 5 6 6
-      n3 1 1 1 4
-      n4 1 1 1 4 4 5 5 6 6 6 6
-      n5 1 1 1 4 4 5 5 6 6 6 7 7
-      n6 1 1 1 4 4 4 4
-      n7 1 1 1 2 2 2 3 3 3 3 3`,
+    text: `leader 1 1 1 4 4 5 5 6 6 6
+      (a) 1 1 1 4 4 5 5 6 6
+      (b) 1 1 1 4
+      (c) 1 1 1 4 4 5 5 6 6 6 6
+      (d) 1 1 1 4 4 5 5 6 6 6 7 7
+      (e) 1 1 1 4 4 4 4
+      (f) 1 1 1 2 2 2 3 3 3 3 3`,
   },
   {
     title: 'Raft: an old entry on a majority',

@@ -1,7 +1,7 @@
 // State of the table editor. The table outlives the dialog and the run, so that the user can play one answer and return for the next.
 import { create } from 'zustand';
 import { tableToGrid, type TableGrid } from '../../../core/table/table-grid.ts';
-import { readTableText } from '../../../core/table/table-text.ts';
+import { describeAssumedProtocol, readTableText } from '../../../core/table/table-text.ts';
 import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
@@ -65,8 +65,10 @@ export function adoptRunProtocol(): void {
 /** Replaces the table with the one in the text. Returns an error message, or '' on success. */
 export function importTableText(text: string): string {
   const read = readTableText(text, useTableEditor.getState().grid.protocol);
-  if (read.ok) replaceGrid(read.value.grid, read.value.note);
-  return read.ok ? '' : read.error;
+  if (!read.ok) return read.error;
+  const { grid, note, fitsBothProtocols } = read.value;
+  replaceGrid(grid, `${fitsBothProtocols ? describeAssumedProtocol(grid) : ''} ${note}`.trim());
+  return '';
 }
 
 /** Replaces the table with the logs at the playhead. */

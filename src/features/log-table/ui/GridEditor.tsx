@@ -1,5 +1,6 @@
-// The editable cells of a table. Arrow keys and Enter move between cells, as in a spreadsheet.
-import type { ClipboardEvent, KeyboardEvent } from 'react';
+// The editable cells of a table. Arrow keys and Enter move between cells, as in a spreadsheet. A Raft log can also be typed as one line.
+import { useRef, type ClipboardEvent, type KeyboardEvent } from 'react';
+import { flushSync } from 'react-dom';
 import {
   cellName,
   columnHeading,
@@ -30,6 +31,30 @@ export function GridEditor({ grid, errors, hintId }: GridEditorProps) {
     const entry = column < firstSlotColumn ? null : parseEntryCell(text, terms);
     return entry === null ? undefined : toBallotViewModel(entry.ballot)?.node;
   };
+  const body = useRef<HTMLTableSectionElement>(null);
+  const inputAt = (row: number, column: number): HTMLInputElement | undefined =>
+    body.current?.children[row]?.querySelectorAll('input')[column];
+  const type = (text: string, row: number, column: number): void => {
+    // A digit after a term and a space starts the next entry.
+    const [, term, nextTerm] = (terms && column >= firstSlotColumn ? /^(\d+)[ ,]+(\d)$/.exec(text) : null) ?? [];
+    const isAppended = text.slice(0, -1) === grid.cells[row]![column];
+    if (term === undefined || !isAppended) return typeInCell(row, column, text);
+    flushSync(() => {
+      typeInCell(row, column, term);
+      typeInCell(row, column + 1, nextTerm!);
+    });
+    const next = inputAt(row, column + 1);
+    next?.focus();
+    next?.setSelectionRange(1, 1);
+  };
+  const moveFocus = (event: KeyboardEvent<HTMLInputElement>, row: number, column: number): void => {
+    const cell = cellAfterKey(event, grid, row, column);
+    const target = cell && inputAt(...cell);
+    if (target === undefined) return;
+    event.preventDefault();
+    target.focus();
+    target.select();
+  };
   const paste = (event: ClipboardEvent, row: number, column: number): void => {
     const text = event.clipboardData.getData('text/plain').replace(/[\r\n]+$/, '');
     const isRowOfTerms = terms && /^\s*\d+([ ,]+\d+)+\s*$/.test(text);
@@ -57,7 +82,7 @@ export function GridEditor({ grid, errors, hintId }: GridEditorProps) {
             ))}
           </tr>
         </thead>
-        <tbody>
+        <tbody ref={body}>
           {grid.cells.map((cells, row) => (
             <tr key={row}>
               <th scope="row">n{row + 1}</th>
@@ -75,7 +100,7 @@ export function GridEditor({ grid, errors, hintId }: GridEditorProps) {
                     size={1}
                     maxLength={MAX_CELL_CHARACTERS}
                     value={text}
-                    onChange={(event) => typeInCell(row, column, event.target.value)}
+                    onChange={(event) => type(event.target.value, row, column)}
                     onKeyDown={(event) => moveFocus(event, row, column)}
                     onPaste={(event) => paste(event, row, column)}
                   />
@@ -89,20 +114,23 @@ export function GridEditor({ grid, errors, hintId }: GridEditorProps) {
   );
 }
 
-function moveFocus(event: KeyboardEvent<HTMLInputElement>, row: number, column: number): void {
-  if (event.shiftKey || event.altKey || event.ctrlKey || event.metaKey || event.nativeEvent.isComposing) return;
+/** Returns the row and column to which a key moves the focus. The cell may lie outside the grid. */
+function cellAfterKey(
+  event: KeyboardEvent<HTMLInputElement>,
+  grid: TableGrid,
+  row: number,
+  column: number,
+): readonly [number, number] | undefined {
+  if (event.shiftKey || event.altKey || event.ctrlKey || event.metaKey || event.nativeEvent.isComposing) return undefined;
   const { selectionStart, selectionEnd, value } = event.currentTarget;
+  // A Raft log has no gaps, so Enter moves no further right than the first empty cell of the next log.
+  const firstEmpty = hasTerms(grid) ? (grid.cells[row + 1]?.indexOf('', stateColumnsOf(grid).length) ?? -1) : -1;
   const moves: Partial<Record<string, readonly [number, number]>> = {
     ArrowUp: [row - 1, column],
     ArrowDown: [row + 1, column],
-    Enter: [row + 1, column],
+    Enter: [row + 1, firstEmpty < 0 ? column : Math.min(column, firstEmpty)],
     ...(selectionStart === 0 ? { ArrowLeft: [row, column - 1] } : {}),
     ...(selectionEnd === value.length ? { ArrowRight: [row, column + 1] } : {}),
   };
-  const [toRow, toColumn] = moves[event.key] ?? [-1, -1];
-  const target = event.currentTarget.closest('tbody')!.children[toRow]?.querySelectorAll('input')[toColumn];
-  if (target === undefined) return;
-  event.preventDefault();
-  target.focus();
-  target.select();
+  return moves[event.key];
 }

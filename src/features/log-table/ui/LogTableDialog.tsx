@@ -32,7 +32,8 @@ export function LogTableDialog() {
   const table = parsed.ok && !isGridEmpty(grid) ? parsed.table : null;
   const errors = parsed.ok ? [] : parsed.errors;
   const solved = useTableAnswers(maySolve ? table : null);
-  const isImpossible = solved?.table === table && solved?.answers[0]?.findings[0]?.verdict === 'no';
+  const possibility = solved?.table === table ? solved?.answers[0] : undefined;
+  const isImpossible = possibility?.findings[0]?.verdict === 'no';
   useEffect(adoptRunProtocol, []);
   useEffect(listenForPastedTables, []);
   const askForAnswers = async (): Promise<void> => {
@@ -91,9 +92,7 @@ export function LogTableDialog() {
           ) : (
             <TableAnswers table={solved.table} answers={solved.answers} isStale={solved.table !== table} />
           )}
-          <Status className="unseen">
-            {solved?.table === table && solved?.answers[0] ? `${solved.answers[0].title} ${solved.answers[0].summary}` : ''}
-          </Status>
+          <Status className="unseen">{possibility === undefined ? '' : `${possibility.title} ${possibility.summary}`}</Status>
         </section>
       </div>
     </Dialog>
@@ -104,8 +103,8 @@ function CellHint({ id, grid }: { readonly id: string; readonly grid: TableGrid 
   const quorums = quorumOptionsOf(grid);
   return hasTerms(grid) ? (
     <p id={id} className="kit-sentence">
-      Write each entry as its term, such as <code>3</code>, or as a term and a value, such as <code>3 x=1</code>. An empty Term or Voted for
-      cell means unknown. Write <code>none</code> if a server has not voted.
+      Type each log as its terms, such as <code>1 1 4</code>, and press Enter for the next log. An entry may have a value, such as{' '}
+      <code>3 x=1</code>. An empty Term or Voted for cell means unknown. Write <code>none</code> if a server has not voted.
     </p>
   ) : (
     <p id={id} className="kit-sentence">

@@ -15,7 +15,7 @@ export function PasteForm({ onDone }: { readonly onDone: () => void }) {
   return (
     <div className="log-table-paste">
       <TextArea
-        label="Spreadsheet cells, a Markdown table, or one row of terms for each server"
+        label="Spreadsheet cells, a Markdown table, or one line for each node"
         rows={6}
         wrap="off"
         spellCheck={false}

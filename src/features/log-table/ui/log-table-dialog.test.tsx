@@ -46,6 +46,23 @@ it('pastes one row from the focused cell on, and moves between cells with the ke
   expect(document.activeElement).toBe(cell('n2, slot 5'));
 });
 
+it('spreads a typed Raft log over new columns, and starts the next log after Enter', () => {
+  render(<LogTableDialog />);
+  fireEvent.click(screen.getByText('Raft'));
+  cell('n1, index 1').focus();
+  for (const key of '1 1 4 4 12 12 x=1\n1 4') {
+    const input = document.activeElement as HTMLInputElement;
+    if (key === '\n') fireEvent.keyDown(input, { key: 'Enter' });
+    else fireEvent.change(input, { target: { value: input.value + key } });
+  }
+  expect(
+    useTableEditor
+      .getState()
+      .grid.cells.slice(0, 2)
+      .map((row) => row.join()),
+  ).toEqual([',,1,1,4,4,12,12 x=1', ',,1,4,,,,']);
+});
+
 it('solves nothing during an assignment until the solver is allowed', async () => {
   vi.mocked(isAssignmentOpen).mockReturnValue(true);
   vi.mocked(requestSolver).mockResolvedValueOnce(false).mockResolvedValueOnce(true);

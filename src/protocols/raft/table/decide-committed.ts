@@ -1,6 +1,5 @@
 // Decides whether an entry is committed (rules RC1, RC2). A table shows which servers have an entry, but not when they stored it, so an
 // entry that can no longer be lost is not always known to be committed.
-import { maxOf } from '../../../base/arrays.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import { memoizeByObject } from '../../../base/memoize.ts';
 import type { NodeId } from '../../../base/units.ts';
@@ -8,10 +7,10 @@ import { dependsOnHistory, formatNodesWithVerb, no, undecided, yes } from '../..
 import type { TableDecision } from '../../../core/table/table-solver.ts';
 import { explainLoss } from './decide-future.ts';
 import { analyzeLoss } from './future-leaders.ts';
-import type { History } from './history.ts';
+import { finalTermOf, type History } from './history.ts';
 import { formatEntry } from './phrases.ts';
 import { isCommittedInEveryRun } from './refute-runs.ts';
-import { holdersOf, lastTerm, prefixBeforeTerm, prefixOf, startsWith, type TableServer, type TermLog } from './table-logs.ts';
+import { highestTermOf, holdersOf, lastTerm, prefixBeforeTerm, prefixOf, startsWith, type TableServer, type TermLog } from './table-logs.ts';
 
 /** Rules RC1 and RC2 in words. */
 const COMMIT_RULE = 'A leader commits only entries of its own term by counting copies, and earlier entries are committed along with them.';
@@ -44,6 +43,10 @@ function findCommitProof(servers: readonly TableServer[], entry: TermLog, latest
 const describeHolders = (holders: readonly NodeId[], entry: TermLog): string =>
   `${formatNodesWithVerb(holders, 'has', 'have')} ${formatEntry(entry)}`;
 
+/** Returns the highest term that the table shows or needs. Without a run that reaches the table, no bound is known. */
+const latestTermOfRun = (servers: readonly TableServer[], history: History | null): number =>
+  history === null ? Infinity : Math.max(highestTermOf(servers), finalTermOf(history));
+
 /** `findHistory` returns a run that reaches the table. It is called only if the table omits a current term or needs a search. */
 export function decideCommitted(servers: readonly TableServer[], entry: TermLog, findHistory: () => History | null): TableDecision {
   const logs = servers.map((s) => s.log);
@@ -56,9 +59,7 @@ export function decideCommitted(servers: readonly TableServer[], entry: TermLog,
     return no(`${stored}, but a majority of copies is not enough. ${COMMIT_RULE} ${explainLoss(logs, entry, loss)}`, loss.voters);
 
   const omitsTerms = servers.some((s) => s.term === null);
-  const shownTerms = servers.map((s) => s.term ?? lastTerm(s.log));
-  const neededTerms = omitsTerms ? (findHistory()?.states.map((state) => state.term) ?? [Infinity]) : [];
-  const latestTerm = maxOf([...shownTerms, ...neededTerms]);
+  const latestTerm = omitsTerms ? latestTermOfRun(servers, findHistory()) : highestTermOf(servers);
   const proof = findCommitProof(servers, entry, latestTerm);
   if (proof !== null) return yes(explainProof(servers, entry, proof), proof.holders);
   // Section 5.4.2 of the paper names this case as committed, although no leader uses it.

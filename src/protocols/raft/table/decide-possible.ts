@@ -1,12 +1,11 @@
 // Decides whether a run of Raft reaches a table, and explains the verdict.
-import { maxOf } from '../../../base/arrays.ts';
 import { formatNodeList, formatWordList } from '../../../base/format.ts';
 import { majorityOf } from '../../../base/majority.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { dependsOnVariant, no, undecided, yes } from '../../../core/table/table-decision.ts';
 import type { TableDecision } from '../../../core/table/table-solver.ts';
 import { findHistory } from './history-search.ts';
-import { type History, type RaftVariant, replicateEarly } from './history.ts';
+import { finalTermOf, type History, type RaftVariant, replicateEarly } from './history.ts';
 import { describeLogEnd, VOTING_RULE } from './phrases.ts';
 import { type FailedElection, findFailedElection } from './refute-runs.ts';
 import { entryTermsOf, idsOf, lastTerm, mayHaveReached, type TableServer } from './table-logs.ts';
@@ -49,7 +48,7 @@ function findHistoryWithVotes(servers: readonly TableServer[], variant: RaftVari
   const history = findNaturalHistory(servers, variant);
   if (history === null) return null;
   if (servers.every((s, i) => s.votedFor === undefined || s.votedFor === history.states[i]!.votedFor)) return history;
-  const term = maxOf(history.states.map((state) => state.term)) + 1;
+  const term = finalTermOf(history) + 1;
   const inNextTerm = servers.map((s) => (s.term === null && s.votedFor !== undefined ? { ...s, term } : s));
   return findNaturalHistory(inNextTerm, variant);
 }

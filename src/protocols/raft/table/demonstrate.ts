@@ -1,5 +1,4 @@
 // Writes the scenarios that show a "yes" verdict. Each scenario ends with `expect` lines that check the claim on the engine.
-import { maxOf } from '../../../base/arrays.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { tableToScenario } from '../../../core/table/table-scenario.ts';
@@ -7,10 +6,10 @@ import type { TableClaim } from '../../../core/table/table-solver.ts';
 import { entryCommandText, entryOperation } from '../../../core/table/table-value.ts';
 import { raftTermToBallot } from '../../common/ballot.ts';
 import { electableServers, electableServersWith, findLossPlan } from './future-leaders.ts';
-import type { History } from './history.ts';
+import { finalTermOf, type History } from './history.ts';
 import { commandLines, disconnectAll, electionLines, leadershipLines, SCRIPTED_CLUSTER_OPTIONS } from './leadership-script.ts';
 import { formatEntry } from './phrases.ts';
-import { compareLogs, EMPTY_LOG, lastTerm, prefixBeforeTerm, prefixOf, type TableServer, termAt, type TermLog } from './table-logs.ts';
+import { compareLogs, EMPTY_LOG, highestTermOf, lastTerm, prefixBeforeTerm, prefixOf, type TableServer, termAt, type TermLog } from './table-logs.ts';
 
 /** The user can have 64 unanswered commands, and a leader can have 64 uncommitted entries. */
 const MAX_SCRIPTED_ENTRIES = 64;
@@ -72,7 +71,7 @@ function showFuture(
 ): string[] {
   const logs = servers.map((s) => s.log);
   const start = tableToScenario(table, SCRIPTED_CLUSTER_OPTIONS);
-  const term = maxOf(history?.states.map((state) => state.term) ?? servers.map((s) => s.term ?? lastTerm(s.log))) + 1;
+  const term = (history === null ? highestTermOf(servers) : finalTermOf(history)) + 1;
   if (claim.kind === 'elected')
     return [`n${claim.node} is elected`, start, '', ...electionLines(claim.node, term), `expect leader n${claim.node}`];
 

@@ -1,5 +1,6 @@
 // Executes a sequence of leaders under the rules of Raft, and accepts it only if it produces the table. Every "possible" verdict
 // rests on this check, so the search that proposes the sequence cannot cause a wrong "yes".
+import { maxOf } from '../../../base/arrays.ts';
 import type { NodeId } from '../../../base/units.ts';
 import {
   commonPrefix,
@@ -50,6 +51,8 @@ export interface History {
   /** Each server's term and vote at the end of the run, in node order. */
   readonly states: readonly TermAndVote[];
 }
+
+export const finalTermOf = ({ states }: History): number => maxOf(states.map((state) => state.term));
 
 /** Returns null if the leaderships break a rule or end in another state. Votes without a current term are ignored. */
 export function executeHistory(servers: readonly TableServer[], plan: readonly Leadership[], variant: RaftVariant): History | null {

@@ -8,7 +8,7 @@ import { decideCommitted } from './decide-committed.ts';
 import { decideElected, decideKept, decideLost } from './decide-future.ts';
 import { decidePossible, type Possibility } from './decide-possible.ts';
 import { writeDemonstration } from './demonstrate.ts';
-import { prefixOf, readServers } from './table-logs.ts';
+import { highestTermOf, prefixOf, readServers } from './table-logs.ts';
 
 export const RAFT_TABLE_SOLVER: TableSolver = { decide, demonstrate, complete };
 
@@ -31,13 +31,19 @@ function decide(table: LogTable, claim: TableClaim): TableDecision {
 }
 
 function complete(table: LogTable): LogTable | null {
-  const { history } = possibilityOf(table);
-  if (history === null) return null;
+  const { decision, history } = possibilityOf(table);
+  if (history === null) return decision.verdict === 'no' ? null : withHighestTerm(table);
   const rows = table.rows.map((row, i) => {
     const { term, votedFor } = history.states[i]!;
     return { ...row, promised: raftTermToBallot(term), votedFor };
   });
   return { ...table, rows };
+}
+
+/** Completes a table for which the solver found no history. A server that has voted for itself cannot help elect a second leader of its term. */
+function withHighestTerm(table: LogTable): LogTable {
+  const term = raftTermToBallot(highestTermOf(serversOf(table)));
+  return { ...table, rows: table.rows.map((row, i) => ({ votedFor: i + 1, ...row, promised: row.promised ?? term })) };
 }
 
 function demonstrate(table: LogTable, claim: TableClaim): string | null {

@@ -1,4 +1,5 @@
 // The servers of a Raft table, and comparisons of their logs. All comparisons assume that the table satisfies Log Matching.
+import { maxOf } from '../../../base/arrays.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 
@@ -73,6 +74,9 @@ export const commonPrefix = (a: TermLog, b: TermLog): TermLog => longestPrefix(a
 /** Returns the terms of all entries, in ascending order. */
 export const entryTermsOf = (servers: readonly TableServer[]): number[] =>
   [...new Set(servers.flatMap((server) => server.log.terms))].toSorted((a, b) => a - b);
+
+/** Returns the highest term that the table shows, as a current term or in a log. */
+export const highestTermOf = (servers: readonly TableServer[]): number => maxOf(servers.map((s) => s.term ?? lastTerm(s.log)));
 
 /** Whether the server can have taken part in `term`. */
 export const mayHaveReached = (server: TableServer, term: number): boolean => server.term === null || server.term >= term;
