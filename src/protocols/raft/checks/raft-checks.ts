@@ -48,11 +48,11 @@ interface ObservedServer {
 }
 
 const VIOLATION_SUMMARIES = {
-  R1: 'Two servers are leaders of the same term (Election Safety).',
-  R2: 'A leader overwrites an entry in its own log (Leader Append-Only).',
-  R3: 'Two logs have an entry with the same index and term, but differ up to that index (Log Matching).',
-  R4: 'A leader lacks an entry that was committed in an earlier term (Leader Completeness).',
-  R5: 'Two servers disagree on the entry or the state at the same index (State Machine Safety).',
+  R1: 'Two servers are leaders of the same term.',
+  R2: 'A leader overwrites an entry in its own log.',
+  R3: 'Two logs have an entry with the same index and term, but differ up to that index.',
+  R4: 'A leader lacks an entry that was committed in an earlier term.',
+  R5: 'Two servers disagree on the entry or the state at the same index.',
 } as const;
 
 const describeEntry = ({ term, entry }: RaftLogEntry): string => `${formatEntry(entry)} (term ${term})`;
