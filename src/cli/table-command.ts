@@ -65,8 +65,7 @@ function readTextTable({ name, text }: TraceOperationInput, { protocol }: CliOpt
   if (note !== '') printStderr(sanitizeForTerminal(note));
   const parsed = gridToTable(grid);
   if (!parsed.ok) throw new UserFacingError(`${name}: ${parsed.errors[0]!.message}`);
-  if (fitsBothProtocols && protocol === null)
-    printStderr(`${describeAssumedProtocol(grid)} Use --protocol to choose.`);
+  if (fitsBothProtocols && protocol === null) printStderr(`${describeAssumedProtocol(grid)} Use --protocol to choose.`);
   return parsed.table;
 }
 

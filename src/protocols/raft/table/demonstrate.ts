@@ -9,7 +9,17 @@ import { electableServers, electableServersWith, findLossPlan } from './future-l
 import { finalTermOf, type History } from './history.ts';
 import { commandLines, disconnectAll, electionLines, leadershipLines, SCRIPTED_CLUSTER_OPTIONS } from './leadership-script.ts';
 import { formatEntry } from './phrases.ts';
-import { compareLogs, EMPTY_LOG, highestTermOf, lastTerm, prefixBeforeTerm, prefixOf, type TableServer, termAt, type TermLog } from './table-logs.ts';
+import {
+  compareLogs,
+  EMPTY_LOG,
+  highestTermOf,
+  lastTerm,
+  prefixBeforeTerm,
+  prefixOf,
+  type TableServer,
+  termAt,
+  type TermLog,
+} from './table-logs.ts';
 
 /** The user can have 64 unanswered commands, and a leader can have 64 uncommitted entries. */
 const MAX_SCRIPTED_ENTRIES = 64;
