@@ -53,6 +53,7 @@ async function createAssignment(lab: LabPage): Promise<SharedAssignment> {
   await dialog.getByLabel('Points for the written answer').fill('2');
   await dialog.getByLabel('Hints').fill(HINT);
   await expect(dialog.getByText('Students can pass without understanding: press Play, restart every crashed node')).toBeVisible();
+  await expect(dialog.getByText('All variants have the same solution.')).toBeVisible();
   await expect(dialog.getByText('A running node knows that slot 8 is filled with a no-op')).toBeVisible();
   const text = await textOf(await clickAndDownload(page, dialog.getByRole('button', { name: 'Save as a file' })));
   await dialog.getByRole('button', { name: 'Copy a link' }).click();
@@ -182,6 +183,28 @@ test('a class goes from the assignment link to the filled gradebook', async ({ l
   await table.getByRole('radio', { name: /^Goals/ }).click();
   const csv = await textOf(await clickAndDownload(page, table.getByRole('button', { name: 'Save as CSV', exact: true })));
   expect(csv).toContain(',ada,verified,,,3,1.5,2,4.5,5,Name the quorum.');
+});
+
+test('the teacher’s solution gives the variants of a table different nodes', async ({ lab, page }) => {
+  await lab.openPaused();
+  const table = 'cluster 3 exact election=lazy\nholds n1 promised 1.n1, voted 1 1.n1 x=4\nholds n2 promised 1.n1';
+  await dropFiles(page, [['table.txt', `title Table\ngoal leader n3 and crashed n1\nvariants on\nfrom below\n${table}\n`]]);
+  await page.getByRole('button', { name: 'Practice without an ID' }).click();
+  await page.evaluate(async () => {
+    await window.synod.input({ kind: 'crash', node: 1 });
+    await window.synod.input({ kind: 'campaign', node: 3 });
+  });
+  await lab.until('leader n3');
+  await page.getByRole('button', { name: 'Back to the start of the assignment' }).click();
+  await lab.openDrawer('Lessons');
+  await page.getByRole('radio', { name: 'Assignments' }).click();
+  await lab.drawer('Assignments').getByRole('button', { name: 'Make an assignment' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Make an assignment' });
+  // The candidate uses round 1, so it wins only in the arrangements in which its ID is higher than that of the crashed node.
+  await expect(dialog.getByText('The variants have 3 arrangements of the nodes')).toBeVisible();
+  const file = await textOf(await clickAndDownload(page, dialog.getByRole('button', { name: 'Save as a file' })));
+  expect(file).toMatch(/variants nodes:123(,\d{3}){2}/);
+  expect(file).not.toContain('campaign');
 });
 
 test('a class ZIP is graded, and a student who sent a PDF is listed', { tag: '@smoke' }, async ({ lab, page }) => {
