@@ -30,7 +30,7 @@ export const homeworkManifest: Feature<{
     },
     makeAssignment: {
       label: 'Make an assignment…',
-      tooltip: 'Set a question and goals, starting from this moment.',
+      tooltip: 'Set a question and goals, starting from the current event.',
       menu: { name: 'Teach', order: 32 },
       run: () => openDialog('assign'),
     },

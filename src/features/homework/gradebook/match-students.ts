@@ -1,4 +1,5 @@
 // Finds each submission's row in the gradebook, and checks that the student ID in a run belongs to the student who uploaded the run.
+import { indexBy } from '../model/index-by.ts';
 import { nameLettersKey, studentIdKey } from '../model/student-id.ts';
 import type { SubmissionOwner } from '../submissions/submission-owners.ts';
 import type { Gradebook, GradebookStudent } from './read-gradebook.ts';
@@ -18,19 +19,9 @@ interface GradebookMatch {
   readonly isByVariantId: boolean;
 }
 
-/** Equal for the submissions of one student. */
+/** Returns a key that is equal for the submissions of one student. */
 export const ownerKeyOf = ({ studentKey, author, name }: SubmissionIdentity): string =>
   studentKey || `author ${nameLettersKey(author || name)}`;
-
-function indexBy<T>(items: readonly T[], keysOf: (item: T) => readonly string[]): ReadonlyMap<string, readonly T[]> {
-  const index = new Map<string, T[]>();
-  for (const item of items)
-    for (const key of new Set(keysOf(item))) {
-      if (key !== '' && !index.has(key)) index.set(key, []);
-      index.get(key)?.push(item);
-    }
-  return index;
-}
 
 const onlyItem = <T>(items: readonly T[] | undefined): T | undefined => (items?.length === 1 ? items[0] : undefined);
 const nameWords = (name: string): readonly string[] =>
@@ -39,7 +30,7 @@ const nameWords = (name: string): readonly string[] =>
     .normalize('NFKD')
     .replace(/\p{M}/gu, '')
     .match(/[\p{L}\p{N}]+/gu) ?? [];
-/** The words in any order, and the words joined, as in the file names of Canvas. */
+/** Returns two keys: the words of the name in any order, and the words joined as in the file names of Canvas. */
 const nameKeys = (name: string): readonly string[] => [[...nameWords(name)].sort().join(' '), nameWords(name).join('')];
 
 /** A name matches only if exactly one student has it. */

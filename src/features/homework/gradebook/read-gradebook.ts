@@ -14,7 +14,7 @@ import {
 
 export interface GradebookStudent {
   readonly row: CsvRow;
-  /** Empty under anonymous marking. */
+  /** The name is empty under anonymous marking. */
   readonly name: string;
   /** The number in the names of the student's downloaded files, or '' if the format lacks it. */
   readonly platformId: string;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { editAssignmentDraft, printDraft, startAssignmentDraft, useAssignmentDraft } from './assignment-actions.ts';
+import { editAssignmentDraft, printDraft, startAssignmentDraft, useAssignmentDraft } from './assignment-draft.ts';
 
 const BUILT_IN = 'Why?\n\ngoal leader n3\npoints 3\nanswer-points 2\nhint Look.\nsolvers off\nvariants built-in:five-logs';
 const bookmarks = [

@@ -7,7 +7,8 @@ import { errorMessageOf } from '../../../ui/state/actions.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import type { VariantCheck } from '../job/variant-check.ts';
 import type { BlindCheck } from '../model/blind-strategies.ts';
-import { requestAssignment, useAssignmentDraft, type AssignmentDraft } from '../state/assignment-actions.ts';
+import { requestAssignment } from '../state/assignment-actions.ts';
+import { useAssignmentDraft, type AssignmentDraft } from '../state/assignment-draft.ts';
 
 /** Null while the check is running, and the error message if the check failed. */
 type CheckResult<T> = T | string | null;
@@ -57,7 +58,7 @@ function describeBlindCheck(check: CheckResult<BlindCheck>, isWarmUp: boolean): 
   if (check === null) return 'Trying blind strategies…';
   if (typeof check === 'string') return `The blind strategies could not be tried: ${check}`;
   if (check.passedBy === null)
-    return 'Students cannot reach every goal by only playing, restarting nodes or starting elections. Use Preview to try the assignment.';
+    return 'No blind strategy (only playing, restarting nodes or starting elections) passes. Use Preview to try the assignment.';
   return `Students can pass without understanding: ${check.passedBy}.${isWarmUp ? '' : ' Make a goal stricter, or mark the assignment as a warm-up.'}`;
 }
 

@@ -2,7 +2,8 @@
 // grading. The answer and name are saved with the run as they are typed.
 import { useEffect, useRef, useState } from 'react';
 import { ClipboardList, FileCheck, RotateCcw, X, ChevronLeft, ChevronRight, Table2 } from 'lucide-react';
-import { parseAssignment, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
+import { formatWordList } from '../../../base/format.ts';
+import { parseAssignment, SOLVER_NAMES, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
 import { downloadSubmission } from '../state/assignment-actions.ts';
 import { isOnCurrentBranchPath } from '../../../ui/state/bookmark-path.ts';
@@ -15,7 +16,8 @@ import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { focusLessonIfAllowed } from '../../../ui/kit/guide-focus.ts';
 import { useRunMetadataForm } from '../../bookmarks/ui/use-run-metadata-form.ts';
-import { Hints, SolverNote, StudentIdForm } from './AssignmentParts.tsx';
+import { Hints } from './Hints.tsx';
+import { StudentIdForm } from './StudentIdForm.tsx';
 import { formatPoints } from './describe-goal.ts';
 import { GoalChecklist } from './GoalChecklist.tsx';
 import { openDialog } from '../../../ui/state/ui-state.ts';
@@ -187,4 +189,12 @@ function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {
       )}
     </form>
   );
+}
+
+function SolverNote({ assignment: { solversOff, solversUsed } }: { readonly assignment: HomeworkAssignment }) {
+  if (solversUsed !== undefined)
+    return <p className="kit-sentence">The submission notes the use of {formatWordList(solversUsed.map((id) => SOLVER_NAMES[id]))}.</p>;
+  return solversOff === true ? (
+    <p className="kit-sentence">Solvers, such as the model checker, are turned off for this assignment.</p>
+  ) : null;
 }

@@ -13,16 +13,14 @@ import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx'
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
+import { copyAssignmentLink, downloadAssignment, previewAssignment } from '../state/assignment-actions.ts';
 import {
-  copyAssignmentLink,
-  downloadAssignment,
   editAssignmentDraft as change,
-  previewAssignment,
   printDraft,
   startAssignmentDraft,
   useAssignmentDraft,
   type AssignmentDraft,
-} from '../state/assignment-actions.ts';
+} from '../state/assignment-draft.ts';
 import { BlindCheckStatus, useBlindCheck, useVariantCheck, VariantCheckStatus } from './AssignmentChecks.tsx';
 import { describeGoal } from './describe-goal.ts';
 import { GoalPicker } from './GoalPicker.tsx';

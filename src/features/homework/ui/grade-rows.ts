@@ -3,6 +3,7 @@ import type { GradingState } from '../state/grading.ts';
 import { buildRoster, displayNameOf } from '../submissions/submission-roster.ts';
 import type { GradedSubmission } from '../job/grading-types.ts';
 import { scoreClass, type Mark, type Score } from '../gradebook/scores.ts';
+import { indexBy } from '../model/index-by.ts';
 import { nameLettersKey } from '../model/student-id.ts';
 import { markKeyOf, readMark, withStoredAnswerPoints } from '../state/marks.ts';
 import type { ContentItemMap } from '../../../ui/state/content/content-items.ts';
@@ -60,8 +61,8 @@ export function buildGradeRows(
     variantId: file.graded?.variantId ?? '',
   }));
   const scores = assignment === null ? [] : scoreClass(scoreInputs, withStoredAnswerPoints(assignment, items), gradebook);
-  const byName = groupBy(named, ({ name }) => name);
-  const otherFilesByStudent = groupBy(otherFiles, ({ studentKey }) => studentKey);
+  const byName = indexBy(named, ({ name }) => [name]);
+  const otherFilesByStudent = indexBy(otherFiles, ({ studentKey }) => [studentKey]);
   const sameRun = studentsBy(named, (g) => g.acts);
   const sameStart = studentsBy(named, (g) => g.firstActs);
   const sameAnswer = studentsBy(named, (g) => normalizeAnswer(g.answer));
@@ -105,21 +106,10 @@ interface NamedSubmission {
 /** Student names, keyed by owner. */
 type Students = ReadonlyMap<NamedSubmission['owner'], string>;
 
-/** Groups items by key, omitting those whose key is ''. */
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (key !== '' && !groups.has(key)) groups.set(key, []);
-    groups.get(key)?.push(item);
-  }
-  return groups;
-}
-
 /** Groups submissions by `keyOf` and returns a function that lists the students in a given submission's group. */
 function studentsBy(all: readonly NamedSubmission[], keyOf: (graded: GradedSubmission) => string): (file: NamedSubmission) => Students {
   const lookup = new Map<NamedSubmission, Students>();
-  for (const group of groupBy(all, ({ graded }) => (graded === null ? '' : keyOf(graded))).values()) {
+  for (const group of indexBy(all, ({ graded }) => (graded === null ? [] : [keyOf(graded)])).values()) {
     const students = new Map(group.map(({ owner, name }) => [owner, name]));
     for (const file of group) lookup.set(file, students);
   }

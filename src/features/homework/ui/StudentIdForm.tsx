@@ -1,12 +1,8 @@
-// Parts of the student's assignment panel: the form for the student ID, the hints and the note about solvers.
+// Asks for the student ID, and opens that student's variant of the assignment.
 import { useState } from 'react';
-import { Lightbulb } from 'lucide-react';
-import { formatWordList } from '../../../base/format.ts';
-import { SOLVER_NAMES, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { requestLessonFocus } from '../../../ui/kit/guide-focus.ts';
-import { Status } from '../../../ui/kit/Status.tsx';
 import { normalizeStudentId } from '../model/student-id.ts';
 import { openVariant } from '../state/assignment-actions.ts';
 
@@ -67,33 +63,4 @@ export function StudentIdForm({ title, current, onCancel }: StudentIdFormProps) 
       </div>
     </form>
   );
-}
-
-export function Hints({ hints }: { readonly hints: readonly string[] }) {
-  const [count, setCount] = useState(0);
-  if (hints.length === 0) return null;
-  const isLast = count === hints.length;
-  return (
-    <div className="kit-stack-tight task-hints">
-      {hints.slice(0, count).map((hint, i) => (
-        <p key={i} dir="auto">
-          <b>Hint {i + 1}:</b> {hint}
-        </p>
-      ))}
-      <Button size="sm" icon={Lightbulb} onClick={() => setCount(isLast ? 0 : count + 1)}>
-        {isLast ? 'Hide the hints' : `Show hint ${count + 1} of ${hints.length}`}
-      </Button>
-      <Status skipInitial className="unseen">
-        {hints[count - 1] ?? ''}
-      </Status>
-    </div>
-  );
-}
-
-export function SolverNote({ assignment: { solversOff, solversUsed } }: { readonly assignment: HomeworkAssignment }) {
-  if (solversUsed !== undefined)
-    return <p className="kit-sentence">The submission notes the use of {formatWordList(solversUsed.map((id) => SOLVER_NAMES[id]))}.</p>;
-  return solversOff === true ? (
-    <p className="kit-sentence">Solvers, such as the model checker, are turned off for this assignment.</p>
-  ) : null;
 }
