@@ -105,16 +105,34 @@ test('a TikZ figure of each view compiles in a plain article', () => {
   expect(pages.map((page) => /^\S+ <&>/.exec(page)?.[0])).toEqual(BOARD_VIEWS.map((view) => `${view} <&>`));
 });
 
+/** Runs `handout worksheet`, and returns the text of each page. LaTeX must not report an overflow. */
+function readWorksheetPages(format: string, args: readonly string[], input = ''): string[] {
+  const command = ['--import', 'tsx', 'tools/synod.ts', 'handout', 'worksheet', '--format', format, ...args];
+  const { stdout } = spawnSync(process.execPath, command, { input, maxBuffer: 100_000_000 });
+  if (format === 'pdf') return readPdfPages(stdout);
+  const pdf = compileLatex(stdout.toString(), test.info().outputPath());
+  expect(readFileSync(test.info().outputPath('document.log'), 'utf8')).not.toContain('Overfull');
+  return readPdfPages(pdf);
+}
+
+for (const format of ['pdf', 'latex'])
+  test(`a worksheet as ${format} keeps a long URL and a question that is longer than a page within the margins`, () => {
+    const options = Array.from({ length: 9 }, (_, i) => `- [${i === 0 ? 'x' : ' '}] ${'long option '.repeat(90)}END\n  > Right. Yes.\n`);
+    const input = `# Long\n## First\n~~~scenario\ncluster 3\ncommand x=1\nrun until acknowledged x=1\n~~~\nhttps://example.org/${'a'.repeat(200)}/TAIL
+### Question: Short?\n- [x] Yes\n  > Right. Yes.\n- [ ] No\n## Second\n### Question: Long?\n${options.join('')}`;
+    const pages = readWorksheetPages(format, ['-'], input);
+    expect(pages[0]).toContain('TAIL');
+    expect(pages[1]).toMatch(/^Question 2/);
+    expect(pages.join(' ').match(/END/g)).toHaveLength(9);
+  });
+
 for (const format of ['pdf', 'latex'])
   for (const paper of ['a4', 'letter'])
     test(`worksheets as ${format} on ${paper} have several whole questions on a page, in order`, () => {
-      const command = ['tools/synod.ts', 'handout', 'worksheet', '--format', format, '--paper', paper];
-      const { stdout } = spawnSync(process.execPath, ['--import', 'tsx', ...command], { maxBuffer: 100_000_000 });
-      const folder = test.info().outputPath();
-      const pages = readPdfPages(format === 'pdf' ? stdout : compileLatex(stdout.toString(), folder));
+      const pages = readWorksheetPages(format, ['--paper', paper]);
       const numbers = pages.map((page) => Array.from(page.matchAll(/Question (\d+)/g), ([, number]) => Number(number)));
       expect(numbers.flat()).toEqual(LESSONS.flatMap(listWorksheetQuestions).map(({ number }) => number));
       expect(pages.map((page) => page.split('Reason:').length - 1)).toEqual(numbers.map((onPage) => onPage.length));
-      expect(numbers.flat().length / pages.length).toBeGreaterThan(3);
-      if (format === 'latex') expect(readFileSync(`${folder}/document.log`, 'utf8')).not.toContain('Overfull');
+      const isLastOfLesson = (page: number): boolean => (numbers[page + 1]?.[0] ?? 1) === 1;
+      expect(numbers.filter((onPage, page) => onPage.length < 2 && !isLastOfLesson(page))).toEqual([]);
     });

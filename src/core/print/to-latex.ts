@@ -125,9 +125,18 @@ function renderTable(table: PrintTable): string {
 
 const renderText = (text: PrintText): string => `\\leavevmode{}${toSpans(text).map(renderSpan).join('%\n{}')}`;
 
+/** Matches 20 characters of an ASCII word that has at least 5 more. */
+const LONG_WORD_PIECE = /[!-~]{20}(?=[!-~]{5})/g;
+
+/** Lets TeX break a long word, such as a URL, which would otherwise run off the page. */
+function escapeBreakable(line: string): string {
+  const ends = Array.from(line.matchAll(LONG_WORD_PIECE), (match) => match.index + match[0].length);
+  return [0, ...ends].map((start, i) => escapeLatex(line.slice(start, ends[i]))).join('\\penalty500%\n{}');
+}
+
 function renderSpan({ text, bold, italic, code }: PrintSpan): string {
   // Code keeps its indentation and alignment.
-  const lines = text.split('\n').map((line) => escapeLatex(code === true ? line.replaceAll(/^ | (?= )/g, '\u00a0') : line));
+  const lines = text.split('\n').map((line) => escapeBreakable(code === true ? line.replaceAll(/^ | (?= )/g, '\u00a0') : line));
   const style = `${bold === true ? '\\bfseries' : ''}${italic === true ? '\\itshape' : ''}${code === true ? '\\ttfamily' : ''}`;
   const content = lines.join('\\newline\n\\mbox{}');
   return style === '' ? content : `{${style}{}${content}}`;

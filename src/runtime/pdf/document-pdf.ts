@@ -75,7 +75,8 @@ function paginate(rows: readonly Row[], pageHeight: number): Page[] {
       used = Infinity;
       continue;
     }
-    const startsGroup = rows[i - 1]?.keepWithNext !== true && needed[i]! <= pageHeight;
+    // A group that is taller than a page also starts on a new page, so that its heading is not left behind.
+    const startsGroup = rows[i - 1]?.keepWithNext !== true;
     if (pages.at(-1)!.length > 0 && used + row.gap + (startsGroup ? needed[i]! : row.height) > pageHeight) pages.push([]);
     const page = pages.at(-1)!;
     const top = page.length === 0 ? 0 : used + row.gap;

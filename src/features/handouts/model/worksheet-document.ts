@@ -12,6 +12,8 @@ import {
 
 /** In points. A wider figure leaves too little room for the question beside it. */
 const MAX_SIDE_FIGURE_WIDTH = 280;
+/** In characters. LaTeX cannot continue the column beside a figure on the next page, so a longer question goes below its figure. */
+const MAX_SIDE_TEXT_LENGTH = 600;
 
 /** Yields after each lesson step, because simulation can be slow. */
 export function* buildWorksheetDocument(lessons: readonly Lesson[], options: WorksheetOptions): Generator<unknown, PrintDocument> {
@@ -38,13 +40,18 @@ function toGroup({ number, text, ask, options, figure }: IllustratedQuestion): P
     { kind: 'options', options: options.map((option) => markdownToPrintText(option.text)) },
     { kind: 'answerSpace', lines: 2, label: 'Reason:' },
   ];
+  const isShort = [ask, ...options.map((option) => option.text)].join('').length <= MAX_SIDE_TEXT_LENGTH;
   return {
     kind: 'group',
-    blocks: [{ kind: 'heading', level: 3, text: `Question ${number}` }, ...markdownToPrintBlocks(text), ...withFigure(prompt, figure)],
+    blocks: [
+      { kind: 'heading', level: 3, text: `Question ${number}` },
+      ...markdownToPrintBlocks(text),
+      ...withFigure(prompt, figure, isShort),
+    ],
   };
 }
 
-function withFigure(blocks: PrintBlock[], image: IllustratedQuestion['figure']): PrintBlock[] {
+function withFigure(blocks: PrintBlock[], image: IllustratedQuestion['figure'], isShort: boolean): PrintBlock[] {
   if (image === null) return blocks;
-  return image.width <= MAX_SIDE_FIGURE_WIDTH ? [{ kind: 'sideFigure', blocks, image }] : [{ kind: 'figure', image }, ...blocks];
+  return isShort && image.width <= MAX_SIDE_FIGURE_WIDTH ? [{ kind: 'sideFigure', blocks, image }] : [{ kind: 'figure', image }, ...blocks];
 }

@@ -65,7 +65,7 @@ describe('a teacher’s own lesson', () => {
     expect(listWorksheetQuestions(lessonOf(START + questionStep(1, '- Worksheet text: TEXT1')))[0]!.text).toEqual(['TEXT1']));
 
   it('has a warning that names the steps without a worksheet field', () => {
-    expect(markersIn(findWorksheetWarning(OWN_LESSON)!)).toBe('TITLE2');
+    expect(markersIn(findWorksheetWarning(OWN_LESSON)!)).toBe('TITLE2 TITLE5');
     expect(findWorksheetWarning(lessonOf(START + [1, 2, 3, 4, 5, 6, 7, 8].map((n) => questionStep(n)).join('')))).toContain(
       '“TITLE6” and 2 more.',
     );
@@ -80,7 +80,7 @@ describe('a teacher’s own lesson', () => {
       ['TEXT2 ASK2', true],
       ['TEXT3 ASK3', true],
       ['SITUATION4 ASK4', false],
-      ['DETAILS5 ASK5', false],
+      ['TEXT5 DETAILS5 ASK5', true],
     ]);
   });
 });

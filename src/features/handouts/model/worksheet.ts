@@ -23,7 +23,7 @@ export interface WorksheetQuestion {
   readonly ask: string;
   /** In print order. */
   readonly options: LessonQuestion['options'];
-  /** False if the question has lost its step's text and has no replacement. Its figure may also show an earlier answer. */
+  /** False if the step's text is left out and the step has no worksheet field. The figure may then show an earlier answer. */
   readonly isPrepared: boolean;
 }
 
@@ -47,7 +47,7 @@ export function listWorksheetQuestions(lesson: Lesson): WorksheetQuestion[] {
     const defaultText = index === firstIndex ? openingText : details;
     const text = worksheet?.text === undefined ? defaultText : [worksheet.text, ...details];
     const options = optionDisplayOrder(lesson, index).map((i) => question.options[i]!);
-    const isPrepared = index === firstIndex || worksheet !== undefined;
+    const isPrepared = index === firstIndex || worksheet?.text !== undefined || worksheet?.mode !== undefined;
     return [{ step, text, ask: question.ask, options, isPrepared }];
   });
   return questions.map((question, i) => ({ ...question, number: i + 1 }));
