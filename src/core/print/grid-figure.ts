@@ -36,6 +36,8 @@ const TEXT_SIZES = [10, 9, MIN_FIGURE_TEXT_SIZE];
 const SMALL_SIZE = MIN_FIGURE_TEXT_SIZE;
 const HEADER_HEIGHT = 14;
 const GAP = 3;
+/** The space after a row's name. With less, `n1` and term `5` read as `n15`. */
+const NAME_GAP = 12;
 const MAX_TEXT_WIDTH = 76;
 const MAX_CELL_LINES = 4;
 const { ink, ink3, line, highlight, surface } = PRINT_COLORS;
@@ -63,7 +65,7 @@ function layOutGrid({ labelHeadings, firstSlot, rows }: LogGrid, size: number): 
   const labelXs = [1];
   for (const [k, heading] of labelHeadings.entries()) {
     const labels = rows.flatMap((row) => (row.labels.length > 1 ? [row.labels[k] ?? ''] : []));
-    labelXs.push(labelXs[k]! + Math.max(estimateTextWidth(heading, SMALL_SIZE), widest(labels, size)) + 6);
+    labelXs.push(labelXs[k]! + Math.max(estimateTextWidth(heading, SMALL_SIZE), widest(labels, size)) + (k === 0 ? NAME_GAP : 6));
   }
   const names = rows.map((row) => row.labels[0]!);
   const notes = rows.map((row) => row.note ?? '');

@@ -58,11 +58,13 @@ export function layOutCluster(
   const client = { w: text * (isCompact ? 3.2 : 5.6), h: isCompact ? h : text * 3.1 };
   // Clients stand in the top corners, or inside the ring if nodes occupy the corners.
   const hasFreeCorners = nodes.length <= 3 || nodes.length === 5;
+  // A corner's second client goes below the first if it would touch the top node.
+  const isCornerNarrow = 2 * (client.w + margin) + margin > (width - w) / 2;
   clients.forEach((address, i) => {
-    const inset = margin + client.w / 2 + (i >> 1) * (client.w + margin);
-    const corner = { x: i % 2 === 0 ? inset : width - inset, y: margin + client.h / 2 };
-    // Inside the ring, a row has room for two clients.
     const [row, rows] = [i >> 1, Math.ceil(clients.length / 2)];
+    const inset = margin + client.w / 2 + (isCornerNarrow ? 0 : row * (client.w + margin));
+    const corner = { x: i % 2 === 0 ? inset : width - inset, y: margin + client.h / 2 + (isCornerNarrow ? row * (client.h + margin) : 0) };
+    // Inside the ring, a row has room for two clients.
     const columns = Math.min(2, clients.length - 2 * row);
     const center = {
       x: width / 2 + ((i % 2) - (columns - 1) / 2) * (client.w + margin),

@@ -21,7 +21,7 @@ type LabelSubject =
 export type DiagramLabel = LabelSubject & { readonly text: string; readonly at: Micros; readonly box: TextBox };
 
 /** Horizontal limits of the labels in an image, which cannot be panned. They are in pixels from virtual time 0. */
-export interface LabelLimits {
+interface LabelLimits {
   readonly left: number;
   readonly playhead: number;
   readonly right: number;

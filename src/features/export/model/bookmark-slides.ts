@@ -5,7 +5,7 @@ import { makeLectureFreezeFrames, type LectureFreezeFrame } from './video-timing
 
 export type SlidesAudience = 'presenter' | 'students';
 
-export interface BookmarkSlides {
+interface BookmarkSlides {
   readonly bookmark: Bookmark;
   readonly stills: readonly LectureFreezeFrame[];
 }

@@ -134,7 +134,7 @@ function FormatOptions({ settings, still, tip, onRange }: FormatOptionsProps) {
         <ContentField settings={settings} />
         {content !== 'bookmarks' && fields}
         {options.format === 'slides' ? (
-          <LectureSlideFields bookmarks={content === 'bookmarks' ? bookmarks : null} />
+          <LectureSlideFields bookmarks={content === 'bookmarks' ? bookmarks : null} theme={theme} />
         ) : content === 'bookmarks' ? (
           <LectureVideoFields speed={settings.speed} bookmarks={bookmarks} />
         ) : content === 'steps' ? (
@@ -142,7 +142,7 @@ function FormatOptions({ settings, still, tip, onRange }: FormatOptionsProps) {
         ) : (
           <RangeVideoFields settings={settings} />
         )}
-        {content === 'events' ? <ThemeAndLogFields theme={theme} /> : <ExportThemeField theme={theme} />}
+        {options.format === 'video' && (content === 'events' ? <ThemeAndLogFields theme={theme} /> : <ExportThemeField theme={theme} />)}
         <SlidePreview settings={settings} />
       </>
     );

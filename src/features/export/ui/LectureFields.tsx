@@ -2,12 +2,14 @@
 import { pluralize } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
+import type { ImageTheme } from '../../../core/view/drawing/image-themes.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { listBookmarkSlides, type SlidesAudience } from '../model/bookmark-slides.ts';
 import { makeLectureFreezeFrames, MAX_EXPORTED_STEPS } from '../model/video-timing.ts';
 import { updateExportOptions, useExportState, type ExportContent } from '../state/export-state.ts';
 import { contentOf, listContents, type ExportSettings } from './export-job.ts';
+import { ExportThemeField } from './ImageStyleFields.tsx';
 import { VideoSettingsFields } from './VideoFields.tsx';
 
 const CONTENT_LABELS: Readonly<Record<ExportContent, string>> = {
@@ -36,7 +38,7 @@ const AUDIENCE_HINTS: Readonly<Record<SlidesAudience, string>> = {
 };
 
 /** `bookmarks` is null if the slides follow the steps. */
-export function LectureSlideFields({ bookmarks }: { readonly bookmarks: readonly Bookmark[] | null }) {
+export function LectureSlideFields({ bookmarks, theme }: { readonly bookmarks: readonly Bookmark[] | null; readonly theme: ImageTheme }) {
   const { slidesAs: as, slidesAudience: audience } = useExportState((s) => s.options);
   const included = listBookmarkSlides(bookmarks ?? [], audience);
   const count =
@@ -57,17 +59,20 @@ export function LectureSlideFields({ bookmarks }: { readonly bookmarks: readonly
           onChange={(slidesAudience) => updateExportOptions({ slidesAudience })}
         />
       )}
-      <Segmented
-        label="File"
-        value={as}
-        options={[
-          { value: 'pdf', label: 'PDF' },
-          { value: 'png', label: 'PNG' },
-          { value: 'svg', label: 'SVG' },
-        ]}
-        sentence={`${count}${as === 'pdf' ? '.' : ', numbered, in a ZIP.'}`}
-        onChange={(slidesAs) => updateExportOptions({ slidesAs })}
-      />
+      <div className="export-pair">
+        <Segmented
+          label="File"
+          value={as}
+          options={[
+            { value: 'pdf', label: 'PDF' },
+            { value: 'png', label: 'PNG' },
+            { value: 'svg', label: 'SVG' },
+          ]}
+          sentence={`${count}${as === 'pdf' ? '.' : ', numbered, in a ZIP.'}`}
+          onChange={(slidesAs) => updateExportOptions({ slidesAs })}
+        />
+        <ExportThemeField theme={theme} />
+      </div>
     </>
   );
 }
