@@ -64,7 +64,7 @@ test('exports the current space-time diagram as a figure in every format', async
   expect([pdf.name, pdf.bytes.subarray(0, 5).toString('latin1')]).toEqual(['a-run-to-export-space-time.pdf', '%PDF-']);
   await pickOption(dialog, 'File', 'SVG');
   const text = (await downloadExport(dialog)).bytes.toString('utf8');
-  for (const expected of ['>n3<', '>clients<', 'known to be chosen']) expect(text).toContain(expected);
+  for (const expected of ['>n3<', '>clients<', 'entry applied']) expect(text).toContain(expected);
   await pickOption(dialog, 'File', 'TikZ');
   await dialog.getByRole('switch', { name: 'Question version' }).click();
   const tikz = await downloadExport(dialog);
