@@ -14,9 +14,11 @@ interface WorkedSolutionProps {
 }
 
 export function WorkedSolution({ question, rejected = [], onPlay }: WorkedSolutionProps) {
-  const mistakes = question.options.flatMap(({ refutation, misconception }, index) => {
+  const mistakes = question.options.flatMap(({ text, refutation, misconception }, index) => {
     if (rejected.length > 0 ? !rejected.includes(index) : misconception === null) return [];
-    return [{ index, text: misconception === null ? refutation : describeMisconception(misconception) }];
+    return [
+      { option: `${optionLabel(index)} ${text}`, explanation: misconception === null ? refutation : describeMisconception(misconception) },
+    ];
   });
   return (
     <section className="kit-stack question-solution" aria-label="Solution">
@@ -41,9 +43,12 @@ export function WorkedSolution({ question, rejected = [], onPlay }: WorkedSoluti
           </li>
         ))}
       </ul>
-      {mistakes.map(({ index, text }) => (
-        <p key={index}>
-          <b>{`Why not ${optionLabel(index)}?`}</b> <TranslatableText text={text} />
+      {mistakes.map(({ option, explanation }) => (
+        <p key={option}>
+          <b>
+            <TranslatableText text={`Why not ${option}?`} />
+          </b>{' '}
+          <TranslatableText text={explanation} />
         </p>
       ))}
       <p>

@@ -60,7 +60,8 @@ function draftPossibleVote(
   if (full === null) return null;
   const table: LogTable = { ...full, rows: full.rows.slice(0, -1) };
   const columns = integersBetween(1, size.slots).map((slot) => votesIn(table.rows, slot));
-  if (columns.some((votes) => votes.length === 0)) return null;
+  const rounds = new Set(columns.flat().map((vote) => vote.ballot.round));
+  if (rounds.size < 2 || columns.some((votes) => votes.length === 0)) return null;
   if (difficulty !== 'easy' && columns.every((votes) => majorityVote(votes, size.nodes) === undefined)) return null;
   const candidates = listCandidates(random, table, size);
   const violation = difficulty === 'easy' ? 'second value' : 'overwrites chosen';
