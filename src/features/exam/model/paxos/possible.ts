@@ -6,7 +6,8 @@ import { randomBetween, type RandomStream } from '../../../../base/prng.ts';
 import { shuffled } from '../../../../base/shuffle.ts';
 import type { NodeId, Slot } from '../../../../base/units.ts';
 import type { LogTable, TableEntry, TableRow } from '../../../../core/table/log-table.ts';
-import { defineTemplate, itemsIn, type DraftItem, type DraftRequest, type QuestionDraft } from '../question-template.ts';
+import { DECOY_COUNT, draftExceptionOptions, pickDecoys } from '../exception-draft.ts';
+import { defineTemplate, type DraftItem, type DraftRequest, type QuestionDraft } from '../question-template.ts';
 import type { QuestionDifficulty } from '../question.ts';
 import { integersBetween, mostCommon, subsetsOfSize } from '../sampling.ts';
 import { MIXED_BALLOTS, MOST_COMMON_VALUE } from './misconceptions.ts';
@@ -70,29 +71,23 @@ function draftPossibleVote(
   if (impossible === undefined) return null;
   // Of two options that differ only in the ballot, students would rightly guess that the higher ballot is the impossible one.
   const others = candidates.filter(({ slot, vote }) => slot !== impossible.slot || vote.value !== impossible.vote.value);
-  const decoys = pickDecoys(table, others, impossible, target);
+  const decoys = findDecoys(table, others, impossible, target);
   if (decoys === null) return null;
-  const items = [toItem(table, impossible), ...decoys.map((decoy) => toItem(table, decoy))];
   const hidden = `n${size.nodes}`;
   return {
     setup: `A Multi-Paxos cluster has ${size.nodes} acceptors. The table shows the latest votes of all except ${hidden}. ${CELL_LEGEND}`,
     table,
     prompt: `${hidden} has exactly one vote. Which of these votes is impossible?`,
-    items,
-    mistakes: Object.fromEntries(
-      decoys.flatMap((decoy, index) => {
-        const id = findMisconception(table, decoy);
-        return id === null ? [] : [[id, 2 << index]];
-      }),
+    ...draftExceptionOptions(
+      toItem(table, impossible),
+      decoys.map((decoy) => ({ item: toItem(table, decoy), misconception: findMisconception(table, decoy) })),
     ),
-    formatAnswer: (answer) => itemsIn(items, answer)[0]!.label,
-    isClear: (answer) => answer === 1,
   };
 }
 
 /**
- * Lists votes in random order, with a new ballot as likely to come first as a ballot within the table's range. Every candidate disagrees with
- * some vote in its slot, so that the impossible vote does not stand out.
+ * Lists votes in random order, half of them in a new highest ballot. Every candidate disagrees with some vote in its slot, so that the
+ * impossible vote does not stand out.
  */
 function listCandidates(random: RandomStream, { rows }: LogTable, size: PaxosTableSize): Candidate[] {
   const slots = integersBetween(1, size.slots);
@@ -113,19 +108,14 @@ const hasNewValue = ({ rows }: LogTable, { slot, vote }: Candidate): boolean => 
 const hasHighestBallot = ({ rows }: LogTable, { vote }: Candidate): boolean =>
   rows.every((row) => row.entries.every((entry) => entry === null || entry.ballot.round < vote.ballot.round));
 
-/**
- * Picks three possible votes: one for the target, one that resembles the impossible vote, and otherwise as
- * many different misconceptions as the candidates allow.
- */
-function pickDecoys(table: LogTable, candidates: readonly Candidate[], impossible: Candidate, target: MisconceptionId): Candidate[] | null {
+/** Finds possible votes. One is the answer of the targeted misconception, and one resembles the impossible vote. */
+function findDecoys(table: LogTable, candidates: readonly Candidate[], impossible: Candidate, target: MisconceptionId): Candidate[] | null {
   const targeted = candidates.find((c) => findMisconception(table, c) === target && isPossible(table, c));
   if (targeted === undefined) return null;
   const possible = [targeted, ...candidates.filter((c) => c !== targeted && isPossible(table, c))];
   const lookalike = possible.find((c) => [hasNewValue, hasHighestBallot].every((test) => test(table, c) === test(table, impossible)));
-  if (lookalike === undefined || possible.length < 3) return null;
-  const ids = possible.map((candidate) => findMisconception(table, candidate));
-  const firstOfEach = possible.filter((_, index) => ids[index] !== null && ids.indexOf(ids[index]!) === index);
-  return [...new Set([targeted, lookalike, ...firstOfEach, ...possible])].slice(0, 3);
+  if (lookalike === undefined || possible.length < DECOY_COUNT) return null;
+  return pickDecoys([targeted, lookalike], possible, (candidate) => findMisconception(table, candidate));
 }
 
 const isPossible = (table: LogTable, candidate: Candidate): boolean =>

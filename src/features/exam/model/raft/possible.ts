@@ -3,7 +3,8 @@ import { majorityOf } from '../../../../base/majority.ts';
 import { pickRandom, randomBetween, type RandomStream } from '../../../../base/prng.ts';
 import { shuffled } from '../../../../base/shuffle.ts';
 import type { NodeId } from '../../../../base/units.ts';
-import { defineTemplate, itemsIn, type DraftItem, type DraftRequest, type QuestionDraft } from '../question-template.ts';
+import { DECOY_COUNT, draftExceptionOptions, pickDecoys } from '../exception-draft.ts';
+import { defineTemplate, type DraftItem, type DraftRequest, type QuestionDraft } from '../question-template.ts';
 import type { QuestionDifficulty } from '../question.ts';
 import { countWhere, integersBetween } from '../sampling.ts';
 import { compareLogs, countSharedEntries, isPrefixOf, lastTermOf, logsConflict, toRaftTable, votersFor, type TermLog } from './logs.ts';
@@ -69,37 +70,31 @@ function draftPossibleLog(
   const logs = servers.map((server) => server.log);
   const followerDecoys = shuffled(random, listFollowerLogs(cluster));
   if (followerDecoys.length === 0) return null;
-  // If a hard question always broke the election rule, the least up-to-date option would always be the answer.
   const corrupt = difficulty === 'easy' ? breakTermOrder : isHard && !useAlternative ? breakElectionRule : breakLogMatching;
   const { log: original } = pickRandom(random, followerDecoys);
   const impossible = corrupt(random, isHard ? [...original, term] : original, logs);
   const leaderDecoys = isHard ? followerDecoys.flatMap(({ log }) => toLeaderDecoy(log, logs, term) ?? []).slice(0, 2) : [];
   // Two possible logs must also end in the new term, or the impossible log would stand out.
   if (impossible === null || (isHard && leaderDecoys.length < 2)) return null;
-  if (isHard && useAlternative && leaderDecoys.every(({ log }) => compareLogs(log.slice(0, -1), impossible.log.slice(0, -1)) >= 0))
-    return null;
-  const pool = [...leaderDecoys, ...followerDecoys];
-  const firstOfEach = pool.filter(
-    (decoy) => decoy.misconception !== null && pool.find((d) => d.misconception === decoy.misconception) === decoy,
-  );
-  const decoys = [...new Set([...leaderDecoys, ...firstOfEach, ...pool])].slice(0, 3);
-  if (decoys.length < 3 || isOddOneOut(impossible, decoys)) return null;
-  const items = [impossible, ...decoys].map(({ log, reason }): DraftItem => ({
+  // The election rule always rules out the weakest candidate, so the other hard questions need a possible log that is weaker still.
+  const isWeaker = ({ log }: Decoy): boolean => compareLogs(log.slice(0, -1), impossible.log.slice(0, -1)) < 0;
+  if (isHard && useAlternative && !leaderDecoys.some(isWeaker)) return null;
+  const decoys = pickDecoys(leaderDecoys, followerDecoys, (decoy) => decoy.misconception);
+  if (decoys.length < DECOY_COUNT || isOddOneOut(impossible, decoys)) return null;
+  const toItem = ({ log, reason }: OptionLog): DraftItem => ({
     label: log.join(' '),
     claim: { kind: 'possible' },
     table: toRaftTable([...servers, { term, log }]),
     explain: () => reason,
-  }));
+  });
   return {
     setup: `A Raft cluster has ${HIDDEN_NODE} servers. The table shows the current terms and the logs of all except n${HIDDEN_NODE}. ${CELL_LEGEND}`,
     table: toRaftTable(servers),
     prompt: `n${HIDDEN_NODE} is in term ${term}. Each option lists the terms of its entries, starting at index 1. Which log is impossible?`,
-    items,
-    mistakes: Object.fromEntries(
-      decoys.flatMap(({ misconception }, index) => (misconception === null ? [] : [[misconception, 2 << index]])),
+    ...draftExceptionOptions(
+      toItem(impossible),
+      decoys.map((decoy) => ({ item: toItem(decoy), misconception: decoy.misconception })),
     ),
-    formatAnswer: (answer) => itemsIn(items, answer)[0]!.label,
-    isClear: (answer) => answer === 1,
   };
 }
 
