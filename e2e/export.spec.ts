@@ -70,7 +70,7 @@ test('exports the current space-time diagram as a figure in every format', async
   const tikz = await downloadExport(dialog);
   expect(tikz.name).toBe('a-run-to-export-space-time-question.tex');
   expect(tikz.bytes.toString('utf8')).toContain('{n3};');
-  expect(tikz.bytes.toString('utf8')).not.toContain('chosen');
+  expect(tikz.bytes.toString('utf8')).not.toMatch(/chosen|applied/);
   await dialog.getByRole('switch', { name: 'Question version' }).click();
   await pickOption(dialog, 'File', 'PNG');
   const png = await downloadExport(dialog);
