@@ -69,7 +69,7 @@ export interface LessonStop {
 export const WORKSHEET_MODES = ['no figure', 'omit'] as const;
 
 /** Controls how a step's question appears in handouts for students. */
-export interface LessonWorksheetSettings {
+interface LessonWorksheetSettings {
   /** The `Worksheet text` field: Markdown that describes the question's situation without answering another question. */
   readonly text?: string;
   /** The blocks of the step's text that are between the question and its options. */
