@@ -1,4 +1,5 @@
 // Rewrites the notations that courses use for whole logs, so that each cell holds one entry. A notation applies only if every log fits it.
+import { MAX_TABLE_SLOTS } from './log-table.ts';
 import { isBlankCell, parseEntryCell } from './table-grid.ts';
 
 /** The cells of each node's log. Element 0 of a log is slot 1. */
@@ -29,7 +30,7 @@ export function expandTermNotations(logs: Logs): RewrittenLogs {
   const words = logs.map((log) => log[0] ?? '').map((word) => (isBlankCell(word) ? '' : word));
   const isCompact =
     logs.every((log) => filledCells(log.slice(1)).length === 0) &&
-    words.every((word) => /^1*2*3*4*5*6*7*8*9*$/.test(word)) &&
+    words.every((word) => word.length <= MAX_TABLE_SLOTS && /^1*2*3*4*5*6*7*8*9*$/.test(word)) &&
     words.some((word) => word.length > 2);
   return isCompact
     ? { logs: words.map((word) => word.split('')), note: 'Each digit is read as the term of one entry.' }

@@ -37,7 +37,9 @@ export function answerTable(table: LogTable, solver: TableSolver): readonly Tabl
   const claim = { kind: 'possible' } as const;
   const decision = solver.decide(table, claim);
   const outcome = describeVerdict(decision, 'Possible', 'Impossible');
-  const summary = { yes: 'Yes.', no: 'No.', undecided: `${outcome}. The other answers assume that it is possible.` }[decision.verdict];
+  const summary = { yes: 'Yes.', no: 'No.', undecided: `${outcome}. The other answers assume that the state is possible.` }[
+    decision.verdict
+  ];
   const possible = {
     question: claim.kind,
     title: 'Is this state possible?',

@@ -33,7 +33,7 @@ const HEADINGS: readonly (readonly [RegExp, Column])[] = [
 const IGNORED_HEADING = /^(role|state|status|(commit|next|match|firstunchosen)index|lastapplied|notes?|comments?|remarks?)$/;
 
 function parseHeading(text: string): Column | null {
-  const number = /^(?:slot|(?:log ?)?index|entry|instance|#)?[ _]?(\d{1,9})$/i.exec(text)?.[1];
+  const number = /^(?:slot|(?:log ?)?index|entry|instance|#)?[ _]?(\d{1,9})(?:\.0)?$/i.exec(text)?.[1];
   if (number !== undefined) return { kind: 'slot', slot: Number(number) };
   // A remark in parentheses may follow the heading, as in `Accepted (n, v)`.
   const word = text
@@ -61,7 +61,7 @@ export function findTableLayout(split: SplitText): Result<TableLayout> {
   const headingIndex = findHeadingRow(all, split.format);
   const stray = all.slice(0, Math.max(0, headingIndex)).find((row) => NODE_NAME.test(row[0]!));
   if (stray !== undefined) return errorResult(`Found the row of “${stray[0]}” above the headings; expected the headings first.`);
-  const rows = all.slice(headingIndex + 1);
+  const rows = withoutSpacerRows(all.slice(headingIndex + 1));
   const width = rows.reduce((max, row) => Math.max(max, row.length), 0);
   const hasNames = rows.every((row) => isName(row[0]));
   if (headingIndex < 0) {
@@ -120,12 +120,16 @@ function isHeadingRow(row: readonly string[], below: Rows, isMarkdownHead: boole
   const cells = row.filter((cell) => cell !== '');
   if (cells.filter(isKeyword).length * 2 >= cells.length) return true;
   // A row of consecutive numbers could also be a log, so the rest of the table must show that it is a heading.
-  const numbers = row.slice(/^\d+$/.test(row[0]!) ? 0 : 1).filter((cell) => /\d/.test(cell));
-  if (numbers.length === 0 || !numbers.every((cell, i) => cell === String(Number(numbers[0]) + i)))
+  const numbers = row.slice(/^\d+(\.0)?$/.test(row[0]!) ? 0 : 1).filter((cell) => /\d/.test(cell));
+  if (numbers.length === 0 || !numbers.every((cell, i) => cell.replace(/\.0$/, '') === String(Number(numbers[0]) + i)))
     return cells.slice(1).some(isKeyword) && !below.some((r) => r.some(isKeyword));
   if (cells.some(isKeyword) || (row[0] !== '' && parseHeading(row[0]!)?.kind === 'name')) return true;
   return isName(row[0]) ? isMarkdownHead : isMarkdownHead || below.every((r) => isName(r[0]));
 }
+
+/** Among named nodes, a row without a name and without entries is not a node. */
+const withoutSpacerRows = (rows: Rows): Rows =>
+  rows.some((row) => NODE_NAME.test(row[0]!)) ? rows.filter((row) => !row.every(isBlankCell)) : rows;
 
 /** Drops empty columns to the left of the node names, as in a table that does not start in a spreadsheet's first column. */
 function withoutLeftMargin(rows: Rows): Rows {

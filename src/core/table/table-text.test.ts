@@ -30,6 +30,7 @@ describe('Raft logs', () => {
     ['TSV with a margin and a title', '\tQuiz 2\t\t\t\n\t\t1\t2\t3\n\tS1\tt1\tt1\tt2\n\tS2\tt1\t\t\n\tS3\tt1\tt3\t'],
     ['CSV with a column for the log', '\uFEFFserver,log\nS1,"1,1,2"\nS2,1\nS3,1 3'],
     ['decimal numbers', 'S1,1.0,1.0,2.0\nS2,1.0,,\nS3,1.0,3.0,'],
+    ['a row of dashes, and decimal headings', 'node,1.0,2.0,3.0\n,-,-,-\nS1,1,1,2\nS2,1,,\nS3,1,3,'],
     ['semicolons', 'sep=;\n1;1;2\n1;;\n1;3;'],
     [
       'Markdown in a text',

@@ -38,8 +38,8 @@ export function readTableText(text: string, defaultProtocol: ProtocolName): Resu
     return errorResult(`The text has ${formatInteger(text.length)} characters; expected at most ${formatInteger(MAX_TEXT_CHARACTERS)}.`);
   const split = splitTableText(text);
   if (split.rows.length === 0) return errorResult('The text is empty; expected a table with one row for each node.');
-  if (split.rows.length > MAX_CELLS_PER_SIDE || split.rows.some((row) => row.length > MAX_CELLS_PER_SIDE))
-    return errorResult(`The table is too large; expected at most ${MAX_TABLE_NODES} nodes and ${MAX_TABLE_SLOTS} slots.`);
+  const tooLarge = errorResult(`The table is too large; expected at most ${MAX_TABLE_NODES} nodes and ${MAX_TABLE_SLOTS} slots.`);
+  if (split.rows.length > MAX_CELLS_PER_SIDE || split.rows.some((row) => row.length > MAX_CELLS_PER_SIDE)) return tooLarge;
   const layout = findTableLayout(split);
   if (!layout.ok) return layout;
   const isZeroBased = layout.value.columns.some((column) => column.kind === 'slot' && column.slot === 0);
@@ -49,6 +49,7 @@ export function readTableText(text: string, defaultProtocol: ProtocolName): Resu
   const problem = findLayoutProblem({ ...layout.value, columns });
   if (problem !== null) return errorResult(problem);
   const rows = layout.value.rows.map((row) => readNodeCells(row, columns));
+  if (rows.some((row) => row.log.length > MAX_CELLS_PER_SIDE)) return tooLarge;
   const misnamed = rows.find(({ name }) => name.length > MAX_NAME_CHARACTERS || name.split(' ').length > 3 || /^(total|sum)$/i.test(name));
   if (misnamed !== undefined)
     return errorResult(`Found “${misnamed.name.slice(0, 40)}” in the first column; expected a node name, such as n1 or S1.`);

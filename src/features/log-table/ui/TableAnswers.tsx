@@ -28,7 +28,7 @@ export function TableAnswers({ table, answers, isStale }: TableAnswersProps) {
         <details key={question} open={question === 'possible' && findings[0]!.verdict !== 'yes'}>
           <summary>
             <strong>{title}</strong>
-            <span>{summary}</span>
+            <span>{oneSentencePerLine(summary)}</span>
           </summary>
           <ul>
             {findings.map((finding) => (
@@ -60,6 +60,8 @@ export function TableAnswers({ table, answers, isStale }: TableAnswersProps) {
     </div>
   );
 }
+
+const oneSentencePerLine = (text: string): string => text.replaceAll('. ', '.\n');
 
 function toneOf({ verdict, claim }: TableFinding): 'plain' | 'ok' | 'warn' | 'bad' {
   if (verdict === 'undecided') return 'warn';

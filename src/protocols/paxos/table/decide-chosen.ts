@@ -103,9 +103,10 @@ function explainNeverChosen(model: TableModel, votes: SlotVotes, value: string):
     voters === 0
       ? 'No node has voted in a higher ballot'
       : `Only ${formatNodeSet(voters)} voted in a higher ballot, which is not a ${quorum}`;
+  const lowerBallots =
+    other === 0 ? '' : ` Once a value is chosen, every higher ballot proposes that value, so no lower ballot chose ${value}.`;
   return no(
-    `Once a value is chosen, every higher ballot proposes that value. In slot ${slot}, ${describeBallot(model, other)} proposed ` +
-      `${valueAt(votes, other)!}, so no lower ballot chose ${value}. ${higherBallots}.`,
+    `In slot ${slot}, ${describeBallot(model, other)} proposed ${valueAt(votes, other)!}, not ${value}.${lowerBallots} ${higherBallots}.`,
     listNodes(voters | votersAt(votes, other)),
   );
 }

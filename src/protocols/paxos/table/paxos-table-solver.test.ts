@@ -186,8 +186,8 @@ describe('whether a value is chosen', () => {
       [
         "yes: A majority (n1 and n2) voted for x in slot 1, all in ballot 1.",
         "no: Only n1 and n2 voted in slot 1, and a value is chosen only when a Phase 2 quorum of 3 votes for it.",
-        "no: Once a value is chosen, every higher ballot proposes that value. In slot 1, ballot 22.n3 proposed y, so no lower ballot chose x. No node has voted in a higher ballot.",
-        "no: Once a value is chosen, every higher ballot proposes that value. In slot 1, ballot 20.n1 proposed x, so no lower ballot chose y. Only n3 voted in a higher ballot, which is not a majority.",
+        "no: In slot 1, ballot 22.n3 proposed y, not x. Once a value is chosen, every higher ballot proposes that value, so no lower ballot chose x. No node has voted in a higher ballot.",
+        "no: In slot 1, ballot 20.n1 proposed x, not y. Once a value is chosen, every higher ballot proposes that value, so no lower ballot chose y. Only n3 voted in a higher ballot, which is not a majority.",
         "no: n2 has no vote in slot 1.",
       ]
     `);

@@ -1,6 +1,6 @@
 // Compares the solver with brute-force enumerations of textbook Raft, with the model checker, and with random runs of the engine.
 import { describe, expect, it } from 'vitest';
-import { makeRandomStream, randomBelow, randomBetween } from '../../../base/prng.ts';
+import { makeRandomStream, randomBelow, randomBetween, type RandomStream } from '../../../base/prng.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { tableToScenario } from '../../../core/table/table-scenario.ts';
@@ -22,6 +22,21 @@ const verdictOf = (table: LogTable, claim: TableClaim = { kind: 'possible' }): s
 const tableOfLogs = (logs: readonly (readonly number[])[]): LogTable => makeTable(logs.map((log) => ({ log })));
 const range = (first: number, count: number): number[] => Array.from({ length: count }, (_, i) => first + i);
 
+/** Omits about a quarter of the terms and a quarter of the votes. */
+function hideSome(table: LogTable, random: RandomStream): LogTable {
+  const rows = table.rows.map((row) => {
+    const promised = randomBelow(random, 4) === 0 ? null : row.promised;
+    return randomBelow(random, 4) === 0 ? { promised, entries: row.entries } : { ...row, promised };
+  });
+  return { ...table, rows };
+}
+
+/** True if the solver rules the table out, at least for textbook Raft. */
+function isImpossibleInTextbook(table: LogTable): boolean {
+  const { verdict, reason } = RAFT_TABLE_SOLVER.decide(table, { kind: 'possible' });
+  return verdict === 'no' || reason.startsWith('The table is impossible in textbook Raft.');
+}
+
 describe('every interleaving of three servers', () => {
   for (const [maxTerm, maxLength, tags] of [
     [2, 2, []],
@@ -39,8 +54,7 @@ describe('every interleaving of three servers', () => {
         const table = parseTable(text);
         const showsVotes = text.includes('v');
         const verdict = verdictOf(table);
-        const { reason } = RAFT_TABLE_SOLVER.decide(table, { kind: 'possible' });
-        if (verdict === 'no' || (verdict === 'undecided' && !showsVotes) || reason.includes('impossible')) wrong.push(text);
+        if (isImpossibleInTextbook(table) || (verdict === 'undecided' && !showsVotes)) wrong.push(text);
         for (const claim of showsVotes ? [] : allClaims(table)) {
           if (claim.kind !== 'chosen') continue;
           const { log } = states[0]![claim.node - 1]!;
@@ -108,10 +122,10 @@ describe('random runs of textbook Raft', () => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 3, slow: 40, soak: 200 }))
     it(`${label}: no state of five to seven servers is called impossible, and no verdict about a commit is wrong`, { tags }, () => {
       const wrong: string[] = [];
+      const random = makeRandomStream(seeds[0]!, 'hidden cells');
       for (const state of seeds.flatMap((seed) => walkStates(makeRandomStream(seed, 'textbook'), 5 + (seed % 3), 80))) {
         const table = makeTable(state);
-        const { verdict: possible, reason } = RAFT_TABLE_SOLVER.decide(table, { kind: 'possible' });
-        if (possible === 'no' || reason.includes('impossible')) wrong.push(printTable(table));
+        wrong.push(...[table, hideSome(table, random)].filter(isImpossibleInTextbook).map(printTable));
         state.forEach(({ log }, i) => {
           const verdict = verdictOf(table, { kind: 'chosen', node: i + 1, slot: log.length });
           const isEverywhere = state.every((s) => s.log[log.length - 1] === log.at(-1));
@@ -150,7 +164,9 @@ describe('random runs of the engine', () => {
       const withoutVotes = tables.map((table) => ({ ...table, rows: table.rows.map(({ promised, entries }) => ({ promised, entries })) }));
       const logsOnly = tables.map((table) => ({ ...table, rows: table.rows.map(({ entries }) => ({ promised: null, entries })) }));
       expect(tables.length).toBeGreaterThan(30 * seeds.length);
-      expect(tables.filter((table) => verdictOf(table) === 'no').map(printTable)).toEqual([]);
+      const random = makeRandomStream(seeds[0]!, 'hidden cells');
+      const partial = tables.map((table) => hideSome(table, random));
+      expect([...tables, ...partial].filter((table) => verdictOf(table) === 'no').map(printTable)).toEqual([]);
       expect(tables.filter((table) => verdictOf(table) === 'undecided').length).toBeLessThan(tables.length / 50);
       expect([...withoutVotes, ...logsOnly].filter((table) => verdictOf(table) !== 'yes').map(printTable)).toEqual([]);
     });

@@ -97,7 +97,7 @@ describe('impossible tables', () => {
     ['1 t2 v2 | t2 v2 | t1', 'n1 had a log that ended at index 1 (term 1), and n2 had an empty log. A server refuses'],
     ['t2 v1 | 1 t2 v1 | t2 v1', 'n2 voted for n1 in term 2, but n2 had a log'],
     ['t8 v1 | 6 t7 v3 | t8 v0', 'n2 voted for n3 in term 7, but n2 had a log that ended at index 1 (term 6), and n3 had an empty log.'],
-    ['1 2 t2 v0 | t2 v2 | t2 v2', 'only n2 can have received them. But n2 had an empty log when the term began'],
+    ['1 2 t2 v0 | t2 v2 | t2 v2', 'only n2 can have had such a majority. But n2 had an empty log when the term began'],
     // n3's copy needs a leader after term 2, and the votes of term 3 elected none.
     ['2 2 t3 v0 | 1 1 t3 v2 | 1 t3 v3', 'The entries of term 2 need a leader'],
     ['t0 v2 | | ', 'n1 has voted in term 0'],

@@ -86,7 +86,7 @@ function checkLeaderLogs(
     const mismatches = leaders.map((s) => (mayHaveFollowed(servers, s, term + 1) ? null : describeMismatch(s.log, leaderLog)));
     if (mismatches.includes(null)) continue;
     return no(
-      `${needed}, and only ${formatNodeList(idsOf(leaders))} can have received them. ` +
+      `${needed}, and only ${formatNodeList(idsOf(leaders))} can have had such a majority. ` +
         `But ${leaders.map((s, i) => `n${s.id} ${mismatches[i]!}`).join('; ')}. A leader only appends to its log, and no later leader can have overwritten it.`,
       idsOf(leaders),
     );
