@@ -37,8 +37,7 @@ export function StudentIdForm({ title, current, onCancel }: StudentIdFormProps) 
       }}
     >
       <p className="task-question">
-        Your student ID determines your variant of this assignment. Enter the student number, login or email address that your learning
-        platform has for you. A run counts only for the owner of its ID.
+        Enter your own student number, login or email address, as on your learning platform. The ID selects your variant.
       </p>
       {current !== undefined && <p className="kit-sentence">Another ID starts the assignment again. This run stays in My runs.</p>}
       <TextField
