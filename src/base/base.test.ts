@@ -4,7 +4,7 @@ import { ChunkedArray } from './chunked-array.ts';
 import { digestText, digestValue, makeDigest, addIntegerToDigest, formatDigest } from './digest.ts';
 import { heapKeyPrecedes, Heap, type HeapKey } from './heap.ts';
 import { randomBelow, randomBetween, randomChance, cloneRandomStream, makeRandomStream, nextUint32 } from './prng.ts';
-import { formatAddress, USER_CLIENT_ID } from './units.ts';
+import { formatAddress, formatPossessive, USER_CLIENT_ID } from './units.ts';
 
 describe('heap', () => {
   it('pops items in sorted order regardless of insertion order', () => {
@@ -125,5 +125,6 @@ describe('digest', () => {
 describe('address names', () => {
   it('use n for nodes, and you or c for clients', () => {
     expect([formatAddress(3), formatAddress(USER_CLIENT_ID), formatAddress(USER_CLIENT_ID + 2)]).toEqual(['n3', 'you', 'c2']);
+    expect([3, USER_CLIENT_ID, USER_CLIENT_ID + 2].map(formatPossessive)).toEqual(['n3’s', 'your', 'c2’s']);
   });
 });

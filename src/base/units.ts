@@ -37,3 +37,6 @@ export const formatTime = (at: Micros): string =>
 
 /** Converts milliseconds to integer microseconds. */
 export const ms = (millis: number): Micros => Math.round(millis * 1000);
+
+/** Returns `n3’s`, `c1’s` or `your`. */
+export const formatPossessive = (address: Address): string => (address === USER_CLIENT_ID ? 'your' : `${formatAddress(address)}’s`);

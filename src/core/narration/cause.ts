@@ -1,8 +1,8 @@
 // Describes an event's cause, such as "n1's Prepare at 402.730". Uses only the event's own record, since the simulation stores no past
 // records.
-import { formatTime, type EventNumber } from '../../base/units.ts';
+import { formatPossessive, formatTime, type EventNumber } from '../../base/units.ts';
 import type { AnyEventRecord, AnyInFlightMessage } from '../sim/events.ts';
-import { formatClientPossessive, type ProtocolNarrator } from './narration-helpers.ts';
+import { type ProtocolNarrator } from './narration-helpers.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 
 /** Returns the number of the causing event. Null for inputs, and for timers and commands scheduled before the first event. */
@@ -28,10 +28,10 @@ export function describeEventCause(record: AnyEventRecord, narrator: ProtocolNar
     case 'timer':
       return narrator.timerCause(h.timer);
     case 'client':
-      return h.what === 'timeout' ? `${formatClientPossessive(h.client)} request timeout` : `${formatClientPossessive(h.client)} timer`;
+      return h.what === 'timeout' ? `${formatPossessive(h.client)} request timeout` : `${formatPossessive(h.client)} timer`;
     case 'input':
       return '';
   }
 }
 
-const sentText = (f: AnyInFlightMessage): string => `${formatClientPossessive(f.from)} ${f.message.type} at ${formatTime(f.sentAt)}`;
+const sentText = (f: AnyInFlightMessage): string => `${formatPossessive(f.from)} ${f.message.type} at ${formatTime(f.sentAt)}`;

@@ -1,5 +1,5 @@
 // Protocol-independent fallback sentences for an event's trigger, such as a client message, a message loss or a user input.
-import { isClient, formatAddress } from '../../base/units.ts';
+import { formatPossessive, isClient, formatAddress } from '../../base/units.ts';
 import type { ClientRequest } from '../../protocols/common/client-messages.ts';
 import { clientOfSession, formatCommandId } from '../../protocols/common/entry.ts';
 import type { AnyInFlightMessage, EventTrigger } from '../sim/events.ts';
@@ -79,10 +79,10 @@ function describeLostMessage({ flight, why }: LossTrigger, { record, world }: Na
 }
 
 function describeDelivery({ from, to, message: m }: AnyInFlightMessage, c: NarrationContext<AnyProtocol>): EventDescriptionPart | null {
-  const [receiver, peer] = [formatAddress(to), formatAddress(from)];
+  const receiver = formatAddress(to);
   const node = c.world.nodes[to - 1];
   if (node?.status === 'damaged' && node.disk.full) {
-    const text = `${receiver} ignores ${peer}’s ${m.type}, because a full disk has stopped the node.`;
+    const text = `${receiver} ignores ${formatPossessive(from)} ${m.type}, because a full disk has stopped the node.`;
     return makeRoutineDescription(text, [eventFilterForMessageType(m.type), 'disk']);
   }
   if (m.type === 'Request') return describeClientRequest(receiver, m, c);

@@ -1,6 +1,6 @@
 // Describes the trace events that the simulator emits: client requests and replies, and external events on nodes and disks.
 import { formatExactDuration, pluralize } from '../../base/format.ts';
-import { formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
+import { formatPossessive, formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
 import type { SimulatorNote } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
@@ -167,7 +167,7 @@ function describeSyncStart(n: WorldNoteOf<'sync-begins'>, c: NarrationContext<An
 function describeQueuedEvent({ record: { happening: h } }: NarrationContext<AnyProtocol>): string {
   if (h.kind !== 'deliver') return h.kind === 'sync' ? 'its fsync completion' : 'its timer';
   const { from, to, message } = h.flight;
-  return `${from === to ? 'its own' : `${formatAddress(from)}’s`} ${message.type}`;
+  return `${from === to ? 'its own' : formatPossessive(from)} ${message.type}`;
 }
 
 function describeBusy(n: WorldNoteOf<'busy'>, c: NarrationContext<AnyProtocol>): EventDescriptionPart {

@@ -1,6 +1,6 @@
 // Shared types and formatting helpers for event descriptions. Long lists are abbreviated, and the output uses typographic apostrophes.
 import { formatWordList } from '../../base/format.ts';
-import { formatAddress, USER_CLIENT_ID, type Address, type ClientId, type Slot } from '../../base/units.ts';
+import { formatPossessive, formatAddress, USER_CLIENT_ID, type Address, type ClientId, type Slot } from '../../base/units.ts';
 import { formatCommandId, formatShortEntry, type Entry } from '../../protocols/common/entry.ts';
 import type { EventRecord, Flight, EventTrigger, AnyMessage } from '../sim/events.ts';
 import type { World } from '../sim/world.ts';
@@ -48,9 +48,6 @@ export const ACTOR_PRONOUN_FORMS: SentenceSubjectForms = { start: 'It', inner: '
 /** Formats a client and a verb in agreement: `c1 sends` or `You send`. */
 export const formatClientAndVerb = (client: ClientId, thirdPerson: string, secondPerson: string): string =>
   client === USER_CLIENT_ID ? `You ${secondPerson}` : `${formatAddress(client)} ${thirdPerson}`;
-
-/** Formats a client's possessive: `c1's` or `your`. */
-export const formatClientPossessive = (client: ClientId): string => (client === USER_CLIENT_ID ? 'your' : `${formatAddress(client)}’s`);
 
 /** Formats a sorted list of up to nine nodes: `n2, n3 and n4`. */
 export const formatNodeNames = (nodes: readonly Address[]): string =>
@@ -111,7 +108,7 @@ export interface ProtocolNarrator<P extends AnyProtocol> {
 
 /** Names a message with its sender: "n1's Accept (14, 2.n1, x=4)". */
 export const formatMessageWithSender = (m: AnyMessage, sender: Address): string =>
-  `${sender === USER_CLIENT_ID ? 'Your' : `${formatAddress(sender)}’s`} ${messageSpecOf(m).name?.(m) ?? m.type}`;
+  `${sender === USER_CLIENT_ID ? 'Your' : formatPossessive(sender)} ${messageSpecOf(m).name?.(m) ?? m.type}`;
 
 /** Returns the slot and command that a message refers to. */
 export function messageSlotAndCommand(m: AnyMessage): Partial<EventDescriptionPart> {

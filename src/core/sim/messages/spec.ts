@@ -61,5 +61,5 @@ export function describeLogEntry(entry: Entry): string {
   if (entry.type === 'noop') return '∅, a no-op';
   if (entry.type !== 'commands' || entry.commands.length > 1) return formatEntry(entry);
   const { session, sequence } = entry.commands[0]!;
-  return `${formatEntry(entry)}, ${formatSession(session)}’s request ${sequence}`;
+  return `${formatEntry(entry)}, request ${sequence} from ${formatSession(session)}`;
 }

@@ -1,6 +1,6 @@
 // Describes the space-time diagram in text, for screen readers and the hover status line.
 import { formatDuration, formatWordList, pluralize } from '../../../base/format.ts';
-import { formatTime, formatAddress, type Micros } from '../../../base/units.ts';
+import { formatPossessive, USER_CLIENT_ID, formatTime, formatAddress, type Micros } from '../../../base/units.ts';
 import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
 import type { CausalPast } from './causes.ts';
 import {
@@ -17,7 +17,7 @@ const MAX_LISTED = 40;
 
 /** Describes a message, such as `n1’s Accept 14 x=4 to n2: sent at 402.730 ms, arrived at 412.611 ms, after 9.88 ms.` */
 export function describeDiagramMessage(f: DiagramMessage): string {
-  const subject = `${formatAddress(f.from)}’s ${f.label}${f.label.startsWith(f.type) ? '' : ` (${f.type})`} to ${formatAddress(f.to)}`;
+  const subject = `${f.from === USER_CLIENT_ID ? 'Your' : formatPossessive(f.from)} ${f.label}${f.label.startsWith(f.type) ? '' : ` (${f.type})`} to ${formatAddress(f.to)}`;
   const ballot = f.ballot === null || f.label.includes(f.ballot.text) ? '' : ` in ${f.ballot.text}`;
   const copy = f.duplicate ? ', a duplicate' : '';
   return `${subject}${ballot}${copy}: sent at ${formatTime(f.sentAt)} ms, ${describeOutcome(f)}.`;

@@ -1,11 +1,10 @@
 // Describes vote counting, chosen and applied slots, queued requests and recovery (rules R1–R4, S2, L4, L6, D7, D8).
 import { formatExactDuration, formatWordList, pluralize } from '../../../base/format.ts';
-import { type Slot, formatAddress } from '../../../base/units.ts';
+import { formatPossessive, type Slot, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { clientOfSession, formatCommandId, type CommandId } from '../../common/entry.ts';
 import { type DecisionsOfKind, isOwnVoteCounted, type PaxosEventContext, hasDecision, actingNode } from './narration.ts';
 import {
-  formatClientPossessive,
   firstCommandName,
   formatEntryPhrase,
   formatNodeNames,
@@ -136,7 +135,7 @@ export function describeQueuedRequest([n]: DecisionsOfKind<'queue'>, c: PaxosEve
 
 export function describeDuplicateRequest([n]: DecisionsOfKind<'known'>): EventDescriptionPart {
   const command = formatCommandId(n.session, n.sequence);
-  const own = formatClientPossessive(clientOfSession(n.session));
+  const own = formatPossessive(clientOfSession(n.session));
   return {
     weight: 45,
     text: (s) =>

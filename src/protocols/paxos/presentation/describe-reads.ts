@@ -1,11 +1,11 @@
 // Describes reads that bypass the log, and the leases that support them (rules Q2–Q5).
 import { pluralize } from '../../../base/format.ts';
-import { formatTime, formatAddress } from '../../../base/units.ts';
+import { formatPossessive, formatTime, formatAddress } from '../../../base/units.ts';
 import { clientOfSession, formatCommandId } from '../../common/entry.ts';
 import { leaderLeaseExpiry } from '../algorithm/leases.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { type DecisionsOfKind, type PaxosEventContext, isActingNodeLeader } from './narration.ts';
-import { formatClientPossessive, type SentenceSubjectForms, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
+import { type SentenceSubjectForms, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
 import { specRuleIdForReadMode } from '../../../core/narration/read-modes.ts';
 import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import { isPhase1Complete } from '../algorithm/leader.ts';
@@ -50,7 +50,7 @@ function stageSentences(notes: readonly ReadNote[], c: PaxosEventContext, weight
 function readName(n: ReadNote, c: PaxosEventContext): string {
   const session = c.world.session(n.session);
   const key = session?.sequence === n.sequence ? session.operation?.key : undefined;
-  return `${formatClientPossessive(clientOfSession(n.session))} read${key === undefined ? '' : ` of ${key}`}`;
+  return `${formatPossessive(clientOfSession(n.session))} read${key === undefined ? '' : ` of ${key}`}`;
 }
 
 const describeReadRequested: ReadDescriber = (n, s, c, reads) =>

@@ -98,8 +98,8 @@ function describeOrigin(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundT
   if (entry.type === 'noop')
     return 'The entry is a no-op. Phase 1 showed that nothing could have been chosen in this slot, so the leader filled the gap (L3).';
   if (entry.type === 'configuration') return `The entry changes the members to ${formatNodeList(entry.members)}.`;
-  const command = entryCommandName(entry);
-  return command === '' ? '' : `The entry is ${command.replace('#', '’s request ')}.`;
+  const [session, sequence] = entryCommandName(entry).split('#');
+  return sequence === undefined ? '' : `The entry is request ${sequence} from ${session!}.`;
 }
 
 function describeKnowledge(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundTruth | null): string[] {
