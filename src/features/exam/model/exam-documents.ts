@@ -4,6 +4,7 @@ import { pluralize } from '../../../base/format.ts';
 import {
   boldText,
   optionLabel,
+  toSpans,
   type PrintBlock,
   type PrintDocument,
   type PrintSection,
@@ -27,6 +28,8 @@ import { formatAlternatives, integersBetween } from './sampling.ts';
 const VARIANTS_PER_TABLE = 10;
 /** About as many characters fit in a line of the answer key. */
 const KEY_LINE_LENGTH = 100;
+/** The space after a column's longest text, in characters. */
+const COLUMN_PADDING = 4;
 
 const paragraph = (text: PrintText): PrintBlock => ({ kind: 'paragraph', text });
 const heading = (level: 1 | 2 | 3, text: string): PrintBlock => ({ kind: 'heading', level, text });
@@ -107,14 +110,15 @@ function renderSolution(question: ExamQuestion): PrintBlock[] {
     isInAnswer ? boldText(verdict) : verdict,
     reason,
   ]);
-  const widthOf = (field: 'label' | 'verdict'): number => maxOf(question.solution.map((step) => step[field].length)) + 4;
-  const widths = [widthOf('label'), widthOf('verdict'), KEY_LINE_LENGTH - widthOf('label') - widthOf('verdict')];
+  const rows = [SOLUTION_HEADINGS, ...steps];
+  const widthOf = (column: number): number => maxOf(rows.map((row) => toSpans(row[column]!)[0]!.text.length)) + COLUMN_PADDING;
+  const widths = [widthOf(0), widthOf(1), KEY_LINE_LENGTH - widthOf(0) - widthOf(1)];
   const mistakes = question.options.flatMap(({ misconception }, index) =>
     misconception === null ? [] : [paragraph(labeled(`Why not ${optionLabel(index)}?`, describeMisconception(misconception)))],
   );
   return [
     paragraph(boldText(`Answer: ${optionLabel(question.correctIndex)} ${correctOptionOf(question).text}`)),
-    { kind: 'table', widths, rows: [SOLUTION_HEADINGS, ...steps] },
+    { kind: 'table', widths, rows },
     ...mistakes,
     paragraph(labeled('Rule.', question.rule)),
   ];

@@ -54,7 +54,7 @@ const CHOSEN = defineTemplate({
     allAcceptors: ALL_ACCEPTORS,
     conflictBlocks: {
       name: 'A vote for another value prevents a choice',
-      correction: 'A vote for another value in a lower ballot does not prevent a choice.',
+      correction: 'A majority in one ballot chooses the value, whatever the other acceptors voted for.',
     },
     gapBlocks: {
       name: 'Slots are chosen in order',
