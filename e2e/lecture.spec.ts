@@ -53,6 +53,7 @@ test(
       const shown = await audience.locator('body').innerText();
       for (const hidden of [SAMPLE_LECTURE_STEPS[0].notes, SAMPLE_LECTURE_STEPS[0].why!, SAMPLE_LECTURE_STEPS[1].title, 'The leader dies'])
         expect(shown).not.toContain(hidden);
+      await expect(audience.locator('.board')).not.toContainText('global view');
       expect(await audience.title()).not.toContain('dies');
       await expect.poll(() => findUnreadableText(audience)).toEqual([]);
       await expect(presenter).toContainText(SAMPLE_LECTURE_STEPS[0].notes);
@@ -64,6 +65,7 @@ test(
       await page.keyboard.press('PageDown');
       await expect(question.locator('[data-verdict="right"]')).toContainText(SAMPLE_LECTURE_STEPS[0].answers![0]!);
       await expect(question).toContainText(SAMPLE_LECTURE_STEPS[0].why!);
+      await expect(audience.locator('.board')).toContainText('global view');
       await expect.poll(() => findUnreadableText(audience)).toEqual([]);
       await audience.locator('.hall-sentence').click();
       await audience.keyboard.press('PageDown');

@@ -9,7 +9,7 @@ import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth, wrapToWidth } fr
 import { makeGroupShape, lineShape, rectShape, textShape, type ImageShape } from '../drawing/shapes.ts';
 import { describeBoard, drawBoard } from './draw-board.ts';
 import { drawQuestionPanel } from './draw-question.ts';
-import { withoutAnswers } from './without-answers.ts';
+import { refersToGlobalView, withoutAnswers } from './without-answers.ts';
 import type { VectorImage } from '../drawing/to-svg.ts';
 
 export interface LectureSlideContent {
@@ -35,6 +35,14 @@ export interface LectureSlideOptions {
 
 export const isQuestionSlide = ({ question, revealed }: LectureSlideContent): boolean => question !== null && !revealed;
 
+/** Whether the board of a slide or of the projector must leave out the answers. */
+export const hidesSlideAnswers = (shown: LectureSlideContent): boolean =>
+  isQuestionSlide(shown) && !refersToGlobalView(shown.question!.ask);
+
+/** Returns the headline, or a neutral replacement if the headline could state the answer of an open question. */
+export const slideHeadline = (shown: LectureSlideContent, frame: Frame): string =>
+  isQuestionSlide(shown) && isGeneratedCaption(shown.sentence, frame) ? 'Question' : shown.sentence;
+
 /** Smallest text size as a fraction of the width: 24 px at a width of 1920 px. */
 const MIN_TEXT_FRACTION = 1 / 80;
 /** The footer's height, as a multiple of the smallest text size. */
@@ -48,11 +56,11 @@ export function drawLectureSlide(
   const c = THEME_COLORS[theme];
   const size = width * MIN_TEXT_FRACTION;
   const { reason = '', question, revealed } = shown;
-  const sentence = isQuestionSlide(shown) && isGeneratedCaption(shown.sentence, frame) ? 'Question' : shown.sentence;
+  const sentence = slideHeadline(shown, frame);
   const headerHeight = size * (reason === '' ? 5.2 : 7.6);
   const margin = size * 1.2;
   const complete = { frame, step: frame.board?.step ?? null, t, progress, colors: c };
-  const scene = isQuestionSlide(shown) ? withoutAnswers(complete) : complete;
+  const scene = hidesSlideAnswers(shown) ? withoutAnswers(complete) : complete;
   const bodyHeight = height - headerHeight - (footer === undefined ? 0 : size * FOOTER_HEIGHT);
   const panel = question && drawQuestionPanel(question, revealed, { width, height: bodyHeight, text: size }, c);
   const side = panel?.width ?? 0;

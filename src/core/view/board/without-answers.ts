@@ -1,7 +1,10 @@
-// Removes the parts of a board that answer the usual questions, for question slides and the question version of a figure.
+// Removes the parts of a board that answer the usual questions, for the projector, question slides and the question version of a figure.
 import type { Frame } from '../frame.ts';
 import type { DiagramEvent, SpaceTimeData } from '../space-time/model.ts';
 import type { BoardScene } from './board-scene.ts';
+
+/** Whether a question mentions the global view, and therefore cannot be answered without that row. */
+export const refersToGlobalView = (text: string): boolean => /\b(chosen|committed)\W{0,3}row\b|global view/i.test(text);
 
 /**
  * Removes the global view, the step's captions, the mark on a deposed leader, a new leader's proposals and all later events. The nodes' own

@@ -6,11 +6,10 @@ import { boardLogOf } from '../../../core/view/board/draw-log.ts';
 import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { Lesson, LessonStop } from '../../lessons/model/lesson.ts';
+import { refersToGlobalView } from '../../../core/view/board/without-answers.ts';
 
 /** The number of slots in a figure, unless the step highlights more. */
 export const FIGURE_SLOTS = 4;
-
-const GLOBAL_VIEW_REFERENCE = /\b(chosen|committed)\W{0,3}row\b|global view/i;
 
 export const highlightedSlots = ({ look }: LessonStop): number[] => look.flatMap(({ slots = [] }) => slots);
 export const highlightedView = ({ look }: LessonStop): BoardView | undefined => look[0]?.view;
@@ -40,7 +39,7 @@ export function drawQuestionFigure(
   const count = focus.length === 0 ? FIGURE_SLOTS : Math.max(FIGURE_SLOTS, Math.max(...focus) - Math.min(...focus) + 1);
   return drawRunFigure(frame, {
     view: namedView !== undefined && hasFigureData(frame, namedView) ? namedView : fallbackView,
-    answers: [...text, ask].some((block) => GLOBAL_VIEW_REFERENCE.test(block)) ? 'all' : 'known',
+    answers: [...text, ask].some((block) => refersToGlobalView(block)) ? 'all' : 'known',
     slots: defaultFigureSlots(log, focus, count),
     hidesBallots: lesson.hidesBallots === true,
   });

@@ -13,6 +13,7 @@ import { explainFrame } from '../../../ui/panels/guided/explain-frame.ts';
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import { answerOptionLetter } from '../../../core/view/labels.ts';
 import { CommandIconButton } from '../../../ui/kit/CommandButton.tsx';
+import { hidesSlideAnswers, slideHeadline } from '../../../core/view/board/draw-slide.ts';
 import './lecture.css';
 
 /** Character limits, for a question plus its answers, of the large and medium font sizes. */
@@ -64,14 +65,20 @@ export function AudienceView() {
   const playing = useRunState((s) => s.playing);
   const isProjector = useUiState((c) => c.lecture === 'projector');
   const { sentence, question, length, revealed, blank, plain = false } = useAudienceContent();
+  // At a bookmark, the audience sees the bookmark's slide. Between bookmarks, the current step is explained.
+  const slide = sentence === null ? null : { sentence, question, revealed };
   const { headline, sentences } =
-    sentence !== null || frame === null
+    frame === null
       ? { headline: sentence ?? 'The cluster is starting.', sentences: [] }
-      : explainFrame(frame, playing);
+      : slide === null
+        ? explainFrame(frame, playing)
+        : { headline: slideHeadline(slide, frame), sentences: [] };
   return (
     <main className="hall" data-asks={question !== null || undefined} data-projects={isProjector || undefined}>
       <Caption headline={headline} reason={sentences.join(' ')} />
-      <div className="hall-stage">{frame !== null && !blank && <Board plain={plain} />}</div>
+      <div className="hall-stage">
+        {frame !== null && !blank && <Board plain={plain} hidesAnswers={slide !== null && hidesSlideAnswers(slide)} />}
+      </div>
       {question !== null && <AudienceQuestion question={question} length={length} revealed={revealed} />}
       {isProjector ? <FullScreenButton /> : <LectureControls />}
     </main>

@@ -4,9 +4,10 @@ import { Network } from 'lucide-react';
 import type { Micros } from '../../../base/units.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import type { Step } from '../../../core/steps/step.ts';
-import type { BoardHighlight } from '../../../core/view/board/board-scene.ts';
+import type { BoardHighlight, BoardScene } from '../../../core/view/board/board-scene.ts';
 import { describeBoard, drawBoard } from '../../../core/view/board/draw-board.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
+import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 import { describeInFlightMessage, summarizeNode } from '../../../core/view/describe-stage.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -30,6 +31,8 @@ interface BoardProps {
   readonly view?: BoardView;
   /** Draws the plain state even if the frame is at a step. */
   readonly plain?: boolean;
+  /** Leaves out the parts that would answer an open question. */
+  readonly hidesAnswers?: boolean;
 }
 
 export function Board(props: BoardProps) {
@@ -43,7 +46,7 @@ export function Board(props: BoardProps) {
   );
 }
 
-function BoardPicture({ frame: published, view: fixedView, plain = false }: BoardProps & { readonly frame: Frame }) {
+function BoardPicture({ frame: published, view: fixedView, plain = false, hidesAnswers = false }: BoardProps & { readonly frame: Frame }) {
   const ref = useRef<HTMLDivElement>(null);
   const size = useClusterDiagramSize(ref);
   const { frame, t } = usePaintedFrame(published);
@@ -53,8 +56,9 @@ function BoardPicture({ frame: published, view: fixedView, plain = false }: Boar
   const selection = useUiState((c) => c.selection);
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const view = fixedView ?? frame.board?.view ?? 'both';
+  const conceal = (scene: BoardScene): BoardScene => (hidesAnswers ? withoutAnswers(scene) : scene);
   const scene = { frame, step, t, progress, hidesBallots, highlight: highlightOf({ lit, selection }), colors: CSS_THEME_COLORS };
-  const drawing = size === null || size.width === 0 || size.height === 0 ? null : drawBoard(scene, view, size);
+  const drawing = size === null || size.width === 0 || size.height === 0 ? null : drawBoard(conceal(scene), view, size);
   return (
     <div ref={ref} className="board" role="group" aria-label="Board" data-view={view}>
       <svg className="board-picture notranslate" aria-hidden>
@@ -62,7 +66,7 @@ function BoardPicture({ frame: published, view: fixedView, plain = false }: Boar
       </svg>
       {drawing?.cluster && <BoardTargets frame={frame} cluster={drawing.cluster} />}
       <ul className="unseen" aria-label="The board in sentences">
-        {describeBoard({ frame: published, step }, view).map((sentence, i) => (
+        {describeBoard(conceal({ ...scene, frame: published }), view).map((sentence, i) => (
           <li key={i}>{sentence}</li>
         ))}
       </ul>
