@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream } from '../../../base/prng.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
-import { runScenario } from '../../../core/scenario/run-scenario.ts';
+import { replayDemonstration } from '../../../core/table/testing.ts';
 import { tableSolverOf } from '../../../protocols/tables.ts';
 import { findCorrectOptions, findFalsePaxosReasons } from './answer-check-testing.ts';
 import { generatePracticeQuestion, generateQuestion, listRecipes } from './generate-question.ts';
@@ -45,12 +45,8 @@ function expectSoundQuestion(question: ExamQuestion, name: string): void {
   expect(JSON.stringify([options, solution.map((step) => step.reason)]), name).not.toMatch(/undefined|NaN|\b[A-Z]{1,2}\d+\b/);
 }
 
-function expectRunsToReplay({ solution }: ExamQuestion, name: string): void {
-  for (const { table, claim } of solution.flatMap((step) => step.evidence ?? [])) {
-    const scenario = tableSolverOf(table).demonstrate(table, claim);
-    expect(scenario, `${name} ${JSON.stringify(claim)}`).not.toBeNull();
-    expect(runScenario(scenario!), `${name}\n${scenario!}`).toMatchObject({ ok: true, value: { stuck: null, violation: null } });
-  }
+function replayRuns({ solution }: ExamQuestion): void {
+  for (const { table, claim } of solution.flatMap((step) => step.evidence ?? [])) replayDemonstration(tableSolverOf(table), table, claim);
 }
 
 describe.each(KINDS.map((kind) => [formatQuestionKind(kind), kind] as const))('%s', (name, kind) => {
@@ -58,7 +54,7 @@ describe.each(KINDS.map((kind) => [formatQuestionKind(kind), kind] as const))('%
     it(`has the answer of an independent check, and runs that replay: ${label}`, { tags }, () => {
       for (const seed of seeds) {
         expectSoundQuestion(questionOf(kind, seed), `${name} seed ${seed}`);
-        expectRunsToReplay(questionOf(kind, seed), `${name} seed ${seed}`);
+        replayRuns(questionOf(kind, seed));
       }
     });
 });
