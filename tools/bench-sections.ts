@@ -213,9 +213,13 @@ export function measureNextStep(timeline: Timeline, length: string, presses: num
     cursor.select(step);
     cursor.board({ view: 'both', steps: true }, false);
     return performance.now() - startedAt;
-  }).sort((a, b) => a - b);
+  });
   timeline.seek(timeline.tipEvent);
-  return [metricWithUpperLimit(100, `Next in ${length}, p95`, durations[Math.floor(presses * 0.95)]!, 'ms')];
+  const p95 = durations.toSorted((a, b) => a - b)[Math.floor(presses * 0.95)]!;
+  return [
+    { name: `Next in ${length}, first press`, value: durations[0]!, unit: 'ms' },
+    metricWithUpperLimit(100, `Next in ${length}, p95`, p95, 'ms'),
+  ];
 }
 
 /** Computes the p50 and p95 of seek durations given in milliseconds. */

@@ -99,7 +99,7 @@ function benchmarkScaling({ events }: Options): BenchMetric[] {
   return [
     metricWithUpperLimit(1.2, `last three tenths : early three tenths of ${million}`, late, '×'),
     ...measureRandomSeeks(timeline, million, 400),
-    ...measureNextStep(timeline, million, 60),
+    ...measureNextStep(timeline, million, 400),
     metricWithUpperLimit(200, `heap with ${million} behind`, heap / 1e6, 'MB'),
   ];
 }

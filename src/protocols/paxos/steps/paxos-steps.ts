@@ -45,6 +45,8 @@ function findReconfigurationStep(c: StepContext<MultiPaxos>, note: PaxosDecision
   return stage === undefined ? null : describeTransferStep(c, stage, note.to);
 }
 
+const isCatchUp = (step: StepContent): boolean => step.kind === 'catch-up';
+
 function find(c: StepContext<MultiPaxos>): StepContent[] {
   const steps: StepContent[] = [];
   for (const note of c.record.notes) {
@@ -53,11 +55,12 @@ function find(c: StepContext<MultiPaxos>): StepContent[] {
     if (step !== null && step.kind !== steps.at(-1)?.kind) steps.push(step);
   }
   const prepare = findPrepareStep(c);
-  const isCatchUp = (step: StepContent): boolean => step.kind === 'catch-up';
+  const takeover = findTakeoverSteps(c);
+  if (steps.length === 0 && prepare === null) return takeover;
   return [
     ...steps.filter((s) => !isCatchUp(s)),
     ...(prepare === null ? [] : [prepare]),
-    ...findTakeoverSteps(c),
+    ...takeover,
     ...steps.filter(isCatchUp),
   ];
 }
