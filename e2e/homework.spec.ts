@@ -106,6 +106,7 @@ async function solveFully(lab: LabPage): Promise<void> {
   await lab.page.evaluate(() => window.synod.input({ kind: 'restart', node: 5 }));
   await lab.until('applied 9 everywhere');
   await expect(reachedGoals(lab)).toHaveCount(2);
+  await expect(lab.page.locator('.task-progress')).toHaveText('2 of 2 goals reached');
 }
 
 async function solvePartly(lab: LabPage): Promise<void> {
@@ -150,7 +151,7 @@ test('a class goes from the assignment link to the filled gradebook', async ({ l
   await dropClass();
   const table = page.getByRole('dialog', { name: 'Grade submissions' });
   await expect(table.getByText('1 reached every goal, 1 did not, 2 cannot be graded')).toBeVisible();
-  await table.getByRole('radio', { name: /Goals/ }).click();
+  await table.getByRole('radio', { name: /^Submissions/ }).click();
   const row = (name: string): Locator => table.getByRole('row').filter({ has: page.getByRole('rowheader', { name }) });
   await expect(row('Ben Müller')).toContainText('1 of 5');
   await expect(row('Ben Müller')).toContainText('The written answer is empty.');
@@ -180,7 +181,7 @@ test('a class goes from the assignment link to the filled gradebook', async ({ l
       'ben@example.edu,Submitted,20.00',
     ),
   );
-  await table.getByRole('radio', { name: /^Goals/ }).click();
+  await table.getByRole('radio', { name: /^Submissions/ }).click();
   const csv = await textOf(await clickAndDownload(page, table.getByRole('button', { name: 'Save as CSV', exact: true })));
   expect(csv).toContain(',ada,verified,,,3,1.5,2,4.5,5,Name the quorum.');
 });

@@ -6,7 +6,7 @@ const table = (input: string, ...options: readonly string[]): ReturnType<typeof 
 
 it('prints the table that it read and the five answers with their reasons', async () => {
   const { code, out, err } = await table('S1 1 2\nS2 1 2\nS3 1');
-  expect([code, err]).toEqual([0, 'Node names: S1 is n1, S2 is n2, S3 is n3.\n']);
+  expect([code, err]).toEqual([0, 'Renamed rows: S1 is now n1, S2 is now n2, S3 is now n3.\n']);
   expect(out).toMatch(/^\| n3 +\| +\| +\| 1 +\| +\|$/m);
   expect(out.match(/^[A-Z].*\?/gm)).toHaveLength(5);
   expect(out).toMatch(/n3: cannot be elected\n {4}\S/);
@@ -20,7 +20,7 @@ it('exits with 1 for an impossible table, in any format, and with 3 for an inval
 });
 
 it('keeps the case of the first word in a line', async () => {
-  expect((await table('A 1\nB 1')).err).toBe('Node names: A is n1, B is n2.\n');
+  expect((await table('A 1\nB 1')).err).toBe('Renamed rows: A is now n1, B is now n2.\n');
   expect(await table('S1 S2 S3\nX@1 X@1 -', '--protocol', 'multi-paxos')).toMatchObject({ code: 0 });
 });
 

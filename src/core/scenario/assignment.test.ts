@@ -60,7 +60,7 @@ describe('a goal as a sentence', () => {
   it.each([
     ['leader n3', 'n3 leads'],
     ['no-op 8', 'A running node knows that slot 8 is filled with a no-op'],
-    ['up n5 and applied 9 everywhere', 'n5 is up, while every running node has applied slot 9'],
+    ['up n5 and applied 9 everywhere', 'n5 is up, and at the same time every running node has applied slot 9'],
     ['chosen 2 x=4 in fact', 'x=4 is chosen in slot 2'],
     ['chosen 2 no-op on n2', 'n2 knows that a no-op is chosen in slot 2'],
     ['voted 14 3.n1 x=4 on n2', 'n2 has voted for x=4 in slot 14, in ballot 3.n1'],

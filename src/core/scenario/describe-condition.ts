@@ -93,7 +93,7 @@ function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
       return describeOccurrence(c.moment, t);
     case 'all':
       return c.of.length === 2
-        ? c.of.map(describePart).join(', while ')
+        ? c.of.map(describePart).join(', and at the same time ')
         : `${formatWordList(c.of.map(describePart))}, all at the same time`;
     case 'any':
       return c.of.map(describePart).join(', or ');

@@ -98,7 +98,7 @@ describe('Raft logs', () => {
 
   it('report how the nodes were renamed, and keep the row of an omitted node', () => {
     expect(readTableText('S1 1\nS3 1', 'raft')).toMatchObject({
-      value: { note: 'Node names: S1 is n1, S3 is n3.', grid: { cells: { length: 3 } } },
+      value: { note: 'Renamed rows: S1 is now n1, S3 is now n3.', grid: { cells: { length: 3 } } },
     });
   });
 });

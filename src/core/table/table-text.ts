@@ -64,10 +64,10 @@ export function readTableText(text: string, defaultProtocol: ProtocolName): Resu
     const entries = Array.from({ length: slots }, (_, slot) => logs[row]?.[slot] ?? '').map((cell) => (isBlankCell(cell) ? '' : cell));
     return [...[promised, votedFor].slice(0, stateColumnsOf({ protocol }).length), ...entries];
   });
-  const renamed = rows.flatMap(({ name }, i) => (name === '' || name === `n${nodes[i]}` ? [] : [`${name} is n${nodes[i]}`]));
+  const renamed = rows.flatMap(({ name }, i) => (name === '' || name === `n${nodes[i]}` ? [] : [`${name} is now n${nodes[i]}`]));
   const ignored = columns.flatMap((column) => (column.kind === 'ignored' ? [column.heading] : []));
   const sentences = [
-    renamed.length > 0 ? `Node names: ${renamed.join(', ')}.` : '',
+    renamed.length > 0 ? `Renamed rows: ${renamed.join(', ')}.` : '',
     ignored.length > 0 ? `Ignored columns: ${ignored.join(', ')}. The answers use only the state on disk.` : '',
     isZeroBased ? 'The text counts from 0, so every position is 1 higher here.' : '',
     ...notes,

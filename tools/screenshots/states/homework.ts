@@ -69,7 +69,7 @@ async function gradeSampleClass(t: PageDriver): Promise<Locator> {
   const dialog = t.page.getByRole('dialog', { name: 'Grade submissions' });
   await expect(dialog.getByText('reached every goal')).toBeVisible();
   await expect(dialog.getByRole('progressbar')).toHaveCount(0);
-  await dialog.getByRole('radio', { name: /Goals/ }).click();
+  await dialog.getByRole('radio', { name: /^Submissions/ }).click();
   return dialog;
 }
 

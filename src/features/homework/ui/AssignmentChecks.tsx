@@ -79,7 +79,7 @@ function describeVariantCheck(check: CheckResult<VariantCheck>): string {
       ? 'All variants have the same solution. A copied file is detected, but a student who repeats a classmate’s actions passes.'
       : `${values} All other actions are the same in every variant.`;
   if (needsSolution)
-    return `${difference} To vary the nodes, solve the assignment in this run, go back to this event, and open this dialog again.`;
+    return `${difference} To vary the nodes, solve the assignment in this run, go back to this event, and open this dialog again. Your draft is kept.`;
   if (values !== '') return difference;
   const command =
     simulatedKeys.length === 0

@@ -2,7 +2,7 @@
 // grading. The answer and name are saved with the run as they are typed.
 import { useEffect, useRef, useState } from 'react';
 import { ClipboardList, FileCheck, RotateCcw, X, ChevronLeft, ChevronRight, Table2 } from 'lucide-react';
-import { formatWordList } from '../../../base/format.ts';
+import { formatWordList, pluralize } from '../../../base/format.ts';
 import { parseAssignment, SOLVER_NAMES, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
 import { downloadSubmission } from '../state/assignment-actions.ts';
@@ -20,6 +20,7 @@ import { Hints } from './Hints.tsx';
 import { StudentIdForm } from './StudentIdForm.tsx';
 import { formatPoints } from './describe-goal.ts';
 import { GoalChecklist } from './GoalChecklist.tsx';
+import { countReachedGoals, useReachedGoals, type ReachedGoals } from './use-reached-goals.ts';
 import { openDialog } from '../../../ui/state/ui-state.ts';
 import { buildGradeRows } from './grade-rows.ts';
 import './homework.css';
@@ -52,11 +53,21 @@ function SubmissionNavBar() {
 export function AssignmentPanel() {
   const bookmark = useAssignmentBookmark();
   const run = useRunState((s) => s.run);
-  const heading = useRef<HTMLHeadingElement>(null);
-  const shown = bookmark === null ? '' : run?.session;
-  useEffect(() => focusLessonIfAllowed(heading.current), [shown]);
   const assignment = bookmark === null ? null : parseAssignment(bookmark.text);
   if (bookmark === null || run === null || assignment === null) return null;
+  return <OpenAssignment run={run} bookmark={bookmark} assignment={assignment} />;
+}
+
+interface OpenAssignmentProps {
+  readonly run: RunViewModel;
+  readonly bookmark: BookmarkViewModel;
+  readonly assignment: HomeworkAssignment;
+}
+
+function OpenAssignment({ run, bookmark, assignment }: OpenAssignmentProps) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => focusLessonIfAllowed(heading.current), [run.session]);
+  const progress = useReachedGoals(assignment, bookmark.event);
   return (
     <section className="kit-panel task" aria-labelledby="task-title" data-part="lesson">
       <header className="kit-panel-head task-head">
@@ -64,6 +75,9 @@ export function AssignmentPanel() {
         <h2 id="task-title" ref={heading} tabIndex={-1}>
           {assignment.warmUp === true ? `Warm-up: ${bookmark.title}` : bookmark.title}
         </h2>
+        <span className="task-progress">
+          {countReachedGoals(progress)} of {pluralize(assignment.goals.length, 'goal')} reached
+        </span>
         <IconButton
           icon={RotateCcw}
           label="Back to the start of the assignment"
@@ -83,18 +97,12 @@ export function AssignmentPanel() {
       </header>
       <SubmissionNavBar />
       {/* The key resets the form when another run is opened, so that text typed for one run is never saved to another. */}
-      <AssignmentForm key={run.session} run={run} bookmark={bookmark} assignment={assignment} />
+      <AssignmentForm key={run.session} run={run} bookmark={bookmark} assignment={assignment} progress={progress} />
     </section>
   );
 }
 
-interface AssignmentFormProps {
-  readonly run: RunViewModel;
-  readonly bookmark: BookmarkViewModel;
-  readonly assignment: HomeworkAssignment;
-}
-
-function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {
+function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentProps & { readonly progress: ReachedGoals }) {
   const { values, change, commit } = useRunMetadataForm(run);
   const [nameError, setNameError] = useState('');
   const isReviewing = useGrading((g) => g.open?.run === run.id);
@@ -142,10 +150,11 @@ function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {
             </Button>
           </Status>
         )}
-        <GoalChecklist assignment={assignment} from={bookmark.event} />
+        <GoalChecklist assignment={assignment} progress={progress} />
         {!isReviewing && (
           <p className="kit-sentence">
-            Click a node to crash it, restart it or start an election. Click a message to drop or delay it. Then press Play.
+            Click a node to crash it, restart it or start an election. Click a message to drop or delay it. To send a command, use Setup
+            &gt; Clients. To change a partition, use the Faults menu. Then press Play.
           </p>
         )}
         <SolverNote assignment={assignment} />

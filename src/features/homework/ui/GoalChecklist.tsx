@@ -1,31 +1,28 @@
-// Shows the status of each goal, refreshed when the run changes. A goal stays reached while the branch contains the event that reached it.
-import { useEffect, useState } from 'react';
+// Shows the status of each goal of an assignment.
 import { Check, Flag } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { pointsOfGoal, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import type { GoalProgress } from '../../../core/scenario/goal-tracker.ts';
-import { seekToEvent, errorMessageOf } from '../../../ui/state/actions.ts';
-import { engine, EngineLostError } from '../../../ui/state/engine-client.ts';
+import { seekToEvent } from '../../../ui/state/actions.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { describeGoal, formatPoints } from './describe-goal.ts';
-import { makeThrottle } from '../../../ui/state/throttle.ts';
+import { countReachedGoals, type ReachedGoals } from './use-reached-goals.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 
 interface GoalChecklistProps {
   readonly assignment: HomeworkAssignment;
-  /** Number of events before the student's work starts. */
-  readonly from: number;
+  readonly progress: ReachedGoals;
 }
 
-export function GoalChecklist({ assignment, from }: GoalChecklistProps) {
+export function GoalChecklist({ assignment, progress }: GoalChecklistProps) {
   const { goals, by } = assignment;
-  const { reached, error } = useReachedGoals(assignment, from);
+  const { reached, error } = progress;
   const tip = useRunState((s) => s.run?.tipAt ?? 0);
   const showsPoints = assignment.points !== undefined || assignment.answerPoints !== undefined;
   const late = by !== null && tip > by;
-  const remaining = goals.filter((_, i) => (reached[i]?.event ?? null) === null).length;
+  const remaining = goals.length - countReachedGoals(progress);
   return (
     <section className="task-goals" aria-label="Goals">
       <h3>{goals.length === 1 ? 'Goal' : 'Goals'}</h3>
@@ -82,37 +79,4 @@ function GoalItem({ goal, points, reached }: GoalItemProps) {
       )}
     </li>
   );
-}
-
-const REFRESH_INTERVAL_MS = 300;
-
-interface ReachedGoals {
-  readonly reached: readonly GoalProgress[];
-  readonly error: string;
-}
-
-function useReachedGoals({ goals, by }: HomeworkAssignment, from: number): ReachedGoals {
-  const [state, setState] = useState<ReachedGoals>({ reached: [], error: '' });
-  const queryKey = JSON.stringify([goals, by, from]);
-  useEffect(() => {
-    let ended = false;
-    const [goalList, until, first] = JSON.parse(queryKey) as [string[], number | null, number];
-    const refresh = (): void => {
-      engine.request('goals', { goals: goalList, by: until, from: first }).then(
-        (reply) => !ended && setState({ reached: reply.goals, error: '' }),
-        (cause: unknown) => !ended && !(cause instanceof EngineLostError) && setState({ reached: [], error: errorMessageOf(cause) }),
-      );
-    };
-    refresh();
-    const throttle = makeThrottle(refresh, REFRESH_INTERVAL_MS);
-    const stop = useRunState.subscribe((now, before) => {
-      if (now.run !== before.run || now.frame?.event !== before.frame?.event) throttle.schedule();
-    });
-    return () => {
-      ended = true;
-      stop();
-      throttle.cancel();
-    };
-  }, [queryKey]);
-  return state;
 }

@@ -142,7 +142,7 @@ export function GradesDialog() {
     setView(gradebookError === '' && gradebook === null ? 'table' : 'gradebook');
   }
   const views: readonly ViewOption[] = [
-    { value: 'table', label: `Goals (${rows.length})`, available: rows.length > 0 },
+    { value: 'table', label: `Submissions (${rows.length})`, available: rows.length > 0 },
     { value: 'answers', label: `Written answers (${written.length})`, available: written.length > 0 },
     {
       value: 'gradebook',

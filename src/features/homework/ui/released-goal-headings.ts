@@ -3,6 +3,7 @@
 
 /** Each pair has a phrase of `describeCondition` and the release's phrase. */
 const RELEASED_PHRASES: readonly (readonly [RegExp, string])[] = [
+  [/, and at the same time /g, ', while '],
   [/a running node knows that (?=\w+ \d+ is filled)/g, ''],
   [/running node/g, 'node'],
   [/have received at least ([\d,]+) repl(?:y|ies)/g, 'have had $1 answers'],

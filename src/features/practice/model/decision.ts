@@ -27,6 +27,9 @@ export interface PracticeQuestion {
 
 export const NONE_OF_THESE_CHOICE: PracticeChoice = { id: 'none', text: 'None' };
 
+/** Quotes a command that has several words, so that `y=7 if v3` does not read as part of the sentence. */
+export const quoteCommand = (command: string): string => (command.includes(' ') ? `“${command}”` : command);
+
 /** Spells out the symbol that messages use for a no-op. */
 export const labelEntry = (entry: Entry): string => (entry.type === 'noop' ? `${formatEntry(entry)} (no-op)` : formatEntry(entry));
 

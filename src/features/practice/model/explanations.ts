@@ -7,7 +7,7 @@ import { nodeBit } from '../../../protocols/common/members.ts';
 import { activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
 import { isSynced, slotsBetween } from './acceptor.ts';
 import { reportedVotesIn } from './candidate.ts';
-import { computeCorrectAnswers, NONE_OF_THESE_CHOICE, type PracticeAnswers } from './decision.ts';
+import { quoteCommand, computeCorrectAnswers, NONE_OF_THESE_CHOICE, type PracticeAnswers } from './decision.ts';
 import type { ExerciseStep } from './exercise.ts';
 import { isPendingCommand } from './leader.ts';
 import { incomingMessage, incomingSender, type PracticeDecisionPoint } from './situation.ts';
@@ -25,8 +25,6 @@ interface ExplanationContext {
 type Explainer = (context: ExplanationContext) => string;
 
 const sentences = (...parts: readonly (string | false)[]): string => parts.filter((part) => part !== false).join(' ');
-/** Quotes a command such as `x=4 if v2`, which would otherwise read as part of the sentence. */
-const quoteCommand = (command: string): string => (command.includes(' ') ? `“${command}”` : command);
 const nameEntry = (entry: Entry): string => (entry.type === 'noop' ? 'a no-op' : quoteCommand(formatEntry(entry)));
 const nameSlots = (slots: readonly Slot[]): string => `${slots.length === 1 ? 'slot' : 'slots'} ${formatWordList(slots.map(String))}`;
 const toSlots = (choices: readonly string[] = []): readonly Slot[] => choices.filter((id) => id !== NONE_OF_THESE_CHOICE.id).map(Number);

@@ -8,6 +8,7 @@ import type { ClientRequest } from '../../../protocols/common/client-messages.ts
 import type { LeaderState } from '../../../protocols/paxos/algorithm/node.ts';
 import { toSlotChoiceIds, slotsBetween, makeSlotAnswerChoice } from './acceptor.ts';
 import {
+  quoteCommand,
   labelEntry,
   NONE_OF_THESE_CHOICE,
   yesNoChoices,
@@ -32,7 +33,7 @@ export const ACCEPTED_QUESTIONS: PracticeQuestionSet = {
     return [
       {
         id: 'chosen',
-        prompt: `Does n${s.node.id} now know that ${labelEntry(open.entry)} is chosen in slot ${m.slot}?`,
+        prompt: `Does n${s.node.id} now know that ${open.entry.type === 'noop' ? 'the no-op' : quoteCommand(labelEntry(open.entry))} is chosen in slot ${m.slot}?`,
         choices: yesNoChoices('Not yet'),
         decided: (effects) => [effects.some((e) => e.kind === 'chosen' && e.slot === m.slot) ? 'yes' : 'no'],
         rule: () => 'R1',

@@ -57,12 +57,7 @@ function find(c: StepContext<MultiPaxos>): StepContent[] {
   const prepare = findPrepareStep(c);
   const takeover = findTakeoverSteps(c);
   if (steps.length === 0 && prepare === null) return takeover;
-  return [
-    ...steps.filter((s) => !isCatchUp(s)),
-    ...(prepare === null ? [] : [prepare]),
-    ...takeover,
-    ...steps.filter(isCatchUp),
-  ];
+  return [...steps.filter((s) => !isCatchUp(s)), ...(prepare === null ? [] : [prepare]), ...takeover, ...steps.filter(isCatchUp)];
 }
 
 export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
