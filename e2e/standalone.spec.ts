@@ -229,6 +229,7 @@ it('a standalone page can export further standalone pages', { tag: '@soak' }, as
   const { event, digest } = await lab.digest();
   const make = (): Promise<string> => page.evaluate((e) => window.synod.standAlone({ event: e }), event);
   const recorded = [await make()];
+  await page.goto('about:blank'); // The served page may still be loading scripts, which would fail offline.
   await goOffline(context);
   for (const generation of [1, 2]) {
     await page.goto(await files.file(`${generation}.html`, recorded.at(-1)!));
