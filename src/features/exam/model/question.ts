@@ -41,7 +41,7 @@ export interface SolutionStep {
 export const SOLUTION_HEADINGS = ['Case', 'Verdict', 'Reason'] as const;
 
 export interface Misconception {
-  /** The false belief, as a statement. */
+  /** The misconception as a sentence that a student might say, such as "The most common value wins." */
   readonly name: string;
   /** One or two sentences that correct the belief. */
   readonly correction: string;

@@ -47,7 +47,7 @@ export function explainItems({ template, draft, decisions, correct }: SolvedDraf
   });
 }
 
-/** Orders the steps as the reader meets them in the options or in the table, and merges neighbors in a range that have the same reason. */
+/** Sorts a solution's steps in the order of the options or the table, and merges consecutive slots or ballots with the same reason. */
 export function arrangeSteps(
   { template, draft }: SolvedDraft,
   steps: readonly SolutionStep[],

@@ -1,4 +1,4 @@
-/** Lists the items under each of their keys, except under the empty key. */
+/** Groups items by key. An item with several keys is in several groups, and an empty string is ignored as a key. */
 export function indexBy<T>(items: readonly T[], keysOf: (item: T) => readonly string[]): ReadonlyMap<string, readonly T[]> {
   const index = new Map<string, T[]>();
   for (const item of items)
