@@ -2,7 +2,7 @@
 
 export interface SeedRange {
   readonly seeds: readonly number[];
-  /** For the test's title: `seeds 1 to 30`. */
+  /** The seed range for the test's title: `seeds 1 to 30`. */
   readonly label: string;
   /** Vitest tags that assign the test to the quick, slow or soak suite. */
   readonly tags: string[];

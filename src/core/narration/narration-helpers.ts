@@ -1,4 +1,5 @@
 // Shared types and formatting helpers for event descriptions. Long lists are abbreviated, and the output uses typographic apostrophes.
+import { toRanges } from '../../base/arrays.ts';
 import { formatWordList } from '../../base/format.ts';
 import { formatPossessive, formatAddress, USER_CLIENT_ID, type Address, type ClientId, type Slot } from '../../base/units.ts';
 import { formatCommandId, formatShortEntry, type Entry } from '../../protocols/common/entry.ts';
@@ -54,20 +55,9 @@ export const formatNodeNames = (nodes: readonly Address[]): string =>
   formatWordList([...nodes].sort((a, b) => a - b).map(formatAddress), 9);
 
 /** Formats slot numbers: `slot 14`, `slots 13 and 15`, `slots 13–20`. */
-export const formatSlotRanges = (slots: readonly Slot[]): string => `${slots.length === 1 ? 'slot' : 'slots'} ${ranges(slots)}`;
-
-function ranges(slots: readonly Slot[]): string {
-  const sorted = [...slots].sort((a, b) => a - b);
-  const runs: [Slot, Slot][] = [];
-  for (const s of sorted) {
-    const last = runs.at(-1);
-    if (last !== undefined && s <= last[1] + 1) last[1] = s;
-    else runs.push([s, s]);
-  }
-  return formatWordList(
-    runs.flatMap(([a, b]) => (b === a ? [`${a}`] : b === a + 1 ? [`${a}`, `${b}`] : [`${a}–${b}`])),
-    5,
-  );
+export function formatSlotRanges(slots: readonly Slot[]): string {
+  const parts = toRanges(slots).flatMap(([a, b]) => (b === a ? [`${a}`] : b === a + 1 ? [`${a}`, `${b}`] : [`${a}–${b}`]));
+  return `${slots.length === 1 ? 'slot' : 'slots'} ${formatWordList(parts, 5)}`;
 }
 
 /** Formats an entry for use in a sentence: `x=4` or `a no-op`. */

@@ -29,7 +29,7 @@ export interface HoldsLine {
   readonly promised: Ballot | null;
   /** The vote in the current term. Null if the server has not voted; absent if the line omits it. */
   readonly votedFor?: NodeId | null;
-  /** In the order of the line. */
+  /** The entry ranges in the order in which the line lists them. */
   readonly ranges: readonly EntryRange[];
 }
 

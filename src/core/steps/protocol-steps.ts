@@ -44,6 +44,25 @@ export interface ProtocolSteps<P extends AnyProtocol> {
   >;
 }
 
+type DecisionNote<P extends AnyProtocol> = EventRecord<P>['notes'][number];
+
+/**
+ * Returns a step for each of the event's notes that a finder recognizes. Stages that pass in one event share their description, so the
+ * first of several consecutive steps of the same kind stands for all.
+ */
+export function findStepsInNotes<P extends AnyProtocol>(
+  context: StepContext<P>,
+  finders: readonly ((context: StepContext<P>, note: DecisionNote<P>) => StepContent | null)[],
+): StepContent[] {
+  const steps: StepContent[] = [];
+  for (const note of context.record.notes) {
+    let step: StepContent | null = null;
+    for (const find of finders) step ??= find(context, note);
+    if (step !== null && step.kind !== steps.at(-1)?.kind) steps.push(step);
+  }
+  return steps;
+}
+
 /** A line of pseudocode that the node executed. */
 export const ran = (code: string, values = ''): RuleLine => ({ code, taken: true, values });
 

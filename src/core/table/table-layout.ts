@@ -11,9 +11,9 @@ export type Column =
   | { readonly kind: 'slot'; readonly slot: number };
 
 export interface TableLayout {
-  /** One for each cell of the longest row. */
+  /** One column for each cell of the longest row. */
   readonly columns: readonly Column[];
-  /** One for each node, in the order of the text. */
+  /** One row for each node, in the order of the text. */
   readonly rows: Rows;
 }
 

@@ -79,7 +79,7 @@ export const describeAssumedProtocol = (grid: TableGrid): string =>
   `The table fits both protocols and is read as ${protocolUiTextsOf(grid).title}.`;
 
 interface ReadLogs {
-  /** One entry in each cell. */
+  /** The logs, with one entry in each cell. */
   readonly logs: Logs;
   readonly protocol: ProtocolName;
   readonly fitsBothProtocols: boolean;

@@ -10,8 +10,8 @@ export interface TimelineMarkerIconShape {
   readonly d: string;
   readonly filled: boolean;
   /** Icon color, or null to use the color of the node that the event concerns. */
-  readonly colour: MarkerColorToken | null;
-  readonly words: string;
+  readonly color: MarkerColorToken | null;
+  readonly description: string;
 }
 
 const CIRCLE = 'M7 1.8 a5.200 5.200 0 1 0 .01 0 Z';
@@ -21,31 +21,31 @@ export const TIMELINE_MARKER_ICONS: Readonly<Record<TimelineMarkerKind, Timeline
   violation: {
     d: 'M7 1 A6 6 0 1 1 6.990 1 Z M5.500 2.800 V8 H8.500 V2.800 Z M5.500 9 V11.500 H8.500 V9 Z',
     filled: true,
-    colour: 'bad',
-    words: 'an invariant was violated',
+    color: 'bad',
+    description: 'an invariant was violated',
   },
-  'power-failure': { d: 'M8 1 L3.500 8 H6.500 L5.500 13 L10.500 5.500 H7.500 Z', filled: true, colour: 'bad', words: 'power failure' },
-  crash: { d: 'M2.500 2.500 L11.500 11.500 M11.500 2.500 L2.500 11.500', filled: false, colour: 'bad', words: 'a node crashed' },
-  election: { d: 'M7 1 L13 7 L7 13 L1 7 Z', filled: true, colour: null, words: 'a leader was elected' },
-  filled: { d: `${CIRCLE} M2.200 12.800 L11.800 1.200`, filled: false, colour: null, words: 'a gap was filled with a no-op' },
-  adopted: { d: `${CIRCLE} M4.300 7 L6.300 9 L9.800 5`, filled: false, colour: null, words: 'the leader adopted a reported value' },
+  'power-failure': { d: 'M8 1 L3.500 8 H6.500 L5.500 13 L10.500 5.500 H7.500 Z', filled: true, color: 'bad', description: 'power failure' },
+  crash: { d: 'M2.500 2.500 L11.500 11.500 M11.500 2.500 L2.500 11.500', filled: false, color: 'bad', description: 'a node crashed' },
+  election: { d: 'M7 1 L13 7 L7 13 L1 7 Z', filled: true, color: null, description: 'a leader was elected' },
+  filled: { d: `${CIRCLE} M2.200 12.800 L11.800 1.200`, filled: false, color: null, description: 'a gap was filled with a no-op' },
+  adopted: { d: `${CIRCLE} M4.300 7 L6.300 9 L9.800 5`, filled: false, color: null, description: 'the leader adopted a reported value' },
   membership: {
     d: 'M4.500 6.500 a2.300 2.300 0 1 0 .01 0 Z M10 5 V11 M7 8 H13',
     filled: false,
-    colour: 'ink-2',
-    words: 'the membership changed',
+    color: 'ink-2',
+    description: 'the membership changed',
   },
   installed: {
     d: 'M7 1.500 V8.500 M3.500 5.500 L7 9 L10.500 5.500 M2 12.500 H12',
     filled: false,
-    colour: null,
-    words: 'a checkpoint was installed',
+    color: null,
+    description: 'a checkpoint was installed',
   },
-  cut: { d: 'M1 7 H4.500 M9.500 7 H13 M9 2.500 L5 11.500', filled: false, colour: 'warn', words: 'links were cut' },
-  healed: { d: 'M1.500 7 H12.500', filled: false, colour: 'ok', words: 'links were healed' },
-  restart: { d: 'M7 12 V3 M2.800 6.800 L7 2.500 L11.200 6.800', filled: false, colour: 'ok', words: 'a node restarted or resumed' },
-  lost: { d: 'M2 4 H12 L7 11.500 Z', filled: true, colour: 'warn', words: 'a message was lost or dropped' },
-  input: { d: 'M3 2 L11.500 7 L3 12 Z', filled: false, colour: 'ink-2', words: 'your action' },
+  cut: { d: 'M1 7 H4.500 M9.500 7 H13 M9 2.500 L5 11.500', filled: false, color: 'warn', description: 'links were cut' },
+  healed: { d: 'M1.500 7 H12.500', filled: false, color: 'ok', description: 'links were healed' },
+  restart: { d: 'M7 12 V3 M2.800 6.800 L7 2.500 L11.200 6.800', filled: false, color: 'ok', description: 'a node restarted or resumed' },
+  lost: { d: 'M2 4 H12 L7 11.500 Z', filled: true, color: 'warn', description: 'a message was lost or dropped' },
+  input: { d: 'M3 2 L11.500 7 L3 12 Z', filled: false, color: 'ink-2', description: 'your action' },
 };
 
 export const TIMELINE_MARKER_KINDS = Object.keys(TIMELINE_MARKER_ICONS) as readonly TimelineMarkerKind[];

@@ -43,6 +43,13 @@ export const DIALOG_SCREENSHOTS: ScreenshotSetups = {
     await t.page.getByRole('menuitem', { name: /seven different logs/ }).click();
     await dialog.getByText('Who can be elected?').click();
   },
+  'dialog-table-pasted': async (t) => {
+    const dialog = await openLogTable(t);
+    await dialog.getByRole('button', { name: 'Paste a table' }).click();
+    await dialog.getByLabel('Spreadsheet cells').fill('S1 1 1 2 4\nS2 1 1 2\nS3 1 1\nS4 1\nS5 1 1 3');
+    await dialog.getByRole('button', { name: 'Replace the table' }).click();
+    await expect(dialog.getByText('Renamed rows')).toBeVisible();
+  },
   'dialog-protocols-leader': (t) => openProtocolComparison(t, 'Leader and regions'),
   'dialog-protocols-costs': (t) => openProtocolComparison(t, 'Paxos or Raft'),
   'dialog-protocols-outages': (t) => openProtocolComparison(t, 'Partial connectivity'),

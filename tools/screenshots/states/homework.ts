@@ -73,6 +73,23 @@ async function gradeSampleClass(t: PageDriver): Promise<Locator> {
   return dialog;
 }
 
+/** Opens the editor for an assignment whose nodes can be renamed, with or without a solution in the run. */
+async function editTableAssignment(t: PageDriver, isSolved: boolean): Promise<Locator> {
+  await t.open();
+  const table = 'cluster 3 exact election=lazy\nholds n1 promised 1.n1, voted 1 1.n1 x=4\nholds n2 promised 1.n1';
+  await dropFiles(t.page, [['table.txt', `title Replace n1\ngoal leader n3 and crashed n1\nvariants on\nfrom below\n${table}\n`]]);
+  await t.page.getByRole('button', { name: 'Practice without an ID' }).click();
+  if (isSolved) {
+    await t.act({ kind: 'crash', node: 1 }, { kind: 'campaign', node: 3 });
+    await t.until('leader n3');
+    await t.page.getByRole('button', { name: 'Back to the start of the assignment' }).click();
+  }
+  await t.drawer(1);
+  await t.page.getByRole('radio', { name: 'Assignments' }).click();
+  await t.page.getByRole('button', { name: 'Make an assignment' }).click();
+  return t.page.getByRole('dialog');
+}
+
 export const HOMEWORK_SCREENSHOTS: ScreenshotSetups = {
   'drawer-assignments': async (t) => {
     await t.open();
@@ -89,6 +106,12 @@ export const HOMEWORK_SCREENSHOTS: ScreenshotSetups = {
     await dialog.getByLabel('Command').fill('x=4');
     await dialog.getByRole('button', { name: 'Add', exact: true }).click();
     await expect(dialog.getByText('Trying blind strategies')).toHaveCount(0);
+  },
+  'dialog-assign-unsolved': async (t) => {
+    await expect((await editTableAssignment(t, false)).getByText('Your draft is kept.')).toBeVisible();
+  },
+  'dialog-assign-solved': async (t) => {
+    await expect((await editTableAssignment(t, true)).getByText('arrangements of the nodes')).toBeVisible();
   },
   'assignment-student-id': openAssignment,
   'assignment-begun': startAssignment,

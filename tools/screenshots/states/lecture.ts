@@ -61,5 +61,9 @@ export const LECTURE_SCREENSHOTS: ScreenshotSetups = {
     await expect(question).toHaveCount(0);
   },
   'dialog-export-cues': (t) => openCueExport(t, 'Slides'),
+  'dialog-export-student-copy': async (t) => {
+    await openCueExport(t, 'Slides');
+    await t.page.getByRole('radio', { name: 'Student copy' }).click();
+  },
   'dialog-export-cue-film': (t) => openCueExport(t, 'Video'),
 };

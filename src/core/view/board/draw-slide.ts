@@ -127,6 +127,13 @@ function drawExplanation(headline: string, reason: string, width: number, size: 
   const fontSize = Math.max(size * 1.1, Math.min(size * 2.1, room / estimateTextWidth(headline, BOLD_WIDTH_FACTOR)));
   return [
     textShape(size * 1.2, size * 2.9, truncateToWidth(headline, fontSize * BOLD_WIDTH_FACTOR, room + 1), fontSize, c.ink, { weight: 700 }),
-    ...wrapToWidth(reason, size * 1.25, room, 2).map((line, i) => textShape(size * 1.2, size * (5 + i * 1.6), line, size * 1.25, c.ink2)),
+    ...drawReason(reason, room, size, c),
   ];
+}
+
+/** A reason that does not fit in two lines gets three lines of the smallest text. */
+function drawReason(reason: string, room: number, size: number, c: ThemeColors): ImageShape[] {
+  const fitsTwoLines = wrapToWidth(reason, size * 1.25, room, Infinity).length <= 2;
+  const [fontSize, top, step] = fitsTwoLines ? [size * 1.25, size * 5, size * 1.6] : [size, size * 4.5, size * 1.25];
+  return wrapToWidth(reason, fontSize, room, 3).map((line, i) => textShape(size * 1.2, top + i * step, line, fontSize, c.ink2));
 }

@@ -233,7 +233,7 @@ function drawMarker(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis,
   if (isClusterWide) drawIcon(pen, scene, x, clusterIconY(layout) + scrolled, TIMELINE_MARKER_ICONS[kind], color, alpha);
 }
 
-function markerColor(c: ThemeColors, { colour: color }: TimelineMarkerIconShape, e: DiagramEvent): string {
+function markerColor(c: ThemeColors, { color }: TimelineMarkerIconShape, e: DiagramEvent): string {
   if (color === null) return e.actor === 0 || isClient(e.actor) ? c.ink2 : nodeColor(c, e.actor);
   return color === 'ink-2' ? c.ink2 : c[color];
 }

@@ -15,7 +15,7 @@ import { isMessageLost, type DiagramMessage } from './model.ts';
 import { FUTURE_OVERLAY_ALPHA, highlightAlpha, makeTimeAxis, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
 
 /** Spacing of axis ticks, as a multiple of the small font size. */
-const TICK_EVERY = 7.5;
+const TICK_SPACING = 7.5;
 
 export function drawSpaceTimeDiagram(pen: DrawingPen, scene: DiagramScene): void {
   const { layout } = scene;
@@ -43,7 +43,7 @@ export function drawSpaceTimeDiagram(pen: DrawingPen, scene: DiagramScene): void
 
 const ticksOf = ({ layout, view }: DiagramScene): TimeAxisTicks => {
   const { from, to } = visibleTimeRange(layout, view);
-  return computeTimeTicks(from, to, ((TICK_EVERY * layout.unit) / view.scale) * 1000);
+  return computeTimeTicks(from, to, ((TICK_SPACING * layout.unit) / view.scale) * 1000);
 };
 
 function drawTickLines(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
@@ -152,27 +152,27 @@ function findVisibleFlights({ data, layout, view, heartbeats, highlight }: Diagr
 }
 
 function drawFlightLines(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[]): void {
-  const batches = new Map<string, { readonly points: number[]; readonly of: DiagramMessage; readonly isLit: boolean }>();
+  const batches = new Map<string, { readonly points: number[]; readonly of: DiagramMessage; readonly isHighlighted: boolean }>();
   for (const { flight: f, segment } of visibleFlights) {
-    const isLit = scene.highlight.flights.has(f.id);
-    const key = `${f.ballot?.node ?? 0} ${f.answer} ${f.shape === 'heartbeat'} ${isLit} ${f.shape === 'client'}`;
+    const isHighlighted = scene.highlight.flights.has(f.id);
+    const key = `${f.ballot?.node ?? 0} ${f.answer} ${f.shape === 'heartbeat'} ${isHighlighted} ${f.shape === 'client'}`;
     const found = batches.get(key);
-    if (found === undefined) batches.set(key, { points: [segment.x0, segment.y0, segment.x1, segment.y1], of: f, isLit });
+    if (found === undefined) batches.set(key, { points: [segment.x0, segment.y0, segment.x1, segment.y1], of: f, isHighlighted });
     else found.points.push(segment.x0, segment.y0, segment.x1, segment.y1);
   }
   // Lines are batched by style because a diagram has up to 1,500. Highlighted lines are drawn last, on top.
-  for (const { points, of, isLit } of [...batches.values()].sort((a, b) => Number(a.isLit) - Number(b.isLit)))
-    pen.lines(points, lineStyleOf(scene, of, isLit));
+  for (const { points, of, isHighlighted } of [...batches.values()].sort((a, b) => Number(a.isHighlighted) - Number(b.isHighlighted)))
+    pen.lines(points, lineStyleOf(scene, of, isHighlighted));
 }
 
-function lineStyleOf({ colors, highlight, layout }: DiagramScene, f: DiagramMessage, isLit: boolean): PenLineStyle {
+function lineStyleOf({ colors, highlight, layout }: DiagramScene, f: DiagramMessage, isHighlighted: boolean): PenLineStyle {
   const faint = f.shape === 'heartbeat';
   const thin = Math.max(1, layout.unit * 0.1);
   return {
     stroke: ballotColor(colors, f.ballot),
-    width: isLit ? thin * 2.2 : faint ? thin * 0.8 : thin * 1.15,
+    width: isHighlighted ? thin * 2.2 : faint ? thin * 0.8 : thin * 1.15,
     ...(f.answer ? {} : { dash: faint ? [1.5, 3] : [4, 3] }),
-    alpha: highlightAlpha(highlight, isLit) * (faint && !isLit ? HEARTBEAT_ALPHA : 1),
+    alpha: highlightAlpha(highlight, isHighlighted) * (faint && !isHighlighted ? HEARTBEAT_ALPHA : 1),
   };
 }
 
@@ -182,10 +182,10 @@ function drawFlightIcons(pen: DrawingPen, scene: DiagramScene, visibleFlights: r
   const r = scene.layout.unit * (flightCount <= MAX_LABELED_FLIGHTS ? 0.4 : 0.27);
   for (const { flight: f, segment } of visibleFlights) {
     if (f.sentAt <= scene.now !== sent) continue;
-    const isLit = scene.highlight.flights.has(f.id);
-    if (isMessageLost(f)) drawLost(pen, scene, segment, isLit);
-    else if (isLit || flightCount <= MAX_FLIGHTS_WITH_ICONS)
-      drawFlightIcon(pen, scene, f, iconPosition(scene, f, segment, r), isLit ? r * 1.25 : r, isLit);
+    const isHighlighted = scene.highlight.flights.has(f.id);
+    if (isMessageLost(f)) drawLost(pen, scene, segment, isHighlighted);
+    else if (isHighlighted || flightCount <= MAX_FLIGHTS_WITH_ICONS)
+      drawFlightIcon(pen, scene, f, iconPosition(scene, f, segment, r), isHighlighted ? r * 1.25 : r, isHighlighted);
   }
 }
 
@@ -195,23 +195,23 @@ function drawFlightIcon(
   f: DiagramMessage,
   at: Point,
   r: number,
-  isLit: boolean,
+  isHighlighted: boolean,
 ): void {
   const color = ballotColor(colors, f.ballot);
-  const alpha = highlightAlpha(highlight, isLit) * (f.shape === 'heartbeat' && !isLit ? HEARTBEAT_ALPHA : 1);
+  const alpha = highlightAlpha(highlight, isHighlighted) * (f.shape === 'heartbeat' && !isHighlighted ? HEARTBEAT_ALPHA : 1);
   pen.sign(messageShapePath(f.shape, r), at.x, at.y, 1, {
     fill: f.answer ? color : colors.surface,
     stroke: color,
-    width: isLit ? 2 : 1.4,
+    width: isHighlighted ? 2 : 1.4,
     alpha,
   });
 }
 
-function drawLost(pen: DrawingPen, { colors, layout, highlight }: DiagramScene, segment: MessageSegment, isLit: boolean): void {
+function drawLost(pen: DrawingPen, { colors, layout, highlight }: DiagramScene, segment: MessageSegment, isHighlighted: boolean): void {
   const scale = (layout.unit * 0.95) / 14;
   pen.sign(TIMELINE_MARKER_ICONS.lost.d, segment.x1 - 7 * scale, segment.y1 - 7 * scale, scale, {
     fill: colors.warn,
-    alpha: highlightAlpha(highlight, isLit),
+    alpha: highlightAlpha(highlight, isHighlighted),
   });
 }
 

@@ -1,5 +1,6 @@
 // Places the labels of the space-time diagram so that no two overlap. Labels are placed in order of importance, and a label without room is
 // omitted. Placement depends on the scale but not on the viewport, so labels stay put while panning.
+import { toRanges } from '../../../base/arrays.ts';
 import { isClient, type Micros } from '../../../base/units.ts';
 import { boxesOverlap, type TextBox } from '../drawing/text-box.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
@@ -202,12 +203,10 @@ class LabelPlacer {
 }
 
 /** Formats slots as ranges, such as `3–5,7`. */
-function formatSlots(slots: readonly number[]): string {
-  const sorted = [...new Set(slots)].sort((a, b) => a - b);
-  const starts = sorted.filter((slot, i) => sorted[i - 1] !== slot - 1);
-  const ends = sorted.filter((slot, i) => sorted[i + 1] !== slot + 1);
-  return starts.map((start, i) => (start === ends[i] ? String(start) : `${start}–${ends[i]}`)).join(',');
-}
+const formatSlots = (slots: readonly number[]): string =>
+  toRanges(slots)
+    .map(([first, last]) => (first === last ? String(first) : `${first}–${last}`))
+    .join(',');
 
 /** Returns the points at which a message's line passes between two lanes, or its midpoint if there is none. */
 function pointsBetweenLanes(flight: DiagramMessage, { x0, y0, x1, y1 }: MessageSegment, { lanes }: DiagramLayout): Point[] {

@@ -28,7 +28,7 @@ function expectSoundQuestion(question: ExamQuestion, name: string): void {
   expect(new Set(options.map((option) => option.text)).size, name).toBe(4);
   const wrong = options.filter((_, index) => index !== correctIndex);
   expect(
-    wrong.map((option) => option.misconception?.name),
+    wrong.map((option) => option.misconception?.belief),
     name,
   ).toContain(question.misconception);
   expect(
@@ -114,7 +114,7 @@ it('never offers an option that separates two Raft servers with the same log', {
     for (const { text } of options.filter((option) => option.misconception === null)) {
       const logsOf = (isListed: boolean): string[] =>
         table.rows.flatMap((row, index) => (text.includes(`n${index + 1}`) === isListed ? [JSON.stringify(row.entries)] : []));
-      const dependsOnTerms = options.some((option) => option.misconception?.name === 'The highest current term wins');
+      const dependsOnTerms = options.some((option) => option.misconception?.belief === 'The highest current term wins');
       expect(dependsOnTerms ? [] : logsOf(true).filter((log) => logsOf(false).includes(log)), text).toEqual([]);
     }
 });

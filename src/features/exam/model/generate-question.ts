@@ -16,7 +16,7 @@ const TEMPLATES: Readonly<Record<ProtocolName, Readonly<Record<QuestionTopic, Qu
   raft: RAFT_TEMPLATES,
 };
 
-/** Far more than any kind needs. The limit turns a template that cannot succeed into an error instead of a hang. */
+/** Every kind of question needs far fewer drafts. The limit turns a template that cannot succeed into an error instead of a hang. */
 const MAX_DRAFTS = 200_000;
 /** How often the correct answer is the smallest or the largest of the options. */
 const EXTREME_PERCENT = 45;
@@ -77,7 +77,7 @@ function assembleQuestion({ target, ...kind }: QuestionRecipe, solved: SolvedDra
   };
   return {
     kind,
-    misconception: template.misconceptions[target]!.name,
+    misconception: template.misconceptions[target]!.belief,
     setup: draft.setup,
     table: draft.table,
     prompt: draft.prompt,

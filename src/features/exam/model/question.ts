@@ -41,8 +41,8 @@ export interface SolutionStep {
 export const SOLUTION_HEADINGS = ['Case', 'Verdict', 'Reason'] as const;
 
 export interface Misconception {
-  /** The misconception as a sentence that a student might say, such as "The most common value wins." */
-  readonly name: string;
+  /** The misconception as a sentence that a student might say, without the final period: "The most common value wins". */
+  readonly belief: string;
   /** One or two sentences that correct the belief. */
   readonly correction: string;
 }
@@ -57,7 +57,7 @@ export interface QuestionOption {
 
 export interface ExamQuestion {
   readonly kind: QuestionKind;
-  /** The name of the misconception for which the state was chosen. */
+  /** The mistaken belief for which the state was chosen. */
   readonly misconception: string;
   /** The text above the table. */
   readonly setup: string;
@@ -89,7 +89,7 @@ const TOPIC_TITLES: Readonly<Record<ProtocolName, Readonly<Record<QuestionTopic,
 
 export const correctOptionOf = ({ options, correctIndex }: ExamQuestion): QuestionOption => options[correctIndex]!;
 
-export const describeMisconception = ({ name, correction }: Misconception): string => `Misconception: “${name}.” ${correction}`;
+export const describeMisconception = ({ belief, correction }: Misconception): string => `Misconception: “${belief}.” ${correction}`;
 
 /** The feedback for a student who chose a wrong option. It leaves most of the solution for the student's next try. */
 export const describeWrongOption = ({ refutation, misconception }: QuestionOption): string =>

@@ -58,7 +58,7 @@ describe('practice', () => {
     const lines = within(solution).getAllByRole('listitem');
     expect(lines.map((line) => /^(n\d)Can(not)? win/.exec(line.textContent)?.[1])).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
     expect(solution.textContent.match(/Why not .*?“.*?”/g)).toEqual([
-      `Why not (${'abcd'[wrong]!}) ${options[wrong]!.text}? Misconception: “${options[wrong]!.misconception!.name}.”`,
+      `Why not (${'abcd'[wrong]!}) ${options[wrong]!.text}? Misconception: “${options[wrong]!.misconception!.belief}.”`,
     ]);
 
     fireEvent.keyDown(within(solution).getAllByRole('button')[0]!, { key: 'Enter' });

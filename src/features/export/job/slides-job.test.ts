@@ -83,3 +83,11 @@ it('leaves the answer and the outcome of each question out of a student copy', a
   expect(slides.join('')).not.toMatch(/A private note|Nobody reported/);
   expect(slides[1]).toMatch(/>共识<.*>2 \/ 4</s);
 });
+
+it.each([2, 4])('shows a reason of %i long sentences in full', (count) => {
+  const reason = 'n1 receives Promise from n3, which reports its votes in slots 3 and 5. '.repeat(count).trim();
+  const shown = { sentence: 'n1 is the leader.', reason, question: null, revealed: false };
+  const slide = drawLectureSlide(openFailover().frame(), shown, { ...SLIDE_SIZE, theme: 'light', view: 'both' });
+  expect(textsOf(slide).join(' ')).toContain(reason);
+  expect(findTextCollisions(slide)).toEqual([]);
+});

@@ -1,9 +1,11 @@
 // Dialog that exports the run as images, a video, a standalone page or text for other tools.
 import { useMemo, useState } from 'react';
+import { formatInteger } from '../../../base/units.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import { bookmarksOnBranchPath } from '../../../ui/state/bookmark-path.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { cancelExport, updateExportOptions, startExport, startMainThreadExport, useExportState } from '../state/export-state.ts';
+import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import { latestSimFrame } from '../../../ui/state/frame-source.ts';
 import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -172,7 +174,7 @@ function MessagesField() {
         { value: 'arrive', label: 'Delivered' },
         { value: 'all', label: 'Sent, delivered or lost' },
       ]}
-      sentence="Heartbeats are left out. The limit is 1,000 SVG or 300 PNG pictures."
+      sentence={`Heartbeats are left out. The limit is ${formatInteger(MAX_SLIDE_IMAGES.svg)} SVG or ${MAX_SLIDE_IMAGES.png} PNG pictures.`}
       onChange={(m) => updateExportOptions({ messages: m })}
     />
   );

@@ -10,9 +10,9 @@ import {
   type WorksheetOptions,
 } from './worksheet.ts';
 
-/** In points. A wider figure leaves too little room for the question beside it. */
+/** A figure that is wider than this many points leaves too little room for the question beside it. */
 const MAX_SIDE_FIGURE_WIDTH = 280;
-/** In characters. LaTeX cannot continue the column beside a figure on the next page, so a longer question goes below its figure. */
+/** LaTeX cannot continue the column beside a figure on the next page, so a question with more characters goes below its figure. */
 const MAX_SIDE_TEXT_LENGTH = 600;
 
 /** Yields after each lesson step, because simulation can be slow. */

@@ -21,7 +21,7 @@ export interface WorksheetQuestion {
   readonly text: readonly string[];
   /** Inline Markdown. */
   readonly ask: string;
-  /** In print order. */
+  /** The answer options in the printed order. */
   readonly options: LessonQuestion['options'];
   /** False if the step's text is left out and the step has no worksheet field. The figure may then show an earlier answer. */
   readonly isPrepared: boolean;

@@ -7,7 +7,7 @@ import { Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { downloadFile } from '../../../ui/state/download.ts';
 import { fillGradebook, findGradeColumn, isNewColumn, listGradeColumns, type FillReport } from '../gradebook/fill-gradebook.ts';
-import { GRADEBOOK_FORMAT_NAMES, type Gradebook } from '../gradebook/read-gradebook.ts';
+import { GRADEBOOK_FORMAT_NAMES, type Gradebook, type GradeColumn } from '../gradebook/read-gradebook.ts';
 import type { Score } from '../gradebook/scores.ts';
 import { importGradebook, type GradingState } from '../state/grading.ts';
 import { FilePicker } from './FilePicker.tsx';
@@ -69,7 +69,7 @@ function FillForm({ gradebook, title, scores }: FillFormProps) {
             value={String(column.index)}
             options={columns.map((c) => ({
               value: String(c.index),
-              label: isNewColumn(gradebook, c) ? `New column: ${c.header}` : c.header,
+              label: describeColumn(gradebook, c),
             }))}
             onChange={setChosenIndex}
           />
@@ -95,6 +95,12 @@ function FillForm({ gradebook, title, scores }: FillFormProps) {
       <FillLists report={report} />
     </>
   );
+}
+
+/** Canvas ends a header with the assignment's ID in parentheses, which is easily mistaken for the maximum grade. */
+function describeColumn(gradebook: Gradebook, column: GradeColumn): string {
+  if (isNewColumn(gradebook, column)) return `New column: ${column.header}`;
+  return gradebook.format === 'canvas' ? column.header.replace(/\((\d+)\)$/, '(ID $1)') : column.header;
 }
 
 function FillLists({ report }: { readonly report: FillReport }) {

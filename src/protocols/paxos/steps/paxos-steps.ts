@@ -1,4 +1,4 @@
-import type { ProtocolSteps, StepContext } from '../../../core/steps/protocol-steps.ts';
+import { findStepsInNotes, type ProtocolSteps, type StepContext } from '../../../core/steps/protocol-steps.ts';
 import {
   describeMembershipStep,
   describeTransferStep,
@@ -47,13 +47,10 @@ function findReconfigurationStep(c: StepContext<MultiPaxos>, note: PaxosDecision
 
 const isCatchUp = (step: StepContent): boolean => step.kind === 'catch-up';
 
+const NOTE_FINDERS = [findElectionStep, findRepairStep, findReconfigurationStep];
+
 function find(c: StepContext<MultiPaxos>): StepContent[] {
-  const steps: StepContent[] = [];
-  for (const note of c.record.notes) {
-    const step = findElectionStep(c, note) ?? findRepairStep(c, note) ?? findReconfigurationStep(c, note);
-    // Stages that pass in one event share their description, so the first one stands for all.
-    if (step !== null && step.kind !== steps.at(-1)?.kind) steps.push(step);
-  }
+  const steps = findStepsInNotes(c, NOTE_FINDERS);
   const prepare = findPrepareStep(c);
   const takeover = findTakeoverSteps(c);
   if (steps.length === 0 && prepare === null) return takeover;

@@ -20,7 +20,7 @@ import { majorityOf } from '../../../base/majority.ts';
 export const MAX_ENTRY_TERMS = 150;
 export const MAX_STATES = 40_000;
 
-/** Mutable. */
+/** The state of one search. The search adds to `visited`. */
 interface Search {
   readonly servers: readonly TableServer[];
   readonly entryTerms: ReadonlySet<number>;

@@ -3,12 +3,12 @@ import { nodeCssColor } from '../../../core/view/palette.ts';
 
 export const TIMELINE_MARKER_LABELS: readonly (readonly [TimelineMarkerKind, string])[] = TIMELINE_MARKER_KINDS.map((kind) => [
   kind,
-  TIMELINE_MARKER_ICONS[kind].words,
+  TIMELINE_MARKER_ICONS[kind].description,
 ]);
 
 export function TimelineMarkerIcon({ kind, node }: { readonly kind: TimelineMarkerKind; readonly node: number }) {
-  const { d, filled, colour } = TIMELINE_MARKER_ICONS[kind];
-  const paint = colour !== null ? `var(--${colour})` : node >= 1 && node < 100 ? nodeCssColor(node) : 'var(--ink-2)';
+  const { d, filled, color } = TIMELINE_MARKER_ICONS[kind];
+  const paint = color !== null ? `var(--${color})` : node >= 1 && node < 100 ? nodeCssColor(node) : 'var(--ink-2)';
   return (
     <svg className="mark-shape" viewBox="0 0 14 14" aria-hidden>
       {/* A backing shape keeps the playhead from running through the icon. */}

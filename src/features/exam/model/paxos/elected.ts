@@ -28,19 +28,19 @@ export const PAXOS_ELECTED = defineTemplate({
   verdicts: { yes: 'High enough', no: 'Too low' },
   misconceptions: {
     allPromises: {
-      name: 'The ballot must exceed every promise',
+      belief: 'The ballot must exceed every promise',
       correction: 'Promises from a majority are enough, so a minority may reject the ballot.',
     },
     votesOnly: {
-      name: 'Only the ballots of votes matter',
+      belief: 'Only the ballots of votes matter',
       correction: 'An acceptor compares a Prepare with its promise, which can be higher than the ballots of its votes.',
     },
     ownPromise: {
-      name: 'The candidate’s next ballot is enough',
+      belief: 'The candidate’s next ballot is enough',
       correction: 'Exceeding its own promise is not enough for the candidate. Other acceptors reject a ballot below their promises.',
     },
     roundsOnly: {
-      name: 'Only the round of a ballot matters',
+      belief: 'Only the round of a ballot matters',
       correction: 'When two ballots have the same round, the node number decides which is higher.',
     },
   },

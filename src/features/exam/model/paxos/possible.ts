@@ -36,11 +36,11 @@ export const PAXOS_POSSIBLE = defineTemplate<MisconceptionId>({
     mixedBallots: MIXED_BALLOTS,
     mostCommon: MOST_COMMON_VALUE,
     firstVoteBinds: {
-      name: 'Any earlier vote rules out other values',
+      belief: 'Any earlier vote rules out other values',
       correction: 'A leader must adopt an earlier vote only if it is the highest vote among the promises that this leader receives.',
     },
     chosenIsUnanimous: {
-      name: 'A chosen slot has no other votes',
+      belief: 'A chosen slot has no other votes',
       correction: 'A chosen value constrains only higher ballots. An acceptor can keep a vote for another value from a lower ballot.',
     },
   },

@@ -53,11 +53,11 @@ const CHOSEN = defineTemplate({
     },
     allAcceptors: ALL_ACCEPTORS,
     conflictBlocks: {
-      name: 'A vote for another value prevents a choice',
+      belief: 'A vote for another value prevents a choice',
       correction: 'A majority in one ballot chooses the value, whatever the other acceptors voted for.',
     },
     gapBlocks: {
-      name: 'Slots are chosen in order',
+      belief: 'Slots are chosen in order',
       correction: 'A slot can be chosen before an earlier slot. A gap delays only applying the later values.',
     },
   },
@@ -110,11 +110,11 @@ const PROPOSED = defineTemplate({
     mostCommon: MOST_COMMON_VALUE,
     highestBallot: HIGHEST_BALLOT_WINS,
     anyVote: {
-      name: 'Any value with a vote can be adopted',
+      belief: 'Any value with a vote can be adopted',
       correction: 'A value can be adopted only if some majority has it as its highest-ballot vote.',
     },
     freeUnlessChosen: {
-      name: 'A slot is free until a value is chosen',
+      belief: 'A slot is free until a value is chosen',
       correction: 'A leader cannot tell whether a reported vote was chosen, so a single reported vote determines its proposal.',
     },
   },
@@ -186,7 +186,7 @@ const LOST = defineTemplate({
     highestBallot: HIGHEST_BALLOT_WINS,
     allAcceptors: { ...ALL_ACCEPTORS, correction: 'A value can be safe although some acceptors have not voted for it.' },
     unsafeUnlessChosen: {
-      name: 'Every value that is not chosen can be lost',
+      belief: 'Every value that is not chosen can be lost',
       correction: 'A value can be safe before it is chosen, if it is the highest-ballot vote of every majority.',
     },
   },

@@ -40,15 +40,15 @@ export const RAFT_POSSIBLE = defineTemplate<MisconceptionId>({
   verdicts: { yes: 'Possible', no: 'Impossible' },
   misconceptions: {
     noConflicts: {
-      name: 'A log cannot conflict with the latest leader’s log',
+      belief: 'A log cannot conflict with the latest leader’s log',
       correction: 'A server keeps conflicting entries until a later leader reaches it.',
     },
     noUniqueEntries: {
-      name: 'Every entry is also in another log',
+      belief: 'Every entry is also in another log',
       correction: 'An entry can remain on a single server, after later leaders have overwritten the other copies.',
     },
     hasCommitted: {
-      name: 'Every server has the committed entries',
+      belief: 'Every server has the committed entries',
       correction: 'An entry is committed by a majority, so the other servers may lack it.',
     },
     bestLogOnly: BEST_LOG_ONLY,

@@ -56,13 +56,13 @@ const COMMITTED = defineTemplate({
   misconceptions: {
     oldTermMajority: OLD_TERM_MAJORITY,
     oldTermBlocks: {
-      name: 'commitIndex cannot pass an old-term entry',
+      belief: 'commitIndex cannot pass an old-term entry',
       correction: 'An entry of an old term is committed as soon as a majority stores a later entry of the leader’s term.',
     },
     allServers: ALL_SERVERS,
     lengthsOnly: LENGTHS_ONLY,
     leaderAlone: {
-      name: 'An entry in the leader’s log is committed',
+      belief: 'An entry in the leader’s log is committed',
       correction: 'The leader’s own copy is not enough, because the leader may crash before a majority has the entry.',
     },
   },
@@ -122,11 +122,11 @@ const ELECTED = defineTemplate({
     bestLogOnly: BEST_LOG_ONLY,
     anyServer: ANY_SERVER,
     lastTermOnly: {
-      name: 'Only the term of the last entry matters',
+      belief: 'Only the term of the last entry matters',
       correction: 'If the last entries have the same term, a voter refuses a candidate whose log is shorter than its own.',
     },
     currentTerm: {
-      name: 'The highest current term wins',
+      belief: 'The highest current term wins',
       correction: 'The current term does not decide an election, because a candidate raises its term at each timeout. Voters compare logs.',
     },
   },
@@ -172,7 +172,7 @@ const PROPOSED = defineTemplate({
     bestLogOnly: BEST_LOG_ONLY,
     anyServer: ANY_SERVER,
     mostCommon: {
-      name: 'The most common entry wins',
+      belief: 'The most common entry wins',
       correction: 'The winner of the election keeps its own log, however many copies another entry has.',
     },
   },
@@ -239,7 +239,7 @@ const LOST = defineTemplate({
     allServers: ALL_SERVERS,
     lengthsOnly: LENGTHS_ONLY,
     oldTermsSafe: {
-      name: 'Old entries are safe, and entries of the latest term are not',
+      belief: 'Old entries are safe, and entries of the latest term are not',
       correction: 'An entry of any term is safe exactly if every server that can win an election has it.',
     },
   },
