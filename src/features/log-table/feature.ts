@@ -13,4 +13,6 @@ export const logTableManifest: Feature<{ dialogs: 'votes'; commands: 'votes' }> 
       run: () => openDialog('votes'),
     },
   },
+  importText: async (name, text) =>
+    /\.[ct]sv$/i.test(name) ? (await import('./state/open-table-file.ts')).openTableFile(name, text) : null,
 };
