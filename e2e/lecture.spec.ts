@@ -296,7 +296,7 @@ test('slides and video are exported from the cues, including their questions', {
   expect(slides[0]).not.toContain('promises from a majority');
   expect(slides[1]).toContain('promises from a majority');
   await dialog.getByRole('radio', { name: 'Student copy' }).click();
-  await expect(dialog).toContainText('2 slides from 2 bookmarks');
+  await expect(dialog).toContainText('2 slides from 2 of 3 bookmarks');
   const copy = await downloadExport();
   expect([copy.name, Object.keys(unzipSync(copy.bytes))]).toEqual(['the-leader-dies-in-class-student-copy.zip', ['1.svg', '2.svg']]);
   await dialog.getByRole('radio', { name: 'Video', exact: true }).click();

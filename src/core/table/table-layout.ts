@@ -76,7 +76,7 @@ export function findTableLayout(split: SplitText): Result<TableLayout> {
     const column = i === 0 && hasNames ? { kind: 'name' as const } : readColumn(headings[i] ?? '', i, columns.at(-1), rows);
     if (column === null)
       return errorResult(
-        `Column ${i + 1}: found ${headings[i] ? `the heading “${headings[i]!.slice(0, MAX_QUOTED_CHARACTERS)}”` : 'no heading'}; expected a slot number, Promised, Ballot, Value, Term, Voted for or Log.`,
+        `Column ${i + 1}: found ${headings[i] ? `the heading “${headings[i]!.slice(0, MAX_QUOTED_CHARACTERS)}”` : 'no heading'}; expected a slot number, “Promised”, “Ballot”, “Value”, “Term”, “Voted for” or “Log”.`,
       );
     columns.push(column);
   }

@@ -106,7 +106,7 @@ function drawNodeRow(scene: BoardScene, grid: Grid, node: NodeViewModel): ImageS
     if (report === undefined || slot < takeover!.firstSlot || current.state === 'folded') return current;
     return report.votes.find((v) => v.slot === slot)?.cell ?? EMPTY_CELL;
   };
-  const role = node.role === 'follower' ? '' : node.role;
+  const role = node.role !== 'follower' ? node.role : isFaded ? 'not in quorum' : '';
   const caption = takeover?.leader === node.id && report !== undefined ? 'own promise' : stepCaptionOf(scene, node) || role;
   const baseline = rowHeight / 2 + text * 0.38;
   const nameWidth = text * (node.id > 9 ? 2.6 : 2);

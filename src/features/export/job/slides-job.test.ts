@@ -61,6 +61,11 @@ describe('a question slide', () => {
     },
   );
 
+  it('says why the row of a running node is faded', async () => {
+    const [asked] = await exportSlides([{ ...AT_ELECTION, view: 'log' }]);
+    expect(asked).toContain('>not in quorum<');
+  });
+
   it('hides a title that Synod suggested', async () => {
     const cursor = openFailover();
     cursor.to(noOp.event, () => undefined);

@@ -34,17 +34,18 @@ export function ContentField({ settings }: { readonly settings: ExportSettings }
 const AUDIENCE_HINTS: Readonly<Record<SlidesAudience, string>> = {
   presenter: 'Each question has a slide without its answer, followed by a slide with the answer.',
   students:
-    'Leaves out the answers, and the bookmark after each question unless it has its own question. Later slides can still hint at an answer.',
+    'Leaves out the answers. The bookmark after a question usually shows the outcome, so it is left out too, unless it asks a question. Check the pictures, which can still hint at an answer.',
 };
 
 /** `bookmarks` is null if the slides follow the steps. */
 export function LectureSlideFields({ bookmarks, theme }: { readonly bookmarks: readonly Bookmark[] | null; readonly theme: ImageTheme }) {
   const { slidesAs: as, slidesAudience: audience } = useExportState((s) => s.options);
   const included = listBookmarkSlides(bookmarks ?? [], audience);
+  const share = included.length < (bookmarks?.length ?? 0) ? `${included.length} of ` : '';
   const count =
     bookmarks === null
       ? `One slide per step, at most ${MAX_EXPORTED_STEPS}`
-      : `${pluralize(included.flatMap(({ stills }) => stills).length, 'slide')} from ${pluralize(included.length, 'bookmark')}`;
+      : `${pluralize(included.flatMap(({ stills }) => stills).length, 'slide')} from ${share}${pluralize(bookmarks.length, 'bookmark')}`;
   return (
     <>
       {bookmarks?.some(({ question }) => question !== undefined) === true && (

@@ -14,7 +14,7 @@ export function openTableFile(name: string, text: string): OpenRunResult | null 
     openDialog('votes');
     return { ok: true };
   }
-  const error = `${name} cannot be read as a table of logs. ${problem} To fill in a gradebook, drop the file in Teach > Grade submissions.`;
+  const error = `${name} cannot be read as a table of logs. ${problem} If the file is a gradebook, open it in Teach > Grade submissions.`;
   showImportError(error);
   return { ok: false, error };
 }
