@@ -52,6 +52,15 @@ test(
   },
 );
 
+test('a reload that loses the history entry keeps the open run, although the address is stale', async ({ lab, page }) => {
+  await lab.openWorld(HEALTHY_SCENARIO);
+  const { id } = await lab.run();
+  await page.addInitScript(() => history.replaceState(null, '', '#world=leader-dies'));
+  await page.reload();
+  await lab.ready();
+  expect((await lab.run()).id).toBe(id);
+});
+
 test('Back closes a dialog or a phone sheet, and skips one that is already closed', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await expect(page).toHaveURL(/#world=a-calm-cluster/);

@@ -54,3 +54,19 @@ test('retrying opens the run once the engine responds', async ({ lab, page }) =>
   await lab.ready();
   expect(await lab.digest()).toEqual(before);
 });
+
+test('a new run stays open although the address names the run that failed to open', async ({ lab, page }) => {
+  const blockStart = await installStartBlocker(page);
+  await lab.openWorld(HEALTHY_SCENARIO);
+  await expect(page).toHaveURL(/world=a-calm-cluster/);
+  const address = page.url();
+  await blockStart(true);
+  await page.goto('about:blank');
+  await page.goto(address);
+  const startNewRun = page.getByRole('button', { name: 'Start a new run' });
+  await expect(startNewRun).toBeVisible({ timeout: 10_000 });
+  await blockStart(false);
+  await startNewRun.click();
+  await lab.ready();
+  expect((await lab.run()).title).not.toBe('A calm cluster');
+});

@@ -17,7 +17,7 @@ const PLAYBACK_UPDATE_INTERVAL_MS = 700;
 const UNNAMED_DIALOG = 'unnamed';
 
 export interface NavigationHandlers {
-  /** Opens the address at page load. `entry` is null for a link, and is set after a reload. */
+  /** Opens the address at page load. `entry` is null for a link, and is usually set after a reload. */
   readonly load: (hash: string, entry: HistoryEntry | null) => Promise<boolean>;
   readonly followLink: (hash: string) => Promise<unknown>;
   readonly restore: (to: HistoryEntry, from: HistoryEntry) => Promise<void>;

@@ -4,6 +4,7 @@
 import { titleToUrlSlug } from '../base/slug.ts';
 import { formatInteger } from '../base/units.ts';
 import { parseEventNumber, parseFragment, type FragmentParams } from '../base/url-fragment.ts';
+import { hasStartedFreshRun } from '../features/runs/state/recovery.ts';
 import type { StoredRunSummary } from '../runtime/host/protocol.ts';
 import { seekToEvent } from '../ui/state/actions.ts';
 import { isPhoneLayout } from '../ui/kit/layout-mode.ts';
@@ -26,14 +27,20 @@ export const startRouter = (): Promise<boolean> => startPageHistory({ load, foll
 /** A link that the user appends to the address of a lesson or an exercise replaces that address. */
 const parseAddress = (hash: string): FragmentParams => parseFragment(hash.replace(/^#(lesson|practise|question)=[^#]*(?=#)/, ''));
 
+const wasLoadedByReload = (): boolean =>
+  (performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]).some(({ type }) => type === 'reload');
+
 async function load(hash: string, entry: HistoryEntry | null): Promise<boolean> {
   const address = parseAddress(hash);
-  if (entry === null) return navigate(address, wasTabReloaded && isProjectorPage);
+  // Chromium drops the entry if the page updates its address during a reload, so a missing entry does not prove that the address is a link.
+  const isLink = entry === null && !wasLoadedByReload() && !(wasTabReloaded && isProjectorPage);
+  if (isLink) return navigate(address, hasStartedFreshRun());
   // After a reload, a lesson resumes in its stored run. Opening the lesson's address again would discard the student's actions.
   const isRunStored = useRunState.getState().run?.storage.kind === 'indexeddb';
   if (address.has('lesson') && (!isRunStored || address.get('lesson') !== useUiState.getState().lesson)) return navigate(address);
-  const navigated = await navigate(parseFragment(entry.position), wasTabReloaded);
-  if (hash !== entry.position && !address.has('lesson')) await openFeatureRoutes(address);
+  const position = entry?.position ?? (address.has('lesson') ? '' : hash);
+  const navigated = await navigate(parseFragment(position), wasTabReloaded || hasStartedFreshRun());
+  if (hash !== position && !address.has('lesson')) await openFeatureRoutes(address);
   return navigated;
 }
 
@@ -79,12 +86,16 @@ export const isSelfContainedLink = (params: FragmentParams): boolean =>
 const opensOwnRun = (params: FragmentParams): boolean =>
   listFeatureHooks('routesWithOwnRun').some((names) => names.some((n) => params.has(n)));
 
-/** Opens the run, then calls each parameter's route. Returns true if the fragment selected a different run or event. */
-export async function navigate(params: FragmentParams, isReload = false): Promise<boolean> {
+/**
+ * Opens the run, then calls each parameter's route. Returns true if the fragment selected a different run or event. `keepsOpenRun` ignores
+ * a `world` parameter that names another run: after a reload the address may be stale, because it is updated with a delay, and after a
+ * failed start it names the run that the user has given up.
+ */
+export async function navigate(params: FragmentParams, keepsOpenRun = false): Promise<boolean> {
   let navigated = false;
   if (!opensOwnRun(params)) {
     const packed = params.get('trace');
-    navigated = await (packed === undefined ? openPosition(params, isReload) : openPackedRun(packed, params));
+    navigated = await (packed === undefined ? openPosition(params, keepsOpenRun) : openPackedRun(packed, params));
     // The other parameters refer to the linked run, so they must not be applied to a different run.
     if (packed !== undefined && !navigated) return false;
   }
@@ -105,13 +116,12 @@ async function openPackedRun(packed: string, params: FragmentParams): Promise<bo
   return (await openRunLink(packed, parseEventNumber(params.get('event')))).ok;
 }
 
-async function openPosition(params: FragmentParams, isReload: boolean): Promise<boolean> {
+async function openPosition(params: FragmentParams, keepsOpenRun: boolean): Promise<boolean> {
   const { run } = useRunState.getState();
   if (run === null) return false;
   const slug = titleToUrlSlug(params.get('world') ?? '');
   if (slug !== '' && slug !== titleToUrlSlug(run.title)) {
-    // After a reload, keep the run that this tab had open, because the URL is updated with a delay and may be stale.
-    if (isReload) return false;
+    if (keepsOpenRun) return false;
     const opened = await openRunBySlug(slug, params.has('assignment'));
     // An assignment opens paused at its start, because the linked event depends on the sender's actions.
     if (opened !== 'run') return opened === 'assignment';

@@ -18,8 +18,16 @@ export async function downloadStoredRun(): Promise<void> {
   }
 }
 
+const recovery = { hasStartedFreshRun: false };
+
+export const hasStartedFreshRun = (): boolean => recovery.hasStartedFreshRun;
+
 /** Starts a new run. The run that failed to open stays in storage. */
-export const startFreshRun = (): Promise<void> => engine.restart({ fresh: true }).catch(() => undefined);
+export function startFreshRun(): Promise<void> {
+  recovery.hasStartedFreshRun = true;
+  return engine.restart({ fresh: true }).catch(() => undefined);
+}
+
 export const retryEngineStart = (): Promise<void> => engine.restart().catch(() => undefined);
 /** Cancels opening a file and keeps the current run. */
 export const cancelOpeningRun = (): Promise<unknown> => engine.request('stop-opening').catch(() => undefined);
