@@ -17,7 +17,7 @@ const PLAYBACK_UPDATE_INTERVAL_MS = 700;
 const UNNAMED_DIALOG = 'unnamed';
 
 export interface NavigationHandlers {
-  /** Opens the address at page load. `entry` is null for a link, and is usually set after a reload. */
+  /** Opens the address at page load. `entry` is the browser's saved history state, or null if there is none, as for a link. */
   readonly load: (hash: string, entry: HistoryEntry | null) => Promise<boolean>;
   readonly followLink: (hash: string) => Promise<unknown>;
   readonly restore: (to: HistoryEntry, from: HistoryEntry) => Promise<void>;

@@ -32,7 +32,7 @@ const wasLoadedByReload = (): boolean =>
 
 async function load(hash: string, entry: HistoryEntry | null): Promise<boolean> {
   const address = parseAddress(hash);
-  // Chromium drops the entry if the page updates its address during a reload, so a missing entry does not prove that the address is a link.
+  // Chromium loses `history.state` if the page calls `replaceState` during a reload, so a null entry can also mean a reload.
   const isLink = entry === null && !wasLoadedByReload() && !(wasTabReloaded && isProjectorPage);
   if (isLink) return navigate(address, hasStartedFreshRun());
   // After a reload, a lesson resumes in its stored run. Opening the lesson's address again would discard the student's actions.
@@ -87,9 +87,10 @@ const opensOwnRun = (params: FragmentParams): boolean =>
   listFeatureHooks('routesWithOwnRun').some((names) => names.some((n) => params.has(n)));
 
 /**
- * Opens the run, then calls each parameter's route. Returns true if the fragment selected a different run or event. `keepsOpenRun` ignores
- * a `world` parameter that names another run: after a reload the address may be stale, because it is updated with a delay, and after a
- * failed start it names the run that the user has given up.
+ * Opens the run, then calls each parameter's route. Returns true if the fragment selected a different run or event.
+ *
+ * With `keepsOpenRun`, a `world` parameter that names another run is ignored. After a reload, that parameter may be stale, because the URL
+ * is updated with a delay. After "Start a new run", it names the run that failed to open.
  */
 export async function navigate(params: FragmentParams, keepsOpenRun = false): Promise<boolean> {
   let navigated = false;

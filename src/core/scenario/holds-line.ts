@@ -29,7 +29,7 @@ export interface HoldsLine {
   readonly promised: Ballot | null;
   /** The vote in the current term. Null if the server has not voted; absent if the line omits it. */
   readonly votedFor?: NodeId | null;
-  /** The entry ranges in the order in which the line lists them. */
+  /** The ranges of log entries, in the order of the `holds` line. */
   readonly ranges: readonly EntryRange[];
 }
 

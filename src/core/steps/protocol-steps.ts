@@ -47,8 +47,8 @@ export interface ProtocolSteps<P extends AnyProtocol> {
 type DecisionNote<P extends AnyProtocol> = EventRecord<P>['notes'][number];
 
 /**
- * Returns a step for each of the event's notes that a finder recognizes. Stages that pass in one event share their description, so the
- * first of several consecutive steps of the same kind stands for all.
+ * Returns a step for each of the event's notes that a finder recognizes. Consecutive steps of the same kind have the same description,
+ * so only the first is kept.
  */
 export function findStepsInNotes<P extends AnyProtocol>(
   context: StepContext<P>,

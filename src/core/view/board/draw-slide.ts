@@ -131,7 +131,7 @@ function drawExplanation(headline: string, reason: string, width: number, size: 
   ];
 }
 
-/** A reason that does not fit in two lines gets three lines of the smallest text. */
+/** Draws the explanation below a slide's headline in two lines, or in up to three lines of smaller text if it is longer. */
 function drawReason(reason: string, room: number, size: number, c: ThemeColors): ImageShape[] {
   const fitsTwoLines = wrapToWidth(reason, size * 1.25, room, Infinity).length <= 2;
   const [fontSize, top, step] = fitsTwoLines ? [size * 1.25, size * 5, size * 1.6] : [size, size * 4.5, size * 1.25];

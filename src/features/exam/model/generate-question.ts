@@ -16,7 +16,7 @@ const TEMPLATES: Readonly<Record<ProtocolName, Readonly<Record<QuestionTopic, Qu
   raft: RAFT_TEMPLATES,
 };
 
-/** Every kind of question needs far fewer drafts. The limit turns a template that cannot succeed into an error instead of a hang. */
+/** The number of random states to try for one question. A template that never succeeds then fails with an error instead of hanging. */
 const MAX_DRAFTS = 200_000;
 /** How often the correct answer is the smallest or the largest of the options. */
 const EXTREME_PERCENT = 45;

@@ -41,11 +41,11 @@ const AUDIENCE_HINTS: Readonly<Record<SlidesAudience, string>> = {
 export function LectureSlideFields({ bookmarks, theme }: { readonly bookmarks: readonly Bookmark[] | null; readonly theme: ImageTheme }) {
   const { slidesAs: as, slidesAudience: audience } = useExportState((s) => s.options);
   const included = listBookmarkSlides(bookmarks ?? [], audience);
-  const share = included.length < (bookmarks?.length ?? 0) ? `${included.length} of ` : '';
+  const includedPrefix = included.length < (bookmarks?.length ?? 0) ? `${included.length} of ` : '';
   const count =
     bookmarks === null
       ? `One slide per step, at most ${MAX_EXPORTED_STEPS}`
-      : `${pluralize(included.flatMap(({ stills }) => stills).length, 'slide')} from ${share}${pluralize(bookmarks.length, 'bookmark')}`;
+      : `${pluralize(included.flatMap(({ stills }) => stills).length, 'slide')} from ${includedPrefix}${pluralize(bookmarks.length, 'bookmark')}`;
   return (
     <>
       {bookmarks?.some(({ question }) => question !== undefined) === true && (

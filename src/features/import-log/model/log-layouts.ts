@@ -63,5 +63,5 @@ function findHostBefore({ clock, before }: ClockInLine): string | undefined {
   return [...clock.keys()].filter((host) => endsAt(host, before.length) || endsAt(host, end)).sort((a, b) => b.length - a.length)[0];
 }
 
-/** The known layouts, in order of preference. */
+/** The parsers for the known line formats of vector clock logs, in order of preference. */
 export const LOG_LAYOUTS: readonly LogLayout[] = [readLinePairs, readTlcStates, readSingleLines];
