@@ -39,7 +39,7 @@ async function load(hash: string, entry: HistoryEntry | null): Promise<boolean> 
   const isRunStored = useRunState.getState().run?.storage.kind === 'indexeddb';
   if (address.has('lesson') && (!isRunStored || address.get('lesson') !== useUiState.getState().lesson)) return navigate(address);
   const position = entry?.position ?? (address.has('lesson') ? '' : hash);
-  const navigated = await navigate(parseFragment(position), wasTabReloaded || hasStartedFreshRun());
+  const navigated = await navigate(parseFragment(position), wasTabReloaded || standalonePageData !== null || hasStartedFreshRun());
   if (hash !== position && !address.has('lesson')) await openFeatureRoutes(address);
   return navigated;
 }

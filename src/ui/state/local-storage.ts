@@ -1,5 +1,9 @@
-// JSON values in localStorage, which may be missing, blocked or full. A standalone page never uses localStorage.
+// JSON values in localStorage or sessionStorage, which may be missing, blocked or full. A standalone page uses neither.
 import { standalonePageData } from './standalone.ts';
+
+/** sessionStorage belongs to one tab, and localStorage is shared by all tabs. */
+export const STORAGE_AREAS = ['sessionStorage', 'localStorage'] as const;
+export type StorageArea = (typeof STORAGE_AREAS)[number];
 
 function tryStorage<T>(access: () => T, fallback: T): T {
   try {
@@ -10,16 +14,18 @@ function tryStorage<T>(access: () => T, fallback: T): T {
 }
 
 /** Returns null if the value is missing or unreadable. */
-export const readLocalJson = (key: string): unknown => tryStorage<unknown>(() => JSON.parse(localStorage.getItem(key) ?? 'null'), null);
+export const readLocalJson = (key: string, area: StorageArea = 'localStorage'): unknown =>
+  tryStorage<unknown>(() => JSON.parse(globalThis[area].getItem(key) ?? 'null'), null);
 
 /** Returns whether the value was written. */
-export const writeLocalJson = (key: string, value: unknown): boolean =>
+export const writeLocalJson = (key: string, value: unknown, area: StorageArea = 'localStorage'): boolean =>
   tryStorage(() => {
-    localStorage.setItem(key, JSON.stringify(value));
+    globalThis[area].setItem(key, JSON.stringify(value));
     return true;
   }, false);
 
-export const removeLocalItem = (key: string): void => tryStorage(() => localStorage.removeItem(key), undefined);
+export const removeLocalItem = (key: string, area: StorageArea = 'localStorage'): void =>
+  tryStorage(() => globalThis[area].removeItem(key), undefined);
 
 export const localItemLength = (key: string): number => tryStorage(() => localStorage.getItem(key)?.length ?? 0, 0);
 

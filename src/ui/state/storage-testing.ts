@@ -19,4 +19,7 @@ class MemoryStorage {
 export function resetBrowserProfile(): void {
   vi.stubGlobal('indexedDB', new IDBFactory());
   vi.stubGlobal('localStorage', new MemoryStorage());
+  openNewTab();
 }
+
+export const openNewTab = (): void => void vi.stubGlobal('sessionStorage', new MemoryStorage());

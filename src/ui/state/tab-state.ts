@@ -2,6 +2,7 @@
 // is about to be stopped.
 import * as v from 'valibot';
 import type { RunViewModel, LastViewedPosition, RunStartOptions } from '../../runtime/host/protocol.ts';
+import { readLocalJson, STORAGE_AREAS, writeLocalJson, type StorageArea } from './local-storage.ts';
 
 /** Path of the folder that serves this page. Stored runs are scoped to it. */
 export const appBasePath = (): string => (typeof document === 'undefined' ? '/' : new URL('.', document.baseURI).pathname);
@@ -19,15 +20,13 @@ type TabRecord = v.InferOutput<typeof TabRecord>;
 
 const storageKey = (): string => `synod ${appBasePath()} left`;
 
-/** Reads a `TabRecord` from sessionStorage (this tab) or localStorage (all tabs). Storage may be blocked. */
-function read(storage: () => Storage): TabRecord {
-  const empty: TabRecord = { tokens: [], run: '', shown: null };
-  try {
-    return parse(storage().getItem(storageKey())) ?? empty;
-  } catch {
-    return empty;
-  }
+function read(area: StorageArea): TabRecord {
+  const stored = readLocalJson(storageKey(), area);
+  return v.is(TabRecord, stored) ? stored : { tokens: [], run: '', shown: null };
 }
+
+/** If this fails, the engine queries the other tabs on the next start, and resumes from the stored position. */
+const write = (area: StorageArea, record: TabRecord): boolean => writeLocalJson(storageKey(), { ...record, savedAt: Date.now() }, area);
 
 /** Returns null for a missing or invalid record. */
 function parse(text: string | null): TabRecord | null {
@@ -39,24 +38,13 @@ function parse(text: string | null): TabRecord | null {
   }
 }
 
-function write(storage: () => Storage, left: TabRecord): void {
-  try {
-    storage().setItem(storageKey(), JSON.stringify({ ...left, savedAt: Date.now() }));
-  } catch {
-    // Storage is blocked or full. On the next start, the engine queries the other tabs and resumes from the stored position.
-  }
-}
-
-const tabStorage = (): Storage => sessionStorage;
-const sharedStorage = (): Storage => localStorage;
-
 /** True if this tab was reloaded after showing a run. */
-export const wasTabReloaded = read(tabStorage).run !== '';
+export const wasTabReloaded = read('sessionStorage').run !== '';
 
 /** Builds the engine's start options. `run` and `shown` describe what the page displayed before its engine stopped. */
 export function getEngineStartOptions(run: RunViewModel | null, shown: LastViewedPosition | null): RunStartOptions {
-  const tabRecord = read(tabStorage);
-  const sharedRecord = read(sharedStorage);
+  const tabRecord = read('sessionStorage');
+  const sharedRecord = read('localStorage');
   const left = [...new Set([...sharedRecord.tokens, ...tabRecord.tokens, ...(run === null ? [] : [run.token])])];
   if (run !== null) return { home: appBasePath(), wanted: run.id, left, shown };
   // A new tab resumes the most recently used run at its last position.
@@ -68,17 +56,17 @@ export function getEngineStartOptions(run: RunViewModel | null, shown: LastViewe
 
 /** Records the open run, so that a reload or a new tab reopens it. */
 export function rememberOpenRun({ id }: RunViewModel): void {
-  for (const storage of [tabStorage, sharedStorage]) {
-    const known = read(storage);
-    if (known.run !== id) write(storage, { ...known, run: id, shown: null });
+  for (const area of STORAGE_AREAS) {
+    const known = read(area);
+    if (known.run !== id) write(area, { ...known, run: id, shown: null });
   }
 }
 
 /** Records the playback position. If `released`, this tab's engine has stopped and any tab may take over the run. */
 export function rememberPlaybackPosition({ id, token }: RunViewModel, shown: LastViewedPosition | null, released: boolean): void {
-  for (const storage of [tabStorage, sharedStorage]) {
-    const { tokens } = read(storage);
-    write(storage, { tokens: released ? [...tokens.filter((t) => t !== token), token].slice(-MAX_CLOSED_TABS) : tokens, run: id, shown });
+  for (const area of STORAGE_AREAS) {
+    const { tokens } = read(area);
+    write(area, { tokens: released ? [...tokens.filter((t) => t !== token), token].slice(-MAX_CLOSED_TABS) : tokens, run: id, shown });
   }
 }
 

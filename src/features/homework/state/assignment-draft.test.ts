@@ -1,6 +1,6 @@
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { editAssignmentDraft, printDraft, startAssignmentDraft, useAssignmentDraft } from './assignment-draft.ts';
+import { editAssignmentDraft, printDraft, restartAssignmentDraft, startAssignmentDraft, useAssignmentDraft } from './assignment-draft.ts';
 
 const BUILT_IN = 'Why?\n\ngoal leader n3\npoints 3\nanswer-points 2\nhint Look.\nsolvers off\nvariants built-in:five-logs';
 const bookmarks = [
@@ -16,6 +16,8 @@ async function openEditorAt(event: number): Promise<ReturnType<typeof useAssignm
   return useAssignmentDraft.getState();
 }
 
+beforeEach(() => useAssignmentDraft.setState(useAssignmentDraft.getInitialState()));
+
 it('takes the title and the question from the bookmark at which the editor opens', async () => {
   expect(await openEditorAt(20)).toMatchObject({ title: 'Second', question: 'Second question' });
   expect(await openEditorAt(10)).toMatchObject({ title: 'First', question: 'First question' });
@@ -26,6 +28,16 @@ it('keeps an edited draft when the starting point moves', async () => {
   await openEditorAt(10);
   editAssignmentDraft({ question: 'Edited' });
   expect([(await openEditorAt(10)).question, (await openEditorAt(12)).question]).toEqual(['Edited', 'Edited']);
+});
+
+it('replaces unshared edits with a bookmark only when the teacher starts over', async () => {
+  await openEditorAt(10);
+  editAssignmentDraft({ question: 'Edited' });
+  expect((await openEditorAt(20)).question).toBe('Edited');
+  const undo = restartAssignmentDraft();
+  expect(useAssignmentDraft.getState().question).toBe('Second question');
+  undo();
+  expect(useAssignmentDraft.getState().question).toBe('Edited');
 });
 
 it('keeps the node variants of a built-in assignment only while its task is unchanged', async () => {

@@ -1,29 +1,43 @@
 // The assignment that the teacher is editing, and its conversion to and from a bookmark's text.
+import * as v from 'valibot';
 import { create } from 'zustand';
 import { sameJson } from '../../../base/json.ts';
-import type { Micros } from '../../../base/units.ts';
-import { parseAssignment, pointsOfGoal, printAssignment, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
+import { parseAssignment, pointsOfGoal, printAssignment } from '../../../core/scenario/assignment.ts';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { pausePlayback } from '../../../ui/state/actions.ts';
 import { bookmarkAt } from '../../../ui/state/bookmark-path.ts';
+import { persistDraft } from '../../../ui/state/form-drafts.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
-export interface AssignmentDraft {
-  readonly title: string;
-  readonly question: string;
-  readonly goals: readonly { readonly condition: string; readonly points: number }[];
-  /** Time limit, measured from the assignment's starting point. Null means no limit. */
-  readonly within: Micros | null;
-  readonly answerPoints: number;
+const DraftStateSchema = v.object({
+  title: v.string(),
+  question: v.string(),
+  goals: v.array(v.object({ condition: v.string(), points: v.number() })),
+  /** Time limit in microseconds, measured from the assignment's starting point. Null means no limit. */
+  within: v.nullable(v.number()),
+  answerPoints: v.number(),
   /** One hint on each line. */
-  readonly hints: string;
-  readonly hasVariants: boolean;
+  hints: v.string(),
+  hasVariants: v.boolean(),
+  allowsSolvers: v.boolean(),
+  isWarmUp: v.boolean(),
+  /** The assignment at the starting point from which the draft was filled in, if any. */
+  original: v.nullable(
+    v.object({ goals: v.pipe(v.array(v.string()), v.readonly()), by: v.nullable(v.number()), variants: v.optional(v.string()) }),
+  ),
+  /** The run session and event at which the draft was started. */
+  session: v.string(),
+  event: v.number(),
+  /** True if the assignment was shared after the last edit. Opening the dialog at another event then starts a new draft. */
+  shared: v.boolean(),
+  /** True once the teacher has changed a field. */
+  edited: v.boolean(),
+});
+type AssignmentDraftState = Readonly<v.InferOutput<typeof DraftStateSchema>>;
+
+export interface AssignmentDraft extends Omit<AssignmentDraftState, 'session' | 'event' | 'shared' | 'edited'> {
   /** The `variants` option that the variant check has found for these goals. */
   readonly checkedVariants?: string;
-  readonly allowsSolvers: boolean;
-  readonly isWarmUp: boolean;
-  /** The assignment at the starting point from which the draft was filled in, if any. */
-  readonly original: HomeworkAssignment | null;
 }
 
 /** Returns the bookmark text of the assignment that starts at the displayed event. */
@@ -45,16 +59,6 @@ export function printDraft({ question, goals, within, answerPoints, hints, origi
   });
 }
 
-interface AssignmentDraftState extends AssignmentDraft {
-  /** The run session and event at which the draft was started. */
-  readonly session: string;
-  readonly event: number;
-  /** True once the assignment has been shared. Opening the dialog at another event then starts a new draft. */
-  readonly shared: boolean;
-  /** True once the teacher has changed a field. */
-  readonly edited: boolean;
-}
-
 const EMPTY: AssignmentDraftState = {
   title: '',
   question: '',
@@ -72,26 +76,37 @@ const EMPTY: AssignmentDraftState = {
   edited: false,
 };
 
-/** The assignment being edited. It is retained while the dialog is closed. */
+/** The assignment being edited. It outlives the dialog, the run and the page. */
 export const useAssignmentDraft = create<AssignmentDraftState>()(() => EMPTY);
+persistDraft('assignment', useAssignmentDraft, DraftStateSchema, (draft) => (draft.edited ? draft : null));
 
-export const editAssignmentDraft = (change: Partial<AssignmentDraft>): void => useAssignmentDraft.setState({ ...change, edited: true });
+export const editAssignmentDraft = (change: Partial<AssignmentDraft>): void =>
+  useAssignmentDraft.setState({ ...change, edited: true, shared: false });
 
-/** Starts a draft at the displayed event, filled in from the bookmark there. Elsewhere, an edited draft moves to the new event. */
+/** Replaces the draft with a new one. Returns a function that restores the old draft. */
+export function restartAssignmentDraft(): () => void {
+  const discarded = useAssignmentDraft.getState();
+  useAssignmentDraft.setState(EMPTY);
+  void startAssignmentDraft();
+  return () => useAssignmentDraft.setState(discarded);
+}
+
+/** Starts a draft at the displayed event, filled in from the bookmark there. A draft with unshared edits moves to that event instead. */
 export async function startAssignmentDraft(): Promise<void> {
   // Pause, because the displayed state is the students' starting point.
   if (useRunState.getState().playing) await pausePlayback();
   const { run, frame } = useRunState.getState();
   const draft = useAssignmentDraft.getState();
   if (run === null || frame === null || (draft.edited && run.session === draft.session && frame.event === draft.event)) return;
-  const kept = draft.edited && !draft.shared ? draft : { ...EMPTY, title: run.title.slice(0, 120) };
-  const moved = { ...kept, session: run.session, event: frame.event, original: null };
+  const start = { session: run.session, event: frame.event, original: null };
+  if (draft.edited && !draft.shared) return useAssignmentDraft.setState(start);
+  const blank = { ...EMPTY, ...start, title: run.title.slice(0, 120) };
   const bookmark = bookmarkAt(run, frame.event);
-  if (bookmark === undefined) return useAssignmentDraft.setState(moved);
+  if (bookmark === undefined) return useAssignmentDraft.setState(blank);
   const existing = parseAssignment(bookmark.text);
-  if (existing === null) return useAssignmentDraft.setState({ ...moved, title: bookmark.title, question: questionOf(bookmark) });
+  if (existing === null) return useAssignmentDraft.setState({ ...blank, title: bookmark.title, question: questionOf(bookmark) });
   useAssignmentDraft.setState({
-    ...moved,
+    ...blank,
     title: bookmark.title,
     question: existing.question,
     goals: existing.goals.map((condition, i) => ({ condition, points: pointsOfGoal(existing, i) })),

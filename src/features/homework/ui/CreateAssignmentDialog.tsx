@@ -1,5 +1,5 @@
 // Creates an assignment (question, goals, time limit) at the playhead, shared as a link or file. Later events are not included.
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { Download, Eye, Link, Trash2 } from 'lucide-react';
 import { pluralize } from '../../../base/format.ts';
 import { formatTime } from '../../../base/units.ts';
@@ -9,6 +9,7 @@ import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
@@ -17,6 +18,7 @@ import { copyAssignmentLink, downloadAssignment, previewAssignment } from '../st
 import {
   editAssignmentDraft as change,
   printDraft,
+  restartAssignmentDraft,
   startAssignmentDraft,
   useAssignmentDraft,
   type AssignmentDraft,
@@ -82,6 +84,7 @@ export function CreateAssignmentDialog() {
         </>
       }
     >
+      <StartOver />
       <TextField label="Title" maxLength={120} value={draft.title} data-first onChange={(e) => change({ title: e.target.value })} />
       <TextArea
         label="Question"
@@ -123,6 +126,22 @@ export function CreateAssignmentDialog() {
       />
       <AssignmentSettings draft={draft} />
     </Dialog>
+  );
+}
+
+/** Shown if the dialog opens with an earlier draft. */
+function StartOver() {
+  const isEdited = useAssignmentDraft((draft) => draft.edited);
+  const [isResumed] = useState(isEdited);
+  const [discarded, setDiscarded] = useState<{ readonly undo: () => void } | null>(null);
+  if (!isResumed || (!isEdited && discarded === null)) return null;
+  return (
+    <div className="kit-row-wrap">
+      <Status className="kit-sentence">{isEdited ? 'You are editing your latest draft.' : 'The draft was discarded.'}</Status>
+      <Button size="sm" onClick={() => (isEdited ? setDiscarded({ undo: restartAssignmentDraft() }) : discarded?.undo())}>
+        {isEdited ? 'Start over' : 'Undo'}
+      </Button>
+    </div>
   );
 }
 

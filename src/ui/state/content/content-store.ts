@@ -28,7 +28,7 @@ type UserContentRow = v.InferOutput<typeof RowSchema>;
 
 const readUserContentBackup = (): readonly UserContentRow[] =>
   listLocalKeys(BACKUP_PREFIX)
-    .map(readLocalJson)
+    .map((key) => readLocalJson(key))
     .filter((row) => v.is(RowSchema, row));
 
 /** Copies user content rows to localStorage if they are newer than the copies there. Returns whether all of them fit. */
