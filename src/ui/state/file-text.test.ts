@@ -32,7 +32,7 @@ describe('a file', () => {
     [latin1(SCENARIO.replace('–', '-').replace('title', '# one\r\ntitle')), 'x, line 2: found bytes that are no text in UTF-8'],
     [utf8('cluster 3\nrun\0 1s'), 'x, line 2: found a NUL'],
     [utf8('title Mine cluster 3 run until leader'), 'x is one line, and all of it a title'],
-    [latin1('PK\u0003\u0004.........[Content_Types].xml'), 'x is an Office document'],
+    [latin1(`PK\u0003\u0004${'.'.repeat(26)}[Content_Types].xml`), 'x is an Office document'],
     [latin1('PK\u0003\u0004.........homework/a.synod.json'), 'x is a ZIP archive'],
     [latin1('%PDF-1.7'), 'x is a PDF'],
     [latin1('{\\rtf1\\ansi title'), 'x is formatted text (RTF)'],

@@ -6,48 +6,15 @@ import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
 import { looksLikeLesson, looksLikeScenario } from '../../core/scenario/detect-format.ts';
 import { normalizeImportedText, NON_LF_LINE_ENDINGS, stripAnsiColors } from '../../core/scenario/clean-text.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
+import { describeBinaryFile, findBinaryFormat } from './binary-formats.ts';
 
-interface FileSignature {
-  /** The file's leading bytes, as characters. */
-  readonly prefix: string;
-  /** A substring that must occur near the start of the file. */
-  readonly contains?: string;
-  readonly label: string;
-  readonly expected: string;
-}
-
-const ZIP = 'PK\u0003\u0004';
-const SAVE_PLAIN = 'plain text. Save it as “Plain text (.txt)”';
-/** Known non-text formats. The first match wins. */
-const FILE_SIGNATURES: readonly FileSignature[] = [
-  { prefix: ZIP, contains: '[Content_Types].xml', label: 'an Office document', expected: SAVE_PLAIN },
-  { prefix: ZIP, contains: 'vnd.oasis.opendocument', label: 'an Office document', expected: SAVE_PLAIN },
-  { prefix: ZIP, label: 'a ZIP archive', expected: 'a file from it. Unpack it first' },
-  { prefix: '\u001f\u008b', label: 'a compressed file', expected: 'the file in it. Unpack it first' },
-  { prefix: '\u00d0\u00cf\u0011\u00e0', label: 'an Office document', expected: SAVE_PLAIN },
-  { prefix: '{\\rtf', label: 'formatted text (RTF)', expected: SAVE_PLAIN },
-  { prefix: 'Rar!', label: 'a RAR archive', expected: 'a file from it. Unpack it first' },
-  { prefix: '7z\u00bc\u00af', label: 'a 7z archive', expected: 'a file from it. Unpack it first' },
-  { prefix: '%PDF-', label: 'a PDF', expected: 'a saved run (.synod.json), a scenario or a lesson' },
-  { prefix: '\u0089PNG', label: 'a picture', expected: 'a text' },
-  { prefix: '\u00ff\u00d8\u00ff', label: 'a picture', expected: 'a text' },
-];
 /** Number of leading characters inspected to detect a file's type. */
 const SNIFF_LENGTH = 4_000;
 
-function findSignature(bytes: Uint8Array): FileSignature | undefined {
-  const head = String.fromCharCode(...bytes.subarray(0, SNIFF_LENGTH));
-  return FILE_SIGNATURES.find((k) => head.startsWith(k.prefix) && head.includes(k.contains ?? ''));
-}
-
 /** Names a known format that is not plain text, such as "a PDF", from a file's first bytes. */
-export const detectBinaryFormat = (bytes: Uint8Array): string | null => findSignature(bytes)?.label ?? null;
+export const detectBinaryFormat = (bytes: Uint8Array): string | null => findBinaryFormat(bytes)?.label ?? null;
 
-/** Returns an error message if the leading bytes identify a non-text format, otherwise null. */
-export function describeBinaryFile(bytes: Uint8Array, name: string): string | null {
-  const kind = findSignature(bytes);
-  return kind === undefined ? null : `${name} is ${kind.label}; expected ${kind.expected}.`;
-}
+export { describeBinaryFile };
 
 /** Decodes and cleans a file's text. `name` is used in error messages. */
 export function decodeTextFile(bytes: Uint8Array, name: string): Result<string> {
