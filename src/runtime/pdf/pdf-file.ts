@@ -3,6 +3,7 @@ import { flattenShapes } from '../../core/print/flatten-shapes.ts';
 import type { PathShape, RectShape, TextShape } from '../../core/view/drawing/shapes.ts';
 import { ANCHOR_SHARES } from '../../core/view/drawing/text-box.ts';
 import { shapePathData, type VectorImage } from '../../core/view/drawing/to-svg.ts';
+import { expandPngIfNeeded, type PngDecoder } from './expand-png.ts';
 import type { PdfFonts } from './pdf-fonts.ts';
 import { PdfTypesetter } from './pdf-text.ts';
 import { SearchableDocument } from './searchable-document.ts';
@@ -12,6 +13,15 @@ export interface PdfBitmap {
   readonly width: number;
   readonly height: number;
   readonly draw: (left: number, top: number, scale: number) => void;
+}
+
+interface OpenedImage {
+  readonly width: number;
+  readonly height: number;
+  /** The EXIF orientation of a JPEG. From 5 on, the stored rows are displayed as columns. */
+  readonly orientation?: number;
+  /** Set for a PNG that is not embedded yet. */
+  readonly image?: PngDecoder | null;
 }
 
 /** Writes one page for each image, of exactly the image's size. */
@@ -52,13 +62,15 @@ export class PdfFile {
     }
   }
 
-  /** Returns null unless the data URL holds a PNG or JPEG image. */
+  /** Returns null unless the data URL holds a PNG or JPEG image that can be embedded. */
   openBitmap(dataUrl: string): PdfBitmap | null {
     // The type definitions lack this documented method.
-    const pdf = this.#pdf as SearchableDocument & { openImage(source: string): { readonly width: number; readonly height: number } };
+    const pdf = this.#pdf as SearchableDocument & { openImage(source: string): OpenedImage };
     if (!dataUrl.startsWith('data:')) return null;
     try {
-      const { width, height } = pdf.openImage(dataUrl);
+      const { orientation = 1, image: png, ...stored } = pdf.openImage(dataUrl);
+      const [width, height] = orientation > 4 ? [stored.height, stored.width] : [stored.width, stored.height];
+      if (png) expandPngIfNeeded(png, atob(dataUrl.slice(dataUrl.indexOf(',') + 1)));
       return { width, height, draw: (left, top, scale) => void pdf.image(dataUrl, left, top, { width: width * scale }) };
     } catch {
       return null;
