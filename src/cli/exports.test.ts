@@ -44,6 +44,17 @@ describe('a sequence diagram', () => {
     expect(lines).toContain('  n1-xn2: Accept 1.n1 slot 1 x=1');
   });
 
+  it.each([
+    ['k=a<br>b', 'k=a#60;br>b'],
+    ['k=$$x$$', 'k=#36;$x#36;$'],
+    ['k=%%{init}%%', 'k=#37;%{init}#37;%'],
+    ['style=a:b#', 'style=a#58;b#35;'],
+  ])('keeps the value in %s from being read as markup', (command, label) => {
+    expect(linesOf(courseOf(`${WITH_LEADER}command ${command} to n1\nrun 50ms\n`), 'mermaid')).toContain(
+      `  n1->>n2: Accept 1.n1 slot 1 ${label}`,
+    );
+  });
+
   it('shows the votes that a promise reports', () => {
     const voted = 'command v=x to n1\nrun until open 1\ndrop Accept n1 -> n2\nrun until synced 1 on n3\ncrash n1\n';
     const lines = linesOf(courseOf(`${WITH_LEADER}${voted}timeout n2\nrun until leader n2\n`), 'mermaid');

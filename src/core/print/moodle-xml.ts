@@ -19,8 +19,12 @@ export interface MoodleQuestion {
 /** Wraps a value in `<text>`, escaped so that the importer does not parse it as elements. */
 const text = (value: string): string => `<text>${escapeXml(value)}</text>`;
 
+/** Moodle strips anything that looks like a tag from the name of a question or a category. */
+const replaceAngleBrackets = (name: string): string => name.replaceAll('<', '‹').replaceAll('>', '›');
+
 /** Moodle doubles a slash in a name. A space, which Moodle trims, keeps a slash at either end apart from the path's separator. */
-const escapeCategoryName = (name: string): string => name.replaceAll('/', '//').replace(/^\//, ' /').replace(/\/$/, '/ ');
+const escapeCategoryName = (name: string): string =>
+  replaceAngleBrackets(name).replaceAll('/', '//').replace(/^\//, ' /').replace(/\/$/, '/ ');
 
 /** Starts a category below "Synod" for the questions that follow. */
 export const renderMoodleCategory = (path: readonly string[], infoHtml: string): string => `<question type="category">
@@ -36,7 +40,7 @@ export function renderMoodleQuestion({ id, name, html, file, feedbackHtml, optio
       `<answer fraction="${option.right ? 100 : 0}" format="html">${text(option.html)}<feedback format="html">${text(option.feedbackHtml)}</feedback></answer>`,
   );
   return `<question type="multichoice">
-<name>${text(name)}</name>
+<name>${text(replaceAngleBrackets(name))}</name>
 <questiontext format="html">${text(html)}${fileXml}</questiontext>
 <generalfeedback format="html">${text(feedbackHtml)}</generalfeedback>
 <defaultgrade>1</defaultgrade>

@@ -39,7 +39,7 @@ describe('a challenge', () => {
         question: 'Why?',
         goals: ['leader n3'],
         by: 2_000_000,
-        from: { kind: 'below', text: 'cluster 3\ngoal is not read here' },
+        from: { kind: 'below', text: 'cluster 3\ngoal is not read here', firstLine: 7 },
       },
     });
     expect(parseChallenge('from world:calm\ngoal leader', 'c')).toMatchObject({ value: { from: { kind: 'world', id: 'calm' } } });

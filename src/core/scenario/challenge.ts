@@ -18,7 +18,11 @@ export type ChallengeStartingPoint =
   | { readonly kind: 'world'; readonly id: string }
   | { readonly kind: 'file'; readonly name: string }
   /** The assignment's starting state is embedded in the rest of the challenge file, as a scenario or a saved run. */
-  | { readonly kind: 'below'; readonly text: string };
+  | { readonly kind: 'below'; readonly text: string; readonly firstLine: number };
+
+/** Rewrites a message about the text after `from below`, so that its line numbers are those of the challenge file. */
+export const withChallengeLineNumbers = (message: string, from: ChallengeStartingPoint): string =>
+  from.kind === 'below' ? message.replaceAll(/(?<=\b[Ll]ine )\d+/g, (line) => String(Number(line) + from.firstLine - 1)) : message;
 
 /** Distinguishes a challenge (homework) file from a scenario, since both may start with a `title` line. */
 export const isChallengeFileText = (text: string): boolean =>
@@ -56,7 +60,7 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
       if (engine === null) return errorResult(`${location}: found engine ${rest}; expected a version number, such as engine 4.`);
     } else if (word === 'from' && rest !== '') {
       fromLine = i + 1;
-      from = parseStart(rest, lines.slice(i + 1));
+      from = parseStart(rest, lines, fromLine);
       if (from.kind === 'below') break;
     } else if (word === 'goal') {
       const goal = parseCondition(rest);
@@ -73,7 +77,9 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
   return ok({ title, engine, question: question.join('\n'), goals, by, from, fromLine, ...options });
 }
 
-function parseStart(reference: string, after: readonly string[]): ChallengeStartingPoint {
+function parseStart(reference: string, lines: readonly string[], fromLine: number): ChallengeStartingPoint {
   if (reference.startsWith('world:')) return { kind: 'world', id: reference.slice('world:'.length) };
-  return reference === 'below' ? { kind: 'below', text: after.join('\n').trim() } : { kind: 'file', name: reference };
+  if (reference !== 'below') return { kind: 'file', name: reference };
+  const after = lines.slice(fromLine);
+  return { kind: 'below', text: after.join('\n').trim(), firstLine: fromLine + 1 + after.findIndex((line) => line.trim() !== '') };
 }

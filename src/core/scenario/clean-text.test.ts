@@ -20,6 +20,8 @@ describe('a scenario or a challenge', () => {
   it('preserves titles, comments and values', () => {
     for (const text of [
       'title Slots 1\u20139: \u201cgaps\u201d\u00a0– why?',
+      ...['about', 'group', 'try', 'question', 'hint'].map((keyword) => `${keyword} 3\u20135 a\u200cb 👩\u200d🏫`),
+      'goal leader\nfrom below\n\n{"format":"synod-trace","title":"3\u20135 a\u200cb"}\n',
       'command x=\u001b[31m',
       '# n1 \u2013> n2',
       'command x=a\u2013b to n1',

@@ -6,8 +6,10 @@ import type { MetadataFieldName } from './directive.ts';
 export function normalizeImportedText(input: string): string {
   const found = stripAnsiColors(input);
   const text = FENCE.test(found) ? found.replace(FENCE, '$1').replace(FENCE_END, '$1') : found;
-  return /^[\s\u200b]*\{/.test(text) ? normalizeJson(text) : normalizeLines(text);
+  return STARTS_AS_JSON.test(text) ? normalizeJson(text) : normalizeLines(text);
 }
+
+const STARTS_AS_JSON = /^[\s\u200b]*\{/;
 
 /**
  * Saved terminal output has ANSI color codes. They are stripped only if a line starts with one, since they could otherwise be part of a
@@ -33,16 +35,24 @@ const WORD_ARROW = '\uf0e0';
 // Normalization of scenario and challenge files. Line numbers are preserved.
 
 /** Keywords followed by free text or a file name, which must not be normalized. */
-const FREE_TEXT_KEYWORDS: Readonly<Record<Exclude<MetadataFieldName, 'engine'> | 'question' | 'from', true>> = {
+const FREE_TEXT_KEYWORDS: Readonly<Record<Exclude<MetadataFieldName, 'engine'> | 'question' | 'hint' | 'from', true>> = {
   title: true,
   about: true,
   group: true,
   try: true,
   question: true,
+  hint: true,
   from: true,
 };
 
-const normalizeLines = (text: string): string => text.replace(NON_LF_LINE_ENDINGS, '\n').split('\n').map(normalizeLine).join('\n');
+/** A challenge may end in a trace or a JSON scenario, whose strings are free text. */
+const EMBEDDED_JSON = /\{(?<=^[^\S\r\n]*from[^\S\r\n]+below\s+\{)/im;
+
+function normalizeLines(text: string): string {
+  const jsonStart = text.search(EMBEDDED_JSON);
+  if (jsonStart >= 0) return normalizeLines(text.slice(0, jsonStart)) + normalizeJson(text.slice(jsonStart));
+  return text.replace(NON_LF_LINE_ENDINGS, '\n').split('\n').map(normalizeLine).join('\n');
+}
 
 function normalizeLine(line: string): string {
   const [, indent = '', found = '', rest = ''] = /^(\s*)(\S+)(.*)$/.exec(line) ?? [];

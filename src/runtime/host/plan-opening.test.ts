@@ -53,3 +53,8 @@ it.each([
   const bookmark = run.bookmarks.find((b) => b.title === 'Cut')!;
   expect([run.header.config.engine, bookmark.event, parseAssignment(bookmark.text)?.goals]).toEqual([3, page.run.tipEvent, ['leader n2']]);
 });
+
+it('numbers an error after “from below” by the lines of the challenge', async () => {
+  const text = 'goal leader\nfrom below\n\ncluster 3\ntimeout n1 oops';
+  await expect((await openPage()).request('open-trace', { name: 'c.txt', text })).rejects.toThrow('Line 5:');
+});

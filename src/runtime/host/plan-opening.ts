@@ -3,11 +3,12 @@ import { chooseEngine } from '../engines/choose-engine.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion } from '../engines/load.ts';
 import { ANNOTATION_LIMITS, type Bookmark } from '../../core/history/run-annotations.ts';
-import { printAssignment, type HomeworkAssignment } from '../../core/scenario/assignment.ts';
-import { isChallengeFileText, parseChallenge } from '../../core/scenario/challenge.ts';
+import { printAssignment } from '../../core/scenario/assignment.ts';
+import { isChallengeFileText, parseChallenge, withChallengeLineNumbers, type ParsedChallenge } from '../../core/scenario/challenge.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { isScenarioFile } from '../../core/scenario/detect-format.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
+import { readTrace } from '../../core/trace/trace-file.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../../core/trace/version.ts';
 import { unwrapOrReject } from './handler-context.ts';
 import type { Notice, EngineReplies, EngineRequest } from './protocol.ts';
@@ -58,15 +59,16 @@ async function planScenario(
   request: OpenScenarioOrTraceRequest,
   title: string,
   text: string,
-  assignment?: HomeworkAssignment,
+  assignment?: ParsedChallenge,
 ): Promise<OpenRunPlan> {
+  const locate = (message: string): string => (assignment === undefined ? message : withChallengeLineNumbers(message, assignment.from));
   const warnings = assignment === undefined ? [] : [...findChallengeWarnings(assignment.goals, text)];
   // Only imported text is checked. The page generates the other scenarios, and the lesson editor shows a lesson's warnings.
   const isImported = request.type === 'open-trace' && !BUILT_IN_SCENARIOS.some((w) => text.startsWith(w.text));
-  const choice = await chooseEngine([text], isImported ? { warn: (warning) => warnings.push(warning) } : {});
-  if (!choice.ok) throw new UserFacingError([choice.error, ...warnings.slice(0, MAX_WARNINGS_SHOWN)].join(' '));
+  const choice = await chooseEngine([text], isImported ? { warn: (warning) => warnings.push(locate(warning)) } : {});
+  if (!choice.ok) throw new UserFacingError([locate(choice.error), ...warnings.slice(0, MAX_WARNINGS_SHOWN)].join(' '));
   const { engine, notice, runs } = choice.value;
-  const notices = [pageNotice(notice), ...warningNotices(warnings)].filter((n) => n !== null);
+  const notices = [pageNotice(notice && locate(notice)), ...warningNotices(warnings)].filter((n) => n !== null);
   if (engine === ENGINE_VERSION) return { engine, request, notices };
   const run = runs[0]!;
   const plan: OpenRunPlan = { engine, notices, request: { type: 'open-scenario', title, scenario: run.text } };
@@ -87,10 +89,12 @@ async function planChallenge(request: Extract<OpenScenarioOrTraceRequest, { type
     throw new UserFacingError(`${name}: the scenario names engine ${namedByStart}; expected the challenge’s engine ${named}.`);
   if (isScenarioFile(start)) return planScenario(request, title, named === null ? start : appendEngineDirective(start, named), challenge);
   const engine = resolveEngineVersion(detectTraceEngine(start));
+  const file = readTrace(start);
+  if (!file.ok) throw new UserFacingError(`${name}: ${withChallengeLineNumbers(file.error, from)}`);
   const notices = warningNotices(findChallengeWarnings(challenge.goals, start));
   if (!isFrozenEngine(engine)) return { engine, request, notices };
   const trace = openTraceOrScenario({ name, text: start });
-  const bookmark = bookmarkOf(trace.file!.run.current, trace.course.events, title || trace.title, printAssignment(challenge));
+  const bookmark = bookmarkOf(file.value.run.current, trace.course.events, title || trace.title, printAssignment(challenge));
   return { engine, request: { ...request, text: start }, notices, bookmark };
 }
 

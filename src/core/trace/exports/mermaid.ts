@@ -74,5 +74,10 @@ const arrow = ({ from, to, message }: AnyInFlightMessage, line: '->>' | '-x'): r
 
 const note = (node: number, label: string): string => `Note over ${formatAddress(node)}: ${escapeMermaid(label)}`;
 
-// Escapes `;`, which ends a Mermaid line, and `#`, which starts a character entity.
-const escapeMermaid = (s: string): string => s.replaceAll(/[#;]/g, (c) => (c === '#' ? '#35;' : '#59;')).replaceAll(/\s+/g, ' ');
+/**
+ * In Mermaid, `;` ends a line, `#` starts a character code, `<` a tag, `$$` a formula and `%%` a comment or directive. After `style` or
+ * `classDef` and a colon, it also drops the semicolon of a character code.
+ */
+const MERMAID_SYNTAX = /[#;<]|\$(?=\$)|%(?=%)|(?<=(style|classDef).*):(?=\S)/g;
+
+const escapeMermaid = (text: string): string => text.replaceAll(MERMAID_SYNTAX, (c) => `#${c.charCodeAt(0)};`).replaceAll(/\s+/g, ' ');

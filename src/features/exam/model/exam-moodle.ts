@@ -13,8 +13,8 @@ const strong = (text: string): string => `<strong>${escapeXml(text)}</strong>`;
 
 export function renderExamMoodleXml(request: ExamRequest, variants: readonly ExamVariant[]): string {
   const allocateId = makeMoodleIdAllocator();
-  // Moodle strips anything that looks like a tag from a category name. The seed keeps two exams with the same title apart.
-  const examName = `${examTitleOf(request).replaceAll('<', '‹').replaceAll('>', '›')} (seed ${request.seed})`;
+  // The seed keeps two exams with the same title apart.
+  const examName = `${examTitleOf(request)} (seed ${request.seed})`;
   // Moodle sorts names as text.
   const pad = (number: number, last: number): string => String(number).padStart(String(last).length, '0');
   const categories = request.questions.map((kind, index) => {

@@ -28,6 +28,12 @@ beforeAll(() => {
 });
 
 describe('Moodle export', () => {
+  it('replaces angle brackets in names, from which Moodle would strip tags', () => {
+    const xml = [...generateMoodleXml([{ ...LESSONS[0]!, title: 'x<y and y>z' }])].join('');
+    expect(xml).toContain('Synod/x‹y and y›z</text></category>');
+    expect(xml).toContain('<name><text>x‹y and y›z: ');
+  });
+
   it('is UTF-8 XML with a declaration and a quiz root that contains questions', () => {
     expect(file.startsWith('<?xml version="1.0" encoding="UTF-8"?>')).toBe(true);
     expect(parseXml(file).name).toBe('quiz');

@@ -5,7 +5,7 @@ import { chooseEngine, unknownEngineError } from '../../../runtime/engines/choos
 import { isTraceText } from '../../../runtime/engines/trace-engine.ts';
 import type { GradingChallenge } from '../../../runtime/engines/engine.ts';
 import { parseAssignment, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
-import { parseChallenge, type ChallengeStartingPoint } from '../../../core/scenario/challenge.ts';
+import { parseChallenge, withChallengeLineNumbers, type ChallengeStartingPoint } from '../../../core/scenario/challenge.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { builtInScenarioText } from '../../../core/scenario/worlds.ts';
 import { truncateRun } from '../../../core/trace/truncate-run.ts';
@@ -24,11 +24,14 @@ export interface GradableAssignment extends GradingChallenge, HomeworkAssignment
 export async function loadAssignment(name: string, text: string, readOtherFile: (file: string) => string): Promise<GradableAssignment> {
   const assignment = readGradingAssignment(name, text, readOtherFile);
   const { scenario, world, engine } = assignment;
-  if (isTraceText(scenario) || world !== null) return assignment;
-  const { fromLine } = unwrap(parseChallenge(text, name));
-  const choice = await chooseEngine([engine === null ? scenario : appendEngineDirective(scenario, engine)]);
-  const { notice } = unwrap(choice, `${name}, line ${fromLine}: `);
-  return { ...assignment, notice };
+  if (isTraceText(text) || world !== null) return assignment;
+  const { from } = unwrap(parseChallenge(text, name));
+  const start = isTraceText(scenario)
+    ? readTrace(scenario)
+    : await chooseEngine([engine === null ? scenario : appendEngineDirective(scenario, engine)]);
+  if (!start.ok) throw new UserFacingError(`${from.kind === 'file' ? from.name : name}: ${withChallengeLineNumbers(start.error, from)}`);
+  const notice = 'notice' in start.value ? start.value.notice : null;
+  return { ...assignment, notice: notice && withChallengeLineNumbers(notice, from) };
 }
 
 /**

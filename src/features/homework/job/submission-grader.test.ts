@@ -112,7 +112,10 @@ it.each([
 );
 
 it.each([3, 4])('keeps the scenario’s line numbers in errors when the challenge names engine %i', (engine) =>
-  expect(loadAssignment('c', `engine ${engine}\ngoal leader\nfrom s`, () => 'cluster 3\nexpect chosen 9')).rejects.toThrow(
-    'line 3: Line 2:',
-  ),
+  expect(loadAssignment('c', `engine ${engine}\ngoal leader\nfrom s`, () => 'cluster 3\nexpect chosen 9')).rejects.toThrow(/^s: Line 2:/),
+);
+
+it.each(['cluster 3\ntimeout n1 oops', `${released('engine-3/world-race.synod').split('\n')[0]}\noops`])(
+  'numbers an error after “from below” by the lines of the challenge: %#',
+  (start) => expect(loadAssignment('c', `goal leader\nfrom below\n\n${start}`, released)).rejects.toThrow(/^c: Line 5:/),
 );
