@@ -1,9 +1,6 @@
 // CLI commands whose exit codes and JSON output must stay compatible. `record.ts` records a baseline from a release, and `cli.test.ts`
 // compares the current code with it.
-const TEST_DATA_DIR = 'tools/pins/testdata';
-
-export const CLI_BASELINE_FILE = `${TEST_DATA_DIR}/cli.jsonl`;
-export const LIBRARY_BASELINE_FILE = `${TEST_DATA_DIR}/library.d.ts.txt`;
+import { TEST_DATA_DIR } from './releases.ts';
 
 /**
  * How much of a command's output must match the baseline. `fields` compares the names and types of JSON fields. `values` also compares
@@ -18,12 +15,15 @@ export interface CommandBaseline {
   readonly values?: readonly unknown[];
 }
 
-/** Each command line starts with the name of its npm script. `@` in a path is replaced with the test data folder. */
+/** Each command line starts with the name of its npm script. In a path, `@` stands for the test data folder and `%` for a temporary one. */
 export const BASELINE_COMMANDS: Readonly<Record<string, BaselineStrictness>> = {
   'synod grade @/challenge.txt @/passed.synod --json': 'values',
   'synod grade @/challenge.txt @/passed.synod @/failed.synod @/tampered.synod @/raft.synod @/missing --json': 'values',
   'synod grade @/challenge.txt @/failed.synod': 'values',
-  'synod scenario @/every-step.txt --json': 'values',
+  'synod grade @/challenge.txt @/class --json --marks @/marks.csv --gradebook @/canvas.csv --column new --max-grade 10 --out %/out.csv':
+    'values',
+  'synod grade @/varied-values.synod @/varied-values.synod --json': 'values',
+  'synod scenario @/every-step.txt --json': 'fields',
   'synod export @/passed.synod --format events': 'values',
   'synod export @/passed.synod --format itf': 'values',
   'synod export @/faults.synod --format history': 'values',
@@ -36,6 +36,8 @@ export const BASELINE_COMMANDS: Readonly<Record<string, BaselineStrictness>> = {
   'synod move @/passed.synod': 'fields',
   'synod explore @/start.txt --commands 1 --can choice --states 500 --json': 'fields',
   'synod explore @/broken.txt --timeouts 1 --crashes 1 --json': 'fields',
+  'synod table @/paxos-table.txt --json': 'fields',
+  'synod table @/raft.synod --json': 'fields',
   'fuzz --switch vote-before-sync --seeds 1..2 --all --json': 'fields',
   'switches --switch reply-early --searches 1 --json': 'fields',
 
@@ -76,6 +78,22 @@ export const BASELINE_COMMANDS: Readonly<Record<string, BaselineStrictness>> = {
   'synod handout moodle @/missing': 'exit code',
   'synod move @/missing': 'exit code',
   'synod scenario @/missing': 'exit code',
+  'synod show @/passed.synod --steps': 'exit code',
+  'synod export @/passed.synod --format edn': 'exit code',
+  'synod export @/passed.synod --format tikz --figure both --title --caption --log-slots 1..2': 'exit code',
+  'synod check @/stale-read.edn': 'exit code',
+  'synod check @/stale-read.edn --ignore-nil-reads --initial 0': 'exit code',
+  'synod check @/lesson.md': 'exit code',
+  'synod handout worksheet @/lesson.md --format latex --paper letter --one-per-page': 'exit code',
+  'synod table @/paxos-table.txt --protocol multi-paxos': 'exit code',
+  'synod table @/impossible-table.txt': 'exit code',
+  'synod table @/passed.synod --event 20 --branch 0': 'exit code',
+  'synod table @/missing': 'exit code',
+  'synod exam raft:elected:easy --variants 1 --seed 1 --format moodle': 'exit code',
+  'synod exam raft:lost --variants 1 --heading Quiz --paper letter --duplex --out %/exam.tex --key %/key.tex': 'exit code',
+  'synod exam raft --variants 101 --format moodle': 'exit code',
+  'synod exam': 'exit code',
 };
 
-export const splitCommand = (command: string): string[] => command.replaceAll('@', TEST_DATA_DIR).split(' ');
+export const splitCommand = (command: string, tempFolder: string): string[] =>
+  command.split(' ').map((word) => word.replace('@', TEST_DATA_DIR).replace('%', tempFolder));

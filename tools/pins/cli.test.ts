@@ -1,14 +1,12 @@
-// The commands keep the exit codes and the JSON output of the release. New fields and reworded sentences are allowed.
-import { readFileSync } from 'node:fs';
+// The commands keep the exit codes and the JSON output of every release. New fields and reworded sentences are allowed.
 import { describe, expect, it } from 'vitest';
-import { runCli, runNode } from '../../src/cli/testing.ts';
-import { BASELINE_COMMANDS, CLI_BASELINE_FILE, splitCommand, type CommandBaseline } from './cases.ts';
+import { runCli, runNode, useTempFolder } from '../../src/cli/testing.ts';
+import { BASELINE_COMMANDS, splitCommand, type CommandBaseline } from './cases.ts';
 import { listJsonFields, parseJsonOutput } from './json-output.ts';
+import { readRecordLines } from './releases.ts';
 
-const PINS = readFileSync(CLI_BASELINE_FILE, 'utf8')
-  .trimEnd()
-  .split('\n')
-  .map((line) => JSON.parse(line) as CommandBaseline);
+const PINS = readRecordLines<CommandBaseline>('cli.jsonl');
+const COMMANDS = [...new Set(PINS.map((pin) => pin.command))];
 
 function missingFields(pinned: readonly string[], output: string): string[] {
   const current = new Set(listJsonFields(parseJsonOutput(output)));
@@ -16,15 +14,19 @@ function missingFields(pinned: readonly string[], output: string): string[] {
 }
 
 describe('released commands', () => {
-  it('are all recorded', () => expect(PINS.map((pin) => pin.command)).toEqual(Object.keys(BASELINE_COMMANDS)));
+  const { folder } = useTempFolder();
 
-  for (const pin of PINS) {
-    const [script, ...args] = splitCommand(pin.command);
-    it(pin.command, { tags: script === 'synod' ? [] : ['slow'] }, async () => {
+  it('are all recorded', () => expect(COMMANDS).toEqual(expect.arrayContaining(Object.keys(BASELINE_COMMANDS))));
+
+  for (const command of COMMANDS) {
+    const [script, ...args] = splitCommand(command, folder);
+    it(command, { tags: script === 'synod' ? [] : ['slow'] }, async () => {
       const { code, out, err } = script === 'synod' ? await runCli(args) : runNode(['--import', 'tsx', `tools/${script}.ts`, ...args]);
-      expect(code, err).toBe(pin.code);
-      if (pin.fields !== undefined) expect(missingFields(pin.fields, out)).toEqual([]);
-      if (pin.values !== undefined) expect(parseJsonOutput(out)).toMatchObject(pin.values);
+      for (const { release, ...pin } of PINS.filter((each) => each.command === command)) {
+        expect(code, `${release}: ${err}`).toBe(pin.code);
+        if (pin.fields !== undefined) expect(missingFields(pin.fields, out), release).toEqual([]);
+        if (pin.values !== undefined) expect(parseJsonOutput(out), release).toMatchObject(pin.values);
+      }
     });
   }
 });

@@ -1,19 +1,19 @@
 // Reduces a command's JSON output to the parts that programs rely on.
 
-/** Fields with human-readable text. Their wording may change, so only their type is compared. */
-const PROSE_FIELDS = ['why', 'says'];
+/** Only the type of these fields is compared: sentences, whose wording may change, and the path of a temporary file. */
+const MASKED_FIELDS = ['why', 'says', 'out'];
 /** Discriminator fields of tagged unions. */
 const TAG_FIELDS = ['type', 'kind', 'ph', 'cat'];
 /** JSON fields that hold maps whose keys vary from run to run. */
 const COUNTER_FIELDS = ['coverage'];
 
-const maskProse = (key: string, value: unknown): unknown => (PROSE_FIELDS.includes(key) && typeof value === 'string' ? '(text)' : value);
+const maskText = (key: string, value: unknown): unknown => (MASKED_FIELDS.includes(key) && typeof value === 'string' ? '(text)' : value);
 
 /** The JSON documents in the output: one document, one per line, or one on the last line after a table. */
 export function parseJsonOutput(output: string): unknown[] {
   const lines = output.trimEnd().split('\n');
   const documents = !/^[[{]/.test(output) ? lines.slice(-1) : lines[0]!.endsWith('}') ? lines : [output];
-  return documents.map((text): unknown => JSON.parse(text, maskProse));
+  return documents.map((text): unknown => JSON.parse(text, maskText));
 }
 
 /** Every field with its type, such as `.shown[](kind=chosen).slot: number`. */

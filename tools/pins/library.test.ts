@@ -1,18 +1,18 @@
-// The library keeps every public type of the release. Additions are allowed.
+// The library keeps every public type of every release. Additions are allowed.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { LIBRARY_BASELINE_FILE } from './cases.ts';
 import { emitDeclarations, listDeclarations } from './declarations.ts';
+import { readRecords, recordPath } from './releases.ts';
 
-const RELEASED = readFileSync(LIBRARY_BASELINE_FILE, 'utf8');
+const RELEASED = readFileSync(recordPath('5eccacf', 'library.d.ts.txt'), 'utf8');
 
-function missingFrom(declarations: string): string[] {
+function missingFrom(declarations: string, released = RELEASED): string[] {
   const current = listDeclarations(declarations);
-  return listDeclarations(RELEASED).filter((fact) => !current.includes(fact));
+  return listDeclarations(released).filter((fact) => !current.includes(fact));
 }
 
-it('the library declares every released type', () => {
-  expect(missingFrom(emitDeclarations(readFileSync('src/api/index.ts', 'utf8')))).toEqual([]);
+it.each(readRecords('library.d.ts.txt'))('the library declares every type of release $release', ({ text }) => {
+  expect(missingFrom(emitDeclarations(readFileSync('src/api/index.ts', 'utf8')), text)).toEqual([]);
 });
 
 describe('the comparison', () => {

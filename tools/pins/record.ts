@@ -1,11 +1,15 @@
-// Records the CLI and library compatibility baselines from a checkout of a release. Run it in the project's root.
-import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+// Records the commands, the library and the seeds of a release from its checkout. Run it in the project's root.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { parseArguments, readArgumentsOrExit, UsageError } from '../../src/cli/arguments.ts';
-import { BASELINE_COMMANDS, LIBRARY_BASELINE_FILE, CLI_BASELINE_FILE, splitCommand, type CommandBaseline } from './cases.ts';
+import { BASELINE_COMMANDS, splitCommand, type CommandBaseline } from './cases.ts';
 import { emitDeclarations } from './declarations.ts';
 import { listJsonFields, parseJsonOutput } from './json-output.ts';
+import { recordPath } from './releases.ts';
+import { SEED_CASES } from './seed-cases.ts';
+import { generateFacts, loadGenerators, type SeedPin } from './seeds.ts';
 
 const checkout = readArgumentsOrExit('npx tsx tools/pins/record.ts CHECKOUT', (args) => {
   const { positionals } = parseArguments(args, { command: 'record', allowPositionals: true });
@@ -13,14 +17,24 @@ const checkout = readArgumentsOrExit('npx tsx tools/pins/record.ts CHECKOUT', (a
   return positionals[0]!;
 });
 
-const pins = Object.entries(BASELINE_COMMANDS).map(([command, level]): CommandBaseline => {
-  const [script, ...args] = splitCommand(command);
+const release = execFileSync('git', ['-C', checkout, 'rev-parse', 'HEAD'], { encoding: 'utf8' }).slice(0, 7);
+
+const tempFolder = mkdtempSync(join(tmpdir(), 'synod-pins-'));
+const commands = Object.entries(BASELINE_COMMANDS).map(([command, level]): CommandBaseline => {
+  const [script, ...args] = splitCommand(command, tempFolder);
   const program = join(checkout, `tools/${script}.ts`);
   const { status: code, stdout } = spawnSync(process.execPath, ['--import', 'tsx', program, ...args], { encoding: 'utf8' });
   if (level === 'exit code') return { command, code };
   const values = parseJsonOutput(stdout);
   return level === 'values' ? { command, code, values } : { command, code, fields: listJsonFields(values) };
 });
+rmSync(tempFolder, { recursive: true });
 
-writeFileSync(CLI_BASELINE_FILE, pins.map((pin) => `${JSON.stringify(pin)}\n`).join(''));
-writeFileSync(LIBRARY_BASELINE_FILE, emitDeclarations(readFileSync(join(checkout, 'src/api/index.ts'), 'utf8')));
+const generators = await loadGenerators(checkout);
+const seeds = SEED_CASES.map((seedCase): SeedPin => ({ ...seedCase, facts: generateFacts(generators, seedCase.request) }));
+
+const toJsonLines = (values: readonly unknown[]): string => values.map((value) => `${JSON.stringify(value)}\n`).join('');
+mkdirSync(dirname(recordPath(release, 'cli.jsonl')), { recursive: true });
+writeFileSync(recordPath(release, 'cli.jsonl'), toJsonLines(commands));
+writeFileSync(recordPath(release, 'seeds.jsonl'), toJsonLines(seeds));
+writeFileSync(recordPath(release, 'library.d.ts.txt'), emitDeclarations(readFileSync(join(checkout, 'src/api/index.ts'), 'utf8')));

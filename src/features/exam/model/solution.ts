@@ -16,7 +16,10 @@ export interface SolvedDraft {
 const decideItem = (draft: QuestionDraft, { table = draft.table, claim }: Pick<DraftItem, 'table' | 'claim'>): TableDecision =>
   tableSolverOf(table).decide(table, claim);
 
-/** Returns null unless the solver decides every claim and its answer differs from `mistake`. */
+/**
+ * Returns null unless the solver decides every claim and its answer differs from `mistake`. Discarding a draft changes all later draws, so
+ * released seeds depend on each verdict of the solver, including `undecided`.
+ */
 export function solveDraft(template: QuestionTemplate, draft: QuestionDraft, mistake: ItemSet): SolvedDraft | null {
   const { form } = template;
   const decisions = draft.items.map((item) => decideItem(draft, item));

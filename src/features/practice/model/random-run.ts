@@ -14,7 +14,8 @@ import { majorityOf } from '../../../base/majority.ts';
  * An exercise is identified by its edition, level and seed. Released links depend on all three, so a change to the runs or to the choice of
  * steps needs a new edition.
  */
-export type ExerciseEdition = 1 | 2;
+export const EXERCISE_EDITIONS = [1, 2] as const;
+export type ExerciseEdition = (typeof EXERCISE_EDITIONS)[number];
 
 const ENGINE_BY_EDITION: Readonly<Record<ExerciseEdition, number>> = { 1: 4, 2: 5 };
 type EpisodeKind = 'takeover' | 'competingValues' | 'gap';

@@ -21,7 +21,7 @@ import {
   type ExerciseStep,
 } from '../model/exercise.ts';
 import { explainAnswer } from '../model/explanations.ts';
-import type { ExerciseEdition } from '../model/random-run.ts';
+import { EXERCISE_EDITIONS, type ExerciseEdition } from '../model/random-run.ts';
 import { recordFirstAttempt, type ScoresByRule } from '../model/score.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
@@ -76,7 +76,7 @@ export function startExercise(level: PracticeLevel, seed: number, edition: Exerc
 /** Opens the exercise named by a URL fragment such as `#practise=leader&seed=7&edition=2`. Returns false, since no run is opened. */
 export function openExerciseLink(levelId: string, params: FragmentParams): boolean {
   const seed = Math.min(MAX_EXERCISE_SEED, Math.max(1, Number(params.get('seed')) || 1));
-  const edition = (params.get('edition') ?? '1') === '1' ? 1 : CURRENT_EXERCISE_EDITION;
+  const edition = EXERCISE_EDITIONS.find((each) => String(each) === (params.get('edition') ?? '1')) ?? CURRENT_EXERCISE_EDITION;
   startExercise(PRACTICE_LEVELS.find((l) => l.id === levelId) ?? PRACTICE_LEVELS[0]!, seed, edition);
   openDialog('practice');
   return false;

@@ -1,0 +1,23 @@
+// The records of each release are in a folder that is named after its commit. The tests enforce the records of all releases.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+
+export const TEST_DATA_DIR = 'tools/pins/testdata';
+const RELEASES_DIR = `${TEST_DATA_DIR}/releases`;
+
+type RecordName = 'cli.jsonl' | 'library.d.ts.txt' | 'seeds.jsonl' | 'backup.json' | 'backup-digests.json';
+
+export const recordPath = (release: string, name: RecordName): string => `${RELEASES_DIR}/${release}/${name}`;
+
+/** Skips the releases that did not have the interface yet. */
+export const readRecords = (name: RecordName): { readonly release: string; readonly text: string }[] =>
+  readdirSync(RELEASES_DIR)
+    .filter((release) => existsSync(recordPath(release, name)))
+    .map((release) => ({ release, text: readFileSync(recordPath(release, name), 'utf8') }));
+
+export const readRecordLines = <Line>(name: RecordName): (Line & { readonly release: string })[] =>
+  readRecords(name).flatMap(({ release, text }) =>
+    text
+      .trimEnd()
+      .split('\n')
+      .map((line) => ({ ...(JSON.parse(line) as Line), release })),
+  );

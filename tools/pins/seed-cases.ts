@@ -1,0 +1,48 @@
+// The seeds and student IDs that `record.ts` records. The tests read their cases from the records, so this list may change.
+import { readdirSync, readFileSync } from 'node:fs';
+import { ENGINE_VERSION } from '../../src/core/trace/version.ts';
+import { formatQuestionKind, listQuestionKinds } from '../../src/features/exam/model/question.ts';
+import { PRACTICE_LEVELS } from '../../src/features/practice/model/exercise.ts';
+import { EXERCISE_EDITIONS } from '../../src/features/practice/model/random-run.ts';
+import { TEST_DATA_DIR } from './releases.ts';
+import type { SeedCase, SeedRequest } from './seeds.ts';
+
+const QUESTIONS = listQuestionKinds().map(formatQuestionKind);
+const SUBMISSIONS_DIR = `tools/released/engine-${ENGINE_VERSION}/assignments`;
+/** Runs of the built-in assignments with variants, and two assignments of a teacher. */
+const ASSIGNMENT_FILES = [
+  ...readdirSync(SUBMISSIONS_DIR)
+    .map((name) => `${SUBMISSIONS_DIR}/${name}`)
+    .filter((file) => file.endsWith('.synod') && readFileSync(file, 'utf8').includes('variants built-in:')),
+  `${TEST_DATA_DIR}/varied-values.synod`,
+  `${TEST_DATA_DIR}/varied-nodes.synod`,
+];
+
+const QUICK: readonly SeedRequest[] = [
+  ...QUESTIONS.map((question): SeedRequest => ({ kind: 'question', question, seed: 7 })),
+  { kind: 'exam', questions: ['multi-paxos:easy', 'raft:easy'], variants: 2, seed: 123_456_789 },
+  ...EXERCISE_EDITIONS.map((edition): SeedRequest => ({ kind: 'exercise', level: 'node', edition, seed: 7 })),
+  ...ASSIGNMENT_FILES.slice(-4).map((file): SeedRequest => ({ kind: 'variant', file, student: 'Ada 0042' })),
+];
+
+const SLOW: readonly SeedRequest[] = [
+  ...QUESTIONS.flatMap((question) =>
+    [0, 999_999_999].map((seed): SeedRequest => ({ kind: 'exam', questions: [question], variants: 4, seed })),
+  ),
+  { kind: 'exam', questions: [], variants: 4, seed: 2027 },
+  { kind: 'exam', questions: ['raft'], variants: 4, seed: 2027 },
+  // Repeated kinds get different misconceptions, and this many variants exhaust the tables of an easy kind.
+  { kind: 'exam', questions: Array.from({ length: 5 }, () => 'multi-paxos:proposed'), variants: 2, seed: 5 },
+  { kind: 'exam', questions: ['raft:lost:easy'], variants: 100, seed: 5 },
+  ...EXERCISE_EDITIONS.flatMap((edition) =>
+    PRACTICE_LEVELS.flatMap(({ id }) => [2, 999_999].map((seed): SeedRequest => ({ kind: 'exercise', level: id, edition, seed }))),
+  ),
+  ...ASSIGNMENT_FILES.flatMap((file) =>
+    ['4711', 'ben@example.org', 'Ｚｏë'].map((student): SeedRequest => ({ kind: 'variant', file, student })),
+  ),
+];
+
+export const SEED_CASES: readonly SeedCase[] = [
+  ...QUICK.map((request) => ({ request, isSlow: false })),
+  ...SLOW.map((request) => ({ request, isSlow: true })),
+];
