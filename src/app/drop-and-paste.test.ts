@@ -48,7 +48,7 @@ test('recognizes a scenario by its first line or as JSON', () => {
 test('recognizes a scenario autoformatted by Word or a phone', () => {
   expect(classifyImportedText('Title Mine\vCluster\u00a03\vRun until leader')).toEqual({
     kind: 'trace',
-    text: 'title Mine\ncluster\u00a03\nrun until leader',
+    text: 'Title Mine\vCluster\u00a03\vRun until leader',
   });
 });
 
@@ -65,6 +65,7 @@ test('ignores unrelated text', () => {
   for (const text of [
     '',
     'Paxos',
+    'try this',
     'https://example.org/#section',
     'x = y && event=3',
     'import x from "y"',

@@ -1,9 +1,7 @@
 // Handles dropped and pasted content. Opens a run, a lesson or a link, reports unusable input, and ignores unrelated text. Loaded on
 // demand.
 import { findUrlFragments, type FragmentParams } from '../base/url-fragment.ts';
-import { looksLikeLesson, looksLikeScenario } from '../core/scenario/detect-format.ts';
-import { normalizeImportedText } from '../core/scenario/clean-text.ts';
-import { looksLikeVectorClockLog } from '../core/trace/external-log.ts';
+import { classifyText } from '../ui/state/file-kinds.ts';
 import { openTraceFile } from '../ui/state/run-files.ts';
 import { useReplaceRunPrompt } from '../ui/state/confirm-replace.ts';
 import { isSelfContainedLink, navigate } from './router.ts';
@@ -18,7 +16,7 @@ export interface DropOrPasteContent extends DroppedFiles {
 
 export type ImportedText =
   | { readonly kind: 'link'; readonly params: FragmentParams }
-  /** The `trace` kind also covers scenarios, lessons and logs from other programs, which all open the same way. */
+  /** The `trace` kind covers the content of any file that Synod recognizes, which is opened or refused like that file. */
   | { readonly kind: 'trace'; readonly text: string }
   | { readonly kind: 'refused'; readonly why: string }
   | { readonly kind: 'nothing' };
@@ -44,9 +42,7 @@ export async function importPastedContent(pasted: DropOrPasteContent): Promise<v
 /** Classifies text by its syntax only. The content is validated when it is opened. */
 export function classifyImportedText(text: string): ImportedText {
   const trimmed = text.trim();
-  if (looksLikeLesson(trimmed) || looksLikeVectorClockLog(trimmed)) return { kind: 'trace', text: trimmed };
-  const plain = normalizeImportedText(trimmed).trim();
-  if (plain.startsWith('{') || looksLikeScenario(plain)) return { kind: 'trace', text: plain };
+  if (trimmed.startsWith('{') || classifyText(trimmed) !== null) return { kind: 'trace', text: trimmed };
   // Look for links only after ruling out whole files, because a lesson or a run's notes may contain a link.
   const fragments = findUrlFragments(trimmed);
   const params = fragments.find(isSelfContainedLink);

@@ -1,12 +1,15 @@
 // `synod check`: checks event lines for safety violations, or a client history for linearizability, without using the engine.
+import { statSync } from 'node:fs';
+import { MAX_SCENARIO_CHARACTERS } from '../base/file-limits.ts';
 import { looksLikeScenario } from '../core/scenario/detect-format.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
+import { describeWrongKind, HISTORY_INVOCATION } from '../ui/state/file-kinds.ts';
 import { EventLogChecker, EVENT_LOG_RULES } from './check/events/event-log-checker.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { displayNameOf, readInputLines } from './files.ts';
 import { checkHistory } from './check/history/check-history.ts';
-import { HistoryReader, isIgnorableLine } from './check/history/history-reader.ts';
+import { HISTORY_LIMIT_ERROR, HistoryReader, isIgnorableLine, MAX_HISTORY_FILE_OPERATIONS } from './check/history/history-reader.ts';
 import { HistoryFormatError, parseEdnValue } from './check/history/map-scanner.ts';
 import { printStderr, printStdout } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
@@ -20,34 +23,44 @@ const EXPECTED_FORMS = 'expected event lines (docs/reference/event-lines.md) or 
 const HISTORY_EXIT_CODES = { linearizable: EXIT_CODES.done, violation: EXIT_CODES.found, undecided: EXIT_CODES.undecided } as const;
 /** The violations of these rules are complete statements. Adding the rule would only repeat their opposite. */
 const SELF_EXPLANATORY_RULES = ['format', 'linearizability'];
-/** Number of leading lines in which the first line with content is expected. */
+/** Number of leading lines that determine the kind of file. */
 const MAX_HEAD_LINES = 1_000;
+/** A smaller history is within the limit. The size of a pipe is 0. */
+const MIN_COUNTED_BYTES = 5_000_000;
 
 export async function runCheckSubcommand(options: CliOptions): Promise<ExitCode> {
   const path = options.files[0]!;
   const name = displayNameOf(path);
   const input = readInputLines(path);
-  const head: string[] = [];
-  for (let next = input.next(); next.done !== true; next = input.next())
-    if (head.push(next.value) === MAX_HEAD_LINES || !isIgnorableLine(next.value)) break;
-  const firstLine = head.at(-1) ?? '';
+  const head = takeHead(input);
+  const firstLine = head.find((line) => !isIgnorableLine(line)) ?? head.at(-1) ?? '';
   const lines = (function* (): Generator<string> {
     yield* head;
     yield* input;
   })();
   const isEventFile = looksLikeEventLine(firstLine) || (firstLine.trim() === '' && !hasHistoryOptions(options));
-  if (!isEventFile && looksLikeScenario(firstLine)) {
-    printStderr(sanitizeForTerminal(`${name} is a scenario; ${EXPECTED_FORMS}. To check its run, use export --format events first.`));
+  const wrongKind = describeWrongKind(head.join('\n'), name, ['events', 'history']);
+  if (!isEventFile && wrongKind !== null && looksLikeScenario(firstLine)) {
+    printStderr(sanitizeForTerminal(wrongKind));
     return EXIT_CODES.found; // Released versions exit with 1 for a scenario, and tools/pins keeps that code.
   }
-  if (!isEventFile && /"format"\s*:\s*"synod-trace"/.test(firstLine))
-    throw new UserFacingError(`${name} is a saved run; ${EXPECTED_FORMS}. To check the run, use export --format events first.`);
+  if (!isEventFile) rejectLongHistory(path);
   const work = (reporter: ProgressReporter): Promise<CheckOutcome> =>
-    isEventFile ? checkEventLines(lines, options, reporter) : checkHistoryLines(name, lines, options, reporter);
+    isEventFile ? checkEventLines(lines, options, reporter) : checkHistoryLines({ name, wrongKind }, lines, options, reporter);
   // The search blocks the event loop and no file is written, so signals keep their default effect of ending the process.
   const outcome = await withProgress('check', options.progress, work, { unit: 'lines', handleSignals: false });
   for (const line of outcome.lines) printStdout(sanitizeForTerminal(line));
   return outcome.code;
+}
+
+function takeHead(input: Iterator<string>): string[] {
+  const head: string[] = [];
+  let characters = 0;
+  for (let next = input.next(); next.done !== true; next = input.next()) {
+    characters += next.value.length;
+    if (head.push(next.value) === MAX_HEAD_LINES || characters > MAX_SCENARIO_CHARACTERS) break;
+  }
+  return head;
 }
 
 /** Also accepts a damaged header, or an event without a header, so that the checker can name the missing field. */
@@ -81,8 +94,18 @@ async function checkEventLines(input: Iterable<string>, options: CliOptions, rep
   return { code: problems.length === 0 ? EXIT_CODES.done : EXIT_CODES.found, lines };
 }
 
+/** Counts the lines that start an operation, which is much quicker than parsing them. A pipe cannot be read twice. */
+function rejectLongHistory(path: string): void {
+  if (path === '-' || statSync(path).size < MIN_COUNTED_BYTES) return;
+  let operations = 0;
+  for (const line of readInputLines(path))
+    if (HISTORY_INVOCATION.test(line) && !line.includes('nemesis') && !isIgnorableLine(line) && ++operations > MAX_HISTORY_FILE_OPERATIONS)
+      throw new UserFacingError(`${path}: ${HISTORY_LIMIT_ERROR}.`);
+}
+
+/** `wrongKind` is reported only if the file has no entry, because a Jepsen log may begin with any text. */
 async function checkHistoryLines(
-  name: string,
+  { name, wrongKind }: { readonly name: string; readonly wrongKind: string | null },
   input: Iterable<string>,
   options: CliOptions,
   reporter: ProgressReporter,
@@ -98,7 +121,9 @@ async function checkHistoryLines(
     }
     const history = reader.finish();
     if (history.entries === 0)
-      throw new UserFacingError(`${name} ${history.skippedLines === 0 ? 'is empty' : 'has an unknown format'}; ${EXPECTED_FORMS}.`);
+      throw new UserFacingError(
+        wrongKind ?? `${name} ${history.skippedLines === 0 ? 'is empty' : 'has an unknown format'}; ${EXPECTED_FORMS}.`,
+      );
     const { kind, lines } = checkHistory(history, { initial, ignoreNilReads: options.ignoreNilReads });
     return { code: HISTORY_EXIT_CODES[kind], lines };
   } catch (error) {
@@ -106,7 +131,7 @@ async function checkHistoryLines(
     throw new UserFacingError(
       reader.hasEntries()
         ? `${name}, ${error.message}`
-        : `${name} has an unknown format; ${EXPECTED_FORMS}. As a history, it fails at ${error.message}`,
+        : (wrongKind ?? `${name} has an unknown format; ${EXPECTED_FORMS}. As a history, it fails at ${error.message}`),
     );
   }
 }

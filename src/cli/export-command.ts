@@ -17,7 +17,7 @@ import {
   type ExitCode,
   type CliOptions,
 } from './command-line.ts';
-import { readTraceSource, readScenarioText, readTraceAndEngineVersion, engineForScenario } from './files.ts';
+import { readTraceSource, readScenarioText, withEngineVersion, engineForScenario } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
@@ -65,9 +65,10 @@ export async function exportCommand(options: CliOptions): Promise<ExitCode> {
       return writeLog(readLogText(files[0]!));
     }
     if (format === HTML_FORMAT) return writeOutput(out, [await renderStandalonePage(options, pace)], pace);
-    if (format === LESSON_EXPORT_FORMAT) return writeOutput(out, [traceToLessonText(readTraceSource(files[0]!, branch))], pace);
-    const source = await readTraceAndEngineVersion(files[0]!, branch);
-    if (format === SVG_FORMAT && looksLikeVectorClockLog(source.text)) return writeLog(source.text);
+    if (format === LESSON_EXPORT_FORMAT) return writeOutput(out, [traceToLessonText(readTraceSource(files[0]!, branch, ['trace']))], pace);
+    const input = readTraceSource(files[0]!, branch, format === SVG_FORMAT ? ['trace', 'scenario', 'log'] : undefined);
+    if (looksLikeVectorClockLog(input.text)) return writeLog(input.text);
+    const source = await withEngineVersion(input);
     const traces = await loadTraceOperations(source);
     if (FIGURE_FORMATS.includes(format!)) return writeOutput(out, [await renderRunImage(traces.walk(source), options, pace)], pace);
     await streamEngineTask(out, traces.write(source, { format: format!, every }), pace);

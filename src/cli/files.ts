@@ -1,8 +1,11 @@
 // CLI input: reads files whole (with a size limit) or line by line, resolves built-in scenarios by name, and selects the engine version.
 import { closeSync, openSync, readSync } from 'node:fs';
+import { MAX_TEXT_FILE_BYTES } from '../base/file-limits.ts';
 import { formatInteger } from '../base/units.ts';
 import type { TraceOperationInput } from '../runtime/engines/engine.ts';
-import { detectEncoding, decodeTextFile, describeBinaryFile } from '../ui/state/file-text.ts';
+import { describeBinaryFile } from '../ui/state/binary-formats.ts';
+import { describeWrongKind, type FileKind } from '../ui/state/file-kinds.ts';
+import { detectEncoding, decodeTextFile } from '../ui/state/file-text.ts';
 import { builtInScenarioText } from '../core/scenario/worlds.ts';
 import { unwrapOrReject } from '../runtime/host/handler-context.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
@@ -10,9 +13,7 @@ import { hasErrorCode, printStderr } from './output.ts';
 import { chooseEngine, type ChooseEngineOptions, type EngineChoice } from '../runtime/engines/choose-engine.ts';
 import { detectTraceEngine, isTraceText } from '../runtime/engines/trace-engine.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
-import { looksLikeVectorClockLog } from '../core/trace/external-log.ts';
 
-const MAX_BYTES = 64_000_000;
 const CHUNK_BYTES = 1 << 20;
 
 export function readInputText(path: string): string {
@@ -33,14 +34,14 @@ export function readInputBytes(path: string): Uint8Array {
 
 export const displayNameOf = (path: string): string => (path === '-' ? 'Standard input' : path);
 
-/** Enforces `MAX_BYTES` while reading, because the size of a pipe is not known in advance. */
+/** Enforces `MAX_TEXT_FILE_BYTES` while reading, because the size of a pipe is not known in advance. */
 function readBounded(path: string): Uint8Array {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for (const chunk of readChunks(path)) {
     bytes += chunk.length;
-    if (bytes > MAX_BYTES)
-      throw new UserFacingError(`${displayNameOf(path)} is larger than the limit of ${formatInteger(MAX_BYTES)} bytes.`);
+    if (bytes > MAX_TEXT_FILE_BYTES)
+      throw new UserFacingError(`${displayNameOf(path)} is larger than the limit of ${formatInteger(MAX_TEXT_FILE_BYTES)} bytes.`);
     chunks.push(Buffer.from(chunk));
   }
   return Buffer.concat(chunks);
@@ -50,16 +51,22 @@ function readBounded(path: string): Uint8Array {
 export function* readInputLines(path: string): Generator<string> {
   let decoder: TextDecoder | null = null;
   let rest = '';
+  let endedInCr = false;
   try {
     for (const chunk of readChunks(path)) {
       const reason = decoder === null ? describeBinaryFile(chunk, displayNameOf(path)) : null;
       if (reason !== null) throw new UserFacingError(reason);
       decoder ??= new TextDecoder(detectEncoding(chunk), { fatal: true });
-      // Hold back a CR at the end of a chunk, because the next chunk may begin with its LF.
-      const lines = (rest + decoder.decode(chunk, { stream: true })).split(/\r?\n|\r(?!$)/);
+      const text = decoder.decode(chunk, { stream: true });
+      // A chunk may end between the CR and the LF of one line ending.
+      const lines = text.slice(endedInCr && text.startsWith('\n') ? 1 : 0).split(/\r\n?|\n/);
+      endedInCr = text.endsWith('\r');
+      lines[0] = rest + lines[0]!;
       rest = lines.pop()!;
-      if (rest.length > MAX_BYTES)
-        throw new UserFacingError(`${displayNameOf(path)} has a line longer than the limit of ${formatInteger(MAX_BYTES)} characters.`);
+      if (rest.length > MAX_TEXT_FILE_BYTES)
+        throw new UserFacingError(
+          `${displayNameOf(path)} has a line longer than the limit of ${formatInteger(MAX_TEXT_FILE_BYTES)} characters.`,
+        );
       yield* lines;
     }
     rest += decoder?.decode() ?? '';
@@ -99,14 +106,23 @@ function toReadError(path: string, error: unknown): Error {
   return new UserFacingError(`${path} cannot be read: ${reason}.`);
 }
 
-/** Returns the text of a file, or of a built-in scenario given as `world:ID`. */
-export const readScenarioText = (name: string): string =>
-  name.startsWith('world:') ? unwrapOrReject(builtInScenarioText(name.slice('world:'.length))) : readInputText(name);
+/** Throws if the text is evidently of another kind than those in `accepted`. The message says where it belongs. */
+export function rejectWrongKind(name: string, text: string, accepted: readonly FileKind[]): void {
+  const message = describeWrongKind(text, displayNameOf(name), accepted);
+  if (message !== null) throw new UserFacingError(message);
+}
+
+/** Returns the text of a file of an accepted kind, or of a built-in scenario given as `world:ID`. */
+export function readScenarioText(name: string, accepted: readonly FileKind[] = ['trace', 'scenario']): string {
+  const text = name.startsWith('world:') ? unwrapOrReject(builtInScenarioText(name.slice('world:'.length))) : readInputText(name);
+  rejectWrongKind(name, text, accepted);
+  return text;
+}
 
 /** Reads a file or built-in scenario as input for an engine. */
-export const readTraceSource = (name: string, branch: string | null = null): TraceOperationInput => ({
+export const readTraceSource = (name: string, branch: string | null = null, accepted?: readonly FileKind[]): TraceOperationInput => ({
   name,
-  text: readScenarioText(name),
+  text: readScenarioText(name, accepted),
   branch,
 });
 
@@ -130,7 +146,7 @@ export const readTraceAndEngineVersion = async (name: string, branch: string | n
   withEngineVersion(readTraceSource(name, branch));
 
 export async function withEngineVersion(source: TraceOperationInput): Promise<TraceOperationInput & { readonly engine: number }> {
-  if (isTraceText(source.text) || looksLikeVectorClockLog(source.text)) return { ...source, engine: detectTraceEngine(source.text) };
+  if (isTraceText(source.text)) return { ...source, engine: detectTraceEngine(source.text) };
   const { engine, runs } = await engineForScenario(source);
   return { ...source, text: runs[0]!.text, engine };
 }

@@ -9,7 +9,7 @@ import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { loadAssignment, type GradableAssignment } from '../features/homework/job/load-assignment.ts';
 import { SubmissionGrader, makeRejectedGrade } from '../features/homework/job/submission-grader.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
-import { readInputBytes, readInputText, readScenarioText, warningPrinterFor } from './files.ts';
+import { readInputBytes, readScenarioText, warningPrinterFor } from './files.ts';
 import { makeRejectedSubmissionFile, readGradeArguments } from './grade-files.ts';
 import { chooseGradeColumn, formatGradebookResult, writeGradebook } from './grade-gradebook.ts';
 import { SOLVER_NAMES, type SolverId } from '../core/scenario/assignment.ts';
@@ -41,7 +41,7 @@ interface OtherFile extends Pick<SubmissionFile, 'student' | 'studentId'> {
 export async function gradeCommand({ files, json, progress, out, grading = {} }: CliOptions): Promise<ExitCode> {
   const [name, ...names] = files as [string, ...string[]];
   const assignmentPaths = [resolve(name)];
-  const loaded = await loadAssignment(name, readInputText(name), (file) => {
+  const loaded = await loadAssignment(name, readScenarioText(name, ['challenge', 'trace']), (file) => {
     const path = name === '-' ? file : join(dirname(name), file);
     assignmentPaths.push(resolve(path));
     return readScenarioText(path);

@@ -10,7 +10,7 @@ import { LESSONS, type Lesson } from '../features/lessons/model/index.ts';
 import { parseLesson } from '../features/lessons/model/parse-lesson.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
-import { readInputText } from './files.ts';
+import { readInputText, rejectWrongKind } from './files.ts';
 import { printLessonWarnings } from './lesson-command.ts';
 import { validateLessonOnAnyEngine, type CheckedLesson } from './lesson-engine.ts';
 import { printStderr, writeOutput } from './output.ts';
@@ -45,7 +45,9 @@ async function loadLessonByName(name: string): Promise<LoadedLesson> {
   if (known !== undefined) return { lesson: known };
   if (name !== '-' && !existsSync(name))
     throw new UserFacingError(`${name} is not a lesson; expected a lesson file, or one of ${LESSONS.map((l) => l.id).join(', ')}.`);
-  const read = parseLesson(readInputText(name));
+  const text = readInputText(name);
+  const read = parseLesson(text);
+  if (read.lesson === null) rejectWrongKind(name, text, ['lesson']);
   printLessonWarnings(name, read);
   const checked = await validateLessonOnAnyEngine(name, read);
   const [mistake] = checked.mistakes;

@@ -2,6 +2,7 @@
 import { estimateLessonMinutes } from '../features/lessons/model/duration.ts';
 import { parseLesson, type LessonParseResult } from '../features/lessons/model/parse-lesson.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
+import { describeWrongKind } from '../ui/state/file-kinds.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputText } from './files.ts';
 import { validateLessonOnAnyEngine } from './lesson-engine.ts';
@@ -10,7 +11,14 @@ import { printStdout, printStderr } from './output.ts';
 export async function runLessonSubcommand({ files }: CliOptions): Promise<ExitCode> {
   let mistakeCount = 0;
   for (const file of files) {
-    const read = parseLesson(readInputText(file));
+    const text = readInputText(file);
+    const read = parseLesson(text);
+    const wrongKind = read.lesson === null ? describeWrongKind(text, 'The file', ['lesson']) : null;
+    if (wrongKind !== null) {
+      mistakeCount++;
+      printStdout(sanitizeForTerminal(`${file}:1: ${wrongKind}`));
+      continue;
+    }
     const { mistakes } = await validateLessonOnAnyEngine(file, read);
     printLessonWarnings(file, read);
     mistakeCount += mistakes.length;

@@ -9,7 +9,7 @@ import { withProgress } from './progress-reporter.ts';
 import { runEngineTask } from './engine-tasks.ts';
 
 export async function migrateTraceCommand({ files, out, progress }: CliOptions): Promise<ExitCode> {
-  const source = readTraceSource(files[0]!);
+  const source = readTraceSource(files[0]!, null, ['trace']);
   const traces = await loadTraceOperations(source);
   const { says } = await withProgress('move', progress, async (pace) => {
     const moved = await runEngineTask(migrateTrace(source, traces), pace);

@@ -43,7 +43,7 @@ type Step = RunCursor['moment'] & { readonly record: AnyEventRecord };
 export async function runScenarioCommand({ files, seed, until, out, progress }: CliOptions): Promise<ExitCode> {
   const printed: string[] = [];
   const options = { seed: seed ?? undefined, print: (line: string) => printed.push(sanitizeForTerminal(line)) };
-  const choice = await engineForScenario(readTraceSource(files[0]!), options).catch((error: unknown) => {
+  const choice = await engineForScenario(readTraceSource(files[0]!, null, ['scenario']), options).catch((error: unknown) => {
     printed.forEach(printStderr);
     throw error;
   });
@@ -118,7 +118,7 @@ const continuesPastViolation = (journal: readonly InputJournalEntry[], { event }
 
 /** Writes the scenario as text or JSON, including its engine version. */
 export async function convertScenarioCommand({ files, json, out, progress }: CliOptions): Promise<ExitCode> {
-  const read = await readWithEngine(readTraceSource(files[0]!));
+  const read = await readWithEngine(readTraceSource(files[0]!, null, ['scenario']));
   const written = read.ok && !json ? writeScenarioText(read.value) : read;
   if (!written.ok) throw new UserFacingError(`${files[0]!}: ${written.error}`);
   const text = typeof written.value === 'string' ? written.value : writeScenarioJson(written.value);

@@ -12,7 +12,7 @@ export async function verifyCommand({ files, progress }: CliOptions): Promise<Ex
   let exit: ExitCode = EXIT_CODES.done;
   for (const name of files) {
     try {
-      const source = readTraceSource(name);
+      const source = readTraceSource(name, null, ['trace']);
       const traces = await loadTraceOperations(source);
       const {
         equal,

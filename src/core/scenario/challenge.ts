@@ -1,6 +1,8 @@
 // Parses a challenge file: a starting point, a question and goals. Built-in assignments and teachers' files share this format. If the
 // starting point is another file, the caller loads it.
+import { MAX_SCENARIO_CHARACTERS } from '../../base/file-limits.ts';
 import { ok, errorResult, type Result } from '../../base/result.ts';
+import { formatInteger } from '../../base/units.ts';
 import { applyAssignmentOption, type AssignmentOptions, type HomeworkAssignment } from './assignment.ts';
 import { parseCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
@@ -33,6 +35,8 @@ const EXPECTED_LINES =
 
 /** Parses a challenge (homework) file. `name` identifies the file in error messages. */
 export function parseChallenge(text: string, name: string): Result<ParsedChallenge> {
+  if (text.length > MAX_SCENARIO_CHARACTERS && !/^[^\S\n]*from\s+below\s*$/m.test(text.slice(0, MAX_SCENARIO_CHARACTERS)))
+    return errorResult(`${name} is too long; expected at most ${formatInteger(MAX_SCENARIO_CHARACTERS)} characters before “from below”.`);
   const lines = text.split('\n');
   const question: string[] = [];
   const goals: string[] = [];

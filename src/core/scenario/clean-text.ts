@@ -46,7 +46,7 @@ const FREE_TEXT_KEYWORDS: Readonly<Record<Exclude<MetadataFieldName, 'engine'> |
 };
 
 /** A challenge may end in a trace or a JSON scenario, whose strings are free text. */
-const EMBEDDED_JSON = /\{(?<=^[^\S\r\n]*from[^\S\r\n]+below\s+\{)/im;
+export const EMBEDDED_JSON = /\{(?<=^[^\S\r\n]*from[^\S\r\n]+below\s+\{)/im;
 
 function normalizeLines(text: string): string {
   const jsonStart = text.search(EMBEDDED_JSON);

@@ -7,7 +7,7 @@ const SNIFF_LENGTH = 4_000;
 export function looksLikeScenario(text: string): boolean {
   const start = text.slice(0, SNIFF_LENGTH).trimStart();
   if (start.startsWith('{')) return /"format"\s*:\s*"synod-scenario"/.test(start);
-  return /^(title\s+\S|engine\s+\d+$|cluster\s+(n1|[1-9])\b)/.test(firstLine(start));
+  return /^(title\s+\S|engine\s+\d+$|cluster\s+(n1|[1-9])\b)/.test(firstContentLine(start));
 }
 
 /** Characters to scan when detecting a lesson file. Front matter, comments or a long introduction can precede its first step. */
@@ -23,9 +23,9 @@ export function looksLikeLesson(text: string): boolean {
 
 /** Distinguishes a scenario from a trace: a scenario may begin with any word, and a trace begins with a brace. */
 export const isScenarioFile = (text: string): boolean =>
-  looksLikeScenario(text) || /^[a-z][a-z-]*(\s|$)/.test(firstLine(text.slice(0, SNIFF_LENGTH)));
+  looksLikeScenario(text) || /^[a-z][a-z-]*(\s|$)/.test(firstContentLine(text.slice(0, SNIFF_LENGTH)));
 
-const firstLine = (text: string): string =>
+export const firstContentLine = (text: string): string =>
   text
     .split('\n')
     .map((l) => l.trim())

@@ -1,5 +1,6 @@
 // Parses scenario text into blocks of lines, each with its expected output (docs/reference/scenarios.md, Syntax). The text is untrusted, so
 // its size is limited.
+import { MAX_SCENARIO_CHARACTERS } from '../../base/file-limits.ts';
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
@@ -42,7 +43,6 @@ export interface Scenario {
   readonly blocks: readonly ScenarioBlock[];
 }
 
-const MAX_TEXT_LENGTH = 200_000;
 const MAX_STEPS = 2_000;
 const OUTPUT_SEPARATOR = '----';
 
@@ -82,7 +82,8 @@ interface ParserState {
 }
 
 function readBlocks(text: string, state: ParserState): Result<readonly ScenarioBlock[]> {
-  if (text.length > MAX_TEXT_LENGTH) return errorResult(`The scenario has ${text.length} characters; expected at most ${MAX_TEXT_LENGTH}.`);
+  if (text.length > MAX_SCENARIO_CHARACTERS)
+    return errorResult(`The scenario has ${text.length} characters; expected at most ${MAX_SCENARIO_CHARACTERS}.`);
   const blocks: ScenarioBlock[] = [];
   for (const lines of splitBlocks(text)) {
     const block = readBlock(lines, state);

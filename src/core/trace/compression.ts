@@ -2,7 +2,7 @@
 // stays responsive, and the size limit is enforced during decompression. The output is untrusted and must be validated.
 import { Deflate, Inflate, strFromU8, strToU8 } from 'fflate';
 import { ok, errorResult, type Result } from '../../base/result.ts';
-import { MAX_TRACE_CHARACTERS } from './read-lines.ts';
+import { MAX_TRACE_CHARACTERS } from '../../base/file-limits.ts';
 import { formatInteger } from '../../base/units.ts';
 
 /** Bytes processed between yields, which takes a few milliseconds. */

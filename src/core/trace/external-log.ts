@@ -56,7 +56,8 @@ export function looksLikeVectorClockLog(text: string): boolean {
     .trimStart()
     .split(/[\r\n]+/);
   if (lines.slice(0, HEAD_LINES).some((line) => findVectorClocks(line).some(isHostAndClock))) return true;
-  if (/^(\{\s*("|$)|\[\s*(\{|$)|<)/.test(lines[0]!) || looksLikeScenario(text) || looksLikeLesson(text)) return false;
+  const firstLine = lines.find((line) => !line.startsWith('# ')) ?? '';
+  if (/^(\{\s*("|$)|\[\s*(\{|$)|<)/.test(firstLine) || looksLikeScenario(text) || looksLikeLesson(text)) return false;
   if (isEventExpression(lines[0]!)) return true;
   const clocks = lines.flatMap((line) => findVectorClocks(line).slice(0, 1));
   return clocks.length > 1 || clocks.some(({ clock, before }) => [...clock.keys()].some((host) => before.endsWith(host)));

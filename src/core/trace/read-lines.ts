@@ -1,10 +1,9 @@
 // Parses untrusted JSON lines, with limits on total size, line length, nesting depth and field names. Errors name the offending line.
+import { MAX_TRACE_CHARACTERS } from '../../base/file-limits.ts';
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { formatInteger } from '../../base/units.ts';
 import { truncateText } from '../../base/format.ts';
 
-/** Maximum trace file length. A legitimate trace of a million events is far smaller. */
-export const MAX_TRACE_CHARACTERS = 32_000_000;
 const MAX_TRACE_LINE_LENGTH = 4_000_000;
 const MAX_DEPTH = 12;
 

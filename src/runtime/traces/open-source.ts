@@ -6,7 +6,6 @@ import type { AnyWorld } from '../../core/sim/world.ts';
 import { toFlattenedRun, replayFlattenedRun, type FlattenedRun, type ExecutedEvent } from '../../core/trace/exports/replay-events.ts';
 import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { readTrace, type TraceFile } from '../../core/trace/trace-file.ts';
-import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import type { AnyProtocol } from '../../core/sim/protocol.ts';
 
@@ -22,8 +21,6 @@ export interface OpenedTraceOrScenario {
 /** Opens a trace or scenario. `print` receives a scenario's output. Throws if the text is invalid. */
 export function openTraceOrScenario({ name, text, branch = null }: TraceOperationInput, print?: LinePrinter): OpenedTraceOrScenario {
   if (isTraceText(text)) return openedBranch(name, readTraceOrThrow({ name, text }), branch);
-  if (looksLikeVectorClockLog(text))
-    throw new UserFacingError(`${name} is the log of another program; expected a run. To draw it, use "export ${name} --format svg".`);
   if (branch !== null) throw new UserFacingError(`${name} is a scenario and has no branches; expected a trace for --branch.`);
   const opened = loadAndSetUpScenario(text, undefined, print);
   if (!opened.ok) throw new UserFacingError(`${name}: ${opened.error}`);

@@ -1,15 +1,20 @@
 // Decodes a file as plain text, or explains why it is not text. The page and the CLI read every scenario, challenge and trace through this
 // module. Callers validate the content.
+import { MAX_SCENARIO_CHARACTERS, MAX_TRACE_CHARACTERS } from '../../base/file-limits.ts';
+import { formatInteger } from '../../base/units.ts';
 import { findTraceUrlParams } from '../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
 import { looksLikeLesson, looksLikeScenario } from '../../core/scenario/detect-format.ts';
-import { normalizeImportedText, NON_LF_LINE_ENDINGS, stripAnsiColors } from '../../core/scenario/clean-text.ts';
+import { EMBEDDED_JSON, normalizeImportedText, NON_LF_LINE_ENDINGS, stripAnsiColors } from '../../core/scenario/clean-text.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 import { describeBinaryFile, findBinaryFormat } from './binary-formats.ts';
+import { classifyText } from './file-kinds.ts';
 
 /** Number of leading characters inspected to detect a file's type. */
 const SNIFF_LENGTH = 4_000;
+/** Cleaning can shorten a text, so a text that is slightly over its limit is left to its parser. */
+const LIMIT_TOLERANCE = 1.1;
 
 /** Names a known format that is not plain text, such as "a PDF", from a file's first bytes. */
 export const detectBinaryFormat = (bytes: Uint8Array): string | null => findBinaryFormat(bytes)?.label ?? null;
@@ -38,12 +43,15 @@ function tryDecode(bytes: Uint8Array, encoding: string): string | null {
   }
 }
 
-/** Cleans and checks text that is already decoded, such as pasted text. */
+/** Cleans and checks text that is already decoded, such as pasted text. A long text of a kind that needs no cleaning is returned as it is. */
 export function cleanImportedText(text: string, name: string): Result<string> {
   if (looksLikeVectorClockLog(text)) return ok(text.replace(NON_LF_LINE_ENDINGS, '\n'));
-  const isLesson = looksLikeLesson(stripAnsiColors(text));
+  const start = stripAnsiColors(text.slice(0, MAX_SCENARIO_CHARACTERS));
+  const isLesson = looksLikeLesson(start);
+  const limit = text.length > MAX_SCENARIO_CHARACTERS ? findCleaningLimit(text, start) : null;
+  const isTooLong = text.length > (limit?.characters ?? MAX_SCENARIO_CHARACTERS) * LIMIT_TOLERANCE;
   // A lesson is prose, so its parser cleans only the scenarios inside it.
-  const plain = isLesson ? stripAnsiColors(text) : normalizeImportedText(text);
+  const plain = isTooLong ? text : isLesson ? stripAnsiColors(text) : normalizeImportedText(text);
   const head = plain.slice(0, SNIFF_LENGTH).trimStart();
   if (head === '') return errorResult(`${name} is empty; expected a text.`);
   if (plain.includes('\0'))
@@ -55,12 +63,29 @@ export function cleanImportedText(text: string, name: string): Result<string> {
     return errorResult(
       `${name} is one line, and all of it a title; expected a line for each thing that the scenario says. Its line breaks are lost.`,
     );
-  if (!head.startsWith('<')) return ok(plain);
+  if (head.startsWith('<'))
+    return errorResult(
+      plain.includes(`id="${EMBEDDED_RUN_ELEMENT_ID}"`)
+        ? `${name} is a page that plays a run; expected the run itself. Open the page in a browser, and save the run there as a file.`
+        : `${name} is a page or a picture (HTML or XML); expected plain text.`,
+    );
+  if (!isTooLong || limit === null) return ok(plain);
   return errorResult(
-    plain.includes(`id="${EMBEDDED_RUN_ELEMENT_ID}"`)
-      ? `${name} is a page that plays a run; expected the run itself. Open the page in a browser, and save the run there as a file.`
-      : `${name} is a page or a picture (HTML or XML); expected plain text.`,
+    `${name} has ${formatInteger(text.length)} characters; expected at most ${formatInteger(limit.characters)} for ${limit.label}.`,
   );
+}
+
+/** Returns null for a kind of text whose reader checks its own limit and does not depend on cleaning. */
+function findCleaningLimit(text: string, start: string): { readonly characters: number; readonly label: string } | null {
+  const kind = classifyText(text);
+  if (kind === 'challenge') {
+    const startLimit = EMBEDDED_JSON.test(start) ? MAX_TRACE_CHARACTERS : MAX_SCENARIO_CHARACTERS;
+    return { characters: MAX_SCENARIO_CHARACTERS + startLimit, label: 'a challenge with its starting point' };
+  }
+  if (kind !== null && kind !== 'trace' && kind !== 'scenario' && kind !== 'answers') return null;
+  if (normalizeImportedText(start.slice(0, SNIFF_LENGTH)).startsWith('{'))
+    return { characters: MAX_TRACE_CHARACTERS, label: 'a saved run or other JSON' };
+  return { characters: MAX_SCENARIO_CHARACTERS, label: kind === null ? 'a scenario, lesson or table' : 'a scenario' };
 }
 
 // Detects the encoding from the BOM. Without one, relies on the first character being ASCII, which has a zero byte in UTF-16.

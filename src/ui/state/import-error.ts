@@ -1,7 +1,7 @@
 import { showNotice, type PageNotice } from './run-state.ts';
 
 export const EXPECTED_INPUT_HINT =
-  'Synod can open a saved run (.synod.json), a scenario or lesson as a file or as text, or a link to a run.';
+  'Synod can open a saved run (.synod.json), a scenario, a lesson, a table of logs (CSV or .xlsx), or a link to a run.';
 
 /** Reports dropped or pasted content that cannot be opened. */
 export function showImportError(text: string, action?: PageNotice['action']): void {

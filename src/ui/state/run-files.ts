@@ -1,4 +1,5 @@
 // Opens scenarios, configurations and trace files as runs, and saves the open run to a file.
+import { MAX_TEXT_FILE_BYTES } from '../../base/file-limits.ts';
 import { errorResult, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/units.ts';
 import type { WorldConfig } from '../../core/sim/config.ts';
@@ -15,9 +16,6 @@ export { downloadText, downloadFile } from './download.ts';
 
 /** Result of opening a run. On failure, `error` is a message for the caller to display. */
 export type OpenRunResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
-
-/** Traces contain only inputs and are small, so a larger file cannot be one. */
-const MAX_FILE_BYTES = 64 * 1024 * 1024;
 
 interface OpenRunOptions {
   /** Whether to ask for confirmation if replacing the open run could lose work. */
@@ -112,8 +110,8 @@ export async function openTraceFile(file: ImportedFile): Promise<OpenRunResult> 
       if (result !== null) return result;
     }
   }
-  if (file instanceof Blob && file.size > MAX_FILE_BYTES) {
-    const error = `${file.name} is ${Math.round(file.size / 1024 / 1024)} MB. The limit for a saved run is ${MAX_FILE_BYTES / 1024 / 1024} MB.`;
+  if (file instanceof Blob && file.size > MAX_TEXT_FILE_BYTES) {
+    const error = `${file.name} is larger than the limit of ${MAX_TEXT_FILE_BYTES / 1e6} MB.`;
     showNotice({ id: 'open', tone: 'error', title: `${file.name} was not opened`, text: error });
     return { ok: false, error };
   }
@@ -126,6 +124,8 @@ export async function openTraceFile(file: ImportedFile): Promise<OpenRunResult> 
   }
   return replaceRun(file.name, async () => {
     if (!read.ok) throw new Error(read.error);
+    const wrongKind = (await import('./file-kinds.ts')).describeWrongKind(read.value, file.name, ['trace', 'scenario', 'challenge']);
+    if (wrongKind !== null) throw new Error(wrongKind);
     const { note } = await engine.request('open-trace', { name: file.name, text: read.value });
     markRunSaved();
     if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${file.name} was only partly opened`, text: note });

@@ -3,7 +3,8 @@ import { formatInteger } from '../../../base/units.ts';
 import { encodeValue, fieldsOf, formatValue, nameOf, type HistoryValue } from './edn-values.ts';
 import { HistoryFormatError, MapScanner, parseEdnValue } from './map-scanner.ts';
 
-const MAX_HISTORY_FILE_OPERATIONS = 500_000;
+export const MAX_HISTORY_FILE_OPERATIONS = 500_000;
+export const HISTORY_LIMIT_ERROR = `the history exceeds the limit of ${formatInteger(MAX_HISTORY_FILE_OPERATIONS)} operations`;
 
 export interface HistoryEntry {
   readonly line: number;
@@ -122,11 +123,7 @@ export class HistoryReader {
         invocation.line,
         `process ${formatValue(process)} invokes an operation while its operation of line ${earlier.invocation.line} is in progress; expected ok, fail or info first`,
       );
-    if (this.operations.push(operation) > MAX_HISTORY_FILE_OPERATIONS)
-      throw new HistoryFormatError(
-        invocation.line,
-        `the history exceeds the limit of ${formatInteger(MAX_HISTORY_FILE_OPERATIONS)} operations`,
-      );
+    if (this.operations.push(operation) > MAX_HISTORY_FILE_OPERATIONS) throw new HistoryFormatError(invocation.line, HISTORY_LIMIT_ERROR);
     this.inProgress.set(encodeValue(process), operation);
   }
 

@@ -1,0 +1,53 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
+import { classifyText, describeWrongKind } from './file-kinds.ts';
+
+test.each([
+  ['{"type":"header","format":"synod-trace"}\n{"type":"end"}', 'trace'],
+  ['```json\n{“format”: “synod-scenario”}\n```', 'scenario'],
+  ['# why\nTitle A\ncluster 3', 'scenario'],
+  ['Title A\nGoal leader n1', 'challenge'],
+  ['# a\n## b\nquestion Why?\ngoal leader\nfrom world:calm', 'challenge'],
+  ['# A\n\n## One\n\n```scenario\ncluster 3\n```', 'lesson'],
+  ['{"items":[],"runs":[],"format":"synod-backup"}', 'backup'],
+  ['{"format":"synod-answers"}', 'answers'],
+  ['{"format":"synod-events","version":1}', 'events'],
+  ['# note\n{:process 0, :type :invoke, :f :read}', 'history'],
+  ['#jepsen.history.Op{:process 0, :type :invoke, :f :read}', 'history'],
+  ['[{"process":0,"type":"invoke","f":"read"}]', 'history'],
+  ['n1 starts\nn2 starts\nINFO jepsen.util - 0\t:invoke\t:read\tnil', 'history'],
+  ['# note\n{"nid":"1","state":{"term":2}}\n{"nid":"2","state":{"term":2}}', 'json'],
+  ['[\n  {\n    "ph": "X"\n  }\n]', 'json'],
+  ['start\na {"a":1}', 'log'],
+  ['Node,1,2\nS1,1,1\nS2,1,2', 'table'],
+  ['| Slot | A1 | A2 |\n|---|---|---|\n| 1 | 1.1 x | |', 'table'],
+  ['Vorname;Nachname;E-Mail;Aufgabe\nAda;L;ada@example.edu;-', 'gradebook'],
+  ['Student,ID,Section,Homework (1)', 'gradebook'],
+  // Scenarios without a heading, and damaged files, are left to their parsers.
+  ['# a\n## b\nrun 1s\n----\nn1 leads\nn2 follows', null],
+  ['clustr n1 n2 n3', null],
+  ['{"version":1,"steps":[]}', null],
+  ['Dear all,\nsee below.', null],
+])('%j is %s', (text, kind) => expect(classifyText(text)).toBe(kind));
+
+test('every built-in scenario is a scenario', () => {
+  expect(new Set(BUILT_IN_SCENARIOS.map(({ text }) => classifyText(text)))).toEqual(new Set(['scenario']));
+});
+
+test('a message names the kind, as a guess if it is one, and where the file can go', () => {
+  expect(describeWrongKind('{:type :invoke}', 'h.edn', ['trace', 'scenario'])).toBe(
+    'h.edn is a client history; expected a saved run or a scenario. Check it on the command line with `synod check`.',
+  );
+  expect(describeWrongKind('S1 1\nS2 1', 't', ['trace'])).toMatch(/^t looks like a table of logs; .*synod table/);
+  expect(describeWrongKind('S1 1\nS2 1', 't', ['table'])).toBeNull();
+});
+
+test('a text that starts with a directive is never refused as a scenario', () => {
+  const line = fc.constantFrom('n1 1 1', 'S2,1', '0 :invoke :read', 'a,b@c.org,', '## x', '\\begin{tabular}', '{"a":"b"}', '');
+  fc.assert(
+    fc.property(fc.constantFrom('run 1s', 'about n1, n2, n3', '# c\nheal'), fc.array(line), (first, rest) => {
+      expect(describeWrongKind([first, '----', ...rest].join('\n'), 'x', ['scenario'])).toBeNull();
+    }),
+  );
+});
