@@ -3,11 +3,11 @@ import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import { applyContentImport } from '../../../ui/state/content/content-items.ts';
 import { readBackup, writeBackup } from '../../runs/state/backup-file.ts';
 import { NO_MARK } from '../gradebook/scores.ts';
-import { markKeyOf, readMark } from './marks.ts';
+import { assignmentKeyOf, markKeyOf, readMark } from './marks.ts';
 
 it('restores marks from a backup, and keeps the points and comments that the browser already has', async () => {
   const assignment = { title: 'Homework 1', question: '', goals: ['leader'], by: null };
-  const keys = ['Ada', 'Ben', 'Cem'].map((student) => markKeyOf(assignment, { student, studentId: '' }, null));
+  const keys = ['Ada', 'Ben', 'Cem'].map((student) => markKeyOf(assignmentKeyOf(assignment, new Map()), { student, studentId: '' }, null));
   const saved = { points: 1.5, comment: 'Schön', idAccepted: true };
   const backup = unwrapOrReject(await readBackup(writeBackup({ runs: [], items: keys.map((key) => [key, saved]), preferences: {} })));
   const items = new Map<string, unknown>([

@@ -1,35 +1,81 @@
-// Stores the teacher's marks with the other user content. A mark's key is derived from the assignment and the submission, so the mark
-// reappears when the same files are graded again, and does not apply to a changed answer.
+// Stores the teacher's marks with the other user content, under `mark/ASSIGNMENT-SUBMISSION`. A mark reappears when the same files are
+// graded again. It never applies to a changed answer, and applies to a changed assignment only if the teacher copies it.
 import { jsonChecksum } from '../../../base/fingerprint.ts';
 import { sameJson } from '../../../base/json.ts';
-import { isValidContentItem, type ContentItemMap } from '../../../ui/state/content/content-items.ts';
+import { contentItemsOfKind, isValidContentItem, type ContentItem, type ContentItemMap } from '../../../ui/state/content/content-items.ts';
 import { lessonContentStore } from '../../lessons/state/content.ts';
-import { NO_MARK, type Mark } from '../gradebook/scores.ts';
+import { NO_MARK } from '../gradebook/scores.ts';
 import type { GradedSubmission, GradingCriteria } from '../job/grading-types.ts';
 import type { SubmissionOwner } from '../submissions/submission-owners.ts';
 
-const assignmentKeyOf = ({ title, goals, by }: GradingCriteria): string => `mark/${jsonChecksum([title, goals, by])}`;
+type StoredMark = ContentItem<'mark'>;
+
+const summarize = ({ title, question, answerPoints = 0 }: GradingCriteria): StoredMark['assignment'] => ({ title, question, answerPoints });
+
+/** `assignment` must have the maximum mark of its file, not that of `withStoredAnswerPoints`. */
+export function assignmentKeyOf(assignment: GradingCriteria, items: ContentItemMap): string {
+  const { title, goals, by } = assignment;
+  const key = `mark/${jsonChecksum([summarize(assignment), goals, by])}`;
+  // The keys of release 1549b79 omit the question and the maximum mark. Such a key stays in use, and its next edit records both.
+  const legacyKey = `mark/${jsonChecksum([title, goals, by])}`;
+  const recorded = readMark(items, legacyKey).assignment ?? summarize(assignment);
+  const usesLegacyKey = sameJson(recorded, summarize(assignment)) && [...items.keys()].some((other) => other.startsWith(legacyKey));
+  return usesLegacyKey && !items.has(key) ? legacyKey : key;
+}
 
 export const markKeyOf = (
-  assignment: GradingCriteria,
+  assignmentKey: string,
   { student, studentId }: Pick<SubmissionOwner, 'student' | 'studentId'>,
   graded: GradedSubmission | null,
-): string =>
-  `${assignmentKeyOf(assignment)}-${jsonChecksum([studentId || student, graded?.grade.author, graded?.variantId, graded?.answer])}`;
+): string => `${assignmentKey}-${jsonChecksum([studentId || student, graded?.grade.author, graded?.variantId, graded?.answer])}`;
 
-export const readMark = (items: ContentItemMap, key: string): Mark =>
-  items.has(key) && isValidContentItem(key, items.get(key)) ? (items.get(key) as Mark) : NO_MARK;
+export const readMark = (items: ContentItemMap, key: string): StoredMark =>
+  items.has(key) && isValidContentItem(key, items.get(key)) ? (items.get(key) as StoredMark) : NO_MARK;
 
-export function updateMark(key: string, change: Partial<Mark>): void {
+export function updateMark(key: string, change: Partial<StoredMark>): void {
   const { items } = lessonContentStore;
   const after = { ...readMark(items, key), ...change };
   if (!sameJson(after, readMark(items, key))) lessonContentStore.edit(key, items.get(key) ?? null, sameJson(after, NO_MARK) ? null : after);
 }
 
-/** Overrides the assignment's maximum mark for the written answer. */
-export const storeAnswerPoints = (assignment: GradingCriteria, points: number): void => updateMark(assignmentKeyOf(assignment), { points });
+/** Records what the marks were given for. `points` overrides the assignment's maximum mark for the written answer. */
+export const recordAssignment = (assignment: GradingCriteria, change: { readonly points?: number } = {}): void =>
+  updateMark(assignmentKeyOf(assignment, lessonContentStore.items), { ...change, assignment: summarize(assignment) });
 
 export const withStoredAnswerPoints = (assignment: GradingCriteria, items: ContentItemMap): GradingCriteria => ({
   ...assignment,
-  answerPoints: readMark(items, assignmentKeyOf(assignment)).points ?? assignment.answerPoints ?? 0,
+  answerPoints: readMark(items, assignmentKeyOf(assignment, items)).points ?? assignment.answerPoints ?? 0,
 });
+
+/** Marks that the same students got for the same answers in another assignment, or in another version of this one. */
+export interface EarlierMarks {
+  /** The ID and the item of that assignment. */
+  readonly id: string;
+  readonly source: StoredMark;
+  /** The marks under the keys that they would have in this assignment. */
+  readonly marks: [key: string, mark: StoredMark][];
+}
+
+export const hasPointsOrComment = ({ points, comment }: StoredMark): boolean => points !== null || comment !== '';
+
+/** Groups the marks by assignment. Skips the submissions whose mark the teacher has already entered or deleted. */
+export function findEarlierMarks(markKeys: readonly string[], items: ContentItemMap): readonly EarlierMarks[] {
+  const unmarked = markKeys.filter((key) => items.get(key) !== null && !hasPointsOrComment(readMark(items, key)));
+  const keysBySubmission = new Map(unmarked.map((key) => [key.slice(key.indexOf('-') + 1), key]));
+  const groups = new Map<string, EarlierMarks>();
+  for (const [id, mark] of contentItemsOfKind(items, 'mark')) {
+    const [assignmentId = '', submissionId = ''] = id.split('-');
+    const key = keysBySubmission.get(submissionId);
+    if (key === undefined) continue;
+    if (!groups.has(assignmentId))
+      groups.set(assignmentId, { id: assignmentId, source: readMark(items, `mark/${assignmentId}`), marks: [] });
+    groups.get(assignmentId)!.marks.push([key, mark]);
+  }
+  return [...groups.values()].filter(({ marks }) => marks.some(([, mark]) => hasPointsOrComment(mark)));
+}
+
+/** Also copies the teacher's maximum mark, unless this assignment has one. */
+export function copyEarlierMarks(assignment: GradingCriteria, { source, marks }: EarlierMarks): Promise<boolean> {
+  const key = assignmentKeyOf(assignment, lessonContentStore.items);
+  return lessonContentStore.import([[key, { ...source, assignment: summarize(assignment) }], ...marks]);
+}

@@ -15,6 +15,7 @@ import type { CsvDecimalStyle } from '../../../ui/kit/csv.ts';
 import { formatGradesCsv, MAX_NAMES_PER_CSV_CELL, formatLessonAnswersCsv } from './grades-csv.ts';
 import { useContentItems } from '../../lessons/state/content.ts';
 import { withStoredAnswerPoints } from '../state/marks.ts';
+import { EarlierMarksOffer } from './EarlierMarksOffer.tsx';
 import { FilePicker } from './FilePicker.tsx';
 import { GradebookView } from './GradebookView.tsx';
 import { WrittenAnswers } from './WrittenAnswers.tsx';
@@ -175,10 +176,9 @@ export function GradesDialog() {
               {grading.error}
             </p>
           )}
+          {assignment !== null && grading.stage === 'done' && <EarlierMarksOffer assignment={assignment} rows={rows} />}
           {view === 'table' && <GradesTable rows={rows} goals={grading.assignment?.goals ?? []} open={grading.open?.id ?? null} />}
-          {view === 'answers' && assignment !== null && (
-            <WrittenAnswers rows={written} assignment={withStoredAnswerPoints(assignment, items)} />
-          )}
+          {view === 'answers' && assignment !== null && <WrittenAnswers rows={written} assignment={assignment} />}
           {view === 'gradebook' && <GradebookView key={gradebook?.fileName} grading={grading} rows={rows} />}
           {view === 'files' && <IgnoredFilesTable files={otherFiles} />}
           {view === 'lessons' && <LessonAnswerTotals answers={grading.answers} />}

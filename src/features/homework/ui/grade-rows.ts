@@ -5,7 +5,7 @@ import type { GradedSubmission } from '../job/grading-types.ts';
 import { scoreClass, type Mark, type Score } from '../gradebook/scores.ts';
 import { indexBy } from '../model/index-by.ts';
 import { nameLettersKey } from '../model/student-id.ts';
-import { markKeyOf, readMark, withStoredAnswerPoints } from '../state/marks.ts';
+import { assignmentKeyOf, markKeyOf, readMark, withStoredAnswerPoints } from '../state/marks.ts';
 import type { ContentItemMap } from '../../../ui/state/content/content-items.ts';
 
 export interface GradeRow {
@@ -47,10 +47,11 @@ export function buildGradeRows(
   maxNames = 5,
 ): readonly GradeRow[] {
   const { submissions, otherFiles } = buildRoster(handIns, assignmentIds);
+  const assignmentKey = assignment === null ? null : assignmentKeyOf(assignment, items);
   const named = submissions.map((file) => {
     const result = graded.get(file.id) ?? null;
     const { student } = handIns[file.id]!;
-    const markKey = assignment === null ? '' : markKeyOf(assignment, { student, studentId: file.studentId }, result);
+    const markKey = assignmentKey === null ? '' : markKeyOf(assignmentKey, { student, studentId: file.studentId }, result);
     const name = displayNameOf(file, result?.grade.author ?? '');
     return { ...file, student, graded: result, name, owner: file.studentKey || file.id, markKey, mark: readMark(items, markKey) };
   });

@@ -26,7 +26,13 @@ const SCHEMAS = {
   /** Keyed by rule: the numbers of right and wrong first attempts in exercises. */
   practice: v.object({ right: CountSchema, wrong: CountSchema }),
   /** Keyed by assignment and submission: a teacher's mark. The item keyed by the assignment alone holds the maximum mark. */
-  mark: v.object({ points: v.nullable(v.pipe(v.number(), v.finite(), v.minValue(0))), comment: v.string(), idAccepted: v.boolean() }),
+  mark: v.object({
+    points: v.nullable(v.pipe(v.number(), v.finite(), v.minValue(0))),
+    comment: v.string(),
+    idAccepted: v.boolean(),
+    /** Only in the assignment's item. Release 1549b79 did not record it. */
+    assignment: v.optional(v.object({ title: v.string(), question: v.string(), answerPoints: v.number() })),
+  }),
 };
 
 export type ContentItemKind = keyof typeof SCHEMAS;
@@ -114,7 +120,7 @@ export function applyContentImport(items: Map<string, unknown>, key: string, val
   } else if (kind === 'mark') {
     const [ours, theirs] = [current as ContentItem<'mark'>, value as ContentItem<'mark'>];
     const idAccepted = ours.idAccepted || theirs.idAccepted;
-    items.set(key, { points: ours.points ?? theirs.points, comment: ours.comment || theirs.comment, idAccepted });
+    items.set(key, { ...theirs, ...ours, points: ours.points ?? theirs.points, comment: ours.comment || theirs.comment, idAccepted });
   }
 }
 
