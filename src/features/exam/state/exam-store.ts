@@ -1,12 +1,16 @@
 // The settings of the exam form, its preview, and the job that saves the exam. The seed is never stored or put into the URL.
+import * as v from 'valibot';
 import { create } from 'zustand';
+import { protocolNames } from '../../../protocols/catalog.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { downloadFile } from '../../../ui/state/download.ts';
+import { persistDraft } from '../../../ui/state/form-drafts.ts';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
 import type { ExamProgress } from '../job/exam-jobs.ts';
-import { DEFAULT_EXAM, type ExamRequest } from '../model/exam-request.ts';
+import { DEFAULT_EXAM, EXAM_FORMATS, MAX_EXAM_QUESTIONS, MAX_EXAM_VARIANTS, type ExamRequest } from '../model/exam-request.ts';
 import type { ExamVariant } from '../model/exam.ts';
+import { QUESTION_DIFFICULTIES, QUESTION_TOPICS } from '../model/question.ts';
 import { randomSeed } from './random-seed.ts';
 
 interface ExamState {
@@ -30,6 +34,25 @@ export const useExamStore = create<ExamState>()(() => ({
   savedName: '',
   error: '',
 }));
+
+const KindSchema = v.object({
+  protocol: v.picklist(protocolNames()),
+  topic: v.picklist(QUESTION_TOPICS),
+  difficulty: v.picklist(QUESTION_DIFFICULTIES),
+});
+const RequestSchema = v.object({
+  title: v.string(),
+  questions: v.pipe(v.array(KindSchema), v.nonEmpty(), v.maxLength(MAX_EXAM_QUESTIONS), v.readonly()),
+  variants: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_EXAM_VARIANTS)),
+  seed: v.pipe(
+    v.number(),
+    v.transform(() => randomSeed()),
+  ),
+  format: v.picklist(EXAM_FORMATS),
+  paper: v.picklist(['a4', 'letter']),
+  duplex: v.boolean(),
+});
+persistDraft('exam', useExamStore, v.object({ request: RequestSchema }), ({ request }) => ({ request: { ...request, seed: 0 } }));
 
 const previewTask = new LatestJobController();
 const saveTask = new LatestJobController();
