@@ -6,6 +6,7 @@ import { connectEngine } from '../ui/state/connect.ts';
 import { watchPageLifecycle } from '../ui/state/page-lifecycle.ts';
 import { enableOfflineCache } from '../ui/state/offline.ts';
 import { watchOtherTabs } from '../ui/state/other-tabs.ts';
+import { reportLoadError } from '../ui/state/run-state.ts';
 import { watchStoragePersistence } from '../ui/state/storage-persistence.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
@@ -21,7 +22,7 @@ const makeWorker = (name: string): Worker => new Worker(new URL('./main-worker.t
 async function startEngine(trace: string | null = null): Promise<void> {
   watchPageLifecycle();
   watchOtherTabs();
-  watchStoragePersistence();
+  watchStoragePersistence(async () => (await import('../features/runs/state/backup.ts')).backUpEverything());
   const featuresStarted = startFeatures();
   // Loaded lazily, because the first render needs neither the scenarios nor the router.
   const [{ DEFAULT_SCENARIO, GUIDED_SCENARIO }, { startRouter }] = await Promise.all([
@@ -41,7 +42,9 @@ async function startEngine(trace: string | null = null): Promise<void> {
   await enableOfflineCache();
 }
 
-setJobWorkerFactory(() => makeWorker(JOB_WORKER_NAME));
+// Vite fires this event for every dynamic import that fails in the page.
+window.addEventListener('vite:preloadError', ({ payload }) => reportLoadError(payload));
+setJobWorkerFactory(() => makeWorker(JOB_WORKER_NAME), reportLoadError);
 renderApp();
 if (isProjectorPage) void import('./projector.ts').then(({ runProjectorWindow }) => runProjectorWindow(startEngine));
 else void startEngine();

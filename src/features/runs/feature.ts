@@ -20,8 +20,9 @@ export const storedRunsManifest: Feature<{ drawers: 'runs'; commands: 'runs' }> 
     },
   },
   importFile: async (file) => {
+    const { isBackupFile } = await import('./state/backup-file.ts');
     // Treat an unreadable file as not a backup. The remaining import handlers report the error.
-    if (!(await import('./state/backup-file.ts').then(({ isBackupFile }) => isBackupFile(file)).catch(() => false))) return null;
+    if (!(await isBackupFile(file).catch(() => false))) return null;
     const error = await (await import('./state/backup.ts')).restoreBackup(file, file.name);
     return error === null ? { ok: true } : { ok: false, error };
   },

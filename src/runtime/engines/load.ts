@@ -17,7 +17,7 @@ export const AVAILABLE_ENGINES: readonly number[] = [...new Set([...FROZEN_ENGIN
 /** Loads the bundle of an earlier engine version. Rejects with a user-facing message if the file cannot be loaded. */
 export const loadEngine = (version: number): Promise<SimulatorEngine> =>
   FROZEN_LOADERS[version]!().catch((cause: unknown) => {
-    throw new Error(`Engine ${version} could not be loaded. Check the network connection and try again.`, { cause });
+    throw new Error(`Engine ${version} could not be loaded. Check the network connection, or reload the page.`, { cause });
   });
 
 /**

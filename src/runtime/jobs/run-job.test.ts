@@ -120,6 +120,17 @@ describe('a failure', () => {
     expect(worker.terminated).toBe(true);
   });
 
+  it('reaches the page’s load error handler only if the code could not be loaded', async () => {
+    const [worker, onLoadError] = [installFakeWorker(), vi.fn()];
+    setJobWorkerFactory(() => worker, onLoadError);
+    for (const message of ['out of memory', '']) {
+      const running = runJob('test', 0);
+      worker.onerror?.(errorEvent(message));
+      await running.catch(() => undefined);
+    }
+    expect(onLoadError.mock.calls).toEqual([[new Error(JOB_LOAD_ERROR)]]);
+  });
+
   it('is reported if the worker cannot be created', async () => {
     setJobWorkerFactory(() => {
       throw new Error('Workers are blocked.');

@@ -29,10 +29,12 @@ const TIMEOUT_TICKS = 60;
 let spawnWorker: () => JobWorkerPort = () => {
   throw new Error('This page cannot start background tasks.');
 };
+let reportLoadError: ((error: Error) => void) | undefined;
 
 /** Called by the entry point, because the standalone page embeds its worker and the served page loads it from a URL. */
-export function setJobWorkerFactory(factory: () => JobWorkerPort): void {
+export function setJobWorkerFactory(factory: () => JobWorkerPort, onLoadError?: (error: Error) => void): void {
   spawnWorker = factory;
+  reportLoadError = onLoadError;
 }
 
 /** Runs one job in a new worker. Aborting `signal` terminates the worker. */
@@ -79,7 +81,11 @@ export class JobWorker {
       signal.throwIfAborted();
       const id = this.#nextId++;
       this.#port.postMessage({ type: 'run', id, name, input });
-      this.#pending.set(id, { ...options, resolve, reject });
+      const fail = (reason: unknown): void => {
+        if (reason instanceof Error && reason.message === JOB_LOAD_ERROR) reportLoadError?.(reason);
+        reject(reason);
+      };
+      this.#pending.set(id, { ...options, resolve, reject: fail });
       const stop = (): void => this.#port.postMessage({ type: 'stop', id });
       if (options.stopSignal?.aborted === true) stop();
       else options.stopSignal?.addEventListener('abort', stop, { signal });

@@ -2,8 +2,10 @@
 import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
+import { dismissNotice, useRunState } from '../state/run-state.ts';
 import { IconButton } from './Button.tsx';
 import { restoreFocus, captureFocusChain, type FocusChain } from './focus-restore.ts';
+import { NoticeList } from './Notices.tsx';
 import { useCloseOnBack } from './open-dialogs.ts';
 import { hideTooltip } from './tooltip-store.ts';
 import './dialog.css';
@@ -58,11 +60,17 @@ export function Dialog({ open, onClose, title, text, width = 'narrow', children,
             {text !== undefined && <Radix.Description>{text}</Radix.Description>}
             {children}
           </div>
+          <DialogNotices />
           {actions !== undefined && <footer className="kit-dialog-foot">{actions}</footer>}
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>
   );
+}
+
+function DialogNotices() {
+  const notices = useRunState((s) => s.notices).filter(({ showsInDialog }) => showsInDialog);
+  return notices.length === 0 ? null : <NoticeList notices={notices} onDismiss={dismissNotice} />;
 }
 
 /**

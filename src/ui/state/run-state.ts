@@ -12,6 +12,8 @@ export interface RunOpeningStatus extends RunLoadProgress {
 /** A notice with an optional action button. A notice with an action stays until dismissed. */
 export interface PageNotice extends Notice {
   readonly action?: { readonly label: string; readonly run: () => void } | undefined;
+  /** Moves the notice into an open dialog, which would otherwise cover it. */
+  readonly showsInDialog?: boolean;
 }
 
 export interface RunState {
@@ -74,13 +76,30 @@ export function dismissNotice(id: string): void {
   useRunState.setState((state) => ({ notices: state.notices.filter((n) => n.id !== id) }));
 }
 
+const RELOAD_ACTION = { label: 'Reload the page', run: () => location.reload() };
+const reportedLoadErrors = new Set<unknown>();
+
+/** Reports that code could not be loaded on demand. A new deployment removes the files of the build that this tab runs. */
+export function reportLoadError(error: Error): void {
+  reportedLoadErrors.add(error);
+  showNotice({
+    id: 'load-error',
+    tone: 'error',
+    title: 'Part of the page could not be loaded',
+    text: 'Synod may have been updated, or the server cannot be reached. Reload the page, and then try again.',
+    action: RELOAD_ACTION,
+    showsInDialog: true,
+  });
+}
+
 export function reportDisplayError(error: unknown): void {
   console.error(error);
+  if (reportedLoadErrors.has(error)) return;
   showNotice({
     id: 'display-error',
     tone: 'error',
     title: 'Part of the page could not be shown',
     text: `Your run is not affected. ${String(error)}`,
-    action: { label: 'Reload the page', run: () => location.reload() },
+    action: RELOAD_ACTION,
   });
 }

@@ -3,7 +3,12 @@ import { create } from 'zustand';
 import { sameJson } from '../../../base/json.ts';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { CONTENT_STATE_FIELDS, contentItemsOfKind, type ContentItemMap } from '../../../ui/state/content/content-items.ts';
+import {
+  CONTENT_STATE_FIELDS,
+  contentItemsOfKind,
+  contentKindFromKey,
+  type ContentItemMap,
+} from '../../../ui/state/content/content-items.ts';
 import { ContentStore } from '../../../ui/state/content/content-store.ts';
 import {
   PREFERENCES_KEY,
@@ -12,12 +17,16 @@ import {
   readPreferences,
   pickCrossTabPreferences,
 } from '../../../ui/state/preferences.ts';
-import { readPersistedStoreState } from '../../../ui/state/local-storage.ts';
+import { readPersistedStoreState, toRecordOrEmpty } from '../../../ui/state/local-storage.ts';
 import { findUserLesson, useUserLessons } from './user-lessons.ts';
 import { watchAnnotationDrafts } from '../../../ui/state/run-drafts.ts';
 import { dismissNotice, showNotice } from '../../../ui/state/run-state.ts';
+import { useStoragePersistence } from '../../../ui/state/storage-persistence.ts';
 
-export const lessonContentStore = new ContentStore({ changed: showItems, synced: reportSync }, standalonePageData === null);
+export const lessonContentStore = new ContentStore(
+  { changed: showItems, edited: reportEdit, synced: reportSync },
+  standalonePageData === null,
+);
 
 /** All items, for features that keep no copy in the UI state. */
 export const useContentItems = create<{ readonly items: ContentItemMap }>()(() => ({ items: new Map() }));
@@ -82,6 +91,13 @@ function showItems(items: ContentItemMap): void {
   showing = false;
 }
 
+function reportEdit(key: string, value: unknown): void {
+  const editedKind = contentKindFromKey(key);
+  // Merely opening a lesson stores its text and a position.
+  const isOwnWork = value !== null && editedKind !== 'position' && toRecordOrEmpty(value)['imported'] !== true;
+  if (isOwnWork) useStoragePersistence.setState({ editedKind });
+}
+
 function reportSync(error: Error | null): void {
   if (failureReported === (error !== null)) return;
   failureReported = error !== null;
@@ -90,8 +106,9 @@ function reportSync(error: Error | null): void {
   showNotice({
     id: 'content-storage',
     tone: 'error',
-    title: 'Your lessons and answers cannot be saved',
+    title: 'Your lessons, answers and marks cannot be saved',
     text: `The browser’s storage for this site ${cause}. Before you close this tab, choose “Back up everything” in My runs.`,
-    action: { label: 'Open My runs', run: () => useUiState.setState({ drawer: 'runs' }) },
+    action: { label: 'Open My runs', run: () => useUiState.setState({ drawer: 'runs', dialog: null }) },
+    showsInDialog: true,
   });
 }

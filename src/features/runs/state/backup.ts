@@ -43,7 +43,7 @@ export const backUpEverything = (): Promise<void> =>
     const file = writeBackup({ runs, items, preferences: pickCrossTabPreferences(useUiState.getState()) });
     if (file.size > MAX_BACKUP_BYTES) {
       const text = `It would exceed ${MAX_BACKUP_BYTES / 1e6} MB. Save the largest runs as files, delete them, and try again.`;
-      return showNotice({ id: 'backup', tone: 'error', title: 'The backup was not saved', text });
+      return showNotice({ id: 'backup', tone: 'error', title: 'The backup was not saved', text, showsInDialog: true });
     }
     const problems = [...exported.problems];
     if (useRunState.getState().run?.storage.kind === 'memory')
@@ -116,5 +116,11 @@ function report(title: string, summary: string, problems: readonly string[]): vo
     ...problems.slice(0, MAX_PROBLEMS_SHOWN),
     ...(hidden > 0 ? [`${pluralize(hidden, 'more run')} failed.`] : []),
   ];
-  showNotice({ id: 'backup', tone: problems.length === 0 ? 'info' : 'warning', title, text: sentences.join(' ') });
+  showNotice({
+    id: 'backup',
+    tone: problems.length === 0 ? 'info' : 'warning',
+    title,
+    text: sentences.join(' '),
+    showsInDialog: problems.length > 0,
+  });
 }

@@ -83,6 +83,8 @@ interface Tables extends DBSchema {
 
 export interface ContentListener {
   readonly changed: (items: ContentItemMap) => void;
+  /** Called after each edit in this tab. */
+  readonly edited?: (key: string, value: unknown) => void;
   /** Called after each attempt to reach the database, with null on success. */
   readonly synced: (error: Error | null) => void;
 }
@@ -130,6 +132,7 @@ export class ContentStore {
     // The write-ahead log must have no gaps: applying a later edit would mark the missing edit as applied.
     if (this.hasUnsavedEdits || !writeLocalJson(logKey, change)) this.unlogged.add(logKey);
     this.publish();
+    this.listener.edited?.(key, after);
     void this.sync();
   }
 
