@@ -1,0 +1,11 @@
+// Without the offline cache, a new deployment removes the files that an open page has not loaded yet.
+import { dropFiles } from './drop-files.ts';
+import { expect, LabPage, test } from './lab.ts';
+
+test('a drop offers to reload the page if its code is no longer on the server', async ({ page }) => {
+  await page.route('**/drop-and-paste-*.js', (route) => route.fulfill({ status: 404 }));
+  // The `lab` fixture would fail the test for the failed import.
+  await new LabPage(page).openPaused();
+  await dropFiles(page, [['scenario.txt', 'cluster 3']]);
+  await expect(page.getByRole('region', { name: 'Notices' }).getByRole('button', { name: 'Reload the page' })).toBeVisible();
+});
