@@ -24,6 +24,7 @@ test.each([
   ['| Slot | A1 | A2 |\n|---|---|---|\n| 1 | 1.1 x | |', 'table'],
   ['Vorname;Nachname;E-Mail;Aufgabe\nAda;L;ada@example.edu;-', 'gradebook'],
   ['Student,ID,Section,Homework (1)', 'gradebook'],
+  ['student,answer points,comment\nAda,2,Good\n', 'csv'],
   // Scenarios without a heading, and damaged files, are left to their parsers.
   ['# a\n## b\nrun 1s\n----\nn1 leads\nn2 follows', null],
   ['clustr n1 n2 n3', null],

@@ -26,12 +26,13 @@ const FILE_KINDS = {
   log: { label: 'the log of another program', advice: 'To draw it, open it in the page, or use `synod export --format svg`.' },
   table: { label: 'a table of logs', advice: 'Paste it under Scenarios > Start from a table of logs in the page, or use `synod table`.' },
   gradebook: { label: 'a gradebook', advice: 'Add it under Teach > Grade submissions in the page, or use `synod grade --gradebook`.' },
+  csv: { label: 'CSV', advice: 'Synod reads CSV as a table of logs (`synod table`), or as a gradebook or marks (`synod grade`).' },
 } as const;
 
 export type FileKind = keyof typeof FILE_KINDS;
 
 /** These kinds have no format tag or keyword, so a message must not claim that the file is one. */
-const GUESSED_KINDS: readonly FileKind[] = ['lesson', 'log', 'table', 'gradebook'];
+const GUESSED_KINDS: readonly FileKind[] = ['lesson', 'log', 'table', 'gradebook', 'csv'];
 
 /** The size of the cluster is not known yet, so a first directive may name any node. */
 const ANY_NODE_COUNT = 99;
@@ -46,6 +47,8 @@ const NODE_NAME = String.raw`"?\$?(?:[nsa]|node|server|acceptor)[ _]?\d\b`;
 const TABLE_LAYOUT = new RegExp(String.raw`(^|\n)[| ]*${NODE_NAME}.*\n[| ]*${NODE_NAME}|^.{0,40}([,;\t|] *${NODE_NAME}"? *){2}`, 'i');
 /** A cell that holds an email address, or the first headers of Canvas or of Moodle's grading worksheet. */
 const GRADEBOOK_CELLS = /[,;:\t]"?[\w.+-]+@[a-z][\w.-]*\.[a-z]{2,}"?[,;:\t]|^"?(Student\W+ID\W|Identifier\W+\w.*Maximum grade)/i;
+/** Two rows of at least three cells. In prose, a space follows the comma. */
+const CSV_ROWS = /^(?:[^,;\t\n]*(?:[,;\t](?! )[^,;\t\n]*){2,}\n){2}/;
 
 /** Returns null if the kind is not evident. */
 export function classifyText(text: string): FileKind | null {
@@ -62,7 +65,8 @@ export function classifyText(text: string): FileKind | null {
   if (isScenario) return looksLikeScenario(head) ? 'scenario' : null;
   if (HISTORY_INVOCATION.test(head)) return 'history';
   if (/\\begin\{tabular/.test(head) || TABLE_LAYOUT.test(head)) return 'table';
-  return GRADEBOOK_CELLS.test(head) ? 'gradebook' : null;
+  if (GRADEBOOK_CELLS.test(head)) return 'gradebook';
+  return CSV_ROWS.test(head) ? 'csv' : null;
 }
 
 function classifyUntaggedData(head: string): FileKind | null {

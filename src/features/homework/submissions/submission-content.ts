@@ -55,7 +55,7 @@ function classify(text: string, name: string): SubmissionContent | null {
 function readEmbedded(raw: string, name: string): readonly SubmissionContent[] {
   const isHtml = /\.html?$/i.test(name);
   const text = isHtml ? htmlToText(raw) : raw;
-  const jsonLines = text.split(/[\r\n]/).filter((line) => /^\s*\{.*\}\s*$/.test(line));
+  const jsonLines = text.match(/^[^\S\r\n]*\{.*\}[^\S\r\n]*$/gm) ?? [];
   const pasted = cleanImportedText(jsonLines.map((line) => `${line.trim()}\n`).join(''), name);
   if (pasted.ok && isTraceText(pasted.value)) return [{ kind: 'embedded', text: pasted.value, refusal: '' }];
   const linked = readLinks(`${raw}\n${text}`, name);
