@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { pluralize } from '../base/format.ts';
 import { BOARD_VIEWS, type BoardView } from '../core/history/run-annotations.ts';
 import { MAX_FIGURE_SLOTS } from '../core/print/figure-style.ts';
-import { MAX_POINTS, parsePoints } from '../core/scenario/assignment.ts';
 import { readMicros } from '../core/scenario/token-reader.ts';
 import { MAX_EXAM_VARIANTS } from '../features/exam/model/exam-request.ts';
 import { protocolNames, type ProtocolName } from '../protocols/catalog.ts';
@@ -20,6 +19,7 @@ import {
   type ParsedOption,
 } from './arguments.ts';
 import { findExamUsageProblem, type ExamOptions } from './exam-options.ts';
+import { findGradebookUsageProblem, readGradebookOption, type GradebookOptions } from './grade-options.ts';
 import {
   CLI_COMMAND_NAMES,
   CLI_COMMANDS,
@@ -46,14 +46,6 @@ interface FigureOptions {
   readonly title?: true;
   readonly caption?: true;
   readonly slots?: { readonly first: number; readonly last: number };
-}
-
-export interface GradebookOptions {
-  readonly gradebook?: string;
-  readonly column?: string;
-  readonly maxGrade?: number;
-  readonly replace?: boolean;
-  readonly marks?: string;
 }
 
 export interface CliOptions {
@@ -151,7 +143,9 @@ function readOptions(name: CliCommandName, args: readonly string[]): CliOptions 
     options = { ...options, ...change, exam, ...grading, ...(change.figure && { figure: { ...options.figure, ...change.figure } }) };
   }
   const problem =
-    name === 'exam' ? findExamUsageProblem(options) : (findUsageProblem(options, command) ?? findGradebookUsageProblem(options));
+    name === 'exam'
+      ? findExamUsageProblem(options)
+      : (findUsageProblem(options, command) ?? (name === 'grade' ? findGradebookUsageProblem(options.out, options.grading) : null));
   if (problem !== null) throw new UsageError(problem);
   return options;
 }
@@ -205,14 +199,9 @@ function findUsageProblem(
   return null;
 }
 
-function findGradebookUsageProblem({ command, out, grading: { gradebook, column, maxGrade, replace } = {} }: CliOptions): string | null {
-  if (command !== 'grade') return null;
-  if (out === '-') return '--out cannot be standard output, which receives the grades; expected a file.';
-  const fillsGradebook = out !== null || column !== undefined || maxGrade !== undefined || replace !== undefined;
-  return fillsGradebook && (gradebook === undefined || out === null) ? 'To fill in a gradebook, give both --gradebook and --out.' : null;
-}
-
-function readValue(option: ParsedOption<CliOptionName>, { command, bounds }: CliOptions): Partial<CliOptions> {
+function readValue(option: ParsedOption<CliOptionName>, { command, bounds, grading: before }: CliOptions): Partial<CliOptions> {
+  const grading = readGradebookOption(option, before);
+  if (grading !== null) return { grading };
   switch (option.name) {
     case '--seed':
       return { seed: integerValue(option) };
@@ -238,18 +227,6 @@ function readValue(option: ParsedOption<CliOptionName>, { command, bounds }: Cli
       return { out: parseTextOption(option, 'file') };
     case '--branch':
       return { branch: parseTextOption(option, 'name') };
-    case '--gradebook':
-      return { grading: { gradebook: parseTextOption(option, 'file') } };
-    case '--marks':
-      return { grading: { marks: parseTextOption(option, 'file') } };
-    case '--column':
-      return { grading: { column: parseTextOption(option, 'header') } };
-    case '--max-grade':
-      return {
-        grading: {
-          maxGrade: parsePoints(option.value ?? '') || throwInvalidValue(option, `a number above 0, up to ${MAX_POINTS}`),
-        },
-      };
     case '--can':
       return { can: parseTextOption(option, 'condition') };
     case '--initial':

@@ -9,13 +9,18 @@ import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { loadAssignment, type GradableAssignment } from '../features/homework/job/load-assignment.ts';
 import { SubmissionGrader, makeRejectedGrade } from '../features/homework/job/submission-grader.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
-import { readInputBytes, readScenarioText, warningPrinterFor } from './files.ts';
+import { readScenarioText, warningPrinterFor } from './files.ts';
 import { makeRejectedSubmissionFile, readGradeArguments } from './grade-files.ts';
-import { chooseGradeColumn, formatGradebookResult, writeGradebook } from './grade-gradebook.ts';
+import {
+  checkMatchedSubmissions,
+  planFillWithOptions,
+  readCsvArgument,
+  readGradebookWithOptions,
+  writeGradebook,
+} from './grade-gradebook.ts';
 import { SOLVER_NAMES, type SolverId } from '../core/scenario/assignment.ts';
-import { readGradebook } from '../features/homework/gradebook/read-gradebook.ts';
 import { findMarkRow, readMarksFile, type MarksFile } from '../features/homework/gradebook/read-marks.ts';
-import { NO_MARK, scoreClass, type Score, type ScoreInput } from '../features/homework/gradebook/scores.ts';
+import { maxPointsOf, NO_MARK, scoreClass, type Score, type ScoreInput } from '../features/homework/gradebook/scores.ts';
 import { summarizeSubmission } from '../features/homework/job/grading.ts';
 import { toBaseAssignment } from '../features/homework/job/variants.ts';
 import { unwrapOrReject } from '../runtime/host/handler-context.ts';
@@ -47,34 +52,30 @@ export async function gradeCommand({ files, json, progress, out, grading = {} }:
     return readScenarioText(path);
   });
   const challenge = toBaseAssignment(loaded);
-  const gradebook =
-    grading.gradebook === undefined ? null : unwrapOrReject(readGradebook(readInputBytes(grading.gradebook), grading.gradebook));
-  const column = gradebook === null || out === null ? null : chooseGradeColumn(gradebook, challenge.title, grading.column);
+  const { rows, otherFiles } = await readClass(names, assignmentPaths);
+  const uploaders = rows.map(({ student }) => student);
+  const readCsv = (path: string): ReturnType<typeof readCsvArgument> => readCsvArgument(path, uploaders, grading);
+  const gradebook = grading.gradebook === undefined ? null : readGradebookWithOptions(await readCsv(grading.gradebook), grading);
   const marksFile =
-    grading.marks === undefined
-      ? null
-      : unwrapOrReject(readMarksFile(readInputBytes(grading.marks), grading.marks, challenge.answerPoints ?? 0));
+    grading.marks === undefined ? null : unwrapOrReject(readMarksFile(await readCsv(grading.marks), challenge.answerPoints ?? 0));
+  const criteria = { ...challenge, answerPoints: marksFile?.maxAnswerPoints ?? challenge.answerPoints ?? 0 };
+  const plan = gradebook === null || out === null ? null : planFillWithOptions(gradebook, challenge.title, maxPointsOf(criteria), grading);
   if (challenge.notice) printStderr(sanitizeForTerminal(challenge.notice));
   findChallengeWarnings(challenge.goals, challenge.scenario).forEach(warningPrinterFor(name));
-  const { rows, otherFiles } = await readClass(names, assignmentPaths);
   const submissions = await gradeRows(challenge, rows, marksFile, progress);
-  const scores = scoreClass(
-    submissions,
-    { ...challenge, answerPoints: marksFile?.maxAnswerPoints ?? challenge.answerPoints ?? 0 },
-    gradebook,
-  );
+  const scores = scoreClass(submissions, criteria, gradebook);
+  checkMatchedSubmissions(grading, scores);
   const grades = submissions.map(({ variantId, solversUsed, emptyAnswer }, i): GradeRow => {
     const { path, student, studentId, late } = rows[i]!;
     const { grade, idCheck, goalPoints, answerPoints, points, maxPoints, comment } = scores[i]!;
     const score = { idCheck, goalPoints, answerPoints, points, maxPoints, comment };
     return { trace: path, student, ...grade, studentId, late, variantId, solversUsed, emptyAnswer, ...score };
   });
-  const filled =
-    gradebook === null || column === null || out === null ? null : await writeGradebook(gradebook, column, scores, { ...grading, out });
-  const summary = filled === null ? '' : formatGradebookResult(filled);
+  const filled = gradebook === null || plan === null || out === null ? null : await writeGradebook(gradebook, plan, scores, out);
+  const summary = filled?.summary ?? '';
   if (!json) process.stdout.write(sanitizeForTerminal(formatGradeTable(challenge, grades) + listOtherFiles(otherFiles) + summary));
   process.stdout.write(
-    `${JSON.stringify({ challenge: challenge.title, grades, otherFiles, ...(filled !== null && { gradebook: filled }) })}\n`,
+    `${JSON.stringify({ challenge: challenge.title, grades, otherFiles, ...(filled !== null && { gradebook: filled.result }) })}\n`,
   );
   return grades.every((g) => g.verdict === 'passed') ? EXIT_CODES.done : EXIT_CODES.found;
 }
@@ -89,7 +90,7 @@ async function gradeRows(
 ): Promise<readonly GradedRow[]> {
   const grader = new SubmissionGrader(challenge);
   const graded: GradedRow[] = [];
-  const unusedMarks = new Set([...(marksFile?.rowsByStudent.values() ?? [])].flat());
+  const unusedMarks = new Set([...(marksFile?.rowsByRun.values() ?? [])].flat());
   for (const row of rows) {
     const { path, uploader = '', studentId, studentKey, text, refusal } = row;
     const isRun = text !== null && refusal === '';

@@ -1,4 +1,5 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeXlsx } from 'hucre/xlsx';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readGradingAssignment } from '../features/homework/job/load-assignment.ts';
 import { makeTestSubmission } from '../features/homework/job/submission-testing.ts';
@@ -64,6 +65,68 @@ it('does not guess the column, and does not write without a gradebook', async ()
   const noColumn = await grade('--gradebook', at('gradebook.csv'), '--out', at('out.csv'));
   expect(noColumn).toMatchObject({ code: 3, err: expect.stringContaining('--column with one of "Essay (7)", new') });
   expect(await grade('--out', at('out.csv'))).toMatchObject({ code: 2, err: expect.stringContaining('--gradebook') });
+});
+
+describe('corrections', () => {
+  const MOODLE = `Login,Given,Family,Mail,Task:Write (Points),Task:Write (Remarks),Time
+ada,Ada,Lovelace,ada@example.edu,-,,1772366400
+x1,Ève,Stray,eve1@example.edu,-,,1772366400
+`;
+  const WORKSHEET = `Id,Name,Login,State,Grade,Top,Open,Changed (grade)
+P11,Ada lovelaceada,ada,Done,,10.000,Aye,-
+P19,Eve strayeve,eve,Done,,10.000,Nay,-
+`;
+  async function fillIn(
+    file: string | Uint8Array,
+    ...options: string[]
+  ): Promise<Awaited<ReturnType<typeof runCli>> & { readonly csv: string }> {
+    writeFileSync(at('edited.csv'), file);
+    writeFileSync(at('out.csv'), '');
+    const result = await grade('--gradebook', at('edited.csv'), '--marks', at('marks.csv'), '--out', at('out.csv'), ...options);
+    return { ...result, csv: readFileSync(at('out.csv'), 'utf8') };
+  }
+
+  it('writes the grade of an inexact name only with --match', async () => {
+    const suggested = await fillIn(MOODLE);
+    expect(suggested.out).toContain('add --match "strayeve=eve1@example.edu"');
+    expect(suggested.csv).toBe(MOODLE.replace('ada@example.edu,-,', 'ada@example.edu,3.50,Too short'));
+    const listed = MOODLE.replace('x1', 'eve').replace('Stray', 'Other');
+    const { csv, out } = await fillIn(listed, '--match', 'strayeve=eve1@example.edu', '--feedback-column', 'none', '--decimal', 'comma');
+    expect(csv).toBe(listed.replace('-', '"3,50"').replace('-', '"3,00"'));
+    expect(out).toContain('Comment not written: lovelaceada');
+  });
+
+  it('keeps the maximum of the file despite --max-grade, and scales down with --scale-to', async () => {
+    expect((await fillIn(WORKSHEET, '--locked', 'Nay', '--max-grade', '20')).csv).toBe(WORKSHEET.replace('Done,', 'Done,7.00'));
+    expect((await fillIn(WORKSHEET, '--locked', 'Nay', '--scale-to', '5')).csv).toBe(WORKSHEET.replace('Done,', 'Done,3.50'));
+  });
+
+  it.each([
+    [WORKSHEET, [], 'Give the right value with --locked'],
+    [WORKSHEET, ['--scale-to', '11'], 'above the column’s maximum of 10'],
+    [MOODLE.replace('-', '80.00'), [], 'Give the right value with --max-grade'],
+    [MOODLE, ['--match', 'strayeve=nobody'], '"nobody" matches 0 students'],
+    [MOODLE, ['--match', 'stray=x1'], 'no submission has the name "stray"'],
+    [MOODLE, ['--name-column', 'Name'], 'one of "Login", "Given", "Family", "Mail"'],
+  ])('stops instead of guessing (%#)', async (file, options, message) =>
+    expect(await fillIn(file, ...options)).toMatchObject({ code: 3, csv: '', err: expect.stringContaining(message) }),
+  );
+
+  it('reads the sheet of a workbook that holds the gradebook, and saves it as CSV', async () => {
+    const rows = MOODLE.trimEnd()
+      .split('\n')
+      .map((line) => line.split(','));
+    const { csv, out } = await fillIn(
+      await writeXlsx({
+        sheets: [
+          { name: 'Notes', rows: [['Spring']] },
+          { name: 'Grades', rows },
+        ],
+      }),
+    );
+    expect(csv).toBe(`\uFEFF${MOODLE.replace('ada@example.edu,-,', 'ada@example.edu,3.50,Too short')}`);
+    expect(out).toContain('on the sheet “Grades”. The filled gradebook is saved as CSV');
+  });
 });
 
 describe('--marks', () => {

@@ -1,48 +1,154 @@
-// The gradebook options of `synod grade`: chooses the column, and writes the filled gradebook.
+// Applies the gradebook options of `synod grade`, writes the filled gradebook, and reports how it was read and filled in.
 import { pluralize } from '../base/format.ts';
-import { fillGradebook, findGradeColumn, listGradeColumns, type FillReport } from '../features/homework/gradebook/fill-gradebook.ts';
-import type { Gradebook, GradeColumn } from '../features/homework/gradebook/read-gradebook.ts';
+import { cellAt, loadCsvFile, withEncoding, type CsvFile } from '../features/homework/gradebook/csv-document.ts';
+import { describeOmissions, describeStudent, fillGradebook, type FillReport } from '../features/homework/gradebook/fill-gradebook.ts';
+import {
+  describeGradebook,
+  findGradeColumn,
+  listGradeColumns,
+  listLockValues,
+  planFill,
+  type FillPlan,
+} from '../features/homework/gradebook/fill-settings.ts';
+import type { Gradebook, GradebookStudent } from '../features/homework/gradebook/gradebook-types.ts';
+import { readGradebook } from '../features/homework/gradebook/read-gradebook.ts';
 import type { Score } from '../features/homework/gradebook/scores.ts';
+import { studentIdKey } from '../features/homework/model/student-id.ts';
+import { unwrapOrReject } from '../runtime/host/handler-context.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
-import type { GradebookOptions } from './command-line.ts';
-import { writeOutput } from './output.ts';
+import { readInputBytes } from './files.ts';
+import type { GradebookOptions } from './grade-options.ts';
+import { printStderr, writeOutput } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 
-interface GradebookResult extends FillReport {
+interface GradebookResult extends FillReport, Pick<FillPlan, 'decimalSign'> {
   readonly format: Gradebook['format'];
   readonly column: string;
   readonly out: string;
+  readonly feedbackColumn: string | null;
+  readonly encoding: string;
+  /** `id` identifies the student for `--match`. */
+  readonly inexactMatches: readonly { readonly submission: string; readonly student: string; readonly id: string }[];
 }
 
-/** `name` is the value of `--column`: a header, or `new`. */
-export function chooseGradeColumn(gradebook: Gradebook, title: string, name: string | undefined): GradeColumn {
+/** `names` are those of the students who have submitted. */
+export async function readCsvArgument(path: string, names: readonly string[], { encoding }: GradebookOptions): Promise<CsvFile> {
+  const file = withEncoding(unwrapOrReject(await loadCsvFile(readInputBytes(path), path)), names, encoding);
+  if (file.encoding !== 'utf-8' && encoding === undefined)
+    printStderr(`${path} is not UTF-8, and is read as ${file.encoding}. If names or comments look wrong, use --encoding.`);
+  return file;
+}
+
+function throwUnknownChoice(problem: string, option: string, choices: readonly string[], keyword?: string): never {
+  const all = [...choices.map((choice) => `"${choice}"`), ...(keyword === undefined ? [] : [keyword])];
+  throw new UserFacingError(`${problem}; expected ${option} with one of ${all.join(', ')}.`);
+}
+
+export function readGradebookWithOptions(file: CsvFile, { nameColumns = [], matches = [] }: GradebookOptions): Gradebook {
+  const gradebook = unwrapOrReject(readGradebook(file, nameColumns));
+  const { userFields, students } = gradebook;
+  for (const name of nameColumns) {
+    if (userFields === undefined) throw new UserFacingError('--name-column applies only to a Moodle gradebook.');
+    if (!userFields.includes(name)) throwUnknownChoice(`The gradebook has no user column "${name}"`, '--name-column', userFields);
+  }
+  const findRow = (text: string): number => {
+    const isMeant = ({ name, identifier, platformId, ids }: GradebookStudent): boolean =>
+      [name, identifier, platformId].includes(text) || ids.includes(studentIdKey(text));
+    const found = students.filter(isMeant);
+    if (found.length === 1) return students.indexOf(found[0]!);
+    const count = pluralize(found.length, 'student');
+    throw new UserFacingError(`--match: "${text}" matches ${count} in the gradebook; expected the name, ID or email address of one.`);
+  };
+  const assignedRows = new Map(matches.map(({ submission, student }) => [submission, student === 'none' ? -1 : findRow(student)]));
+  return { ...gradebook, assignedRows };
+}
+
+export function checkMatchedSubmissions({ matches = [] }: GradebookOptions, scores: readonly Score[]): void {
+  const unknown = matches.find(({ submission }) => !scores.some(({ name }) => name === submission));
+  if (unknown !== undefined) throw new UserFacingError(`--match: no submission has the name "${unknown.submission}".`);
+}
+
+/** @throws UserFacingError if a setting would be a guess. The message names the option that gives it. */
+export function planFillWithOptions(gradebook: Gradebook, title: string, maxPoints: number, options: GradebookOptions): FillPlan {
+  const { column: name, feedbackColumn, lockedValue } = options;
   const columns = listGradeColumns(gradebook, title);
   const added = columns[gradebook.columns.length];
+  const headers = gradebook.columns.map(({ header }) => header);
   const column =
-    name === undefined ? findGradeColumn(gradebook, title) : name === 'new' ? added : columns.find(({ header }) => header === name);
-  if (column !== undefined && column !== null) return column;
-  const choices = [...gradebook.columns.map(({ header }) => `"${header}"`), ...(added === undefined ? [] : ['new'])];
-  throw new UserFacingError(`The gradebook has no column "${name ?? title}"; expected --column with one of ${choices.join(', ')}.`);
+    (name === undefined ? findGradeColumn(gradebook, title) : name === 'new' ? added : columns.find(({ header }) => header === name)) ??
+    throwUnknownChoice(`The gradebook has no single column for "${name ?? title}"`, '--column', headers, added && 'new');
+  const feedbackIndexes = gradebook.feedbackIndexes.filter((index) => index !== column.index);
+  const feedbackHeaders = feedbackIndexes.map((index) => cellAt(gradebook.header, index));
+  const findFeedbackIndex = (header: string): number =>
+    feedbackIndexes[feedbackHeaders.indexOf(header)] ??
+    throwUnknownChoice(`The gradebook has no feedback column "${header}"`, '--feedback-column', feedbackHeaders, 'none');
+  if (lockedValue !== undefined && ![...listLockValues(gradebook), 'none'].includes(lockedValue))
+    throwUnknownChoice(`No row has the value "${lockedValue}"`, '--locked', listLockValues(gradebook), 'none');
+  const statesMax = gradebook.format !== 'moodle-gradebook' && Boolean(column.max);
+  if (statesMax && (options.maxGrade ?? column.max) !== column.max)
+    printStderr(`--max-grade is ignored, because the gradebook states the maximum ${column.max}. For a lower grade, use --scale-to.`);
+  const plan = planFill(gradebook, column, maxPoints, {
+    ...options,
+    maxGrade: options.scaleTo ?? (statesMax ? undefined : options.maxGrade),
+    feedbackIndex: feedbackColumn === undefined ? undefined : feedbackColumn === 'none' ? null : findFeedbackIndex(feedbackColumn),
+    lockedValue: lockedValue === 'none' ? '' : lockedValue,
+  });
+  if (plan.problem === null) return plan;
+  const option = plan.problem.setting === 'lockedValue' ? '--locked' : options.scaleTo === undefined ? '--max-grade' : '--scale-to';
+  throw new UserFacingError(`${plan.problem.message} Give the right value with ${option}.`);
 }
 
+/** Returns the result for the JSON output, and as text. */
 export async function writeGradebook(
   gradebook: Gradebook,
-  column: GradeColumn,
+  plan: FillPlan,
   scores: readonly Score[],
-  { replace = false, maxGrade, out }: GradebookOptions & { readonly out: string },
-): Promise<GradebookResult> {
-  const { bytes, report } = fillGradebook(gradebook, scores, { column, replace, maxGrade: maxGrade ?? null });
+  out: string,
+): Promise<{ readonly result: GradebookResult; readonly summary: string }> {
+  const { bytes, report } = fillGradebook(gradebook, scores, plan);
   await withProgress(out, false, (pace) => writeOutput(out, [bytes], pace));
-  return { format: gradebook.format, column: column.header, out, ...report };
+  const suggestions = [...new Map(scores.flatMap(({ name, suggestedStudent: student }) => (student === null ? [] : [[name, student]])))];
+  const result: GradebookResult = {
+    format: gradebook.format,
+    column: plan.column.header,
+    out,
+    feedbackColumn: plan.feedbackIndex === null ? null : cellAt(gradebook.header, plan.feedbackIndex),
+    decimalSign: plan.decimalSign,
+    encoding: gradebook.document.encoding,
+    ...report,
+    inexactMatches: suggestions.map(([submission, { name, identifier }]) => ({ submission, student: name, id: identifier || name })),
+  };
+  return { result, summary: formatSummary(gradebook, plan, result) };
 }
 
-export function formatGradebookResult(result: GradebookResult): string {
-  const list = (heading: string, names: readonly string[]): string => (names.length === 0 ? '' : `${heading}: ${names.join('; ')}\n`);
-  return [
-    `\nWrote ${pluralize(result.filled.length, 'grade')} into the column "${result.column}" of ${result.out}. Full points give the grade ${result.maxGrade}.\n`,
-    ...result.skipped.map(({ student, why }) => `Not filled in: ${student}: ${why}\n`),
-    list('Submitted, but not in the gradebook', result.notInGradebook),
-    list('In the gradebook, but no submission', result.withoutSubmission),
-    list('Written answer not marked, counted as 0', result.unmarked),
-  ].join('');
+/** A student's name may contain characters that a shell interprets between double quotes. */
+const quoteArgument = (text: string): string => (/["$`\\!]/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`);
+
+function formatSummary(gradebook: Gradebook, plan: FillPlan, result: GradebookResult): string {
+  const { nameFields, lockIndex } = gradebook;
+  const list = (heading: string, names: readonly string[]): readonly string[] =>
+    names.length === 0 ? [] : [`${heading}: ${names.join('; ')}`];
+  const quoted = (text: string | null): string => (text ? `"${text}"` : 'none');
+  const inexact = new Set(result.inexactMatches.map(({ submission }) => submission));
+  const unmatched = result.notInGradebook.filter((name) => !inexact.has(name));
+  const lines = [
+    describeGradebook(gradebook),
+    `Wrote ${pluralize(result.filled.length, 'grade')} into the column "${result.column}" of ${result.out}. Full points give the grade ${result.maxGrade}.`,
+    `  Maximum (${gradebook.format !== 'moodle-gradebook' && plan.column.max ? '--scale-to' : '--max-grade'}): ${plan.maxGradeSource}`,
+    `  Feedback column (--feedback-column): ${quoted(result.feedbackColumn)}`,
+    `  Decimal sign (--decimal): ${plan.decimalSign === '.' ? 'point' : 'comma'}`,
+    ...list('  Name columns (--name-column)', nameFields?.map(quoted) ?? []),
+    ...list('  Value that locks a grade (--locked)', lockIndex === undefined ? [] : [quoted(plan.lockedValue)]),
+    ...result.inexactMatches.map(
+      ({ submission, student, id }) =>
+        `Not filled in, because the names differ: ${submission} may be ${describeStudent({ name: student, identifier: id })}. To confirm, add --match ${quoteArgument(`${submission}=${id}`)}`,
+    ),
+    ...result.skipped.map(({ student, why }) => `Not filled in: ${student}: ${why}`),
+    ...describeOmissions(result.commentsNotWritten).map((line) => `Comment not written: ${line}`),
+    ...list('Submitted, but not in the gradebook', unmatched),
+    ...(unmatched.length > 0 && result.withoutSubmission.length > 0 ? ['  To assign a submission, add --match "SUBMISSION=STUDENT".'] : []),
+    ...list('In the gradebook, but no submission', result.withoutSubmission),
+    ...list('Written answer not marked, counted as 0', result.unmarked),
+  ];
+  return `\n${lines.join('\n')}\n`;
 }

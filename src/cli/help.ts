@@ -73,6 +73,20 @@ export interface CliCommandSpec {
   readonly found: string;
 }
 
+const GRADEBOOK_OPTIONS = [
+  '--marks',
+  '--gradebook',
+  '--column',
+  '--feedback-column',
+  '--max-grade',
+  '--scale-to',
+  '--decimal',
+  '--locked',
+  '--replace',
+  '--match',
+  '--name-column',
+  '--encoding',
+] as const;
 const FIGURE_OPTIONS = ['--figure', '--question', '--title', '--caption', '--log-slots'] as const;
 const EXAM_OPTIONS = ['--variants', '--heading', '--key', '--duplex'] as const;
 
@@ -88,11 +102,7 @@ export type CliOptionName =
   | '--out'
   | '--events'
   | '--steps'
-  | '--gradebook'
-  | '--column'
-  | '--max-grade'
-  | '--replace'
-  | '--marks'
+  | (typeof GRADEBOOK_OPTIONS)[number]
   | '--json'
   | '--progress'
   | '--can'
@@ -184,7 +194,7 @@ export const CLI_COMMANDS = {
     usage: 'CHALLENGE TRACE… [--json] [--marks CSV] [--gradebook CSV --out FILE]',
     description: 'grade traces (files, folders or ZIP archives) against a challenge; print a table and JSON',
     files: [2, Infinity],
-    options: ['--json', '--marks', '--gradebook', '--out', '--column', '--max-grade', '--replace', '--progress'],
+    options: ['--json', '--out', ...GRADEBOOK_OPTIONS, '--progress'],
     words: ['CHALLENGE', 'TRACE', 'SCENARIO'],
     found: 'a trace misses a goal or cannot be graded (the other traces are still graded)',
   },
@@ -305,9 +315,18 @@ const OPTION_HELP: Readonly<Record<CliOptionName, string>> = {
   '--execution': '--execution E svg of a ShiViz log: the execution to draw, by name or number (default: the first)',
   '--protocol': `--protocol P  ${protocolNames().join(' or ')}`,
   '--marks': '--marks CSV   marks and comments for the written answers, in the CSV that Grade submissions saves',
-  '--gradebook': '--gradebook CSV  a Moodle or Canvas export that verifies student IDs; --out FILE writes it with the grades filled in',
+  '--gradebook':
+    '--gradebook CSV  a Moodle or Canvas export (or .xlsx) that verifies student IDs; --out FILE writes it as CSV with the grades filled in',
   '--column': '--column H    the header of the gradebook column to fill in, or new (default: the column named like the assignment)',
-  '--max-grade': '--max-grade N the grade for full points, if the gradebook does not state it (default: the points are not scaled)',
+  '--max-grade':
+    '--max-grade N the grade for full points, if the gradebook does not state it (default: unscaled points, or 100 in a new Moodle column)',
+  '--scale-to': '--scale-to N  a grade for full points that is below the maximum in the gradebook',
+  '--feedback-column': '--feedback-column H  the header of the gradebook column for the comments, or none',
+  '--decimal': '--decimal D   write grades with a decimal point or comma (default: as in the gradebook)',
+  '--locked': '--locked W    the word in a Moodle worksheet that says that a grade cannot be changed, or none',
+  '--match': '--match SUBMISSION=STUDENT  assign a submission to a name, ID or email address in the gradebook, or to none (repeatable)',
+  '--name-column': '--name-column H  a column of a Moodle gradebook that holds the name, or a part of it (repeatable)',
+  '--encoding': '--encoding E  the encoding of CSV files that are not UTF-8, such as windows-1251',
   '--replace': '--replace     replace grades and feedback that the gradebook already has',
   '--json': '--json        print only JSON: the grades, the scenario, or the result of explore or table',
   '--progress': '--progress    report progress on standard error even if it is not a terminal',

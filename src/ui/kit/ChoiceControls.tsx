@@ -6,13 +6,24 @@ import './choose.css';
 
 export { Segmented, type ChoiceOption } from './Segmented.tsx';
 
-export function Select<T extends string>({ value, options, onChange, disabled, ...frame }: ChoiceControlProps<T>) {
+interface SelectProps<T extends string> extends ChoiceControlProps<T> {
+  /** Shown while `value` is ''. */
+  readonly placeholder?: string;
+  readonly defaultOpen?: boolean;
+}
+
+export function Select<T extends string>({ value, options, onChange, disabled, placeholder, defaultOpen, ...frame }: SelectProps<T>) {
   const id = useId();
   return (
     <ChoiceFieldLayout {...frame} id={id}>
-      <RadixSelect.Root value={value} onValueChange={(v) => onChange(v as T)} disabled={disabled ?? false}>
+      <RadixSelect.Root
+        value={value}
+        onValueChange={(v) => onChange(v as T)}
+        disabled={disabled ?? false}
+        defaultOpen={defaultOpen ?? false}
+      >
         <RadixSelect.Trigger className="kit-select" aria-labelledby={id}>
-          <RadixSelect.Value />
+          <RadixSelect.Value placeholder={placeholder} />
           <ChevronDown className="kit-icon" aria-hidden />
         </RadixSelect.Trigger>
         <RadixSelect.Portal>

@@ -2,17 +2,24 @@
 // rewrite the quoting and need to know the encoding, so this module records the byte range of each cell instead.
 import { errorResult, ok, type Result } from '../../../base/result.ts';
 import { formatInteger } from '../../../base/units.ts';
-import { describeBinaryFile, detectEncoding } from '../../../ui/state/file-text.ts';
+import { detectBinaryFormat, detectEncoding } from '../../../ui/state/file-text.ts';
+import { isWorkbook, readWorkbook, sheetToCsv } from '../../../ui/state/workbook.ts';
+import { guessLegacyEncoding, type LegacyEncoding } from './legacy-encodings.ts';
 
 export const MAX_CSV_BYTES = 10_000_000;
-export const CSV_SEPARATORS = [',', ';', '\t'] as const;
+const MAX_ROWS = 200_000;
+const MAX_COLUMNS = 2_000;
+const SEPARATORS = [',', ';', '\t', ':'];
 /** A spreadsheet user may have added a title above the header. */
-export const MAX_ROWS_ABOVE_HEADER = 5;
+const MAX_ROWS_ABOVE_HEADER = 5;
 
-interface CsvSource {
-  readonly bytes: Uint8Array;
-  /** False for a legacy code page, which is read as Windows-1252. Only ASCII may be written into such a file. */
-  readonly isUtf8: boolean;
+/** A CSV file, or a workbook whose sheets have been converted to CSV. */
+export interface CsvFile {
+  readonly name: string;
+  /** A CSV file has one sheet, whose name is ''. */
+  readonly sheets: readonly { readonly name: string; readonly bytes: Uint8Array }[];
+  /** Only ASCII may be written into a file that is not UTF-8, because its encoding is never certain. */
+  readonly encoding: 'utf-8' | LegacyEncoding;
 }
 
 export interface CsvRow {
@@ -23,7 +30,9 @@ export interface CsvRow {
   readonly start: number;
 }
 
-export interface CsvDocument extends CsvSource {
+export interface CsvDocument extends Pick<CsvFile, 'encoding'> {
+  readonly bytes: Uint8Array;
+  readonly sheetName: string;
   readonly separator: string;
   /** Blank rows are omitted. */
   readonly rows: readonly CsvRow[];
@@ -40,40 +49,94 @@ const [QUOTE, CR, LF, SPACE] = [0x22, 0x0d, 0x0a, 0x20];
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 /** UTF-16 is converted to UTF-8, which both platforms read by default. */
-export function readCsvSource(bytes: Uint8Array, name: string): Result<CsvSource> {
+export async function loadCsvFile(bytes: Uint8Array, name: string): Promise<Result<CsvFile>> {
   if (bytes.length > MAX_CSV_BYTES) return errorResult(`${name} is larger than the limit of ${formatInteger(MAX_CSV_BYTES)} bytes.`);
-  if (describeBinaryFile(bytes, name) !== null) return errorResult(`${name} is not a text file; expected a CSV file. Export it as CSV.`);
+  if (isWorkbook(bytes)) {
+    const workbook = await readWorkbook(bytes, name);
+    if (!workbook.ok) return workbook;
+    const sheets = workbook.value.map((sheet) => ({ name: sheet.name, bytes: encode(`\uFEFF${sheetToCsv(sheet)}`) }));
+    const isTooLarge = sheets.reduce((sum, sheet) => sum + sheet.bytes.length, 0) > MAX_CSV_BYTES;
+    if (isTooLarge) return errorResult(`${name} has more text than the limit of ${formatInteger(MAX_CSV_BYTES)} bytes.`);
+    return ok({ name, sheets, encoding: 'utf-8' });
+  }
+  const binaryFormat = detectBinaryFormat(bytes);
+  if (binaryFormat !== null) return errorResult(`${name} is ${binaryFormat}; expected a CSV file or an .xlsx workbook. Export it as CSV.`);
   if (bytes.length === 0) return errorResult(`${name} is empty.`);
-  const encoding = detectEncoding(bytes);
-  if (encoding !== 'utf-8') return ok({ bytes: encode(`\uFEFF${new TextDecoder(encoding).decode(bytes)}`), isUtf8: true });
+  const unicode = detectEncoding(bytes);
+  const text = unicode === 'utf-8' ? bytes : encode(`\uFEFF${new TextDecoder(unicode).decode(bytes)}`);
+  return ok({ name, sheets: [{ name: '', bytes: text }], encoding: isUtf8(text) ? 'utf-8' : 'windows-1252' });
+}
+
+function isUtf8(bytes: Uint8Array): boolean {
   try {
     new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return ok({ bytes, isUtf8: true });
+    return true;
   } catch {
-    return ok({ bytes, isUtf8: false });
+    return false;
   }
 }
 
-/** Returns null if a quoted cell is not closed. */
-export function parseCsv(source: CsvSource, separator: string): CsvDocument | null {
-  const { bytes } = source;
-  const decoder = new TextDecoder(source.isUtf8 ? 'utf-8' : 'windows-1252');
+/** Sets the encoding of a file that is not UTF-8. Unless one is `chosen`, it is inferred from the students' `names`. */
+export const withEncoding = (file: CsvFile, names: readonly string[], chosen?: LegacyEncoding): CsvFile =>
+  file.encoding === 'utf-8' ? file : { ...file, encoding: chosen ?? guessLegacyEncoding(file.sheets[0]!.bytes, names) };
+
+/**
+ * Calls `read` with each sheet, separator and header row, until it returns something other than null. A string from `read` is a problem.
+ * Like `notFound`, it follows the file's name in the error.
+ */
+export function findCsvTable<T extends object>(
+  { name, sheets, encoding }: CsvFile,
+  notFound: string,
+  read: (document: CsvDocument, header: CsvRow, body: readonly CsvRow[]) => T | string | null,
+): Result<T> {
+  let problem: string | null = null;
+  for (const { name: sheetName, bytes } of sheets)
+    for (const separator of sheetName === '' ? SEPARATORS : [',']) {
+      const rows = parseCsv(bytes, encoding, separator);
+      if (typeof rows === 'string') {
+        problem ??= rows;
+        continue;
+      }
+      for (const [i, header] of rows.slice(0, MAX_ROWS_ABOVE_HEADER + 1).entries()) {
+        const table = read({ bytes, sheetName, encoding, separator, rows }, header, rows.slice(i + 1));
+        if (table !== null) return typeof table === 'string' ? errorResult(`${name} ${table}.`) : ok(table);
+      }
+    }
+  return errorResult(`${name} ${problem ?? notFound}.`);
+}
+
+/** Returns the rows, or the problem. Stops at the first row or cell past a limit. */
+function parseCsv(bytes: Uint8Array, encoding: string, separator: string): readonly CsvRow[] | string {
+  const decoder = new TextDecoder(encoding);
+  // This string has one character for each byte. Slicing it is much faster than decoding each cell.
+  const ascii = new TextDecoder('latin1').decode(bytes);
+  const readCell = (start: number, end: number): string => {
+    const text = ascii.slice(start, end);
+    return /[^ !#-~]/.test(text) ? unquote(decoder.decode(bytes.subarray(start, end))) : text.trim();
+  };
   const separatorByte = separator.charCodeAt(0);
   const rows: CsvRow[] = [];
   let at = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? 3 : 0;
   while (at < bytes.length) {
-    const row = { cells: [] as string[], ends: [] as number[], start: at };
+    const start = at;
+    const cells: string[] = [];
+    const ends: number[] = [];
     do {
       const end = findCellEnd(bytes, at, separatorByte);
-      if (end < 0) return null;
-      row.cells.push(end === at ? '' : unquote(decoder.decode(bytes.subarray(at, end))));
-      row.ends.push(end);
+      if (end < 0) return 'has a quoted cell that is not closed; expected a complete CSV file';
+      if (cells.length === MAX_COLUMNS) return `has more columns than the limit of ${formatInteger(MAX_COLUMNS)}`;
+      cells.push(readCell(at, end));
+      ends.push(end);
       at = end + 1;
     } while (bytes[at - 1] === separatorByte);
-    if (row.cells.some((cell) => cell !== '')) rows.push(row);
+    // The copies have no spare capacity, which would take most of the memory of a short row.
+    if (cells.some((cell) => cell !== '')) rows.push({ cells: cells.slice(), ends: ends.slice(), start });
+    if (rows.length > MAX_ROWS) return `has more rows than the limit of ${formatInteger(MAX_ROWS)}`;
   }
-  return { ...source, separator, rows };
+  return rows;
 }
+
+export const cellAt = ({ cells }: CsvRow, index: number): string => cells[index] ?? '';
 
 function findCellEnd(bytes: Uint8Array, start: number, separator: number): number {
   let at = start;

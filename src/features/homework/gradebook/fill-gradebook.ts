@@ -1,15 +1,15 @@
 // Writes the scores into one column of a gradebook, and comments into its feedback column. No other cell changes, so the platform's own
 // check for grades that were modified after the export keeps working.
-import { applyCsvEdits, type CsvEdit, type CsvRow } from './csv-document.ts';
-import { parseGrade, type Gradebook, type GradebookStudent, type GradeColumn } from './read-gradebook.ts';
+import { indexBy } from '../model/index-by.ts';
+import { applyCsvEdits, cellAt, type CsvEdit, type CsvRow } from './csv-document.ts';
+import { isNewColumn, type FillSettings } from './fill-settings.ts';
+import { parseGrade } from './grade-cells.ts';
+import type { Gradebook, GradebookStudent } from './gradebook-types.ts';
 import { roundPoints, type Score } from './scores.ts';
 
-export interface FillOptions {
-  readonly column: GradeColumn;
-  /** Whether to replace grades and feedback that the file already has. */
-  readonly replace: boolean;
-  /** The maximum grade, if the file does not state it. Null writes the points without scaling. */
-  readonly maxGrade: number | null;
+interface Omission {
+  readonly student: string;
+  readonly why: string;
 }
 
 export interface FillReport {
@@ -17,39 +17,38 @@ export interface FillReport {
   readonly maxGrade: number;
   readonly filled: readonly { readonly student: string; readonly grade: number }[];
   /** Students with a submission whose grade cell is unchanged. */
-  readonly skipped: readonly { readonly student: string; readonly why: string }[];
+  readonly skipped: readonly Omission[];
+  readonly commentsNotWritten: readonly Omission[];
+  /** The submissions without a row, including those that have only an inexact match. */
   readonly notInGradebook: readonly string[];
   readonly withoutSubmission: readonly string[];
   /** Students whose grade counts their unmarked written answer as 0 points. */
   readonly unmarked: readonly string[];
 }
 
-/** Returns the columns that can be filled. Gradebooks also offer a new last column, for which the platform creates a grade item. */
-export function listGradeColumns({ format, columns, header }: Gradebook, title: string): readonly GradeColumn[] {
-  const added = { index: header.cells.length, header: title.replace(/^[=+\-@\s]+/, '') || 'Homework', max: null, feedbackIndex: null };
-  return format === 'moodle-worksheet' ? columns : [...columns, added];
-}
-
-export const isNewColumn = ({ header }: Gradebook, { index }: GradeColumn): boolean => index >= header.cells.length;
-
-/** Returns the column that clearly belongs to the assignment, or null if the teacher has to choose. */
-export function findGradeColumn({ format, columns }: Gradebook, title: string): GradeColumn | null {
-  const itemName = ({ header }: GradeColumn): string => header.replace(/\s*[(（][^()（）]*[)）]$/, '').toLowerCase();
-  const wanted = title.toLowerCase();
-  const named = columns.filter((column) => itemName(column) === wanted || itemName(column).endsWith(`: ${wanted}`));
-  return format === 'moodle-worksheet' ? columns[0]! : named.length === 1 ? named[0]! : null;
-}
-
 const isBlank = (cell: string): boolean => cell === '' || cell === '-';
-const labelOf = ({ name, row }: GradebookStudent): string => name || row.cells[0]!;
+const labelOf = ({ name, identifier }: GradebookStudent): string => name || identifier;
+
+export const describeStudent = ({ name, identifier }: Pick<GradebookStudent, 'name' | 'identifier'>): string =>
+  name === '' || identifier === '' || name === identifier ? name || identifier : `${name} (${identifier})`;
+
+/** Returns one line for each reason, with the students to whom it applies. */
+export const describeOmissions = (omissions: readonly Omission[]): readonly string[] =>
+  [...indexBy(omissions, ({ why }) => [why])].map(([why, group]) => `${group.map(({ student }) => student).join('; ')}: ${why}`);
 
 /** Returns the score to write, or the reason why the cell stays as it is. Of a student's several runs, the best counts. */
-function chooseScore(student: GradebookStudent, scores: readonly Score[]): Score | string {
+function chooseScore(scores: readonly Score[], isLocked: boolean): Score | string {
   const [best, ...others] = scores.filter(({ points }) => points !== null).sort((a, b) => b.points! - a.points!);
   if (best === undefined) return scores[0]!.grade.why;
   if (others.some(({ owner }) => owner !== best.owner)) return 'The submissions of several students match this row.';
   if (best.maxPoints === 0) return 'The assignment is worth no points.';
-  return student.isLocked ? 'The grade is locked in Moodle.' : best;
+  return isLocked ? 'The grade is locked in Moodle.' : best;
+}
+
+/** A maximum may have more than two decimals, and rounding must not exceed it. */
+function scaleScore({ points, maxPoints }: Score, maxGrade: number): number {
+  const grade = roundPoints((points! * maxGrade) / maxPoints);
+  return grade > maxGrade ? roundPoints(grade - 0.01) : grade;
 }
 
 /** Moodle stores feedback as HTML. Entities also keep a spreadsheet from reading the text as a formula. */
@@ -62,51 +61,74 @@ const toFeedbackHtml = (comment: string, isUtf8: boolean): string =>
 export function fillGradebook(
   gradebook: Gradebook,
   scores: readonly Score[],
-  { column, replace, maxGrade }: FillOptions,
+  settings: FillSettings,
 ): { readonly bytes: Uint8Array<ArrayBuffer>; readonly report: FillReport } {
-  const { document, students, hasDecimalComma } = gradebook;
-  const formatGrade = (grade: number): string => grade.toFixed(2).replace('.', hasDecimalComma ? ',' : '.');
+  const { document, students, lockIndex = -1, groupSign } = gradebook;
+  const { column, feedbackIndex, maxGrade, decimalSign, lockedValue, replace } = settings;
+  const isUtf8 = document.encoding === 'utf-8';
+  const formatGrade = (grade: number): string => grade.toFixed(2).replace('.', decimalSign);
   const scoresByStudent = new Map(students.map((student): [GradebookStudent, Score[]] => [student, []]));
   for (const score of scores) if (score.gradebookStudent !== null) scoresByStudent.get(score.gradebookStudent)!.push(score);
-  const maxPoints = scores[0]?.maxPoints ?? 0;
-  // Canvas allows 0 points possible, for extra credit.
-  const max = column.max || maxGrade || maxPoints;
   const gradeCells = new Map<CsvRow, string>(isNewColumn(gradebook, column) ? document.rows.map((row) => [row, ''] as const) : []);
   if (isNewColumn(gradebook, column)) {
-    gradeCells.set(gradebook.header, document.isUtf8 ? column.header : column.header.replace(/\P{ASCII}/gu, '_'));
-    if (gradebook.pointsRow !== null) gradeCells.set(gradebook.pointsRow, formatGrade(max));
+    gradeCells.set(gradebook.header, isUtf8 ? column.header : column.header.replace(/\P{ASCII}/gu, '_'));
+    if (gradebook.pointsRow !== undefined) gradeCells.set(gradebook.pointsRow, formatGrade(maxGrade));
   }
   const edits: CsvEdit[] = [];
   const filled: FillReport['filled'][number][] = [];
-  const skipped: FillReport['skipped'][number][] = [];
+  const skipped: Omission[] = [];
   const unmarked: string[] = [];
+  const counted = new Map<GradebookStudent | null, Score>();
   for (const [student, own] of scoresByStudent) {
     if (own.length === 0) continue;
     const { row } = student;
-    const score = chooseScore(student, own);
-    const grade = typeof score === 'string' ? 0 : roundPoints((score.points! * max) / maxPoints);
-    const problem = typeof score === 'string' ? score : findConflict(row.cells[column.index] ?? '', grade, replace);
+    const score = chooseScore(own, lockedValue !== '' && cellAt(row, lockIndex) === lockedValue);
+    const grade = typeof score === 'string' ? 0 : scaleScore(score, maxGrade);
+    const cell = cellAt(row, column.index);
+    const problem = typeof score === 'string' ? score : findConflict(cell, grade, replace || parseGrade(cell, groupSign) === grade);
     if (typeof score === 'string' || problem !== '') {
       skipped.push({ student: labelOf(student), why: problem });
       continue;
     }
     gradeCells.set(row, formatGrade(grade));
     filled.push({ student: labelOf(student), grade });
+    counted.set(student, score);
     if (score.needsMark) unmarked.push(labelOf(student));
-    const { feedbackIndex } = column;
-    if (feedbackIndex !== null && score.comment.trim() !== '' && (replace || isBlank(row.cells[feedbackIndex] ?? '')))
-      edits.push({ row, column: feedbackIndex, text: toFeedbackHtml(score.comment, document.isUtf8) });
+    if (feedbackIndex !== null && score.comment.trim() !== '' && (replace || isBlank(cellAt(row, feedbackIndex))))
+      edits.push({ row, column: feedbackIndex, text: toFeedbackHtml(score.comment, isUtf8) });
   }
   for (const [row, text] of gradeCells) edits.push({ row, column: column.index, text });
+  const commentsNotWritten = [...indexBy(scores, ({ name, comment }) => (comment.trim() === '' ? [] : [`${name}\n${comment}`])).values()]
+    .map(([score]) => ({
+      student: score!.name,
+      why: findCommentProblem(gradebook, settings, score!, counted.get(score!.gradebookStudent)),
+    }))
+    .filter(({ why }) => why !== '');
   const notInGradebook = [...new Set(scores.filter(({ gradebookStudent }) => gradebookStudent === null).map(({ name }) => name))];
   const withoutSubmission = students.filter((student) => scoresByStudent.get(student)!.length === 0).map(labelOf);
-  return { bytes: applyCsvEdits(document, edits), report: { maxGrade: max, filled, skipped, notInGradebook, withoutSubmission, unmarked } };
+  return {
+    bytes: applyCsvEdits(document, edits),
+    report: { maxGrade, filled, skipped, commentsNotWritten, notInGradebook, withoutSubmission, unmarked },
+  };
 }
 
-function findConflict(cell: string, grade: number, replace: boolean): string {
+function findConflict(cell: string, grade: number, mayReplace: boolean): string {
   if (/^EX$/i.test(cell)) return 'The student is excused.';
   if (cell === 'N/A') return 'Canvas has exported N/A: the assignment is hidden from this student, or is graded anonymously.';
-  return replace || isBlank(cell) || parseGrade(cell) === grade
-    ? ''
-    : `The gradebook already has the grade ${cell}; Synod computed ${grade}.`;
+  return mayReplace || isBlank(cell) ? '' : `The gradebook already has the grade ${cell}; Synod computed ${grade}.`;
+}
+
+/** Returns the reason why the filled gradebook lacks a comment, or ''. `counted` is the score that the student's row has received. */
+function findCommentProblem(gradebook: Gradebook, settings: FillSettings, { comment }: Score, counted: Score | undefined): string {
+  const { column, feedbackIndex, replace } = settings;
+  if (counted === undefined) return 'The grade is not filled in.';
+  if (counted.comment !== comment) return 'Another run of this student counts.';
+  if (gradebook.format === 'canvas') return 'Canvas does not import comments.';
+  if (feedbackIndex === null)
+    return isNewColumn(gradebook, column)
+      ? 'Moodle imports feedback only for an item that exists.'
+      : 'There is no feedback column. Choose one, or export the file with feedback.';
+  const cell = cellAt(counted.gradebookStudent!.row, feedbackIndex);
+  const isSame = cell === toFeedbackHtml(comment, gradebook.document.encoding === 'utf-8');
+  return replace || isBlank(cell) || isSame ? '' : 'The gradebook already has feedback.';
 }

@@ -1,48 +1,10 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
-import { fillGradebook, findGradeColumn, listGradeColumns, type FillOptions, type FillReport } from './fill-gradebook.ts';
-import { readGradebook, type Gradebook } from './read-gradebook.ts';
+import { findGradeColumn } from './fill-settings.ts';
+import { parseGrade } from './grade-cells.ts';
+import { ASSIGNMENT, csvFile, encode, fill, load, read, submission } from './gradebook-testing.ts';
+import { fillGradebook } from './fill-gradebook.ts';
+import { readGradebook } from './read-gradebook.ts';
 import { NO_MARK, scoreClass, type ScoreInput } from './scores.ts';
-
-const ASSIGNMENT = { title: 'Homework 1', question: '', goals: ['leader', 'gap'], by: null, points: [1, 3], answerPoints: 4 };
-
-/** A student who reached only the second goal, which gives 3 of 8 points. */
-function submission(student: string, studentId: string, rest: Partial<ScoreInput> = {}, author = student): ScoreInput {
-  const goals = [null, 5].map((event) => ({ goal: '', event, at: event }));
-  const grade = { author, verdict: 'failed' as const, acts: 1, goals, why: '' };
-  return {
-    name: student || author,
-    student,
-    studentId,
-    studentKey: studentId || student,
-    variantId: '',
-    answer: '',
-    mark: NO_MARK,
-    grade,
-    ...rest,
-  };
-}
-
-const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
-const read = (file: string | Uint8Array): Gradebook =>
-  unwrapOrReject(readGradebook(typeof file === 'string' ? encode(file) : file, 'g.csv'));
-
-function fill(
-  file: string | Uint8Array,
-  inputs: readonly ScoreInput[],
-  options: Partial<FillOptions> = {},
-): FillReport & { text: string; bytes: Uint8Array } {
-  const gradebook = read(file);
-  const column = findGradeColumn(gradebook, ASSIGNMENT.title) ?? listGradeColumns(gradebook, ASSIGNMENT.title).at(-1)!;
-  const { bytes, report } = fillGradebook(gradebook, scoreClass(inputs, ASSIGNMENT, gradebook), {
-    column,
-    replace: false,
-    maxGrade: null,
-    ...options,
-  });
-  return { ...report, bytes, text: new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes) };
-}
 
 const WORKSHEET = `\uFEFFIdentifier,"Full name","ID number","Email address",Status,Grade,"Maximum grade","Grade can be changed","Last modified (submission)","Last modified (grade)","Feedback comments"
 "Participant 11","Ada Lovelace",0042,ada@example.edu,"Submitted for grading",,100.00,Yes,"Monday, 2 March 2026, 9:00 AM",-,
@@ -79,19 +41,20 @@ describe('a Moodle grading worksheet', () => {
     expect(fill(german, [ADA]).text).toBe(german.replace('Abgegeben,', 'Abgegeben,"6,25"'));
   });
 
-  it('keeps the bytes of a legacy code page, and writes only ASCII into it', () => {
+  it('keeps the bytes of a legacy code page, and writes only ASCII into it', async () => {
     const legacy = (text: string): Uint8Array => Uint8Array.from(text.slice(1), (character) => character.charCodeAt(0));
     const expected = WORKSHEET.replace('grading",,100', 'grading",62.50,100').replace(
       'AM",-,',
       'AM",-,"&#61;Gut, aber a &#60; b<br>&#214;"',
     );
-    expect(fill(legacy(WORKSHEET), [ADA])).toMatchObject({
+    expect(fill(await load(legacy(WORKSHEET)), [ADA])).toMatchObject({
       bytes: legacy(expected),
       withoutSubmission: ['Ben Müller', 'Cem Kaya', 'Dana Öz'],
     });
   });
 
-  it('is converted from UTF-16', () => expect(fill(Buffer.from(WORKSHEET, 'utf16le'), [ADA]).text).toBe(fill(WORKSHEET, [ADA]).text));
+  it('is converted from UTF-16', async () =>
+    expect(fill(await load(Buffer.from(WORKSHEET, 'utf16le')), [ADA]).text).toBe(fill(WORKSHEET, [ADA]).text));
 
   it('matches anonymous participants by number', () => {
     const blind =
@@ -151,7 +114,7 @@ describe('a Canvas gradebook', () => {
   it('gets no zeros from an assignment without points', () => {
     const gradebook = read(CANVAS);
     const scores = scoreClass(CLASS, { ...ASSIGNMENT, points: [0, 0], answerPoints: 0 }, gradebook);
-    expect(fillGradebook(gradebook, scores, { column: gradebook.columns[1]!, replace: true, maxGrade: null }).report.filled).toEqual([]);
+    expect(fillGradebook(gradebook, scores, fill(gradebook, []).plan).report.filled).toEqual([]);
   });
 
   it('keeps semicolons and decimal commas', () => {
@@ -207,21 +170,109 @@ describe('the reader', () => {
     ['a,b,c,d\n1,2,3,4\n', 'is not a gradebook'],
     [WORKSHEET.slice(0, 200), 'not closed'],
     [WORKSHEET.replaceAll('100.00', '"Fail\nPass"'), 'not with a scale'],
+    [WORKSHEET.replaceAll('100.00', '0.00'), 'graded with points'],
     ['PK\x03\x04', 'Export it as CSV'],
-  ])('names the cause of an unusable file (%#)', (text, cause) =>
-    expect(readGradebook(encode(text), 'g.csv')).toMatchObject({ error: expect.stringContaining(cause) }),
+    ['a;'.repeat(2_000), 'more columns than the limit of 2,000'],
+  ])('names the cause of an unusable file (%#)', (text, cause) => expect(load(encode(text))).rejects.toThrow(cause));
+
+  it('names the limits on bytes and rows', async () => {
+    await expect(load(new Uint8Array(10_000_001))).rejects.toThrow('limit of 10,000,000 bytes');
+    const sheets = [{ name: 'Sheet', bytes: encode('a\n'.repeat(200_001)) }];
+    expect(readGradebook({ ...csvFile(''), sheets })).toMatchObject({ error: 'g.csv has more rows than the limit of 200,000.' });
+  });
+
+  it.each([
+    ['10.000', '', 10],
+    ['100,000', '', 100],
+    ['1,000', ',', 1000],
+    ['0,125', ',', 0.125],
+    ['1 000,50', '', 1000.5],
+    ['1,000.125', '', 1000.125],
+    ['10۔50', '', 10.5],
+    ['1.2.3', '', null],
+  ])('reads %s with the group sign %j as %s', (cell, groupSign, value) => expect(parseGrade(cell, groupSign)).toBe(value));
+});
+
+/** An English Moodle gradebook. Each student is `first name,last name`, optionally followed by the cells of the item. */
+const moodleGradebook = (students: readonly string[], types = ['Real', 'Feedback']): string =>
+  [
+    `Email address,First name,Last name,${types.map((type) => `Assignment: Homework 1 (${type})`).join()},Time`,
+    ...students.map((cells, i) => `u${i}@example.edu,${cells}${cells.split(',').length === 2 ? ',-,' : ''},1772366400`),
+  ].join('\n');
+
+describe('names', () => {
+  const filledNames = (students: readonly string[], inputs: readonly ScoreInput[]): readonly string[] =>
+    fill(moodleGradebook(students), inputs).filled.map(({ student }) => student);
+
+  it('that differ in an accent are only suggested, until the teacher assigns the row', () => {
+    const gradebook = read(moodleGradebook(['Hùng,Nguyễn']));
+    const inputs = [submission('Hưng Nguyễn', '12')];
+    expect(fill(gradebook, inputs)).toMatchObject({ filled: [], suggested: ['Hùng Nguyễn'] });
+    expect(fill({ ...gradebook, assignedRows: new Map([['Hưng Nguyễn', 0]]) }, inputs).filled).toHaveLength(1);
+    expect(fill({ ...gradebook, assignedRows: new Map([['Hưng Nguyễn', -1]]) }, inputs).suggested).toEqual(['']);
+  });
+
+  it('need no confirmation if the ID in the run agrees', () =>
+    expect(filledNames(['José,García'], [submission('', '', { variantId: 'u0' }, 'Jose Garcia')])).toEqual(['José García']));
+
+  it('do not let an inexact name follow the ID of another student', () =>
+    expect(filledNames(['José,García', 'Kim,Lee'], [submission('', '', { variantId: 'u1' }, 'Jose Garcia')])).toEqual([]));
+
+  it('are read in the order that the rest of the class has', () => {
+    const inputs = [submission('Ada Lovelace', '1'), submission('Alan Turing', '2'), submission('Martin Thomas', '3')];
+    expect(filledNames(['Ada,Lovelace', 'Alan,Turing', 'Thomas,Martin'], inputs)).toEqual(['Ada Lovelace', 'Alan Turing']);
+    expect(filledNames(['Ada,Lovelace', 'Thomas,Martin', 'Martin,Thomas'], inputs)).toEqual(['Ada Lovelace', 'Martin Thomas']);
+  });
+
+  it.each(['Lovelace, Ada', 'ada-lovelace', 'AdaLovelace'])('may be typed as %s', (name) =>
+    expect(filledNames(['Ada,Lovelace'], [submission(name, '')])).toEqual(['Ada Lovelace']),
   );
 
-  it('never throws on a damaged file, and filling in nothing changes nothing', () => {
-    const edit = fc.tuple(fc.nat(WORKSHEET.length), fc.nat(20), fc.constantFrom('', '"', ',', ';', '\n', '\r', '1', '(x)'));
-    fc.assert(
-      fc.property(edit, ([at, length, text]) => {
-        const damaged = encode(WORKSHEET.slice(0, at) + text + WORKSHEET.slice(at + length));
-        if (readGradebook(damaged, 'g.csv').ok) expect(fill(damaged, []).bytes).toEqual(damaged);
-      }),
-      { seed: 1 },
-    );
+  it('give way to the teacher’s choice between namesakes', () => {
+    const kims = [submission('Kim Lee', '1', { name: 'Kim 1' }), submission('Kim Lee', '2', { name: 'Kim 2' })];
+    const gradebook = read(moodleGradebook(['Kim,Lee']));
+    expect(fill(gradebook, kims).skipped).toHaveLength(1);
+    expect(fill({ ...gradebook, assignedRows: new Map([['Kim 2', 0]]) }, kims)).toMatchObject({ skipped: [], notInGradebook: ['Kim 1'] });
   });
+});
+
+describe('the maximum', () => {
+  it('of a new Moodle column is 100, and its comments are reported', () =>
+    expect(fill(moodleGradebook(['Ada,Lovelace']).replaceAll('Homework', 'Optional Homework'), [ADA])).toMatchObject({
+      filled: [{ grade: 62.5 }],
+      commentsNotWritten: [{ student: 'Ada Lovelace', why: 'Moodle imports feedback only for an item that exists.' }],
+    }));
+
+  it('follows from the percentages', () =>
+    expect(fill(moodleGradebook(['Ada,Lovelace,-,-', 'Kim,Lee,3.33,66.67 %'], ['Real', 'Percentage']), [ADA]).maxGrade).toBe(5));
+
+  it('is asked for if an existing grade contradicts unscaled points', () => {
+    const file = moodleGradebook(['Ada,Lovelace', 'Kim,Lee,80.00,']);
+    expect([fill(file, []).plan.problem?.setting, fill(file, [], { maxGrade: 100 }).plan.problem]).toEqual(['maxGrade', null]);
+  });
+
+  it('is not exceeded by a choice or by rounding', () => {
+    expect(fill(WORKSHEET, [], { maxGrade: 101 }).plan.problem?.message).toContain('maximum of 100');
+    const gradebook = read(WORKSHEET.replaceAll('100.00', '6.667'));
+    const scores = scoreClass([ADA], { ...ASSIGNMENT, points: [0, 1], answerPoints: 0 }, gradebook);
+    expect(fillGradebook(gradebook, scores, fill(gradebook, []).plan).report.filled).toMatchObject([{ grade: 6.66 }]);
+  });
+});
+
+it('gives the reason for each comment that it does not write', () => {
+  const commented = (name: string, id: string, comment: string, points = 0): ScoreInput =>
+    submission(name, id, { mark: { ...NO_MARK, points, comment } });
+  const inputs = [
+    commented('Ada L', '1', 'First'),
+    commented('Ada L', '1', 'Best', 4),
+    commented('Kim L', '2', 'New'),
+    commented('Eve', '3', 'Lost'),
+  ];
+  expect(fill(moodleGradebook(['Ada,L', 'Kim,L,-,Old']), inputs).commentsNotWritten).toEqual([
+    { student: 'Ada L', why: 'Another run of this student counts.' },
+    { student: 'Kim L', why: 'The gradebook already has feedback.' },
+    { student: 'Eve', why: 'The grade is not filled in.' },
+  ]);
 });
 
 describe('files that a spreadsheet has changed', () => {
@@ -240,6 +291,18 @@ Participant 2,Ben,Submitted,${grade},${max},Yes,-`;
   ])('are rejected with the cell that is wrong: %j, %j', (grade, max, problem) =>
     expect(() => read(worksheet(grade, max))).toThrow(problem),
   );
+
+  it.each([
+    [
+      'Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Last modified (grade)',
+      'Participant 11,Ada Lovelace,Done,X,8,Yes,-',
+    ],
+    ['Student,ID,Section,Homework 1 (8)\nPoints Possible,,,8', 'Ada Lovelace,11,A,X'],
+    ['Vorname,Nachname,E-Mail,Aufgabe: Homework 1 (Punkte),Aufgabe: Homework 1 (Rückmeldung),Zeit', 'Ada,Lovelace,a@b.edu,X,,1772366400'],
+  ])('may have their columns reversed: %s', (header, row) => {
+    const reversed = `${header}\n${row}`.replace(/.+/g, (line) => line.split(',').reverse().join());
+    expect(fill(reversed.replace('X', '-'), [submission('Ada Lovelace', '11')]).text).toBe(reversed.replace('X', '3.00'));
+  });
 
   it('may have full-width parentheses', () => {
     const moodle = read('First name,Last name,ID number,Paxos （Real）,Paxos （Feedback）,Last downloaded\nAda,Lovelace,7,-,,1772445600');

@@ -2,7 +2,7 @@
 import { indexBy } from '../model/index-by.ts';
 import { nameLettersKey, studentIdKey } from '../model/student-id.ts';
 import type { SubmissionOwner } from '../submissions/submission-owners.ts';
-import type { Gradebook, GradebookStudent } from './read-gradebook.ts';
+import type { Gradebook, GradebookStudent } from './gradebook-types.ts';
 
 export interface SubmissionIdentity extends Omit<SubmissionOwner, 'late'> {
   /** The name to show in messages. */
@@ -15,8 +15,8 @@ export interface SubmissionIdentity extends Omit<SubmissionOwner, 'late'> {
 
 interface GradebookMatch {
   readonly student: GradebookStudent;
-  /** True if only the ID in the run leads to this row, so that the match cannot confirm the ID. */
-  readonly isByVariantId: boolean;
+  /** `variant-id`: only the ID in the run leads to this row, so the match cannot confirm that ID. `inexact`: only a suggestion. */
+  readonly by: 'teacher' | 'id' | 'name' | 'variant-id' | 'inexact';
 }
 
 /** Returns a key that is equal for the submissions of one student. */
@@ -24,42 +24,96 @@ export const ownerKeyOf = ({ studentKey, author, name }: SubmissionIdentity): st
   studentKey || `author ${nameLettersKey(author || name)}`;
 
 const onlyItem = <T>(items: readonly T[] | undefined): T | undefined => (items?.length === 1 ? items[0] : undefined);
-const nameWords = (name: string): readonly string[] =>
+const wordsWithoutAccents = (name: string): readonly string[] =>
   name
     .toLowerCase()
     .normalize('NFKD')
     .replace(/\p{M}/gu, '')
     .match(/[\p{L}\p{N}]+/gu) ?? [];
-/** Returns two keys: the words of the name in any order, and the words joined as in the file names of Canvas. */
-const nameKeys = (name: string): readonly string[] => [[...nameWords(name)].sort().join(' '), nameWords(name).join('')];
 
-/** A name matches only if exactly one student has it. */
+/** A name as Moodle writes it in a folder name (`clean_filename`). Case and spacing do not matter. */
+const folderNameKey = (name: string): string =>
+  name
+    .normalize()
+    .toLowerCase()
+    .replace(/[&<>"`|':\\/]/g, '')
+    .replace(/[\s_]+/g, ' ')
+    .trim();
+
+/** Only the letters of a name, with their accents and in their order. */
+const joinedNameKey = (name: string): string => folderNameKey(name).replace(/[^\p{L}\p{M}\p{N}]/gu, '');
+
+/** Returns a function that lists the students who have exactly a submission's name. */
+function indexExactNames(
+  students: readonly GradebookStudent[],
+  submissions: readonly SubmissionIdentity[],
+): (submission: SubmissionIdentity) => readonly GradebookStudent[] {
+  const inOrder = ({ nameParts }: GradebookStudent): string => nameParts.join(' ');
+  const reversed = ({ nameParts }: GradebookStudent): string => nameParts.toReversed().join(' ');
+  const byTypedName = indexBy(students, (student) => [inOrder(student), reversed(student)].map(joinedNameKey));
+  // Canvas, and Moodle in Chinese, join the family name and the given name.
+  const orders = [
+    indexBy(students, (student) => [folderNameKey(inOrder(student))]),
+    indexBy(students, (student) => [folderNameKey(reversed(student)), joinedNameKey(reversed(student))]),
+  ];
+  // A platform uses one order for the whole class, which tells Thomas Martin from Martin Thomas.
+  const isFromPlatform = ({ studentId }: SubmissionIdentity): boolean => studentId !== '';
+  const uploaders = [...new Set(submissions.filter(isFromPlatform).map(({ student }) => folderNameKey(student)))];
+  const counts = orders.map((order) => uploaders.filter((uploader) => order.has(uploader)).length);
+  const usedOrders = orders.filter((_, i) => counts[i] === Math.max(...counts));
+  return (submission) =>
+    isFromPlatform(submission)
+      ? [...new Set(usedOrders.flatMap((order) => order.get(folderNameKey(submission.student)) ?? []))]
+      : (byTypedName.get(joinedNameKey(submission.student || submission.author)) ?? []);
+}
+
+/** The word for “participant” may be inflected differently in a folder name and in an identifier. */
+const WORD_STEM_LENGTH = 4;
+
+/** Matches by the teacher's decision, then by identifier, then by a name that exactly one student has. */
 export function matchStudents(submissions: readonly SubmissionIdentity[], gradebook: Gradebook | null): readonly (GradebookMatch | null)[] {
-  const students = gradebook?.students ?? [];
+  if (gradebook === null) return submissions.map(() => null);
+  const { students, format, assignedRows } = gradebook;
   const byPlatformId = indexBy(students, ({ platformId }) => [platformId]);
   const byId = indexBy(students, ({ ids }) => ids);
-  const byName = indexBy(students, ({ name }) => nameKeys(name));
+  const bySimilarName = indexBy(students, ({ name }) => [nameLettersKey(name)]);
+  const findNamesakes = indexExactNames(students, submissions);
+  const byUploader = indexBy(submissions, ({ student }) => [student]);
   // Moodle numbers groups and participants independently, so a group's folder can have the number of an unrelated participant.
-  // Under anonymous marking, the uploader's name is the word in the row's identifier.
-  const isPlausible = ({ name, row }: GradebookStudent, uploader: string): boolean =>
-    gradebook?.format === 'canvas' ||
-    nameWords(uploader).some((word) => nameWords(`${name} ${row.cells[0]!.replace(/\d+$/, '')}`).includes(word));
-  const numbered = submissions.map(({ student: uploader, studentId }) => {
-    const student = onlyItem(byPlatformId.get(studentId));
-    return student !== undefined && isPlausible(student, uploader) ? student : undefined;
+  // Under anonymous marking, all folders have the same name, which groups never have.
+  const isOwnNumber = ({ name, identifier }: GradebookStudent, { student: uploader, studentId }: SubmissionIdentity): boolean =>
+    format === 'canvas' ||
+    wordsWithoutAccents(uploader).some((word) => wordsWithoutAccents(name).includes(word)) ||
+    joinedNameKey(identifier).startsWith(joinedNameKey(uploader).slice(0, WORD_STEM_LENGTH)) ||
+    byUploader.get(uploader)?.some((other) => other.studentId !== studentId) === true;
+  const numbered = submissions.map((submission) => {
+    const student = onlyItem(byPlatformId.get(submission.studentId));
+    return student !== undefined && isOwnNumber(student, submission) ? student : undefined;
   });
   // If the files and the gradebook use the same numbers, a file with another number comes from a namesake, perhaps in another section.
   const sharesNumbers = numbered.some((student) => student !== undefined);
-  return submissions.map(({ student: uploader, studentId, author, variantId }, i) => {
+  const assigned = new Set([...assignedRows.values()].map((index) => students[index]));
+  const matches = submissions.map((submission, i): GradebookMatch | null => {
+    const { name, student: uploader, studentId, author, variantId } = submission;
+    const matchTo = (student: GradebookStudent | undefined, by: GradebookMatch['by']): GradebookMatch | null =>
+      student === undefined || (by !== 'teacher' && by !== 'id' && assigned.has(student)) ? null : { student, by };
+    if (assignedRows.has(name)) return matchTo(students[assignedRows.get(name)!], 'teacher');
     const login = /\D/.test(studentId) ? onlyItem(byId.get(studentIdKey(studentId))) : undefined;
-    const namesakes = byName.get(nameKeys(uploader || author)[0]!);
-    const student = numbered[i] ?? login ?? (sharesNumbers && /^\d+$/.test(studentId) ? undefined : onlyItem(namesakes));
-    if (student !== undefined) return { student, isByVariantId: false };
+    const mayUseName = !sharesNumbers || !/^\d+$/.test(studentId);
+    const namesakes = findNamesakes(submission);
+    const similar = bySimilarName.get(nameLettersKey(uploader || author)) ?? [];
     const claimed = onlyItem(byId.get(studentIdKey(variantId)));
-    return claimed !== undefined && (uploader === '' || namesakes?.includes(claimed) === true)
-      ? { student: claimed, isByVariantId: true }
-      : null;
+    const candidates = namesakes.length > 0 ? namesakes : similar;
+    const mayBeClaimed = candidates.includes(claimed!) || (uploader === '' && candidates.length !== 1);
+    return (
+      matchTo(numbered[i] ?? login, 'id') ??
+      matchTo(mayUseName ? onlyItem(namesakes) : undefined, 'name') ??
+      matchTo(mayBeClaimed ? claimed : undefined, mayUseName && claimed === onlyItem(similar) ? 'id' : 'variant-id') ??
+      matchTo(onlyItem(byPlatformId.get(studentId)) ?? (mayUseName ? onlyItem(similar) : undefined), 'inexact')
+    );
   });
+  const taken = new Set(matches.flatMap((match) => (match === null || match.by === 'inexact' ? [] : [match.student])));
+  return matches.map((match) => (match?.by === 'inexact' && taken.has(match.student) ? null : match));
 }
 
 export interface IdCheck {
@@ -77,9 +131,10 @@ export function checkStudentIds(
 ): readonly (IdCheck | null)[] {
   const claims = submissions.map((submission, i) => {
     const key = studentIdKey(submission.variantId);
-    const known = matches[i]?.isByVariantId === false ? matches[i].student : null;
+    const match = matches[i] ?? null;
+    const known = match === null || match.by === 'variant-id' || match.by === 'inexact' ? null : match.student;
     const isVerified = key !== '' && (key === studentIdKey(submission.studentId) || known?.ids.includes(key) === true);
-    return { ...submission, key, known, isVerified, match: matches[i] ?? null, owner: ownerKeyOf(submission) };
+    return { ...submission, key, known, isVerified, match, owner: ownerKeyOf(submission) };
   });
   const claimsById = indexBy(claims, ({ key }) => [key]);
   const studentsById = indexBy(gradebook?.students ?? [], ({ ids }) => ids);

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { csvFile } from './gradebook-testing.ts';
 import { findMarkRow, readMarksFile } from './read-marks.ts';
 
 const MARKS = 'student,student ID,variant ID,answer points\nAda,40041,1234567,1.5\n';
@@ -6,7 +7,7 @@ const ADA = { name: 'Ada Lovelace', studentId: '40041', variantId: '1234567', an
 
 /** Returns Ada's mark, or the error. */
 function read(text: string): number | string | null | undefined {
-  const file = readMarksFile(new TextEncoder().encode(text), 'marks.csv', 2);
+  const file = readMarksFile(csvFile(text, 'marks.csv'), 2);
   return file.ok ? findMarkRow(file.value, ADA)?.mark.points : file.error;
 }
 
@@ -14,12 +15,14 @@ it.each([
   ['capitalized headers', MARKS.toUpperCase()],
   ['a title above the header', `Homework 1\n\nSpring,2026\n${MARKS}`],
   ['Excel’s separator line', `sep=;\n${MARKS.replaceAll(',', ';').replace('1.5', '1,5')}`],
+  ['an exponent', MARKS.replace('1.5', '1.50E+00')],
   ['IDs that a spreadsheet has formatted as numbers', MARKS.replace('40041,1234567', '40041.0,"1,234,567"')],
 ])('reads a file with %s', (_, text) => expect(read(text)).toBe(1.5));
 
 it.each([
-  ['', 'marks.csv is empty.'],
+  ['a,b', 'marks.csv lacks the columns'],
+  ['student,answer points,comment\nAda,1,Good\nAda,1,Bad', 'two different comments for Ada'],
   [MARKS.replace('Ada', '"Ada'), 'a quoted cell that is not closed'],
-  [MARKS.replace('1.5', '1,5'), 'the row that starts with “Ada” has more cells than the header'],
-  [`${MARKS},,,-`, 'the mark of a row without a student is “-”'],
+  [MARKS.replace('1.5', '1,5'), 'more cells in the row that starts with “Ada”'],
+  [`${MARKS},,,-`, 'the mark “-” for a row without a student'],
 ])('names the problem in %j', (text, problem) => expect(read(text)).toContain(problem));

@@ -1,9 +1,11 @@
 // Reads the marks from the grades CSV that the page saves, so that the CLI can use them. The teacher may have edited it in a spreadsheet.
-import { errorResult, ok, type Result } from '../../../base/result.ts';
+import type { Result } from '../../../base/result.ts';
 import { parsePoints } from '../../../core/scenario/assignment.ts';
+import { indexBy } from '../model/index-by.ts';
 import { studentIdKey } from '../model/student-id.ts';
-import { CSV_SEPARATORS, MAX_ROWS_ABOVE_HEADER, parseCsv, plainInteger, readCsvSource, type CsvRow } from './csv-document.ts';
-import type { Mark } from './scores.ts';
+import { findCsvTable, plainInteger, type CsvFile, type CsvRow } from './csv-document.ts';
+import { parseGrade } from './grade-cells.ts';
+import { NO_MARK, type Mark } from './scores.ts';
 
 interface MarkedSubmission {
   readonly name: string;
@@ -15,6 +17,7 @@ interface MarkedSubmission {
 
 interface MarkRow {
   readonly name: string;
+  readonly studentKey: string;
   readonly mark: Mark;
   /** Null if the file lacks the column. The mark then applies to every run of the student. */
   readonly answer: string | null;
@@ -22,8 +25,8 @@ interface MarkRow {
 }
 
 export interface MarksFile {
-  /** The rows that have a mark, a comment or an accepted ID, keyed by `studentKeyOf`. */
-  readonly rowsByStudent: ReadonlyMap<string, readonly MarkRow[]>;
+  /** The rows that have a mark, a comment or an accepted ID, keyed by `runKeyOf`. */
+  readonly rowsByRun: ReadonlyMap<string, readonly MarkRow[]>;
   readonly maxAnswerPoints: number;
 }
 
@@ -34,65 +37,56 @@ const studentKeyOf = (name: string, studentId: string): string =>
 /** Spreadsheets change line ends and blanks, and the page puts an apostrophe before text that looks like a formula. */
 const answerKeyOf = (text: string): string => text.normalize().replace(/\s+/g, '').replace(/^'+/, '');
 
+const runKeyOf = (studentKey: string, answer: string | null, variantId: string | null): string =>
+  JSON.stringify([studentKey, answer && answerKeyOf(answer), variantId && idKeyOf(variantId)]);
+
 /** As in the page, a mark applies only to the answer that the teacher has read. */
-export function findMarkRow({ rowsByStudent }: MarksFile, { name, studentId, answer, variantId }: MarkedSubmission): MarkRow | null {
+export function findMarkRow({ rowsByRun }: MarksFile, { name, studentId, answer, variantId }: MarkedSubmission): MarkRow | null {
   const rows = [studentKeyOf(name, studentId), studentKeyOf(name, '')]
-    .flatMap((key) => rowsByStudent.get(key) ?? [])
-    .filter((row) => answerKeyOf(row.answer ?? answer) === answerKeyOf(answer))
-    .filter((row) => idKeyOf(row.variantId ?? variantId) === idKeyOf(variantId));
+    .flatMap((student) => [answer, null].flatMap((text) => [variantId, null].map((id) => runKeyOf(student, text, id))))
+    .flatMap((key) => rowsByRun.get(key) ?? []);
   return rows.find(({ mark }) => mark.points !== null) ?? rows[0] ?? null;
 }
 
-const columnKeyOf = (header: string): string => header.toLowerCase();
-const isHeader = ({ cells }: CsvRow): boolean => ['student', 'answer points'].every((column) => cells.map(columnKeyOf).includes(column));
-
-/** Returns the header and the rows below it. */
-function readTable(bytes: Uint8Array, name: string): Result<readonly CsvRow[]> {
-  const source = readCsvSource(bytes, name);
-  if (!source.ok) return source;
-  let problem = 'lacks the columns “student” and “answer points”; expected the CSV of Grade submissions';
-  for (const separator of CSV_SEPARATORS) {
-    const rows = parseCsv(source.value, separator)?.rows;
-    if (rows === undefined) problem = 'has a quoted cell that is not closed; expected a complete CSV file';
-    const headerIndex = rows?.slice(0, MAX_ROWS_ABOVE_HEADER + 1).findIndex(isHeader) ?? -1;
-    if (headerIndex >= 0) return ok(rows!.slice(headerIndex));
-  }
-  return errorResult(`${name} ${problem}.`);
-}
+/** A spreadsheet may write a mark with an exponent, as in `1.50E+00`. */
+const parseMark = (text: string): number | null => parsePoints(/e/i.test(text) ? String(parseGrade(text)) : text);
 
 /** `defaultMax` is the maximum mark if the file does not state a maximum. */
-export function readMarksFile(bytes: Uint8Array, name: string, defaultMax: number): Result<MarksFile> {
-  const table = readTable(bytes, name);
-  if (!table.ok) return table;
-  const [header, ...rows] = table.value;
-  const columns = header!.cells.map(columnKeyOf);
-  const cellAt = (cells: readonly string[], column: string): string =>
-    (cells[columns.indexOf(columnKeyOf(column))] ?? '').replace(/^'(?=[=+\-@])/, '');
-  const maxAnswerPoints =
-    rows.map(({ cells }) => parsePoints(cellAt(cells, 'max answer points'))).find((max) => max !== null) ?? defaultMax;
-  const rowsByStudent = new Map<string, MarkRow[]>();
-  for (const { cells } of rows) {
-    const cell = (column: string): string => cellAt(cells, column);
-    const optionalCell = (column: string): string | null => (columns.includes(columnKeyOf(column)) ? cell(column) : null);
-    const points = parsePoints(cell('answer points'));
-    const found = `${name}: the mark of ${cell('student') || 'a row without a student'} is “${cell('answer points')}”`;
-    if (cells.slice(columns.length).some((text) => text !== ''))
-      return errorResult(`${name}: the row that starts with “${cells[0]}” has more cells than the header. Put a decimal comma in quotes.`);
-    if (points === null && cell('answer points') !== '') return errorResult(`${found}; expected a number.`);
+export const readMarksFile = (file: CsvFile, defaultMax: number): Result<MarksFile> =>
+  findCsvTable(file, 'lacks the columns “student” and “answer points”; expected the CSV of Grade submissions', (_, header, rows) => {
+    const columns = header.cells.map((text) => text.toLowerCase());
+    return columns.includes('student') && columns.includes('answer points') ? readMarks(columns, rows, defaultMax) : null;
+  });
+
+/** Returns the marks, or the problem. */
+function readMarks(columns: readonly string[], rows: readonly CsvRow[], defaultMax: number): MarksFile | string {
+  const indexes = new Map(columns.map((column) => [column, columns.indexOf(column)]));
+  const cellOf = ({ cells }: CsvRow, column: string): string => (cells[indexes.get(column) ?? -1] ?? '').replace(/^'(?=[=+\-@])/, '');
+  const maxAnswerPoints = rows.map((row) => parseMark(cellOf(row, 'max answer points'))).find((max) => max !== null) ?? defaultMax;
+  const distinctRows = new Map<string, MarkRow>();
+  for (const row of rows) {
+    const cell = (column: string): string => cellOf(row, column);
+    const optionalCell = (column: string): string | null => (indexes.has(column) ? cell(column) : null);
+    const [name, comment, points] = [cell('student'), cell('comment'), parseMark(cell('answer points'))];
+    const who = name || 'a row without a student';
+    const found = `has the mark “${cell('answer points')}” for ${who}`;
+    if (row.cells.slice(columns.length).some((text) => text !== ''))
+      return `has more cells in the row that starts with “${row.cells[0]}” than in the header. Put a decimal comma in quotes`;
+    if (points === null && cell('answer points') !== '') return `${found}; expected a number with at most two decimals`;
     if (points !== null && points > maxAnswerPoints)
-      return errorResult(`${found}; expected at most ${maxAnswerPoints}. The column “max answer points” sets the maximum.`);
-    const mark = { points, comment: cell('comment'), idAccepted: cell('ID check').toLowerCase() === 'accepted' };
-    if (points === null && mark.comment === '' && !mark.idAccepted) continue;
-    const key = studentKeyOf(cell('student'), cell('student ID'));
-    const row = { name: cell('student'), mark, answer: optionalCell('written answer'), variantId: optionalCell('variant ID') };
-    const own = rowsByStudent.get(key) ?? [];
+      return `${found}; expected at most ${maxAnswerPoints}. The column “max answer points” sets the maximum`;
+    const idAccepted = cell('id check').toLowerCase() === 'accepted';
+    if (points === null && comment === '' && !idAccepted) continue;
+    const studentKey = studentKeyOf(name, cell('student id'));
+    const run = { studentKey, answer: optionalCell('written answer'), variantId: optionalCell('variant id') };
     // A student's runs with the same answer share a mark, so the page repeats it in each of their rows.
-    const twin = own.find((other) => other.answer === row.answer && other.variantId === row.variantId);
-    if (twin === undefined) own.push(row);
-    else if (twin.mark.points === null) own[own.indexOf(twin)] = row;
-    else if (points !== null && points !== twin.mark.points)
-      return errorResult(`${found}, but another row has ${twin.mark.points}; expected one mark.`);
-    rowsByStudent.set(key, own);
+    const key = JSON.stringify(run);
+    const twin = distinctRows.get(key)?.mark ?? NO_MARK;
+    if (points !== null && (twin.points ?? points) !== points) return `${found}, but another row has ${twin.points}; expected one mark`;
+    if (comment !== '' && (twin.comment || comment) !== comment) return `has two different comments for ${who}; expected one comment`;
+    const mark = { points: points ?? twin.points, comment: comment || twin.comment, idAccepted: idAccepted || twin.idAccepted };
+    distinctRows.set(key, { ...run, name, mark });
   }
-  return ok({ rowsByStudent, maxAnswerPoints });
+  const rowsByRun = indexBy([...distinctRows.values()], (row) => [runKeyOf(row.studentKey, row.answer, row.variantId)]);
+  return { rowsByRun, maxAnswerPoints };
 }

@@ -3,7 +3,7 @@ import { pointsOfGoal } from '../../../core/scenario/assignment.ts';
 import type { TraceGrade } from '../../../runtime/engines/engine.ts';
 import type { GradingCriteria } from '../job/grading-types.ts';
 import { checkStudentIds, matchStudents, ownerKeyOf, type IdCheck, type SubmissionIdentity } from './match-students.ts';
-import type { Gradebook, GradebookStudent } from './read-gradebook.ts';
+import type { Gradebook, GradebookStudent } from './gradebook-types.ts';
 
 /** The teacher's decisions about one submission. */
 export interface Mark {
@@ -39,9 +39,17 @@ export interface Score {
   /** True if the written answer is worth points and has no mark yet. */
   readonly needsMark: boolean;
   readonly gradebookStudent: GradebookStudent | null;
+  /** The student whom an unmatched submission may belong to. The teacher has to confirm it. */
+  readonly suggestedStudent: GradebookStudent | null;
 }
 
 export const roundPoints = (points: number): number => Math.round(points * 100) / 100;
+
+const sumGoalPoints = (assignment: GradingCriteria, counts: (index: number) => boolean): number =>
+  roundPoints(assignment.goals.reduce((sum, _, i) => sum + (counts(i) ? pointsOfGoal(assignment, i) : 0), 0));
+
+export const maxPointsOf = (assignment: GradingCriteria): number =>
+  roundPoints(sumGoalPoints(assignment, () => true) + (assignment.answerPoints ?? 0));
 
 /** Returns one score for each input, in order. */
 export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCriteria, gradebook: Gradebook | null): readonly Score[] {
@@ -53,16 +61,15 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
   }));
   const matches = matchStudents(identities, gradebook);
   const idChecks = checkStudentIds(identities, matches, gradebook);
-  const { goals, answerPoints: maxAnswerPoints = 0 } = assignment;
-  const sumGoals = (counts: (index: number) => boolean): number =>
-    roundPoints(goals.reduce((sum, _, i) => sum + (counts(i) ? pointsOfGoal(assignment, i) : 0), 0));
+  const maxAnswerPoints = assignment.answerPoints ?? 0;
   return identities.map((input, i): Score => {
     const { name, answer, mark } = input;
     const { status = '', problem = '' } = idChecks[i] ?? {};
+    const { student = null, by } = matches[i] ?? {};
     const idCheck = status === 'rejected' && mark.idAccepted ? 'accepted' : status;
     const grade = idCheck === 'rejected' ? rejectGrade(input.grade, problem) : input.grade;
     const isGraded = grade.verdict !== 'refused';
-    const goalPoints = sumGoals((index) => (grade.goals[index]?.event ?? null) !== null);
+    const goalPoints = sumGoalPoints(assignment, (index) => (grade.goals[index]?.event ?? null) !== null);
     const answerPoints = mark.points === null ? null : Math.min(mark.points, maxAnswerPoints);
     return {
       name,
@@ -72,10 +79,11 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
       goalPoints,
       answerPoints,
       points: isGraded ? roundPoints(goalPoints + (answerPoints ?? 0)) : null,
-      maxPoints: roundPoints(sumGoals(() => true) + maxAnswerPoints),
+      maxPoints: maxPointsOf(assignment),
       comment: mark.comment,
       needsMark: isGraded && maxAnswerPoints > 0 && answerPoints === null && answer.trim() !== '',
-      gradebookStudent: matches[i]?.student ?? null,
+      gradebookStudent: by === 'inexact' ? null : student,
+      suggestedStudent: by === 'inexact' ? student : null,
     };
   });
 }

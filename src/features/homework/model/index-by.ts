@@ -3,8 +3,9 @@ export function indexBy<T>(items: readonly T[], keysOf: (item: T) => readonly st
   const index = new Map<string, T[]>();
   for (const item of items)
     for (const key of new Set(keysOf(item))) {
-      if (key !== '' && !index.has(key)) index.set(key, []);
-      index.get(key)?.push(item);
+      const group = index.get(key);
+      if (group !== undefined) group.push(item);
+      else if (key !== '') index.set(key, [item]);
     }
   return index;
 }

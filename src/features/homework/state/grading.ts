@@ -3,7 +3,11 @@ import { create } from 'zustand';
 import { jsonChecksum } from '../../../base/fingerprint.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import type { GradingUpdate, GradedSubmission, GradingCriteria } from '../job/grading-types.ts';
-import type { Gradebook } from '../gradebook/read-gradebook.ts';
+import { withEncoding, type CsvFile } from '../gradebook/csv-document.ts';
+import type { FillChoices } from '../gradebook/fill-settings.ts';
+import type { Gradebook } from '../gradebook/gradebook-types.ts';
+import type { LegacyEncoding } from '../gradebook/legacy-encodings.ts';
+import { readGradebook } from '../gradebook/read-gradebook.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { readAnswersFile, type LessonAnswersFile } from '../../lessons/state/answers.ts';
@@ -11,11 +15,19 @@ import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { openTraceFile } from '../../../ui/state/run-files.ts';
 import { buildRoster, fileNameOf, mergeSubmissions, withUniqueStudentNames } from '../submissions/submission-roster.ts';
+import { SPREADSHEET_NAME } from '../submissions/submission-names.ts';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { makeThrottle } from '../../../ui/state/throttle.ts';
+
+/** The teacher's corrections of what Synod has inferred from the gradebook. */
+interface GradebookChoices extends FillChoices {
+  readonly columnIndex?: number;
+  readonly encoding?: LegacyEncoding;
+  readonly nameFields?: readonly string[];
+}
 
 export interface GradingState {
   readonly stage: 'idle' | 'reading' | 'working' | 'done' | 'failed';
@@ -31,7 +43,9 @@ export interface GradingState {
   readonly graded: ReadonlyMap<number, GradedSubmission>;
   readonly answers: readonly LessonAnswersFile[];
   /** The gradebook to fill in. It also tells which student IDs belong to which student. */
-  readonly gradebook: (Gradebook & { readonly fileName: string }) | null;
+  readonly gradebook: Gradebook | null;
+  readonly gradebookFile: CsvFile | null;
+  readonly gradebookChoices: GradebookChoices;
   readonly gradebookError: string;
   /** Fraction of the current submission that has been replayed, from 0 to 1. */
   readonly progress: number;
@@ -50,6 +64,8 @@ const INITIAL_STATE: GradingState = {
   graded: new Map(),
   answers: [],
   gradebook: null,
+  gradebookFile: null,
+  gradebookChoices: {},
   gradebookError: '',
   progress: 0,
   error: '',
@@ -85,18 +101,50 @@ export async function importSubmissionFiles(files: readonly File[]): Promise<voi
 export async function importGradebook(file: File): Promise<void> {
   const { readGradebookFile } = await import('../submissions/dropped-files.ts');
   const found = await readGradebookFile(file);
+  if (!found.ok) return useGrading.setState({ gradebookError: found.error });
+  useGrading.setState({ ...found.value, gradebookChoices: {}, gradebookError: '' });
+  rereadGradebook();
+}
+
+/** Applies the teacher's choices. The encoding of a file that is not UTF-8 also depends on the names of the submissions. */
+function rereadGradebook(): void {
+  const { gradebook, gradebookFile, gradebookChoices, handIns } = useGrading.getState();
+  if (gradebook === null || gradebookFile === null) return;
+  const { encoding, nameFields } = gradebookChoices;
+  const file = withEncoding(
+    gradebookFile,
+    handIns.map(({ student }) => student),
+    encoding,
+  );
+  if (file.encoding === gradebook.document.encoding && nameFields === undefined) return;
+  const found = readGradebook(file, nameFields);
   useGrading.setState(
-    found.ok ? { gradebook: { ...found.value, fileName: file.name }, gradebookError: '' } : { gradebookError: found.error },
+    found.ok
+      ? { gradebook: { ...found.value, assignedRows: gradebook.assignedRows }, gradebookError: '' }
+      : { gradebookError: found.error },
   );
 }
 
-/** Imports the gradebook among the files, and returns the other files. A lone CSV file is meant as the gradebook even if it is invalid. */
+export function updateGradebookChoices(change: GradebookChoices): void {
+  useGrading.setState(({ gradebookChoices }) => ({ gradebookChoices: { ...gradebookChoices, ...change } }));
+  if (change.encoding !== undefined || change.nameFields !== undefined) rereadGradebook();
+}
+
+/** `index` refers to the gradebook's students, and is -1 for none of them. */
+export function assignGradebookRow(submissionName: string, index: number): void {
+  const gradebook = useGrading.getState().gradebook!;
+  useGrading.setState({ gradebook: { ...gradebook, assignedRows: new Map(gradebook.assignedRows).set(submissionName, index) } });
+}
+
+/** Imports the gradebook among the files, and returns the other files. */
 async function takeGradebook(files: readonly File[]): Promise<readonly File[]> {
-  if (!files.some(({ name }) => /\.csv$/i.test(name))) return files;
-  const { findGradebookFile } = await import('../submissions/dropped-files.ts');
-  const file = files.length === 1 ? files[0] : await findGradebookFile(files);
+  if (!files.some(({ name }) => SPREADSHEET_NAME.test(name))) return files;
+  const { findGradebookFile, isTeacherSpreadsheet } = await import('../submissions/dropped-files.ts');
+  // A workbook, or a lone file, is meant as the gradebook even if it is invalid. The teacher then sees the reason.
+  const intended = files.length === 1 ? files : files.filter((file) => isTeacherSpreadsheet(file) && !/\.[ct]sv$/i.test(file.name));
+  const file = (files.length > 1 ? await findGradebookFile(files) : undefined) ?? intended[0];
   if (file !== undefined) await importGradebook(file);
-  return files.filter((other) => other !== file);
+  return files.filter((other) => other !== file && !intended.includes(other));
 }
 
 export async function addSubmissions(added: readonly SubmissionFile[]): Promise<void> {
@@ -128,6 +176,7 @@ function add(added: readonly SubmissionFile[], teacherFile: SubmissionFile | und
   const openId = before.open === null ? -1 : submissions.indexOf(before.handIns[before.open.id]!);
   const open = openId < 0 ? null : { ...before.open!, id: openId };
   useGrading.setState({ teacherFile: teacherFile ?? before.teacherFile, handIns: submissions, answers: answersIn(submissions), open });
+  rereadGradebook();
   grade();
 }
 

@@ -2,6 +2,7 @@
 import type { DroppedFiles } from '../../../ui/state/feature-hooks.ts';
 import { EXPECTED_INPUT_HINT, showImportError } from '../../../ui/state/import-error.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
+import { SPREADSHEET_NAME } from '../submissions/submission-names.ts';
 
 /** Accepts several files, a folder, an archive or a gradebook, and any drop while the grading dialog is open. */
 export async function importDroppedSubmissions(dropped: DroppedFiles): Promise<boolean> {
@@ -13,7 +14,7 @@ export async function importDroppedSubmissions(dropped: DroppedFiles): Promise<b
 }
 
 const hasGradebook = async (files: readonly File[]): Promise<boolean> =>
-  files.some(({ name }) => /\.csv$/i.test(name)) &&
+  files.some(({ name }) => SPREADSHEET_NAME.test(name)) &&
   (await (await import('../submissions/dropped-files.ts')).findGradebookFile(files)) !== undefined;
 
 /** Dropped files above this size take seconds to read, so the grading dialog opens immediately with a loading state. */

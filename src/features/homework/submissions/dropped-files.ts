@@ -1,11 +1,13 @@
 // Collects dropped files, including those in folders, and detects class submissions.
 import { appendAll } from '../../../base/arrays.ts';
-import { errorResult, type Result } from '../../../base/result.ts';
-import { MAX_CSV_BYTES } from '../gradebook/csv-document.ts';
-import { readGradebook, type Gradebook } from '../gradebook/read-gradebook.ts';
+import { errorResult, ok, type Result } from '../../../base/result.ts';
+import { loadCsvFile, MAX_CSV_BYTES, type CsvFile } from '../gradebook/csv-document.ts';
+import type { Gradebook } from '../gradebook/gradebook-types.ts';
+import { readGradebook } from '../gradebook/read-gradebook.ts';
 import { isUnstartedHomework } from '../../../core/scenario/assignment.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import { readSubmissions, splitPath, type SubmissionFile } from './read-submissions.ts';
+import { parseCanvasLmsFileName, parseLmsFileName, SPREADSHEET_NAME } from './submission-names.ts';
 import { blobSource } from './zip-reader.ts';
 
 /** The paths of files from dropped folders, which `File` objects do not carry. */
@@ -43,19 +45,24 @@ async function fileOf(entry: FileSystemFileEntry): Promise<readonly File[]> {
 export const readSubmissionFiles = (files: readonly File[]): Promise<readonly SubmissionFile[]> =>
   readSubmissions(files.map((file) => ({ path: paths.get(file) ?? (file.webkitRelativePath || file.name), source: blobSource(file) })));
 
-export const readGradebookFile = (file: File): Promise<Result<Gradebook>> =>
-  file
-    .slice(0, MAX_CSV_BYTES + 1)
-    .arrayBuffer()
-    .then(
-      (buffer) => readGradebook(new Uint8Array(buffer), file.name),
-      () => errorResult(`${file.name} cannot be read.`),
-    );
+export async function readGradebookFile(file: File): Promise<Result<{ readonly gradebookFile: CsvFile; readonly gradebook: Gradebook }>> {
+  const bytes = await blobSource(file)
+    .read(0, MAX_CSV_BYTES + 1)
+    .catch(() => null);
+  const loaded = bytes === null ? errorResult(`${file.name} cannot be read.`) : await loadCsvFile(bytes, file.name);
+  if (!loaded.ok) return loaded;
+  const gradebook = readGradebook(loaded.value);
+  return gradebook.ok ? ok({ gradebookFile: loaded.value, gradebook: gradebook.value }) : gradebook;
+}
 
-/** Finds a gradebook among the top-level dropped files. A CSV file inside a folder may come from a student. */
+const isTopLevelSpreadsheet = (file: File): boolean => SPREADSHEET_NAME.test(file.name) && !paths.has(file) && !file.webkitRelativePath;
+
+/** A file inside a folder, or with a name from a learning platform, may come from a student. */
+export const isTeacherSpreadsheet = (file: File): boolean =>
+  isTopLevelSpreadsheet(file) && (parseLmsFileName(file.name) ?? parseCanvasLmsFileName(file.name)) === null;
+
 export async function findGradebookFile(files: readonly File[]): Promise<File | undefined> {
-  for (const file of files)
-    if (/\.csv$/i.test(file.name) && !paths.has(file) && !file.webkitRelativePath && (await readGradebookFile(file)).ok) return file;
+  for (const file of files.filter(isTopLevelSpreadsheet)) if ((await readGradebookFile(file)).ok) return file;
   return undefined;
 }
 

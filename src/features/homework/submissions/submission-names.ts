@@ -1,5 +1,7 @@
 // Parses the names that learning platforms give to files and folders when a teacher downloads all submissions.
 
+export const SPREADSHEET_NAME = /\.([ct]sv|xls[xm]?|ods)$/i;
+
 export interface ParsedSubmissionName {
   readonly name: string;
   /** The learning platform's ID for the student or group. Moodle's default group has no ID. */

@@ -1,21 +1,22 @@
 // Fills in a gradebook from Moodle or Canvas, and lists the students whose grade was not filled in.
-import { useState } from 'react';
 import { Download, FileSpreadsheet } from 'lucide-react';
 import { pluralize } from '../../../base/format.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { downloadFile } from '../../../ui/state/download.ts';
-import { fillGradebook, findGradeColumn, isNewColumn, listGradeColumns, type FillReport } from '../gradebook/fill-gradebook.ts';
-import { GRADEBOOK_FORMAT_NAMES, type Gradebook, type GradeColumn } from '../gradebook/read-gradebook.ts';
+import { fillGradebook, type FillReport } from '../gradebook/fill-gradebook.ts';
+import { describeGradebook, findGradeColumn, listGradeColumns, planFill, type FillPlan } from '../gradebook/fill-settings.ts';
+import type { Gradebook } from '../gradebook/gradebook-types.ts';
 import type { Score } from '../gradebook/scores.ts';
 import { importGradebook, type GradingState } from '../state/grading.ts';
 import { FilePicker } from './FilePicker.tsx';
 import type { GradeRow } from './grade-rows.ts';
-import { PointsField } from './PointsField.tsx';
+import { GradebookMatches } from './GradebookMatches.tsx';
+import { GradebookSettings } from './GradebookSettings.tsx';
 
 export function GradebookView({ grading, rows }: { readonly grading: GradingState; readonly rows: readonly GradeRow[] }) {
-  const { gradebook, gradebookError, assignment, stage } = grading;
+  const { gradebook, gradebookFile, gradebookChoices, gradebookError, assignment, stage } = grading;
+  const fileName = gradebookFile?.name ?? '';
   const scores = rows.flatMap(({ score }) => score ?? []);
   return (
     <div className="kit-stack-loose grades-book">
@@ -28,8 +29,8 @@ export function GradebookView({ grading, rows }: { readonly grading: GradingStat
         />
         <p>
           {gradebook === null
-            ? 'Drop the CSV file of a Moodle grading worksheet, a Moodle gradebook or a Canvas gradebook. Synod fills in the grades.'
-            : `${gradebook.fileName}: ${GRADEBOOK_FORMAT_NAMES[gradebook.format]} with ${pluralize(gradebook.students.length, 'student')}.`}
+            ? 'Drop a Moodle grading worksheet, a Moodle gradebook or a Canvas gradebook, as a CSV or .xlsx file. Synod fills in the grades.'
+            : `${fileName}: ${describeGradebook(gradebook)}`}
         </p>
       </div>
       {gradebookError !== '' && (
@@ -39,44 +40,52 @@ export function GradebookView({ grading, rows }: { readonly grading: GradingStat
       )}
       {gradebook !== null && rows.length === 0 && <p>Now drop the submissions.</p>}
       {gradebook !== null && assignment !== null && scores.length > 0 && stage === 'done' && (
-        <FillForm gradebook={gradebook} title={assignment.title} scores={scores} />
+        <FillForm gradebook={gradebook} fileName={fileName} choices={gradebookChoices} title={assignment.title} scores={scores} />
       )}
     </div>
   );
 }
 
 interface FillFormProps {
-  readonly gradebook: Gradebook & { readonly fileName: string };
+  readonly gradebook: Gradebook;
+  readonly fileName: string;
+  readonly choices: GradingState['gradebookChoices'];
   readonly title: string;
   readonly scores: readonly Score[];
 }
 
-function FillForm({ gradebook, title, scores }: FillFormProps) {
-  const [chosenIndex, setChosenIndex] = useState<string | null>(null);
-  const [replace, setReplace] = useState(false);
-  const [maxGrade, setMaxGrade] = useState<number | null>(null);
+function FillForm({ gradebook, fileName, choices, title, scores }: FillFormProps) {
   const columns = listGradeColumns(gradebook, title);
-  const column = columns.find(({ index }) => String(index) === chosenIndex) ?? findGradeColumn(gradebook, title) ?? columns.at(-1)!;
-  const { bytes, report } = fillGradebook(gradebook, scores, { column, replace, maxGrade });
-  const { maxPoints } = scores[0]!;
-  const save = (): void => downloadFile(`${gradebook.fileName.replace(/\.\w+$/, '')}-filled.csv`, new Blob([bytes], { type: 'text/csv' }));
+  const column = columns.find(({ index }) => index === choices.columnIndex) ?? findGradeColumn(gradebook, title);
+  const plan = column === null ? null : planFill(gradebook, column, scores[0]!.maxPoints, choices);
   return (
     <>
-      <div className="assign-settings">
-        {columns.length > 1 && (
-          <Select
-            label="Column to fill in"
-            value={String(column.index)}
-            options={columns.map((c) => ({
-              value: String(c.index),
-              label: describeColumn(gradebook, c),
-            }))}
-            onChange={setChosenIndex}
-          />
-        )}
-        {!column.max && <PointsField label="Maximum grade on the platform" value={maxGrade ?? maxPoints} onChange={setMaxGrade} />}
-        <ToggleSwitch label="Replace existing grades and feedback" checked={replace} onChange={setReplace} />
-      </div>
+      <GradebookSettings gradebook={gradebook} columns={columns} plan={plan} />
+      <GradebookMatches gradebook={gradebook} scores={scores} />
+      {plan?.problem === null ? (
+        <FillResult gradebook={gradebook} fileName={fileName} plan={plan} scores={scores} />
+      ) : (
+        <Status className="grades-warning">
+          {plan === null
+            ? `No single column is named “${title}”. Choose the grade column.`
+            : `${plan.problem.message} ${plan.problem.setting === 'maxGrade' ? 'Enter the grade for full points.' : 'Choose it under Locked rows.'}`}
+        </Status>
+      )}
+    </>
+  );
+}
+
+function FillResult({ gradebook, fileName, plan, scores }: Omit<FillFormProps, 'choices' | 'title'> & { readonly plan: FillPlan }) {
+  const { bytes, report } = fillGradebook(gradebook, scores, plan);
+  const save = (): void => downloadFile(`${fileName.replace(/\.\w+$/, '')}-filled.csv`, new Blob([bytes], { type: 'text/csv' }));
+  return (
+    <>
+      {report.commentsNotWritten.length > 0 && (
+        <p className="grades-warning">
+          {pluralize(report.commentsNotWritten.length, 'comment is', 'comments are')} not written into the gradebook. The reasons are listed
+          below.
+        </p>
+      )}
       {report.unmarked.length > 0 && (
         <p className="grades-warning">
           {pluralize(report.unmarked.length, 'written answer has', 'written answers have')} no mark and would count as 0 points. Mark the
@@ -88,8 +97,8 @@ function FillForm({ gradebook, title, scores }: FillFormProps) {
           Save the filled gradebook
         </Button>
         <Status>
-          {pluralize(report.filled.length, 'grade')} filled in. Full points ({maxPoints}) give the grade {report.maxGrade}. Import the saved
-          file into {gradebook.format === 'canvas' ? 'Canvas' : 'Moodle'}.
+          {pluralize(report.filled.length, 'grade')} filled in. Full points ({scores[0]!.maxPoints}) give the grade {report.maxGrade}.
+          Import the saved file into {gradebook.format === 'canvas' ? 'Canvas' : 'Moodle'}.
         </Status>
       </div>
       <FillLists report={report} />
@@ -97,16 +106,10 @@ function FillForm({ gradebook, title, scores }: FillFormProps) {
   );
 }
 
-/** Canvas ends a header with the assignment's ID in parentheses, which is easily mistaken for the maximum grade. */
-function describeColumn(gradebook: Gradebook, column: GradeColumn): string {
-  if (isNewColumn(gradebook, column)) return `New column: ${column.header}`;
-  return gradebook.format === 'canvas' ? column.header.replace(/\((\d+)\)$/, '(ID $1)') : column.header;
-}
-
 function FillLists({ report }: { readonly report: FillReport }) {
   const lists: readonly (readonly [string, readonly string[]])[] = [
     ['Not filled in', report.skipped.map(({ student, why }) => `${student}: ${why}`)],
-    ['Submitted, but not in the gradebook', report.notInGradebook],
+    ['Comments not written', report.commentsNotWritten.map(({ student, why }) => `${student}: ${why}`)],
     ['In the gradebook, but no submission', report.withoutSubmission],
     ['Written answer not marked, counted as 0', report.unmarked],
     ['Filled in', report.filled.map(({ student, grade }) => `${student}: ${grade}`)],

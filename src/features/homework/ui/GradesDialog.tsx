@@ -132,15 +132,15 @@ export function GradesDialog() {
   const grading = useGrading();
   const { items } = useContentItems();
   const rows = buildGradeRows(grading, items);
-  const { assignment, gradebook, gradebookError } = grading;
+  const { assignment, gradebookFile, gradebookError } = grading;
   const { otherFiles } = buildRoster(grading.handIns, grading.assignmentIds);
   const written = rows.filter((r) => (r.graded?.answer ?? '').trim() !== '');
   const [selectedView, setView] = useState<View>('table');
   // Show the gradebook as soon as the teacher adds it.
-  const [seenGradebook, setSeenGradebook] = useState<typeof gradebook | string>(gradebookError || gradebook);
-  if (seenGradebook !== (gradebookError || gradebook)) {
-    setSeenGradebook(gradebookError || gradebook);
-    setView(gradebookError === '' && gradebook === null ? 'table' : 'gradebook');
+  const [seenGradebook, setSeenGradebook] = useState<typeof gradebookFile | string>(gradebookError || gradebookFile);
+  if (seenGradebook !== (gradebookError || gradebookFile)) {
+    setSeenGradebook(gradebookError || gradebookFile);
+    setView(gradebookError === '' && gradebookFile === null ? 'table' : 'gradebook');
   }
   const views: readonly ViewOption[] = [
     { value: 'table', label: `Submissions (${rows.length})`, available: rows.length > 0 },
@@ -148,7 +148,7 @@ export function GradesDialog() {
     {
       value: 'gradebook',
       label: 'Gradebook',
-      available: (assignment !== null && rows.length > 0) || gradebook !== null || gradebookError !== '',
+      available: (assignment !== null && rows.length > 0) || gradebookFile !== null || gradebookError !== '',
     },
     { value: 'lessons', label: `Lesson answers (${grading.answers.length})`, available: grading.answers.length > 0 },
     { value: 'files', label: `Ignored files (${otherFiles.length})`, available: otherFiles.length > 0 },
@@ -179,7 +179,7 @@ export function GradesDialog() {
           {assignment !== null && grading.stage === 'done' && <EarlierMarksOffer assignment={assignment} rows={rows} />}
           {view === 'table' && <GradesTable rows={rows} goals={grading.assignment?.goals ?? []} open={grading.open?.id ?? null} />}
           {view === 'answers' && assignment !== null && <WrittenAnswers rows={written} assignment={assignment} />}
-          {view === 'gradebook' && <GradebookView key={gradebook?.fileName} grading={grading} rows={rows} />}
+          {view === 'gradebook' && <GradebookView grading={grading} rows={rows} />}
           {view === 'files' && <IgnoredFilesTable files={otherFiles} />}
           {view === 'lessons' && <LessonAnswerTotals answers={grading.answers} />}
         </div>

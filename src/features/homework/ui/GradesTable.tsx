@@ -59,7 +59,11 @@ interface RowProps {
 /** Rows are rebuilt with each batch of grades, so compare them by value. Grade objects are stable and compared by reference. */
 function sameProps(a: RowProps, b: RowProps): boolean {
   const key = ({ row, goals, isOpen }: RowProps): string =>
-    JSON.stringify([{ ...row, graded: null, score: { ...row.score, grade: null, gradebookStudent: null } }, goals, isOpen]);
+    JSON.stringify([
+      { ...row, graded: null, score: { ...row.score, grade: null, gradebookStudent: null, suggestedStudent: null } },
+      goals,
+      isOpen,
+    ]);
   return a.row.graded === b.row.graded && key(a) === key(b);
 }
 
