@@ -1,0 +1,43 @@
+// A backup that a release wrote is restored completely, and its runs open where they were left.
+import 'fake-indexeddb/auto';
+import { IDBFactory } from 'fake-indexeddb';
+import { afterEach, expect, it, vi } from 'vitest';
+import { readBackup } from '../../src/features/runs/state/backup-file.ts';
+import { unwrapOrReject } from '../../src/runtime/host/handler-context.ts';
+import { makeEngineRouter } from '../../src/runtime/host/router.ts';
+import { FakeBrowserStorage, HostTestPage } from '../../src/runtime/host/testing.ts';
+import { openBrowserRunLibrary } from '../../src/runtime/storage/browser.ts';
+import { exportRuns, importRuns } from '../../src/runtime/storage/run-backup.ts';
+import type { StorageCommitPoint } from '../../src/runtime/storage/run-database.ts';
+import { readRecords } from './releases.ts';
+
+interface BackupJson {
+  readonly preferences: object;
+  readonly items: readonly { readonly data: unknown }[];
+  readonly runs: readonly { readonly data: { readonly id: string; readonly cut: StorageCommitPoint } }[];
+}
+
+afterEach(() => void vi.unstubAllGlobals());
+
+it.each(readRecords('backup.json'))('restores the backup of release $release', async ({ text }) => {
+  vi.stubGlobal('indexedDB', new IDBFactory());
+  // Without BroadcastChannel, every other tab is treated as closed.
+  vi.stubGlobal('BroadcastChannel', undefined);
+  const saved = JSON.parse(text) as BackupJson;
+  const runs = saved.runs.map(({ data }) => data);
+  const backup = unwrapOrReject(await readBackup(new Blob([text])));
+  expect(backup).toMatchObject({ damaged: 0, preferences: saved.preferences, items: saved.items.map(({ data }) => data) });
+
+  const library = openBrowserRunLibrary('/');
+  expect(await importRuns(library, backup.runs)).toEqual({ added: runs.length, problems: [] });
+  for (const run of runs) expect((await exportRuns(library, run.id)).records).toMatchObject([run]);
+
+  const page = await HostTestPage.open(new FakeBrowserStorage(), { home: '/', fresh: true }, (deps) =>
+    makeEngineRouter({ ...deps, openLibrary: openBrowserRunLibrary }),
+  );
+  for (const { id, cut } of runs) {
+    await page.request('open-run', { run: id });
+    expect(await page.request('digest')).toMatchObject({ event: cut.event, disksMatchStore: true });
+    expect(page.frame.frame.at).toBe(cut.at);
+  }
+});
