@@ -15,6 +15,12 @@ const PROTOCOLS_DIR = `${import.meta.dirname}/src/protocols`;
 /** The folders in src/protocols that hold a protocol. */
 const PROTOCOLS = readdirSync(PROTOCOLS_DIR).filter((name) => existsSync(`${PROTOCOLS_DIR}/${name}/simulation.ts`));
 
+const FEATURES = readdirSync(`${import.meta.dirname}/src/features`);
+/** The features that other features may import. Each of them imports only those before it, which rules out cycles. */
+const SHARED_FEATURES = ['bookmarks', 'exam', 'user-guide', 'sweep', 'explore', 'what-if', 'lessons', 'export'];
+const importableFrom = (name) =>
+  SHARED_FEATURES.includes(name) ? SHARED_FEATURES.slice(0, SHARED_FEATURES.indexOf(name) + 1) : [...SHARED_FEATURES, name];
+
 /** The import rules of docs/development/architecture.md. */
 const IMPORT_ZONES = [
   forbid('base', '!(base)/**', 'base depends on nothing.'),
@@ -32,6 +38,13 @@ const IMPORT_ZONES = [
   forbid('runtime', '{ui,features,api}/**', 'runtime depends on no higher layer.'),
   forbid('ui', 'features/**', 'ui uses features only through their manifests (ui/state/feature-registry.ts).'),
   forbid('features', 'features/*/feature.ts', 'Only app/features.ts imports a manifest.'),
+  ...FEATURES.map((name) =>
+    forbid(
+      `features/${name}`,
+      `features/!(${importableFrom(name).join('|')})/**`,
+      'Features import each other in the order of SHARED_FEATURES.',
+    ),
+  ),
   forbid('features/*/model', '{runtime,ui,features/*/!(model)}/**', 'A model depends only on core and on other models.'),
   forbid('features/*/job', '{ui,features/*/{state,ui}}/**', 'A job runs in a worker, without the page.'),
   forbid('{ui,features/*/{state,ui}}', 'runtime/storage/**', 'The page reaches stored runs only through a worker.'),

@@ -1,4 +1,4 @@
-// A running 53-bit hash. Equal runs have equal digests in every engine (rule T7). Not cryptographic.
+// A running 53-bit hash. Equal runs have equal digests in every engine (rule T6). Not cryptographic.
 
 /** Hash state as two 32-bit words. Mutable; copy with `cloneDigest`. */
 export interface Digest {

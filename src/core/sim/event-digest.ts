@@ -1,4 +1,4 @@
-// Defines how each event contributes to the run digest (rule T7). Any change here changes every golden digest.
+// Defines how each event contributes to the run digest (rule T6). Any change here changes every golden digest.
 import { addIntegerToDigest, type Digest } from '../../base/digest.ts';
 import type { EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';

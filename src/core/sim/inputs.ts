@@ -1,4 +1,4 @@
-// External inputs to a world. Each input is journaled before it takes effect (rule T6), so the header and the journal fully determine a
+// External inputs to a world. Each input is journaled before it takes effect (rule T5), so the header and the journal fully determine a
 // run.
 import type { EventNumber, Lsn, Micros, NodeId } from '../../base/units.ts';
 import type { MembershipPolicy } from '../../protocols/common/effects.ts';

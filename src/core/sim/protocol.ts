@@ -40,7 +40,7 @@ export interface Protocol<P extends AnyProtocol> {
   reign(node: P['node']): number;
   /** Returns the members of the newest configuration that the node knows, and the slot of that configuration. */
   membersBy(node: P['node']): { readonly members: readonly NodeId[]; readonly slot: Slot };
-  /** Hashes the node's state into the run digest (rule T7). */
+  /** Hashes the node's state into the run digest (rule T6). */
   mixNode(digest: Digest, node: P['node']): void;
   messageBytes(message: P['message']): number;
   recordBytes(record: P['record']): number;

@@ -1,6 +1,6 @@
 // The discrete-event simulator: nodes, disks, network and clients. `step()` pops the earliest event in a total order (rule T3), passes it
 // to a pure node step and executes the effects. All randomness comes from named streams of one seed (rule T1), time is integer microseconds
-// (rule T2), and inputs come from outside (rule T6). A header and its inputs therefore produce the same run on every machine. It does not
+// (rule T2), and inputs come from outside (rule T5). A header and its inputs therefore produce the same run on every machine. It does not
 // use the UI, files or the wall clock.
 import { assert, assertNever, AssertionFailure } from '../../base/assert.ts';
 import { addTextToDigest, cloneDigest, digestValue, makeDigest, type Digest } from '../../base/digest.ts';
@@ -106,7 +106,7 @@ export class World<P extends AnyProtocol> {
     return this.network.isCut(from, to);
   }
 
-  /** Returns a hash of all events executed so far, which verifies that a replay is deterministic (rule T7). */
+  /** Returns a hash of all events executed so far, which verifies that a replay is deterministic (rule T6). */
   digest(): number {
     return digestValue(this.running);
   }

@@ -1,5 +1,5 @@
 // The playback loop. Executes the events up to the playback position, in time slices of a few milliseconds, then sleeps until the next
-// event is due. The wall clock affects how many events a slice runs, never which ones (rule T5). Playback slows down if the speed cannot be
+// event is due. The wall clock affects how many events a slice runs, never which ones (rule T4). Playback slows down if the speed cannot be
 // sustained, and waits if browser storage lags too far behind.
 import type { Micros } from '../../base/units.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
