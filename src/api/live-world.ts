@@ -3,7 +3,7 @@ import type { Result } from '../base/result.ts';
 import { formatAddress, type Slot } from '../base/units.ts';
 import { makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { parseCondition } from '../core/scenario/condition.ts';
-import { parseScenarioLines, type ScenarioBlock } from '../core/scenario/parse-scenario.ts';
+import { parseScenarioLines, scenarioOnEngine, type ScenarioBlock } from '../core/scenario/parse-scenario.ts';
 import { hasShowEventsDirective, scenarioToRunHeader, runScenarioBlock } from '../core/scenario/run-scenario.ts';
 import { readScenario } from '../core/scenario/scenario-json.ts';
 import { ScenarioInterpreter } from '../core/scenario/interpreter.ts';
@@ -79,7 +79,7 @@ export class ScriptedSimulation implements World {
     );
     this.title = read.title;
     const start = (engine: number): ScenarioInterpreter =>
-      new ScenarioInterpreter(scenarioToRunHeader({ ...read, config: { ...read.config, engine } }), 'asked', false, Infinity);
+      new ScenarioInterpreter(scenarioToRunHeader(scenarioOnEngine(read, engine)), 'asked', false, Infinity);
     const unsupported = unsupportedSwitchError(read.config);
     if (unsupported !== null) throw new Error(unsupported);
     this.script = start(read.config.engine);

@@ -8,7 +8,7 @@ import { makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
 import type { Scenario } from '../core/scenario/parse-scenario.ts';
 import { readScenario, writeScenarioJson, writeScenarioText } from '../core/scenario/scenario-json.ts';
-import { DEFAULT_CONFIG } from '../core/sim/config.ts';
+import { scenarioDefaultsOf } from '../core/scenario/options.ts';
 import type { AnyEventRecord, Violation } from '../core/sim/events.ts';
 import type { InputJournalEntry } from '../core/sim/inputs.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
@@ -138,5 +138,5 @@ async function readWithEngine({ name, text }: TraceOperationInput): Promise<Resu
   const { engine, notice, runs } = choice.value;
   if (notice !== null) printStderr(sanitizeForTerminal(`${name}: ${notice}`));
   // Serialization omits default values, so the output contains no setting that the selected engine version lacks.
-  return ok({ ...read.value, engine, config: { ...DEFAULT_CONFIG, ...runs[0]!.course.header.config } });
+  return ok({ ...read.value, engine, config: { ...scenarioDefaultsOf(engine), ...runs[0]!.course.header.config } });
 }

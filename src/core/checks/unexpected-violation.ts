@@ -2,14 +2,14 @@
 import { isUnsafeConfig } from '../sim/config.ts';
 import type { AnyEventRecord, Violation } from '../sim/events.ts';
 import type { FlattenedRun } from '../trace/exports/replay-events.ts';
-import { withV3ConfigDefaults } from '../trace/upgrade.ts';
+import { completeFrozenConfig } from '../trace/upgrade.ts';
 import { checkLinearizability } from './linearizability/check.ts';
 import { ClientHistory } from './linearizability/client-history.ts';
 
 /** Whether the run has a violation that no rule switch, unsafe setting or disk battery failure explains. */
 export function isUnexpectedViolation(run: Pick<FlattenedRun, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {
   if (violation === null) return false;
-  let config = withV3ConfigDefaults(run.header.config);
+  let config = completeFrozenConfig(run.header.config);
   for (const { event, input } of run.journal) {
     if (isUnsafeConfig(config) || event > violation.event) break;
     if (input.kind === 'battery-failure' && config.battery) return false;

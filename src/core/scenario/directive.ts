@@ -1,13 +1,13 @@
 // Parses one scenario line into a directive without running it. docs/reference/scenarios.md documents the directives.
 import type { Micros, NodeId } from '../../base/units.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
-import { validateConfigConsistency, DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import { validateConfigConsistency, DEFAULT_CONFIG } from '../sim/config.ts';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
 import type { InFlightMessageAction, SimulationInput } from '../sim/inputs.ts';
 import { printCondition, consumeCondition } from './condition-syntax.ts';
 import type { ScenarioCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
-import { EXACT_TIMING_CONFIG, CONFIG_OPTION_NAMES, parseConfigOption, applyConfigOption } from './options.ts';
+import { EXACT_TIMING_CONFIG, CONFIG_OPTION_NAMES, parseConfigOption, applyConfigOption, type ClusterSettings } from './options.ts';
 import { parseMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { SHOW_DIRECTIVE_TARGETS, type ShowDirectiveTarget } from './show.ts';
 import { parseHoldsLine, type HoldsLine } from './holds-line.ts';
@@ -26,7 +26,8 @@ export type TraceLevel = 'none' | 'protocol' | 'all';
 
 export type ScenarioDirective =
   | { readonly kind: 'head'; readonly name: MetadataFieldName; readonly text: string }
-  | { readonly kind: 'cluster'; readonly config: WorldConfig }
+  /** Has only the settings that the line names, because the others depend on the engine. */
+  | { readonly kind: 'cluster'; readonly settings: ClusterSettings }
   | { readonly kind: 'holds'; readonly held: HoldsLine }
   /** An input that takes effect immediately, repeated `times` times if specified. */
   | { readonly kind: 'input'; readonly input: SimulationInput; readonly times?: number }
@@ -158,20 +159,19 @@ function takeCluster(words: TokenReader): ScenarioDirective {
   if (/^\d+$/.test(words.peek() ?? '')) nodes = words.count('a number of nodes, 1 to 9', 1, 9);
   else while (/^n\d+$/.test(words.peek() ?? '')) takeNextNode(words, ++nodes);
   if (nodes === 0) throwUnexpectedToken(words.peek(), 'a list of nodes, such as n1 n2 n3, or a number of nodes');
-  let config: WorldConfig = { ...DEFAULT_CONFIG, nodes };
-  if (words.takeIf('exact')) config = { ...config, ...EXACT_TIMING_CONFIG };
-  const settings = new DuplicateSettingGuard();
+  let settings: ClusterSettings = { nodes, switches: [], nodeSyncMicros: [], ...(words.takeIf('exact') && EXACT_TIMING_CONFIG) };
+  const guard = new DuplicateSettingGuard();
   while (!words.done) {
     const word = words.take('an option');
     const option = parseConfigOption(word, nodes);
     // `break=` options, which disable protocol rules, may be repeated and accumulate.
     if (option.kind !== 'break')
-      settings.once(`value for ${option.kind === 'field' ? word.split('=')[0] : `sync.n${option.node}`}`, word, option);
-    config = applyConfigOption(config, option);
+      guard.once(`value for ${option.kind === 'field' ? word.split('=')[0] : `sync.n${option.node}`}`, word, option);
+    settings = applyConfigOption(settings, option);
   }
-  const validated = validateConfigConsistency(config);
+  const validated = validateConfigConsistency({ ...DEFAULT_CONFIG, ...settings });
   if (!validated.ok) throw new ParseError(validated.error.replace(/\.$/, ''));
-  return { kind: 'cluster', config };
+  return { kind: 'cluster', settings };
 }
 
 function takeNextNode(words: TokenReader, expected: number): void {

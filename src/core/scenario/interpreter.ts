@@ -70,7 +70,7 @@ export class ScenarioInterpreter {
       case 'holds':
         return;
       case 'cluster':
-        return this.printVerbose(`${pluralize(d.config.nodes, 'node')} up`);
+        return this.printVerbose(`${pluralize(d.settings.nodes, 'node')} up`);
       case 'trace':
         this.level = d.level;
         return;

@@ -1,11 +1,12 @@
 // Parses the configuration options of `cluster` and `set`, such as `sync=3ms loss=5% fifo=yes sync.n3=40ms break=reply-early`. Valid ranges
 // are defined in core/sim/config.ts.
 import type { Micros, NodeId } from '../../base/units.ts';
-import { validateConfigField, type WorldConfig, type ConfigFieldName } from '../sim/config.ts';
+import { DEFAULT_CONFIG, defaultConfigOf, validateConfigField, type WorldConfig, type ConfigFieldName } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import { parseRoundTrip } from '../sim/region-fields.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { ALL_RULE_SWITCHES } from '../sim/switches.ts';
+import { BUILT_IN_ENGINES } from '../trace/version.ts';
 import { DuplicateSettingGuard, printMicros, readMicros, readPartsPerMillion, ParseError, throwUnexpectedToken } from './token-reader.ts';
 
 /** The option name of each configurable field. `nodes` has none because it is derived from the node list. */
@@ -92,7 +93,9 @@ export function printOptionValue(field: ConfigFieldName, value: number | string 
   return `${value}${spec.unit}`;
 }
 
-export function applyConfigOption(config: WorldConfig, option: ConfigOption): WorldConfig {
+export type ClusterSettings = Partial<WorldConfig> & Pick<WorldConfig, 'nodes' | 'switches' | 'nodeSyncMicros'>;
+
+export function applyConfigOption(config: ClusterSettings, option: ConfigOption): ClusterSettings {
   switch (option.kind) {
     case 'field':
       return { ...config, [option.field]: option.value };
@@ -106,6 +109,10 @@ export function applyConfigOption(config: WorldConfig, option: ConfigOption): Wo
     }
   }
 }
+
+/** Returns the values of the options that a scenario omits. A frozen engine applies its own defaults when it parses the scenario. */
+export const scenarioDefaultsOf = (engine: number | null): WorldConfig =>
+  engine !== null && BUILT_IN_ENGINES.includes(engine) ? defaultConfigOf(engine) : DEFAULT_CONFIG;
 
 /** Settings that make a run predictable by hand: no client load, no jitter, and no disk transfer or replay time. */
 export const EXACT_TIMING_CONFIG: Partial<WorldConfig> = {

@@ -11,7 +11,7 @@ import type { HoldsLine } from './holds-line.ts';
 import { holdsLinesToDisks } from './initial-disks.ts';
 import { hasTerms } from '../table/table-scenario.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import { BUILT_IN_ENGINES } from '../trace/version.ts';
+import { scenarioDefaultsOf } from './options.ts';
 
 interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
@@ -136,7 +136,7 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
   if (directive.kind === 'cluster') {
     if (state.started)
       return errorResult(`Line ${line}: found a repeated or late cluster line; expected only one, before the first action.`);
-    state.nodes = directive.config.nodes;
+    state.nodes = directive.settings.nodes;
   }
   if (directive.kind === 'input' && directive.input.kind === 'add-node') state.nodes += directive.times ?? 1;
   if (directive.kind === 'holds') {
@@ -150,8 +150,16 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
   return ok({ where: `Line ${line}`, directive });
 }
 
-const configOf = (steps: readonly ScenarioStep[]): WorldConfig =>
-  steps.map((s) => s.directive).find((d) => d.kind === 'cluster')?.config ?? DEFAULT_CONFIG;
+const configOf = (steps: readonly ScenarioStep[], engine: number | null = null): WorldConfig => ({
+  ...scenarioDefaultsOf(engine),
+  ...steps.map((s) => s.directive).find((d) => d.kind === 'cluster')?.settings,
+});
+
+/** Returns the scenario as it runs on a built-in engine, with that engine's defaults. */
+export function scenarioOnEngine(scenario: Scenario, engine: number): Scenario {
+  const steps = scenario.blocks.flatMap((block) => block.steps);
+  return { ...scenario, config: configOf(steps, engine) };
+}
 
 const holdsLinesOf = (steps: readonly ScenarioStep[]): readonly { readonly where: string; readonly held: HoldsLine }[] =>
   steps.flatMap(({ where, directive: d }) => (d.kind === 'holds' ? [{ where, held: d.held }] : []));
@@ -177,7 +185,7 @@ function assemble(blocks: readonly ScenarioBlock[], steps: readonly ScenarioStep
     about: metadata('about').join(' '),
     group: metadata('group').join(' '),
     tries: metadata('try'),
-    config: engine !== null && BUILT_IN_ENGINES.includes(engine) ? { ...configOf(steps), engine } : configOf(steps),
+    config: configOf(steps, engine),
     blocks,
   };
 }

@@ -6,7 +6,7 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import type { SimulationInput, RunHeader } from '../sim/inputs.ts';
 import type { ScenarioDirective } from './directive.ts';
-import { CONFIG_OPTION_NAMES, printOptionValue } from './options.ts';
+import { CONFIG_OPTION_NAMES, printOptionValue, scenarioDefaultsOf } from './options.ts';
 import { printMessagePattern } from './message-pattern.ts';
 import { printHoldsLine } from './holds-line.ts';
 import { disksToHoldsLines } from './initial-disks.ts';
@@ -19,7 +19,7 @@ export function printDirective(d: ScenarioDirective): string {
     case 'head':
       return `${d.name} ${d.text}`;
     case 'cluster':
-      return printClusterDirective(d.config);
+      return printClusterDirective({ ...DEFAULT_CONFIG, ...d.settings });
     case 'holds':
       return printHoldsLine(d.held);
     case 'input':
@@ -60,11 +60,12 @@ export function printRunHeader({ config, disks, student }: RunHeader): readonly 
   return [printClusterDirective(config), ...held.map(printHoldsLine)];
 }
 
-/** Prints `cluster n1 n2 n3 seed=7 …`, with only the options that differ from the defaults. */
+/** Prints `cluster n1 n2 n3 seed=7 …`, with only the options that differ from the defaults of its engine. */
 export function printClusterDirective(config: WorldConfig): string {
   const nodes = Array.from({ length: config.nodes }, (_, i) => `n${i + 1}`);
+  const defaults = scenarioDefaultsOf(config.engine);
   const options = CONFIG_FIELD_NAMES.flatMap((f) =>
-    f === 'nodes' || config[f] === DEFAULT_CONFIG[f] ? [] : [`${CONFIG_OPTION_NAMES[f]}=${printOptionValue(f, config[f])}`],
+    f === 'nodes' || config[f] === defaults[f] ? [] : [`${CONFIG_OPTION_NAMES[f]}=${printOptionValue(f, config[f])}`],
   );
   const syncs = config.nodeSyncMicros.flatMap((m, i) => (m === null || i >= config.nodes ? [] : [`sync.n${i + 1}=${printMicros(m)}`]));
   const broken = config.switches.length === 0 ? [] : [`break=${config.switches.join(',')}`];

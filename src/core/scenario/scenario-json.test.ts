@@ -15,8 +15,9 @@ const textOf = (s: Scenario): string => {
   if (!written.ok) throw new Error(written.error);
   return written.value;
 };
+// `withoutBlocks` covers the head and the cluster, whose line may omit default values.
 const directives = (s: Scenario): unknown =>
-  s.blocks.flatMap((b) => b.steps.map((step) => step.directive)).filter((d) => d.kind !== 'head');
+  s.blocks.flatMap((b) => b.steps.map((step) => step.directive)).filter((d) => d.kind !== 'head' && d.kind !== 'cluster');
 const withoutBlocks = ({ blocks: _, ...head }: Scenario): unknown => head;
 
 const GOLDEN = readdirSync('src/core/scenario/testdata')

@@ -2,11 +2,12 @@
 // converts it to scenario lines and parses those, so both forms share the same limits, errors and behavior.
 import * as v from 'valibot';
 import { ok, errorResult, type Result } from '../../base/result.ts';
-import { DEFAULT_CONFIG, toStoredConfig, type StoredConfig } from '../sim/config.ts';
+import { toStoredConfig, type StoredConfig } from '../sim/config.ts';
 import { sanitizeForTerminal } from '../trace/sanitize-terminal.ts';
-import { validateWithSchema, storedConfigSchema, titleSchema } from '../trace/schema.ts';
+import { validateWithSchema, partialConfigSchema, titleSchema } from '../trace/schema.ts';
 import { findDuplicateKey } from './duplicate-key.ts';
 import { looksLikeJsonObject } from './engine-line.ts';
+import { scenarioDefaultsOf } from './options.ts';
 import { parseScenario, type ScenarioBlock, type Scenario } from './parse-scenario.ts';
 import { printClusterDirective } from './print-directive.ts';
 import { blockToJsonSteps, jsonStepToLine } from './scenario-steps.ts';
@@ -35,7 +36,7 @@ const schema = v.strictObject({
   about: v.exactOptional(singleLineSchema(2_000)),
   group: v.exactOptional(singleLineSchema(200)),
   try: v.exactOptional(v.pipe(v.array(singleLineSchema(2_000)), v.maxLength(50))),
-  cluster: v.exactOptional(storedConfigSchema),
+  cluster: v.exactOptional(partialConfigSchema),
   steps: v.pipe(v.array(v.unknown()), v.maxLength(MAX_STEPS)),
 });
 type ScenarioJson = v.InferOutput<typeof schema>;
@@ -74,10 +75,11 @@ function assemble(json: ScenarioJson, parseText: typeof parseScenario): Result<S
   for (const name of ['title', 'engine', 'group', 'about'] as const)
     if (json[name] !== undefined) addLine(`${name} ${json[name]}`, `The ${name}`);
   json.try?.forEach((text, i) => addLine(`try ${text}`, `Try ${i + 1}`));
-  const { nodes, nodeSyncMicros } = json.cluster ?? DEFAULT_CONFIG;
+  const config = { ...scenarioDefaultsOf(json.engine ?? null), ...json.cluster };
+  const { nodes, nodeSyncMicros } = config;
   if (nodeSyncMicros.slice(nodes).some((micros) => micros !== null))
     return errorResult(`The cluster: found nodeSyncMicros for ${nodeSyncMicros.length} nodes; expected at most ${nodes}.`);
-  if (json.cluster !== undefined) addLine(printClusterDirective({ ...DEFAULT_CONFIG, ...json.cluster }), 'The cluster');
+  if (json.cluster !== undefined) addLine(printClusterDirective(config), 'The cluster');
   for (const [i, step] of json.steps.entries()) {
     const location = `Step ${i + 1}`;
     const line = tryParse(location, () => jsonStepToLine(step));
@@ -105,17 +107,17 @@ export function writeScenarioJson(s: Scenario): string {
     ...(s.group === '' ? {} : { group: s.group }),
     ...(s.about === '' ? {} : { about: s.about }),
     ...(s.tries.length === 0 ? {} : { try: s.tries }),
-    ...(hasCluster ? { cluster: nonDefaultFields(toStoredConfig(s.config)) } : {}),
+    ...(hasCluster ? { cluster: nonDefaultFields(toStoredConfig(s.config), scenarioDefaultsOf(s.engine)) } : {}),
     steps: s.blocks.flatMap(blockToJsonSteps),
   };
   const listed = steps.map((step) => `    ${JSON.stringify(step)}`).join(',\n');
   return `${JSON.stringify(head, null, 2).slice(0, -2)},\n  "steps": [${listed === '' ? '' : `\n${listed}\n  `}]\n}\n`;
 }
 
-const nonDefaultFields = (config: StoredConfig): object => ({
+const nonDefaultFields = (config: StoredConfig, defaults: StoredConfig): object => ({
   nodes: config.nodes,
   ...Object.fromEntries(
-    Object.entries(config).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(DEFAULT_CONFIG[name as keyof StoredConfig])),
+    Object.entries(config).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(defaults[name as keyof StoredConfig])),
   ),
 });
 

@@ -5,6 +5,7 @@ import { parseChallenge } from './challenge.ts';
 import { parseDirective, type ScenarioDirective } from './directive.ts';
 import { findDuplicateKey } from './duplicate-key.ts';
 import { EVENT_CONDITION_ARGS } from './occurrences.ts';
+import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
 import { printDirective } from './print-directive.ts';
 import { readScenario } from './scenario-json.ts';
@@ -12,7 +13,8 @@ import { tryParse, TokenReader } from './token-reader.ts';
 
 function parse(line: string): ScenarioDirective | null {
   const read = tryParse('', () => parseDirective(new TokenReader(line, 5), 5));
-  return read.ok ? read.value : null;
+  if (!read.ok) return null;
+  return read.value.kind === 'cluster' ? { ...read.value, settings: { ...DEFAULT_CONFIG, ...read.value.settings } } : read.value;
 }
 
 function errorOf(text: string): string {

@@ -82,7 +82,7 @@ const impossible = (subject: string, verb: string, found: Limitation | null): st
   found ? [`“${subject}” can never ${verb}: ${found.reason}`] : [];
 
 function checkDirective(d: ScenarioDirective, configs: Configs): readonly string[] {
-  if (d.kind === 'cluster') return checkCluster(d.config, configs);
+  if (d.kind === 'cluster') return checkCluster({ ...DEFAULT_CONFIG, ...d.settings }, configs);
   if (d.kind === 'input') return checkInput(d.input, configs);
   if (d.kind === 'message') return checkPattern(d.pattern, configs);
   return d.kind === 'run-until' || d.kind === 'expect' ? checkCondition(d.condition, configs) : [];

@@ -6,7 +6,7 @@ import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName, type ConfigFie
 import { describeUnsafeQuorums } from './quorums.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { ALL_RULE_SWITCHES, ruleSwitchesOf, unsupportedSwitchError } from './switches.ts';
-import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../trace/version.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION, FILE_VERSION_BY_ENGINE, TRACE_FILE_VERSION } from '../trace/version.ts';
 import { truncateText } from '../../base/format.ts';
 
 export type { ConfigFieldName };
@@ -32,6 +32,21 @@ export const DEFAULT_CONFIG = {
   nodeSyncMicros: [],
   switches: [],
 } as unknown as WorldConfig;
+
+/** Returns the settings that a trace file version lacks, with the values that keep the behavior of that version. */
+export const settingsAddedAfter = (fileVersion: number): Partial<StoredConfig> =>
+  Object.fromEntries(
+    Object.entries(CONFIG_FIELDS).flatMap(([name, { added, initial }]) =>
+      added !== undefined && added.version > fileVersion ? [[name, added.before ?? initial]] : [],
+    ),
+  );
+
+/** Returns the defaults for anything that names an engine. Unlike `DEFAULT_CONFIG`, they behave the same in every later release. */
+export const defaultConfigOf = (engine: number): WorldConfig => ({
+  ...DEFAULT_CONFIG,
+  ...settingsAddedAfter(FILE_VERSION_BY_ENGINE[engine] ?? TRACE_FILE_VERSION),
+  engine,
+});
 
 /** Time for a battery-backed cache to make a record durable, without waiting for the disk behind it. */
 export const BATTERY_CACHE_SYNC_MICROS: Micros = 50;
@@ -63,17 +78,17 @@ export function validateConfigField(field: ConfigFieldName, value: unknown): Res
   return errorResult(`${field} is ${found}; expected a whole number from ${spec.min} to ${spec.max}${spec.unit && ` ${spec.unit}`}.`);
 }
 
-/** Parses an untrusted configuration. Missing fields get their defaults, and unknown fields are rejected. */
+/** Parses an untrusted configuration. Missing fields get the defaults of its engine, and unknown fields are rejected. */
 export function parseWorldConfig(found: unknown): Result<WorldConfig> {
   if (typeof found !== 'object' || found === null || Array.isArray(found))
     return errorResult(`The configuration is ${quoteValue(found)}; expected an object.`);
-  const config: Record<string, unknown> = { ...DEFAULT_CONFIG };
+  const config: Record<string, unknown> = { engine: ENGINE_VERSION };
   for (const [name, value] of Object.entries(found)) {
     const checked = validateProperty(name, value);
     if (!checked.ok) return checked;
     config[name] = checked.value;
   }
-  return validateConfigConsistency(config as unknown as WorldConfig);
+  return validateConfigConsistency({ ...defaultConfigOf(config['engine'] as number), ...config });
 }
 
 /** Checks that individually valid fields are consistent with each other. */

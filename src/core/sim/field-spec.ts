@@ -36,7 +36,7 @@ export type ConfigFieldSpec = (NumberFieldSpec | ChoiceField | FlagField | TextF
   readonly group: 'cluster' | 'network' | 'disks' | 'clients';
   /** Label for the value 0 if it has a special meaning. */
   readonly zero?: string;
-  /** `version` is the trace file version that added this field. `before` is the value for older runs, if not the default. */
+  /** `version` is the trace file version that added this field. `before` keeps the earlier behavior, if the default does not. */
   readonly added?: { readonly version: number; readonly before?: number | string | boolean };
   /** Subheading within the settings group. Fields without a subheading come first. */
   readonly part?: string;

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { makeSessionId } from '../../protocols/common/entry.ts';
 import { SAMPLE_TRACE } from './testing.ts';
-import { readTrace, writeTrace } from './trace-file.ts';
+import { readTrace, TRACE_FILE_VERSION, writeTrace } from './trace-file.ts';
 
 const errorOf = (text: string): string => {
   const read = readTrace(text);
@@ -29,20 +29,26 @@ describe('an invalid trace file', () => {
     ['a list', '[1,2,3]\n', /^Line 1: found “\[1,2,3\]”; expected a JSON object\.$/],
     [
       'of a newer version',
-      changed(0, (l) => ({ ...l, version: 6 })),
-      /^Line 1: found file version 6; expected at most 5\. A newer Synod wrote this file\.$/,
+      changed(0, (l) => ({ ...l, version: TRACE_FILE_VERSION + 1 })),
+      new RegExp(
+        `^Line 1: found file version ${TRACE_FILE_VERSION + 1}; expected at most ${TRACE_FILE_VERSION}\\. A newer Synod wrote this file\\.$`,
+      ),
     ],
     [
       'version 4 with an input of version 5',
-      changed(0, (l) => ({ ...l, version: 4 })).replace(/"input":\{"kind":"crash"/, '"input":{"kind":"election-timer"'),
+      changed(0, (l) => ({ ...l, version: 4, config: {} })).replace(/"input":\{"kind":"crash"/, '"input":{"kind":"election-timer"'),
       /^Line \d+: found an input “election-timer”, which version 4 does not have\.$/,
     ],
     [
       'version 4 with a bookmark field of version 5',
-      changed(0, (l) => ({ ...l, version: 4 })).replace('{"type":"input"', '{"type":"bookmark","view":"log"}\n{"type":"input"'),
+      changed(0, (l) => ({ ...l, version: 4, config: {} })).replace('{"type":"input"', '{"type":"bookmark","view":"log"}\n{"type":"input"'),
       /^Line \d+: found a field “view”, which version 4 does not have\.$/,
     ],
-    ['of version 0', changed(0, (l) => ({ ...l, version: 0 })), /^Line 1: found file version “0”; expected 1 to 5\.$/],
+    [
+      'of version 0',
+      changed(0, (l) => ({ ...l, version: 0 })),
+      new RegExp(`^Line 1: found file version “0”; expected 1 to ${TRACE_FILE_VERSION}\\.$`),
+    ],
     [
       'version 3 with what only version 4 knows',
       changed(0, (l) => ({ ...l, version: 3, config: { preVote: false } })),
@@ -167,7 +173,7 @@ describe('an invalid trace file', () => {
     ['Latin-1', TEXT.replace('Ada', 'Ad\ufffd'), /^Line 1: found invalid bytes at character \d+; expected UTF-8\.$/],
     ['a seed in the configuration', changed(0, (l) => ({ ...l, config: { seed: 7 } })), /^Line 1, at config: seed is "a second time"; /],
     ['the seed missing', changed(0, ({ seed: _seed, ...l }) => l), /^Line 1, at seed: /],
-    ['a version that is no number', changed(0, (l) => ({ ...l, version: '2' })), /^Line 1: found file version .*; expected 1 to 5\.$/],
+    ['a version that is no number', changed(0, (l) => ({ ...l, version: '2' })), /^Line 1: found file version .*; expected 1 to \d+\.$/],
     [
       'version 3 with what only version 4 knows',
       changed(0, (l) => ({ ...l, version: 3, config: { replayMicros: 4 } })),

@@ -148,19 +148,17 @@ const makeConfigSchema = <T>(toOutput: (parsed: WorldConfig, found: unknown) => 
   );
 export const simConfigSchema = makeConfigSchema((config) => config, true);
 export const storedConfigSchema = makeConfigSchema(toStoredConfig, false);
+/** Adds no defaults, because they depend on the engine, which the caller knows. */
+export const partialConfigSchema = makeConfigSchema((_, found) => found as Partial<StoredConfig>, false);
 
-export type StoredRunHeader = Omit<RunHeader, 'config'> & { readonly config: StoredConfig };
+export type StoredRunHeader = Omit<RunHeader, 'config'> & { readonly config: Partial<StoredConfig> };
 
-const headerWith = (config: v.GenericSchema<unknown, StoredConfig>): v.GenericSchema<unknown, StoredRunHeader> =>
-  v.strictObject({
-    config,
-    disks: v.exactOptional(boundedArray(boundedArray(diskRowSchema, RUN_DATA_LIMITS.rowsOfDisk), RUN_DATA_LIMITS.nodes)),
-    scripted: v.exactOptional(integer(0, RUN_DATA_LIMITS.inputs)),
-    student: v.exactOptional(studentIdSchema),
-  });
-export const runHeaderSchema = headerWith(storedConfigSchema);
-/** Header schema for frozen engines. Missing configuration fields get no defaults, because those engines do not know them. */
-export const legacyRunHeaderSchema = headerWith(makeConfigSchema((_, found) => found as StoredConfig, false));
+export const runHeaderSchema: v.GenericSchema<unknown, StoredRunHeader> = v.strictObject({
+  config: partialConfigSchema,
+  disks: v.exactOptional(boundedArray(boundedArray(diskRowSchema, RUN_DATA_LIMITS.rowsOfDisk), RUN_DATA_LIMITS.nodes)),
+  scripted: v.exactOptional(integer(0, RUN_DATA_LIMITS.inputs)),
+  student: v.exactOptional(studentIdSchema),
+});
 
 const MAX_QUOTE_LENGTH = 120;
 

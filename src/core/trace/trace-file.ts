@@ -5,11 +5,11 @@ import { formatDigest } from '../../base/digest.ts';
 import type { Result } from '../../base/result.ts';
 import { pickBookmarkFields } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
-import { toStoredConfig } from '../sim/config.ts';
+import { settingsAddedAfter, toStoredConfig } from '../sim/config.ts';
 import { parseJsonLines, type JsonObject } from './read-lines.ts';
 import { TraceReader } from './trace-reader.ts';
 import { upgradeTraceLine } from './upgrade.ts';
-import { FILE_VERSION_BY_ENGINE, TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
+import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
 
 export { ENGINE_VERSION, TRACE_FILE_VERSION, type TraceDigest, type TraceFile } from './version.ts';
 
@@ -35,14 +35,21 @@ export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly Trace
     for (const { event, digest } of digests.get(id) ?? []) lines.push({ type: 'digest', branch: id, event, digest: formatDigest(digest) });
   }
   lines.push({ type: 'end', current: run.current, lines: lines.length });
-  lines[0] = { ...lines[0], version: fileVersionFor(engine, lines) };
+  lines[0] = toReleasedHeader(engine, config, lines);
   return lines.map((l) => `${escapeReplacementChar(JSON.stringify(l))}\n`).join('');
 }
 
 /** A run of an earlier engine keeps that release's file version unless it uses newer syntax, so that the release can still read it. */
-function fileVersionFor(engine: number, lines: readonly JsonObject[]): number {
-  const released = FILE_VERSION_BY_ENGINE[engine];
-  return released !== undefined && lines.every((line, i) => upgradeTraceLine(released, line, i + 1).ok) ? released : TRACE_FILE_VERSION;
+function toReleasedHeader(engine: number, config: JsonObject, [header, ...body]: readonly JsonObject[]): JsonObject {
+  const version = FILE_VERSION_BY_ENGINE[engine];
+  if (version === undefined || engine === ENGINE_VERSION) return header!;
+  const implied: JsonObject = settingsAddedAfter(version);
+  const released = {
+    ...header,
+    version,
+    config: Object.fromEntries(Object.entries(config).filter(([name, value]) => value !== implied[name])),
+  };
+  return [released, ...body].every((line, i) => upgradeTraceLine(version, line, i + 1).ok) ? released : header!;
 }
 
 /** Returns the number of inputs that came from a scenario script, capped at the root branch's input count. */

@@ -11,8 +11,8 @@ export const BUILT_IN_ENGINES: readonly number[] = [4, ENGINE_VERSION];
 
 export const isFrozenEngine = (engine: number): boolean => engine < BUILT_IN_ENGINES[0]!;
 
-/** The trace file version of the release that introduced each earlier engine. */
-export const FILE_VERSION_BY_ENGINE: Readonly<Record<number, number>> = { 3: 3, 4: 4 };
+/** The trace file version of the first release of each engine. */
+export const FILE_VERSION_BY_ENGINE: Readonly<Record<number, number>> = { 3: 3, 4: 4, 5: 5 };
 
 /** Maximum events between digests in a saved branch, so that a forged file is detected early. */
 export const MAX_EVENTS_BETWEEN_DIGESTS = 10_000;

@@ -2,7 +2,7 @@
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { executeScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
-import type { Scenario } from '../../core/scenario/parse-scenario.ts';
+import { scenarioOnEngine, type Scenario } from '../../core/scenario/parse-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
 import type { Violation } from '../../core/sim/events.ts';
 import { hasUnexpectedViolation, isUnexpectedViolation, type CheckedEvent } from '../../core/checks/unexpected-violation.ts';
@@ -102,7 +102,7 @@ interface BuiltInEngineAttempt {
 function runOnBuiltInEngine(engine: number, parsed: readonly ParsedText[], { seed, print }: ChooseEngineOptions): BuiltInEngineAttempt {
   const printed: string[] = [];
   const collect = print && ((line: string) => void printed.push(line));
-  const executed = parsed.map(({ scenario }) => executeScenario({ ...scenario, config: { ...scenario.config, engine } }, seed, collect));
+  const executed = parsed.map(({ scenario }) => executeScenario(scenarioOnEngine(scenario, engine), seed, collect));
   return {
     runs: executed.map(({ opened: { title, header, journal, startEvent } }, i) => ({
       title,

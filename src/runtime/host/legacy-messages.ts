@@ -1,5 +1,5 @@
 // Earlier engine versions use older field names. This is the only module that maps them to the current names.
-import { withV3ConfigDefaults } from '../../core/trace/upgrade.ts';
+import { completeFrozenConfig } from '../../core/trace/upgrade.ts';
 import type { CountersViewModel, Frame } from '../../core/view/frame.ts';
 import type { EngineWorkerMessage } from './protocol.ts';
 import { describeViolationCause } from '../../core/narration/describe-engine-faults.ts';
@@ -16,7 +16,7 @@ export function upgradeLegacyMessage(message: EngineWorkerMessage): EngineWorker
 
 /** Adds the settings that an earlier engine version lacks to its view data, with values that match that engine's behavior. */
 export function upgradeLegacyFrame(frame: Frame): Frame {
-  const config = withV3ConfigDefaults(frame.config);
+  const config = completeFrozenConfig(frame.config);
   const unknownSettings = Object.keys(config).filter((name) => !(name in frame.config));
   // A frame has no journal, so only the current settings and batteries show whether the user provoked the violation.
   const isUnexpected = frame.violation !== null && !isUnsafeConfig(config) && !frame.nodes.some((n) => n.disk.battery === 'failed');

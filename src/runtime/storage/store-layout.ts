@@ -9,7 +9,6 @@ import {
   annotationsSchema,
   branchSchema,
   parseJsonWithSchema,
-  legacyRunHeaderSchema,
   runHeaderSchema,
   journalEntrySchema,
   titleSchema,
@@ -18,7 +17,7 @@ import {
 import { isFrozenEngine } from '../../core/trace/version.ts';
 import type { StorageCommitPoint, RunLoadResult, StorageCommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
-import { DEFAULT_CONFIG, toStoredConfig } from '../../core/sim/config.ts';
+import { defaultConfigOf, toStoredConfig } from '../../core/sim/config.ts';
 
 export interface StoredMetaRecord {
   readonly key: 'header' | 'branches' | 'about' | 'cut';
@@ -62,21 +61,14 @@ export interface StoredHeader {
   /** See `StoredRun.needsReplay`. */
   readonly needsReplay?: true;
 }
-const makeHeaderSchema = (header: typeof runHeaderSchema): v.GenericSchema<unknown, StoredHeader> =>
-  v.strictObject({
-    layout: v.literal(LAYOUT_VERSION),
-    engine: count,
-    session: storageSessionIdSchema,
-    title: titleSchema,
-    header,
-    needsReplay: v.exactOptional(v.literal(true)),
-  });
-const [currentEngineSchema, legacyEngineSchema] = [makeHeaderSchema(runHeaderSchema), makeHeaderSchema(legacyRunHeaderSchema)];
-const isLegacyHeader = (found: unknown): boolean =>
-  typeof found === 'object' && found !== null && 'engine' in found && isFrozenEngine(Number(found.engine));
-export const storedHeaderSchema: v.GenericSchema<unknown, StoredHeader> = v.lazy((found) =>
-  isLegacyHeader(found) ? legacyEngineSchema : currentEngineSchema,
-);
+export const storedHeaderSchema: v.GenericSchema<unknown, StoredHeader> = v.strictObject({
+  layout: v.literal(LAYOUT_VERSION),
+  engine: count,
+  session: storageSessionIdSchema,
+  title: titleSchema,
+  header: runHeaderSchema,
+  needsReplay: v.exactOptional(v.literal(true)),
+});
 
 interface StoredCut {
   readonly cut: StorageCommitPoint;
@@ -109,9 +101,9 @@ export const toStoredHeader = (run: Pick<StoredRun, 'session' | 'title' | 'heade
   header: { ...run.header, config: toStoredConfig(run.header.config) },
 });
 
-/** Puts the engine version back into the configuration. A frozen engine does not know that field and would write it into its traces. */
+/** Adds the engine version and the settings that the run predates. A frozen engine would write these unknown fields into its traces. */
 export const toRunHeader = ({ engine, header }: StoredHeader): RunHeader =>
-  isFrozenEngine(engine) ? (header as RunHeader) : { ...header, config: { ...DEFAULT_CONFIG, ...header.config, engine } };
+  isFrozenEngine(engine) ? (header as RunHeader) : { ...header, config: { ...defaultConfigOf(engine), ...header.config } };
 
 export const encodeHeaderRecord = (run: StoredRun): StoredMetaRecord =>
   encodeMetaRecord('header', { ...toStoredHeader(run), needsReplay: run.needsReplay });
@@ -182,7 +174,8 @@ export class StoredRunAssembler {
     if (!cut.ok) return { unreadable: cut.error };
     const branches = this.read('branches', branchesSchema, 'The stored list of branches');
     if (!branches.ok) return { unreadable: branches.error };
-    const disks = Math.max(header.value.header.config.nodes, cut.value.nodes.length);
+    const runHeader = toRunHeader(header.value);
+    const disks = Math.max(runHeader.config.nodes, cut.value.nodes.length);
     for (let node = 0; node < disks; node++) this.countRows(node, cut.value.nodes[node]);
     const { session, title } = header.value;
     const annotations = this.readAbout(cut.value.about ?? null) ?? makeRunAnnotations(title);
@@ -191,7 +184,7 @@ export class StoredRunAssembler {
       session,
       engine: header.value.engine,
       ...annotations,
-      header: toRunHeader(header.value),
+      header: runHeader,
       branches: extendBranchToCommitPoint(branches.value, cut.value.cut),
       journal,
       cut: cut.value.cut,

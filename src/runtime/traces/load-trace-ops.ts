@@ -6,7 +6,7 @@ import { upgradeLegacyFrame } from '../host/legacy-messages.ts';
 import { currentTraceOperations } from './current-traces.ts';
 import type { ExportEvent } from '../../core/trace/exports/replay-events.ts';
 import { exportFromEvents, isRecordOnlyExportFormat } from '../../core/trace/exports/exports.ts';
-import { withV3ConfigDefaults } from '../../core/trace/upgrade.ts';
+import { completeFrozenConfig } from '../../core/trace/upgrade.ts';
 import { wrapAssertionFailures } from './open-source.ts';
 import { describeEngineFaults } from '../../core/narration/describe-engine-faults.ts';
 import { formatViolationCause } from './describe-run.ts';
@@ -24,7 +24,7 @@ const makeLegacyExporter = (legacy: TraceOperations): TraceOperations['write'] =
     const { header } = walker.course;
     const events = Math.min(walker.end, to);
     yield* wrapAssertionFailures(
-      exportFromEvents({ ...header, config: withV3ConfigDefaults(header.config) }, describedEvents(walker, events), events, format, more),
+      exportFromEvents({ ...header, config: completeFrozenConfig(header.config) }, describedEvents(walker, events), events, format, more),
     );
   };
 

@@ -1,10 +1,11 @@
 // Request and report types and links for protocol comparisons. The page and `npm run measure` show the same reports.
 import type { Micros } from '../../../base/units.ts';
-import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
+import { defaultConfigOf, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
 import { settingsForRegions, DEPLOYMENT_PRESETS, suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import type { FragmentParams } from '../../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { changedConfigFields } from '../../../core/scenario/config-change.ts';
+import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import {
   formatMeasurementUrlHash,
   invalidUrlParamError,
@@ -40,15 +41,16 @@ const CLUSTER_FIELDS = [
   'clientTimeoutMicros',
 ] as const satisfies readonly ConfigFieldName[];
 
-/** Builds the comparison's cluster from a run, with timeouts long enough for a stable leader. It uses the current engine. */
-export function toComparisonCluster(run: Partial<WorldConfig>): WorldConfig {
-  const cluster = { ...DEFAULT_CONFIG, ...Object.fromEntries(CLUSTER_FIELDS.map((f) => [f, run[f] ?? DEFAULT_CONFIG[f]])) };
+/** Builds the comparison's cluster from a run, with timeouts long enough for a stable leader. */
+export function toComparisonCluster(run: Partial<WorldConfig>, engine = ENGINE_VERSION): WorldConfig {
+  const defaults = defaultConfigOf(engine);
+  const cluster = { ...defaults, ...Object.fromEntries(CLUSTER_FIELDS.map((f) => [f, run[f] ?? defaults[f]])) };
   return { ...cluster, ...suggestLongerTimeouts(cluster) };
 }
 
-export const defaultProtocolComparison = (topic: ComparisonTopicId): ProtocolComparison => ({
+export const defaultProtocolComparison = (topic: ComparisonTopicId, engine?: number): ProtocolComparison => ({
   topic,
-  cluster: toComparisonCluster(topic === 'leader' ? { nodes: 3, ...settingsForRegions(DEPLOYMENT_PRESETS[0].regions) } : {}),
+  cluster: toComparisonCluster(topic === 'leader' ? { nodes: 3, ...settingsForRegions(DEPLOYMENT_PRESETS[0].regions) } : {}, engine),
   seeds: DEFAULT_COMPARISON_SEEDS,
 });
 
@@ -108,10 +110,11 @@ export function parseComparisonFragment(params: FragmentParams): Result<Protocol
   const seeds = Number(params.get('seeds') ?? DEFAULT_COMPARISON_SEEDS);
   if (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_COMPARISON_SEEDS)
     return invalidUrlParamError(params, 'seeds', `1 to ${MAX_COMPARISON_SEEDS}`);
-  const settings = parseLinkSettings(params, defaultProtocolComparison(topic).cluster);
+  const settings = parseLinkSettings(params, (engine) => defaultProtocolComparison(topic, engine).cluster);
   if (!settings.ok) return settings;
-  const cluster = { ...toComparisonCluster(topic === 'outages' ? {} : settings.value), engine: settings.value.engine };
-  const [unused] = changedConfigFields(DEFAULT_CONFIG, settings.value).filter((name) => cluster[name] === DEFAULT_CONFIG[name]);
+  const cluster = toComparisonCluster(topic === 'outages' ? {} : settings.value, settings.value.engine);
+  const defaults = defaultConfigOf(cluster.engine);
+  const [unused] = changedConfigFields(defaults, settings.value).filter((name) => cluster[name] === defaults[name]);
   return unused === undefined
     ? ok({ topic, seeds, cluster })
     : errorResult(`The link sets ${unused}, which this comparison chooses itself.`);

@@ -24,7 +24,7 @@ it('round-trips a comparison', () => {
     seeds: 3,
     cluster: toComparisonCluster({ regions: 'site-a,east-us', roundTrips: 'site-a:east-us:300.5ms' }),
   };
-  for (const request of [custom, ...COMPARISON_TOPIC_IDS.map(defaultProtocolComparison)])
+  for (const request of [custom, ...COMPARISON_TOPIC_IDS.map((topic) => defaultProtocolComparison(topic))])
     expect(parseComparisonFragment(parseFragment(comparisonFragment(request)))).toEqual(ok(request));
 });
 

@@ -1,6 +1,6 @@
 // Reports which protocols recover in each partial-connectivity scenario, next to the claims of the Omni-Paxos paper.
 import { formatDuration, formatWordList, pluralize } from '../../../base/format.ts';
-import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
+import { DEFAULT_CONFIG, defaultConfigOf } from '../../../core/sim/config.ts';
 import {
   COMPARED_MULTI_PAXOS,
   COMPARED_RAFT,
@@ -47,7 +47,7 @@ export function* partialConnectivityReport({ seeds, cluster }: ProtocolCompariso
   const differences: string[] = [];
   for (const { contender, guards, claims } of OUTAGE_PROTOCOL_VARIANTS) {
     const name = `${contender.name}${guards ? ' + PV/CQ' : ''}`;
-    const config = { ...DEFAULT_CONFIG, engine: cluster.engine, ...contender.settings, preVote: guards, checkQuorum: guards };
+    const config = { ...defaultConfigOf(cluster.engine), ...contender.settings, preVote: guards, checkQuorum: guards };
     const row: ReportCell[] = [{ text: name }];
     let survives = true;
     for (const scenario of OUTAGE_SCENARIOS) {
@@ -80,7 +80,7 @@ export function* partialConnectivityReport({ seeds, cluster }: ProtocolCompariso
       ...differences,
       `The links stay cut for ${OUTAGE_LENGTH_IN_TIMEOUTS} T, with T = ${formatDuration(DEFAULT_CONFIG.electionTimeoutMicros)}. “Stable” means that in the second half of that time, clients get replies and no new leader is elected. The paper reports only “stable” or “unavailable”, so “Leaders keep changing” counts as “unavailable”. Downtime is the longest time without a reply. ${describeSeeds(seeds)} A cell shows the worst outcome and opens the worst run.`,
       `${BLE_FOOTNOTE_TEXT} The BLE row is compared with the paper’s claims for Omni-Paxos, but it uses Multi-Paxos log replication.`,
-      ...describeCaveats({ ...DEFAULT_CONFIG, engine: cluster.engine }),
+      ...describeCaveats(defaultConfigOf(cluster.engine)),
       OMNI_PAXOS_CITATION,
     ],
   };

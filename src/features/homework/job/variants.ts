@@ -184,7 +184,7 @@ export function createVariant(base: GradableAssignment, student: string, engine?
   const baseStart = readChallengeStartState(base.scenario, base.engine ?? engine);
   const renaming = makeRenaming(base, baseStart, student, 1);
   const source = findBuiltInSource(base);
-  if (source !== null && !hasSameTask(base, source))
+  if (source !== null && !hasSameTask(base, source, baseStart.header.config.engine))
     throw new UserFacingError(
       `The assignment differs from “${source.title}”; expected “variants on” instead of “variants ${base.variants}”.`,
     );
@@ -197,10 +197,10 @@ export function createVariant(base: GradableAssignment, student: string, engine?
   return withStart(renameTexts(base, renaming), { header, journal, startEvent }, digestAfterReplay(header, journal, startEvent));
 }
 
-/** Whether two assignments have the same start, goals and deadline, and therefore the same solutions. */
-export function hasSameTask(a: GradableAssignment, b: GradableAssignment): boolean {
+/** Whether two assignments have the same start, goals and deadline, and therefore the same solutions. `engine` runs their scenarios. */
+export function hasSameTask(a: GradableAssignment, b: GradableAssignment, engine?: number): boolean {
   const taskOf = ({ scenario, goals, by }: GradableAssignment): unknown => {
-    const { header, journal, startEvent } = readChallengeStartState(scenario);
+    const { header, journal, startEvent } = readChallengeStartState(scenario, engine);
     return [header.config, header.disks, journal, startEvent, goals, by];
   };
   return sameJson(taskOf(a), taskOf(b));
@@ -221,7 +221,7 @@ export function toBaseAssignment(assignment: GradableAssignment): GradableAssign
   const baseStart =
     source === null
       ? renameStartNodes(renameValues({ ...start, header }, inverse), inverse.order)
-      : readChallengeStartState(source.scenario);
+      : readChallengeStartState(source.scenario, header.config.engine);
   return withStart(renameTexts(assignment, inverse), baseStart, null);
 }
 

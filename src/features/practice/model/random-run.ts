@@ -5,7 +5,7 @@ import { ms, type Micros, type NodeId } from '../../../base/units.ts';
 import { printClusterDirective, printInputDirective } from '../../../core/scenario/print-directive.ts';
 import { ScenarioRunner, type EventRecordListener } from '../../../core/scenario/runner.ts';
 import { printMicros } from '../../../core/scenario/token-reader.ts';
-import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
+import { defaultConfigOf, type WorldConfig } from '../../../core/sim/config.ts';
 import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { majorityOf } from '../../../base/majority.ts';
@@ -28,8 +28,7 @@ const POLL_INTERVAL_MICROS = ms(6);
 
 function configOf(seed: number, nodes: number, edition: ExerciseEdition): WorldConfig {
   return {
-    ...DEFAULT_CONFIG,
-    engine: ENGINE_BY_EDITION[edition],
+    ...defaultConfigOf(ENGINE_BY_EDITION[edition]),
     seed,
     nodes,
     // Disable optional protocol features. Without pre-vote, elections start immediately, which produces competing ballots.

@@ -2,7 +2,7 @@
 // opening the link recomputes the results.
 import { encodeReadableUrlValue, formatFragment, type FragmentParams, type UrlFragmentInput } from '../../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
-import { parseWorldConfig, toStoredConfig, DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
+import { parseWorldConfig, toStoredConfig, defaultConfigOf, type WorldConfig } from '../../../core/sim/config.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { changedConfigFields, printConfigChange, parseConfigChange } from '../../../core/scenario/config-change.ts';
 
@@ -27,17 +27,17 @@ export function engineMismatchWarning(params: FragmentParams): string | null {
 export const measurementEngine = (params: FragmentParams): number =>
   engineMismatchWarning(params) === null ? linkedEngine(params) : ENGINE_VERSION;
 
-/** Formats the link's `with` parameter: the settings that differ from the defaults, or null if none differ. */
+/** Formats the link's `with` parameter: the settings that differ from the engine's defaults, or null if none differ. */
 export function formatLinkSettings(config: WorldConfig): string | null {
-  const changed = changedConfigFields(DEFAULT_CONFIG, toStoredConfig(config));
+  const changed = changedConfigFields(defaultConfigOf(config.engine), toStoredConfig(config));
   return printConfigChange(Object.fromEntries(changed.map((name) => [name, config[name]]))) || null;
 }
 
 /** Reads the configuration from the link's `with` and `engine` parameters. */
-export function parseLinkSettings(params: FragmentParams, fallback: WorldConfig): Result<WorldConfig> {
+export function parseLinkSettings(params: FragmentParams, fallback: (engine: number) => WorldConfig): Result<WorldConfig> {
   const engine = measurementEngine(params);
   const text = params.get('with');
-  if (text === undefined) return ok({ ...fallback, engine });
+  if (text === undefined) return ok(fallback(engine));
   const change = parseConfigChange(text);
   return change.ok ? parseWorldConfig({ ...change.value, engine }) : change;
 }

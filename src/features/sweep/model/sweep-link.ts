@@ -2,7 +2,7 @@
 import type { FragmentParams } from '../../../base/url-fragment.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import { printMicros, readMicros } from '../../../core/scenario/token-reader.ts';
-import { DEFAULT_CONFIG, type ConfigFieldName } from '../../../core/sim/config.ts';
+import { defaultConfigOf, type ConfigFieldName } from '../../../core/sim/config.ts';
 import type { ParameterSweep } from './sweep.ts';
 import { checkSweepValues, SWEEP_DURATION_BOUNDS, SWEEP_SEED_BOUNDS, WARM_UP_BOUNDS } from './sweep-options.ts';
 import { formatMeasurementUrlHash, invalidUrlParamError, parseLinkSettings, formatLinkSettings } from './measurement-link.ts';
@@ -34,7 +34,7 @@ export function parseSweepUrlHash(params: FragmentParams): Result<ParameterSweep
   const seeds = Number(params.get('seeds') ?? 1);
   const { min, max } = SWEEP_SEED_BOUNDS;
   if (!Number.isInteger(seeds) || seeds < min || seeds > max) return invalidUrlParamError(params, 'seeds', `${min} to ${max}`);
-  const base = parseLinkSettings(params, DEFAULT_CONFIG);
+  const base = parseLinkSettings(params, defaultConfigOf);
   if (!base.ok) return base;
   return ok({
     base: base.value,
