@@ -1,15 +1,15 @@
 // `synod table`: answers the usual questions about a table of logs, or about the logs at an event of a run.
 import { ok } from '../base/result.ts';
 import { drainGenerator } from '../core/history/searching.ts';
-import { looksLikeJsonObject } from '../core/scenario/engine-line.ts';
 import type { LogTable } from '../core/table/log-table.ts';
 import { runToTable } from '../core/table/run-table.ts';
 import { scenarioToTable } from '../core/table/scenario-table.ts';
 import { answerTable, type TableAnswer } from '../core/table/table-answers.ts';
 import { gridToTable } from '../core/table/table-grid.ts';
-import { describeAssumedProtocol, printMarkdownTable, readTableText } from '../core/table/table-text.ts';
+import { describeAssumedProtocol, describeReading, printMarkdownTable, type TableReading } from '../core/table/table-text.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { isFrozenEngine } from '../core/trace/version.ts';
+import { readTableFile } from '../features/log-table/state/read-table-file.ts';
 import { DEFAULT_PROTOCOL, protocolUiTextsOf } from '../protocols/catalog.ts';
 import { tableSolverOf } from '../protocols/tables.ts';
 import type { TraceOperationInput } from '../runtime/engines/engine.ts';
@@ -17,23 +17,16 @@ import { isTraceText } from '../runtime/engines/trace-engine.ts';
 import { unwrapOrReject } from '../runtime/host/handler-context.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { openTraceOrScenario } from '../runtime/traces/open-source.ts';
-import { decodeTextFile, detectEncoding } from '../ui/state/file-text.ts';
+import { decodeTextFile } from '../ui/state/file-text.ts';
 import { EXIT_CODES, type CliOptions, type ExitCode } from './command-line.ts';
-import { displayNameOf, readInputBytes, readTraceSource, withEngineVersion } from './files.ts';
+import { displayNameOf, readInputBytes, readTraceSource, rejectWrongKind, withEngineVersion } from './files.ts';
 import { printStderr, printStdout } from './output.ts';
 
-/** A line that only a scenario has. */
-const SCENARIO_LINE = /^[^\S\n]*(cluster|holds|engine|run|timeout|command|step) \S+( |\s*$)/m;
-
 export async function runTableCommand(options: CliOptions): Promise<ExitCode> {
-  const { source, verbatim } = readSource(options.files[0]!, options.branch);
-  const isRun = looksLikeJsonObject(source.text) || SCENARIO_LINE.test(source.text);
-  if (!isRun && (options.event !== null || options.branch !== null))
-    throw new UserFacingError(`${source.name} is a table; expected a scenario or a trace for --event and --branch.`);
-  const table = isRun ? await readRunTable(source, options.event) : readTextTable({ ...source, text: verbatim }, options);
+  const { table, reading } = await readTable(options);
   if (options.protocol !== null && options.protocol !== table.protocol)
     throw new UserFacingError(
-      `${source.name} is for ${protocolUiTextsOf(table).title}; expected --protocol ${table.protocol}, or no --protocol.`,
+      `${options.files[0]!} is for ${protocolUiTextsOf(table).title}; expected --protocol ${table.protocol}, or no --protocol.`,
     );
   const solver = tableSolverOf(table);
   const answers = answerTable(table, solver);
@@ -45,28 +38,31 @@ export async function runTableCommand(options: CliOptions): Promise<ExitCode> {
         scenario: finding.verdict === 'yes' ? solver.demonstrate(table, finding.claim) : null,
       })),
     }));
-    printStdout(JSON.stringify({ protocol: table.protocol, table: printMarkdownTable(table), answers: withRuns }));
+    printStdout(JSON.stringify({ protocol: table.protocol, table: printMarkdownTable(table), reading, answers: withRuns }));
   } else printStdout(formatReport(table, answers));
   return answers[0]!.findings[0]!.verdict === 'no' ? EXIT_CODES.found : EXIT_CODES.done;
 }
 
-/** The text of `source` is cleaned as a scenario, which changes case and indentation. A table needs the verbatim text. */
-function readSource(name: string, branch: string | null): { source: TraceOperationInput; verbatim: string } {
-  if (name.startsWith('world:')) return { source: readTraceSource(name, branch), verbatim: '' };
+/** Prints how a text was read on standard error. A run has no reading. */
+async function readTable({ files, branch, event, protocol }: CliOptions): Promise<{ table: LogTable; reading: TableReading | null }> {
+  const name = files[0]!;
+  if (name.startsWith('world:')) return { table: await readRunTable(readTraceSource(name, branch), event), reading: null };
   const bytes = readInputBytes(name);
-  const text = unwrapOrReject(decodeTextFile(bytes, displayNameOf(name)));
-  return { source: { name, text, branch }, verbatim: new TextDecoder(detectEncoding(bytes)).decode(bytes) };
-}
-
-function readTextTable({ name, text }: TraceOperationInput, { protocol }: CliOptions): LogTable {
-  const read = readTableText(text, protocol ?? DEFAULT_PROTOCOL);
-  if (!read.ok) throw new UserFacingError(`${name}: ${read.error}`);
-  const { grid, note, fitsBothProtocols } = read.value;
-  if (note !== '') printStderr(sanitizeForTerminal(note));
+  const read = await readTableFile(bytes, displayNameOf(name), protocol ?? DEFAULT_PROTOCOL);
+  if (read === null) {
+    const text = unwrapOrReject(decodeTextFile(bytes, displayNameOf(name)));
+    rejectWrongKind(name, text, ['table', 'trace', 'scenario']);
+    return { table: await readRunTable({ name, text, branch }, event), reading: null };
+  }
+  const { grid, reading, cellError, fitsBothProtocols } = unwrapOrReject(read);
+  if (event !== null || branch !== null)
+    throw new UserFacingError(`${name} is a table; expected a scenario or a trace for --event and --branch.`);
+  const ignored = reading.ignoredLines.map(({ line, text }) => `Ignored line ${line}: ${text}`);
+  for (const sentence of [...describeReading(reading), ...ignored]) printStderr(sanitizeForTerminal(sentence));
   const parsed = gridToTable(grid);
-  if (!parsed.ok) throw new UserFacingError(`${name}: ${parsed.errors[0]!.message}`);
+  if (!parsed.ok) throw new UserFacingError(`${displayNameOf(name)}: ${cellError!}`);
   if (fitsBothProtocols && protocol === null) printStderr(`${describeAssumedProtocol(grid)} Use --protocol to choose.`);
-  return parsed.table;
+  return { table: parsed.table, reading };
 }
 
 async function readRunTable(source: TraceOperationInput, event: number | null): Promise<LogTable> {

@@ -24,6 +24,26 @@ it('keeps the case of the first word in a line', async () => {
   expect(await table('S1 S2 S3\nX@1 X@1 -', '--protocol', 'multi-paxos')).toMatchObject({ code: 0 });
 });
 
+it('prints the ignored lines, and adds the names and the ignored lines to the JSON', async () => {
+  const { err, out } = await table("{'A': [1, 2],\n 'B': [1]}\nFigure 2", '--json');
+  expect(err).toBe('Renamed rows: A is now n1, B is now n2.\nIgnored line 3: Figure 2\n');
+  expect(JSON.parse(out)).toMatchObject({
+    reading: {
+      names: [
+        { name: 'A', node: 1 },
+        { name: 'B', node: 2 },
+      ],
+      ignoredLines: [{ line: 3, text: 'Figure 2' }],
+      notes: [],
+    },
+  });
+});
+
+it('answers a table whose proposer has no row', async () => {
+  const { code, out } = await table('node promised 1\nA1 2.4 2.4:x\nA2 2.4 -\nA3 none -', '--json');
+  expect([code, out]).toEqual([0, expect.stringContaining('the table has no row for n4')]);
+});
+
 it('keeps the omitted promises of a scenario unknown', async () => {
   const { out } = await table('cluster 3\nholds n1 voted 1 2.n1 x\nshow log');
   expect(out).toMatch(/^\| n2 +\| +\| +\|$/m);

@@ -1,6 +1,7 @@
 // Rewrites the notations that courses use for whole logs, so that each cell holds one entry. A notation applies only if every log fits it.
 import { MAX_TABLE_SLOTS } from './log-table.ts';
-import { isBlankCell, parseEntryCell } from './table-grid.ts';
+import { isBlankCell, splitEntryCell } from './table-grid.ts';
+import { isEntry } from './table-headings.ts';
 
 /** The cells of each node's log. Element 0 of a log is slot 1. */
 export type Logs = readonly (readonly string[])[];
@@ -15,12 +16,12 @@ const filledCells = (log: readonly string[]): string[] => log.filter((text) => !
 
 /** Reads `3.1 x`, which spaces have split into two cells, as one entry. */
 export function joinSplitEntries(logs: Logs): Logs {
-  const isValue = (text: string): boolean => /^\p{L}/u.test(text) && !isBlankCell(text) && parseEntryCell(text, true) === null;
+  const isValue = (text: string): boolean => /^\p{L}/u.test(text) && !isBlankCell(text) && !isEntry(text);
   const joined = logs.map((log) =>
     log.flatMap((text, i) => (i > 0 && isValue(text) ? [] : [isValue(log[i + 1] ?? '') ? `${text} ${log[i + 1]!}` : text])),
   );
   const isLossless = joined.flat().join(' ') === logs.flat().join(' ');
-  return isLossless && filledCells(joined.flat()).every((text) => parseEntryCell(text, false) !== null) ? joined : logs;
+  return isLossless && filledCells(joined.flat()).every((text) => splitEntryCell(text, false) !== null) ? joined : logs;
 }
 
 /** Reads Raft logs that are written as `1.1 1.2 4.3` (term and index) or as `114` (one digit for each term). Paxos has no such cells. */
@@ -59,11 +60,23 @@ function termsBesideIndexes(logs: Logs, pattern: RegExp): Logs | null {
 /** Gives Raft logs whose numbered columns start after index 1 the same earlier entries, with the lowest term of the first column. */
 export function fillOmittedPrefix(logs: Logs, columnIndexes: readonly number[]): RewrittenLogs {
   const first = Math.min(...columnIndexes);
-  const terms = logs.flatMap((log) => parseEntryCell(log[first - 1] ?? '', true)?.ballot.round ?? []);
+  const terms = logs.flatMap((log) => splitEntryCell(log[first - 1] ?? '', true)?.round ?? []);
   if (first === 1 || terms.length === 0) return { logs, note: '' };
   const term = Math.min(...terms);
   return {
     logs: logs.map((log) => log.map((text, i) => (i < first - 1 ? String(term) : text))),
     note: `The text starts at index ${first}. Every log is assumed to have entries of term ${term} before that index.`,
   };
+}
+
+/** Drops a first entry that every log has only to make the indexes start at 1. Many implementations of Raft keep such an entry. */
+export function dropPlaceholders(logs: Logs): RewrittenLogs {
+  const isPlaceholder = (text = ''): boolean => isBlankCell(text) || /^t?0$/.test(text);
+  const hasPlaceholders = logs.every((log) => isPlaceholder(log[0]) && log[1] !== '0') && logs.some((log) => !isPlaceholder(log[1]));
+  return hasPlaceholders
+    ? {
+        logs: logs.map((log) => log.slice(1)),
+        note: 'The first entry of each log is empty or has term 0, and is ignored as a placeholder.',
+      }
+    : { logs, note: '' };
 }

@@ -1,125 +1,142 @@
-// Splits pasted text into rows of cells. The text is a Markdown or LaTeX table, a spreadsheet's TSV or CSV, lines of
-// `key=value` pairs, or words separated by spaces.
+// Splits pasted text into rows of cells. The text is a Markdown or LaTeX table, a spreadsheet's TSV or CSV, a program's printed state, or
+// words separated by spaces.
 import { dsvFormat } from 'd3-dsv';
-
-export interface SplitText {
-  /** The rows that have any text, with trimmed cells. */
-  readonly rows: readonly (readonly string[])[];
-  readonly format: 'markdown' | 'spreadsheet' | 'words';
-}
+import { hasMarkup, removeMarkup } from './cell-markup.ts';
+import { hasLatexTable, splitLatexTable } from './latex-table.ts';
+import { MAX_TABLE_NODES } from './log-table.ts';
+import { checkIsRemark, isRole, PAGE_NUMBER } from './node-rows.ts';
+import { splitPrintedState } from './printed-state.ts';
+import { countLineBreaks, quote, refuse, type SourceLine, type SplitText, type TextRow } from './table-source.ts';
 
 const BRACKETED = /\([^()]{0,100}\)|⟨[^⟨⟩]{0,100}⟩|<[^<>]{0,100}>|\[[^[\]]*\]/g;
 /** A node's name before a colon, as in `Server 1: 1, 1, 2`. */
-const NAME_AND_COLON = /^(\(?\p{L}[\p{L}\d _]{0,20}\)?):(?=[\s[]|$)/u;
+const NAME_AND_COLON = /^(\s*)(\(?\p{L}[\p{L}\d _*-]{0,20}?\)?) *:(?=[\s[]|$)/u;
 /** An empty cell, or part of a horizontal rule. One or two dashes stand for a missing entry instead. */
-const EMPTY_OR_RULE = /^([-=─:+]{3,})?$/;
-/** A remark after a node's name, as in `S1 (leader)` or `leader for term 8`. */
-const ROLE_AFTER_NAME =
-  /(?<=[\p{L}\d]) ?\((?:(?:old|new) )?(?:leader|follower|candidate|crashed|down|dead|failed)\)|(?<=leader) \(?(?:(?:for|of|in) )?term \d{1,9}\)?/giu;
-/** A node's name and its first variable, as in `A1: n_p=5` or `S1 currentTerm = 3`. */
-const NAME_AND_VARIABLE =
-  /^(\p{L}[\p{L}\d _]{0,20}?)[:\s]\s{0,20}(?=(?:n_?[pa]|v_?a|promised?|accepted\w{0,9}|min_?proposal|maxv?bal|(?:current_?)?term|voted_?for|log) ?=)/iu;
-const VARIABLE_NAME = /(?:^|[\s,;])([a-z]\w{0,30}) ?=/i;
-/** More than a valid table has, so that the first unknown variable is still reported. */
-const MAX_VARIABLES = 40;
-const LATEX_SYMBOLS: Readonly<Record<string, string>> = { bot: '⊥', emptyset: '∅', gets: '←', leftarrow: '←', langle: '⟨', rangle: '⟩' };
+const EMPTY_OR_RULE = /^([-=─━═:+┌┬┐├┼┤└┴┘]{3,})?$/;
+/** A remark after a node's name, as in `S1 (leader)` or `leader for term 8`, or the time that Go's logger prints before a line. */
+const REMARK_IN_ROW =
+  /(?<=[\p{L}\d]) ?\((?:(?:old|new) )?(?:leader|follower|candidate|crashed|down|dead|failed)\)|(?<=^[\s|"]{0,20}(?:\*\*)?(?:old |new )?leader) \(?(?:(?:for|of|in) )?term \d{1,9}\)?|^\d{4}\/\d\d\/\d\d [\d:.]{8,15}/giu;
+/** Lines that are no part of a table in any format. Other remarks are found by comparing them with the rows of the nodes. */
+const REMARK_LINES = [
+  /^\s*(#+ |\/\/|```|sep=.\s*$)/,
+  /^[\s|,;"*_]*(tab(le|leau|elle|ella|ela|el|la|\.)|fig(ure|ura|\.)|abb(ildung|\.)|page|p[áa]gina|seite|p\.|таблица|рис\.|стр\.|[表图図]) ?\d/iu,
+  /^[\s"]*(\p{L}+,? ){3}\p{L}[^\t|]*(?<!\s)[.:?!]["\s,;]*$/u,
+];
+/** Three words in a row before any separator, or a numbered caption in any language. */
+const PROSE = /^[^\t|,;]{0,40}\p{L}{2} \p{L}{2,20} \p{L}{2}|^\p{L}+ ?\d+ ?[:.：][^\d\t|]+$/u;
+/** One word, a bracketed entry, a printed log, a vote such as `x in 3`, or a heading of two words. */
+const WORD =
+  /\[(?=[^\]]{0,100}(?:\{|[ (]['"]|\(\w+=)).*|\([^()]{0,100}\)|⟨[^⟨⟩]{0,100}⟩|<[^<>]{0,100}>|\b(?:voted|current|log|commit|next|match) (?:for|term|index)\b|\b(?:slot|index) \d+(?= +(?:slot|index) \d|\s*$)|[^\s,[\]]+(?: in \d[\w.]*)?/gi;
 
 export function splitTableText(text: string): SplitText {
-  const lines = text
+  const original = text
     .normalize('NFC')
-    .replace(/[\uFEFF\u200B]/g, '')
-    .replace(/[│┃║]/g, '|')
-    .replace(ROLE_AFTER_NAME, '')
-    .split(/\r\n|[\r\n]/)
-    .filter((line) => line.trim() !== '' && !/^\s*(#+ |```|sep=.\s*$)/.test(line));
-  const isInMostLines = (test: (line: string) => boolean): boolean => lines.filter(test).length * 2 >= lines.length;
-  if (
-    lines.some((line) => line.includes('\\begin{tabular')) ||
-    isInMostLines((line) => line.includes('&') && /\\\\\s*(\\hline\s*)?$/.test(line))
-  )
-    return toSplitText('spreadsheet', splitLatexRows(lines));
-  if (lines.length > 0 && lines.every((line) => NAME_AND_VARIABLE.test(line.trim())))
-    return toSplitText('spreadsheet', splitVariables(lines));
-  const pipeLines = lines.filter((line) => line.includes('|'));
-  // Single dashes are a rule only below the first row. Elsewhere they are empty cells.
-  const isRule = (line: string, i: number): boolean => isMarkdownRule(line) || (i === 1 && /^[\s|-]*$/.test(line) && !/\|\s*\|/.test(line));
-  if (pipeLines.some(isMarkdownRule) || isInMostLines((line) => line.includes('|')))
-    return toSplitText('markdown', pipeLines.filter((line, i) => !isRule(line, i)).map(splitMarkdownRow));
-  const isList = isInMostLines((line) => NAME_AND_COLON.test(line.trim()));
-  const separators = isList ? ['\t'] : ['\t', ';', ','];
-  const separator = separators.find((s) => isInMostLines((line) => line.replace(BRACKETED, '').includes(s)));
-  if (separator !== undefined) return toSplitText('spreadsheet', dsvFormat(separator).parseRows(lines.join('\n')));
-  return toSplitText('words', joinNumberedNames(lines.map(splitWords)));
-}
-
-function toSplitText(format: SplitText['format'], rows: readonly (readonly string[])[]): SplitText {
+    .replace(/[\uFEFF\u200B\f]/g, '')
+    .split(/\r\n|[\r\n]/);
+  const remarks = new Set<string>();
+  // Spaces replace a remark, so that the cells after it stay under their headings.
+  const lines = original.map((line) => line.replace(REMARK_IN_ROW, (remark) => (remarks.add(remark.trim()), ' '.repeat(remark.length))));
+  const split = splitByFormat(lines);
+  const withRemarks = ({ line, text }: SourceLine): SourceLine => ({ line, text: text === lines[line - 1] ? original[line - 1]! : text });
+  const rows = split.rows.map((row) => ({ ...row, ...withRemarks(row), cells: row.cells.map(cleanCell) }));
   return {
-    format,
-    rows: rows
-      .map((row) => row.map((cell) => cell.trim().replaceAll('\n', ' ')))
-      .filter((row) => !row.every((cell) => EMPTY_OR_RULE.test(cell))),
+    ...split,
+    rows: rows.filter(({ cells }) => !cells.every((cell) => EMPTY_OR_RULE.test(cell))),
+    ignored: split.ignored.map(withRemarks),
+    notes: remarks.size === 0 ? [] : [`Ignored remarks: ${[...remarks].slice(0, 10).join(', ')}.`],
   };
 }
 
-const isMarkdownRule = (line: string): boolean => /^[\s|:+=-]*$/.test(line) && /--|:-|-:|==/.test(line);
-
-function splitMarkdownRow(line: string): string[] {
-  const cells = line.trim().split(/(?<!\\)\|/);
-  return cells.slice(cells[0] === '' ? 1 : 0, cells.at(-1) === '' ? -1 : undefined).map((cell) =>
-    cell
-      .replace(/(?<!\\)<br ?\/?>/gi, ' ')
-      .trim()
-      .replace(/^(\*\*|[*`])(.+)\1$/, '$2')
-      .replace(/\\([^\w\s]|_)/g, '$1'),
-  );
-}
-
-function splitLatexRows(lines: readonly string[]): string[][] {
-  const first = lines.findIndex((line) => line.includes('\\begin{tabular'));
-  const [body = ''] = lines
-    .slice(Math.max(0, first))
-    .map((line) => line.replace(/(?<!\\)%.*/, ''))
-    .join(' ')
-    .replace(/^.{0,200}?\\begin\{tabular\}(?:\[\w\])?\{(?:[^{}]|\{[^{}]{0,100}\}){0,1000}\}/, '')
-    .split('\\end{tabular');
-  const toText = (cell: string): string =>
-    cell
-      .replace(/\\(?:cline|cellcolor|rowcolor)\{[^{}]{0,100}\}/g, '')
-      .replace(/\\([a-z]+) ?/gi, (_, name: string) => (Object.hasOwn(LATEX_SYMBOLS, name) ? LATEX_SYMBOLS[name]! : ''))
-      .replace(/[${}\\]/g, '')
-      .replaceAll('~', ' ');
-  return body.split('\\\\').map((row) => row.split(/(?<!\\)&/).map(toText));
-}
-
-/** Turns the variables' names into a row of headings. */
-function splitVariables(lines: readonly string[]): string[][] {
-  const nodes = lines.map((line) => {
-    const [prefix, name] = NAME_AND_VARIABLE.exec(line.trim())!;
-    const [, ...parts] = line.trim().slice(prefix.length).split(VARIABLE_NAME);
-    const pairs = parts.flatMap((key, i) => (i % 2 === 0 ? [[key, parts[i + 1]!.trim().replace(/[,;]$/, '')] as const] : []));
-    return { name: name!, values: new Map(pairs) };
-  });
-  const keys = [...new Set(nodes.flatMap(({ values }) => [...values.keys()]))].slice(0, MAX_VARIABLES);
-  return [['Node', ...keys], ...nodes.map(({ name, values }) => [name, ...keys.map((key) => values.get(key) ?? '')])];
-}
-
-function splitWords(line: string): string[] {
-  const name = NAME_AND_COLON.exec(line.trim());
-  const rest = line
+/** A spreadsheet may write the number 1 as `1E+00`. */
+const cleanCell = (cell: string): string =>
+  cell
     .trim()
-    .slice(name?.[0].length ?? 0)
-    .replace(/\b(voted|current|log|commit|next|match) (for|term|index)\b/gi, '$1$2')
-    .replace(/\b(slot|index) (\d+)(?= +(?:slot|index) \d)|(?<=(?:slot|index) \d{1,3} {1,20})(slot|index) (\d+)/gi, '$1$2$3$4');
-  const words = rest.match(/\([^()]{0,100}\)|⟨[^⟨⟩]{0,100}⟩|<[^<>]{0,100}>|[^\s,[\]]+/g) ?? [];
-  return name === null ? words : [name[1]!, ...words];
+    .replaceAll('\n', ' ')
+    .replace(/^\d(\.\d+)?E\+0\d$/i, (number) => String(Number(number)));
+
+function splitByFormat(texts: readonly string[]): SplitText {
+  const filled = texts.map((text, i) => ({ line: i + 1, text })).filter(({ text }) => text.trim() !== '');
+  const isRemark = ({ text }: SourceLine): boolean => REMARK_LINES.some((pattern) => pattern.test(text));
+  const ignored = filled.filter(isRemark);
+  const lines = filled.filter((line) => !isRemark(line)).map(({ line, text }) => ({ line, text: text.replace(/[│┃║]/g, '|') }));
+  // Prose and page numbers do not show the format.
+  const rowLike = lines.filter(({ text }) => /\d/.test(text) && !PAGE_NUMBER.test(text.trim()) && !PROSE.test(text));
+  const sample = rowLike.length > 0 ? rowLike : lines;
+  const isInMostLines = (test: (text: string) => boolean): boolean => sample.filter(({ text }) => test(text)).length * 2 >= sample.length;
+  if (texts.some(hasLatexTable) || (sample.length > 0 && isInMostLines((text) => /&.*\\\\/.test(text.slice(-2_000)))))
+    return splitLatexTable(texts);
+  const remarkLines = new Set(ignored.map(({ line }) => line));
+  const printed = splitPrintedState(texts.map((text, i) => (remarkLines.has(i + 1) ? '' : text)));
+  if (printed !== null) return { format: 'spreadsheet', rows: printed, ignored, notes: [] };
+  const hasPipe = ({ text }: SourceLine): boolean => text.includes('|');
+  const hasRule = lines.some((line) => hasPipe(line) && isMarkdownRule(line.text));
+  if (hasRule || isInMostLines((text) => text.includes('|'))) {
+    const around = lines.filter((line) => !hasPipe(line) && !EMPTY_OR_RULE.test(line.text.trim()));
+    if (!hasRule) around.forEach(checkIsRemark);
+    return { format: 'markdown', rows: splitMarkdownRows(lines.filter(hasPipe)), ignored: [...ignored, ...around], notes: [] };
+  }
+  const separators = isInMostLines((text) => NAME_AND_COLON.test(text)) ? ['\t'] : ['\t', ';', ','];
+  const separator = separators.find((s) => isInMostLines((text) => text.replace(BRACKETED, '').includes(s)));
+  const rows = (separator === undefined ? joinNumberedNames(lines.map(splitWords)) : splitDelimited(lines, separator)).map((row) => ({
+    ...row,
+    cells: row.cells.map((cell, i) => (hasMarkup(cell) ? removeMarkup(cell, row.line, i + 1) : cell)),
+  }));
+  return { format: separator === undefined ? 'words' : 'spreadsheet', rows, ignored, notes: [] };
+}
+
+const isMarkdownRule = (text: string): boolean => /^[\s|:+=-]*$/.test(text) && /--|:-|-:|==/.test(text);
+
+function splitMarkdownRows(lines: readonly SourceLine[]): TextRow[] {
+  // Single dashes are a rule only below the first row. Elsewhere they are empty cells.
+  const isRule = (text: string, i: number): boolean => isMarkdownRule(text) || (i === 1 && /^[\s|-]*$/.test(text) && !/\|\s*\|/.test(text));
+  return lines
+    .filter(({ text }, i) => !isRule(text, i))
+    .map(({ line, text }) => {
+      const parts = text.trim().split(/(?<!\\)\|/);
+      const cells = parts.slice(parts[0] === '' ? 1 : 0, parts.at(-1) === '' ? -1 : undefined);
+      return { line, text, cells: cells.map((cell, i) => removeMarkup(cell.trim(), line, i + 1)) };
+    });
+}
+
+function splitDelimited(lines: readonly SourceLine[], separator: string): TextRow[] {
+  const body = lines.map(({ text }) => text).join('\n');
+  // The CSV parser would drop the text after a stray quotation mark.
+  const quotedCells = body.matchAll(new RegExp(`(?<=^|${separator})"(?:[^"]*(?:""[^"]*)*("(?=${separator}|$)))?`, 'gm'));
+  for (const { 1: closingMark, index } of quotedCells) {
+    if (closingMark !== undefined) continue;
+    const { line, text } = lines[countLineBreaks(body.slice(0, index))]!;
+    refuse(line, `a stray quotation mark in ${quote(text)}`, 'quotation marks only around a whole cell');
+  }
+  let next = 0;
+  return dsvFormat(separator)
+    .parseRows(body)
+    .map((cells) => {
+      const source = lines.slice(next, (next += 1 + countLineBreaks(cells.join(''))));
+      return { line: source[0]!.line, text: source.map(({ text }) => text).join(' '), cells };
+    });
+}
+
+function splitWords({ line, text }: SourceLine): TextRow {
+  const [prefix = '', indent = '', name = ''] = NAME_AND_COLON.exec(text) ?? [];
+  const words = [...text.slice(prefix.length).matchAll(WORD)].map(({ 0: word, index }) => ({ word, start: prefix.length + index }));
+  const all = name === '' ? words : [{ word: name, start: indent.length }, ...words];
+  return { line, text, cells: all.map(({ word }) => word), spans: all.map(({ word, start }) => [start, start + word.length]) };
 }
 
 /** Reads `Server 1 …`, `Server 2 …` as names of two words. */
-function joinNumberedNames(rows: readonly string[][]): readonly string[][] {
-  const isNumbered = ([word = '', number = '']: readonly string[]): boolean =>
-    /^(server|node|acceptor|replica) \d+$/i.test(`${word} ${number}`);
-  if (rows.filter(isNumbered).length < 2) return rows;
+function joinNumberedNames(rows: readonly TextRow[]): readonly TextRow[] {
+  const candidates = rows.filter(({ cells: [word = '', number = ''] }) => /^\p{L}{4,} \d+$/u.test(`${word} ${number}`) && !isRole(word));
+  const withWordOf = (row: TextRow): TextRow[] => candidates.filter(({ cells }) => cells[0]!.toLowerCase() === row.cells[0]!.toLowerCase());
+  const numbered =
+    candidates
+      .slice(0, MAX_TABLE_NODES * 2)
+      .map(withWordOf)
+      .find(({ length }) => length > 1) ?? [];
   // A heading row such as `Node 1 2 3` is followed by the row of node 1.
-  const first = rows.findLastIndex((row) => isNumbered(row) && row[1] === rows.find(isNumbered)![1]);
-  return rows.map((row, i) => (i >= first && isNumbered(row) ? [`${row[0]} ${row[1]}`, ...row.slice(2)] : row));
+  const [first, ...others] = numbered.map(({ cells }) => cells[1]);
+  const hasHeading = others.includes(first) || (/^\s*\S+ {2}/.test(numbered[0]?.text ?? '') && !/^\s*\S+ {2}/.test(numbered[1]!.text));
+  return rows.map((row) => {
+    if (!numbered.includes(row) || (hasHeading && row === numbered[0])) return row;
+    return { ...row, cells: [row.cells.slice(0, 2).join(' '), ...row.cells.slice(2)], spans: row.spans!.slice(1) };
+  });
 }

@@ -5,7 +5,7 @@ import { protocolUiTextsOf, type HasProtocolName } from '../../protocols/catalog
 import { NO_BALLOT, type Ballot } from '../../protocols/common/ballot.ts';
 import type { LogTable, TableEntry, TableRow } from './log-table.ts';
 import { hasTerms } from './table-scenario.ts';
-import { formatTableBallot, normalizeValue, parseTableBallot, parseTableTerm } from './table-value.ts';
+import { formatTableBallot, normalizeValue, parseTableBallot } from './table-value.ts';
 
 export const MAX_CELL_CHARACTERS = 100;
 
@@ -35,7 +35,7 @@ export function columnHeading(table: HasProtocolName, column: number): string {
 export const cellName = (table: HasProtocolName, row: number, column: number): string =>
   `n${row + 1}, ${columnHeading(table, column).toLowerCase()}`;
 
-const NOTHING = /^(|[-–—−·.∅⊥]|--+|-1|none|nil|null|empty|n\/a)$/i;
+const NOTHING = /^(|[-–—−·.∅⊥]|--+|-1|none|nil|<nil>|null|empty|n\/a)$/i;
 const UNKNOWN = /^(|\?|unknown)$/i;
 
 /** Also true for a vote without a ballot and a value, such as `(0, ⊥)`. */
@@ -45,8 +45,21 @@ export function isBlankCell(text: string): boolean {
   return (ballot.trim() === '0' || NOTHING.test(ballot.trim())) && NOTHING.test(value!.trim());
 }
 
-/** Parses an entry such as `3.1 x`, `3:x`, `(3, x)`, `x@3` or `x (3.1)`. With terms, the value is optional. Returns null if invalid. */
-export function parseEntryCell(text: string, terms: boolean): TableEntry | null {
+/** A ballot or a term as a text writes it. The round may be 0, and the owner is a number, a name or ''. */
+export interface WrittenBallot {
+  readonly round: number;
+  readonly owner: string;
+}
+
+interface WrittenEntry extends WrittenBallot {
+  readonly value: string | null;
+}
+
+/**
+ * Splits an entry such as `3.1 x`, `3:x`, `(3, x)`, `x@3`, `x in 3` or `x (3.1)`. With terms, the value is optional. Returns null if the
+ * text is not an entry.
+ */
+export function splitEntryCell(text: string, terms: boolean): WrittenEntry | null {
   if (text.length > MAX_CELL_CHARACTERS) return null;
   const inner = text
     .trim()
@@ -54,29 +67,36 @@ export function parseEntryCell(text: string, terms: boolean): TableEntry | null 
     .replace(/\s+/g, ' ')
     .trim()
     .replace(/^term ?(?=\d)/i, (word) => (terms ? '' : word))
-    .replace(/^[(⟨<](\d+), ?([ns]?\d+)[)⟩>]/i, '$1.$2');
+    .replace(/^[(⟨<](\d+), ?(\w+)[)⟩>]/, '$1.$2');
   const ballotFirst = /^([^ ,:;]+)(?:(?:[,:;] ?| [,:;] | )(.+))?$/.exec(inner);
-  const valueFirst = /^(.+?)(?: ?[@,] ?| | ?(?=\())\(?([^ ,@()]+)\)?$/.exec(inner);
+  const valueFirst = /^(.+?)(?: in | ?[@,] ?| | ?(?=\())\(?([^ ,@()]+)\)?$/.exec(inner);
   return toEntry(ballotFirst?.[1], ballotFirst?.[2], terms) ?? toEntry(valueFirst?.[2], valueFirst?.[1], terms);
 }
 
-function toEntry(ballotText: string | undefined, valueText: string | undefined, terms: boolean): TableEntry | null {
-  const ballot = parseBallotCell(ballotText ?? '', terms);
-  if (ballot === null || ballot.round === 0) return null;
-  if (valueText === undefined) return terms ? { ballot, value: null } : null;
+function toEntry(ballotText: string | undefined, valueText: string | undefined, terms: boolean): WrittenEntry | null {
+  const ballot = splitBallotCell(ballotText ?? '', terms);
+  if (ballot === null) return null;
+  if (valueText === undefined) return terms ? { ...ballot, value: null } : null;
   // Slides write an assignment as `x ← 3`, `x := 3` or `x = 3`.
   const value = normalizeValue(valueText) ?? normalizeValue(valueText.replace(/ ?← ?/, '←').replace(/ ?:?= ?/, '='));
-  return value === null ? null : { ballot, value };
+  return value === null ? null : { ...ballot, value };
 }
 
-// A spreadsheet may write the ballot 3.1 as 3,1, and the number 3 as 3.0. Courses also write (3, 1), 3.S1 and b3.
-function parseBallotCell(text: string, terms: boolean): Ballot | null {
-  const word = text
-    .toLowerCase()
-    .replace(/^[(⟨<](.*)[)⟩>]$/, '$1')
-    .replace(/, ?/, '.')
-    .replace(/\.0+$/, '');
-  return terms ? parseTableTerm(word) : parseTableBallot(word.replace(/^b/, '').replace('.s', '.n'));
+// A spreadsheet may write the ballot 3.1 as 3,1, and the number 3 as 3.0. Courses also write (3, 1), 3.S1, b3 and t3.
+export function splitBallotCell(text: string, terms: boolean): WrittenBallot | null {
+  const pattern = terms ? /^t?(0|[1-9]\d{0,8})(?:[.,]0+)?$/i : /^b?(0|[1-9]\d{0,8})(?:(?:\.|, ?)(\d+|\p{L}[\p{L}\p{N}_]*))?$/iu;
+  const parts = pattern.exec(text.replace(/^[(⟨<](.*)[)⟩>]$/, '$1'));
+  return parts === null ? null : { round: Number(parts[1]), owner: parts[2]?.replace(/^0+$/, '0') ?? '' };
+}
+
+const toBallot = (written: WrittenBallot | null): Ballot | null =>
+  written && parseTableBallot(`${written.round}.${written.owner}`.replace(/\.0?$/, '').replace(/\.[ns]/i, '.'));
+
+/** Returns null if the text is not an entry, or if it needs renumbering first. */
+export function parseEntryCell(text: string, terms: boolean): TableEntry | null {
+  const entry = splitEntryCell(text, terms);
+  const ballot = toBallot(entry);
+  return ballot && { ballot, value: entry!.value };
 }
 
 /** Parses every cell, and returns the table or the invalid cells. */
@@ -91,12 +111,8 @@ export function gridToTable({ cells, ...settings }: TableGrid): ParsedGrid {
       errors.push({ row, column, message: `${cellName(settings, row, column)}: found ${found}; expected ${expected}.` });
       return null;
     };
-    const checkOwner = (column: number, ballot: Ballot): void => {
-      if (ballot.node > cells.length) reject(column, `a ballot of one of the ${cells.length} nodes`);
-    };
     const promised = parsePromiseCell(texts[0]!, terms);
     if (promised === undefined) reject(0, terms ? 'a term, such as 3' : 'a ballot, such as 3, 3.1 or 3.n1, or none');
-    else if (promised !== null) checkOwner(0, promised);
     const hasVote = terms && !UNKNOWN.test(texts[1]!);
     const votedFor =
       hasVote && !isBlankCell(texts[1]!)
@@ -106,9 +122,7 @@ export function gridToTable({ cells, ...settings }: TableGrid): ParsedGrid {
     const entries = texts.slice(firstSlotColumn, end).map((text, i) => {
       const column = firstSlotColumn + i;
       if (isBlankCell(text)) return terms ? reject(column, 'a term, because a log has no gaps') : null;
-      const entry = parseEntryCell(text, terms);
-      if (entry !== null) checkOwner(column, entry.ballot);
-      return entry ?? reject(column, describeExpectedEntry(text, terms));
+      return parseEntryCell(text, terms) ?? reject(column, describeExpectedEntry(text, terms));
     });
     return { promised: promised ?? null, ...(hasVote ? { votedFor } : {}), entries };
   });
@@ -127,7 +141,8 @@ function describeExpectedEntry(found: string, terms: boolean): string {
 function parsePromiseCell(text: string, terms: boolean): Ballot | null | undefined {
   if (UNKNOWN.test(text)) return null;
   if (isBlankCell(text)) return terms ? null : NO_BALLOT;
-  return text === '0' ? NO_BALLOT : (parseBallotCell(text, terms) ?? undefined);
+  const written = splitBallotCell(text, terms);
+  return written?.round === 0 && /^0?$/.test(written.owner) ? NO_BALLOT : (toBallot(written) ?? undefined);
 }
 
 function parseVoteCell(text: string, voter: NodeId, nodes: number): NodeId | null {

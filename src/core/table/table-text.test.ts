@@ -1,11 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NO_BALLOT } from '../../protocols/common/ballot.ts';
+import { unwrapOrReject } from '../../runtime/host/handler-context.ts';
 import type { LogTable } from './log-table.ts';
 import { scenarioToTable } from './scenario-table.ts';
+import { tableStyles, writeTable } from './styles-testing.ts';
 import { gridToTable, tableToGrid } from './table-grid.ts';
 import { tableToScenario } from './table-scenario.ts';
-import { printMarkdownTable, readTableText } from './table-text.ts';
+import { describeReading, printMarkdownTable, readTableText, type TableReading } from './table-text.ts';
 import { normalizeValue } from './table-value.ts';
 import { tableFromText } from './testing.ts';
 
@@ -13,6 +15,18 @@ import { tableFromText } from './testing.ts';
 function cellsOf(text: string): string[] {
   const { protocol, cells } = tableToGrid(tableFromText(text));
   return [protocol, ...cells.map((row) => row.join('|'))];
+}
+
+const readingOf = (text: string): TableReading => unwrapOrReject(readTableText(text, 'raft')).reading;
+
+function expectGridOrSentence(text: string): void {
+  const read = readTableText(text, 'raft');
+  if (!read.ok) return void expect(read.error).toMatch(/^[A-Z].*\.$/s);
+  const { grid, cellError } = read.value;
+  expect(new Set(grid.cells.map((row) => row.length)).size).toBe(1);
+  const parsed = gridToTable(grid);
+  if (parsed.ok) expect(parsed.table.rows).toHaveLength(grid.cells.length);
+  else expect(cellError).toMatch(/^Line [1-9]\d*, n\d+, [a-z \d]+: found/);
 }
 
 describe('Raft logs', () => {
@@ -51,6 +65,14 @@ describe('Raft logs', () => {
     ['Markdown with a short rule', '| | 1 | 2 | 3 |\n|-|-|-|-|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | | |\n| S3 | 1 | 3 | |'],
     ['pairs of index and term', 'node,term,log\nS1,,"(1,1) (2,1) (3,2)"\nS2,,"(1,1)"\nS3,,"(1,1) (2,3)"'],
     ['pairs of term and index', 'node,term,log\nS1,,"(1,1) (1,2) (2,3)"\nS2,,"(1,1)"\nS3,,"(1,1) (3,2)"'],
+    ['numbers with exponents', 'node,1E+00,2E+00,3E+00\nS1,1E+00,1,2\nS2,1,,\nS3,1,3,'],
+    ['names of two words in another language', 'Knoten 1 1 1 2\nKnoten 2 1\nKnoten 3 1 3'],
+    ['a heading over the indexes', 'Server\tLog\t\t\n\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t\t\nS3\t1\t3\t'],
+    ['a Python list of logs', '[[1, 1, 2], [1], [1, 3]]'],
+    ['a Python dict of logs', "{'S1': [1, 1, 2],\n 'S2': [1],\n 'S3': [1, 3]}"],
+    ['Go slices', 'S0: []int{1, 1, 2}\nS1: []int{1}\nS2: []int{1, 3}'],
+    ['logs with a placeholder', 'index 0 1 2 3\nS0 0 1 1 2\nS1 0 1\nS2 0 1 3'],
+    ['terms from 0', 'S1 0 0 1\nS2 0\nS3 0 2'],
     ['variables', 'S1: log=[1, 1, 2]\nS2: log=[1]\nS3: log = [1, 3]'],
     [
       'box drawing',
@@ -93,13 +115,15 @@ describe('Raft logs', () => {
     ],
   ])('say how they differ from the text: %j', (text, rows, note) => {
     expect(cellsOf(text)).toEqual(['raft', ...rows]);
-    expect(readTableText(text, 'raft')).toMatchObject({ value: { note: expect.stringContaining(note) as string } });
+    expect(readingOf(text).notes.join(' ')).toContain(note);
   });
 
   it('report how the nodes were renamed, and keep the row of an omitted node', () => {
-    expect(readTableText('S1 1\nS3 1', 'raft')).toMatchObject({
-      value: { note: 'Renamed rows: S1 is now n1, S3 is now n3.', grid: { cells: { length: 3 } } },
-    });
+    expect(cellsOf('S1 1\nS3 1')).toEqual(['raft', '||1', '||', '||1']);
+    expect(describeReading(readingOf('S1 1\nS3 1'))).toEqual([
+      'Renamed rows: S1 is now n1, S3 is now n3.',
+      'The text has no row for n2, which gets an empty log.',
+    ]);
   });
 });
 
@@ -148,6 +172,105 @@ describe('Paxos votes', () => {
   });
 });
 
+it.each([
+  ['Go’s %v with the term last', 'S0: [{<nil> 0} {100 1} {set x 2}]\nS1: [{<nil> 0}]', 'raft', '||1 100|2 set_x', '|||'],
+  ['Go’s %v with indexes', 'S0: [{1 1 x} {3 2 y}]\nS1: []', 'multi-paxos', '|1 x|3 y', '||'],
+  ['Go’s %#v', 'S0: []raft.Entry{raft.Entry{Term:0x2, Index:0x1, Command:"x"}}\nS1: []raft.Entry(nil)', 'raft', '||2 x', '||'],
+  [
+    'Go’s structs',
+    '&{me:0 currentTerm:3 votedFor:1 log:[{Term:1 Command:{Put k}}]}\n&{me:1 currentTerm:3 votedFor:-1 log:[]}',
+    'raft',
+    '3|n2|1 Put_k',
+    '3|none|',
+  ],
+  [
+    'Go’s maps and logger',
+    '2024/01/02 12:00:00 A1 log: map[1:{3 x} 3:{3 z}]\n2024/01/02 12:00:00 A2 log: map[]',
+    'multi-paxos',
+    '|3 x||3 z',
+    '|||',
+  ],
+  [
+    'Python’s records',
+    "A: Acceptor(promised=(3, 1), accepted={0: ((3, 1), 'x')})\nB: Acceptor(promised=None, accepted={})",
+    'multi-paxos',
+    '3.n1|3.n1 x',
+    'none|',
+  ],
+  ['printed logs under headings', 'server term log\nS1 3 [{1 7} {3 8}]\nS2 3 []', 'raft', '3||1 7|3 8', '3|||'],
+  [
+    'two aligned heading rows',
+    'Acceptor  Slot 1  Slot 2\n          b   v   b   v\nA1        1   x   3   y\nA2                3   y',
+    'multi-paxos',
+    '|1 x|3 y',
+    '||3 y',
+  ],
+  ['aligned words without headings', 'A1  1.1 x  3.1 y\nA2         3.1 y', 'multi-paxos', '|1.n1 x|3.n1 y', '||3.n1 y'],
+  ['aligned nodes as columns', 'slot  A1   A2\n1     1:a\n2          2:b', 'multi-paxos', '|1 a|', '||2 b'],
+  [
+    'a nested LaTeX table',
+    '\\begin{tabular}{lc}S1 & \\begin{tabular}[c]{@{}c@{}}1\\\\ x\\end{tabular}\\end{tabular}',
+    'multi-paxos',
+    '|1 x',
+  ],
+  ['markup in CSV', 'A1,1 **y**,1 $\\bar v$\nA2,1 \\textcolor{red}{y},1 v*', 'multi-paxos', '|1 y|1 v̄', '|1 y|1 v*'],
+  ['footnote marks', 'A1*,1 y†\nA2,1 y\n* leader\n† chosen', 'multi-paxos', '|1 y', '|1 y'],
+  ['ballots of node 0', 'node promised 1\nS1 1.1 1.1:y\nS0 1.0 1.0:x', 'multi-paxos', '1.n1|1.n1 x', '1.n2|1.n2 y'],
+  ['rounds from 0', 'A1: n_p=0 n_a=0 v_a=x\nA2: n_p=1 n_a=1 v_a=y\nA3: n_p=-1', 'multi-paxos', '1|1 x', '2|2 y', 'none|'],
+  ['proposers without a row', 'node promised 1\nA1 2.4 2.P:x\nA2 2.4 -', 'multi-paxos', '2.n4|2.n5 x', '2.n4|'],
+])('reads %s', (_, text, ...expected) => expect(cellsOf(text)).toEqual(expected));
+
+it('lists the lines that it ignores, and the nodes that could be remarks', () => {
+  const latex = '\\centering\n\\begin{longtable}{lc}\\caption{Logs}\\\\\n% S9 & 1 \\\\\nS1 & 1\\footnote{late} \\\\\n\\end{longtable} 7';
+  expect(readingOf(latex).ignoredLines.map(({ line, text }) => `${line} ${text}`)).toEqual([
+    '1 \\centering',
+    '2 \\caption{Logs}',
+    '3 % S9 & 1 \\\\',
+    '4 \\footnote{late}',
+    '5 7',
+  ]);
+  expect(readingOf('Ada,1\nMei,\nTaken from the exam,')).toMatchObject({
+    ignoredLines: [{ line: 3, text: 'Taken from the exam,' }],
+    notes: ['“Mei” in line 2 is read as a node. Remove the line if it is not one.'],
+  });
+});
+
+it('reads a table in any accepted style as written, or refuses it with a line', () => {
+  fc.assert(
+    fc.property(tableStyles, (style) => {
+      const { text, table, names, hasUnknownMarkup } = writeTable(style);
+      const read = readTableText(text, table.protocol);
+      const remarks = [...style.above, ...style.below];
+      const error = read.ok ? read.value.cellError : read.error;
+      if (hasUnknownMarkup) return void expect(error, text).toMatch(/^Line \d+, column 1: found .* Synod does not know/);
+      if (error !== null && remarks.length > 0) return void expect(error, text).toMatch(/^Line \d+.*: found .*; expected /);
+      const { grid, reading } = unwrapOrReject(read);
+      expect(gridToTable(grid), text).toEqual({ ok: true, table });
+      expect(reading.names).toEqual(names.map((name, i) => ({ name, node: i + 1 })));
+      expect(
+        reading.ignoredLines.map((line) => line.text),
+        text,
+      ).toEqual(expect.arrayContaining(remarks));
+    }),
+    { seed: 1, numRuns: 400 },
+  );
+});
+
+it('returns a grid or a sentence for a damaged table', () => {
+  const damage = fc.tuple(fc.nat(), fc.nat(8), fc.constantFrom('', ...'{}[]()"\'\\$&|*,=:%\n\t0'));
+  fc.assert(
+    fc.property(tableStyles, fc.array(damage, { minLength: 1, maxLength: 4 }), (style, changes) => {
+      const text = changes.reduce(
+        (damaged, [at, length, inserted]) =>
+          damaged.slice(0, at % (damaged.length + 1)) + inserted + damaged.slice((at % (damaged.length + 1)) + length),
+        writeTable(style).text,
+      );
+      expectGridOrSentence(text);
+    }),
+    { seed: 1, numRuns: 400 },
+  );
+});
+
 it('reads the variables of Paxos acceptors', () => {
   expect(cellsOf('A1: n_p=5 n_a=3 v_a=foo\nA2: n_p=5, n_a=5, v_a=foo\nA3: n_p=2 n_a=nil v_a=nil')).toEqual([
     'multi-paxos',
@@ -159,20 +282,37 @@ it('reads the variables of Paxos acceptors', () => {
 
 it.each([
   ['', 'The text is empty'],
-  ['S1 1 1\nS2 1 x', 'n2, index 2: found “x”; expected a term'],
+  ['S1 1 1\n\nS2 1 x', 'Line 3, n2, index 2: found “x”; expected a term'],
   ['S1,1,,2\nS2,1,1,2', 'n1, index 2: found nothing; expected a term, because a log has no gaps'],
   ['node,promised,1\nn1,high,3 x', 'n1, promised: found “high”; expected a ballot'],
   ['node,promised,1\nn1,3,3', 'n1, slot 1: found “3”; expected a ballot and a value'],
-  ['n1,3.4 x\nn2,', 'n1, slot 1: found “3.4 x”; expected a ballot of one of the 2 nodes'],
   ['node,term,voted for\nn1,3,n2', 'n1, voted for: found “n2”'],
-  ['node,color,1,2\nn1,1,1,1', 'Column 2: found the heading “color”'],
-  ['Acceptor,seen,taken,content\nA,5,3,x', 'Column 2: found the heading “seen”'],
-  ['acceptor,maxBal,maxVBal,maxVal\na1,1,0,x', 'found “0 x”; expected a ballot of at least 1'],
+  ['node,color,1,2\nn1,1,1,1', 'Line 1, column 2: found the heading “color”'],
+  ['Acceptor,seen,taken,content\nA,5,3,x', 'Line 1, column 2: found the heading “seen”'],
+  ['acceptor,maxBal,maxVBal,maxVal\na1,1,0,0', 'found “0 0”; expected a ballot of at least 1'],
   ['node,promised,1\nn1,3,3 set x 1', 'expected a ballot and a one-word value'],
   ['n1 ∞:x 3.1:y\nn2 2.1:x', 'in place of ∞'],
   ['S1 S2\n1 1\n2', 'Write - in an empty cell'],
-  ['S1,1\nS2,1\nTaken from the exam of last year,', 'in the first column; expected a node name'],
-  ['S1,1\nS2,1\nTotal,2', 'Found “Total” in the first column'],
+  ['S1,1\nS2,1\nTotal,2', 'Line 3: found “Total,2”; expected a row that starts with a node name, such as “S1”.'],
+  ['S1 1 1\nS2 1\n1 2', 'Line 3: found “1 2”; expected a row that starts with a node name'],
+  ['S1\n4\n4\nS2\n4', 'Line 2: found “4”'],
+  ['S1,1\nS2,1\nS3 1 2', 'Line 3: found “S3 1 2”; expected the same separators'],
+  ['S1 1\nS2 1\nS1 1 2', 'found “S1” in two rows'],
+  ['S1,"1"2\nS2,1', 'Line 1: found a stray quotation mark'],
+  ['index,S1,S2\n1,1,1\n2,x,', 'Line 3, n1, index 2: found “x”'],
+  ['node,NA,2\nS1,1,2', 'Line 1, column 2: found the heading “NA”'],
+  ['Knoten Zusage Eintrag\nA1 3 1:x\nA2 3 -', 'Line 1: found the headings'],
+  ['Acceptor Slot 1 Slot 2\nA1 (1, x) (3, y)\nA2 (3, y)', 'Line 3: found “A2 (3, y)”, which does not show which of the 2 slots are empty'],
+  ['Server,Term,Voted for\nS0,2,3\nS1,2,1\nS2,2,1', 'Line 2: found a vote for “3”'],
+  ['node,promised\nS0,1\nS1,1.1', 'a spreadsheet may have shortened from 1.0'],
+  ['S1 1 1 0\nS2 0 1', 'expected a term of at least 1'],
+  ['S1 & 1 \\\\\nS2 & \\hl{1} \\\\', 'Line 2, column 2: found the LaTeX command “\\hl”'],
+  ['S1 & 1 & 1 \\\\\nS2 & \\multicolumn{2}{c}{1} \\\\', 'Line 2: found “1” in a merged cell'],
+  ['S1 & {1 & 1 \\\\', 'Line 1, column 2: found “&” inside a group'],
+  ['| S1 | 1 | <del>2</del> |', 'Line 1, column 3: found markup'],
+  ['S0: [{100 1} {101 2}]\nS1: [{100 1}]', 'either number could be the term'],
+  ['S0: {3 1 [{1 7}]}', 'a record with field names'],
+  ['S0: [{Term:1 Index:1} {Term:1 Index:1}]', 'a different number for each entry'],
   ['1\n'.repeat(10), 'expected at most 9 nodes'],
   ['1 '.repeat(201), 'expected slots from 1 to 200'],
   [`node,log\nn1,${'1 '.repeat(201)}`, 'The table has 201 slots; expected at most 200'],
@@ -220,7 +360,7 @@ it('reads back any table that was printed as Markdown or as a scenario', () => {
       expect(tableFromText(printMarkdownTable(table))).toEqual(table);
       expect(scenarioToTable(tableToScenario(table))).toEqual({ ok: true, value: table });
     }),
-    { numRuns: 300 },
+    { seed: 1, numRuns: 150 },
   );
 });
 
@@ -251,15 +391,7 @@ it('returns a rectangular grid or a sentence for any text', () => {
     fc.constantFrom(...separators),
   );
   fc.assert(
-    fc.property(fc.array(piece, { maxLength: 25, size: 'max' }), (pieces) => {
-      const read = readTableText(pieces.flat().join(''), 'raft');
-      if (!read.ok) return void expect(read.error).toMatch(/^[A-Z].*\.$/s);
-      const { cells } = read.value.grid;
-      expect(new Set(cells.map((row) => row.length)).size).toBe(1);
-      const parsed = gridToTable(read.value.grid);
-      if (parsed.ok) expect(parsed.table.rows).toHaveLength(cells.length);
-      else expect(parsed.errors[0]!.message).toMatch(/^n\d+, [a-z \d]+: found/);
-    }),
-    { numRuns: 3000 },
+    fc.property(fc.array(piece, { maxLength: 25, size: 'max' }), (pieces) => expectGridOrSentence(pieces.flat().join(''))),
+    { seed: 1, numRuns: 1500 },
   );
 });

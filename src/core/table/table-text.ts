@@ -1,111 +1,194 @@
 // Reads a table of logs from pasted text or a file, and prints a table as Markdown. docs/guide/tables.md describes the formats.
+import { maxOf } from '../../base/arrays.ts';
+import { truncateText } from '../../base/format.ts';
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import { formatInteger, type NodeId } from '../../base/units.ts';
 import { protocolNames, protocolUiTextsOf, type ProtocolName } from '../../protocols/catalog.ts';
 import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, type LogTable } from './log-table.ts';
-import { expandIndexPairs, expandTermNotations, fillOmittedPrefix, joinSplitEntries, type Logs } from './log-notations.ts';
-import { splitTableText, type SplitText } from './split-table-text.ts';
-import { columnHeading, isBlankCell, parseEntryCell, stateColumnsOf, tableToGrid, type TableGrid } from './table-grid.ts';
-import { findTableLayout, type Column, type TableLayout } from './table-layout.ts';
+import {
+  dropPlaceholders,
+  expandIndexPairs,
+  expandTermNotations,
+  fillOmittedPrefix,
+  joinSplitEntries,
+  type Logs,
+} from './log-notations.ts';
+import { readPrintedLogs } from './printed-state.ts';
+import { splitTableText } from './split-table-text.ts';
+import { columnHeading, gridToTable, isBlankCell, splitEntryCell, stateColumnsOf, tableToGrid, type TableGrid } from './table-grid.ts';
+import type { Column } from './table-headings.ts';
+import { findTableLayout, type TableLayout } from './table-layout.ts';
+import { renumberTable, type NodeCells } from './table-numbering.ts';
 import { hasTerms } from './table-scenario.ts';
+import { quote, refuse, TableTextError, type SourceLine, type TextRow } from './table-source.ts';
 
-const MAX_TEXT_CHARACTERS = 200_000;
-const MAX_NAME_CHARACTERS = 24;
-/** Leaves room for headings, and for the empty cells that a spreadsheet exports. */
-const MAX_CELLS_PER_SIDE = 2_000;
+export const MAX_TABLE_CHARACTERS = 200_000;
+export const TEXT_TOO_LONG = `The text is too long for a table; expected at most ${formatInteger(MAX_TABLE_CHARACTERS)} characters.`;
+/** Leaves room for headings and remarks, and for the empty cells that a spreadsheet exports. */
+const MAX_ROWS = 300;
+const MAX_COLUMNS = 2_000;
+const MAX_SHOWN_CHARACTERS = 200;
+const TOO_LARGE = `The table is too large; expected at most ${MAX_TABLE_NODES} nodes and ${MAX_TABLE_SLOTS} slots.`;
 
-interface PastedTable {
-  /** The cells may be invalid; `gridToTable` checks them. */
-  readonly grid: TableGrid;
-  /** True if the text fits both protocols, so that `grid` has the given default protocol. */
-  readonly fitsBothProtocols: boolean;
-  /** Sentences that say how the grid differs from the text, such as renamed nodes and ignored columns. May be ''. */
-  readonly note: string;
+/** How a grid differs from the text that it was read from. */
+export interface TableReading {
+  /** The nodes that the text names, in the order of the text. */
+  readonly names: readonly { readonly name: string; readonly node: NodeId }[];
+  readonly ignoredLines: readonly SourceLine[];
+  /** Sentences that say what else was renumbered, ignored or assumed. */
+  readonly notes: readonly string[];
 }
 
-/** The cells of one row of the text, by their meaning. */
-interface NodeCells {
-  readonly name: string;
-  readonly promised: string;
-  readonly votedFor: string;
-  /** Element 0 is slot 1. */
-  readonly log: readonly string[];
+export interface PastedTable {
+  readonly grid: TableGrid;
+  /** Describes the first invalid cell of the grid, with its line. Null if `gridToTable` accepts the grid. */
+  readonly cellError: string | null;
+  /** True if the text fits both protocols, so that `grid` has the given default protocol. */
+  readonly fitsBothProtocols: boolean;
+  readonly reading: TableReading;
 }
 
 /** Uses `defaultProtocol` unless the headings or the entries fit only the other protocol. */
 export function readTableText(text: string, defaultProtocol: ProtocolName): Result<PastedTable> {
-  if (text.length > MAX_TEXT_CHARACTERS)
-    return errorResult(`The text has ${formatInteger(text.length)} characters; expected at most ${formatInteger(MAX_TEXT_CHARACTERS)}.`);
-  const split = splitTableText(text);
-  if (split.rows.length === 0) return errorResult('The text is empty; expected a table with one row for each node.');
-  const tooLarge = errorResult(`The table is too large; expected at most ${MAX_TABLE_NODES} nodes and ${MAX_TABLE_SLOTS} slots.`);
-  if (split.rows.length > MAX_CELLS_PER_SIDE || split.rows.some((row) => row.length > MAX_CELLS_PER_SIDE)) return tooLarge;
-  const layout = findTableLayout(split);
-  if (!layout.ok) return layout;
-  const isZeroBased = layout.value.columns.some((column) => column.kind === 'slot' && column.slot === 0);
-  const columns = layout.value.columns.map((column) =>
-    isZeroBased && column.kind === 'slot' ? { ...column, slot: column.slot + 1 } : column,
-  );
-  const problem = findLayoutProblem({ ...layout.value, columns });
-  if (problem !== null) return errorResult(problem);
-  const rows = layout.value.rows.map((row) => readNodeCells(row, columns));
-  if (rows.some((row) => row.log.length > MAX_CELLS_PER_SIDE)) return tooLarge;
-  const misnamed = rows.find(({ name }) => name.length > MAX_NAME_CHARACTERS || name.split(' ').length > 3 || /^(total|sum)$/i.test(name));
-  if (misnamed !== undefined)
-    return errorResult(`Found “${misnamed.name.slice(0, 40)}” in the first column; expected a node name, such as n1 or S1.`);
-  const nodes = numberNodes(rows.map((row) => row.name));
-  const renumbered = withNodeNumbers(rows, nodes);
-  const { logs, protocol, fitsBothProtocols, notes } = readLogs(renumbered, columns, split.format, defaultProtocol);
-  const slots = Math.max(1, ...logs.map((log) => log.length));
-  if (slots > MAX_TABLE_SLOTS) return errorResult(`The table has ${slots} slots; expected at most ${MAX_TABLE_SLOTS}.`);
-  const cells = Array.from({ length: Math.max(...nodes) }, (_, i) => {
-    const row = nodes.indexOf(i + 1);
-    const { promised = '', votedFor = '' } = renumbered[row] ?? {};
-    const entries = Array.from({ length: slots }, (_, slot) => logs[row]?.[slot] ?? '').map((cell) => (isBlankCell(cell) ? '' : cell));
-    return [...[promised, votedFor].slice(0, stateColumnsOf({ protocol }).length), ...entries];
-  });
-  const renamed = rows.flatMap(({ name }, i) => (name === '' || name === `n${nodes[i]}` ? [] : [`${name} is now n${nodes[i]}`]));
-  const ignored = columns.flatMap((column) => (column.kind === 'ignored' ? [column.heading] : []));
-  const sentences = [
-    renamed.length > 0 ? `Renamed rows: ${renamed.join(', ')}.` : '',
-    ignored.length > 0 ? `Ignored columns: ${ignored.join(', ')}. The answers use only the state on disk.` : '',
-    isZeroBased ? 'The text counts from 0, so every position is 1 higher here.' : '',
-    ...notes,
-  ];
-  return ok({ grid: { protocol, cells }, fitsBothProtocols, note: sentences.filter((sentence) => sentence !== '').join(' ') });
+  if (text.length > MAX_TABLE_CHARACTERS) return errorResult(TEXT_TOO_LONG);
+  if (text.trim() === '') return errorResult('The text is empty; expected a table with one row for each node.');
+  try {
+    return ok(readTable(text, defaultProtocol));
+  } catch (error) {
+    if (error instanceof TableTextError) return errorResult(error.message);
+    throw error;
+  }
+}
+
+/** Returns the sentences of a reading, without its ignored lines. */
+export function describeReading({ names, notes }: TableReading): readonly string[] {
+  const renamed = names.flatMap(({ name, node }) => (name === `n${node}` ? [] : `${name} is now n${node}`));
+  return renamed.length === 0 ? notes : [`Renamed rows: ${renamed.join(', ')}.`, ...notes];
 }
 
 export const describeAssumedProtocol = (grid: TableGrid): string =>
   `The table fits both protocols and is read as ${protocolUiTextsOf(grid).title}.`;
 
+function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
+  const split = splitTableText(text);
+  if (split.rows.length > MAX_ROWS || split.rows.some(({ cells }) => cells.length > MAX_COLUMNS)) throw new TableTextError(TOO_LARGE);
+  const found = findTableLayout(split);
+  const ignored = [...split.ignored, ...found.ignored].sort((a, b) => a.line - b.line);
+  const layout = expandPrintedLogs(withoutFootnoteMarks(found, ignored));
+  const problem = findLayoutProblem(layout);
+  if (problem !== null) throw new TableTextError(problem);
+  const { rows: given, protocol, fitsBothProtocols, notes } = readLogs(layout, split.format === 'words', defaultProtocol);
+  const hasOwnerZero = layout.rows.some(({ cells }) => cells.some((cell) => /\d(\.|, ?)0\b/.test(cell) && !/^\d+[.,]0+$/.test(cell)));
+  const { rows, notes: numberingNotes } = renumberTable(given, hasTerms({ protocol }), hasOwnerZero);
+  const slots = Math.max(1, ...rows.map(({ log }) => log.length));
+  if (slots > MAX_TABLE_SLOTS) throw new TableTextError(`The table has ${slots} slots; expected at most ${MAX_TABLE_SLOTS}.`);
+  const byNode = Array.from({ length: maxOf(rows.map(({ node }) => node)) }, (_, i) => rows.find(({ node }) => node === i + 1));
+  const cells = byNode.map((row) => {
+    const entries = Array.from({ length: slots }, (_, slot) => row?.log[slot] ?? '').map((cell) => (isBlankCell(cell) ? '' : cell));
+    return [...[row?.promised ?? '', row?.votedFor ?? ''].slice(0, stateColumnsOf({ protocol }).length), ...entries];
+  });
+  const grid = { protocol, cells };
+  const parsed = gridToTable(grid);
+  const invalid = parsed.ok ? undefined : parsed.errors[0]!;
+  const missing = byNode.flatMap((row, i) => (row === undefined ? `The text has no row for n${i + 1}, which gets an empty log.` : []));
+  const reading = {
+    names: rows.flatMap(({ name, node }) => (name === '' ? [] : { name, node })),
+    ignoredLines: ignored.map(({ line, text }) => ({ line, text: truncateText(text.trim(), MAX_SHOWN_CHARACTERS) })),
+    notes: [...split.notes, ...layout.notes, ...missing, ...notes, ...numberingNotes].filter((note) => note !== ''),
+  };
+  const line = invalid && (findColumn(layout.columns, grid, invalid.column)?.line ?? byNode[invalid.row]!.line);
+  return { grid, fitsBothProtocols, reading, cellError: invalid === undefined ? null : `Line ${line!}, ${invalid.message}` };
+}
+
+/** Returns the text's column for a column of the grid. */
+function findColumn(columns: readonly Column[], grid: TableGrid, column: number): Column | undefined {
+  const slot = column - stateColumnsOf(grid).length + (slotNumbersOf(columns).includes(0) ? 0 : 1);
+  if (column >= stateColumnsOf(grid).length) return columns.find((other) => other.slot === slot || other.kind === 'log');
+  return columns.find(({ kind }) => (column === 0 ? kind === 'promised' || kind === 'term' : kind === 'votedFor'));
+}
+
+/** A mark such as `*` is part of a value, unless an ignored line begins with the same mark. */
+function withoutFootnoteMarks(layout: TableLayout, ignored: readonly SourceLine[]): TableLayout {
+  const starts = ignored.map(({ text }) =>
+    text
+      .replace(/\\dag(ger)?/, '†')
+      .replace(/\\[a-z]*|["$^{}[\]|]/g, '')
+      .trim(),
+  );
+  const marks = new Set(starts.flatMap((text) => /^([*†‡¹²³])(?![*†‡]|.*\*$)/.exec(text)?.[1] ?? []));
+  const pattern = new RegExp(`(?<=.)[${[...marks].join('')}]+(?=[)⟩>]?$|[,@])`);
+  if (!layout.rows.some(({ cells }) => cells.some((cell) => pattern.test(cell)))) return layout;
+  const rows = layout.rows.map((row) => ({ ...row, cells: row.cells.map((cell) => cell.replace(pattern, '').trim()) }));
+  return { ...layout, rows, notes: [...layout.notes, `Ignored footnote marks: ${[...marks].join(' ')}.`] };
+}
+
+/** Replaces a column of logs that a program has printed with one column for each slot. */
+function expandPrintedLogs(layout: TableLayout): TableLayout & { readonly terms?: boolean | null } {
+  const at = layout.columns.findIndex(({ kind }) => kind === 'log');
+  const printed = at < 0 ? null : readPrintedLogs(layout.rows.map(({ line, cells }) => ({ line, text: cells[at] ?? '' })));
+  if (printed === null) return layout;
+  const slots = [...new Set(printed.logs.flatMap((log) => [...log.keys()]))].slice(0, MAX_COLUMNS);
+  const columns = slots.map((slot): Column => ({ kind: 'slot', slot, ...(printed.hasIndexes && { heading: String(slot) }) }));
+  const rows = layout.rows.map((row, i) => ({
+    ...row,
+    cells: layout.columns.flatMap((_, k) => (k === at ? slots.map((slot) => printed.logs[i]!.get(slot) ?? '') : (row.cells[k] ?? ''))),
+  }));
+  const notes = [...layout.notes, ...printed.notes];
+  return { ...layout, columns: layout.columns.toSpliced(at, 1, ...columns), rows, notes, terms: printed.terms };
+}
+
 interface ReadLogs {
-  /** The logs, with one entry in each cell. */
-  readonly logs: Logs;
+  /** The rows, with one entry in each cell of a log. */
+  readonly rows: readonly NodeCells[];
   readonly protocol: ProtocolName;
   readonly fitsBothProtocols: boolean;
   readonly notes: readonly string[];
 }
 
-function readLogs(
-  rows: readonly NodeCells[],
-  columns: readonly Column[],
-  format: SplitText['format'],
-  defaultProtocol: ProtocolName,
-): ReadLogs {
-  const given = rows.map((row) => row.log);
-  const expanded = expandTermNotations(format === 'words' ? joinSplitEntries(given) : given);
-  const terms = detectTerms(columns, expanded.logs);
+function readLogs(layout: ReturnType<typeof expandPrintedLogs>, isWords: boolean, defaultProtocol: ProtocolName): ReadLogs {
+  const { columns } = layout;
+  const isZeroBased = slotNumbersOf(columns).includes(0);
+  const slots = slotNumbersOf(columns).map((slot) => (isZeroBased ? slot + 1 : slot));
+  const rows = layout.rows.map((row) => readNodeCells(row, columns, slots));
+  if (rows.some(({ log }) => log.length > MAX_COLUMNS)) throw new TableTextError(TOO_LARGE);
+  const given = rows.map(({ log }) => log);
+  const joined = isWords || slots.length === 0 ? joinSplitEntries(given) : given;
+  const expanded = expandTermNotations(joined);
+  const terms = detectTerms(columns, expanded.logs, layout.terms ?? null);
   const protocol = protocolNames().find((name) => hasTerms({ protocol: name }) === terms) ?? defaultProtocol;
-  const detected = { protocol, fitsBothProtocols: terms === null };
-  if (!hasTerms({ protocol })) return { ...detected, logs: expanded.logs, notes: [] };
+  const ignored = columns.flatMap(({ kind, heading }) => (kind === 'ignored' ? heading! : []));
+  const columnsNote = ignored.length > 0 ? `Ignored columns: ${ignored.join(', ')}. The answers use only the state on disk.` : '';
+  const zeroNote = isZeroBased ? 'The text counts from 0, so every position is 1 higher here.' : '';
+  const finish = (logs: Logs, ...notes: string[]): ReadLogs => ({
+    rows: rows.map((row, i) => ({ ...row, log: logs[i]! })),
+    protocol,
+    fitsBothProtocols: terms === null,
+    notes: [columnsNote, ...notes],
+  });
+  if (!hasTerms({ protocol })) return finish(joined, zeroNote, checkShortRows(layout, joined));
   const unpaired = expandIndexPairs(expanded.logs);
-  const completed = fillOmittedPrefix(unpaired.logs, slotNumbersOf(columns));
-  return { ...detected, logs: completed.logs, notes: [expanded.note, unpaired.note, completed.note] };
+  const mayHavePlaceholders = isZeroBased || columns.every(({ slot, heading }) => slot === undefined || heading === undefined);
+  const real = mayHavePlaceholders ? dropPlaceholders(unpaired.logs) : { logs: unpaired.logs, note: '' };
+  const completed = fillOmittedPrefix(real.logs, slots);
+  return finish(completed.logs, real.note || zeroNote, expanded.note, unpaired.note, completed.note);
 }
 
-const slotNumbersOf = (columns: readonly Column[]): number[] => columns.flatMap((column) => (column.kind === 'slot' ? [column.slot] : []));
+/** A Paxos log may have gaps, so a short row of words does not show which slots are empty. Returns a note if there are no headings. */
+function checkShortRows({ columns, rows, showsGaps }: TableLayout, logs: Logs): string {
+  if (showsGaps || columns.some(({ kind }) => kind === 'log')) return '';
+  const counts = logs.map((log) => log.filter((cell) => cell !== '').length);
+  const headed = columns.filter(({ kind, heading }) => (kind === 'slot' || kind === 'ballot') && heading !== undefined).length;
+  const short = rows.find(({ text }, i) => counts[i]! < (headed || maxOf(counts)) && !logs[i]!.every(isBlankCell) && !text.includes('['));
+  if (short === undefined) return '';
+  if (headed === 0) return 'A short row is read as a log that ends early. Write - in an empty slot before a vote.';
+  return refuse(short.line, `${quote(short.text)}, which does not show which of the ${headed} slots are empty`, '- in each empty cell');
+}
+
+const slotNumbersOf = (columns: readonly Column[]): number[] =>
+  columns.flatMap(({ kind, slot }) => (kind === 'slot' || kind === 'ballot' ? slot! : []));
 
 function findLayoutProblem({ columns, rows }: TableLayout): string | null {
+  if (rows.length === 0) return 'The text has no row of a node; expected a table with one row for each node.';
   if (rows.length > MAX_TABLE_NODES) return `The table has ${rows.length} rows; expected at most ${MAX_TABLE_NODES} nodes.`;
   const count = (...kinds: readonly Column['kind'][]): number => columns.filter((column) => kinds.includes(column.kind)).length;
   if (count('promised', 'term') > 1 || count('votedFor') > 1)
@@ -122,64 +205,38 @@ function findLayoutProblem({ columns, rows }: TableLayout): string | null {
   return repeated === undefined ? null : `The table has two columns for slot ${repeated}; expected one.`;
 }
 
-function readNodeCells(row: readonly string[], columns: readonly Column[]): NodeCells {
+/** `slots` has the slot of each `slot` or `ballot` column, counting from 1. */
+function readNodeCells({ line, cells }: TextRow, columns: readonly Column[], slots: readonly number[]): NodeCells {
   const cellsOf = (...kinds: readonly Column['kind'][]): string[] =>
-    columns.flatMap(({ kind }, i) => (kinds.includes(kind) ? [row[i] ?? ''] : []));
-  const [numbers, numberedCells] = [slotNumbersOf(columns), cellsOf('slot')];
-  const numbered = Array.from({ length: Math.max(0, ...numbers) }, (_, i) => numberedCells[numbers.indexOf(i + 1)] ?? '');
-  const listed = cellsOf('log').flatMap((text) => text.match(/\([^()]{0,100}\)|[^\s,[\]]+/g) ?? []);
+    columns.flatMap(({ kind }, i) => (kinds.includes(kind) ? [cells[i] ?? ''] : []));
   const values = cellsOf('value');
   const paired = cellsOf('ballot').map((ballot, i) => {
     const value = isBlankCell(values[i]!) ? '' : values[i]!;
-    const hasBallot = !isBlankCell(ballot) && (ballot !== '0' || value !== '');
-    return `${hasBallot ? ballot.replace(/, ?/, '.') : ''} ${value}`.trim();
+    const hasBallot = !isBlankCell(ballot) && (!/^0(\.0)?$/.test(ballot) || value !== '');
+    return `${hasBallot ? ballot.replace(/, ?/, '.') : ''} ${value}`.trim() || (ballot === '' ? '' : '-');
   });
+  const entries = [...cellsOf('slot'), ...paired];
+  const numbered = Array.from({ length: Math.max(0, ...slots) }, (_, i) => entries[slots.indexOf(i + 1)] ?? '');
+  const listed = cellsOf('log').flatMap((text) => text.match(/\([^()]{0,100}\)|[^\s,[\]]+/g) ?? []);
   return {
+    line,
     name: (cellsOf('name')[0] ?? '').replace(/:$/, ''),
     promised: cellsOf('promised', 'term')[0] ?? '',
     votedFor: cellsOf('votedFor')[0] ?? '',
-    log: [...numbered, ...listed, ...paired],
+    log: [...numbered, ...listed],
   };
-}
-
-/** Replaces the text's node names in votes, and in ballots such as `3.A`. */
-function withNodeNumbers(rows: readonly NodeCells[], nodes: readonly NodeId[]): NodeCells[] {
-  const renumber = (text: string): string => {
-    const row = rows.findIndex(({ name }) => name !== '' && plainName(name) === plainName(text));
-    return row < 0 ? text : `n${nodes[row]}`;
-  };
-  const renumberOwner = (text: string): string => text.replace(/(?<=^[(⟨<]?\d{1,9}\.)\p{L}[\p{L}\d]*/u, renumber);
-  return rows.map((row) => ({
-    ...row,
-    promised: renumberOwner(row.promised),
-    votedFor: renumber(row.votedFor),
-    log: row.log.map(renumberOwner),
-  }));
 }
 
 /** Returns whether the table has terms and not ballots, or null if it could have either. */
-function detectTerms(columns: readonly Column[], logs: Logs): boolean | null {
-  if (columns.some(({ kind }) => kind === 'term' || kind === 'votedFor')) return true;
+function detectTerms(columns: readonly Column[], logs: Logs, printedTerms: boolean | null): boolean | null {
+  if (columns.some(({ kind, heading }) => kind === 'term' || kind === 'votedFor' || /^term$/i.test(heading ?? ''))) return true;
   if (columns.some(({ kind }) => kind === 'promised' || kind === 'ballot')) return false;
-  const entries = logs.flat();
-  const [asTerms, asBallots] = [true, false].map((terms) => entries.filter((text) => parseEntryCell(text, terms) !== null).length);
+  if (printedTerms !== null) return printedTerms;
+  const entries = logs.flat().filter((text) => !isBlankCell(text));
+  const [asTerms, asBallots] = [true, false].map((terms) => entries.filter((text) => splitEntryCell(text, terms) !== null).length);
   if (asTerms !== asBallots) return asTerms! > asBallots!;
   const hasGap = logs.some((log) => log.some((text, i) => i > 0 && !isBlankCell(text) && isBlankCell(log[i - 1]!)));
   return hasGap ? false : null;
-}
-
-const plainName = (name: string): string =>
-  name
-    .normalize('NFKC')
-    .toLowerCase()
-    .replace(/[\s()_]/g, '');
-
-/** Names such as S1 to S5 keep their numbers, and a missing number is a node with an empty log. Other names are numbered in order. */
-function numberNodes(names: readonly string[]): readonly NodeId[] {
-  const parts = names.map((name) => /^(\D*)([1-9]\d?)$/.exec(plainName(name)));
-  const numbers = parts.map((part) => (part !== null && part[1] === parts[0]?.[1] ? Number(part[2]) : Infinity));
-  const isNumbered = new Set(numbers).size === names.length && numbers.every((n) => n <= MAX_TABLE_NODES);
-  return isNumbered ? numbers : names.map((_, i) => i + 1);
 }
 
 /** Prints a table with aligned columns. `readTableText` reads the result as the same table. */

@@ -13,7 +13,7 @@ export function tableFromText(text: string): LogTable {
   const read = readTableText(text, DEFAULT_PROTOCOL);
   if (!read.ok) throw new Error(read.error);
   const parsed = gridToTable(read.value.grid);
-  if (!parsed.ok) throw new Error(parsed.errors[0]!.message);
+  if (!parsed.ok) throw new Error(read.value.cellError!);
   return parsed.table;
 }
 

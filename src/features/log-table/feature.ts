@@ -1,7 +1,7 @@
 // Edits a table of logs, answers questions about it, and starts runs from it.
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
-import { openDialog } from '../../ui/state/ui-state.ts';
+import { openDialog, useUiState } from '../../ui/state/ui-state.ts';
 
 export const logTableManifest: Feature<{ dialogs: 'votes'; commands: 'votes' }> = {
   dialogs: { votes: lazyComponent(async () => (await import('./ui/LogTableDialog.tsx')).LogTableDialog) },
@@ -13,6 +13,9 @@ export const logTableManifest: Feature<{ dialogs: 'votes'; commands: 'votes' }> 
       run: () => openDialog('votes'),
     },
   },
-  importText: async (name, text) =>
-    /\.[ct]sv$/i.test(name) ? (await import('./state/open-table-file.ts')).openTableFile(name, text) : null,
+  // Scenarios and lessons are also text files, so any other text file is a table only while the editor is open.
+  importFile: async (file) =>
+    /\.([ct]sv|xlsx|tex)$/i.test(file.name) || useUiState.getState().dialog === 'votes'
+      ? (await import('./state/open-table-file.ts')).openTableFile(file)
+      : null,
 };

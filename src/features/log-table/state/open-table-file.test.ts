@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, it } from 'vitest';
-import { decodeTextFile } from '../../../ui/state/file-text.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { closeDialog, useUiState } from '../../../ui/state/ui-state.ts';
+import { closeDialog, openDialog, useUiState } from '../../../ui/state/ui-state.ts';
+import { writeWorkbook } from '../../../ui/state/workbook-testing.ts';
 import { logTableManifest } from '../feature.ts';
 import { useTableEditor } from './table-editor.ts';
 
@@ -11,11 +11,7 @@ beforeEach(() => {
   closeDialog();
 });
 
-function openFile(name: string, content: string | Uint8Array) {
-  const read = decodeTextFile(typeof content === 'string' ? new TextEncoder().encode(content) : content, name);
-  if (!read.ok) throw new Error(read.error);
-  return logTableManifest.importText!(name, read.value);
-}
+const openFile = (name: string, content: string | Uint8Array) => logTableManifest.importFile!(new File([content as BlobPart], name));
 
 it.each([
   ['quiz.csv', 'Server,Term,1,2\nS1,4,1,4\nS2,,1,\n'],
@@ -33,9 +29,33 @@ it.each([
   });
 });
 
+it('reads the first sheet of a workbook, and names the others', async () => {
+  const rows = [[{ value: new Date('2024-05-01'), format: 'yyyy-mm-dd' }], [], ['Server', 1, 2], ['S1', 1, 4], ['S2', 1]];
+  expect(await openFile('quiz.xlsx', await writeWorkbook({ Quiz: rows, Key: [['x']] }))).toEqual({ ok: true });
+  const { grid, reading } = useTableEditor.getState();
+  expect(grid.cells.map((row) => row.join())).toEqual([',,1,4', ',,1,']);
+  expect(reading).toMatchObject({
+    notes: ['The table is from the sheet “Quiz”. Ignored sheets: “Key”.'],
+    ignoredLines: [{ line: 1, text: '2024-05-01' }],
+  });
+});
+
+it('refuses an entry that a spreadsheet has turned into a time', async () => {
+  const result = await openFile('quiz.xlsx', await writeWorkbook({ Quiz: [['S1', { value: 0.5, format: 'h:mm' }]] }));
+  expect(result).toMatchObject({ error: expect.stringContaining('sheet “Quiz”, cell B1: found a time') as string });
+});
+
+it('takes any text file as a table while the editor is open, and refuses a long one', async () => {
+  openDialog('votes');
+  expect(await openFile('logs.txt', 'Ada 1 4\nMei 1\n')).toEqual({ ok: true });
+  expect(useTableEditor.getState().reading!.names.map(({ name }) => name)).toEqual(['Ada', 'Mei']);
+  await openFile('logs.txt', 'S1 1\n'.repeat(50_000));
+  expect(useTableEditor.getState().message!.text).toContain('at most 200,000 characters');
+});
+
 it('names the cause if a CSV file is not a table of logs, and keeps the table', async () => {
   expect(await openFile('prices.csv', 'Node,Price,Weight\nn1,3,4\n')).toMatchObject({ ok: false });
-  expect(useRunState.getState().notices.at(-1)!.text).toMatch(/^prices\.csv cannot be read as a table of logs\. Column 2: .*“Price”/);
+  expect(useRunState.getState().notices.at(-1)!.text).toMatch(/prices\.csv: Line 1, column 2: .*“Price”/);
   expect(useTableEditor.getState().undoStack).toEqual([]);
 });
 

@@ -1,20 +1,28 @@
-// Opens a CSV or TSV file in the table editor.
-import { looksLikeScenario } from '../../../core/scenario/detect-format.ts';
-import { looksLikeVectorClockLog } from '../../../core/trace/external-log.ts';
+// Opens a file in the table editor.
 import { showImportError } from '../../../ui/state/import-error.ts';
 import type { OpenRunResult } from '../../../ui/state/run-files.ts';
-import { openDialog } from '../../../ui/state/ui-state.ts';
-import { importTableText } from './table-editor.ts';
+import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
+import { MAX_WORKBOOK_BYTES } from '../../../ui/state/workbook.ts';
+import { readTableFile } from './read-table-file.ts';
+import { showPastedTable, showTableMessage, useTableEditor } from './table-editor.ts';
 
-/** Returns null if the file holds a run, a scenario or another program's log, despite its extension. */
-export function openTableFile(name: string, text: string): OpenRunResult | null {
-  if (text.trimStart().startsWith('{') || looksLikeScenario(text) || looksLikeVectorClockLog(text)) return null;
-  const problem = importTableText(text);
-  if (problem === '') {
+/** Returns null if the file holds something else, such as a run or a scenario, despite its extension. */
+export async function openTableFile(file: File): Promise<OpenRunResult | null> {
+  // A file that was moved or deleted is left to the general reader, which reports the cause.
+  const content = await file
+    .slice(0, MAX_WORKBOOK_BYTES + 1)
+    .arrayBuffer()
+    .catch(() => null);
+  if (content === null) return null;
+  const read = await readTableFile(new Uint8Array(content), file.name, useTableEditor.getState().grid.protocol);
+  if (read === null) return null;
+  if (read.ok) {
+    showPastedTable(read.value);
     openDialog('votes');
     return { ok: true };
   }
-  const error = `${name} cannot be read as a table of logs. ${problem} If the file is a gradebook, open it in Teach > Grade submissions.`;
-  showImportError(error);
-  return { ok: false, error };
+  const advice = /\.(csv|xlsx)$/i.test(file.name) ? ' If the file is a gradebook, open it in Teach > Grade submissions.' : '';
+  if (useUiState.getState().dialog === 'votes') showTableMessage(read.error, true);
+  else showImportError(`No table of logs was read. ${read.error}${advice}`);
+  return read;
 }

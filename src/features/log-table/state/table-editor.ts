@@ -1,18 +1,31 @@
-// State of the table editor. The table outlives the dialog and the run, so that the user can play one answer and return for the next.
+// State of the table editor. The table outlives the dialog, the run and the page, so that the user can play an answer and return to it.
+import * as v from 'valibot';
 import { create } from 'zustand';
+import { MAX_TABLE_NODES } from '../../../core/table/log-table.ts';
 import { tableToGrid, type TableGrid } from '../../../core/table/table-grid.ts';
-import { describeAssumedProtocol, readTableText } from '../../../core/table/table-text.ts';
-import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
+import { describeAssumedProtocol, readTableText, type PastedTable, type TableReading } from '../../../core/table/table-text.ts';
+import { DEFAULT_PROTOCOL, protocolNames } from '../../../protocols/catalog.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
+import { persistDraft } from '../../../ui/state/form-drafts.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { isGridEmpty, makeEmptyGrid, setCells, slotCountOf } from '../model/edit-grid.ts';
 
-interface TableEditorState {
+interface EditedTable {
   readonly grid: TableGrid;
-  /** Earlier grids, oldest first. Typing in one cell adds only one. */
-  readonly undoStack: readonly TableGrid[];
+  /** How the table differed from its text when it was pasted or opened. Null for a table from another source. */
+  readonly reading: TableReading | null;
+}
+
+interface TableDraft extends EditedTable {
+  /** The text in the paste form, or null while the form is closed. */
+  readonly pastedText: string | null;
+}
+
+interface TableEditorState extends TableDraft {
+  /** Earlier tables, oldest first. Typing in one cell adds only one. */
+  readonly undoStack: readonly EditedTable[];
   /** The cell that the last change typed in, or '' after any other change. */
   readonly typedCell: string;
   /** The outcome of the last paste, import or export. */
@@ -23,19 +36,50 @@ const MAX_UNDO_STEPS = 100;
 
 export const useTableEditor = create<TableEditorState>()(() => ({
   grid: makeEmptyGrid(DEFAULT_PROTOCOL),
+  reading: null,
+  pastedText: null,
   undoStack: [],
   typedCell: '',
   message: null,
 }));
 
+const GridSchema = v.object({
+  protocol: v.picklist(protocolNames()),
+  cells: v.pipe(v.array(v.array(v.string())), v.minLength(1), v.maxLength(MAX_TABLE_NODES)),
+  quorums: v.exactOptional(v.object({ quorum1: v.number(), quorum2: v.number(), witnesses: v.number() })),
+});
+const isRectangular = (grid: TableGrid): boolean =>
+  slotCountOf(grid) > 0 && grid.cells.every((row) => row.length === grid.cells[0]!.length);
+const DraftSchema: v.GenericSchema<unknown, TableDraft> = v.object({
+  grid: v.pipe(
+    GridSchema,
+    v.check((grid) => isRectangular(grid)),
+  ),
+  reading: v.nullable(
+    v.object({
+      names: v.array(v.object({ name: v.string(), node: v.number() })),
+      ignoredLines: v.array(v.object({ line: v.number(), text: v.string() })),
+      notes: v.array(v.string()),
+    }),
+  ),
+  pastedText: v.nullable(v.string()),
+});
+persistDraft('table', useTableEditor, DraftSchema, ({ grid, reading, pastedText }) =>
+  isGridEmpty(grid) && !pastedText ? null : { grid, reading, pastedText },
+);
+
+export const setPastedText = (pastedText: string | null): void => useTableEditor.setState({ pastedText });
+
 export const showTableMessage = (text: string, isError = false): void => useTableEditor.setState({ message: { text, isError } });
 
-export function replaceGrid(grid: TableGrid, note = ''): void {
+/** An edit keeps the reading of the pasted text. A table from another source replaces it. */
+export function replaceGrid(grid: TableGrid, reading = useTableEditor.getState().reading): void {
   useTableEditor.setState((state) => ({
     grid,
-    undoStack: [...state.undoStack, state.grid].slice(-MAX_UNDO_STEPS),
+    reading,
+    undoStack: [...state.undoStack, { grid: state.grid, reading: state.reading }].slice(-MAX_UNDO_STEPS),
     typedCell: '',
-    message: note === '' ? null : { text: note, isError: false },
+    message: null,
   }));
 }
 
@@ -47,8 +91,8 @@ export function typeInCell(row: number, column: number, text: string): void {
 }
 
 export function undoTableEdit(): void {
-  useTableEditor.setState(({ grid, undoStack }) => ({
-    grid: undoStack.at(-1) ?? grid,
+  useTableEditor.setState(({ undoStack }) => ({
+    ...undoStack.at(-1),
     undoStack: undoStack.slice(0, -1),
     typedCell: '',
     message: null,
@@ -59,16 +103,22 @@ export function undoTableEdit(): void {
 export function adoptRunProtocol(): void {
   const { grid } = useTableEditor.getState();
   const protocol = useRunState.getState().frame?.config.protocol ?? DEFAULT_PROTOCOL;
-  if (isGridEmpty(grid)) useTableEditor.setState({ grid: makeEmptyGrid(protocol, grid.cells.length, slotCountOf(grid)), message: null });
+  if (isGridEmpty(grid))
+    useTableEditor.setState({ grid: makeEmptyGrid(protocol, grid.cells.length, slotCountOf(grid)), reading: null, message: null });
 }
 
 /** Replaces the table with the one in the text. Returns an error message, or '' on success. */
 export function importTableText(text: string): string {
   const read = readTableText(text, useTableEditor.getState().grid.protocol);
   if (!read.ok) return read.error;
-  const { grid, note, fitsBothProtocols } = read.value;
-  replaceGrid(grid, `${fitsBothProtocols ? describeAssumedProtocol(grid) : ''} ${note}`.trim());
+  showPastedTable(read.value);
   return '';
+}
+
+export function showPastedTable({ grid, reading, cellError, fitsBothProtocols }: PastedTable): void {
+  replaceGrid(grid, reading);
+  if (cellError !== null) showTableMessage(cellError, true);
+  else if (fitsBothProtocols) showTableMessage(describeAssumedProtocol(grid));
 }
 
 /** Replaces the table with the logs at the playhead. */
@@ -79,7 +129,8 @@ export async function importRunLogs(): Promise<void> {
     const { event, config } = useRunState.getState().frame!;
     const table = await runJob('readRunTable', { trace, event });
     const rules = config.switches.length === 0 ? '' : ' The run has rules turned off, but the answers assume all rules.';
-    replaceGrid(tableToGrid(table), `The table shows the records that are synced to disk at the playhead.${rules}`);
+    replaceGrid(tableToGrid(table), null);
+    showTableMessage(`The table shows the records that are synced to disk at the playhead.${rules}`);
   } catch (error) {
     showTableMessage(errorMessageOf(error), true);
   }

@@ -18,14 +18,14 @@ import { useTableAnswers } from '../state/use-table-answers.ts';
 import { DialogMenu } from './DialogMenu.tsx';
 import { GridEditor } from './GridEditor.tsx';
 import { PasteForm } from './PasteForm.tsx';
+import { ReadingSummary } from './ReadingSummary.tsx';
 import { TableAnswers } from './TableAnswers.tsx';
 import { TableToolbar } from './TableToolbar.tsx';
 import './log-table.css';
 
 export function LogTableDialog() {
-  const { grid, message } = useTableEditor();
+  const { grid, reading, pastedText, message } = useTableEditor();
   const hintId = useId();
-  const [isPasting, setPasting] = useState(false);
   // An assignment records or forbids the use of a solver, so the student must ask for the answers.
   const [maySolve, setMaySolve] = useState(() => !isAssignmentOpen());
   const parsed = useMemo(() => gridToTable(grid), [grid]);
@@ -63,8 +63,8 @@ export function LogTableDialog() {
     >
       <div className="log-table">
         <section aria-label="Table">
-          <TableToolbar isPasting={isPasting} onTogglePaste={() => setPasting(!isPasting)} />
-          {isPasting && <PasteForm onDone={() => setPasting(false)} />}
+          <TableToolbar />
+          {pastedText !== null && <PasteForm text={pastedText} />}
           <GridEditor grid={grid} errors={errors} hintId={hintId} />
           <Status className="kit-sentence" data-tone={problem === undefined ? undefined : 'bad'}>
             {problem ?? message?.text ?? ''}
@@ -72,6 +72,7 @@ export function LogTableDialog() {
           <CellHint id={hintId} grid={grid} />
         </section>
         <section aria-label="Answers">
+          {reading !== null && <ReadingSummary reading={reading} />}
           {table === null ? (
             <EmptyState
               title="No answers yet"

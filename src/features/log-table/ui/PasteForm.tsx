@@ -2,26 +2,25 @@
 import { useState } from 'react';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { TextArea } from '../../../ui/kit/Field.tsx';
-import { importTableText } from '../state/table-editor.ts';
+import { importTableText, setPastedText } from '../state/table-editor.ts';
 
-export function PasteForm({ onDone }: { readonly onDone: () => void }) {
-  const [text, setText] = useState('');
+export function PasteForm({ text }: { readonly text: string }) {
   const [error, setError] = useState('');
   const submit = (): void => {
     const problem = importTableText(text);
     setError(problem);
-    if (problem === '') onDone();
+    if (problem === '') setPastedText(null);
   };
   return (
     <div className="log-table-paste">
       <TextArea
-        label="Spreadsheet cells, a Markdown table, or one line for each node"
+        label="Spreadsheet cells, a Markdown or LaTeX table, or one line for each node"
         rows={6}
         wrap="off"
         spellCheck={false}
         autoFocus
         value={text}
-        onChange={(event) => setText(event.target.value)}
+        onChange={(event) => setPastedText(event.target.value)}
       />
       {error !== '' && (
         <p className="kit-sentence" data-tone="bad" role="alert">

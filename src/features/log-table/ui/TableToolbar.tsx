@@ -1,13 +1,14 @@
 // The controls above the grid: the sources of a table, its protocol and its size.
-import { ChevronDown, ClipboardPaste, Eraser, Minus, Plus, Undo2 } from 'lucide-react';
+import { ChevronDown, ClipboardPaste, Eraser, FolderOpen, Minus, Plus, Undo2 } from 'lucide-react';
 import { MAX_TABLE_NODES, MAX_TABLE_SLOTS } from '../../../core/table/log-table.ts';
 import { hasTerms } from '../../../core/table/table-scenario.ts';
 import { protocolNames, protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { changeGridProtocol, isGridEmpty, makeEmptyGrid, resizeGrid, slotCountOf } from '../model/edit-grid.ts';
 import { TABLE_EXAMPLES } from '../model/examples.ts';
-import { importRunLogs, importTableText, replaceGrid, undoTableEdit, useTableEditor } from '../state/table-editor.ts';
+import { importRunLogs, importTableText, replaceGrid, setPastedText, undoTableEdit, useTableEditor } from '../state/table-editor.ts';
 import { DialogMenu } from './DialogMenu.tsx';
 
 const EXAMPLE_ITEMS = TABLE_EXAMPLES.map(({ title, description, text }) => ({
@@ -16,8 +17,8 @@ const EXAMPLE_ITEMS = TABLE_EXAMPLES.map(({ title, description, text }) => ({
   run: () => void importTableText(text),
 }));
 
-export function TableToolbar({ isPasting, onTogglePaste }: { readonly isPasting: boolean; readonly onTogglePaste: () => void }) {
-  const { grid, undoStack } = useTableEditor();
+export function TableToolbar() {
+  const { grid, undoStack, pastedText } = useTableEditor();
   const [nodes, slots] = [grid.cells.length, slotCountOf(grid)];
   return (
     <>
@@ -27,8 +28,16 @@ export function TableToolbar({ isPasting, onTogglePaste }: { readonly isPasting:
             Examples
           </Button>
         </DialogMenu>
-        <Button size="sm" icon={ClipboardPaste} pressed={isPasting} onClick={onTogglePaste}>
+        <Button
+          size="sm"
+          icon={ClipboardPaste}
+          pressed={pastedText !== null}
+          onClick={() => setPastedText(pastedText === null ? '' : null)}
+        >
           Paste a table
+        </Button>
+        <Button size="sm" icon={FolderOpen} onClick={openFilePicker}>
+          Open a file
         </Button>
         <Button size="sm" onClick={() => void importRunLogs()}>
           Use the current run’s logs
@@ -40,7 +49,7 @@ export function TableToolbar({ isPasting, onTogglePaste }: { readonly isPasting:
           icon={Eraser}
           label="Clear the table"
           disabled={isGridEmpty(grid)}
-          onClick={() => replaceGrid(makeEmptyGrid(grid.protocol, nodes, slots))}
+          onClick={() => replaceGrid(makeEmptyGrid(grid.protocol, nodes, slots), null)}
         />
       </div>
       <div className="log-table-toolbar">

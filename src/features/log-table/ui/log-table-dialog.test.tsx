@@ -38,6 +38,31 @@ it('replaces the table with a pasted one, answers it, and undoes the paste', asy
   expect(cell('n5, slot 1').value).toBe('');
 });
 
+it('lists the renamed rows and the ignored lines before the answers, until the table is cleared', () => {
+  render(<LogTableDialog />);
+  paste(screen.getByRole('dialog'), 'S0,1,2\nS1,1,x\nTable 1: Logs,,');
+  const summary = (): string | undefined => screen.queryByRole('group', { name: 'How the text was read' })?.textContent;
+  expect(document.body.textContent).toContain('Line 2, n2, index 2: found “x”');
+  fireEvent.change(cell('n2, index 2'), { target: { value: '2' } });
+  expect(summary()).toMatch(/S0 is now n1, S1 is now n2\.Ignored line 3: Table 1: Logs/);
+  fireEvent.click(screen.getByLabelText('Clear the table'));
+  expect(summary()).toBeUndefined();
+  fireEvent.click(screen.getByLabelText('Undo'));
+  expect(summary()).toContain('Ignored line 3');
+});
+
+it('restores the table and the text of the paste form after a reload', async () => {
+  render(<LogTableDialog />);
+  paste(screen.getByRole('dialog'), 'S1 1 2\nS2 1\nPage 7');
+  fireEvent.click(screen.getByText('Paste a table'));
+  fireEvent.change(screen.getByLabelText(/Spreadsheet cells/), { target: { value: 'S1 3' } });
+  const { grid, reading } = useTableEditor.getState();
+  vi.resetModules();
+  const reloaded = (await import('../state/table-editor.ts')).useTableEditor;
+  expect(reloaded).not.toBe(useTableEditor);
+  expect(reloaded.getState()).toMatchObject({ grid, reading, pastedText: 'S1 3' });
+});
+
 it('pastes one row from the focused cell on, and moves between cells with the keyboard', () => {
   render(<LogTableDialog />);
   paste(cell('n1, slot 4'), '1 a\t1 b\r\n');

@@ -1,0 +1,119 @@
+// Decides which rows of a table are nodes. Any other row is ignored if it is a remark, and refused if it has entries.
+import { isBlankCell } from './table-grid.ts';
+import { isEntry, isName, NODE_NAME, plainName, splitNumberedName } from './table-headings.ts';
+import { quote, refuse, type SourceLine, type TextRow } from './table-source.ts';
+
+interface NodeRows {
+  readonly nodes: readonly TextRow[];
+  readonly hasNames: boolean;
+  /** A sentence for each node that could also be a remark. */
+  readonly notes: readonly string[];
+}
+
+const ROLE = /^(old|new)?(leader|follower|candidate|primary|backup|master|l)$/;
+/** Such as `7`, `- 7 -` or `7/12`. */
+export const PAGE_NUMBER = /^([-–—] ?\d{1,4} ?[-–—]|\d{1,4}( ?(\/|of) ?\d{1,4})?)$/;
+const MAX_PAGE_NUMBERS = 2;
+const MAX_NAME_CHARACTERS = 24;
+
+const nameOf = ({ cells }: TextRow): string => cells[0]!;
+const otherCellsOf = ({ cells }: TextRow): string[] => cells.slice(1).filter((cell) => cell !== '');
+const isDatum = (cell: string): boolean => /[\d[{]|^\?$/.test(cell) || isBlankCell(cell);
+export const isPageNumber = (row: TextRow): boolean => nameOf(row) !== '' && PAGE_NUMBER.test(row.cells.join(' ').trim());
+const canBeName = (name: string): boolean =>
+  name.length <= MAX_NAME_CHARACTERS && name.split(' ').length <= 3 && !/^(total|sum)$|[:：].|\d \d|^[^\p{L}\d(]/iu.test(name);
+
+/** True if the cells after the first hold entries, with at most `extraWords` more words than entries. */
+export function hasEntries(row: TextRow, extraWords = 0): boolean {
+  const cells = otherCellsOf(row);
+  return cells.length > 0 && cells.length - 2 * cells.filter(isDatum).length <= extraWords;
+}
+
+/** Names such as S1 and S2, or (a) and (b), belong to one family. Returns null for any other name. */
+export function familyOf(name: string): string | null {
+  if (!canBeName(name)) return null;
+  const prefix = splitNumberedName(name)?.prefix;
+  if (prefix !== undefined) return `${prefix}1`;
+  return /^(\p{L}+ )?\(?[a-z]\)?:?$/iu.test(name) ? `${plainName(name).slice(0, -1)}a` : null;
+}
+
+export const isRole = (name: string): boolean => ROLE.test(plainName(name));
+
+/** Refuses a line that would be a node's row if it had the table's separators. */
+export function checkIsRemark({ line, text }: SourceLine): void {
+  const [name = '', ...others] = text.split(/[\s,;:|[\]]+/).filter((word) => word !== '');
+  if (others.every(isEntry) && (others.length > 1 || (NODE_NAME.test(name) && /\d/.test(text))))
+    refuse(line, quote(text), 'the same separators as in the other rows');
+}
+
+/** `hasNameHeading` says that the first column holds names, even if they are numbers. */
+export function selectNodeRows(rows: readonly TextRow[], hasNameHeading: boolean): NodeRows {
+  const named = rows.filter((row) => (isName(nameOf(row)) || (hasNameHeading && nameOf(row) !== '')) && !isRemark(row));
+  const unnamed = rows.filter((row) => !isName(nameOf(row)) && !isRemark(row) && !named.includes(row));
+  const counted = named.filter((row) => hasEntries(row)).length > 1 ? unnamed.filter((row) => !isPageNumber(row)) : unnamed;
+  const hasNames = named.some((row) => NODE_NAME.test(nameOf(row))) || named.length > counted.length;
+  const notes: string[] = [];
+  const nodes = hasNames ? selectNamedRows(rows, named, hasNameHeading, notes) : rows.filter((row) => !isRemark(row) && !isTitle(row));
+  for (const row of rows) if (!nodes.includes(row) && otherCellsOf(row).length === 0) checkIsRemark(row);
+  const merged = nodes.find(({ mergedCell }) => mergedCell !== undefined && !isBlankCell(mergedCell));
+  if (merged !== undefined) refuse(merged.line, `${quote(merged.mergedCell!)} in a merged cell`, 'one cell for each node and slot');
+  return { nodes, hasNames, notes };
+}
+
+/** True for a row that is prose in any table. */
+export function isRemark(row: TextRow): boolean {
+  const [first = ''] = row.cells.filter((cell) => cell !== '');
+  if ((isEntry(first) && !isName(first)) || isBlankCell(first) || first === '?' || isPageNumber(row)) return false;
+  return otherCellsOf(row).length === 0 ? !canBeName(first) : !hasEntries(row, first.includes(' ') ? 0 : 1);
+}
+
+const isTitle = (row: TextRow): boolean => isName(nameOf(row)) && !hasEntries(row);
+
+function selectNamedRows(rows: readonly TextRow[], named: readonly TextRow[], hasNameHeading: boolean, notes: string[]): TextRow[] {
+  const filled = named.filter((row) => hasEntries(row, 1) && !isPageNumber(row));
+  const familyRows = (row: TextRow): TextRow[] => {
+    const family = familyOf(nameOf(row));
+    return family === null ? [] : named.filter((other) => other !== row && familyOf(nameOf(other)) === family);
+  };
+  const isInFamily = (row: TextRow): boolean => familyRows(row).length > 0;
+  const example = named.find((row) => isInFamily(row) && !isPageNumber(row));
+  const expected = `a row that starts with a node name, such as ${quote(example === undefined ? 'S1' : nameOf(example))}`;
+  const pageNumbers = rows.filter(isPageNumber);
+  const doubt = (row: TextRow): true => {
+    notes.push(`${quote(nameOf(row))} in line ${row.line} is read as a node. Remove the line if it is not one.`);
+    return true;
+  };
+  const isNode = (row: TextRow): boolean => {
+    const name = nameOf(row);
+    const isAlone = otherCellsOf(row).length === 0;
+    if (row.cells.every(isBlankCell)) return false;
+    if (pageNumbers.includes(row)) {
+      if (familyRows(row).some((other) => Math.abs(Number(nameOf(other)) - Number(name)) === 1)) return row !== rows.at(-1) || doubt(row);
+      return (filled.length === 0 || pageNumbers.length > MAX_PAGE_NUMBERS) && refuse(row.line, quote(row.text), expected);
+    }
+    // A footnote may begin with the name of a node that has its own row.
+    const isRepeated = filled.some((other) => other !== row && plainName(nameOf(other)) === plainName(name));
+    if (isRepeated && !isAlone && !hasEntries(row)) return false;
+    if (isRepeated && !isRole(name)) refuse(row.line, `${quote(name)} in two rows`, 'one row for each node');
+    // A first row such as `Knoten 1 2 3` or `Server 0 1 2` could hold headings.
+    const countsUp = row === filled[0] && row.cells.length > 2 && otherCellsOf(row).every((cell, i) => cell === String(i + 1));
+    if (isInFamily(row)) return !(countsUp && row.spans !== undefined && name.endsWith(' 0')) || doubt(row);
+    if (isRemark(row) || !hasEntries(row, example === undefined ? 1 : 0)) {
+      if (!isAlone || !named.includes(row)) return false;
+      if (isRole(name) || /\]\s*$/.test(row.text) || (NODE_NAME.test(name) && (example === undefined || /\d/.test(name)))) return true;
+      // A name without a log. Several words before the first node or after the last one are a title.
+      const isAmongNodes = (hasNameHeading || row !== named[0]) && (row !== named.at(-1) || /:\s*$/.test(row.text));
+      const isOfAKind =
+        example === undefined
+          ? !name.includes(' ') || isAmongNodes || filled.every((other) => nameOf(other).includes(' '))
+          : /^\S+\d$/.test(name);
+      return isOfAKind && doubt(row);
+    }
+    if (named.includes(row) && isRole(name)) return true;
+    // The last row, such as `Sivu 7`, could be a page number.
+    const endsPage = row === filled.at(-1) && row.spans?.length === 2 && /^\d+$/.test(row.cells[1]!);
+    if (named.includes(row) && canBeName(name) && example === undefined) return !(countsUp || endsPage) || doubt(row);
+    return named.includes(row) && familyOf(name) !== null ? doubt(row) : refuse(row.line, quote(row.text), expected);
+  };
+  return rows.filter(isNode);
+}

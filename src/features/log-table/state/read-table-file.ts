@@ -1,0 +1,62 @@
+// Reads a table of logs from a text file or a workbook, for the page and the CLI.
+import { formatWordList } from '../../../base/format.ts';
+import { errorResult, ok, type Result } from '../../../base/result.ts';
+import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
+import { MAX_TABLE_CHARACTERS, readTableText, TEXT_TOO_LONG, type PastedTable } from '../../../core/table/table-text.ts';
+import type { ProtocolName } from '../../../protocols/catalog.ts';
+import { describeBinaryFile } from '../../../ui/state/binary-formats.ts';
+import { classifyText, type FileKind } from '../../../ui/state/file-kinds.ts';
+import { decodeTextFile, detectEncoding } from '../../../ui/state/file-text.ts';
+import { isWorkbook, readWorkbook, sheetToCsv } from '../../../ui/state/workbook.ts';
+
+/** A line that only a scenario has. */
+const SCENARIO_LINE = /^[^\S\n]*(cluster|holds|engine|run|timeout|command|step) \S+( |\s*$)/m;
+/** A JSON object, unless its first key names a node. Python and Go print no double quotes around a key. */
+const JSON_DOCUMENT = /^\s*\{\s*(?:"(?![\p{L} ]{0,9}\d+")|\}|$)/u;
+
+/** A table with text around it can look like any of these kinds. */
+const TABLE_LIKE_KINDS: readonly (FileKind | null)[] = [null, 'table', 'csv', 'lesson', 'json', 'gradebook'];
+
+/** Returns null if the file holds something else, such as a scenario or a trace. Each error begins with `name`. */
+export async function readTableFile(bytes: Uint8Array, name: string, protocol: ProtocolName): Promise<Result<PastedTable> | null> {
+  if (isWorkbook(bytes)) return readFirstSheet(bytes, name, protocol);
+  const binary = describeBinaryFile(bytes, name);
+  if (binary !== null) return errorResult(binary);
+  const text = new TextDecoder(detectEncoding(bytes)).decode(bytes);
+  const start = normalizeImportedText(text.slice(0, MAX_TABLE_CHARACTERS));
+  const kind = classifyText(text);
+  if (JSON_DOCUMENT.test(start) || SCENARIO_LINE.test(start) || !TABLE_LIKE_KINDS.includes(kind)) return null;
+  if (text.length > MAX_TABLE_CHARACTERS) return errorResult(`${name}: ${TEXT_TOO_LONG}`);
+  // The cleaned text is for scenarios: it changes case and indentation, which matter in a table.
+  const cleaned = decodeTextFile(bytes, name);
+  if (!cleaned.ok) return cleaned;
+  const read = readTableText(text, protocol);
+  if ((kind === 'json' || kind === 'gradebook') && !(read.ok && read.value.cellError === null)) return null;
+  return read.ok ? read : errorResult(`${name}: ${read.error}`);
+}
+
+async function readFirstSheet(bytes: Uint8Array, name: string, protocol: ProtocolName): Promise<Result<PastedTable>> {
+  const sheets = await readWorkbook(bytes, name);
+  if (!sheets.ok) return sheets;
+  const [sheet, ...others] = sheets.value;
+  const place = `${name}, sheet “${sheet!.name}”`;
+  // Without line breaks in the cells, each line has the number of its row.
+  const rows = sheet!.rows.map((row) => row.map((cell) => cell.replace(/[\r\n]+/g, ' ')));
+  const read = readTableText(sheetToCsv({ rows }, '\t'), protocol);
+  const isIgnored = (row: number): boolean => read.ok && read.value.reading.ignoredLines.some(({ line }) => line === row + 1);
+  const converted = sheet!.convertedCells.find(({ type, row }) => type !== 'decimal' && !isIgnored(row));
+  if (converted !== undefined)
+    return errorResult(
+      `${place}, cell ${converted.address}: found a ${converted.type}; expected text. Format the cells as text, and type the entry again.`,
+    );
+  const otherSheets =
+    others.length === 0
+      ? ''
+      : ` Ignored sheets: ${formatWordList(
+          others.map((other) => `“${other.name}”`),
+          10,
+        )}.`;
+  if (!read.ok) return errorResult(`${place}: ${read.error}${otherSheets}`);
+  const notes = [`The table is from the sheet “${sheet!.name}”.${otherSheets}`, ...read.value.reading.notes];
+  return ok({ ...read.value, reading: { ...read.value.reading, notes } });
+}
