@@ -11,6 +11,7 @@ test.each([
   ['show -', HISTORY, 3, 'is a client history; expected a saved run or a scenario. Check it on the command line with `synod check`.'],
   ['show -', '{"event":{"name":"BecomeLeader"}}\n', 3, 'convert it to event lines'],
   ['run -', '{"format":"synod-events"}\n', 3, 'is a file of event lines'],
+  ['table -', HISTORY, 3, 'is a client history'],
   ['run -', TRACE, 3, 'is a saved run; expected a scenario.'],
   ['verify -', BACKUP, 3, 'is a backup'],
   ['export - --format csv', CHALLENGE, 3, 'is a challenge'],

@@ -62,13 +62,16 @@ const HEAD_BYTES = 200;
 const ZIP_FIRST_NAME_OFFSET = 30;
 const COMPOUND_ENTRY = { bytes: 128, nameLengthOffset: 64, typeOffset: 66, streamType: 2 } as const;
 
-/** `bytes` may be only the start of the file. The format of a container is then less specific. */
-export function findBinaryFormat(bytes: Uint8Array): BinaryFormat | undefined {
+/** `bytes` may be only the start of the file. The format of a ZIP is then less specific, unless its `paths` are given. */
+export function findBinaryFormat(bytes: Uint8Array, paths: readonly string[] = []): BinaryFormat | undefined {
   const head = String.fromCharCode(...bytes.subarray(0, HEAD_BYTES));
   const candidates = BINARY_FORMATS.filter(({ prefix }) => head.startsWith(prefix));
-  const contents = candidates.length > 1 ? listContents(bytes, head).join('\n') : '';
+  const contents = candidates.length > 1 ? [...listContents(bytes, head), ...paths].join('\n') : '';
   return candidates.find((format) => format.contents?.test(contents) ?? true);
 }
+
+/** Names a known format that is not plain text, such as "a PDF". */
+export const detectBinaryFormat = (bytes: Uint8Array): string | null => findBinaryFormat(bytes)?.label ?? null;
 
 /** Returns an error message if the file has a known format that is not text, otherwise null. */
 export function describeBinaryFile(bytes: Uint8Array, name: string): string | null {

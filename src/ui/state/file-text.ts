@@ -8,18 +8,13 @@ import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
 import { looksLikeLesson, looksLikeScenario } from '../../core/scenario/detect-format.ts';
 import { EMBEDDED_JSON, normalizeImportedText, NON_LF_LINE_ENDINGS, stripAnsiColors } from '../../core/scenario/clean-text.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
-import { describeBinaryFile, findBinaryFormat } from './binary-formats.ts';
+import { describeBinaryFile } from './binary-formats.ts';
 import { classifyText } from './file-kinds.ts';
 
 /** Number of leading characters inspected to detect a file's type. */
 const SNIFF_LENGTH = 4_000;
 /** Cleaning can shorten a text, so a text that is slightly over its limit is left to its parser. */
 const LIMIT_TOLERANCE = 1.1;
-
-/** Names a known format that is not plain text, such as "a PDF", from a file's first bytes. */
-export const detectBinaryFormat = (bytes: Uint8Array): string | null => findBinaryFormat(bytes)?.label ?? null;
-
-export { describeBinaryFile };
 
 /** Decodes and cleans a file's text. `name` is used in error messages. */
 export function decodeTextFile(bytes: Uint8Array, name: string): Result<string> {

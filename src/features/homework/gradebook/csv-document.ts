@@ -2,7 +2,8 @@
 // rewrite the quoting and need to know the encoding, so this module records the byte range of each cell instead.
 import { errorResult, ok, type Result } from '../../../base/result.ts';
 import { formatInteger } from '../../../base/units.ts';
-import { detectBinaryFormat, detectEncoding } from '../../../ui/state/file-text.ts';
+import { detectBinaryFormat } from '../../../ui/state/binary-formats.ts';
+import { detectEncoding } from '../../../ui/state/file-text.ts';
 import { isWorkbook, readWorkbook, sheetToCsv } from '../../../ui/state/workbook.ts';
 import { guessLegacyEncoding, type LegacyEncoding } from './legacy-encodings.ts';
 

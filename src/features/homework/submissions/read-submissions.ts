@@ -1,7 +1,7 @@
 // Reads student submissions from files, folders and archives, for the page and the CLI. Every file yields either its text or an error
 // message.
 import { formatInteger } from '../../../base/units.ts';
-import { detectBinaryFormat } from '../../../ui/state/file-text.ts';
+import { detectBinaryFormat, findBinaryFormat } from '../../../ui/state/binary-formats.ts';
 import {
   submissionAuthorOf,
   EXPECTED_SUBMISSION_MESSAGE,
@@ -139,7 +139,10 @@ class SubmissionReader {
     if (archive === null) return [damagedFileError(name)];
     const { paths } = archive;
     if (paths.length === 0) return [makeUnusableSubmission(`${name} is an empty archive; expected submissions in it.`)];
-    if (isOfficeDocument(name, paths)) return [makeUnusableSubmission(`${name} is an Office document; ${EXPECTED_SUBMISSION_MESSAGE}`)];
+    if (isOfficeDocument(name, paths)) {
+      const label = findBinaryFormat(await source.read(0, FILE_HEADER_BYTES), paths)?.label ?? 'an Office document';
+      return [makeUnusableSubmission(`${name} is ${label}; ${EXPECTED_SUBMISSION_MESSAGE}`)];
+    }
     if (!this.reserve('files', paths.length)) return [overLimitError(name, `${formatInteger(this.limits.files)} files`)];
     const outer = parts.with(-1, { name, kind: 'archive' });
     for (const file of archive.files())
