@@ -228,6 +228,9 @@ describe('names', () => {
     expect(filledNames(['Ada,Lovelace'], [submission(name, '')])).toEqual(['Ada Lovelace']),
   );
 
+  it('may be written family name first by the platform', () =>
+    expect(filledNames(['Ada,Lovelace'], [submission('Lovelace, Ada', '1')])).toEqual(['Ada Lovelace']));
+
   it('give way to the teacher’s choice between namesakes', () => {
     const kims = [submission('Kim Lee', '1', { name: 'Kim 1' }), submission('Kim Lee', '2', { name: 'Kim 2' })];
     const gradebook = read(moodleGradebook(['Kim,Lee']));
@@ -303,6 +306,12 @@ Participant 2,Ben,Submitted,${grade},${max},Yes,-`;
     const reversed = `${header}\n${row}`.replace(/.+/g, (line) => line.split(',').reverse().join());
     expect(fill(reversed.replace('X', '-'), [submission('Ada Lovelace', '11')]).text).toBe(reversed.replace('X', '3.00'));
   });
+
+  it('may start with user names like identifiers, and have a column after the export time', () =>
+    expect(read('Login,Vorname,Nachname,Nummer,E-Mail,Test (Punkte),Zeit,Bonus\ns1,Ada,Lovelace,7,a@b.edu,-,1772445600,2')).toMatchObject({
+      format: 'moodle-gradebook',
+      students: [{ name: 'Ada Lovelace', ids: ['s1', '7', 'a@b.edu', 'a'] }],
+    }));
 
   it('may have full-width parentheses', () => {
     const moodle = read('First name,Last name,ID number,Paxos （Real）,Paxos （Feedback）,Last downloaded\nAda,Lovelace,7,-,,1772445600');

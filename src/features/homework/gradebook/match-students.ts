@@ -31,13 +31,13 @@ const wordsWithoutAccents = (name: string): readonly string[] =>
     .replace(/\p{M}/gu, '')
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 
-/** A name as Moodle writes it in a folder name (`clean_filename`). Case and spacing do not matter. */
+/** A name as Moodle writes it in a folder name (`clean_filename`). Case, spacing and the comma in `Lovelace, Ada` do not matter. */
 const folderNameKey = (name: string): string =>
   name
     .normalize()
     .toLowerCase()
     .replace(/[&<>"`|':\\/]/g, '')
-    .replace(/[\s_]+/g, ' ')
+    .replace(/[\s_,]+/g, ' ')
     .trim();
 
 /** Only the letters of a name, with their accents and in their order. */

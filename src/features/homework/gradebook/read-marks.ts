@@ -49,7 +49,7 @@ export function findMarkRow({ rowsByRun }: MarksFile, { name, studentId, answer,
 }
 
 /** A spreadsheet may write a mark with an exponent, as in `1.50E+00`. */
-const parseMark = (text: string): number | null => parsePoints(/e/i.test(text) ? String(parseGrade(text)) : text);
+const parseMark = (text: string): number | null => parsePoints(/e/i.test(text) ? String(parseGrade(text)) : text.normalize('NFKC'));
 
 /** `defaultMax` is the maximum mark if the file does not state a maximum. */
 export const readMarksFile = (file: CsvFile, defaultMax: number): Result<MarksFile> =>

@@ -19,7 +19,8 @@ function holdsIds(body: readonly CsvRow[], index: number): boolean {
 /** Returns a string if the file is a worksheet that cannot be filled in. */
 export function readMoodle(header: CsvRow, rows: readonly CsvRow[], nameFields: readonly string[]): GradebookLayout | string | null {
   // A gradebook that starts with user names such as `s123` resembles a worksheet, and a worksheet's ID numbers may resemble times.
-  const endsWithTime = isExportTime(rows[0]?.cells[header.cells.length - 1] ?? '');
+  const lastItemIndex = header.cells.findLastIndex((text) => splitHeader(text).suffix !== '');
+  const endsWithTime = isExportTime(rows[0]?.cells[lastItemIndex + 1] ?? '') && lastItemIndex >= 0;
   return (endsWithTime ? null : readWorksheet(header, rows)) ?? readCourseGradebook(header, rows, nameFields);
 }
 

@@ -144,6 +144,10 @@ async function takeGradebook(files: readonly File[]): Promise<readonly File[]> {
   const intended = files.length === 1 ? files : files.filter((file) => isTeacherSpreadsheet(file) && !/\.[ct]sv$/i.test(file.name));
   const file = (files.length > 1 ? await findGradebookFile(files) : undefined) ?? intended[0];
   if (file !== undefined) await importGradebook(file);
+  const unused = intended
+    .filter((other) => other !== file)
+    .map(({ name }) => `${name} is not used, because only one gradebook can be open.`);
+  if (unused.length > 0) useGrading.setState(({ gradebookError }) => ({ gradebookError: [gradebookError, ...unused].join(' ').trim() }));
   return files.filter((other) => other !== file && !intended.includes(other));
 }
 

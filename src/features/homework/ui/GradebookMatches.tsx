@@ -34,7 +34,7 @@ function Match({ gradebook: { students, assignedRows }, score }: { readonly grad
   return (
     <div className="kit-row-wrap grades-match" role="group" aria-label={name}>
       <span className={gradebookStudent === null ? 'grades-warning' : undefined}>
-        {student === null ? `${name} is not in the gradebook.` : `${name} ${relation} ${describeStudent(student)}.`}
+        {student === null ? `${name} matches no student.` : `${name} ${relation} ${describeStudent(student)}.`}
       </span>
       {suggestedStudent !== null && (
         <Button size="sm" onClick={() => assignGradebookRow(name, students.indexOf(suggestedStudent))}>
@@ -46,7 +46,8 @@ function Match({ gradebook: { students, assignedRows }, score }: { readonly grad
           label={`Student for ${name}`}
           bare
           defaultOpen
-          value={String(students.indexOf(gradebookStudent!))}
+          placeholder="Choose a student"
+          value={String(assignedRows.get(name) ?? '')}
           options={[{ value: '-1', label: 'Nobody' }, ...students.map((other, i) => ({ value: String(i), label: describeStudent(other) }))]}
           onChange={(index) => assignGradebookRow(name, Number(index))}
         />

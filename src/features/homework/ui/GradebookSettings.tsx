@@ -56,6 +56,13 @@ export function GradebookSettings({ gradebook, columns, plan }: GradebookSetting
           onChange={(encoding) => updateGradebookChoices({ encoding, lockedValue: undefined })}
         />
       )}
+      {plan !== null && (
+        <ToggleSwitch
+          label="Replace existing grades and feedback"
+          checked={plan.replace}
+          onChange={(replace) => updateGradebookChoices({ replace })}
+        />
+      )}
     </div>
   );
 }
@@ -100,11 +107,6 @@ function ColumnSettings({ gradebook, plan }: { readonly gradebook: Gradebook; re
           onChange={(value) => updateGradebookChoices({ lockedValue: value.trim() })}
         />
       )}
-      <ToggleSwitch
-        label="Replace existing grades and feedback"
-        checked={plan.replace}
-        onChange={(replace) => updateGradebookChoices({ replace })}
-      />
     </>
   );
 }

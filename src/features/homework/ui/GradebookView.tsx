@@ -40,7 +40,14 @@ export function GradebookView({ grading, rows }: { readonly grading: GradingStat
       )}
       {gradebook !== null && rows.length === 0 && <p>Now drop the submissions.</p>}
       {gradebook !== null && assignment !== null && scores.length > 0 && stage === 'done' && (
-        <FillForm gradebook={gradebook} fileName={fileName} choices={gradebookChoices} title={assignment.title} scores={scores} />
+        <FillForm
+          key={fileName}
+          gradebook={gradebook}
+          fileName={fileName}
+          choices={gradebookChoices}
+          title={assignment.title}
+          scores={scores}
+        />
       )}
     </div>
   );
