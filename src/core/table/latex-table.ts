@@ -56,10 +56,14 @@ const ACCENTS = byName(
 );
 
 const TOKEN = /\\(?:begin|end) ?\{\w{1,20}\*?\}|\\[a-z]+\*?\s*|\\\\\*?(?:\[-?[\d.]+ ?[a-z]{2}\])?|\\?[^]/iuy;
-const TABLE_START = /\\begin ?\{(?:tabular[*xy]?|array|longtable|xltabular|tblr)\}/;
+const TABLE_START = /\\begin ?\{(?:tabular[*xy]?|longtable|xltabular|tblr)\}/;
+/** In a document with a table, an array is a formula. */
+const ARRAY_START = /\\begin ?\{array\}/;
+const BACKGROUND = /(cell|row|column)color|colorbox/;
+const MAX_GROUP_DEPTH = 20;
 const CLOSING_BRACKETS: Readonly<Record<string, string>> = { '{': '}', '[': ']', '(': ')' };
 
-export const hasLatexTable = (text: string): boolean => TABLE_START.test(text);
+export const hasLatexTable = (text: string): boolean => TABLE_START.test(text) || ARRAY_START.test(text);
 
 class LatexReader {
   position = 0;
@@ -67,6 +71,7 @@ class LatexReader {
   readonly remarks: SourceLine[] = [];
   private readonly source: string;
   private line: number;
+  private hasBackground?: boolean;
 
   constructor(source: string, line: number) {
     this.source = source;
@@ -93,7 +98,7 @@ class LatexReader {
   /** Returns the printed text of the next cell, and the token that ends the cell. */
   readCell(column: number): { text: string; line: number; columns: number; isMerged: boolean; end: string } {
     const cell = { text: '', line: 0, columns: 1, isMerged: false, end: '' };
-    /** The accent to add at the end of each open group. */
+    /** The accent of each open group. */
     const groups: string[] = [];
     let accent = '';
     for (let token = this.next(); token !== ''; token = this.next()) {
@@ -103,17 +108,21 @@ class LatexReader {
       }
       const name = /^\\(\\|.*[^\s*])/s.exec(token)?.[1]!.replace(' ', '') ?? '';
       const printed = name === '' ? token.replace(/^\\?\s$|~/, ' ').replace(/[${}]/, '') : (SYMBOLS.get(name) ?? '');
-      if (cell.line === 0 && printed.trim() !== '') cell.line = this.line;
-      cell.text += printed;
+      const isVisible = printed.trim() !== '';
+      if (cell.line === 0 && isVisible) cell.line = this.line;
+      cell.text += isVisible && !'_^'.includes(printed) ? printed + accent + groups.join('') : printed;
       if (token === '{' || name === 'begin{tabular}') groups.push(accent);
-      else if (token === '}' || name === 'end{tabular}') cell.text += groups.pop() ?? '';
-      else if (printed.trim() !== '') cell.text += accent;
-      if (printed !== ' ') accent = ACCENTS.get(name) ?? '';
+      if (token === '}' || name === 'end{tabular}') groups.pop();
+      accent = ACCENTS.get(name) ?? (isVisible || token === '{' ? '' : accent);
+      if (groups.length > MAX_GROUP_DEPTH) break;
       if (token === '&') refuse(`${this.line}, column ${column}`, '“&” inside a group', 'a closing brace before it');
       if (name === '' || SYMBOLS.has(name) || ACCENTS.has(name)) continue;
       const [first] = this.skipArguments(name, column);
       if (name.startsWith('multi') && first !== '1') cell.isMerged = true;
-      if (name === 'multicolumn') cell.columns = /^[1-9]\d{0,2}$/.test(first ?? '') ? Number(first) : 1;
+      if (name === 'multicolumn')
+        cell.columns = /^[1-9]\d?$/.test(first!) ? Number(first) : refuse(this.line, quote(first!), 'a span of 1 to 99 columns');
+      if (/^(text)?color$/.test(name) && first === 'white' && !(this.hasBackground ??= BACKGROUND.test(this.source)))
+        refuse(`${this.line}, column ${column}`, 'white text, which is invisible', 'the text that a reader sees');
     }
     if (groups.length > 0) refuse(`${cell.line || this.line}, column ${column}`, 'an open group', 'a closing brace');
     // These marks are printed as superscripts in any case.
@@ -169,7 +178,7 @@ export function latexToText(source: string, line: number, column: number): strin
 /** Reads the first table. Without a table environment, the whole text is the table's rows. */
 export function splitLatexTable(lines: readonly string[]): SplitText {
   const source = lines.map((line) => line.replace(/(\\.)|%.*/g, '$1')).join('\n');
-  const start = TABLE_START.exec(source);
+  const start = TABLE_START.exec(source) ?? ARRAY_START.exec(source);
   const before = source.slice(0, start?.index ?? 0);
   const reader = new LatexReader(source.slice(before.length), countLineBreaks(before) + 1);
   if (start !== null) reader.skipArguments(reader.next().slice(1).replace(' ', ''), 1);

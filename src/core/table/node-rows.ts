@@ -53,7 +53,7 @@ export function selectNodeRows(rows: readonly TextRow[], hasNameHeading: boolean
   const counted = named.filter((row) => hasEntries(row)).length > 1 ? unnamed.filter((row) => !isPageNumber(row)) : unnamed;
   const hasNames = named.some((row) => NODE_NAME.test(nameOf(row))) || named.length > counted.length;
   const notes: string[] = [];
-  const nodes = hasNames ? selectNamedRows(rows, named, hasNameHeading, notes) : rows.filter((row) => !isRemark(row) && !isTitle(row));
+  const nodes = hasNames ? selectNamedRows(rows, named, hasNameHeading, notes) : selectUnnamedRows(rows, notes);
   for (const row of rows) if (!nodes.includes(row) && otherCellsOf(row).length === 0) checkIsRemark(row);
   const merged = nodes.find(({ mergedCell }) => mergedCell !== undefined && !isBlankCell(mergedCell));
   if (merged !== undefined) refuse(merged.line, `${quote(merged.mergedCell!)} in a merged cell`, 'one cell for each node and slot');
@@ -67,7 +67,18 @@ export function isRemark(row: TextRow): boolean {
   return otherCellsOf(row).length === 0 ? !canBeName(first) : !hasEntries(row, first.includes(' ') ? 0 : 1);
 }
 
-const isTitle = (row: TextRow): boolean => isName(nameOf(row)) && !hasEntries(row);
+function noteDoubt(row: TextRow, notes: string[]): true {
+  notes.push(`${quote(nameOf(row))} in line ${row.line} is read as a node. Remove the line if it is not one.`);
+  return true;
+}
+
+function selectUnnamedRows(rows: readonly TextRow[], notes: string[]): TextRow[] {
+  const nodes = rows.filter((row) => !isRemark(row) && (!isName(nameOf(row)) || hasEntries(row)));
+  // A last log of one entry, whose term no other log comes close to, could be a page number.
+  const [last, others] = [nodes.at(-1), nodes.slice(0, -1).flatMap(({ cells }) => cells)];
+  if (others.length > 0 && isPageNumber(last!) && others.every((cell) => Number(cell) + 1 < Number(nameOf(last!)))) noteDoubt(last!, notes);
+  return nodes;
+}
 
 function selectNamedRows(rows: readonly TextRow[], named: readonly TextRow[], hasNameHeading: boolean, notes: string[]): TextRow[] {
   const filled = named.filter((row) => hasEntries(row, 1) && !isPageNumber(row));
@@ -79,10 +90,7 @@ function selectNamedRows(rows: readonly TextRow[], named: readonly TextRow[], ha
   const example = named.find((row) => isInFamily(row) && !isPageNumber(row));
   const expected = `a row that starts with a node name, such as ${quote(example === undefined ? 'S1' : nameOf(example))}`;
   const pageNumbers = rows.filter(isPageNumber);
-  const doubt = (row: TextRow): true => {
-    notes.push(`${quote(nameOf(row))} in line ${row.line} is read as a node. Remove the line if it is not one.`);
-    return true;
-  };
+  const doubt = (row: TextRow): true => noteDoubt(row, notes);
   const isNode = (row: TextRow): boolean => {
     const name = nameOf(row);
     const isAlone = otherCellsOf(row).length === 0;
@@ -100,19 +108,17 @@ function selectNamedRows(rows: readonly TextRow[], named: readonly TextRow[], ha
     if (isInFamily(row)) return !(countsUp && row.spans !== undefined && name.endsWith(' 0')) || doubt(row);
     if (isRemark(row) || !hasEntries(row, example === undefined ? 1 : 0)) {
       if (!isAlone || !named.includes(row)) return false;
-      if (isRole(name) || /\]\s*$/.test(row.text) || (NODE_NAME.test(name) && (example === undefined || /\d/.test(name)))) return true;
-      // A name without a log. Several words before the first node or after the last one are a title.
+      if (isRole(name) || /\]\s*$/.test(row.text) || (NODE_NAME.test(name) && example === undefined)) return true;
+      if (example !== undefined) return /^\S+\d$/.test(name) && refuse(row.line, quote(row.text), `${expected}. Write - for an empty log`);
+      // Several words before the first node or after the last one are a title.
       const isAmongNodes = (hasNameHeading || row !== named[0]) && (row !== named.at(-1) || /:\s*$/.test(row.text));
-      const isOfAKind =
-        example === undefined
-          ? !name.includes(' ') || isAmongNodes || filled.every((other) => nameOf(other).includes(' '))
-          : /^\S+\d$/.test(name);
-      return isOfAKind && doubt(row);
+      return (!name.includes(' ') || isAmongNodes || filled.every((other) => nameOf(other).includes(' '))) && doubt(row);
     }
     if (named.includes(row) && isRole(name)) return true;
     // The last row, such as `Sivu 7`, could be a page number.
     const endsPage = row === filled.at(-1) && row.spans?.length === 2 && /^\d+$/.test(row.cells[1]!);
-    if (named.includes(row) && canBeName(name) && example === undefined) return !(countsUp || endsPage) || doubt(row);
+    if (named.includes(row) && canBeName(name) && example === undefined)
+      return !(countsUp || endsPage) || NODE_NAME.test(name) || doubt(row);
     return named.includes(row) && familyOf(name) !== null ? doubt(row) : refuse(row.line, quote(row.text), expected);
   };
   return rows.filter(isNode);

@@ -93,11 +93,12 @@ function toValue(text: string, depth = 0): string {
   return [container.type, ...container.fields.map((field) => toValue(field.text, depth + 1))].filter((part) => part !== '').join('_');
 }
 
-/** A ballot may be a pair of a round and an owner. */
-const toBallot = (text: string): string =>
-  readContainer(text)
-    ?.fields.map((field) => toValue(field.text))
-    .join('.') ?? toValue(text);
+/** A ballot may be a pair of a round and an owner. Field names decide their order. */
+function toBallot(text: string): string {
+  const isOwner = ({ key }: Field): number => Number(/id$|node|owner|server|proposer|leader/i.test(key));
+  const parts = readContainer(text)?.fields.toSorted((a, b) => isOwner(a) - isOwner(b));
+  return parts?.map((part) => toValue(part.text)).join('.') ?? toValue(text);
+}
 
 const kindOf = (key: string): Column['kind'] | undefined => (key === '' ? undefined : parseHeading(key)?.kind);
 
@@ -134,7 +135,7 @@ function splitCluster(statement: Statement): readonly Statement[] {
 export function splitPrintedState(lines: readonly string[]): TextRow[] | null {
   const statements = splitOutermost(lines.join('\n'), '\n').map(({ text, lineOffset }) => readStatement({ line: lineOffset + 1, text }));
   const states = statements.filter(({ state }) => state !== null);
-  if (!states.some(({ text }) => PRINTED_SIGN.test(text) || /[=\n]|\[\[|[a-z]:\S/i.test(text))) return null;
+  if (!states.some(({ text }) => PRINTED_SIGN.test(text) || /[=\n]|\[\[|[a-z]:\S|log: /i.test(text))) return null;
   // A row of values under headings, such as `S1 3 [{1 7}]`, is not a statement.
   if (statements.filter(({ text, state }) => state === null && /[[{\t|]/.test(text)).length >= states.length) return null;
   const isHeading = (word: string): boolean => /\w/.test(word) && kindOf(word) !== undefined;
@@ -249,8 +250,11 @@ function assignFieldRoles(
     );
   const counts = (position: number): boolean =>
     [0, 1].some((first) => numbersAt(position).every((log) => log.every((n, i) => n === first + i)));
-  const index = all.every(({ fields }) => fields.length > 2) ? [2, 1, 0].find(counts) : undefined;
-  const candidates = [index === 0 ? 1 : 0, -1].filter((position) => !numbersAt(position).flat().some(Number.isNaN));
+  const isNumeric = (position: number): boolean => !numbersAt(position).flat().some(Number.isNaN);
+  const index = all.every(({ fields }) => fields.length > 2)
+    ? [2, 1, 0].find((position) => counts(position) && (position > 0 || isNumeric(1)))
+    : undefined;
+  const candidates = [index === 0 ? 1 : 0, -1].filter(isNumeric);
   const [term = 0, other] = candidates;
   const sumAt = (position: number): number =>
     numbersAt(position)
@@ -263,9 +267,11 @@ function assignFieldRoles(
       `${quote(all[0]!.text)}, in which either number could be the term or ballot`,
       'field names, as Go prints them with %+v',
     );
-  const indexNote = index === undefined ? '' : `, and field ${index + 1} as its index`;
-  if (all.length > 0 && (other !== undefined || index !== undefined))
-    notes.push(`${term < 0 ? 'The last field' : `Field ${term + 1}`} of an entry is read as its term or ballot${indexNote}.`);
+  const indexNote = index === undefined ? '' : `, field ${index + 1} as its index,`;
+  if (all.length > 0 && (other !== undefined || all.some(({ fields }) => fields.length > 2)))
+    notes.push(
+      `${term < 0 ? 'The last field' : `Field ${term + 1}`} of an entry is read as its term or ballot${indexNote} and the rest as its value.`,
+    );
   return ({ key }, position, { length }) => {
     if (key !== '') return roleOfKey(key);
     return length === 1 || position === (term + length) % length ? 'ballot' : position === index ? 'index' : 'value';

@@ -2,7 +2,7 @@
 import { maxOf, minOf } from '../../base/arrays.ts';
 import { familyOf, hasEntries, isPageNumber, isRemark, isRole, selectNodeRows } from './node-rows.ts';
 import { isBlankCell, splitEntryCell } from './table-grid.ts';
-import { isName, NODE_NAME, parseHeading, type Column } from './table-headings.ts';
+import { isEntry, isName, NODE_NAME, parseHeading, type Column } from './table-headings.ts';
 import { quote, refuse, type SplitText, type TextRow } from './table-source.ts';
 
 export interface TableLayout {
@@ -79,7 +79,8 @@ function readColumns(
   const lacksCorner = headings.spans !== undefined && hasNames && (kindOf(headings.cells[0]) ?? 'name') !== 'name';
   const { upper, lower } = pairHeadingRows(lacksCorner ? withEmptyCorner(headings) : headings, lowerHeadings);
   const hasValueColumn = [...upper.cells, ...lower].some((cell) => cell === 'v' || kindOf(cell) === 'value');
-  const aligned = hasNames ? alignWords(hasValueColumn ? nodes : nodes.map(withValuesJoined), upper) : null;
+  const words = hasValueColumn ? nodes : nodes.map(withValuesJoined);
+  const aligned = hasNames ? alignWords(words, withPlacesForLog(upper, words)) : null;
   const rows = aligned ?? nodes;
   const columns: Column[] = hasNames ? [{ kind: 'name' }] : [];
   for (let i = columns.length, width = widthOf([upper, ...rows]); i < width; i++) {
@@ -109,15 +110,15 @@ function resolveAmbiguousColumns(columns: readonly Column[]): Column[] {
 
 /** Finds one or two rows of headings. `first` is the index of the row after them. */
 function findHeadings(rows: Rows, format: SplitText['format']): { headings?: TextRow; lowerHeadings?: TextRow; first: number } {
-  const index = rows.slice(0, MAX_TITLE_ROWS + 1).findIndex(
-    (row, i) =>
-      isHeadingRow(
-        row,
-        rows.slice(i + 1).filter((other) => !isRemark(other)),
-        i === 0 && format === 'markdown',
-      ) || hasUnknownHeadings(row),
-  );
-  if (index < 0 || index === rows.length - 1) return { first: 0 };
+  const contentBelow = (index: number): Rows => rows.slice(index + 1).filter((row) => !isRemark(row));
+  const isHeading = (row: TextRow, i: number): boolean =>
+    isHeadingRow(row, contentBelow(i), i === 0 && format === 'markdown') || hasUnknownHeadings(row);
+  const index = rows.slice(0, MAX_TITLE_ROWS + 1).findIndex(isHeading);
+  // Only titles come before the headings. After a log, a row that looks like headings is a log or a remark.
+  const isLog = (row: TextRow): boolean =>
+    hasEntries(row) && !isPageNumber(row) && row.cells.slice(1).every((cell) => cell === '' || isEntry(cell));
+  const followsLog = rows.slice(0, index).some((row) => isLog(row) && (isEntry(row.cells[0]!) || NODE_NAME.test(row.cells[0]!)));
+  if (index < 0 || index === rows.length - 1 || (followsLog && !rows[index]!.cells.some(isKeyword))) return { first: 0 };
   const [upper, lower] = [rows[index]!, rows[index + 1]!];
   const isSubheading = (cell: string): boolean =>
     cell === '' || /^[bnv]$/.test(cell) || (/[\p{L}\d]/u.test(cell) && parseHeading(cell) !== null);
@@ -171,6 +172,8 @@ function isHeadingRow(row: TextRow, below: Rows, isMarkdownHead: boolean): boole
   const corner = row.cells[0]!;
   if (NODE_NAME.test(corner) || below.length === 0 || (isPageNumber(row) && !/^\d+$/.test(corner))) return false;
   const cells = filledCellsOf(row);
+  // Such as `Raft logs`.
+  if (/^\p{L}+ logs?$/iu.test(row.text.trim()) && parseHeading(corner) === null) return false;
   if (cells.filter(isKeyword).length * 2 >= cells.length) return true;
   // A row of consecutive numbers could also be a log, so the rest of the table must show that it is a heading.
   const numbers = row.cells.slice(/^\d+(\.0+)?$/.test(corner) ? 0 : 1).filter((cell) => /\d/.test(cell));
@@ -188,7 +191,7 @@ function isHeadingRow(row: TextRow, below: Rows, isMarkdownHead: boolean): boole
     return (isOneFamily || cannotBeLog) && coversEveryRow && Number(numbers[0]) <= 1 && familyOf(corner) === null && !isRole(corner);
   }
   // A single number above longer rows is a page number.
-  const isNamed = isName(below[0]!.cells[0]) || isHeadingRow(below[0]!, filled.slice(1, 2), false);
+  const isNamed = isName(below[0]!.cells[0]) || below[0]!.cells.some(isKeyword);
   return (
     isNamed &&
     below.some((other) => isName(other.cells[0])) &&
@@ -211,15 +214,22 @@ function alignWords(rows: Rows, ruler: TextRow): TextRow[] | null {
     const cells = [row.cells[0]!];
     for (const [i, [start, end]] of row.spans!.slice(1).entries()) {
       const [place = 0, ...others] = placesAt(start, end).length > 0 ? placesAt(start, end) : placesAt(start - 1, end + 1);
-      // The words under a `Log` heading need no place of their own.
-      const continuesLog = cells.length >= places.length && kindOf(ruler.cells.at(-1)) === 'log';
-      if (!continuesLog && (others.length > 0 || place < cells.length)) return null;
-      cells.push(...Array<string>(Math.max(0, place - cells.length)).fill(''), row.cells[i + 1]!);
+      if (others.length > 0 || place < cells.length) return null;
+      cells.push(...Array<string>(place - cells.length).fill(''), row.cells[i + 1]!);
     }
     aligned.push({ ...row, cells });
   }
   // Headings that merely start too far left would leave the first column empty.
   return margin > 1 || aligned.some(({ cells }) => cells[1]) ? aligned : null;
+}
+
+/** Under a last heading `Log`, the longest row shows where the entries are. */
+function withPlacesForLog(headings: TextRow, rows: Rows): TextRow {
+  const last = headings.cells.length - 1;
+  if (headings.spans === undefined || kindOf(headings.cells[last]) !== 'log' || last === 0) return headings;
+  const logs = rows.map(({ spans }) => spans!.filter(([start]) => start >= headings.spans![last - 1]![1]));
+  const longest = logs.reduce((a, b) => (b.length > a.length ? b : a), []);
+  return { ...headings, spans: [...headings.spans.slice(0, last), ...longest] };
 }
 
 /** Makes one word of a ballot and the value that follows it after one space, as in `3.1 x`. */

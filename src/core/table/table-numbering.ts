@@ -69,10 +69,10 @@ export function renumberTable(rows: readonly NodeCells[], terms: boolean, hasOwn
       return `${round + shift}${node === undefined || round + shift === 0 ? '' : `.n${node}`}`;
     };
     const [promised, vote] = [splitBallotCell(row.promised, terms), terms ? rowOf(row.votedFor) : undefined];
-    if (terms && /^\d+$/.test(row.votedFor)) {
-      if (vote === undefined && hasNodeZero) refuse(row.line, `a vote for ${quote(row.votedFor)}`, 'the name or the number of a row');
-      if (row.name !== '' && vote !== Number(row.votedFor)) references.set(row.votedFor, vote ?? Number(row.votedFor));
-    }
+    if (vote === undefined && hasNodeZero && numberOf(row.votedFor) !== undefined && !isBlankCell(row.votedFor))
+      refuse(row.line, `a vote for ${quote(row.votedFor)}`, 'the name or the number of a row');
+    if (/^\d+$/.test(row.votedFor) && row.name !== '' && vote !== Number(row.votedFor))
+      references.set(row.votedFor, vote ?? Number(row.votedFor));
     const entries = entriesOf(row, terms);
     return {
       ...row,

@@ -175,7 +175,7 @@ function readLogs(layout: ReturnType<typeof expandPrintedLogs>, isWords: boolean
 
 /** A Paxos log may have gaps, so a short row of words does not show which slots are empty. Returns a note if there are no headings. */
 function checkShortRows({ columns, rows, showsGaps }: TableLayout, logs: Logs): string {
-  if (showsGaps || columns.some(({ kind }) => kind === 'log')) return '';
+  if (showsGaps) return '';
   const counts = logs.map((log) => log.filter((cell) => cell !== '').length);
   const headed = columns.filter(({ kind, heading }) => (kind === 'slot' || kind === 'ballot') && heading !== undefined).length;
   const short = rows.find(({ text }, i) => counts[i]! < (headed || maxOf(counts)) && !logs[i]!.every(isBlankCell) && !text.includes('['));
@@ -217,7 +217,7 @@ function readNodeCells({ line, cells }: TextRow, columns: readonly Column[], slo
   });
   const entries = [...cellsOf('slot'), ...paired];
   const numbered = Array.from({ length: Math.max(0, ...slots) }, (_, i) => entries[slots.indexOf(i + 1)] ?? '');
-  const listed = cellsOf('log').flatMap((text) => text.match(/\([^()]{0,100}\)|[^\s,[\]]+/g) ?? []);
+  const listed = cellsOf('log').flatMap((text) => text.match(/\([^()]{0,100}\)|[^\s,[\]]+/g) ?? '');
   return {
     line,
     name: (cellsOf('name')[0] ?? '').replace(/:$/, ''),
