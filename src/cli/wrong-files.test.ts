@@ -8,20 +8,20 @@ const BACKUP = '{"format":"synod-backup","version":1}\n';
 const TRACE = '{"format":"synod-trace"}\n';
 
 test.each([
-  ['show -', HISTORY, 3, 'is a client history; expected a saved run or a scenario. Check it on the command line with `synod check`.'],
+  ['show -', HISTORY, 3, 'is a client history; expected a saved run or a scenario. Check it on the command line with “synod check”.'],
   ['show -', '{"event":{"name":"BecomeLeader"}}\n', 3, 'convert it to event lines'],
   ['run -', '{"format":"synod-events"}\n', 3, 'is a file of event lines'],
   ['table -', HISTORY, 3, 'is a client history'],
   ['run -', TRACE, 3, 'is a saved run; expected a scenario.'],
   ['verify -', BACKUP, 3, 'is a backup'],
   ['export - --format csv', CHALLENGE, 3, 'is a challenge'],
-  ['export - --format csv', 'start\na {"a":1}\n', 3, '`synod export --format svg`'],
+  ['export - --format csv', 'start\na {"a":1}\n', 3, '“synod export --format svg”'],
   ['grade - world:calm', TABLE, 3, 'looks like a table of logs'],
   ['handout worksheet -', CHALLENGE, 3, 'is a challenge; expected a lesson.'],
   ['lesson -', CHALLENGE, 1, 'is a challenge; expected a lesson.'],
   ['check -', CHALLENGE, 1, 'is a challenge'],
-  ['check -', TRACE, 3, '`--format events`'],
-  ['check -', TABLE, 3, '`synod table`'],
+  ['check -', TRACE, 3, '“--format events”'],
+  ['check -', TABLE, 3, '“synod table”'],
 ])('%s names a file of another kind: %j', async (command, input, code, message) => {
   const result = await runCli(command.split(' '), input);
   expect(result.out + result.err).toContain(message);

@@ -38,7 +38,7 @@ test('every built-in scenario is a scenario', () => {
 
 test('a message names the kind, as a guess if it is one, and where the file can go', () => {
   expect(describeWrongKind('{:type :invoke}', 'h.edn', ['trace', 'scenario'])).toBe(
-    'h.edn is a client history; expected a saved run or a scenario. Check it on the command line with `synod check`.',
+    'h.edn is a client history; expected a saved run or a scenario. Check it on the command line with “synod check”.',
   );
   expect(describeWrongKind('S1 1\nS2 1', 't', ['trace'])).toMatch(/^t looks like a table of logs; .*synod table/);
   expect(describeWrongKind('S1 1\nS2 1', 't', ['table'])).toBeNull();

@@ -7,26 +7,26 @@ import { isDirective } from '../../core/scenario/directive.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 
 const FILE_KINDS = {
-  trace: { label: 'a saved run', advice: 'Open it in the page, or use `synod show`. For `synod check`, export it with `--format events`.' },
+  trace: { label: 'a saved run', advice: 'Open it in the page, or use “synod show”. For “synod check”, export it with “--format events”.' },
   scenario: {
     label: 'a scenario',
-    advice: 'Open it in the page, or use `synod run`. For `synod check`, export it with `--format events`.',
+    advice: 'Open it in the page, or use “synod run”. For “synod check”, export it with “--format events”.',
   },
-  challenge: { label: 'a challenge', advice: 'Open it in the page, or give it to `synod grade` as the first file.' },
-  lesson: { label: 'a lesson', advice: 'Open it in the page, or use `synod lesson` or `synod handout`.' },
+  challenge: { label: 'a challenge', advice: 'Open it in the page, or give it to “synod grade” as the first file.' },
+  lesson: { label: 'a lesson', advice: 'Open it in the page, or use “synod lesson” or “synod handout”.' },
   backup: { label: 'a backup', advice: 'To restore it, choose Restore under My runs in the page.' },
   answers: { label: 'a file of lesson answers', advice: 'To see it, add it under Teach > Grade submissions in the page.' },
-  events: { label: 'a file of event lines', advice: 'Check it on the command line with `synod check`.' },
-  history: { label: 'a client history', advice: 'Check it on the command line with `synod check`.' },
+  events: { label: 'a file of event lines', advice: 'Check it on the command line with “synod check”.' },
+  history: { label: 'a client history', advice: 'Check it on the command line with “synod check”.' },
   json: {
     label: 'JSON in a format that Synod does not read',
     advice:
       'To check another system’s trace, convert it to event lines (docs/reference/event-lines.md) or a client history, and use `synod check`.',
   },
-  log: { label: 'the log of another program', advice: 'To draw it, open it in the page, or use `synod export --format svg`.' },
-  table: { label: 'a table of logs', advice: 'Paste it under Scenarios > Start from a table of logs in the page, or use `synod table`.' },
-  gradebook: { label: 'a gradebook', advice: 'Add it under Teach > Grade submissions in the page, or use `synod grade --gradebook`.' },
-  csv: { label: 'CSV', advice: 'Synod reads CSV as a table of logs (`synod table`), or as a gradebook or marks (`synod grade`).' },
+  log: { label: 'the log of another program', advice: 'To draw it, open it in the page, or use “synod export --format svg”.' },
+  table: { label: 'a table of logs', advice: 'Paste it under Scenarios > Start from a table of logs in the page, or use “synod table”.' },
+  gradebook: { label: 'a gradebook', advice: 'Add it under Teach > Grade submissions in the page, or use “synod grade --gradebook”.' },
+  csv: { label: 'CSV', advice: 'Synod reads CSV as a table of logs (“synod table”), or as a gradebook or marks (“synod grade”).' },
 } as const;
 
 export type FileKind = keyof typeof FILE_KINDS;

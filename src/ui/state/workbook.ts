@@ -17,7 +17,7 @@ export interface WorkbookSheet {
   readonly convertedCells: readonly ConvertedCell[];
 }
 
-export interface ConvertedCell {
+interface ConvertedCell {
   /** Such as `B3`. */
   readonly address: string;
   /** Indexes into `rows`. */
