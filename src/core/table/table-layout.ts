@@ -87,7 +87,8 @@ function readColumns(
     const heading = upper.cells[i] ?? '';
     // `NA` is the variable `n_a` only beside a value. Otherwise it stands for a missing heading.
     const column = /^#?n\/?a$/i.test(heading) && !hasValueColumn ? null : readColumn(heading, lower[i] ?? '', i, columns.at(-1), rows);
-    const found = heading === '' ? 'no heading' : `the heading ${quote(heading)}`;
+    const text = `${heading} ${lower[i] ?? ''}`.trim();
+    const found = text === '' ? 'no heading' : `the heading ${quote(text)}`;
     columns.push(column ?? refuse(lines[i] ?? `${upper.line}, column ${i + 1}`, found, EXPECTED_HEADING));
   }
   return { columns, aligned };
@@ -124,7 +125,7 @@ function findHeadings(rows: Rows, format: SplitText['format']): { headings?: Tex
     cell === '' || /^[bnv]$/.test(cell) || (/[\p{L}\d]/u.test(cell) && parseHeading(cell) !== null);
   const rest = rows.slice(index + 2);
   const hasTwoRows =
-    lower.cells.every(isSubheading) &&
+    (lower.cells.every(isSubheading) || (lower.cells[0] === '' && lower.cells.some(isKeyword))) &&
     filledCellsOf(lower).length > 1 &&
     (lower.cells.some((cell) => cell === 'v' || isKeyword(cell)) ? rest.length > 0 : isHeadingRow(lower, rest, false));
   if (!hasTwoRows) return { headings: upper, first: index + 1 };

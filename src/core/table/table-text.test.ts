@@ -306,6 +306,7 @@ it.each([
   ['S1 1\nS2 1\nS1 1 2', 'found “S1” in two rows'],
   ['S1,"1"2\nS2,1', 'Line 1: found a stray quotation mark'],
   ['index,S1,S2\n1,1,1\n2,x,', 'Line 3, n1, index 2: found “x”'],
+  ['node,1,\n,Ballot,Wert\nA1,1,x', 'column 3: found the heading “Wert”'],
   ['node,NA,2\nS1,1,2', 'Line 1, column 2: found the heading “NA”'],
   ['Knoten Zusage Eintrag\nA1 3 1:x\nA2 3 -', 'Line 1: found the headings'],
   ['Acceptor Slot 1 Slot 2\nA1 (1, x) (3, y)\nA2 (3, y)', 'Line 3: found “A2 (3, y)”, which does not show which of the 2 slots are empty'],

@@ -181,7 +181,7 @@ function checkShortRows({ columns, rows, showsGaps }: TableLayout, logs: Logs): 
   const short = rows.find(({ text }, i) => counts[i]! < (headed || maxOf(counts)) && !logs[i]!.every(isBlankCell) && !text.includes('['));
   if (short === undefined) return '';
   if (headed === 0) return 'A short row is read as a log that ends early. Write - in an empty slot before a vote.';
-  return refuse(short.line, `${quote(short.text)}, which does not show which of the ${headed} slots are empty`, '- in each empty cell');
+  return refuse(short.line, `${quote(short.text)}, which does not show which of the ${headed} slots are empty`, '“-” in each empty cell');
 }
 
 const slotNumbersOf = (columns: readonly Column[]): number[] =>

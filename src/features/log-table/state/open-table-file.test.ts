@@ -45,6 +45,15 @@ it('refuses an entry that a spreadsheet has turned into a time', async () => {
   expect(result).toMatchObject({ error: expect.stringContaining('sheet “Quiz”, cell B1: found a time') as string });
 });
 
+it('does not take a gradebook in a workbook for a table', async () => {
+  const rows = [
+    ['First name', 'Email address', 'Quiz'],
+    ['Ada', 'ada@example.org', 4],
+  ];
+  const result = await openFile('grades.xlsx', await writeWorkbook({ Grades: rows }));
+  expect(result).toMatchObject({ error: expect.stringContaining('grades.xlsx looks like a gradebook') as string });
+});
+
 it('takes any text file as a table while the editor is open, and refuses a long one', async () => {
   openDialog('votes');
   expect(await openFile('logs.txt', 'Ada 1 4\nMei 1\n')).toEqual({ ok: true });

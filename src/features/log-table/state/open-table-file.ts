@@ -21,7 +21,10 @@ export async function openTableFile(file: File): Promise<OpenRunResult | null> {
     openDialog('votes');
     return { ok: true };
   }
-  const advice = /\.(csv|xlsx)$/i.test(file.name) ? ' If the file is a gradebook, open it in Teach > Grade submissions.' : '';
+  const advice =
+    /\.(csv|xlsx)$/i.test(file.name) && !read.error.includes('gradebook')
+      ? ' If the file is a gradebook, open it in Teach > Grade submissions.'
+      : '';
   if (useUiState.getState().dialog === 'votes') showTableMessage(read.error, true);
   else showImportError(`No table of logs was read. ${read.error}${advice}`);
   return read;

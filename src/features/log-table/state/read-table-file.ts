@@ -5,7 +5,7 @@ import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { MAX_TABLE_CHARACTERS, readTableText, TEXT_TOO_LONG, type PastedTable } from '../../../core/table/table-text.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import { describeBinaryFile } from '../../../ui/state/binary-formats.ts';
-import { classifyText, type FileKind } from '../../../ui/state/file-kinds.ts';
+import { classifyText, describeWrongKind, type FileKind } from '../../../ui/state/file-kinds.ts';
 import { decodeTextFile, detectEncoding } from '../../../ui/state/file-text.ts';
 import { isWorkbook, readWorkbook, sheetToCsv } from '../../../ui/state/workbook.ts';
 
@@ -16,6 +16,8 @@ const JSON_DOCUMENT = /^\s*\{\s*(?:"(?![\p{L} ]{0,9}\d+")|\}|$)/u;
 
 /** A table with text around it can look like any of these kinds. */
 const TABLE_LIKE_KINDS: readonly (FileKind | null)[] = [null, 'table', 'csv', 'lesson', 'json', 'gradebook'];
+
+const isValid = (read: Result<PastedTable>): boolean => read.ok && read.value.cellError === null;
 
 /** Returns null if the file holds something else, such as a scenario or a trace. Each error begins with `name`. */
 export async function readTableFile(bytes: Uint8Array, name: string, protocol: ProtocolName): Promise<Result<PastedTable> | null> {
@@ -31,7 +33,7 @@ export async function readTableFile(bytes: Uint8Array, name: string, protocol: P
   const cleaned = decodeTextFile(bytes, name);
   if (!cleaned.ok) return cleaned;
   const read = readTableText(text, protocol);
-  if ((kind === 'json' || kind === 'gradebook') && !(read.ok && read.value.cellError === null)) return null;
+  if ((kind === 'json' || kind === 'gradebook') && !isValid(read)) return null;
   return read.ok ? read : errorResult(`${name}: ${read.error}`);
 }
 
@@ -42,7 +44,9 @@ async function readFirstSheet(bytes: Uint8Array, name: string, protocol: Protoco
   const place = `${name}, sheet “${sheet!.name}”`;
   // Without line breaks in the cells, each line has the number of its row.
   const rows = sheet!.rows.map((row) => row.map((cell) => cell.replace(/[\r\n]+/g, ' ')));
-  const read = readTableText(sheetToCsv({ rows }, '\t'), protocol);
+  const text = sheetToCsv({ rows }, '\t');
+  const read = readTableText(text, protocol);
+  if (!isValid(read) && classifyText(text) === 'gradebook') return errorResult(describeWrongKind(text, name, ['table'])!);
   const isIgnored = (row: number): boolean => read.ok && read.value.reading.ignoredLines.some(({ line }) => line === row + 1);
   const converted = sheet!.convertedCells.find(({ type, row }) => type !== 'decimal' && !isIgnored(row));
   if (converted !== undefined)

@@ -1,4 +1,5 @@
 // Lists how the table differs from the text that it was read from.
+import { pluralize } from '../../../base/format.ts';
 import { describeReading, type TableReading } from '../../../core/table/table-text.ts';
 
 export function ReadingSummary({ reading }: { readonly reading: TableReading }) {
@@ -7,6 +8,7 @@ export function ReadingSummary({ reading }: { readonly reading: TableReading }) 
   return (
     <div className="log-table-reading" role="group" aria-label="How the text was read" tabIndex={0}>
       <strong>How the text was read</strong>
+      {reading.ignoredLines.length > 0 && ` (${pluralize(reading.ignoredLines.length, 'ignored line')})`}
       <ul>
         {sentences.map((sentence, i) => (
           <li key={i}>{sentence}</li>
