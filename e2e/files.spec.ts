@@ -62,7 +62,11 @@ interface BadFile {
 
 const BAD_FILES: readonly BadFile[] = [
   { name: 'truncated', corrupt: (t) => t.slice(0, Math.floor(t.length * 0.7)), expectedError: /is incomplete|expected|missing/ },
-  { name: 'of another program', corrupt: () => '{"format":"something-else","version":1}\n', expectedError: /not a Synod trace/ },
+  {
+    name: 'of another program',
+    corrupt: () => '{"format":"something-else","version":1}\n',
+    expectedError: /format that Synod does not read/,
+  },
   {
     name: 'with names that every object has',
     corrupt: (t) => t.replace('"title":', '"__proto__":{"polluted":true},"title":'),

@@ -100,7 +100,7 @@ test('a decompression bomb, a truncated link and other bad pastes are rejected, 
     [`http://x/${decompressionBomb(100_000_000)}`, /limit of 32,000,000 bytes/],
     [link.replace(/.{200}&event/, '&event'), /incomplete or damaged/],
     [link.replace('trace=', 'trace=**'), /invalid characters/],
-    [`http://x/#trace=${deflateRawSync(Buffer.from('{"format":"else"}\n')).toString('base64url')}`, /not a Synod trace/],
+    [`http://x/#trace=${deflateRawSync(Buffer.from('{"format":"else"}\n')).toString('base64url')}`, /format that Synod does not read/],
   ];
   for (const [text, expectedError] of BAD_LINKS)
     await test.step(String(expectedError), async () => {
