@@ -129,7 +129,7 @@ describe('engines', () => {
     const world = makeWorld(START);
     expect(() => world.do('expect chosen 99')).toThrow('does not hold');
     world.step();
-    expect(world.engine).toBe(5);
+    expect(world.engine).toBe(makeWorld().engine);
     world.do(TRANSFER);
     expect([world.engine, world.trace()]).toEqual([4, trace]);
   });

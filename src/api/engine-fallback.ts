@@ -1,5 +1,5 @@
-// Keeps programs working that name no engine and were written for the previous one. If a call cannot finish on the current engine, the
-// program's calls are repeated on the previous engine, under the rules in docs/reference/compatibility.md.
+// Keeps programs working that name no engine and were written for an earlier one. If a call cannot finish on the current engine, the
+// program's calls are repeated on an earlier engine, under the rules in docs/reference/compatibility.md.
 import type { Micros } from '../base/units.ts';
 import { hasUnexpectedViolation, isUnexpectedViolation } from '../core/checks/unexpected-violation.ts';
 import type { ScenarioInterpreter } from '../core/scenario/interpreter.ts';
@@ -11,9 +11,9 @@ export interface CallResult {
   readonly failure: string | null;
 }
 
-type WorldCall<T = unknown> = (script: ScenarioInterpreter) => T;
+export type WorldCall<T = unknown> = (script: ScenarioInterpreter) => T;
 
-interface RunPosition {
+export interface RunPosition {
   readonly digest: number;
   readonly clock: Micros;
 }
@@ -21,7 +21,7 @@ interface RunPosition {
 export const positionOf = ({ runner }: ScenarioInterpreter): RunPosition => ({ digest: runner.world.digest(), clock: runner.clock });
 
 export class EngineFallback {
-  /** The run on the previous engine. It executes calls only when a call has failed on the current engine. */
+  /** The run on the earlier engine. It executes calls only when a call has failed on the current engine. */
   readonly script: ScenarioInterpreter;
   /** The calls that `script` has not executed yet. Null once the two runs differ, because the program has already seen the current run. */
   private pending: WorldCall[] | null = [];

@@ -19,7 +19,7 @@ import { buildLeaderFrame, buildNodeFrame } from '../core/view/project-node.ts';
 import { frameBuilderOf } from '../core/view/protocol-view.ts';
 import { describeEngineFaults } from '../core/narration/describe-engine-faults.ts';
 import { BUILT_IN_ENGINES } from '../core/trace/version.ts';
-import { EngineFallback, positionOf, type CallResult } from './engine-fallback.ts';
+import { EngineFallback, positionOf, type CallResult, type RunPosition, type WorldCall } from './engine-fallback.ts';
 import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
 import { unsupportedSwitchError } from '../core/sim/switches.ts';
 
@@ -70,8 +70,8 @@ function slotsOf(first: Slot, cells: readonly LogCellViewModel[]): LogSlot[] {
 export class ScriptedSimulation implements World {
   private readonly title: string;
   private script: ScenarioInterpreter;
-  /** Null if the scenario names its engine, or after the fallback. */
-  private fallback: EngineFallback | null;
+  /** The earlier engines, newest first. Empty if the scenario names its engine. */
+  private fallbacks: readonly EngineFallback[];
 
   constructor(scenario: string) {
     const read = unwrap(
@@ -83,10 +83,9 @@ export class ScriptedSimulation implements World {
     const unsupported = unsupportedSwitchError(read.config);
     if (unsupported !== null) throw new Error(unsupported);
     this.script = start(read.config.engine);
-    const previous = BUILT_IN_ENGINES.at(-2);
-    const canFallBack =
-      read.engine === null && previous !== undefined && unsupportedSwitchError({ ...read.config, engine: previous }) === null;
-    this.fallback = canFallBack ? new EngineFallback(start(previous)) : null;
+    this.fallbacks = (read.engine === null ? BUILT_IN_ENGINES.toReversed().slice(1) : [])
+      .filter((engine) => unsupportedSwitchError({ ...read.config, engine }) === null)
+      .map((engine) => new EngineFallback(start(engine)));
     this.runBlocks(read.blocks);
   }
 
@@ -107,7 +106,7 @@ export class ScriptedSimulation implements World {
   }
 
   step(): Event | null {
-    this.fallback?.record(stepCall);
+    for (const fallback of this.fallbacks) fallback.record(stepCall);
     const { runner } = this.script;
     if (runner.step() !== null) return null;
     const { event, at, actor, text, rules, cause } = describeEvent(runner.last!, runner.world);
@@ -145,16 +144,23 @@ export class ScriptedSimulation implements World {
   private runBlocks(blocks: readonly ScenarioBlock[]): string {
     const call = (script: ScenarioInterpreter): CallResult => executeBlocks(script, blocks);
     const start = positionOf(this.script);
-    const { printed, failure } = call(this.script);
-    if (failure === null) {
-      this.fallback?.record(call);
-      return printed;
+    const first = call(this.script);
+    const { printed, failure } = first.failure === null ? first : (this.fallBack(call, start) ?? first);
+    if (failure !== null) throw new Error(failure);
+    for (const fallback of this.fallbacks) fallback.record(call);
+    return printed;
+  }
+
+  /** Switches to the newest earlier engine on which the call finishes. Returns null if there is none. */
+  private fallBack(call: WorldCall<CallResult>, start: RunPosition): CallResult | null {
+    for (const [index, fallback] of this.fallbacks.entries()) {
+      const retried = fallback.retry(call, this.script, start);
+      if (retried === null) continue;
+      this.script = fallback.script;
+      this.fallbacks = this.fallbacks.slice(index + 1);
+      return retried;
     }
-    const retried = this.fallback?.retry(call, this.script, start) ?? null;
-    if (retried === null) throw new Error(failure);
-    this.script = this.fallback!.script;
-    this.fallback = null;
-    return retried.printed;
+    return null;
   }
 }
 

@@ -3,10 +3,11 @@
 import { AssertionFailure } from '../../base/assert.ts';
 import { makeRandomStream, randomBelow } from '../../base/prng.ts';
 import { makeInvariantChecks } from '../checks/invariant-checks.ts';
-import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import { settingsAddedAfter, type WorldConfig } from '../sim/config.ts';
 import type { Violation } from '../sim/events.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makeAnyWorld } from '../sim/world.ts';
+import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE } from '../trace/version.ts';
 import { CheckedRun } from './checked-run.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { randomSearchConfig } from './random-config.ts';
@@ -49,11 +50,17 @@ export interface FuzzSeedOutcome {
 
 export const DEFAULT_FUZZ_OPTIONS: FuzzOptions = { switches: [], maxEvents: 1500 };
 
-/** Returns the settings that the options fix for every run of a seed. */
+/** Returns the settings that the options fix for every run of a seed. Later settings stay off, so an earlier engine's seeds keep their runs. */
 export const baseConfigOf = (
   seed: number,
-  { protocol = DEFAULT_PROTOCOL, engine = DEFAULT_CONFIG.engine, switches }: FuzzOptions,
-): Pick<WorldConfig, 'seed' | 'protocol' | 'engine' | 'switches'> => ({ seed, protocol, engine, switches });
+  { protocol = DEFAULT_PROTOCOL, engine = ENGINE_VERSION, switches }: FuzzOptions,
+): Pick<WorldConfig, 'seed' | 'protocol' | 'engine' | 'switches'> => ({
+  ...(engine < ENGINE_VERSION && settingsAddedAfter(FILE_VERSION_BY_ENGINE[engine]!)),
+  seed,
+  protocol,
+  engine,
+  switches,
+});
 
 /** Runs a seed's random run to completion or to its first failure. */
 export function runFuzzSeed(seed: number, options: FuzzOptions = DEFAULT_FUZZ_OPTIONS): FuzzSeedOutcome {
