@@ -1,6 +1,7 @@
 // Checks the JSON Schemas in public/ against real output. The validator below implements only the keywords that those schemas use.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { TRACE_FILE_VERSION } from '../core/trace/version.ts';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import { writeScenarioJson } from '../core/scenario/scenario-json.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
@@ -92,9 +93,9 @@ describe('public/synod-events.schema.json', () => {
 });
 
 describe('public/synod-trace.schema.json', () => {
-  it('accepts every line of a trace file, and rejects an extra field', () => {
+  it.each([4, TRACE_FILE_VERSION])('accepts every line of a trace file of version %i, and rejects an extra field', (version) => {
     const schema = load('synod-trace.schema.json');
-    const lines = readFileSync('src/core/trace/testdata/version-4.synod', 'utf8').trimEnd().split('\n');
+    const lines = readFileSync(`src/core/trace/testdata/version-${version}.synod`, 'utf8').trimEnd().split('\n');
     for (const text of lines) {
       const line = JSON.parse(text) as Record<string, unknown>;
       expect([text, matchesSchema(schema, schema, line)]).toEqual([text, true]);

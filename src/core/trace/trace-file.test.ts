@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { makeRunAnnotations } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
-import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import { DEFAULT_CONFIG, settingsAddedAfter, type WorldConfig } from '../sim/config.ts';
 import type { DiskRow, SimulationInput, InputJournalEntry } from '../sim/inputs.ts';
 import { computeReplayDigests, SCRIPTED_TEST_RUNS, runTestScript, makePutCommandInput, makeTwoBranchRun, SAMPLE_TRACE } from './testing.ts';
 import { TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from './trace-file.ts';
@@ -133,6 +133,7 @@ describe('a trace file', () => {
     const { run, digests } = parseOrThrow(readFileSync(new URL('./testdata/version-1.synod', import.meta.url), 'utf8'));
     const config = {
       ...SAMPLE_TRACE.run.header.config,
+      ...settingsAddedAfter(5),
       engine: 1,
       preVote: false,
       checkQuorum: false,

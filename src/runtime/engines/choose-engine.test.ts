@@ -31,7 +31,7 @@ describe('a text that names its engine', () => {
     expect(await engineOrError('engine 3\n\ncluster 3 protocol=raft')).toMatch(/^Line 3: .* The text names engine 3\.$/));
 
   it('is rejected if the engine is unknown, before any newer syntax is reported', async () => {
-    expect(await engineOrError('teleport n1\nengine 99')).toMatch(/^Engine 99 is unknown; expected 3, 4 or .* Update Synod/);
+    expect(await engineOrError('teleport n1\nengine 99')).toMatch(/^Engine 99 is unknown; expected 3, 4.* or \d+\. Update Synod/);
     expect(await engineOrError('engine 2')).toMatch(/^Engine 2 is unknown/);
   });
 
@@ -47,7 +47,7 @@ describe('a text that names its engine', () => {
 
   it('is never run on another engine by the library', () => {
     expect(makeWorld(insertEngineDirective('run until leader')).is('leader')).toBe(true);
-    expect(() => makeWorld('engine 3\nrun 1ms')).toThrow(`found engine 3; only engines 4 and ${ENGINE_VERSION}`);
+    expect(() => makeWorld('engine 3\nrun 1ms')).toThrow(new RegExp(`found engine 3; only engines 4.* and ${ENGINE_VERSION}`));
     expect(() => makeWorld().do('engine 99')).toThrow('found engine 99');
   });
 });

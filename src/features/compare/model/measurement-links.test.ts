@@ -67,8 +67,8 @@ it('formats links as released', () => {
 
 it('measures on the engine of the link, and shares that engine again', () => {
   for (const topic of COMPARISON_TOPIC_IDS) {
-    const comparison = defaultProtocolComparison(topic);
-    const onEngine4 = { ...comparison, cluster: { ...comparison.cluster, engine: 4 } };
+    const onEngine4 = defaultProtocolComparison(topic, 4);
+    expect(onEngine4.cluster.engine).toBe(4);
     expect(parseComparisonFragment(parseFragment(comparisonFragment(onEngine4)))).toEqual(ok(onEngine4));
   }
   const link = 'measure=window&values=1,4&warm-up=1s&span=1s&with=nodes=3&engine=4';
