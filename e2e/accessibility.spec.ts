@@ -55,7 +55,7 @@ async function switchTheme(lab: LabPage, colorScheme: 'light' | 'dark'): Promise
   await expect(page).not.toHaveAttribute('data-turning');
 }
 
-test('the start page, a crash, and each kind of selection', async ({ lab, page }) => {
+test('the start page, a crash, and each kind of selection', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openPaused();
   await expectNoViolations(lab);
   await lab.world(HEALTHY_SCENARIO);
@@ -83,7 +83,7 @@ test('the start page, a crash, and each kind of selection', async ({ lab, page }
   }
 });
 
-test('a completed sweep', async ({ lab, page }) => {
+test('a completed sweep', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('Shift+Q');
   const dialog = page.getByRole('dialog', { name: 'Measure' });
@@ -93,7 +93,7 @@ test('a completed sweep', async ({ lab, page }) => {
   await expectNoViolations(lab, '[role="dialog"]');
 });
 
-test('the branch tree and branch comparison', async ({ lab, page }) => {
+test('the branch tree and branch comparison', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const { event } = await lab.digest();
   await lab.until('acknowledged 5');
@@ -109,8 +109,8 @@ test('the branch tree and branch comparison', async ({ lab, page }) => {
 });
 
 for (const { names, tag } of [
-  { names: DRAWERS, tag: [] },
-  { names: SOAK_DRAWERS, tag: ['@soak'] },
+  { names: DRAWERS, tag: ['@shared'] },
+  { names: SOAK_DRAWERS, tag: ['@shared', '@soak'] },
 ])
   test(`drawers: ${names.join(', ')}`, { tag }, async ({ lab, page }) => {
     await lab.openWorld(HEALTHY_SCENARIO);
@@ -130,7 +130,7 @@ test('the “Random testing” drawer', { tag: '@soak' }, async ({ lab, page }) 
   await expectNoViolations(lab, '.drawer');
 });
 
-test("the explorer's form and results", async ({ lab, page }) => {
+test("the explorer's form and results", { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld('title One command\ncluster 3 clients=0 window=1 alpha=1\ntimeout n1\nrun until leader n1\ncommand x=1 to n1');
   await page.keyboard.press('Shift+V');
   const drawer = lab.drawer('Model checker');
@@ -142,7 +142,7 @@ test("the explorer's form and results", async ({ lab, page }) => {
   await expectNoViolations(lab, '.drawer');
 });
 
-test('the bookmark dialog, card and list', async ({ lab, page }) => {
+test('the bookmark dialog, card and list', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('b');
   const dialog = page.getByRole('dialog', { name: 'Bookmark' });

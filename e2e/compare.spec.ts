@@ -42,7 +42,7 @@ test('one click compares leader placements, and the link and the CLI reproduce t
   await expect(lab.card(3)).toHaveAttribute('data-role', 'leader');
 });
 
-test('the shortcut opens the protocol cost comparison, which has a tab for terms and rules', async ({ lab, page }) => {
+test('the shortcut opens the protocol cost comparison, which has a tab for terms and rules', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('Shift+R');
   const dialog = page.getByRole('dialog', { name: 'Compare' });
@@ -55,7 +55,7 @@ test('the shortcut opens the protocol cost comparison, which has a tab for terms
   await expect(page.getByRole('dialog', { name: /^What if/ })).toContainText('Raft');
 });
 
-test('a running cluster can be placed in regions with a custom round-trip time', async ({ lab, page }) => {
+test('a running cluster can be placed in regions with a custom round-trip time', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await lab.openDrawer('Network');
   await drawer.getByRole('combobox', { name: 'Deployment' }).click();

@@ -3,7 +3,7 @@
 import { KeyboardPageDriver } from './keyboard-user.ts';
 import { HEALTHY_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
-test('a disk is filled, freed and stalled, and its node crashes at a write', async ({ lab }) => {
+test('a disk is filled, freed and stalled, and its node crashes at a write', { tag: '@shared' }, async ({ lab }) => {
   const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO);
   const drawer = await user.drawerFromMenu('Faults', 'Disk faults');
@@ -49,19 +49,23 @@ test('a node with a damaged record stays out of the protocol and rejoins under a
   await rejoin(user, lab, 3);
 });
 
-test('a lost disk is detected (D8), and the node rejoins under a new identity, catches up and votes', async ({ lab }) => {
-  const user = new KeyboardPageDriver(lab);
-  await lab.openWorld(HEALTHY_SCENARIO.replace('cluster 3', 'cluster 5'));
-  const drawer = await user.drawerFromMenu('Faults', 'Disk faults');
-  await user.choose(drawer.getByRole('radiogroup', { name: 'Node', exact: true }), 'n4');
-  const faults = drawer.getByRole('list', { name: 'Disk faults for n4' });
-  await user.press(faults.getByRole('button', { name: 'Crash', exact: true }));
-  await user.press(faults.getByRole('button', { name: 'Lose disk' }));
-  await expect(lab.event(/n4’s disk is wiped/).first()).toBeVisible();
-  await user.press(faults.getByRole('button', { name: 'Restart' }));
-  await expect(lab.card(4)).toHaveAccessibleName(/its disk is empty: what it had promised is lost/);
-  await rejoin(user, lab, 4);
-});
+test(
+  'a lost disk is detected (D8), and the node rejoins under a new identity, catches up and votes',
+  { tag: '@shared' },
+  async ({ lab }) => {
+    const user = new KeyboardPageDriver(lab);
+    await lab.openWorld(HEALTHY_SCENARIO.replace('cluster 3', 'cluster 5'));
+    const drawer = await user.drawerFromMenu('Faults', 'Disk faults');
+    await user.choose(drawer.getByRole('radiogroup', { name: 'Node', exact: true }), 'n4');
+    const faults = drawer.getByRole('list', { name: 'Disk faults for n4' });
+    await user.press(faults.getByRole('button', { name: 'Crash', exact: true }));
+    await user.press(faults.getByRole('button', { name: 'Lose disk' }));
+    await expect(lab.event(/n4’s disk is wiped/).first()).toBeVisible();
+    await user.press(faults.getByRole('button', { name: 'Restart' }));
+    await expect(lab.card(4)).toHaveAccessibleName(/its disk is empty: what it had promised is lost/);
+    await rejoin(user, lab, 4);
+  },
+);
 
 /** Rejoins the node under a new identity from the Cluster drawer (rules D8, M5). */
 async function rejoin(user: KeyboardPageDriver, lab: LabPage, node: number): Promise<void> {
@@ -109,28 +113,32 @@ test(
   },
 );
 
-test('devices and sync policies: unsafe settings are flagged, and the cost of a crash is shown', async ({ lab, page }) => {
-  const user = new KeyboardPageDriver(lab);
-  await lab.openWorld(HEALTHY_SCENARIO.replace('clients=2', 'clients=6 think=0'));
-  const drawer = await user.drawer(5, 'Disks');
-  for (const [name, micros, battery] of [
-    [/^NVMe/, 100, false],
-    [/^Spinning/, 8000, false],
-    [/^Battery/, 8000, true],
-  ] as const) {
-    await user.choose(drawer.getByRole('radiogroup', { name: 'Device' }), name);
-    await expect.poll(async () => (await lab.frame()).config).toMatchObject({ syncMicros: micros, battery });
-  }
-  await user.choose(drawer.getByRole('radiogroup', { name: 'Device' }), /^Spinning/);
-  await expect.poll(async () => (await lab.frame()).config).toMatchObject({ syncMicros: 8000, battery: false });
-  await user.slide(drawer.getByRole('slider', { name: 'fsync latency, all nodes' }), 'PageUp', 10);
-  await user.select(drawer.getByRole('combobox', { name: 'fsync policy' }), /^Background/);
-  await expect(drawer.getByRole('note')).toContainText('This is not Paxos');
-  await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
-  const numbers = await user.drawer(8, 'Metrics');
-  await expect(numbers.getByText('If all crash: acknowledged commands lost')).toBeVisible();
-  await expect(async () => {
-    await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 1}`);
-    expect((await lab.frame()).crashCost!.acknowledged).toBeGreaterThan(0);
-  }).toPass();
-});
+test(
+  'devices and sync policies: unsafe settings are flagged, and the cost of a crash is shown',
+  { tag: '@shared' },
+  async ({ lab, page }) => {
+    const user = new KeyboardPageDriver(lab);
+    await lab.openWorld(HEALTHY_SCENARIO.replace('clients=2', 'clients=6 think=0'));
+    const drawer = await user.drawer(5, 'Disks');
+    for (const [name, micros, battery] of [
+      [/^NVMe/, 100, false],
+      [/^Spinning/, 8000, false],
+      [/^Battery/, 8000, true],
+    ] as const) {
+      await user.choose(drawer.getByRole('radiogroup', { name: 'Device' }), name);
+      await expect.poll(async () => (await lab.frame()).config).toMatchObject({ syncMicros: micros, battery });
+    }
+    await user.choose(drawer.getByRole('radiogroup', { name: 'Device' }), /^Spinning/);
+    await expect.poll(async () => (await lab.frame()).config).toMatchObject({ syncMicros: 8000, battery: false });
+    await user.slide(drawer.getByRole('slider', { name: 'fsync latency, all nodes' }), 'PageUp', 10);
+    await user.select(drawer.getByRole('combobox', { name: 'fsync policy' }), /^Background/);
+    await expect(drawer.getByRole('note')).toContainText('This is not Paxos');
+    await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
+    const numbers = await user.drawer(8, 'Metrics');
+    await expect(numbers.getByText('If all crash: acknowledged commands lost')).toBeVisible();
+    await expect(async () => {
+      await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 1}`);
+      expect((await lab.frame()).crashCost!.acknowledged).toBeGreaterThan(0);
+    }).toPass();
+  },
+);

@@ -29,7 +29,7 @@ test('a student answers a linked question, gets feedback, plays a run and contin
   await expect(page).toHaveURL(/#question=multi-paxos:proposed:medium&seed=\d+$/);
 });
 
-test('a teacher saves thirty variants of a five-question exam with their key in four clicks', async ({ lab, page }) => {
+test('a teacher saves thirty variants of a five-question exam with their key in four clicks', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openPaused();
   const dialog = page.getByRole('dialog', { name: 'Exams and handouts' });
   await lab.menuButton('Teach').click();

@@ -53,7 +53,7 @@ async function setField(dialog: Locator, label: string, value: number): Promise<
   await dialog.page().keyboard.press('Enter');
 }
 
-test('exports the current space-time diagram as a figure in every format', async ({ lab, page }) => {
+test('exports the current space-time diagram as a figure in every format', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(WORLD);
   await page.keyboard.press('q');
   await expect(page.getByRole('application', { name: 'Space–time diagram' })).toBeVisible();
@@ -78,7 +78,7 @@ test('exports the current space-time diagram as a figure in every format', async
   expect(png.bytes.subarray(1, 4).toString('latin1')).toBe('PNG');
 });
 
-test('exports an image of the current state as SVG and PNG', { tag: '@smoke' }, async ({ lab, page }) => {
+test('exports an image of the current state as SVG and PNG', { tag: '@shared' }, async ({ lab, page }) => {
   const dialog = await openDialog(lab);
   const frame = await lab.frame();
   const svg = await downloadExport(dialog);

@@ -16,7 +16,7 @@ drop Accept 9 n5 -> n2
 
 test(
   'the leader crashes with slots in flight: the next leader adopts entries, fills the gap with a no-op, and all views agree',
-  { tag: '@smoke' },
+  { tag: ['@smoke', '@shared'] },
   async ({ lab, page }) => {
     await lab.openWorld(OPEN_SLOTS);
     await expect(lab.leaderStatus()).toHaveText('n5 leads ballot 1.n5');
@@ -72,7 +72,7 @@ test(
   },
 );
 
-test('the README screenshot: a new leader fills the gap shortly after the crash', async ({ lab, page }) => {
+test('the README screenshot: a new leader fills the gap shortly after the crash', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(OPEN_SLOTS);
   await page.keyboard.press('x');
   await lab.until('filling 8');

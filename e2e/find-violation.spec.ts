@@ -5,7 +5,7 @@ import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 const resultRegion = (lab: LabPage) => lab.drawer('Random testing').getByRole('region', { name: /is violated in seed/ });
 
-test('by keyboard: a rule is disabled, and a violation is found, shrunk, played and flagged', async ({ lab, page }) => {
+test('by keyboard: a rule is disabled, and a violation is found, shrunk, played and flagged', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const { keyboard } = page;
   await keyboard.press('v');
@@ -62,7 +62,7 @@ test('by keyboard: a rule is disabled, and a violation is found, shrunk, played 
   });
 });
 
-test('the result can be saved as a scenario that reproduces the violation', async ({ lab, page }) => {
+test('the result can be saved as a scenario that reproduces the violation', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('v');
   const drawer = lab.drawer('Random testing');
@@ -78,27 +78,31 @@ test('the result can be saved as a scenario that reproduces the violation', asyn
   await expect(resultRegion(lab).locator('pre')).toContainText('break=reply-early');
 });
 
-test('with all rules on, the search reports no violation; it can be stopped, and rejects an invalid seed range', async ({ lab, page }) => {
-  await lab.openWorld(HEALTHY_SCENARIO);
-  const checks = await lab.openDrawer('Invariants');
-  await checks.getByRole('radio', { name: 'Random testing' }).click();
-  const drawer = lab.drawer('Random testing');
-  await drawer.getByRole('combobox', { name: 'Rule turned off' }).click();
-  await page.getByRole('option', { name: /^None/ }).click();
-  const begin = drawer.getByRole('button', {
-    name: 'Find a violation',
-    exact: true,
-  });
-  const last = drawer.getByRole('textbox', { name: 'Last seed' });
-  await last.fill('0');
-  await expect(drawer.getByText(/^“0” is not valid\. Enter a whole number/)).toBeVisible();
-  await expect(begin).toBeDisabled();
-  await last.fill('5');
-  await begin.click();
-  await expect(drawer.getByText(/^No invariant was violated in 5 seeds: [\d,]+ events, [\d,]+ faults and other inputs\.$/)).toBeVisible();
-  await last.fill('1000000');
-  await begin.click();
-  await drawer.getByRole('button', { name: 'Stop' }).click();
-  await expect(drawer.getByText(/^No invariant was violated in [\d,]+ seeds?: .* Testing was stopped early\.$/)).toBeVisible();
-  await expect.poll(async () => (await lab.run()).title).toBe('A calm cluster');
-});
+test(
+  'with all rules on, the search reports no violation; it can be stopped, and rejects an invalid seed range',
+  { tag: '@shared' },
+  async ({ lab, page }) => {
+    await lab.openWorld(HEALTHY_SCENARIO);
+    const checks = await lab.openDrawer('Invariants');
+    await checks.getByRole('radio', { name: 'Random testing' }).click();
+    const drawer = lab.drawer('Random testing');
+    await drawer.getByRole('combobox', { name: 'Rule turned off' }).click();
+    await page.getByRole('option', { name: /^None/ }).click();
+    const begin = drawer.getByRole('button', {
+      name: 'Find a violation',
+      exact: true,
+    });
+    const last = drawer.getByRole('textbox', { name: 'Last seed' });
+    await last.fill('0');
+    await expect(drawer.getByText(/^“0” is not valid\. Enter a whole number/)).toBeVisible();
+    await expect(begin).toBeDisabled();
+    await last.fill('5');
+    await begin.click();
+    await expect(drawer.getByText(/^No invariant was violated in 5 seeds: [\d,]+ events, [\d,]+ faults and other inputs\.$/)).toBeVisible();
+    await last.fill('1000000');
+    await begin.click();
+    await drawer.getByRole('button', { name: 'Stop' }).click();
+    await expect(drawer.getByText(/^No invariant was violated in [\d,]+ seeds?: .* Testing was stopped early\.$/)).toBeVisible();
+    await expect.poll(async () => (await lab.run()).title).toBe('A calm cluster');
+  },
+);

@@ -10,7 +10,7 @@ command x=1
 run until applied 1 everywhere
 `;
 
-test("dropping one Accept leaves a gap in one node's log, which is later filled", async ({ lab, page }) => {
+test("dropping one Accept leaves a gap in one node's log, which is later filled", { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(BEFORE_GAP);
   await page.evaluate(() => window.synod.input({ kind: 'command', operation: { op: 'put', key: 'x', value: '2' } }));
   await lab.until('in flight 1 Accept 2 n1 -> n2');
@@ -44,7 +44,7 @@ test("dropping one Accept leaves a gap in one node's log, which is later filled"
   });
 });
 
-test('selecting a slot in the grid shows which nodes voted', async ({ lab, page }) => {
+test('selecting a slot in the grid shows which nodes voted', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(BEFORE_GAP);
   await lab.cell(0, 1).click();
   const inspector = page.locator('[data-part="inspector"]');

@@ -21,36 +21,32 @@ async function openWithKey(page: Page, key: string): Promise<void> {
   await expect.poll(() => historyLength(page)).toBe(before + 1);
 }
 
-test(
-  'Back leaves a lesson, and Forward, a reload and the address return to its step',
-  { tag: '@smoke' },
-  async ({ lab, page, browser }) => {
-    const player = await beginLesson(lab, lesson);
-    await expect(page).toHaveURL(/#lesson=leader-dies&step=1$/);
-    const length = await historyLength(page);
-    await player.locator('.lesson-option').first().click();
-    await expect(page).toHaveURL(/#lesson=leader-dies&step=2$/);
-    expect(await historyLength(page)).toBe(length);
-    const [address, { id }] = [page.url(), await lab.run()];
+test('Back leaves a lesson, and Forward, a reload and the address return to its step', async ({ lab, page, browser }) => {
+  const player = await beginLesson(lab, lesson);
+  await expect(page).toHaveURL(/#lesson=leader-dies&step=1$/);
+  const length = await historyLength(page);
+  await player.locator('.lesson-option').first().click();
+  await expect(page).toHaveURL(/#lesson=leader-dies&step=2$/);
+  expect(await historyLength(page)).toBe(length);
+  const [address, { id }] = [page.url(), await lab.run()];
 
-    await page.goBack();
-    await expect(player).toHaveCount(0);
-    expect((await lab.run()).id).not.toBe(id);
-    await page.goForward();
-    await expect(stepHeading(page, 1)).toBeVisible();
-    await page.reload();
-    await lab.ready();
-    await expect(stepHeading(page, 1)).toBeVisible();
-    expect((await lab.run()).id).toBe(id);
+  await page.goBack();
+  await expect(player).toHaveCount(0);
+  expect((await lab.run()).id).not.toBe(id);
+  await page.goForward();
+  await expect(stepHeading(page, 1)).toBeVisible();
+  await page.reload();
+  await lab.ready();
+  await expect(stepHeading(page, 1)).toBeVisible();
+  expect((await lab.run()).id).toBe(id);
 
-    const other = await browser.newPage();
-    await other.goto(address);
-    await expect(stepHeading(other, 1)).toBeVisible();
-    await other.goto(`${address}#lesson=majority`);
-    await expect(other).toHaveURL(/#lesson=majority&step=1$/);
-    await other.close();
-  },
-);
+  const other = await browser.newPage();
+  await other.goto(address);
+  await expect(stepHeading(other, 1)).toBeVisible();
+  await other.goto(`${address}#lesson=majority`);
+  await expect(other).toHaveURL(/#lesson=majority&step=1$/);
+  await other.close();
+});
 
 test('a reload that loses the history entry keeps the open run, although the address is stale', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);

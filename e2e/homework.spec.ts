@@ -208,7 +208,7 @@ test('the teacher’s solution gives the variants of a table different nodes', a
   expect(file).not.toContain('campaign');
 });
 
-test('a class ZIP is graded, and a student who sent a PDF is listed', { tag: '@smoke' }, async ({ lab, page }) => {
+test('a class ZIP is graded, and a student who sent a PDF is listed', async ({ lab, page }) => {
   await lab.openPaused();
   const zip = await readFile(new URL('../src/cli/testdata/grading/moodle-docx-first-stored.zip', import.meta.url));
   await dropFiles(page, [['Homework 1.zip', zip]]);

@@ -4,85 +4,89 @@ import { listShortcuts } from '../src/ui/state/commands.ts';
 import type { Locator } from '@playwright/test';
 import { HEALTHY_SCENARIO, expect, test } from './lab.ts';
 
-test('by keyboard: send a command, drop a message, crash the leader, step back, fork and undo', async ({ lab, page }) => {
-  await lab.openWorld(HEALTHY_SCENARIO);
-  const { keyboard } = page;
+test(
+  'by keyboard: send a command, drop a message, crash the leader, step back, fork and undo',
+  { tag: '@shared' },
+  async ({ lab, page }) => {
+    await lab.openWorld(HEALTHY_SCENARIO);
+    const { keyboard } = page;
 
-  await test.step('N sends a command', async () => {
-    await keyboard.press('n');
-    await expect(page.getByRole('textbox', { name: 'Key' })).toBeFocused();
-    await keyboard.type('k');
-    await keyboard.press('Tab');
-    await keyboard.press('Control+a');
-    await keyboard.type('7');
-    await keyboard.press('Enter');
-    await expect.poll(async () => (await lab.frame()).clients.some((c) => c.operation === 'k=7')).toBe(true);
-    await keyboard.press('Escape');
-    await keyboard.press('Escape');
-    await expect(lab.drawer('Clients')).toHaveCount(0);
-  });
+    await test.step('N sends a command', async () => {
+      await keyboard.press('n');
+      await expect(page.getByRole('textbox', { name: 'Key' })).toBeFocused();
+      await keyboard.type('k');
+      await keyboard.press('Tab');
+      await keyboard.press('Control+a');
+      await keyboard.type('7');
+      await keyboard.press('Enter');
+      await expect.poll(async () => (await lab.frame()).clients.some((c) => c.operation === 'k=7')).toBe(true);
+      await keyboard.press('Escape');
+      await keyboard.press('Escape');
+      await expect(lab.drawer('Clients')).toHaveCount(0);
+    });
 
-  await test.step('. selects the next in-flight message and D drops it', async () => {
-    await expect.poll(async () => (await lab.frame()).flights.length).toBeGreaterThan(0);
-    await keyboard.press('.');
-    await expect(page.locator('.stage-flight[data-selected]')).toHaveCount(1);
-    await keyboard.press('d');
-    await expect.poll(async () => (await lab.eventDescriptions()).at(-1)).toMatch(/dropped manually/);
-    await keyboard.press('Escape');
-  });
+    await test.step('. selects the next in-flight message and D drops it', async () => {
+      await expect.poll(async () => (await lab.frame()).flights.length).toBeGreaterThan(0);
+      await keyboard.press('.');
+      await expect(page.locator('.stage-flight[data-selected]')).toHaveCount(1);
+      await keyboard.press('d');
+      await expect.poll(async () => (await lab.eventDescriptions()).at(-1)).toMatch(/dropped manually/);
+      await keyboard.press('Escape');
+    });
 
-  await test.step('C runs until a slot is chosen', async () => {
-    const { log } = await lab.frame();
-    await keyboard.press('c');
-    await expect.poll(async () => (await lab.digest()).event).toBeGreaterThan(0);
-    await lab.waitForFrame();
-    expect((await lab.frame()).log.last).toBeGreaterThanOrEqual(log.last);
-  });
-
-  await test.step('X crashes the leader and H runs to the next election', async () => {
-    await keyboard.press('x');
-    await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
-    await expect(async () => {
-      await keyboard.press('h');
+    await test.step('C runs until a slot is chosen', async () => {
+      const { log } = await lab.frame();
+      await keyboard.press('c');
+      await expect.poll(async () => (await lab.digest()).event).toBeGreaterThan(0);
       await lab.waitForFrame();
-      expect((await lab.frame()).leader?.node ?? 0).toBeGreaterThan(1);
-    }).toPass();
-    await expect(page.getByRole('log', { name: 'Recent announcements' })).toContainText((await lab.frame()).sentence);
-  });
+      expect((await lab.frame()).log.last).toBeGreaterThanOrEqual(log.last);
+    });
 
-  await test.step('1 selects the crashed node and R restarts it', async () => {
-    await keyboard.press('1');
-    await expect(lab.card(1)).toHaveAttribute('aria-pressed', 'true');
-    await keyboard.press('r');
-    await expect(lab.card(1)).toHaveAttribute('data-status', 'up');
-    await keyboard.press('Escape');
-  });
+    await test.step('X crashes the leader and H runs to the next election', async () => {
+      await keyboard.press('x');
+      await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
+      await expect(async () => {
+        await keyboard.press('h');
+        await lab.waitForFrame();
+        expect((await lab.frame()).leader?.node ?? 0).toBeGreaterThan(1);
+      }).toPass();
+      await expect(page.getByRole('log', { name: 'Recent announcements' })).toContainText((await lab.frame()).sentence);
+    });
 
-  await test.step('arrows step back, an action there forks, and Ctrl+Z undoes it', async () => {
-    const tip = await lab.digest();
-    for (let n = 1; n <= 3; n++) {
-      await keyboard.press('ArrowLeft');
-      await expect.poll(async () => (await lab.digest()).event).toBe(tip.event - n);
-    }
-    await keyboard.press('2');
-    await keyboard.press('i');
-    await expect(lab.notice('New branch created')).toBeVisible();
-    await keyboard.press('Control+z');
-    await expect.poll(async () => (await lab.run()).branches.find((b) => b.current)!.tipEvent).toBe(tip.event);
-    await keyboard.press('End');
-    await expect.poll(async () => (await lab.digest()).digest).toBe(tip.digest);
-  });
+    await test.step('1 selects the crashed node and R restarts it', async () => {
+      await keyboard.press('1');
+      await expect(lab.card(1)).toHaveAttribute('aria-pressed', 'true');
+      await keyboard.press('r');
+      await expect(lab.card(1)).toHaveAttribute('data-status', 'up');
+      await keyboard.press('Escape');
+    });
 
-  await test.step('Space: play and pause', async () => {
-    await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-    await keyboard.press(' ');
-    await expect(lab.playButton()).toHaveAccessibleName('Pause');
-    await keyboard.press(' ');
-    await expect(lab.playButton()).toHaveAccessibleName('Play');
-  });
-});
+    await test.step('arrows step back, an action there forks, and Ctrl+Z undoes it', async () => {
+      const tip = await lab.digest();
+      for (let n = 1; n <= 3; n++) {
+        await keyboard.press('ArrowLeft');
+        await expect.poll(async () => (await lab.digest()).event).toBe(tip.event - n);
+      }
+      await keyboard.press('2');
+      await keyboard.press('i');
+      await expect(lab.notice('New branch created')).toBeVisible();
+      await keyboard.press('Control+z');
+      await expect.poll(async () => (await lab.run()).branches.find((b) => b.current)!.tipEvent).toBe(tip.event);
+      await keyboard.press('End');
+      await expect.poll(async () => (await lab.digest()).digest).toBe(tip.digest);
+    });
 
-test('F6 cycles through regions, Tab through controls, and focus is visible', async ({ lab, page }) => {
+    await test.step('Space: play and pause', async () => {
+      await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+      await keyboard.press(' ');
+      await expect(lab.playButton()).toHaveAccessibleName('Pause');
+      await keyboard.press(' ');
+      await expect(lab.playButton()).toHaveAccessibleName('Play');
+    });
+  },
+);
+
+test('F6 cycles through regions, Tab through controls, and focus is visible', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   for (const part of ['.log-grid', '.events-rows', '.track']) await expect(page.locator(part)).toBeVisible(); // The page regions that F6 cycles through load independently.
   const parts = new Set<string>();
@@ -157,7 +161,7 @@ test('dialogs and drawers take focus and restore it when they close', { tag: '@s
   await expect(help).toBeFocused();
 });
 
-test('menus open by click, key or right-click, and return focus to their button', async ({ lab, page }) => {
+test('menus open by click, key or right-click, and return focus to their button', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const menu = page.getByRole('menu');
   const button = lab.menuButton('Scenarios');
@@ -176,7 +180,7 @@ test('menus open by click, key or right-click, and return focus to their button'
   await expect.poll(async () => (await lab.node(2)).status).toBe('crashed');
 });
 
-test('in the log grid, arrows move focus and Enter selects', async ({ lab, page }) => {
+test('in the log grid, arrows move focus and Enter selects', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.locator('.log-grid [tabindex="0"]').focus();
   await page.keyboard.press('ArrowDown');

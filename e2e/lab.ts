@@ -2,20 +2,37 @@
 // conditions, never for a fixed time.
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { insertEngineDirective } from '../src/core/scenario/engine-line.ts';
+import { DEFAULT_SCENARIO } from '../src/core/scenario/worlds.ts';
 import type { BrowserConsoleApi } from '../src/app/console.ts';
 import type { Frame, NodeViewModel } from '../src/core/view/frame.ts';
 import type { RunViewModel, EngineRequestMessage } from '../src/runtime/host/protocol.ts';
 import { injectPageJitter, MAX_JITTER_MS } from './jitter.ts';
+import { SharedPage } from './shared-page.ts';
 
 /** Playwright's `test` with a `lab` fixture. Any uncaught error or console error fails the test. */
-export const test = base.extend<{ lab: LabPage }>({
-  lab: async ({ page }, use) => {
+export const test = base.extend<{ lab: LabPage }, { sharedPage: SharedPage }>({
+  sharedPage: [
+    async ({ browser }, use) => {
+      const sharedPage = new SharedPage(browser);
+      await use(sharedPage);
+      await sharedPage.close();
+    },
+    { scope: 'worker' },
+  ],
+  page: async ({ context, sharedPage }, use, { tags }) => {
+    if (!tags.includes('@shared')) return use(await context.newPage());
+    await use(await sharedPage.take());
+    await sharedPage.release();
+  },
+  lab: async ({ page, sharedPage }, use, { tags }) => {
     const errors = watchErrors(page);
-    if (MAX_JITTER_MS > 0) await page.context().addInitScript(injectPageJitter, MAX_JITTER_MS);
-    await use(new LabPage(page));
+    if (MAX_JITTER_MS > 0 && isBlank(page)) await page.context().addInitScript(injectPageJitter, MAX_JITTER_MS);
+    await use(new LabPage(page, tags.includes('@shared') ? sharedPage : null));
     expect(errors, 'errors of the page').toEqual([]);
   },
 });
+
+const isBlank = (page: Page): boolean => page.url() === 'about:blank';
 
 export { expect };
 
@@ -71,9 +88,11 @@ const DRAWERS_BY_MENU: Readonly<Record<string, readonly string[]>> = {
 
 export class LabPage {
   readonly page: Page;
+  private readonly sharedPage: SharedPage | null;
 
-  constructor(page: Page) {
+  constructor(page: Page, sharedPage: SharedPage | null = null) {
     this.page = page;
+    this.sharedPage = sharedPage;
   }
 
   /** Opens the page and waits for a cluster to be shown. */
@@ -84,14 +103,17 @@ export class LabPage {
 
   /** Opens the default scenario paused. Its state is the same on every machine, and a paused page uses no CPU. */
   async openPaused(): Promise<void> {
+    if (this.sharedPage !== null) return this.openWorld(DEFAULT_SCENARIO.text);
     await this.openWithoutPlaying();
     await this.pause();
   }
 
   /** Opens the page with the test's own scenario, paused at the scenario's end. */
   async openWorld(scenario: string): Promise<void> {
+    if (this.sharedPage !== null && !isBlank(this.page)) return this.world(scenario);
     await this.openWithoutPlaying();
     await this.world(scenario);
+    await this.sharedPage?.recordInitialState();
   }
 
   private async openWithoutPlaying(): Promise<void> {

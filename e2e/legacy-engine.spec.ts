@@ -16,7 +16,7 @@ const drop = (lab: LabPage, name: string, text: string): Promise<void> =>
     { name, text },
   );
 
-test('a scenario and a lesson that need a legacy engine run on it, with a notice', async ({ lab, page }) => {
+test('a scenario and a lesson that need a legacy engine run on it, with a notice', { tag: '@shared' }, async ({ lab, page }) => {
   const notice = lab.notice('Opened with an earlier engine');
   await lab.openPaused();
   await drop(lab, 'old.txt', ENGINE_3_ONLY_SCENARIO);
@@ -38,33 +38,41 @@ test('a scenario and a lesson that need a legacy engine run on it, with a notice
   await expect.poll(async () => (await lab.run()).bookmarks.map((b) => b.title)).toEqual(['A leader', 'A candidate']);
 });
 
-test('a run saved by an earlier release opens unchanged and migrates to a new run on the current engine', async ({ lab, page }) => {
-  await lab.openPaused();
-  await drop(lab, 'old.synod', LEGACY_TRACE);
-  await expect.poll(async () => (await lab.run()).title).toBe('world leader-dies');
-  const last = [...LEGACY_TRACE.matchAll(/"digest":"(\w+)"/g)].at(-1)![1];
-  expect((await lab.digest()).digest).toBe(last);
-  // The model checker does not support frozen engines.
-  await page.keyboard.press('Shift+V');
-  await expect(page.getByRole('button', { name: 'Try every order' })).toHaveCount(0);
-  const { id } = await lab.run();
-  await page.getByRole('button', { name: /^Replay on engine \d+ as a new run$/ }).click();
-  await expect(lab.notice('The run now uses the current engine')).toContainText(/On engine \d+ /);
-  expect((await lab.run()).id).not.toBe(id);
-  await expect(page.getByRole('button', { name: 'Try every order' })).toBeVisible();
-});
+test(
+  'a run saved by an earlier release opens unchanged and migrates to a new run on the current engine',
+  { tag: '@shared' },
+  async ({ lab, page }) => {
+    await lab.openPaused();
+    await drop(lab, 'old.synod', LEGACY_TRACE);
+    await expect.poll(async () => (await lab.run()).title).toBe('world leader-dies');
+    const last = [...LEGACY_TRACE.matchAll(/"digest":"(\w+)"/g)].at(-1)![1];
+    expect((await lab.digest()).digest).toBe(last);
+    // The model checker does not support frozen engines.
+    await page.keyboard.press('Shift+V');
+    await expect(page.getByRole('button', { name: 'Try every order' })).toHaveCount(0);
+    const { id } = await lab.run();
+    await page.getByRole('button', { name: /^Replay on engine \d+ as a new run$/ }).click();
+    await expect(lab.notice('The run now uses the current engine')).toContainText(/On engine \d+ /);
+    expect((await lab.run()).id).not.toBe(id);
+    await expect(page.getByRole('button', { name: 'Try every order' })).toBeVisible();
+  },
+);
 
-test('a run of engine 4 has the current tools, names its known fault, and moves to the current engine', async ({ lab, page }) => {
-  const banners = page.getByRole('region', { name: 'Run status' });
-  await lab.openPaused();
-  await drop(lab, 'stale.txt', `engine 4\n${STALE_READ_SCENARIO}`);
-  await expect(banners).toContainText('known fault of engine 4, “keep-read-confirmed”');
-  await page.keyboard.press('Shift+V');
-  await expect(page.getByRole('button', { name: 'Try every order' })).toBeVisible();
-  await banners.getByRole('button', { name: /^Replay on engine \d+ as a new run$/ }).click();
-  await expect(lab.notice('The run now uses the current engine')).toBeVisible();
-  await expect(banners).not.toContainText(/Violated|known fault/);
-});
+test(
+  'a run of engine 4 has the current tools, names its known fault, and moves to the current engine',
+  { tag: '@shared' },
+  async ({ lab, page }) => {
+    const banners = page.getByRole('region', { name: 'Run status' });
+    await lab.openPaused();
+    await drop(lab, 'stale.txt', `engine 4\n${STALE_READ_SCENARIO}`);
+    await expect(banners).toContainText('known fault of engine 4, “keep-read-confirmed”');
+    await page.keyboard.press('Shift+V');
+    await expect(page.getByRole('button', { name: 'Try every order' })).toBeVisible();
+    await banners.getByRole('button', { name: /^Replay on engine \d+ as a new run$/ }).click();
+    await expect(lab.notice('The run now uses the current engine')).toBeVisible();
+    await expect(banners).not.toContainText(/Violated|known fault/);
+  },
+);
 
 test('a link from an earlier release opens unchanged, works in every drawer, continues, and survives a reload', async ({ lab, page }) => {
   await lab.open(readFileSync(new URL('engine-3-link.txt', import.meta.url), 'utf8').trim());

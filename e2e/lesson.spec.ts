@@ -105,7 +105,7 @@ for (const viewport of [
     }
   });
 
-test("acting at a stop leaves the lesson's run, and the student can return to it", { tag: '@smoke' }, async ({ lab, page }) => {
+test("acting at a stop leaves the lesson's run, and the student can return to it", async ({ lab, page }) => {
   const player = await beginLesson(lab, lesson);
   await expect(player).toContainText('step 1 of');
   const { event, digest } = await lab.digest();

@@ -136,7 +136,7 @@ test('a decompression bomb, a truncated link and other bad pastes are rejected, 
   await expect(lab.notice('Nothing was opened')).toHaveCount(0);
 });
 
-test('a run too large for a link shows its size and offers a file instead', async ({ lab, page }) => {
+test('a run too large for a link shows its size and offers a file instead', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.evaluate(async () => {
     for (let i = 0; i < 12; i++) {
@@ -174,7 +174,7 @@ test('without clipboard access, the link is shown selected in a field', async ({
     .toBe(true);
 });
 
-test('dropping a folder, several files or a binary file is rejected', async ({ lab, page }) => {
+test('dropping a folder, several files or a binary file is rejected', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const drop = (files: readonly (readonly [string, readonly number[]])[]): Promise<void> =>
     page.evaluate((entries) => {

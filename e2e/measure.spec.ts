@@ -17,7 +17,7 @@ async function openMeasure(lab: LabPage): Promise<Locator> {
   return dialog;
 }
 
-test('a custom sweep gives the same figures as Node, and a row opens its run', async ({ lab, page }) => {
+test('a custom sweep gives the same figures as Node, and a row opens its run', { tag: '@shared' }, async ({ lab, page }) => {
   const dialog = await openMeasure(lab);
   const user = new KeyboardPageDriver(lab);
   const base = (await lab.frame()).config;
@@ -88,7 +88,7 @@ test(
   },
 );
 
-test('arrow keys move through the time charts bin by bin, and the data is available as a table', async ({ lab }) => {
+test('arrow keys move through the time charts bin by bin, and the data is available as a table', { tag: '@shared' }, async ({ lab }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('acknowledged 40');
   const user = new KeyboardPageDriver(lab);

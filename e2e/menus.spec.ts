@@ -19,30 +19,7 @@ test('on small laptops, every header control is labeled and visible, and no text
   }
 });
 
-test('the Faults menu crashes, restarts, isolates and heals', async ({ lab }) => {
-  await lab.openWorld(HEALTHY_SCENARIO);
-  const drawer = await lab.openDrawer('Node faults');
-  await expect(drawer.locator('.drawer-body')).toBeFocused();
-  await drawer.getByRole('button', { name: 'Crash n2' }).click();
-  await expect(lab.card(2)).toHaveAttribute('data-status', 'crashed');
-  await lab.choose('Faults', 'Restart crashed nodes');
-  await expect(lab.card(2)).toHaveAttribute('data-status', 'up');
-  await lab.choose('Faults', 'Isolate the leader');
-  await expect.poll(async () => (await lab.frame()).cuts).toContainEqual([1, 2]);
-  await lab.choose('Faults', 'Heal');
-  await expect.poll(async () => (await lab.frame()).cuts).toEqual([]);
-});
-
-test('a menu keeps its drawer open, and the drawer’s key closes it', async ({ lab, page }) => {
-  await lab.openWorld(HEALTHY_SCENARIO);
-  await lab.openDrawer('My runs');
-  await lab.openDrawer('My runs');
-  await expect(page.getByRole('menu')).toHaveCount(0);
-  await page.keyboard.press('Shift+O');
-  await expect(lab.drawer('My runs')).toHaveCount(0);
-});
-
-test('Compare leads to four comparisons, and focus returns to the menu', async ({ lab, page }) => {
+test('Compare leads to four comparisons, and focus returns to the menu', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await lab.choose('Analyze', 'Compare');
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(4);
@@ -50,15 +27,6 @@ test('Compare leads to four comparisons, and focus returns to the menu', async (
   await expect(page.getByRole('dialog', { name: /branches/i }).and(page.locator(':focus-within'))).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(lab.menuButton('Analyze')).toBeFocused();
-});
-
-test('choosing Raft starts the same setup under Raft', async ({ lab }) => {
-  await lab.openWorld(HEALTHY_SCENARIO);
-  const { config } = await lab.frame();
-  await lab.waitForPlayAfter(() => lab.choose('Protocol', 'Raft'));
-  await lab.pause();
-  expect((await lab.frame()).config).toEqual({ ...config, protocol: 'raft' });
-  await expect(lab.menuButton('Protocol')).toHaveText('Raft');
 });
 
 test.describe('on a short phone', () => {

@@ -21,7 +21,7 @@ async function expectAccessibleDialog({ page }: LabPage): Promise<void> {
   expect(violations.filter((id) => id !== 'skip-link')).toEqual([]);
 }
 
-test('the palette focuses a setting’s control, also in a collapsed section', async ({ lab, page }) => {
+test('the palette focuses a setting’s control, also in a collapsed section', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const settings = { 'fsync latency': 'syncMicros', seed: 'seed', prevote: 'preVote', 'checkpoint-mode': 'checkpointMode' };
   for (const [query, name] of Object.entries(settings)) {

@@ -27,7 +27,7 @@ test('a playing run keeps playing after a reload', async ({ lab, page }) => {
   expect((await lab.run()).session).toBe(session);
 });
 
-test('after a power failure, every node recovers from its stored disk alone', async ({ lab, page }) => {
+test('after a power failure, every node recovers from its stored disk alone', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('acknowledged 6');
   const applied = (await lab.frame()).log.commitIndex;

@@ -1,7 +1,7 @@
 // End-to-end tests run against the built app, served statically under a subpath. The storage contract runs on the development server.
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
-import { findBrowser } from '../tools/browser.mjs';
+import { BROWSER_ENV_VAR } from '../tools/browser.mjs';
 import { findExternalProgram, EXTERNAL_PROGRAMS } from '../tools/other-programs.mjs';
 
 export const APP_BASE_PATH = '/courses/paxos/';
@@ -10,12 +10,10 @@ export const APP_PORT = Number(process.env['SYNOD_APP_PORT']);
 export const DEV_PORT = Number(process.env['SYNOD_DEV_PORT']);
 export const APP_URL = `http://127.0.0.1:${APP_PORT}${APP_BASE_PATH}`;
 
-const executablePath = await findBrowser();
-if (executablePath === null) throw new Error('No Chromium was found. `npm test` installs one; SYNOD_BROWSER names one.');
-
 /** Chromium needs `--no-sandbox` when run as root. The other flags disable its background network traffic. */
 export const CHROMIUM_OPTIONS = {
-  executablePath,
+  // Set by global-setup.ts before the first test. This file must load without a browser, because the linter imports it.
+  executablePath: process.env[BROWSER_ENV_VAR]!,
   args: ['--no-sandbox', '--disable-background-networking', '--disable-component-update', '--disable-sync', '--no-first-run'],
 };
 
@@ -26,9 +24,10 @@ const ALL_PANELS_PREFERENCE = { name: 'synod.choices', value: JSON.stringify({ s
 
 export default defineConfig({
   testDir: '.',
+  globalSetup: './global-setup.ts',
   outputDir: '../test-results/journeys',
-  // A playing page keeps about two cores busy.
-  workers: Math.max(2, Math.floor(availableParallelism() / 2)),
+  // A playing page keeps about two cores busy, but a test often waits, so a third worker pays off even on two cores.
+  workers: Math.max(3, Math.floor(availableParallelism() / 2)),
   retries: 0,
   forbidOnly: true,
   timeout: 8 * STEP_TIMEOUT_MS,
@@ -50,7 +49,14 @@ export default defineConfig({
     serviceWorkers: 'block',
   },
   projects: [
-    { name: 'chromium', fullyParallel: true, testIgnore: Object.values(EXTERNAL_PROGRAMS).map((program) => program.specs) },
+    // One worker keeps the order of these tests fixed (shared-page.ts).
+    { name: 'chromium-shared', grep: /@shared/, workers: 1, use: { storageState: { cookies: [], origins: [] } } },
+    {
+      name: 'chromium',
+      grepInvert: /@shared/,
+      fullyParallel: true,
+      testIgnore: Object.values(EXTERNAL_PROGRAMS).map((program) => program.specs),
+    },
     ...Object.entries(EXTERNAL_PROGRAMS).flatMap(([name, { specs }]) => (findExternalProgram(name) ? [{ name, testMatch: specs }] : [])),
   ],
   webServer: [

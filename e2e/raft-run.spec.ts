@@ -33,21 +33,25 @@ test('a Raft cluster starts, loses its leader, and is unchanged after a reload',
   await expect.poll(() => lab.digest()).toEqual(beforeReload);
 });
 
-test('the same actions replay on both protocols, each with its own terminology, on one timeline', async ({ lab, page }) => {
-  await lab.openWorld('title A crash\ncluster 3 clients=2\ntimeout n1\nrun 300ms\ncrash n1\nrun 900ms');
-  await page.keyboard.press('Shift+W');
-  const dialog = page.getByRole('dialog', { name: 'What if…' });
-  await dialog.getByRole('radio', { name: 'Raft' }).click();
-  await dialog.getByRole('button', { name: 'Compare' }).click();
-  await expect(dialog.locator('.what-if-lead')).toHaveText(/^Multi-Paxos: \d+ replies, .*\sRaft: \d+ replies, /);
-  await expect(dialog.locator('.two-clusters [data-card="1"]')).toHaveCount(2);
-  await dialog.getByRole('slider', { name: 'Playhead of both runs' }).press('End');
-  await expect(dialog.locator('.two-clusters [data-card="1"][data-status="crashed"]')).toHaveCount(2);
-  await expect(dialog.locator('.two-clusters header')).toHaveText([/Multi-Paxos.*leads ballot/, /Raft.*leads term/]);
-  await dialog.getByRole('button', { name: 'Show logs' }).first().click();
-  await expect(dialog.getByRole('grid')).toHaveCount(2);
-  await expect(dialog.getByRole('grid').last().getByText('t2', { exact: true }).first()).toBeVisible();
-  await expect(page).toHaveURL(/what-if=protocol%3Draft/);
-  await dialog.getByRole('button', { name: 'Open the other run' }).click();
-  await expect.poll(async () => (await lab.frame()).config.protocol).toBe('raft');
-});
+test(
+  'the same actions replay on both protocols, each with its own terminology, on one timeline',
+  { tag: '@shared' },
+  async ({ lab, page }) => {
+    await lab.openWorld('title A crash\ncluster 3 clients=2\ntimeout n1\nrun 300ms\ncrash n1\nrun 900ms');
+    await page.keyboard.press('Shift+W');
+    const dialog = page.getByRole('dialog', { name: 'What if…' });
+    await dialog.getByRole('radio', { name: 'Raft' }).click();
+    await dialog.getByRole('button', { name: 'Compare' }).click();
+    await expect(dialog.locator('.what-if-lead')).toHaveText(/^Multi-Paxos: \d+ replies, .*\sRaft: \d+ replies, /);
+    await expect(dialog.locator('.two-clusters [data-card="1"]')).toHaveCount(2);
+    await dialog.getByRole('slider', { name: 'Playhead of both runs' }).press('End');
+    await expect(dialog.locator('.two-clusters [data-card="1"][data-status="crashed"]')).toHaveCount(2);
+    await expect(dialog.locator('.two-clusters header')).toHaveText([/Multi-Paxos.*leads ballot/, /Raft.*leads term/]);
+    await dialog.getByRole('button', { name: 'Show logs' }).first().click();
+    await expect(dialog.getByRole('grid')).toHaveCount(2);
+    await expect(dialog.getByRole('grid').last().getByText('t2', { exact: true }).first()).toBeVisible();
+    await expect(page).toHaveURL(/what-if=protocol%3Draft/);
+    await dialog.getByRole('button', { name: 'Open the other run' }).click();
+    await expect.poll(async () => (await lab.frame()).config.protocol).toBe('raft');
+  },
+);

@@ -11,7 +11,7 @@ run until lease
 run until acknowledged 4
 `;
 
-test('reads in each mode are answered and labeled, and the history is linearizable', async ({ lab, page }) => {
+test('reads in each mode are answered and labeled, and the history is linearizable', { tag: '@shared' }, async ({ lab, page }) => {
   const user = new KeyboardPageDriver(lab);
   await lab.openWorld(LEASES);
   await page.keyboard.press('n');

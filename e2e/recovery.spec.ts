@@ -4,7 +4,7 @@ import { expect, test } from './lab.ts';
 
 const presetText = (id: string): string => BUILT_IN_SCENARIOS.find((w) => w.id === id)!.text;
 
-test('by keyboard: a node restarts from a checkpoint, and its recovery is stepped through', async ({ lab, page }) => {
+test('by keyboard: a node restarts from a checkpoint, and its recovery is stepped through', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(presetText('recovery'));
   const { keyboard } = page;
   await keyboard.press('2');
@@ -34,7 +34,7 @@ test('by keyboard: a node restarts from a checkpoint, and its recovery is steppe
   await expect(lab.button('Pause')).toBeVisible();
 });
 
-test('opened from the restart event, recovery first truncates a torn tail', async ({ lab, page }) => {
+test('opened from the restart event, recovery first truncates a torn tail', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(presetText('torn-tail'));
   await page.keyboard.press('3');
   await page.keyboard.press('r');

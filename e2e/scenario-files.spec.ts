@@ -15,22 +15,26 @@ async function paste({ page }: LabPage, text: string): Promise<void> {
   await page.locator('body').press('ControlOrMeta+v');
 }
 
-test('scenarios open from pasted text, JSON or a file, and an invalid one is rejected with its step', async ({ lab, page }) => {
-  await lab.openWorld(HEALTHY_SCENARIO);
-  const title = (): Promise<string | undefined> => page.evaluate(() => window.synod.run()?.title);
-  await paste(lab, JSON.stringify({ ...JSON_FORM, steps: [{ fly: 1 }] }));
-  await expect(lab.notice(/not opened$/).locator('p')).toHaveText(/^Step 1: found “fly”/);
-  expect(await title()).toBe('A calm cluster');
-  await paste(lab, JSON.stringify(JSON_FORM));
-  await expect.poll(title).toBe('A world of my own');
-  await paste(lab, 'title By hand\ncluster 3\nrun until leader\n');
-  await expect.poll(title).toBe('By hand');
-  await page
-    .locator('input[type=file]')
-    .first()
-    .setInputFiles({ name: 'mine.txt', mimeType: 'text/plain', buffer: Buffer.from('Title From a file\rCluster 5\rRun until leader\r') });
-  await expect.poll(title).toBe('From a file');
-});
+test(
+  'scenarios open from pasted text, JSON or a file, and an invalid one is rejected with its step',
+  { tag: '@shared' },
+  async ({ lab, page }) => {
+    await lab.openWorld(HEALTHY_SCENARIO);
+    const title = (): Promise<string | undefined> => page.evaluate(() => window.synod.run()?.title);
+    await paste(lab, JSON.stringify({ ...JSON_FORM, steps: [{ fly: 1 }] }));
+    await expect(lab.notice(/not opened$/).locator('p')).toHaveText(/^Step 1: found “fly”/);
+    expect(await title()).toBe('A calm cluster');
+    await paste(lab, JSON.stringify(JSON_FORM));
+    await expect.poll(title).toBe('A world of my own');
+    await paste(lab, 'title By hand\ncluster 3\nrun until leader\n');
+    await expect.poll(title).toBe('By hand');
+    await page
+      .locator('input[type=file]')
+      .first()
+      .setInputFiles({ name: 'mine.txt', mimeType: 'text/plain', buffer: Buffer.from('Title From a file\rCluster 5\rRun until leader\r') });
+    await expect.poll(title).toBe('From a file');
+  },
+);
 
 test('a table of logs is answered while it is edited, plays an answer, and starts a run', async ({ lab, page }) => {
   await lab.openPaused();

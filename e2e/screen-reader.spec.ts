@@ -53,7 +53,7 @@ async function takeStop(page: Page, user: KeyboardPageDriver, lesson: Lesson, i:
 const correctAnswerOf = ({ options }: LessonQuestion): string => inlineToPlainText(options.find((o) => o.right)!.text);
 const isFocused = (locator: Locator): Promise<boolean> => locator.evaluateAll((all) => all.some((e) => e === document.activeElement));
 
-test('announces the selected message, the result of an action, and leader changes', async ({ lab, page }) => {
+test('announces the selected message, the result of an action, and leader changes', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const liveRegion = liveRegionOf(page);
   await expect(liveRegion).toBeAttached(); // The ARIA live region loads later than the cluster diagram.
@@ -92,7 +92,7 @@ async function expectStableNames({ page }: LabPage): Promise<void> {
   }
 }
 
-test('focus is not lost after closing a menu, dropping a message or leaving the log', async ({ lab, page }) => {
+test('focus is not lost after closing a menu, dropping a message or leaving the log', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const user = new KeyboardPageDriver(lab);
   await test.step("a node's menu returns focus to the node", async () => {

@@ -42,7 +42,7 @@ test('elections: Basic runs Phase 1 for every command, and Lazy waits for the fi
   expect((await lab.eventDescriptions()).join(' ')).toMatch(/request/i);
 });
 
-test('batching, checkpoint and processor settings can be changed during a run', async ({ lab }) => {
+test('batching, checkpoint and processor settings can be changed during a run', { tag: '@shared' }, async ({ lab }) => {
   const user = new KeyboardPageDriver(lab);
   await lab.openWorld(HEALTHY_SCENARIO.replace('clients=2', 'clients=8 think=0 window=2'));
   const cluster = await user.drawer(3, 'Cluster');
@@ -119,60 +119,68 @@ test('clock drift and leases apply in a new world, and disabling a rule needs co
   await expect.poll(async () => (await lab.run()).title).toMatch(/^Broken: no-drift-bound/);
 });
 
-test('the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO order, and a paused node', async ({ lab, page }) => {
-  const user = new KeyboardPageDriver(lab);
-  await lab.openWorld(HEALTHY_SCENARIO);
-  const network = await user.drawerFromMenu('Faults', 'Network faults');
-  const link = network.getByRole('region', { name: 'One-way link failure' }).or(network);
-  await user.press(link.getByRole('button', { name: 'Cut', exact: true }).first());
-  await expect(network.getByText('n1 → n2 is cut')).toBeVisible();
-  expect((await lab.frame()).cuts).toEqual([[1, 2]]);
-  await expect(page.locator('.stage-links [data-cut]:not([data-cut="none"])')).toHaveCount(1);
-  await user.runUntil('sent PreVote n2 -> any');
-  await expect(lab.event(/n2 has not heard from n1.* It asks the other nodes whether they would promise/).first()).toBeVisible();
-  await user.press(network.getByRole('button', { name: 'Heal n1 to n2' }));
-  await expect.poll(async () => (await lab.frame()).cuts.length).toBe(0);
+test(
+  'the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO order, and a paused node',
+  { tag: '@shared' },
+  async ({ lab, page }) => {
+    const user = new KeyboardPageDriver(lab);
+    await lab.openWorld(HEALTHY_SCENARIO);
+    const network = await user.drawerFromMenu('Faults', 'Network faults');
+    const link = network.getByRole('region', { name: 'One-way link failure' }).or(network);
+    await user.press(link.getByRole('button', { name: 'Cut', exact: true }).first());
+    await expect(network.getByText('n1 → n2 is cut')).toBeVisible();
+    expect((await lab.frame()).cuts).toEqual([[1, 2]]);
+    await expect(page.locator('.stage-links [data-cut]:not([data-cut="none"])')).toHaveCount(1);
+    await user.runUntil('sent PreVote n2 -> any');
+    await expect(lab.event(/n2 has not heard from n1.* It asks the other nodes whether they would promise/).first()).toBeVisible();
+    await user.press(network.getByRole('button', { name: 'Heal n1 to n2' }));
+    await expect.poll(async () => (await lab.frame()).cuts.length).toBe(0);
 
-  const order = await user.expand(await user.drawer(4, 'Network'), 'Bandwidth and order');
-  await user.slide(order.getByRole('slider', { name: 'Link bandwidth (KiB/s)' }), 'PageUp', 2);
-  await user.choose(order.getByRole('radiogroup', { name: 'Delay distribution' }), 'Heavy');
-  await user.press(order.getByRole('switch', { name: 'In-order delivery' }), 'Space');
-  await expect.poll(async () => (await lab.frame()).config).toMatchObject({ delayShape: 'heavy', fifo: true });
-  expect((await lab.frame()).config.bandwidthKibPerSecond).toBeGreaterThan(0);
-  await user.closeDrawer();
+    const order = await user.expand(await user.drawer(4, 'Network'), 'Bandwidth and order');
+    await user.slide(order.getByRole('slider', { name: 'Link bandwidth (KiB/s)' }), 'PageUp', 2);
+    await user.choose(order.getByRole('radiogroup', { name: 'Delay distribution' }), 'Heavy');
+    await user.press(order.getByRole('switch', { name: 'In-order delivery' }), 'Space');
+    await expect.poll(async () => (await lab.frame()).config).toMatchObject({ delayShape: 'heavy', fifo: true });
+    expect((await lab.frame()).config.bandwidthKibPerSecond).toBeGreaterThan(0);
+    await user.closeDrawer();
 
-  await page.keyboard.press('3');
-  await page.keyboard.press('z');
-  await expect(lab.card(3)).toHaveAccessibleName(/n3, paused/);
-  await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 4}`);
-  await expect(lab.card(3)).toHaveAccessibleName(/Paused until it is resumed, with \d+ events? queued/);
-  await page.keyboard.press('z');
-  await expect(lab.card(3)).not.toHaveAccessibleName(/paused/);
-});
+    await page.keyboard.press('3');
+    await page.keyboard.press('z');
+    await expect(lab.card(3)).toHaveAccessibleName(/n3, paused/);
+    await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 4}`);
+    await expect(lab.card(3)).toHaveAccessibleName(/Paused until it is resumed, with \d+ events? queued/);
+    await page.keyboard.press('z');
+    await expect(lab.card(3)).not.toHaveAccessibleName(/paused/);
+  },
+);
 
-test('clients: open load beyond disk capacity, reads, keys and timeouts, with measurements next to the model', async ({ lab }) => {
-  const user = new KeyboardPageDriver(lab);
-  await lab.openWorld(HEALTHY_SCENARIO.replace('clients=2', 'clients=2 sync=8ms sync-policy=each'));
-  await lab.page.keyboard.press('n');
-  const clients = lab.drawer('Clients');
-  await expect(clients.getByRole('slider', { name: 'Think time' })).toBeVisible();
-  await user.choose(clients.getByRole('radiogroup', { name: 'Load' }), 'Open');
-  await expect(clients.getByRole('slider', { name: 'Think time' })).toHaveCount(0);
-  await user.slide(clients.getByRole('slider', { name: 'Open load rate (commands/s)' }), 'PageUp', 8);
-  await user.slide(clients.getByRole('slider', { name: 'Client timeout' }), 'PageDown', 3);
-  const workload = await user.expand(clients, 'Reads and keys');
-  await user.slide(workload.getByRole('slider', { name: 'Reads' }), 'Home');
-  await user.slide(workload.getByRole('slider', { name: 'Hot key' }), 'End');
-  await expect.poll(async () => (await lab.frame()).config).toMatchObject({ load: 'open', readPercent: 0, hotPercent: 100 });
-  await user.runUntil('unknown');
-  expect((await lab.frame()).clients.some((c) => c.state === 'unknown')).toBe(true);
-  await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 20}`);
+test(
+  'clients: open load beyond disk capacity, reads, keys and timeouts, with measurements next to the model',
+  { tag: '@shared' },
+  async ({ lab }) => {
+    const user = new KeyboardPageDriver(lab);
+    await lab.openWorld(HEALTHY_SCENARIO.replace('clients=2', 'clients=2 sync=8ms sync-policy=each'));
+    await lab.page.keyboard.press('n');
+    const clients = lab.drawer('Clients');
+    await expect(clients.getByRole('slider', { name: 'Think time' })).toBeVisible();
+    await user.choose(clients.getByRole('radiogroup', { name: 'Load' }), 'Open');
+    await expect(clients.getByRole('slider', { name: 'Think time' })).toHaveCount(0);
+    await user.slide(clients.getByRole('slider', { name: 'Open load rate (commands/s)' }), 'PageUp', 8);
+    await user.slide(clients.getByRole('slider', { name: 'Client timeout' }), 'PageDown', 3);
+    const workload = await user.expand(clients, 'Reads and keys');
+    await user.slide(workload.getByRole('slider', { name: 'Reads' }), 'Home');
+    await user.slide(workload.getByRole('slider', { name: 'Hot key' }), 'End');
+    await expect.poll(async () => (await lab.frame()).config).toMatchObject({ load: 'open', readPercent: 0, hotPercent: 100 });
+    await user.runUntil('unknown');
+    expect((await lab.frame()).clients.some((c) => c.state === 'unknown')).toBe(true);
+    await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 20}`);
 
-  const numbers = await user.drawer(8, 'Metrics');
-  const speed = numbers.getByRole('table', { name: 'Throughput and latency' });
-  await expect(speed.getByRole('row', { name: /^Throughput/ })).toBeVisible();
-  await expect(speed.getByRole('columnheader')).toHaveText(['Measured', 'Model']);
-  await expect(numbers.getByRole('table', { name: 'Cost per command' }).getByRole('row')).toHaveCount(5);
-  await expect(numbers.getByText('Requests waiting for a slot')).toBeVisible();
-  await expect(numbers.getByText(/The model predicts .* commands per second/)).toBeVisible();
-});
+    const numbers = await user.drawer(8, 'Metrics');
+    const speed = numbers.getByRole('table', { name: 'Throughput and latency' });
+    await expect(speed.getByRole('row', { name: /^Throughput/ })).toBeVisible();
+    await expect(speed.getByRole('columnheader')).toHaveText(['Measured', 'Model']);
+    await expect(numbers.getByRole('table', { name: 'Cost per command' }).getByRole('row')).toHaveCount(5);
+    await expect(numbers.getByText('Requests waiting for a slot')).toBeVisible();
+    await expect(numbers.getByText(/The model predicts .* commands per second/)).toBeVisible();
+  },
+);

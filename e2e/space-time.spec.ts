@@ -3,39 +3,43 @@ import { findAxeViolations } from '../tools/axe.ts';
 import { waitForStablePage } from '../tools/screenshots/settle.ts';
 import { HEALTHY_SCENARIO, expect, test, findPageText } from './lab.ts';
 
-test('the diagram is opened, zoomed and navigated by keyboard, and all views share the selection', async ({ lab, page }) => {
-  await lab.openWorld(HEALTHY_SCENARIO);
-  await lab.until('arrival Accept');
-  await page.keyboard.press('q');
-  const diagram = page.getByRole('application', { name: 'Space–time diagram' });
-  await expect(diagram).toBeVisible();
-  await expect(page.getByRole('list', { name: 'Messages', exact: true })).toContainText('sent at');
-  await diagram.focus();
-  await page.keyboard.press('+');
-  await page.keyboard.press('ArrowLeft');
-  const description = page.locator('.space-time-said');
-  await expect(description).toContainText('It was caused by');
-  await page.keyboard.press('ArrowUp');
-  await page.keyboard.press('Shift+ArrowLeft');
-  await expect(description).not.toBeEmpty();
-  await page.getByRole('radio', { name: 'All', exact: true }).click();
-  await diagram.focus();
-  await page.keyboard.press('Enter');
-  const row = page.locator('.event[data-selected]');
-  await expect(row).toHaveCount(1);
-  const event = Number(await row.getAttribute('data-event'));
-  await expect.poll(async () => (await lab.digest()).event).toBe(event + 1);
-  // Retry, because the next in-flight message may be a heartbeat, which the space-time diagram omits.
-  await expect(async () => {
-    await page.keyboard.press('.');
-    await expect(page.locator('.stage-flight[data-selected]')).toHaveCount(1);
-    await expect(description).toContainText('sent at', { timeout: 1_000 });
-  }).toPass();
-  const violations = await findAxeViolations(page, '[data-part="log"]');
-  expect(violations.map((v) => v.id)).toEqual([]);
-  await page.keyboard.press('q');
-  await expect(lab.cell(0, 1)).toBeVisible();
-});
+test(
+  'the diagram is opened, zoomed and navigated by keyboard, and all views share the selection',
+  { tag: '@shared' },
+  async ({ lab, page }) => {
+    await lab.openWorld(HEALTHY_SCENARIO);
+    await lab.until('arrival Accept');
+    await page.keyboard.press('q');
+    const diagram = page.getByRole('application', { name: 'Space–time diagram' });
+    await expect(diagram).toBeVisible();
+    await expect(page.getByRole('list', { name: 'Messages', exact: true })).toContainText('sent at');
+    await diagram.focus();
+    await page.keyboard.press('+');
+    await page.keyboard.press('ArrowLeft');
+    const description = page.locator('.space-time-said');
+    await expect(description).toContainText('It was caused by');
+    await page.keyboard.press('ArrowUp');
+    await page.keyboard.press('Shift+ArrowLeft');
+    await expect(description).not.toBeEmpty();
+    await page.getByRole('radio', { name: 'All', exact: true }).click();
+    await diagram.focus();
+    await page.keyboard.press('Enter');
+    const row = page.locator('.event[data-selected]');
+    await expect(row).toHaveCount(1);
+    const event = Number(await row.getAttribute('data-event'));
+    await expect.poll(async () => (await lab.digest()).event).toBe(event + 1);
+    // Retry, because the next in-flight message may be a heartbeat, which the space-time diagram omits.
+    await expect(async () => {
+      await page.keyboard.press('.');
+      await expect(page.locator('.stage-flight[data-selected]')).toHaveCount(1);
+      await expect(description).toContainText('sent at', { timeout: 1_000 });
+    }).toPass();
+    const violations = await findAxeViolations(page, '[data-part="log"]');
+    expect(violations.map((v) => v.id)).toEqual([]);
+    await page.keyboard.press('q');
+    await expect(lab.cell(0, 1)).toBeVisible();
+  },
+);
 
 test('a selected message highlights its events, and a selected event hidden by the filter can be revealed', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });

@@ -21,7 +21,7 @@ function longRun(): string {
   return writeTrace(run, new Map([[1, digests]]));
 }
 
-test('stepping back and coming forward again gives the same digest', { tag: '@smoke' }, async ({ lab, page }) => {
+test('stepping back and coming forward again gives the same digest', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   await lab.until('acknowledged 5');
   const tip = await lab.digest();
@@ -40,7 +40,7 @@ test('stepping back and coming forward again gives the same digest', { tag: '@sm
   await expect(page.locator('.moment')).toHaveText('now');
 });
 
-test('steps by message, commit, phase and landmark, forward and back', async ({ lab, page }) => {
+test('steps by message, commit, phase and landmark, forward and back', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const sentence = async (): Promise<string> => (await lab.frame()).sentence;
   await lab.button('Step one message').click();

@@ -2,7 +2,7 @@
 import { KeyboardPageDriver } from './keyboard-user.ts';
 import { expect, test } from './lab.ts';
 
-test('leadership is transferred from the menu, and non-intersecting quorums are flagged as broken', async ({ lab }) => {
+test('leadership is transferred from the menu, and non-intersecting quorums are flagged as broken', { tag: '@shared' }, async ({ lab }) => {
   const user = new KeyboardPageDriver(lab);
   await lab.openWorld('title A witness\ncluster 3 seed=3 witnesses=1\ntimeout n1\nrun until acknowledged 4');
   await expect(lab.card(3)).toHaveAccessibleName(/n3, witness/);

@@ -8,6 +8,7 @@ import { run } from './setup.mjs';
 export const BROWSER_ENV_VAR = 'SYNOD_BROWSER';
 // Prefer the headless shell: it draws no toolbar for each page, which cuts test time by a quarter.
 const EXECUTABLE_NAMES = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome'];
+const DEBIAN_PACKAGES = ['chromium-headless-shell', 'fonts-dejavu-core'];
 const MACOS_PATHS = ['/Applications/Google Chrome.app/Contents/MacOS/Google Chrome', '/Applications/Chromium.app/Contents/MacOS/Chromium'];
 
 /** Returns the path of an installed browser, or null. @throws Error if the environment variable names a missing file. */
@@ -22,17 +23,19 @@ export async function findBrowser() {
 
 /** Returns the path of a browser, installing one if needed. Exits the process with a message on failure. */
 export async function requireBrowser() {
-  const found = await findBrowser();
-  if (found !== null) return found;
-  for (const [label, install] of [
-    ['Playwright’s own Chromium', installWithPlaywright],
-    ['Debian’s Chromium', installWithApt],
-  ]) {
-    console.log(`No browser was found; installing ${label}.`);
-    const installed = await install();
-    if (installed !== null) return installed;
-    console.log(`${label} could not be installed.`);
+  let path = await findBrowser();
+  if (path === null && canInstallPackages()) {
+    console.log(`The end-to-end tests need Chromium, and none was found. To use another one, set ${BROWSER_ENV_VAR} to its path.`);
+    aptInstall(DEBIAN_PACKAGES);
+    path = await findBrowser();
   }
+  if (path === null) {
+    console.log('No Chromium was found. Downloading one into Playwright’s cache, which changes no system package.');
+    // `--with-deps` would also install an X server and upgrade system packages.
+    run(process.execPath, ['node_modules/@playwright/test/cli.js', 'install', '--no-shell', 'chromium'], { timeout: 600_000 });
+    path = await findBrowser();
+  }
+  if (path !== null) return path;
   console.error(`The end-to-end tests need a browser. Install Chromium or Chrome, or set ${BROWSER_ENV_VAR} to its path.`);
   process.exit(3);
 }
@@ -49,26 +52,14 @@ export function findOnPath(names = EXECUTABLE_NAMES) {
   return null;
 }
 
-async function installWithPlaywright() {
-  const { status } = run(process.execPath, ['node_modules/@playwright/test/cli.js', 'install', '--with-deps', 'chromium'], {
-    timeout: 600_000,
-  });
-  return status === 0 ? findPlaywrightBrowser() : null;
-}
-
-async function installWithApt() {
-  for (const browser of ['chromium-headless-shell', 'chromium']) {
-    aptInstall([browser, 'fonts-dejavu-core']);
-    if (findOnPath() !== null) break;
-  }
-  return findOnPath();
-}
+const canInstallPackages = () => process.getuid?.() === 0 && findOnPath(['apt-get']) !== null;
 
 let aptUpdateResult = null;
-/** Installs Debian packages. Does nothing unless running as root on a system with apt-get. */
+/** Announces and installs Debian packages. Does nothing unless running as root on a system with apt-get. */
 export function aptInstall(packages) {
-  if (process.platform !== 'linux' || process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return;
+  if (!canInstallPackages()) return;
+  console.log(`Installing these system packages and the libraries that they need: ${packages.join(', ')}.`);
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
   aptUpdateResult ??= run('apt-get', ['update', '-q'], { env, timeout: 300_000 });
-  run('apt-get', ['install', '-y', '-q', '--no-install-recommends', ...packages], { env, timeout: 600_000 });
+  run('apt-get', ['install', '-y', '-q', '--no-install-recommends', '--no-upgrade', ...packages], { env, timeout: 600_000 });
 }

@@ -1,4 +1,4 @@
-// Runs the real setup scripts in a small project whose Vite and npm only record their arguments.
+// Runs the real setup scripts in a small project whose Vite, npm, apt-get and Playwright only record their arguments.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -44,7 +44,7 @@ beforeEach(() => {
 afterEach(() => rmSync(project, { recursive: true }));
 
 describe('npm start', () => {
-  it('installs and builds once, and passes options to the server', () => {
+  it('installs and builds once, and passes options to the server', { tags: ['slow'] }, () => {
     expect(start()).toEqual({ status: 0, calls: ['npm ci', BUILD, 'vite preview'] });
     expect(start('--port', '8000', '--host').calls).toEqual(['vite preview --port 8000 --host']);
     expect(start('--force').calls).toEqual([BUILD, 'vite preview']);
@@ -60,7 +60,7 @@ describe('npm start', () => {
     expect(start().calls).toEqual([BUILD, 'vite preview']);
   });
 
-  it('does not serve an outdated page after a failed build', () => {
+  it('does not serve an outdated page after a failed build', { tags: ['slow'] }, () => {
     start();
     write('src/broken.ts', '');
     expect(start()).toEqual({ status: 1, calls: [BUILD] });
@@ -77,8 +77,42 @@ it('npm run dev starts the development server without building', () => {
   expect(start('--dev', '--open').calls).toEqual(['npm ci', 'vite --open']);
 });
 
+describe('npm test without a browser', () => {
+  /** Returns what `npm test` prints before its first test, on a machine that has only Node, npm and apt-get. */
+  function installBrowser(userId: number): string[] {
+    const browser = join(project, 'bin/chromium-headless-shell');
+    write('bin/apt-get', `#!/bin/sh\necho apt-get "$@"\n[ $1 = update ] || : > '${browser}'\n`);
+    write('node_modules/@playwright/test/index.js', 'exports.chromium = { executablePath: () => "" };');
+    write('node_modules/@playwright/test/cli.js', 'console.log("playwright", ...process.argv.slice(2));');
+    write('user.cjs', `process.getuid = () => ${userId};`);
+    for (const folder of ['e2e', 'src']) write(`${folder}/empty`, '');
+    const env = { PATH: join(project, 'bin') };
+    const { stdout } = spawnSync(process.execPath, ['-r', './user.cjs', 'tools/test.mjs', 'journeys'], {
+      cwd: project,
+      env,
+      encoding: 'utf8',
+    });
+    return stdout
+      .split('— journeys')[0]!
+      .split('\n')
+      .filter((line) => /^(Installing these|No Chromium|apt-get|playwright)/.test(line));
+  }
+
+  it('as root, names the system packages and then installs only those', () => {
+    expect(installBrowser(0)).toEqual([
+      expect.stringContaining('chromium-headless-shell, fonts-dejavu-core'),
+      'apt-get update -q',
+      'apt-get install -y -q --no-install-recommends --no-upgrade chromium-headless-shell fonts-dejavu-core',
+    ]);
+  });
+
+  it('as another user, downloads Chromium and changes no system package', () => {
+    expect(installBrowser(1000)).toEqual([expect.stringContaining('Downloading'), 'playwright install --no-shell chromium']);
+  });
+});
+
 describe('on simulated Windows', () => {
-  it('runs a Node that is installed under Program Files', () => {
+  it('runs a Node that is installed under Program Files', { tags: ['slow'] }, () => {
     symlinkSync(dirname(process.execPath), join(project, 'Program Files'), 'junction');
     write(
       'windows.cjs',

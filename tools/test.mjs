@@ -1,22 +1,26 @@
 // Runs one tier of checks and tests (docs/development/testing.md). Continues after a failure, and ends with the line `N passed, N failed`.
 import { spawn } from 'node:child_process';
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
 import { requireBrowser, BROWSER_ENV_VAR } from './browser.mjs';
 import { buildIfStale } from './build-if-stale.mjs';
 import { installExternalPrograms } from './other-programs.mjs';
 import { install, requireNode, ROOT, run } from './setup.mjs';
+import { findTestFiles } from './test-files.mjs';
 
-/** The arguments with which Vitest and Playwright select the tests of each tier. `quick` and `slow` do not overlap. */
+/**
+ * The arguments with which Vitest and Playwright select the tests of each tier. `quick` and `slow` do not overlap. A runner must import a
+ * file to see its tags, so leaving out the files that never mention a tag saves most of that time.
+ */
 const TIERS = {
   quick: {
-    unit: ['--tagsFilter', '!slow && !soak'],
-    e2e: ['--project', 'chromium', '--grep', '@smoke', ...testFilesMatching(/@smoke/, ['e2e'])],
+    unit: ['--tagsFilter', '!slow && !soak', ...findTestFiles(['src', 'tools'], /@module-tag slow/).map((path) => `--exclude=${path}`)],
+    e2e: ['--project=chromium*', '--grep', '@smoke', ...findTestFiles(['e2e'], /@smoke/)],
   },
   slow: {
-    unit: ['--tagsFilter', 'slow', ...testFilesMatching(/'slow'|\bslow:/, ['src', 'tools'])],
-    e2e: ['--project', 'chromium', '--grep-invert', '@smoke|@soak'],
+    unit: ['--tagsFilter', 'slow && !soak', ...findTestFiles(['src', 'tools'], /'slow'|\bslow:|@module-tag slow/)],
+    e2e: ['--project=chromium*', '--grep-invert', '@smoke|@soak'],
   },
   all: { unit: [], e2e: [] },
 };
@@ -27,10 +31,12 @@ const STEP_NAMES = [...Object.keys(STATIC_CHECKS), ...Object.keys(TEST_STEPS)];
 requireNode();
 const { tier, steps } = readArguments();
 install();
+// Any installation comes first, so that its announcement is not buried in test output.
+const browser = steps.includes('journeys') ? await requireBrowser() : null;
+const missingPrograms = tier === 'all' && steps.includes('journeys') ? installExternalPrograms() : [];
 
 const reportsDir = `${ROOT}test-results/${tier}/`;
 rmSync(reportsDir, { recursive: true, force: true });
-const missingPrograms = [];
 const total = { passed: 0, failed: 0 };
 const startedAt = Date.now();
 
@@ -38,7 +44,7 @@ const startedAt = Date.now();
 const staticResults = steps.filter((name) => name in STATIC_CHECKS).map((name) => [name, runStaticCheck(STATIC_CHECKS[name])]);
 for (const name of steps.filter((name) => name in TEST_STEPS)) {
   console.log(`\n— ${name}`);
-  record(name, await TEST_STEPS[name]());
+  record(name, TEST_STEPS[name]());
 }
 for (const [name, result] of staticResults) record(name, await result);
 
@@ -76,12 +82,6 @@ async function runStaticCheck(command) {
   return singleResult(status === 0);
 }
 
-/** A test runner must import a file to see its tags. Leaving out the files that never mention the tag saves most of that time. */
-function testFilesMatching(pattern, folders) {
-  const paths = folders.flatMap((folder) => readdirSync(ROOT + folder, { recursive: true }).map((path) => `${folder}/${path}`));
-  return paths.filter((path) => /\.(test|spec)\.tsx?$/.test(path) && pattern.test(readFileSync(ROOT + path, 'utf8')));
-}
-
 function runUnitTests() {
   const report = `${reportsDir}unit.json`;
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
@@ -89,11 +89,10 @@ function runUnitTests() {
   return readCounts(status, report, (json) => ({ passed: json.numPassedTests, failed: json.numFailedTests }));
 }
 
-async function runEndToEndTests() {
+function runEndToEndTests() {
   if (!buildIfStale()) return singleResult(false);
   const report = `${reportsDir}e2e.json`;
-  const env = { ...process.env, [BROWSER_ENV_VAR]: await requireBrowser(), PLAYWRIGHT_JSON_OUTPUT_NAME: report };
-  if (tier === 'all') missingPrograms.push(...installExternalPrograms());
+  const env = { ...process.env, [BROWSER_ENV_VAR]: browser, PLAYWRIGHT_JSON_OUTPUT_NAME: report };
   const options = ['--config', 'e2e/playwright-config.ts', '--reporter', 'list,json', '--output', `${reportsDir}e2e`, ...TIERS[tier].e2e];
   const { status } = run(process.execPath, ['node_modules/@playwright/test/cli.js', 'test', ...options], { env });
   return readCounts(status, report, ({ stats }) => ({ passed: stats.expected, failed: stats.unexpected + stats.flaky + stats.skipped }));

@@ -1,23 +1,19 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 // Renders the page on a real Raft run, and checks that it neither uses Paxos terms nor offers Paxos rules.
-import { act, cleanup, configure, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
+import { act, fireEvent, screen, within } from '@testing-library/react';
 import type { ComponentProps } from 'react';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ruleSwitchesOf } from '../core/sim/switches.ts';
 import { bookmarkCurrentEvent } from '../features/bookmarks/state/bookmarks.ts';
-import { makeHost } from '../runtime/host/host.ts';
-import { FakeBrowserStorage } from '../runtime/host/testing.ts';
 import type * as ChoiceControls from '../ui/kit/ChoiceControls.tsx';
 import type { TooltipProps } from '../ui/kit/Tooltip.tsx';
 import { formatRuleName } from '../ui/panels/controls/rule-labels.ts';
 import { seekToEvent } from '../ui/state/actions.ts';
-import { connectEngine } from '../ui/state/connect.ts';
-import { engine, type WorkerLike } from '../ui/state/engine-client.ts';
 import { featureRegistry, type DialogName, type DrawerName } from '../ui/state/feature-registry.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import { PANELS, useUiState, type SelectedItem, type UiState } from '../ui/state/ui-state.ts';
-import './features.ts';
-import { Shell } from './shell/Shell.tsx';
+import { closePage, currentFrame, renderPage, settle } from './page-testing.tsx';
 
 // Tooltips and the options of a select are in the document only while open, so these wrappers always render their texts.
 vi.mock('../ui/kit/Tooltip.tsx', () => ({
@@ -85,64 +81,12 @@ run until acknowledged 44
 run until in flight 1 AppendEntries
 `;
 
-function makeWorker(): WorkerLike {
-  const { library } = new FakeBrowserStorage();
-  const host = makeHost({
-    openLibrary: () => library,
-    post: (data) => worker.onmessage?.(new MessageEvent('message', { data })),
-    now: () => performance.now(),
-    sleep: (millis) => new Promise((resolve) => setTimeout(resolve, millis)),
-    failed: (error) => expect.unreachable(String(error)),
-  });
-  const worker: WorkerLike = {
-    postMessage: (message) => void setImmediate(() => host.receive(message)),
-    terminate: () => undefined,
-    onmessage: null,
-    onerror: null,
-  };
-  return worker;
-}
-
-/** happy-dom has no layout, and the cluster diagram and the log grid draw nothing without a size. */
-function stubLayout(): void {
-  window.innerWidth = 1920;
-  window.innerHeight = 1080;
-  vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(900);
-  vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(600);
-  vi.spyOn(Element.prototype, 'getBoundingClientRect').mockImplementation(function (this: Element) {
-    return this.matches('.log-probe') ? new DOMRect(0, 0, 40, 20) : new DOMRect(0, 0, 900, 600);
-  });
-  vi.stubGlobal(
-    'ResizeObserver',
-    class {
-      readonly observe: () => void;
-      constructor(onResize: (entries: []) => void) {
-        this.observe = () => queueMicrotask(() => onResize([]));
-      }
-      unobserve(): void {}
-      disconnect(): void {}
-    },
-  );
-}
-
 /** Returns the text nodes and the attributes that users see or hear. */
 function pageTexts(): string[] {
   return [...document.body.querySelectorAll('*')].flatMap((element) => [
     [...element.childNodes].flatMap((child) => (child.nodeType === Node.TEXT_NODE ? [child.textContent] : [])).join(''),
     ...['title', 'aria-label', 'aria-valuetext', 'placeholder'].map((name) => element.getAttribute(name) ?? ''),
   ]);
-}
-
-/** Waits until lazily loaded modules and engine replies no longer change the page. */
-async function settle(): Promise<void> {
-  for (let before = ''; before !== document.body.innerHTML;) {
-    before = document.body.innerHTML;
-    await act(async () => {
-      await vi.dynamicImportSettled();
-      await engine.request('digest');
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    });
-  }
 }
 
 async function show(state: Partial<UiState>): Promise<void> {
@@ -162,23 +106,13 @@ function expectRaftWording(): void {
   expect([...new Set(leaks)]).toEqual([]);
 }
 
-const currentFrame = () => useRunState.getState().frame!;
-
-configure({ asyncUtilTimeout: 20_000 });
 beforeAll(async () => {
-  stubLayout();
-  void connectEngine(makeWorker, { title: 'A Raft run', scenario: SCENARIO });
-  await waitFor(() => expect(useRunState.getState().engine).not.toBe('starting'));
-  expect(useRunState.getState()).toMatchObject({ engine: 'ready', why: '' });
-  await waitFor(() => expect(useRunState.getState().frame?.config.protocol).toBe('raft'));
+  await renderPage(SCENARIO);
+  expect(currentFrame().config.protocol).toBe('raft');
   // The bookmark dialog shows nothing without a bookmark to edit.
   await bookmarkCurrentEvent();
-  render(<Shell />);
 });
-afterAll(() => {
-  cleanup();
-  engine.end();
-});
+afterAll(closePage);
 
 describe('a Raft run uses no Paxos terms', () => {
   it('in the main panels', async () => {
