@@ -29,6 +29,7 @@ const hangsAfter =
   };
 
 const acknowledged = (page: HostTestPage): number => page.frame.frame.counters.acknowledged;
+const syncedRecords = (page: HostTestPage): number[] => page.frame.frame.nodes.map((node) => node.disk.synced);
 
 describe('the commit barrier', () => {
   it('never shows synced rows before they are stored', { tags: ['slow'] }, async () => {
@@ -51,7 +52,7 @@ describe('the commit barrier', () => {
     expect((await page.request('digest')).disksMatchStore).toBe(true);
   });
 
-  it('batches syncs that are due together into one transaction', async () => {
+  it('batches syncs that are due together into one transaction', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open(new FakeBrowserStorage(), loaded);
     await page.request('play', { speed: 1000 });
     await page.advance(20);
@@ -105,12 +106,15 @@ describe('resuming', () => {
         if (action > 1) void page.request('input', { input: { kind: 'command', operation: { op: 'put', key: 'k', value: String(seed) } } });
         await page.advance(1500);
         const seen = acknowledged(page);
+        const syncedBefore = syncedRecords(page);
         const { tipEvent } = page.run;
         page.kill();
 
         device.wrap = hangsAfter(randomBelow(random, 4));
         const second = await HostTestPage.open(device, loaded);
-        expect(acknowledged(second)).toBeGreaterThanOrEqual(0);
+        // A reply that was shown after the last commit is not stored, but the synced records and the inputs that produce it are.
+        for (const [i, synced] of syncedBefore.entries()) expect(syncedRecords(second)[i]).toBeGreaterThanOrEqual(synced);
+        expect([second.run.session, second.notices]).toEqual([page.run.session, []]);
         void second.request('play', { speed: 5 });
         await second.advance(300);
         second.kill();
@@ -185,7 +189,7 @@ describe('resuming', () => {
 });
 
 describe('power failure', () => {
-  it('recovers every node from stored rows, keeps acknowledged commands and can be undone', async () => {
+  it('recovers every node from stored rows, keeps acknowledged commands and can be undone', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open(new FakeBrowserStorage(), loaded);
     await page.request('play', { speed: 1 });
     await page.advance(900);
