@@ -6,9 +6,12 @@ import { defineConfig } from 'vitest/config';
 import { licenseNoticePlugins } from './tools/license-notices.ts';
 import { offlinePlugin } from './tools/offline/build.ts';
 import { browserCheckPlugin, BROWSER_TARGETS } from './tools/browser-support.ts';
+import { findTestFiles } from './tools/test-files.mjs';
 import { NODE_ONLY_IMPORTS, standalonePagePlugin } from './tools/standalone/build.ts';
 
 const PAGE = ['src/{ui,app}/**/*.test.{ts,tsx}', 'src/features/*/{state,submissions,ui}/**/*.test.{ts,tsx}'];
+/** A DOM or a mocked module would outlive its test file in a shared worker. */
+const ISOLATED = findTestFiles(['src/ui', 'src/app', 'src/features'], /@vitest-environment|vi\.(mock|doMock)\(/);
 const TESTS = {
   environment: 'node',
   setupFiles: ['tools/property-test-seed.ts'],
@@ -60,9 +63,27 @@ export default defineConfig({
       // Engine modules have no global state, so test files can share them. Without isolation, the tests take a third of the time.
       {
         extends: true,
-        test: { ...TESTS, name: 'engine', include: ['src/**/*.test.ts', 'tools/**/*.test.ts'], exclude: PAGE, isolate: false },
+        test: {
+          ...TESTS,
+          name: 'engine',
+          include: ['src/**/*.test.ts', 'tools/**/*.test.ts'],
+          exclude: [...PAGE, ...ISOLATED],
+          isolate: false,
+        },
       },
-      { extends: true, test: { ...TESTS, name: 'page', include: PAGE } },
+      // The page's stores are global, so each file gets new instances of the source modules. It shares the worker and the libraries.
+      {
+        extends: true,
+        test: {
+          ...TESTS,
+          name: 'page',
+          include: PAGE,
+          exclude: ISOLATED,
+          isolate: false,
+          setupFiles: [...TESTS.setupFiles, 'tools/reset-modules.ts'],
+        },
+      },
+      { extends: true, test: { ...TESTS, name: 'isolated', include: ISOLATED } },
     ],
   },
 });

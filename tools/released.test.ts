@@ -94,7 +94,7 @@ describe('released runs', () => {
 });
 
 describe.each(RELEASED)('released texts of engine %i', (engine) => {
-  it('scenarios run unchanged, and none violates an invariant with all rules on', async () => {
+  it('scenarios run unchanged, and none violates an invariant with all rules on', { tags: ['slow'] }, async () => {
     for (const { name, text } of filesOf(engine, '.txt')) {
       const choice = await chooseEngine([text]);
       expect(choice, name).toMatchObject({ ok: true });

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 // Tests the command palette with every feature registered.
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { afterEach, describe, expect, it } from 'vitest';

@@ -204,7 +204,7 @@ const ACTIONS: Readonly<Record<string, (step: Step) => unknown>> = {
   },
 };
 
-it('preserves all undeleted user content, in storage and in a backup', async () => {
+it('preserves all undeleted user content, in storage and in a backup', { tags: ['slow'] }, async () => {
   const step = fc.tuple(fc.nat(1), fc.constantFrom('editLesson', ...Object.keys(ACTIONS)), fc.nat(59));
   await fc.assert(
     fc.asyncProperty(fc.noBias(fc.array(step, { minLength: 40, maxLength: 40 })), async (steps) => {

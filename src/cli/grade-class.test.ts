@@ -1,3 +1,4 @@
+// @module-tag slow
 // Grades the same submissions with the CLI and with the web app's state store and worker, all in the test process.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

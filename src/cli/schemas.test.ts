@@ -73,7 +73,7 @@ function fieldsMatch(root: Schema, s: Schema, v: object): boolean {
 }
 
 describe('public/synod-events.schema.json', () => {
-  it('accepts every line of random runs, and rejects a wrong type or an extra field', () => {
+  it('accepts every line of random runs, and rejects a wrong type or an extra field', { tags: ['slow'] }, () => {
     const schema = load('synod-events.schema.json');
     const raftRuns = [2, 3].map((seed) => runFuzzSeed(seed, { protocol: 'raft', switches: [], maxEvents: 800 }));
     for (const run of [

@@ -41,7 +41,7 @@ describe.each([...PAGES])('%s', (path, { links, codeSpans }) => {
   it('names only files that exist', () => expect(findMissingPaths(codeSpans)).toEqual([]));
 });
 
-it('pages in the npm package link only to packed files', () => {
+it('pages in the npm package link only to packed files', { tags: ['slow'] }, () => {
   const output = execSync('npm pack --dry-run --json --ignore-scripts', { encoding: 'utf8', stdio: 'pipe' });
   const [{ files }] = JSON.parse(output) as [{ readonly files: readonly { readonly path: string }[] }];
   const packed = files.map((file) => file.path);

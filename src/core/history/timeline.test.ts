@@ -71,7 +71,7 @@ describe('seeking', () => {
     expect(a.live.world.digest()).toBe(b.live.world.digest());
   });
 
-  it('keeps a bounded number of keyframes, however long the run', () => {
+  it('keeps a bounded number of keyframes, however long the run', { tags: ['slow'] }, () => {
     const t = makeTestTimeline({ clients: 1 }, { maxKeyframes: 20 });
     advanceTimeline(t, 30_000);
     expect(t.current.keyframes.length).toBeLessThanOrEqual(20);
@@ -81,7 +81,7 @@ describe('seeking', () => {
     }
   });
 
-  it('reaches any point in a run of 100,000 events', () => {
+  it('reaches any point in a run of 100,000 events', { tags: ['slow'] }, () => {
     const t = makeTestTimeline({ seed: 3 });
     advanceTimeline(t, 100_000);
     const digests = new Map(t.current.digests.map((d) => [d.event, d.digest]));

@@ -29,7 +29,7 @@ const shapeOf = (d: DescribedEvent): string =>
     .replace(/(n#, )+n# and n#|n# and n#/g, 'nodes')}`;
 
 describe('event descriptions', () => {
-  it('match the golden file, with one example of each pattern', () => {
+  it('match the golden file, with one example of each pattern', { tags: ['slow'] }, () => {
     const out: string[] = [];
     const seen = new Set<string>();
     for (const play of SCRIPTED_TEST_RUNS) {
@@ -80,7 +80,7 @@ describe('event descriptions', () => {
     expect(inputs.size).toBe(28);
   });
 
-  it('are well-formed sentences of bounded length', () => {
+  it('are well-formed sentences of bounded length', { tags: ['slow'] }, () => {
     const malformed: DescribedEvent[] = [];
     for (const play of SCRIPTED_TEST_RUNS)
       runTestScript(play, (record, world) => {

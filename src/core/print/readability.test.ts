@@ -1,3 +1,4 @@
+// @module-tag slow
 // No two texts of a figure overlap, no text is cut off, and all text has at least 8 pt, at random steps of many runs.
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, randomBetween } from '../../base/prng.ts';

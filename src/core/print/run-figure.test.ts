@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { makeRunCursor } from '../../runtime/traces/run-walker.ts';
 import { BOARD_VIEWS, type BoardView } from '../history/run-annotations.ts';

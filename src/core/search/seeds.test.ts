@@ -63,7 +63,7 @@ describe('a seed outcome', () => {
     expect(replayRun(small.header, small.journal, small.violation.event + 1).violation).toEqual(small.violation);
   });
 
-  it('with a violation visible only in the full client history (I10) can also be minimized', () => {
+  it('with a violation visible only in the full client history (I10) can also be minimized', { tags: ['slow'] }, () => {
     const only = ['I10'];
     const { header, journal, violation } = runFuzzSeed(7, { ...DEFAULT_FUZZ_OPTIONS, switches: ['own-value'], only });
     expect(violation?.invariant).toBe('I10');

@@ -42,7 +42,7 @@ describe('determinism', () => {
     expect(digest(1)).not.toBe(digest(2));
   });
 
-  it('a clone continues like the original, and the two are independent', () => {
+  it('a clone continues like the original, and the two are independent', { tags: ['slow'] }, () => {
     fc.assert(
       fc.property(fc.nat(1000), fc.nat(1500), (seed, at) => {
         const straight = world({ seed, lossPpm: 30_000 });

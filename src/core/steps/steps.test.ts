@@ -92,7 +92,7 @@ timeout n1 ballot 3`);
 });
 
 describe('the step index', () => {
-  it('finds the same steps from any position, in both directions', () => {
+  it('finds the same steps from any position, in both directions', { tags: ['slow'] }, () => {
     const all = stepsOf('lossy', 7000);
     for (const i of [all.length - 3, 1, all.length >> 1]) {
       const { index } = openSteppedScenario('lossy');
@@ -108,7 +108,7 @@ describe('the step index', () => {
 });
 
 describe('crashing the leader mid-write', () => {
-  it('leaves a gap that the next leader fills, at each of 15 moments', () => {
+  it('leaves a gap that the next leader fills, at each of 15 moments', { tags: ['slow'] }, () => {
     const { source, start } = openSteppedScenario('leader-dies');
     for (let i = 0; i < 15; i++) {
       const { world } = source.momentAt(start + 150 + 37 * i);
@@ -189,7 +189,7 @@ function findFaultsInSteps({ header, journal, events }: FuzzSeedOutcome): string
 }
 
 describe.each(['multi-paxos', 'raft'] as const)('in random %s runs', (protocol) => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 8, slow: 40, soak: 500 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 8, slow: 20, soak: 500 }))
     it(`every leader change has a step and all facts are true, for ${label}`, { tags }, () => {
       for (const seed of seeds)
         expect(findFaultsInSteps(runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol })), `seed ${seed}`).toEqual([]);

@@ -246,7 +246,7 @@ describe('an invalid trace file', () => {
     expect(({} as Record<string, unknown>)['polluted']).toBeUndefined();
   });
 
-  it('never throws and yields a bounded error message for random corruption', () => {
+  it('never throws and yields a bounded error message for random corruption', { tags: ['slow'] }, () => {
     const edit = fc.record({ at: fc.nat(TEXT.length), take: fc.nat(40), put: fc.string({ unit: 'binary', maxLength: 12 }) });
     fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 4 }), (edits) => {

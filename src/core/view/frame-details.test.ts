@@ -60,7 +60,7 @@ describe('checkpoints', () => {
 });
 
 describe('members', () => {
-  it('shows a new node as a learner, then as a member, and marks a removed node', () => {
+  it('shows a new node as a learner, then as a member, and marks a removed node', { tags: ['slow'] }, () => {
     const w = world({ nodes: 3, window: 2, alpha: 2 });
     stepUntil(w, (_, f) => f.leader !== null && f.log.commitIndex > 3);
     applyInput(w, { kind: 'add-node' });

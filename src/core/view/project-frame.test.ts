@@ -125,7 +125,7 @@ describe('nodes', () => {
     expect(project(w).leader).toBeNull();
   });
 
-  it('describes in one sentence why each node is waiting', () => {
+  it('describes in one sentence why each node is waiting', { tags: ['slow'] }, () => {
     const w = world({ syncMicros: 30_000, lossPpm: 100_000, clients: 4 });
     const reasons = new Set<string>();
     for (let i = 0; i < 6000; i++) {
@@ -158,7 +158,7 @@ describe('nodes', () => {
 });
 
 describe('messages', () => {
-  it('have a shape, direction, label and fields for every message type', () => {
+  it('have a shape, direction, label and fields for every message type', { tags: ['slow'] }, () => {
     const w = world({ lossPpm: 150_000, clients: 4, electionTimeoutMicros: 60_000 });
     const kinds = new Map<string, string>();
     for (let i = 0; i < 8000; i++) {
@@ -209,7 +209,7 @@ describe('messages', () => {
 });
 
 describe('bounds', () => {
-  it('reads a number of disk rows that does not grow with the log', () => {
+  it('reads a number of disk rows that does not grow with the log', { tags: ['slow'] }, () => {
     const w = world({ checkpointEvery: 0, nodes: 3, clients: 8, thinkMicros: 0, keys: 2 });
     const reads = (): number => {
       let count = 0;

@@ -20,7 +20,7 @@ describe('playing', () => {
     expect(page.frame.frame.event).toBe(page.run.tipEvent);
   });
 
-  it('advances virtual time at the requested speed', async () => {
+  it('advances virtual time at the requested speed', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     const begun = page.frame.shownAt;
     await page.request('play', { speed: 0.5 });
@@ -329,7 +329,7 @@ describe('runs', () => {
     expect(page.run.branches).toEqual(branches);
   });
 
-  it('opens a diverging trace up to the last matching digest, with a note', async () => {
+  it('opens a diverging trace up to the last matching digest, with a note', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(4500);

@@ -70,7 +70,7 @@ async function openAll(derive: (good: string) => Iterable<InvalidTraceFile>): Pr
 }
 
 describe('hostile files are rejected with a short error, after bounded work, and leave the open run unchanged', () => {
-  it('malformed files', async () => {
+  it('malformed files', { tags: ['slow'] }, async () => {
     expect(await openAll(malformedTraceFiles)).toBeGreaterThan(900);
   });
 

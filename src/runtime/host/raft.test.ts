@@ -1,3 +1,4 @@
+// @module-tag slow
 // Tests that Raft runs are described, drawn, stored, saved and exported correctly, and can be compared with Multi-Paxos.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -52,7 +53,7 @@ function playCourse({ header, journal, events }: FlattenedRun, onEvent: (t: Time
 const RANDOM = Array.from({ length: 25 }, (_, i) => runFuzzSeed(i + 1, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' }));
 
 describe('random runs of Raft', () => {
-  it('are described and drawn with Raft terms and rule tags', { tags: ['slow'] }, () => {
+  it('are described and drawn with Raft terms and rule tags', () => {
     const foreign = new Set<string>();
     const rules = new Set<string>();
     for (const run of RANDOM)
@@ -70,7 +71,7 @@ describe('random runs of Raft', () => {
     expect(rules.size).toBeGreaterThan(20);
   });
 
-  it('round-trip their disk rows, states and traces', { tags: ['slow'] }, () => {
+  it('round-trip their disk rows, states and traces', () => {
     for (const run of RANDOM) {
       const t = playCourse(run);
       expect(t.live.world.digest()).toBe(run.digest);
@@ -164,7 +165,7 @@ describe('replaying a script on the other protocol', () => {
     expect(verdict).toContainEqual({ kind: 'skipped', acts: 1 });
   });
 
-  it('replays random Raft runs on Multi-Paxos without violations', { tags: ['slow'] }, () => {
+  it('replays random Raft runs on Multi-Paxos without violations', () => {
     for (const run of RANDOM.slice(0, 6)) {
       const { retold, sides } = compared(run, 'multi-paxos');
       expect([retold.ends, sides[1].timeline.violation]).toEqual([null, null]);

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Runs random scenarios with all features and faults against a store. A run killed at any storage commit must reopen with the same disks,
 // and a run without its journal must continue from its stored disks.
 import { IDBFactory } from 'fake-indexeddb';
@@ -93,7 +94,7 @@ describe.each([
   ['memory', () => new FakeBrowserStorage()],
   ['IndexedDB', () => new IndexedDevice()],
 ] as const)('a random run in %s, killed at a random commit', (kind, make) => {
-  it('reopens with every disk matching the store', { tags: ['slow'] }, async () => {
+  it('reopens with every disk matching the store', async () => {
     let truncated = 0;
     let added = 0;
     for (let seed = 1; seed <= (kind === 'memory' ? 60 : 20); seed++) {
@@ -118,7 +119,7 @@ describe.each([
 describe('the default world, with a checkpoint every 50 slots', () => {
   const busy = (change: Partial<WorldConfig> = {}): WorldConfig => testConfig({ clients: 6, thinkMicros: 0, ...change });
 
-  it("stores the disks' contents and little more than the last checkpoint and later rows", { tags: ['slow'] }, async () => {
+  it("stores the disks' contents and little more than the last checkpoint and later rows", async () => {
     const page = await HostTestPage.open();
     await page.request('open-config', { title: 'Busy', config: busy() });
     await page.request('play', { speed: 100 });
@@ -171,7 +172,7 @@ describe('the default world, with a checkpoint every 50 slots', () => {
 describe('a run without its journal', () => {
   const nothingLost = ({ kind }: SimulationInput): boolean => kind !== 'lose-disk' && kind !== 'damage';
 
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 4, soak: 16 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 2, soak: 16 }))
     it(`continues from the checkpoints and logs on its disks without violations: ${label}`, { tags }, async () => {
       for (const seed of seeds) {
         const device = new FakeBrowserStorage();

@@ -100,28 +100,32 @@ describe('a legacy engine run', () => {
     vi.restoreAllMocks();
   });
 
-  it('opens fully from a file and saves with its own engine version, while new runs use the current engine', async () => {
-    const page = await openLater();
-    expect(engineIn((await page.request('save')).text)).toBe(ENGINE);
-    const { session } = page.run;
-    await page.request('view', { firstSlot: null, slots: 5 });
-    await page.request('speed', { speed: 0.25 });
-    expect(await page.request('open-trace', { name: 'a.synod', text: trace })).toEqual({ note: null });
-    expect(page.run.title).toBe('world leader-dies');
-    expect([page.frame.speed, page.frame.frame.log.count]).toEqual([0.25, 5]);
-    expect(page.run.session).not.toBe(session);
-    const { text } = await page.request('save');
-    expect(engineIn(text)).toBe(FROZEN);
-    expect(digestsIn(text).at(-1)).toBe(digestsIn(trace).at(-1));
-    // Play far enough that the current engine would persist a keyframe.
-    await page.request('play', { speed: 1000 });
-    while (page.run.tipEvent < KEYFRAME_SAVE_INTERVAL) await page.advance(50);
-    await page.request('pause');
-    expect((await page.request('digest')).disksMatchStore).toBe(true);
-    await page.request('open-scenario', { title: 'New', scenario: TEST_SCENARIO });
-    expect([page.run.title, engineIn((await page.request('save')).text)]).toEqual(['New', ENGINE]);
-    expect((await page.request('digest')).disksMatchStore).toBe(true);
-  });
+  it(
+    'opens fully from a file and saves with its own engine version, while new runs use the current engine',
+    { tags: ['slow'] },
+    async () => {
+      const page = await openLater();
+      expect(engineIn((await page.request('save')).text)).toBe(ENGINE);
+      const { session } = page.run;
+      await page.request('view', { firstSlot: null, slots: 5 });
+      await page.request('speed', { speed: 0.25 });
+      expect(await page.request('open-trace', { name: 'a.synod', text: trace })).toEqual({ note: null });
+      expect(page.run.title).toBe('world leader-dies');
+      expect([page.frame.speed, page.frame.frame.log.count]).toEqual([0.25, 5]);
+      expect(page.run.session).not.toBe(session);
+      const { text } = await page.request('save');
+      expect(engineIn(text)).toBe(FROZEN);
+      expect(digestsIn(text).at(-1)).toBe(digestsIn(trace).at(-1));
+      // Play far enough that the current engine would persist a keyframe.
+      await page.request('play', { speed: 1000 });
+      while (page.run.tipEvent < KEYFRAME_SAVE_INTERVAL) await page.advance(50);
+      await page.request('pause');
+      expect((await page.request('digest')).disksMatchStore).toBe(true);
+      await page.request('open-scenario', { title: 'New', scenario: TEST_SCENARIO });
+      expect([page.run.title, engineIn((await page.request('save')).text)]).toEqual(['New', ENGINE]);
+      expect((await page.request('digest')).disksMatchStore).toBe(true);
+    },
+  );
 
   it('is saved and reopened by its own engine while another run is open', async () => {
     const page = await openLater();

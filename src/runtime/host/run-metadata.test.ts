@@ -102,7 +102,7 @@ describe('run metadata', () => {
     expect(metadataOf(page)).toEqual(before);
   });
 
-  it('moves a bookmark beyond the last matching digest into the notes', async () => {
+  it('moves a bookmark beyond the last matching digest into the notes', { tags: ['slow'] }, async () => {
     const page = await HostTestPage.open();
     await page.request('play', { speed: 1 });
     await page.advance(4500);
@@ -126,7 +126,7 @@ describe('run metadata', () => {
     expect(page.run.bookmarks).toEqual(before);
   });
 
-  it('rejects invalid values with a message and changes nothing', async () => {
+  it('rejects invalid values with a message and changes nothing', { tags: ['slow'] }, async () => {
     const page = await openAnnotatedRun();
     const before = metadataOf(page);
     const b = at(page, 120);

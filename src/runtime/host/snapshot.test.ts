@@ -1,3 +1,4 @@
+// @module-tag slow
 // Tests that a serialized state continues like the original, and detects format changes.
 import { describe, expect, it } from 'vitest';
 import { listSerializedShapes } from '../../base/graph-serializer.ts';

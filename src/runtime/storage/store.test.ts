@@ -91,7 +91,7 @@ async function expectStoreMatchesDisks(lab: StoreHarness): Promise<void> {
 const ids = (lab: StoreHarness): readonly string[] => lab.found.notices.map((n) => n.id);
 
 describe('reopening a run', () => {
-  it('resumes without notices or a rebuild', async () => {
+  it('resumes without notices or a rebuild', { tags: ['slow'] }, async () => {
     const before = await runAndClose();
     const after = await machine.start();
     expect(after.found).toMatchObject({ kind: 'run', rebuilt: false, notices: [], lostDisks: [] });
@@ -100,7 +100,7 @@ describe('reopening a run', () => {
     await expectStoreMatchesDisks(await restarted(after));
   });
 
-  it('resumes after repeated restarts at arbitrary events', async () => {
+  it('resumes after repeated restarts at arbitrary events', { tags: ['slow'] }, async () => {
     const lab = await machine.start();
     let current = lab;
     for (let kill = 0; kill < 12; kill++) {

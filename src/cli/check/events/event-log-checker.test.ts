@@ -52,7 +52,7 @@ const EXPECTED_VIOLATIONS: readonly (readonly [name: PaxosRuleSwitch, rule: stri
   ['own-value', 'adoption'],
   ['skip-phase-1', 'quorum'],
   ['small-quorum', 'quorum'],
-  ['reuse-ballot', 'sent-before-sync'],
+  ['reuse-ballot', 'sent-before-sync', 19],
   ['ignore-promise', 'promise-order'],
   ['reply-early', 'answered-early'],
   ['checkpoint-past-chosen', 'checkpoint'],
@@ -65,7 +65,7 @@ const EXPECTED_VIOLATIONS: readonly (readonly [name: PaxosRuleSwitch, rule: stri
   ['lease-below-gap', 'linearizability', 642],
   ['forget-lease-holders', 'linearizability', 12],
   ['believe-commit-index', 'agreement', 40],
-  ['two-memberships', 'quorum', 60],
+  ['two-memberships', 'quorum', 96],
 ];
 
 describe('worlds with a disabled rule', () => {

@@ -63,7 +63,7 @@ describe('notations', () => {
     expect(await check(print(entriesOf(1)))).toMatchObject({ code: 1, out: expect.stringContaining('explains read 1 by process 0') });
   });
 
-  it('gives a verdict or a format error for any damaged file', () => {
+  it('gives a verdict or a format error for any damaged file', { tags: ['slow'] }, () => {
     const fragment = fc.constantFrom(...'{}[]()"\\;#:\n\t ,', '#_', '#{', '#inst ', 'nil', ':txn', ':key 1', ':event 1', '1e999', '\0', '');
     const edits = fc.array(fc.tuple(fc.nat(500), fc.nat(6), fragment), { minLength: 1, maxLength: 4 });
     fc.assert(

@@ -45,7 +45,7 @@ const anyCall = fc
   .map(([actions, start, length]): KeyValueCall => ({ actions, invoked: start, answered: start + length + 0.5 }));
 
 describe('the linearizability search', () => {
-  it('agrees with trying every order', () => {
+  it('agrees with trying every order', { tags: ['slow'] }, () => {
     const counts = { valid: 0, invalid: 0 };
     fc.assert(
       fc.property(fc.array(anyCall, { minLength: 2, maxLength: 8 }), fc.boolean(), (generated, allowsAppend) => {

@@ -175,7 +175,7 @@ describe('simulated runs', () => {
     expect(found.length).toBeGreaterThan(0);
   });
 
-  it('can be checked with ten thousand operations on ten keys', () => {
+  it('can be checked with ten thousand operations on ten keys', { tags: ['slow'] }, () => {
     const world = makePaxosWorld({
       config: { ...DEFAULT_CONFIG, clients: 20, thinkMicros: 0, keys: 10, readPercent: 50, lossPpm: 10_000, window: 32 },
     });

@@ -31,7 +31,7 @@ describe.each(protocolNames())('the guided search of %s', (protocol) => {
     expect(totals.coverage[SHARED_COVERAGE.replacement]).toBeGreaterThan(0);
   });
 
-  it('finds a read at a deposed leader, in a run that replays exactly', () => {
+  it('finds a read at a deposed leader, in a run that replays exactly', { tags: ['slow'] }, () => {
     const searches = SHORT_SEARCH_SEEDS.map((seed) => runGuidedSearch(seed, { ...options, switches: ['read-without-quorum'] }));
     const { header, journal, events, violation, digest } = mergeFuzzTotals(searches).worst!;
     expect(violation?.invariant).toBe('I10');

@@ -1,3 +1,4 @@
+// @module-tag slow
 // The liveness check must find each stall of engine 4. After a change to the search, `npm run fuzz -- --engine 4 --progress` finds new seeds.
 import { describe, expect, it } from 'vitest';
 import type { ProtocolName } from '../../../protocols/catalog.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Validates exported traces against Perfetto's import rules: events sort by time, then longest span first; spans on a track nest; a flow
 // arrow binds to the innermost open span; events with the same category and ID form one track, named by its first event.
 import { describe, expect, it } from 'vitest';

@@ -30,7 +30,7 @@ function mermaid(): { readonly parse: (text: string) => Promise<unknown> } {
 describe('ShiViz', () => {
   // Follows ShiViz's file format: line 1 is the parsing regex, line 2 is the run delimiter (empty for a single run), then the log. Each
   // host's own clock counts up from 1 without gaps, and no clock refers to a future event.
-  it("matches every event with the file's regex, and all vector clocks are valid", () => {
+  it("matches every event with the file's regex, and all vector clocks are valid", { tags: ['slow'] }, () => {
     for (const run of RUNS) {
       const [expression, delimiter, ...lines] = textOf(new ShivizLogWriter(), run).trimEnd().split('\n');
       expect(delimiter).toBe('');

@@ -189,7 +189,7 @@ describe('drawing', () => {
     for (const name of ['n1', 'n2', 'n3']) expect(log.some((l) => l.startsWith(`text ${name} `))).toBe(true);
   });
 
-  it('keeps labels off the playhead and inside the right edge', () => {
+  it('keeps labels off the playhead and inside the right edge', { tags: ['slow'] }, () => {
     const labels = new Set(run.flights.filter((f) => f.shape !== 'client').map((f) => f.label));
     for (let now = run.from; now <= run.to; now += 700) {
       const at = scene({ now, view: { scale: 4, x: 400 - (now / 1000) * 4 } });

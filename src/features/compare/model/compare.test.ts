@@ -1,3 +1,4 @@
+// @module-tag slow
 // Checks the comparisons against hand-calculated values and the Omni-Paxos paper.
 import { describe, expect, it } from 'vitest';
 import { drainGenerator } from '../../../core/history/searching.ts';
@@ -69,7 +70,7 @@ describe('leader placement', () => {
     ],
     [{ ...line, nodes: 5, regions: 'site-a,site-a,site-a,site-b,site-c' }, /^No\..*slower than in Site A/],
     [{ regions: 'west-us,east-us' }, /^No single region is central\. Commit latency is lower with the leader in West US/],
-  ])('derives the answer from the measurements %#', { tags: ['slow'] }, (change, answer) => {
+  ])('derives the answer from the measurements %#', (change, answer) => {
     expect(reportOf('leader', change, MIN_SEEDS).answer).toMatch(answer);
   });
 
@@ -94,15 +95,19 @@ it.each(['leader', 'costs'] as const)('%s: draws no conclusion from one seed', (
   expect(tables.flatMap((table) => table.rows.flat()).filter((cell) => cell.tone !== undefined)).toEqual([]);
 });
 
-it('partial connectivity: reports which protocols recover and explains each difference from the paper [RE4] [RE6] [RE8]', () => {
-  const { tables, notes } = reportOf('outages');
-  expect(tables[0]!.rows.map((row) => row.map((cell) => cell.text).join(' | '))).toEqual([
-    'Multi-Paxos | Stable | Stable | Leaders keep changing',
-    'Multi-Paxos + PV/CQ | Stable | Stable | Stable',
-    'Multi-Paxos with BLE | Stable | Stable | Stable',
-    'Multi-Paxos with BLE + PV/CQ | Stable | Stable | Stable',
-    'Raft | Stable | Unavailable | Stable',
-    'Raft + PV/CQ | Stable | Unavailable | Stable',
-  ]);
-  expect(notes.join()).not.toContain('Open the run to see why');
-});
+it(
+  'partial connectivity: reports which protocols recover and explains each difference from the paper [RE4] [RE6] [RE8]',
+  { tags: ['slow'] },
+  () => {
+    const { tables, notes } = reportOf('outages');
+    expect(tables[0]!.rows.map((row) => row.map((cell) => cell.text).join(' | '))).toEqual([
+      'Multi-Paxos | Stable | Stable | Leaders keep changing',
+      'Multi-Paxos + PV/CQ | Stable | Stable | Stable',
+      'Multi-Paxos with BLE | Stable | Stable | Stable',
+      'Multi-Paxos with BLE + PV/CQ | Stable | Stable | Stable',
+      'Raft | Stable | Unavailable | Stable',
+      'Raft + PV/CQ | Stable | Unavailable | Stable',
+    ]);
+    expect(notes.join()).not.toContain('Open the run to see why');
+  },
+);

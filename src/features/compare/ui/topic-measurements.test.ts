@@ -66,7 +66,7 @@ describe('Rules that differ', () => {
     expect(atEnd('elections', 4).election.figure).toMatch(/^1 round trip, 22 ms/);
   });
 
-  it('measures a command under a stable leader and during leader churn', () => {
+  it('measures a command under a stable leader and during leader churn', { tags: ['slow'] }, () => {
     expect(atEnd('stability', 0).command.figure).toBe('8 messages, 1 round trip');
     expect(atEnd('stability', 3).command.explanation).toBe(
       'per command in Phase 2, over the last 60 replies, including repeated proposals. Phase 1: 6.24 messages, 0.78 round trips.',

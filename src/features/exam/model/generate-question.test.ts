@@ -50,7 +50,7 @@ function replayRuns({ solution }: ExamQuestion): void {
 }
 
 describe.each(KINDS.map((kind) => [formatQuestionKind(kind), kind] as const))('%s', (name, kind) => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: LAST_SEED }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 1, slow: 12, soak: LAST_SEED }))
     it(`has the answer of an independent check, and runs that replay: ${label}`, { tags }, () => {
       for (const seed of seeds) {
         expectSoundQuestion(questionOf(kind, seed), `${name} seed ${seed}`);

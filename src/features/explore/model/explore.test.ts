@@ -14,7 +14,7 @@ const summarizeFindings = ({ shown }: ExplorationResult): string[] =>
     .sort();
 
 describe('state space exploration', () => {
-  it('finds that either command can be chosen with two candidates, on paths of equal length', () => {
+  it('finds that either command can be chosen with two candidates, on paths of equal length', { tags: ['slow'] }, () => {
     const { shown, end } = exploreScenario(DUELING_CANDIDATES_SCENARIO, { states: 20_000 }, 'leader n3');
     expect(end).toBe('states');
     expect(shown.map(({ what, acts }) => [what.kind === 'chosen' ? what.entry : what.kind, acts.length])).toEqual([

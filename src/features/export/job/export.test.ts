@@ -73,7 +73,7 @@ describe('pictures of messages', () => {
     expect(strFromU8(files['index.md']!)).toContain('# A \\<run\\>');
   });
 
-  it('produces more slides when sends count, and rejects a range with no deliveries', async () => {
+  it('produces more slides when sends count, and rejects a range with no deliveries', { tags: ['slow'] }, async () => {
     const trace = traceOf('leader-dies');
     const noteOf = async (messages: 'arrive' | 'all'): Promise<number> =>
       Number.parseInt((await exportMessagePictures({ ...job, messages }, '', makeRunCursor(trace), quiet)).note, 10);

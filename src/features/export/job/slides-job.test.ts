@@ -1,3 +1,4 @@
+// @module-tag slow
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { ANNOTATION_LIMITS, BOARD_VIEWS, type Bookmark } from '../../../core/history/run-annotations.ts';

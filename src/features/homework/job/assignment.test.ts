@@ -70,7 +70,7 @@ describe('an assignment', () => {
     });
   });
 
-  it('gets the same result from the live goal indicators and from the grader', async () => {
+  it('gets the same result from the live goal indicators and from the grader', { tags: ['slow'] }, async () => {
     const { text } = await createAssignment();
     const right = await makeSubmission(text, 'Ada', solve);
     const wrong = await makeSubmission(text, 'Ben', (page) =>

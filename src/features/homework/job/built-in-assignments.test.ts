@@ -1,3 +1,4 @@
+// @module-tag slow
 // Grades a correct and an almost correct solution for every built-in assignment, and tries the blind strategies. The almost correct
 // solution is an obvious first attempt or a shortcut that avoids the question.
 import { readFileSync } from 'node:fs';
@@ -63,7 +64,7 @@ describe.each(CREDIT_ASSIGNMENTS.map((a) => [a.id, readAssignment(a.text)] as co
     expect([assignmentContentKey(base), hasSameTask(base, assignment)]).toEqual([assignmentContentKey(assignment), true]);
   });
 
-  it('can all be solved, and no blind strategy reaches any of their goals', { tags: ['slow'] }, async () => {
+  it('can all be solved, and no blind strategy reaches any of their goals', async () => {
     for (const student of studentsByArrangement(assignment)) {
       expect(await verdictOf(assignment, SAMPLE_SOLUTIONS[id]!.solution, student), student).toBe('passed');
       const { reachedBy } = drainGenerator(checkBlindStrategies(createVariant(assignment, student)));

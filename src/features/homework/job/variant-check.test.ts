@@ -1,3 +1,4 @@
+// @module-tag slow
 // Follows assignments that start from a table or have simulated clients through the variant check, the engine worker and the grader.
 import { describe, expect, it } from 'vitest';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
@@ -83,7 +84,7 @@ describe.each([
     'crash n2; until applied 1 on n3',
   ],
 ])('variants of %s', (_, scenario, goal, solution) => {
-  it('are each solved by the renamed solution, and are graded with or without the teacher’s file', { tags: ['slow'] }, async () => {
+  it('are each solved by the renamed solution, and are graded with or without the teacher’s file', async () => {
     const { check, handout } = await share(scenario, goal, solution);
     expect(check.arrangements).toBeGreaterThanOrEqual(4);
     const runs: string[] = [];
@@ -94,7 +95,7 @@ describe.each([
   });
 });
 
-it('does not pass a student who repeats the actions of another arrangement', { tags: ['slow'] }, async () => {
+it('does not pass a student who repeats the actions of another arrangement', async () => {
   const { check, handout } = await share(PAXOS, PAXOS_GOAL, SOLUTION);
   const [friend, ...others] = studentsByArrangement(handout, check.arrangements);
   const runs: string[] = [];

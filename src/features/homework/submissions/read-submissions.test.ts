@@ -242,7 +242,7 @@ describe('properties', () => {
     separator: fc.constantFrom('/', '\\'),
   });
 
-  it('every file is listed once, every student has a row, and no two students are merged', () =>
+  it('every file is listed once, every student has a row, and no two students are merged', { tags: ['slow'] }, () =>
     fc.assert(
       fc.asyncProperty(classes, async ({ people, layout, root, wrapper, separator }) => {
         const submitted = people.flatMap(({ name, files }, id) =>
@@ -269,7 +269,8 @@ describe('properties', () => {
           for (const b of all) if (a.student === b.student || a.studentKey === b.studentKey) expect(sourceOf(b).id).toBe(sourceOf(a).id);
       }),
       { seed: 20, numRuns: 200 },
-    ));
+    ),
+  );
 
   const samples = [
     zip({ 'Zoë_1_assignsubmission_file/run': RUN.repeat(20), 'Ben/mine.zip': zip({ a: RUN }) }),

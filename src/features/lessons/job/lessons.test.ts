@@ -1,3 +1,4 @@
+// @module-tag slow
 // Plays each lesson through the worker, with and without real-time pacing. The state at each lesson step must match the end of its scenario
 // exactly, so that advancing to a step and returning to it give the same run.
 import { describe, expect, it } from 'vitest';
@@ -36,17 +37,13 @@ describe.each(LESSONS.map((l, i) => [l.title, l, i] as const))('%s', (_title, le
   );
   it('gives the same run when playback is skipped', () => takeLesson(lesson, false));
 
-  it.each(lastLessonStopPerRun(lesson))(
-    'saves a file under 10 kB that reopens as the same run, at stop %i',
-    { tags: ['slow'] },
-    async (last) => {
-      const page = await HostTestPage.open();
-      await page.request('open-scenario', { title: lesson.title, scenario: scenarioUpToLessonStop(lesson, last) });
-      const digest = await page.request('digest');
-      const { name, text } = await page.request('save');
-      expect(new TextEncoder().encode(text).length).toBeLessThan(10_000);
-      expect(await page.request('open-trace', { name, text })).toEqual({ note: null });
-      expect(await page.request('digest')).toEqual(digest);
-    },
-  );
+  it.each(lastLessonStopPerRun(lesson))('saves a file under 10 kB that reopens as the same run, at stop %i', async (last) => {
+    const page = await HostTestPage.open();
+    await page.request('open-scenario', { title: lesson.title, scenario: scenarioUpToLessonStop(lesson, last) });
+    const digest = await page.request('digest');
+    const { name, text } = await page.request('save');
+    expect(new TextEncoder().encode(text).length).toBeLessThan(10_000);
+    expect(await page.request('open-trace', { name, text })).toEqual({ note: null });
+    expect(await page.request('digest')).toEqual(digest);
+  });
 });

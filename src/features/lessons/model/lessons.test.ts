@@ -1,3 +1,4 @@
+// @module-tag slow
 // Checks that every lesson is well formed, that its steps are reachable, and that playing it step by step matches its scenario.
 import { describe, expect, it } from 'vitest';
 import { conditionHolds, parseCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';

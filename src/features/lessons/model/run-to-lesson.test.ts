@@ -87,7 +87,7 @@ describe('exporting a run as a lesson', () => {
     });
   });
 
-  it('names its engine and keeps all user text as text', () => {
+  it('names its engine and keeps all user text as text', { tags: ['slow'] }, () => {
     const { header, journal } = runFuzzSeed(1);
     const pieces = [
       ...'\\`*_[]()<>!#|~&-+=:.•–{}$%aß多1',

@@ -71,7 +71,7 @@ it('pastes one row from the focused cell on, and moves between cells with the ke
   expect(document.activeElement).toBe(cell('n2, slot 5'));
 });
 
-it('spreads a typed Raft log over new columns, and starts the next log after Enter', () => {
+it('spreads a typed Raft log over new columns, and starts the next log after Enter', { tags: ['slow'] }, () => {
   render(<LogTableDialog />);
   fireEvent.click(screen.getByText('Raft'));
   cell('n1, index 1').focus();

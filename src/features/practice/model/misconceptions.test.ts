@@ -1,3 +1,4 @@
+// @module-tag slow
 // Tests that exercises expose misconceptions, that feedback names the values of the situation, and that links keep their exercises.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../protocols/common/ballot.ts';

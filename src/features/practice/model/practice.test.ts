@@ -1,3 +1,4 @@
+// @module-tag slow
 // Over many random runs, the grader must accept the engine's decisions. With a protocol rule disabled, the grader must reject the resulting
 // decisions and cite that rule.
 import { describe as group, expect, it } from 'vitest';

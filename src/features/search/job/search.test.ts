@@ -45,7 +45,7 @@ describe('a search with one rule disabled', () => {
 });
 
 describe('a search with all rules enabled', () => {
-  it('finds nothing and reports its coverage', async () => {
+  it('finds nothing and reports its coverage', { tags: ['slow'] }, async () => {
     const { result, updates } = await runSearch(null, 1, 8);
     const { stopped, found, play, progress } = result;
     expect({ stopped, found, play }).toEqual({ stopped: false, found: null, play: null });

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';

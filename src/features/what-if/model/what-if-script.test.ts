@@ -15,7 +15,7 @@ import { whatIfScriptToScenario } from './to-scenario.ts';
 const replay = ({ header, journal, events }: FlattenedRun, story = deriveWhatIfScriptSync({ header, journal, events })) =>
   drainGenerator(replayWhatIfScript(header, story));
 describe('what-if script', () => {
-  it('reproduces every built-in scenario when replayed with the same settings', () => {
+  it('reproduces every built-in scenario when replayed with the same settings', { tags: ['slow'] }, () => {
     for (const world of BUILT_IN_SCENARIOS) {
       const course = runFromScenario(world.text);
       const replayed = replay(course);
@@ -60,7 +60,7 @@ describe('what-if script', () => {
     });
   });
 
-  it('converts to a scenario that runs', () => {
+  it('converts to a scenario that runs', { tags: ['slow'] }, () => {
     for (let seed = 1; seed <= 20; seed++) {
       const course = makeRandomWhatIfRun(seed);
       const text = whatIfScriptToScenario(course, deriveWhatIfScriptSync(course), 'What I did');

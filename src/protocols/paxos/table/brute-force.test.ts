@@ -53,7 +53,7 @@ describe('the table solver, compared with all runs of textbook Paxos', () => {
     ['three nodes, five ballots and three values', { ballots: 5, values: ['x', 'y', 'z'] }, ['slow']],
     ['three nodes, six ballots and three values', { ballots: 6, values: ['x', 'y', 'z'] }, ['soak']],
     ['four nodes with quorums of 3 and 2', { nodes: 4, quorum1: 3 }, ['slow']],
-    ['four nodes with quorums of 2 and 3', { nodes: 4, ballots: 4, quorum2: 3 }, ['slow']],
+    ['four nodes with quorums of 2 and 3', { nodes: 4, ballots: 4, quorum2: 3 }, ['soak']],
     ['five nodes and four ballots', { nodes: 5, ballots: 4, quorum1: 3, quorum2: 3 }, ['soak']],
   ];
   for (const [name, changes, tags] of cases)
@@ -90,7 +90,7 @@ describe('the table solver, compared with all runs of textbook Paxos', () => {
 
   for (const [ballots, tags] of [
     [3, []],
-    [4, ['slow']],
+    [4, ['soak']],
   ] as const)
     it(`is right about lost votes when the messages of ${ballots} ballots arrive in any order`, { tags: [...tags] }, () => {
       const cluster = { ...THREE_NODES, ballots };

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Validates Raft's ITF traces against Apalache ADR-015, and checks Raft's safety properties on their states.
 import { describe, expect, it } from 'vitest';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';

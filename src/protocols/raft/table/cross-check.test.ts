@@ -1,3 +1,4 @@
+// @module-tag slow
 // Compares the solver with brute-force enumerations of textbook Raft, with the model checker, and with random runs of the engine.
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, randomBelow, randomBetween, type RandomStream } from '../../../base/prng.ts';
@@ -119,7 +120,7 @@ describe('every sequence of leaders', () => {
 });
 
 describe('random runs of textbook Raft', () => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 3, slow: 40, soak: 200 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 3, slow: 20, soak: 200 }))
     it(`${label}: no state of five to seven servers is called impossible, and no verdict about a commit is wrong`, { tags }, () => {
       const wrong: string[] = [];
       const random = makeRandomStream(seeds[0]!, 'hidden cells');
@@ -138,7 +139,7 @@ describe('random runs of textbook Raft', () => {
 });
 
 describe('the model checker', () => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 2, slow: 12 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 2, slow: 6, soak: 12 }))
     it(`${label}: reaches exactly the leaders and committed entries that the solver allows`, { tags }, () => {
       const tables = seeds
         .map((seed) => randomLogs(makeRandomStream(seed, 'model checker'), 3, 3, 1).map((log) => ({ log, term: 4 })))
@@ -158,7 +159,7 @@ describe('the model checker', () => {
 });
 
 describe('random runs of the engine', () => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 3, slow: 60, soak: 300 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 3, slow: 20, soak: 300 }))
     it(`${label}: no state is called impossible, and only known votes leave a state undecided`, { tags }, () => {
       const tables = seeds.flatMap((seed) => [...tablesOfRandomRun(seed, 3 + (seed % 5), 700)]);
       const withoutVotes = tables.map((table) => ({ ...table, rows: table.rows.map(({ promised, entries }) => ({ promised, entries })) }));
