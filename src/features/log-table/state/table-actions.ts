@@ -1,4 +1,5 @@
 // Opens runs from a table, and exports the table.
+import { capitalize } from '../../../base/format.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import type { TableFinding } from '../../../core/table/table-answers.ts';
 import { tableToScenario } from '../../../core/table/table-scenario.ts';
@@ -26,7 +27,8 @@ const toScenarioText = (table: LogTable): string =>
 // A run that opens closes the dialog.
 function finishOpening(result: OpenRunResult): void {
   if (result.ok) closeDrawerOnPhone();
-  else showTableMessage(result.error, true);
+  // The error's line number refers to the generated scenario, which the user does not see.
+  else showTableMessage(capitalize(result.error.replace(/^Line \d+: /, '')), true);
 }
 
 export const startRunFromTable = async (table: LogTable): Promise<void> =>

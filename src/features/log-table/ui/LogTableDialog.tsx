@@ -41,6 +41,8 @@ export function LogTableDialog() {
     setMaySolve(allowed);
     if (!allowed) showTableMessage('The table solver is not available in this assignment.', true);
   };
+  // The grid's answers could be mistaken for those of the text in the paste form.
+  const hasUnreadText = (pastedText ?? '').trim() !== '';
   const problem = message?.isError === true ? message.text : errors[0]?.message;
   return (
     <Dialog
@@ -72,8 +74,13 @@ export function LogTableDialog() {
           <CellHint id={hintId} grid={grid} />
         </section>
         <section aria-label="Answers">
-          {reading !== null && <ReadingSummary reading={reading} />}
-          {table === null ? (
+          {reading !== null && !hasUnreadText && <ReadingSummary reading={reading} />}
+          {hasUnreadText ? (
+            <EmptyState
+              title="The text has not been read"
+              text="Choose “Replace the table” to read it, or “Paste a table” to close the form."
+            />
+          ) : table === null ? (
             <EmptyState
               title="No answers yet"
               text={

@@ -51,6 +51,18 @@ it('lists the renamed rows and the ignored lines before the answers, until the t
   expect(summary()).toContain('Ignored line 3');
 });
 
+it('hides the answers of the previous table while the paste form holds other text', async () => {
+  render(<LogTableDialog />);
+  paste(screen.getByRole('dialog'), 'S1 1 2\nS2 1 2\nS3 1');
+  await findText(/^Can be elected/);
+  fireEvent.click(screen.getByText('Paste a table'));
+  fireEvent.change(screen.getByLabelText(/Spreadsheet cells/), { target: { value: 'S1 3' } });
+  expect(screen.getByLabelText('Answers').textContent).toMatch(/^The text has not been read/);
+  expect(screen.queryByText(/^Can be elected/)).toBeNull();
+  fireEvent.click(screen.getByText('Paste a table'));
+  await findText(/^Can be elected/);
+});
+
 it('restores the table and the text of the paste form after a reload', async () => {
   render(<LogTableDialog />);
   paste(screen.getByRole('dialog'), 'S1 1 2\nS2 1\nPage 7');
