@@ -36,7 +36,7 @@ export type JobResult<Name extends JobName> = Awaited<ReturnType<LoadedJob<Name>
 /** A worker started with this name runs background jobs. Any other worker runs the simulation engine. */
 export const JOB_WORKER_NAME = 'synod job';
 
-export const JOB_LOAD_ERROR = 'The code for this task could not be loaded. Check the network connection, or reload the page.';
+export const JOB_LOAD_ERROR = 'This part of Synod could not be loaded. Check the network connection, or reload the page.';
 
 export type JobRequest =
   | { readonly type: 'run'; readonly id: number; readonly name: string; readonly input: unknown }

@@ -119,8 +119,14 @@ function findConflict(cell: string, grade: number, mayReplace: boolean): string 
 }
 
 /** Returns the reason why the filled gradebook lacks a comment, or ''. `counted` is the score that the student's row has received. */
-function findCommentProblem(gradebook: Gradebook, settings: FillSettings, { comment }: Score, counted: Score | undefined): string {
+function findCommentProblem(
+  gradebook: Gradebook,
+  settings: FillSettings,
+  { comment, gradebookStudent }: Score,
+  counted: Score | undefined,
+): string {
   const { column, feedbackIndex, replace } = settings;
+  if (gradebookStudent === null) return 'The submission is not matched to a student.';
   if (counted === undefined) return 'The grade is not filled in.';
   if (counted.comment !== comment) return 'Another run of this student counts.';
   if (gradebook.format === 'canvas') return 'Canvas does not import comments.';

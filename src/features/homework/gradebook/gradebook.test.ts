@@ -274,7 +274,7 @@ it('gives the reason for each comment that it does not write', () => {
   expect(fill(moodleGradebook(['Ada,L', 'Kim,L,-,Old']), inputs).commentsNotWritten).toEqual([
     { student: 'Ada L', why: 'Another run of this student counts.' },
     { student: 'Kim L', why: 'The gradebook already has feedback.' },
-    { student: 'Eve', why: 'The grade is not filled in.' },
+    { student: 'Eve', why: 'The submission is not matched to a student.' },
   ]);
 });
 

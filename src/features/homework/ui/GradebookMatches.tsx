@@ -15,9 +15,10 @@ export function GradebookMatches({ gradebook, scores }: { readonly gradebook: Gr
   const uncertain = scores.filter((score) => score.gradebookStudent === null || gradebook.assignedRows.has(score.name) || sharesRow(score));
   const byName = [...indexBy(uncertain, ({ name }) => [name]).values()];
   if (byName.length === 0) return null;
+  const remaining = byName.filter(([score]) => !gradebook.assignedRows.has(score!.name)).length;
   return (
     <section aria-label="Submissions to match">
-      <h4>Submissions to match ({byName.length})</h4>
+      <h4>Submissions to match ({remaining} left)</h4>
       {byName.map(([score]) => (
         <Match key={score!.name} gradebook={gradebook} score={score!} />
       ))}
