@@ -31,6 +31,9 @@ function filesOf(engine: number, extension: string, subfolder = ''): (TraceOpera
   return names.map((name) => ({ name, path: folder + name, text: readFileSync(folder + name, 'utf8') }));
 }
 
+/** The quick tier replays only the runs of the current engine. */
+const tierOf = (engine: number): string[] => (engine === ENGINE_VERSION ? [] : ['slow']);
+
 const runsOf = (engine: number): TraceOperationInput[] => filesOf(engine, '.synod');
 
 function verifyTrace(traces: TraceOperations, source: TraceOperationInput): string {
@@ -51,14 +54,15 @@ async function findMismatches(runs: readonly TraceOperationInput[], loadTraces: 
 }
 
 describe('released runs', () => {
-  it.each(RELEASED)('of engine %i replay to the end with matching digests', async (engine) => {
-    const runs = runsOf(engine);
-    expect(runs.length).toBeGreaterThan(100);
-    const help = BUILT_IN_ENGINES.includes(engine)
-      ? `This change alters runs of engine ${engine}. Apply it only to a later engine (docs/development/releasing.md).`
-      : `The frozen engine ${engine} does not run as engine ${engine} did: its file, or what it is given, has changed.`;
-    expect(await findMismatches(runs, loadTraceOperations), help).toEqual([]);
-  });
+  for (const engine of RELEASED)
+    it(`of engine ${engine} replay to the end with matching digests`, { tags: tierOf(engine) }, async () => {
+      const runs = runsOf(engine);
+      expect(runs.length).toBeGreaterThan(100);
+      const help = BUILT_IN_ENGINES.includes(engine)
+        ? `This change alters runs of engine ${engine}. Apply it only to a later engine (docs/development/releasing.md).`
+        : `The frozen engine ${engine} does not run as engine ${engine} did: its file, or what it is given, has changed.`;
+      expect(await findMismatches(runs, loadTraceOperations), help).toEqual([]);
+    });
 
   it.each([3, 4])('of engine %i export in the current formats', async (engine) => {
     const run = runsOf(engine).find((r) => r.name === 'world-leader-dies.synod')!;
@@ -93,8 +97,8 @@ describe('released runs', () => {
   });
 });
 
-describe.each(RELEASED)('released texts of engine %i', (engine) => {
-  it('scenarios run unchanged, and none violates an invariant with all rules on', { tags: ['slow'] }, async () => {
+describe.each(RELEASED)('released texts of engine %i', { tags: ['slow'] }, (engine) => {
+  it('scenarios run unchanged, and none violates an invariant with all rules on', async () => {
     for (const { name, text } of filesOf(engine, '.txt')) {
       const choice = await chooseEngine([text]);
       expect(choice, name).toMatchObject({ ok: true });
@@ -106,7 +110,7 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
     }
   });
 
-  it('scenarios give their original run when they name the engine', { tags: ['slow'] }, async () => {
+  it('scenarios give their original run when they name the engine', async () => {
     for (const source of filesOf(engine, '.txt')) {
       const text = BUILT_IN_ENGINES.includes(engine) ? insertEngineDirective(source.text, engine) : source.text;
       const { course } = (await loadTraceOperations({ ...source, engine })).walk({ ...source, text });
@@ -144,7 +148,7 @@ describe.each(BUILT_IN_ENGINES.filter((engine) => RELEASED.includes(engine)))('r
   });
 });
 
-it('released lessons run without errors', async () => {
+it('released lessons run without errors', { tags: ['slow'] }, async () => {
   const paths = RELEASED.flatMap((engine) => filesOf(engine, '.md', 'lessons/').map((file) => file.path));
   const { code, out } = await runCliWithLegacyFallback(['lesson', ...paths]);
   expect(code, out).toBe(0);

@@ -120,16 +120,11 @@ it('grades variants of a built-in assignment that the page has opened and shared
     expect(verdicts(await grade(assignment, [...runs, unstarted]))).toEqual(['passed', 'passed', 'failed']);
 });
 
-it(
-  'warns about a goal that is reached while a crashed node lags behind',
-  { tags: ['slow'] },
-  async () => {
-    const handout = await createHandout(
-      'cluster 3\nrun until leader\ncrash n3\n',
-      'goal applied 9 everywhere\ngoal up n3 and applied 9 everywhere\ngoal gap 2000',
-    );
-    const { passedBy, reachedBy } = await checkAssignment(handout, makeTestJobContext<never>().context);
-    expect([passedBy, ...reachedBy]).toEqual([null, 'only press Play', 'restart every crashed node, and press Play', null]);
-  },
-  60_000,
-);
+it('warns about a goal that is reached while a crashed node lags behind', async () => {
+  const handout = await createHandout(
+    'cluster 3\nrun until leader\ncrash n3\n',
+    'goal applied 9 everywhere\ngoal up n3 and applied 9 everywhere\ngoal gap 2000',
+  );
+  const { passedBy, reachedBy } = await checkAssignment(handout, makeTestJobContext<never>().context);
+  expect([passedBy, ...reachedBy]).toEqual([null, 'only press Play', 'restart every crashed node, and press Play', null]);
+});
