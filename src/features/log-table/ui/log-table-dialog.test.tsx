@@ -52,15 +52,16 @@ it('lists the renamed rows and the ignored lines before the answers, until the t
 });
 
 it('hides the answers of the previous table while the paste form holds other text', async () => {
+  const answer = 'Can be elected: n1 and n2. Cannot be elected: n3.';
   render(<LogTableDialog />);
   paste(screen.getByRole('dialog'), 'S1 1 2\nS2 1 2\nS3 1');
-  await findText(/^Can be elected/);
+  await findText(answer);
   fireEvent.click(screen.getByText('Paste a table'));
   fireEvent.change(screen.getByLabelText(/Spreadsheet cells/), { target: { value: 'S1 3' } });
   expect(screen.getByLabelText('Answers').textContent).toMatch(/^The text has not been read/);
-  expect(screen.queryByText(/^Can be elected/)).toBeNull();
+  expect(screen.queryByText(answer)).toBeNull();
   fireEvent.click(screen.getByText('Paste a table'));
-  await findText(/^Can be elected/);
+  await findText(answer);
 });
 
 it('restores the table and the text of the paste form after a reload', async () => {
