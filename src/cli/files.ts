@@ -5,7 +5,7 @@ import { formatInteger } from '../base/units.ts';
 import type { TraceOperationInput } from '../runtime/engines/engine.ts';
 import { describeBinaryFile } from '../ui/state/binary-formats.ts';
 import { describeWrongKind, type FileKind } from '../ui/state/file-kinds.ts';
-import { detectEncoding, decodeTextFile } from '../ui/state/file-text.ts';
+import { detectEncoding, decodeTextFile, type TextOptions } from '../ui/state/file-text.ts';
 import { builtInScenarioText } from '../core/scenario/worlds.ts';
 import { unwrapOrReject } from '../runtime/host/handler-context.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
@@ -16,9 +16,9 @@ import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 
 const CHUNK_BYTES = 1 << 20;
 
-export function readInputText(path: string): string {
+export function readInputText(path: string, options: TextOptions = {}): string {
   try {
-    return unwrapOrReject(decodeTextFile(readBounded(path), displayNameOf(path)));
+    return unwrapOrReject(decodeTextFile(readBounded(path), displayNameOf(path), options));
   } catch (error) {
     throw toReadError(path, error);
   }

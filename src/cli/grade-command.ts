@@ -61,6 +61,7 @@ export async function gradeCommand({ files, json, progress, out, grading = {} }:
   const criteria = { ...challenge, answerPoints: marksFile?.maxAnswerPoints ?? challenge.answerPoints ?? 0 };
   const plan = gradebook === null || out === null ? null : planFillWithOptions(gradebook, challenge.title, maxPointsOf(criteria), grading);
   if (challenge.notice) printStderr(sanitizeForTerminal(challenge.notice));
+  for (const warning of marksFile?.warnings ?? []) printStderr(sanitizeForTerminal(warning));
   findChallengeWarnings(challenge.goals, challenge.scenario).forEach(warningPrinterFor(name));
   const submissions = await gradeRows(challenge, rows, marksFile, progress);
   const scores = scoreClass(submissions, criteria, gradebook);

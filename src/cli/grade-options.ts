@@ -55,8 +55,6 @@ export function readGradebookOption(option: ParsedOption, before: GradebookOptio
 export function findGradebookUsageProblem(out: string | null, options: GradebookOptions = {}): string | null {
   const { gradebook, marks: _marks, encoding: _encoding, nameColumns, matches, ...fillOptions } = options;
   if (out === '-') return '--out cannot be standard output, which receives the grades; expected a file.';
-  if (/\.xlsx$/i.test(out ?? ''))
-    return `--out is ${out}; expected a .csv file. The filled gradebook is saved as CSV, which the platforms import.`;
   if ((out !== null || Object.keys(fillOptions).length > 0) && (gradebook === undefined || out === null))
     return 'To fill in a gradebook, give both --gradebook and --out.';
   return gradebook === undefined && (nameColumns ?? matches) !== undefined ? '--match and --name-column need --gradebook.' : null;

@@ -11,7 +11,7 @@ import { printStdout, printStderr } from './output.ts';
 export async function runLessonSubcommand({ files }: CliOptions): Promise<ExitCode> {
   let mistakeCount = 0;
   for (const file of files) {
-    const text = readInputText(file);
+    const text = readInputText(file, { checksLength: true });
     const read = parseLesson(text);
     const wrongKind = read.lesson === null ? describeWrongKind(text, 'The file', ['lesson']) : null;
     if (wrongKind !== null) {

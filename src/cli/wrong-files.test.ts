@@ -36,3 +36,10 @@ test.each([
 ])('%s refuses a long file, and names its limit or its kind: %#', async (command, input, message) => {
   expect(await runCli(command.split(' '), input)).toMatchObject({ code: 3, err: expect.stringContaining(message) as string });
 });
+
+test('lesson reports a file that is too long as an error in the lesson', async () => {
+  expect(await runCli(['lesson', '-'], 'Some words.\n'.repeat(30_000))).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('expected at most 200000') as string,
+  });
+});

@@ -21,7 +21,7 @@ const FILE_KINDS = {
   json: {
     label: 'JSON in a format that Synod does not read',
     advice:
-      'To check another system’s trace, convert it to event lines (docs/reference/event-lines.md) or a client history, and use `synod check`.',
+      'To check another system’s trace, convert it to event lines (docs/reference/event-lines.md) or a client history, and use “synod check”.',
   },
   log: { label: 'the log of another program', advice: 'To draw it, open it in the page, or use “synod export --format svg”.' },
   table: { label: 'a table of logs', advice: 'Paste it under Scenarios > Start from a table of logs in the page, or use “synod table”.' },

@@ -16,13 +16,18 @@ const SNIFF_LENGTH = 4_000;
 /** Cleaning can shorten a text, so a text that is slightly over its limit is left to its parser. */
 const LIMIT_TOLERANCE = 1.1;
 
+export interface TextOptions {
+  /** The caller reports a text that is too long, so such a text is returned without cleaning. */
+  readonly checksLength?: boolean;
+}
+
 /** Decodes and cleans a file's text. `name` is used in error messages. */
-export function decodeTextFile(bytes: Uint8Array, name: string): Result<string> {
+export function decodeTextFile(bytes: Uint8Array, name: string, options: TextOptions = {}): Result<string> {
   const why = describeBinaryFile(bytes, name);
   if (why !== null) return errorResult(why);
   const encoding = detectEncoding(bytes);
   const text = tryDecode(bytes, encoding);
-  if (text !== null) return cleanImportedText(text, name);
+  if (text !== null) return cleanImportedText(text, name, options);
   const line = lineOf('\ufffd', new TextDecoder(encoding).decode(bytes));
   return errorResult(
     `${name}, line ${line}: found bytes that are no text in ${encoding.toUpperCase()}; expected UTF-8. Save it again with that encoding.`,
@@ -39,7 +44,7 @@ function tryDecode(bytes: Uint8Array, encoding: string): string | null {
 }
 
 /** Cleans and checks text that is already decoded, such as pasted text. A long text of a kind that needs no cleaning is returned as it is. */
-export function cleanImportedText(text: string, name: string): Result<string> {
+export function cleanImportedText(text: string, name: string, { checksLength = false }: TextOptions = {}): Result<string> {
   if (looksLikeVectorClockLog(text)) return ok(text.replace(NON_LF_LINE_ENDINGS, '\n'));
   const start = stripAnsiColors(text.slice(0, MAX_SCENARIO_CHARACTERS));
   const isLesson = looksLikeLesson(start);
@@ -64,7 +69,7 @@ export function cleanImportedText(text: string, name: string): Result<string> {
         ? `${name} is a page that plays a run; expected the run itself. Open the page in a browser, and save the run there as a file.`
         : `${name} is a page or a picture (HTML or XML); expected plain text.`,
     );
-  if (!isTooLong || limit === null) return ok(plain);
+  if (!isTooLong || limit === null || checksLength) return ok(plain);
   return errorResult(
     `${name} has ${formatInteger(text.length)} characters; expected at most ${formatInteger(limit.characters)} for ${limit.label}.`,
   );

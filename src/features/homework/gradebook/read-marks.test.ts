@@ -21,8 +21,18 @@ it.each([
 
 it.each([
   ['a,b', 'marks.csv lacks the columns'],
-  ['student,answer points,comment\nAda,1,Good\nAda,1,Bad', 'two different comments for Ada'],
   [MARKS.replace('Ada', '"Ada'), 'a quoted cell that is not closed'],
   [MARKS.replace('1.5', '1,5'), 'more cells in the row that starts with “Ada”'],
   [`${MARKS},,,-`, 'the mark “-” for a row without a student'],
 ])('names the problem in %j', (text, problem) => expect(read(text)).toContain(problem));
+
+it.each([
+  ['Ada,1,Good\nAda,1,Bad', 'Good', 'Bad'],
+  ['Ada,,Good\nAda,1,Bad', 'Bad', 'Good'],
+])('uses the comment of the first row with a mark in %j, and names the other', (rows, used, ignored) => {
+  const file = readMarksFile(csvFile(`student,answer points,comment\n${rows}`, 'marks.csv'), 2);
+  expect(file.ok && [findMarkRow(file.value, { ...ADA, name: 'Ada' })?.mark.comment, file.value.warnings]).toEqual([
+    used,
+    [expect.stringContaining(`“${ignored}” is ignored`)],
+  ]);
+});

@@ -28,6 +28,8 @@ export interface MarksFile {
   /** The rows that have a mark, a comment or an accepted ID, keyed by `runKeyOf`. */
   readonly rowsByRun: ReadonlyMap<string, readonly MarkRow[]>;
   readonly maxAnswerPoints: number;
+  /** Names each comment that is ignored because another row has a different comment for the same answer. */
+  readonly warnings: readonly string[];
 }
 
 const idKeyOf = (id: string): string => studentIdKey(plainInteger(id));
@@ -58,12 +60,13 @@ export const readMarksFile = (file: CsvFile, defaultMax: number): Result<MarksFi
     return columns.includes('student') && columns.includes('answer points') ? readMarks(columns, rows, defaultMax) : null;
   });
 
-/** Returns the marks, or the problem. */
+/** A string result is an error message that follows the file's name. */
 function readMarks(columns: readonly string[], rows: readonly CsvRow[], defaultMax: number): MarksFile | string {
   const indexes = new Map(columns.map((column) => [column, columns.indexOf(column)]));
   const cellOf = ({ cells }: CsvRow, column: string): string => (cells[indexes.get(column) ?? -1] ?? '').replace(/^'(?=[=+\-@])/, '');
   const maxAnswerPoints = rows.map((row) => parseMark(cellOf(row, 'max answer points'))).find((max) => max !== null) ?? defaultMax;
   const distinctRows = new Map<string, MarkRow>();
+  const warnings: string[] = [];
   for (const row of rows) {
     const cell = (column: string): string => cellOf(row, column);
     const optionalCell = (column: string): string | null => (indexes.has(column) ? cell(column) : null);
@@ -83,10 +86,12 @@ function readMarks(columns: readonly string[], rows: readonly CsvRow[], defaultM
     const key = JSON.stringify(run);
     const twin = distinctRows.get(key)?.mark ?? NO_MARK;
     if (points !== null && (twin.points ?? points) !== points) return `${found}, but another row has ${twin.points}; expected one mark`;
-    if (comment !== '' && (twin.comment || comment) !== comment) return `has two different comments for ${who}; expected one comment`;
-    const mark = { points: points ?? twin.points, comment: comment || twin.comment, idAccepted: idAccepted || twin.idAccepted };
+    const [used, ignored] = twin.points === null ? [comment, twin.comment] : [twin.comment, comment];
+    if (used !== '' && ignored !== '' && used !== ignored)
+      warnings.push(`The marks have two comments on one answer of ${who}. “${used}” is used, and “${ignored}” is ignored.`);
+    const mark = { points: points ?? twin.points, comment: used || ignored, idAccepted: idAccepted || twin.idAccepted };
     distinctRows.set(key, { ...run, name, mark });
   }
   const rowsByRun = indexBy([...distinctRows.values()], (row) => [runKeyOf(row.studentKey, row.answer, row.variantId)]);
-  return { rowsByRun, maxAnswerPoints };
+  return { rowsByRun, maxAnswerPoints, warnings };
 }
