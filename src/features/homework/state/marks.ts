@@ -74,8 +74,19 @@ export function findEarlierMarks(markKeys: readonly string[], items: ContentItem
   return [...groups.values()].filter(({ marks }) => marks.some(([, mark]) => hasPointsOrComment(mark)));
 }
 
-/** Also copies the teacher's maximum mark, unless this assignment has one. */
-export function copyEarlierMarks(assignment: GradingCriteria, { source, marks }: EarlierMarks): Promise<boolean> {
-  const key = assignmentKeyOf(assignment, lessonContentStore.items);
-  return lessonContentStore.import([[key, { ...source, assignment: summarize(assignment) }], ...marks]);
+/**
+ * Also copies the teacher's maximum mark, unless this assignment has one. Returns a function that undoes the copy, except for the marks that
+ * were edited since.
+ */
+export function copyEarlierMarks(assignment: GradingCriteria, { source, marks }: EarlierMarks): () => Promise<void> {
+  const before = lessonContentStore.items;
+  const copies = [[assignmentKeyOf(assignment, before), { ...source, assignment: summarize(assignment) }] as const, ...marks];
+  const copied = lessonContentStore.import(copies).then(() => lessonContentStore.items);
+  return async () => {
+    const after = await copied;
+    // An empty mark, unlike a deleted one, lets `findEarlierMarks` offer the marks again.
+    for (const [key] of copies)
+      if (sameJson(readMark(lessonContentStore.items, key), readMark(after, key)))
+        lessonContentStore.edit(key, after.get(key) ?? null, readMark(before, key));
+  };
 }

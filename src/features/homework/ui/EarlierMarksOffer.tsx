@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { pluralize, truncateText } from '../../../base/format.ts';
 import { NoticeList } from '../../../ui/kit/Notices.tsx';
+import type { PageNotice } from '../../../ui/state/run-state.ts';
 import { useContentItems } from '../../lessons/state/content.ts';
 import type { GradingCriteria } from '../job/grading-types.ts';
 import { assignmentKeyOf, copyEarlierMarks, findEarlierMarks, hasPointsOrComment, readMark, type EarlierMarks } from '../state/marks.ts';
@@ -10,19 +11,41 @@ import type { GradeRow } from './grade-rows.ts';
 export function EarlierMarksOffer({ assignment, rows }: { readonly assignment: GradingCriteria; readonly rows: readonly GradeRow[] }) {
   const { items } = useContentItems();
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
+  const [copied, setCopied] = useState<PageNotice | null>(null);
+  const copy = (earlier: EarlierMarks): void => {
+    const undoCopy = copyEarlierMarks(assignment, earlier);
+    const undo = (): void => {
+      void undoCopy();
+      setDismissed((ids) => ids.filter((id) => id !== earlier.id));
+    };
+    setCopied({
+      id: 'copied',
+      tone: 'info',
+      title: `Marks copied for ${countAnswers(earlier)}`,
+      text: 'They are under Written answers. The earlier assignment keeps its marks.',
+      action: { label: 'Undo', run: undo },
+    });
+  };
   const ownMax = readMark(items, assignmentKeyOf(assignment, items)).points;
   const markKeys = rows.map(({ markKey }) => markKey);
   const offers = findEarlierMarks(markKeys, items)
     .map((earlier) => ({
       id: earlier.id,
       tone: 'warning' as const,
-      title: `Earlier marks found for ${pluralize(earlier.marks.filter(([, mark]) => hasPointsOrComment(mark)).length, 'answer')}`,
+      title: `Earlier marks found for ${countAnswers(earlier)}`,
       text: describeSource(earlier, ownMax ?? earlier.source.points ?? assignment.answerPoints ?? 0),
-      action: { label: 'Use these marks', run: () => void copyEarlierMarks(assignment, earlier) },
+      action: { label: 'Use these marks', run: () => copy(earlier) },
     }))
     .filter(({ id }) => !dismissed.includes(id));
-  return offers.length === 0 ? null : <NoticeList notices={offers} onDismiss={(id) => setDismissed([...dismissed, id])} />;
+  const dismiss = (id: string): void => {
+    if (id === copied?.id) setCopied(null);
+    else setDismissed([...dismissed, id]);
+  };
+  const notices = copied === null ? offers : [copied, ...offers];
+  return notices.length === 0 ? null : <NoticeList notices={notices} onDismiss={dismiss} />;
 }
+
+const countAnswers = ({ marks }: EarlierMarks): string => pluralize(marks.filter(([, mark]) => hasPointsOrComment(mark)).length, 'answer');
 
 const MAX_QUOTED_CHARACTERS = 200;
 

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
+import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { resetBrowserProfile } from '../../../ui/state/storage-testing.ts';
 import { lessonContentStore } from '../../lessons/state/content.ts';
@@ -58,6 +58,19 @@ it.each([
   expect([markField().value, offerText()]).toEqual(['', '']);
   grade(ASSIGNMENT, answer);
   expect(markField().value).toBe('2');
+});
+
+it('undoes the copy, and then offers the marks again, but keeps a mark that was edited since', async () => {
+  grade(ASSIGNMENT, 'Undo');
+  enterMark('2');
+  grade({ ...ASSIGNMENT, title: 'Homework 2' }, 'Undo');
+  await acceptOffer('2');
+  fireEvent.click(screen.getByRole('button', { name: 'Undo' }));
+  await waitFor(() => expect(markField().value).toBe(''));
+  await acceptOffer('2');
+  enterMark('1');
+  await act(async () => fireEvent.click(screen.getByRole('button', { name: 'Undo' })));
+  expect([markField().value, screen.queryByText(/^Marks copied/)]).toEqual(['1', null]);
 });
 
 it('finds the marks of release 1549b79, and ties them to the question at their next edit', async () => {
