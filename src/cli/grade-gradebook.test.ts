@@ -67,6 +67,14 @@ it('does not guess the column, and does not write without a gradebook', async ()
   expect(await grade('--out', at('out.csv'))).toMatchObject({ code: 2, err: expect.stringContaining('--gradebook') });
 });
 
+it('writes CSV to a file whose name ends in .xlsx, and says so', async () => {
+  const { err } = await grade('--gradebook', at('gradebook.csv'), '--column', 'Essay (7)', '--out', at('out.xlsx'));
+  expect([err, readFileSync(at('out.xlsx'), 'utf8')]).toEqual([
+    expect.stringContaining('Rename it to .csv'),
+    expect.stringMatching(/^Student,ID,/),
+  ]);
+});
+
 describe('corrections', () => {
   const MOODLE = `Login,Given,Family,Mail,Task:Write (Points),Task:Write (Remarks),Time
 ada,Ada,Lovelace,ada@example.edu,-,,1772366400

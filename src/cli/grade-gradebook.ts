@@ -3,8 +3,10 @@ import { pluralize } from '../base/format.ts';
 import { cellAt, loadCsvFile, withEncoding, type CsvFile } from '../features/homework/gradebook/csv-document.ts';
 import { describeOmissions, describeStudent, fillGradebook, type FillReport } from '../features/homework/gradebook/fill-gradebook.ts';
 import {
+  describeDecimalSign,
   describeGradebook,
   findGradeColumn,
+  listFeedbackIndexes,
   listGradeColumns,
   listLockValues,
   planFill,
@@ -77,7 +79,7 @@ export function planFillWithOptions(gradebook: Gradebook, title: string, maxPoin
   const column =
     (name === undefined ? findGradeColumn(gradebook, title) : name === 'new' ? added : columns.find(({ header }) => header === name)) ??
     throwUnknownChoice(`The gradebook has no single column for "${name ?? title}"`, '--column', headers, added && 'new');
-  const feedbackIndexes = gradebook.feedbackIndexes.filter((index) => index !== column.index);
+  const feedbackIndexes = listFeedbackIndexes(gradebook, column);
   const feedbackHeaders = feedbackIndexes.map((index) => cellAt(gradebook.header, index));
   const findFeedbackIndex = (header: string): number =>
     feedbackIndexes[feedbackHeaders.indexOf(header)] ??
@@ -107,6 +109,8 @@ export async function writeGradebook(
 ): Promise<{ readonly result: GradebookResult; readonly summary: string }> {
   const { bytes, report } = fillGradebook(gradebook, scores, plan);
   await withProgress(out, false, (pace) => writeOutput(out, [bytes], pace));
+  if (/\.xlsx$/i.test(out))
+    printStderr('The filled gradebook is CSV, although --out ends in .xlsx. Rename it to .csv before you import it.');
   const suggestions = [...new Map(scores.flatMap(({ name, suggestedStudent: student }) => (student === null ? [] : [[name, student]])))];
   const result: GradebookResult = {
     format: gradebook.format,
@@ -136,7 +140,7 @@ function formatSummary(gradebook: Gradebook, plan: FillPlan, result: GradebookRe
     `Wrote ${pluralize(result.filled.length, 'grade')} into the column "${result.column}" of ${result.out}. Full points give the grade ${result.maxGrade}.`,
     `  Maximum (${gradebook.format !== 'moodle-gradebook' && plan.column.max ? '--scale-to' : '--max-grade'}): ${plan.maxGradeSource}`,
     `  Feedback column (--feedback-column): ${quoted(result.feedbackColumn)}`,
-    `  Decimal sign (--decimal): ${plan.decimalSign === '.' ? 'point' : 'comma'}`,
+    `  Decimal sign (--decimal): ${plan.decimalSign === '.' ? 'point' : 'comma'}. ${describeDecimalSign(gradebook)}`,
     ...list('  Name columns (--name-column)', nameFields?.map(quoted) ?? []),
     ...list('  Value that locks a grade (--locked)', lockIndex === undefined ? [] : [quoted(plan.lockedValue)]),
     ...result.inexactMatches.map(

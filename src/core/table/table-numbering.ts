@@ -26,7 +26,7 @@ const entriesOf = ({ log }: NodeCells, terms: boolean) => log.map((text) => (isB
 
 const spellNone = (text: string): string => (text !== '' && isBlankCell(text) ? 'none' : text);
 
-/** `hasOwnerZero` says that a ballot such as `3.0` cannot be a spreadsheet's way to write 3. */
+/** `hasOwnerZero` is true if the table has a ballot such as `3.0` that cannot be a spreadsheet's format for the number 3. */
 export function renumberTable(rows: readonly NodeCells[], terms: boolean, hasOwnerZero: boolean): RenumberedTable {
   const ballots = rows
     .flatMap((row) => [splitBallotCell(row.promised, terms), ...entriesOf(row, terms)])

@@ -106,7 +106,7 @@ export function findCsvTable<T extends object>(
   return errorResult(`${name} ${problem ?? notFound}.`);
 }
 
-/** Returns the rows, or the problem. Stops at the first row or cell past a limit. */
+/** Stops at the first row or cell past a limit. A string result is an error message that follows the file's name. */
 function parseCsv(bytes: Uint8Array, encoding: string, separator: string): readonly CsvRow[] | string {
   const decoder = new TextDecoder(encoding);
   // This string has one character for each byte. Slicing it is much faster than decoding each cell.

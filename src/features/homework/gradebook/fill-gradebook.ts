@@ -2,7 +2,7 @@
 // check for grades that were modified after the export keeps working.
 import { indexBy } from '../model/index-by.ts';
 import { applyCsvEdits, cellAt, type CsvEdit, type CsvRow } from './csv-document.ts';
-import { isNewColumn, type FillSettings } from './fill-settings.ts';
+import { findFeedbackProblem, isNewColumn, type FillSettings } from './fill-settings.ts';
 import { parseGrade } from './grade-cells.ts';
 import type { Gradebook, GradebookStudent } from './gradebook-types.ts';
 import { roundPoints, type Score } from './scores.ts';
@@ -21,6 +21,7 @@ export interface FillReport {
   readonly commentsNotWritten: readonly Omission[];
   /** The submissions without a row, including those that have only an inexact match. */
   readonly notInGradebook: readonly string[];
+  /** Omits the students who have an inexact match that is not confirmed yet. */
   readonly withoutSubmission: readonly string[];
   /** Students whose grade counts their unmarked written answer as 0 points. */
   readonly unmarked: readonly string[];
@@ -105,7 +106,10 @@ export function fillGradebook(
     }))
     .filter(({ why }) => why !== '');
   const notInGradebook = [...new Set(scores.filter(({ gradebookStudent }) => gradebookStudent === null).map(({ name }) => name))];
-  const withoutSubmission = students.filter((student) => scoresByStudent.get(student)!.length === 0).map(labelOf);
+  const suggested = new Set(scores.map(({ suggestedStudent }) => suggestedStudent));
+  const withoutSubmission = students
+    .filter((student) => scoresByStudent.get(student)!.length === 0 && !suggested.has(student))
+    .map(labelOf);
   return {
     bytes: applyCsvEdits(document, edits),
     report: { maxGrade, filled, skipped, commentsNotWritten, notInGradebook, withoutSubmission, unmarked },
@@ -129,11 +133,7 @@ function findCommentProblem(
   if (gradebookStudent === null) return 'The submission is not matched to a student.';
   if (counted === undefined) return 'The grade is not filled in.';
   if (counted.comment !== comment) return 'Another run of this student counts.';
-  if (gradebook.format === 'canvas') return 'Canvas does not import comments.';
-  if (feedbackIndex === null)
-    return isNewColumn(gradebook, column)
-      ? 'Moodle imports feedback only for an item that exists.'
-      : 'There is no feedback column. Choose one, or export the file with feedback.';
+  if (feedbackIndex === null) return findFeedbackProblem(gradebook, column) || 'No feedback column is chosen.';
   const cell = cellAt(counted.gradebookStudent!.row, feedbackIndex);
   const isSame = cell === toFeedbackHtml(comment, gradebook.document.encoding === 'utf-8');
   return replace || isBlank(cell) || isSame ? '' : 'The gradebook already has feedback.';

@@ -37,6 +37,21 @@ export function describeGradebook({ format, students, document: { sheetName } }:
   return `${FORMAT_NAMES[format]} with ${pluralize(students.length, 'student')}${workbook}.`;
 }
 
+export const describeDecimalSign = ({ decimalSign }: Gradebook): string =>
+  decimalSign === null
+    ? 'The file has no decimals. The platform accepts a point in every language.'
+    : `The file uses a decimal ${decimalSign === '.' ? 'point' : 'comma'}.`;
+
+export const listFeedbackIndexes = ({ feedbackIndexes }: Gradebook, column: GradeColumn): readonly number[] =>
+  feedbackIndexes.filter((index) => index !== column.index);
+
+/** Returns the reason why comments cannot be imported with this grade column, or ''. */
+export function findFeedbackProblem(gradebook: Gradebook, column: GradeColumn): string {
+  if (gradebook.format === 'canvas') return 'Canvas does not import comments.';
+  if (isNewColumn(gradebook, column)) return 'Moodle imports feedback only for an item that exists.';
+  return listFeedbackIndexes(gradebook, column).length === 0 ? 'The file has no feedback column. Export it with feedback.' : '';
+}
+
 /** Moodle's import creates a grade item with the default maximum. */
 const NEW_MOODLE_ITEM_MAX = 100;
 
@@ -91,7 +106,7 @@ export function planFill(gradebook: Gradebook, column: GradeColumn, maxPoints: n
     column,
     feedbackIndex: choices.feedbackIndex === undefined ? column.feedbackIndex : choices.feedbackIndex,
     maxGrade,
-    decimalSign: choices.decimalSign ?? gradebook.decimalSign,
+    decimalSign: choices.decimalSign ?? gradebook.decimalSign ?? '.',
     lockedValue: lockedValue ?? '',
     replace: choices.replace ?? false,
     maxGradeSource,

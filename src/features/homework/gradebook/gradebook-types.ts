@@ -32,7 +32,8 @@ export interface GradebookLayout {
   /** The columns that the teacher may choose for the comments. */
   readonly feedbackIndexes: readonly number[];
   /** A file without any decimal number gets decimal points, which both platforms accept in every language. */
-  readonly decimalSign: DecimalSign;
+  /** Null if no number in the file has a decimal sign. */
+  readonly decimalSign: DecimalSign | null;
   /** Canvas only: the "Points Possible" row, and the sign that groups digits. */
   readonly pointsRow?: CsvRow | undefined;
   readonly groupSign?: DecimalSign;

@@ -39,7 +39,7 @@ function readCanvas({ separator }: CsvDocument, header: CsvRow, body: readonly C
     format: 'canvas',
     pointsRow,
     groupSign,
-    decimalSign: decimalSign ?? '.',
+    decimalSign,
     feedbackIndexes: [],
     students: body
       .filter((row) => row !== pointsRow && idKeysOf(row, idIndexes).length > 0 && /^[\d.,]*$/.test(cellAt(row, idIndex)))

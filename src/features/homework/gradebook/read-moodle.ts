@@ -63,7 +63,7 @@ function readWorksheet(header: CsvRow, rows: readonly CsvRow[]): GradebookLayout
     format: 'moodle-worksheet',
     lockIndex,
     feedbackIndexes: otherIndexes,
-    decimalSign: findDecimalSign(body, [maxIndex, gradeIndex]) ?? '.',
+    decimalSign: findDecimalSign(body, [maxIndex, gradeIndex]),
     students: body.map((row) => {
       const [name, identifier] = [cellAt(row, nameIndex), cellAt(row, identifierIndex)];
       return {
@@ -139,7 +139,7 @@ function readCourseGradebook(header: CsvRow, rows: readonly CsvRow[], chosenName
     userFields: userIndexes.map((index) => cellAt(header, index)),
     nameFields: nameIndexes.map((index) => cellAt(header, index)),
     feedbackIndexes: [...isItem].filter((index) => !gradeIndexes.includes(index)),
-    decimalSign: findDecimalSign(body, gradeIndexes) ?? '.',
+    decimalSign: findDecimalSign(body, gradeIndexes),
     students: body.map((row) => {
       const nameParts = nameIndexes.map((index) => cellAt(row, index));
       const identifier = idIndexes.map((index) => cellAt(row, index)).findLast(Boolean) ?? '';

@@ -1,7 +1,14 @@
 // Shows what Synod has inferred about a gradebook, in controls with which the teacher can correct it.
 import { Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
 import { cellAt } from '../gradebook/csv-document.ts';
-import { isNewColumn, listLockValues, type FillPlan } from '../gradebook/fill-settings.ts';
+import {
+  describeDecimalSign,
+  findFeedbackProblem,
+  isNewColumn,
+  listFeedbackIndexes,
+  listLockValues,
+  type FillPlan,
+} from '../gradebook/fill-settings.ts';
 import type { Gradebook, GradeColumn } from '../gradebook/gradebook-types.ts';
 import { LEGACY_ENCODING_NAMES, LEGACY_ENCODINGS } from '../gradebook/legacy-encodings.ts';
 import { updateGradebookChoices } from '../state/grading.ts';
@@ -69,13 +76,16 @@ export function GradebookSettings({ gradebook, columns, plan }: GradebookSetting
 
 function ColumnSettings({ gradebook, plan }: { readonly gradebook: Gradebook; readonly plan: FillPlan }) {
   const { header, lockIndex = -1 } = gradebook;
-  const feedbackIndexes = gradebook.feedbackIndexes.filter((index) => index !== plan.column.index);
-  const feedbackOptions = feedbackIndexes.map((index) => ({ value: String(index), label: cellAt(header, index) }));
+  const feedbackOptions = listFeedbackIndexes(gradebook, plan.column).map((index) => ({
+    value: String(index),
+    label: cellAt(header, index),
+  }));
   const lockOptions = listLockValues(gradebook).map((value) => ({ value, label: `${cellAt(header, lockIndex)}: ${value}` }));
   return (
     <>
       <Select
         label="Feedback column"
+        sentence={findFeedbackProblem(gradebook, plan.column) || undefined}
         value={String(plan.feedbackIndex ?? NONE)}
         options={withNone('None', feedbackOptions)}
         disabled={feedbackOptions.length === 0}
@@ -91,6 +101,7 @@ function ColumnSettings({ gradebook, plan }: { readonly gradebook: Gradebook; re
       </div>
       <Select
         label="Number format"
+        sentence={describeDecimalSign(gradebook)}
         value={plan.decimalSign}
         options={[
           { value: '.', label: 'Decimal point (7.50)' },

@@ -48,6 +48,8 @@ it('shows what it inferred, and fills in a grade only after the teacher has said
     expect.stringContaining('0 grades'),
     expect.stringContaining('may be Hùng Nguyễn'),
   ]);
+  expect(screen.getByRole('region', { name: 'In the gradebook, but no submission' }).textContent).toMatch(/\(1\)Ada Lovelace$/);
+  expect(screen.getByText(/^The file has no decimals/)).toBeTruthy();
   fireEvent.click(screen.getByRole('button', { name: 'Confirm' }));
   fireEvent.click(screen.getAllByRole('button', { name: 'Choose a student' })[1]!);
   pick('Ada Lovelace (ada@example.edu)');
