@@ -10,19 +10,21 @@ import { install, requireNode, ROOT, run } from './setup.mjs';
 import { findTestFiles } from './test-files.mjs';
 
 /**
- * The arguments with which Vitest and Playwright select the tests of each tier. `quick` and `slow` do not overlap. A runner must import a
- * file to see its tags, so leaving out the files that never mention a tag saves most of that time.
+ * The static checks of each tier, and the arguments with which Vitest and Playwright select its tests. `quick` and `slow` do not overlap. A
+ * runner must import a file to see its tags, so leaving out the files that never mention a tag saves most of that time.
  */
 const TIERS = {
   quick: {
+    checks: ['types', 'format'],
     unit: ['--tagsFilter', '!slow && !soak', ...findTestFiles(['src', 'tools'], /@module-tag slow/).map((path) => `--exclude=${path}`)],
     e2e: ['--project=chromium*', '--grep', '@smoke', ...findTestFiles(['e2e'], /@smoke/)],
   },
   slow: {
+    checks: ['lint'],
     unit: ['--tagsFilter', 'slow && !soak', ...findTestFiles(['src', 'tools'], /'slow'|\bslow:|@module-tag slow/)],
     e2e: ['--project=chromium*', '--grep-invert', '@smoke|@soak'],
   },
-  all: { unit: [], e2e: [] },
+  all: { checks: ['types', 'format', 'lint'], unit: [], e2e: [] },
 };
 const STATIC_CHECKS = { types: 'npm run -s typecheck', format: 'npm run -s format -- --check', lint: 'npm run -s lint' };
 const TEST_STEPS = { build: () => singleResult(buildIfStale()), 'unit tests': runUnitTests, journeys: runEndToEndTests };
@@ -60,7 +62,7 @@ function readArguments() {
     const requested = positionals.map((name) => name.replace(/^types of .*/, 'types'));
     const unknown = requested.find((name) => !STEP_NAMES.includes(name));
     if (unknown !== undefined) throw new Error(`Unknown step "${unknown}".`);
-    const defaults = values.tier === 'slow' ? Object.keys(TEST_STEPS) : STEP_NAMES;
+    const defaults = [...TIERS[values.tier].checks, ...Object.keys(TEST_STEPS)];
     return { tier: values.tier, steps: requested.length > 0 ? STEP_NAMES.filter((name) => requested.includes(name)) : defaults };
   } catch (error) {
     console.error(`${error.message}\nUsage: npm test -- [--tier ${Object.keys(TIERS).join('|')}] [STEP…]\nSteps: ${STEP_NAMES.join(', ')}`);
