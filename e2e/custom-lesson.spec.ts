@@ -77,6 +77,9 @@ test('a lesson is written in the editor, saved, opened by link and by drop, and 
     await expect(lab.notice('Link copied')).toBeVisible();
     const link = await page.evaluate(() => navigator.clipboard.readText());
     expect(link).toContain('#lesson-text=');
+    // The page restores an open lesson before it reads the link, so leave the lesson to be sure that the link opened it.
+    await player.getByRole('button', { name: 'Leave the lesson' }).click();
+    await expect(player).toBeHidden();
     await page.goto('about:blank');
     await lab.open(link);
     await waitForFirstLessonStop(lab, lesson!);
