@@ -28,7 +28,7 @@ const IMPORT_ZONES = [
   forbid('protocols/{common,*/algorithm}', 'protocols/!(common)/!(algorithm)/**', 'An algorithm does not depend on its adapters.'),
   forbid('protocols/{common,*/algorithm}', 'protocols/*.ts', 'An algorithm does not depend on the registries.'),
   forbid('protocols/*/algorithm', 'protocols/!(common)/*.ts', 'An algorithm does not depend on its entry files.'),
-  ...PROTOCOLS.map((name) => forbid(`protocols/!(${name})`, `protocols/${name}/**`, 'A protocol imports no other protocol.')),
+  ...PROTOCOLS.map((name) => forbid(`protocols/!(${name}|released)`, `protocols/${name}/**`, 'A protocol imports no other protocol.')),
   forbid(
     '{!(protocols|features),features/!(practice|compare)}',
     'protocols/!(common)/**/*',

@@ -30,8 +30,8 @@ import {
   parseTextOption,
   UsageError,
 } from '../src/cli/arguments.ts';
-import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../src/core/trace/version.ts';
 import { searchSeedWithExplorer } from '../src/features/search/model/search-with-explorer.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../src/core/sim/engines.ts';
 
 const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NAME] [--engine N] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
 
@@ -39,7 +39,7 @@ const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NA
   --seeds A..B   the seeds to run (default: 1..1000)
   --switch NAME  disable a protocol rule. Multi-Paxos: ${ruleSwitchesOf('multi-paxos').join(', ')};
                  Raft: ${ruleSwitchesOf('raft').join(', ')}
-  --engine N     the engine version to search: ${BUILT_IN_ENGINES.join(' or ')} (default: ${ENGINE_VERSION})
+  --engine N     the engine version to search: one of ${BUILT_IN_ENGINES.join(', ')} (default: ${ENGINE_VERSION})
   --progress     check liveness thoroughly: more permanent faults, outages, transfers and membership changes under load
   --jobs N       the number of parallel processes (default: 1)
   --events N     the maximum number of events of one run during fault injection (default: ${DEFAULT_FUZZ_OPTIONS.maxEvents})

@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { ENGINE_VERSION } from '../src/core/trace/version.ts';
 import { generateCorpusFiles } from './corpus.ts';
+import { ENGINE_VERSION } from '../src/core/sim/engines.ts';
 
 const defaultFolder = fileURLToPath(new URL(`released/engine-${ENGINE_VERSION}`, import.meta.url));
 const [folder = defaultFolder] = parseArgs({ allowPositionals: true }).positionals;

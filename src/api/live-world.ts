@@ -18,10 +18,10 @@ import { MAX_VISIBLE_SLOTS, buildLogFrame } from '../core/view/project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../core/view/project-node.ts';
 import { frameBuilderOf } from '../core/view/protocol-view.ts';
 import { describeEngineFaults } from '../core/narration/describe-engine-faults.ts';
-import { BUILT_IN_ENGINES } from '../core/trace/version.ts';
 import { EngineFallback, positionOf, type CallResult, type RunPosition, type WorldCall } from './engine-fallback.ts';
 import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
 import { unsupportedSwitchError } from '../core/sim/switches.ts';
+import { BUILT_IN_ENGINES } from '../core/sim/engines.ts';
 
 /** Converts a running simulation to the public `State` type, using the same view models as the web app. */
 function buildApiClusterState(runner: ScenarioRunner): State {

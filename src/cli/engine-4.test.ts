@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
-import { ENGINE_VERSION } from '../core/trace/version.ts';
 import { ENGINE_4_ONLY_SCENARIO, STALE_READ_SCENARIO } from '../runtime/engines/testing.ts';
 import { runCli, runCliWithLegacyFallback } from './testing.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
+import { ENGINE_VERSION } from '../core/sim/engines.ts';
 
 const headerOf = (trace: string): Record<string, unknown> => JSON.parse(trace.slice(0, trace.indexOf('\n'))) as Record<string, unknown>;
 const count = (text: string, part: string): number => text.split(part).length - 1;

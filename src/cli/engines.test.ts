@@ -4,8 +4,8 @@ import { detectTraceEngine } from '../runtime/engines/trace-engine.ts';
 import { lessonForEngine3, ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIOS } from '../runtime/engines/testing.ts';
 import { declaredEngineVersion, insertEngineDirective } from '../core/scenario/engine-line.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
-import { ENGINE_VERSION } from '../core/trace/version.ts';
 import { runCli, runCliWithLegacyFallback } from './testing.ts';
+import { ENGINE_VERSION } from '../core/sim/engines.ts';
 
 const NAMED = insertEngineDirective(ENGINE_3_ONLY_SCENARIO, 3);
 const NOTICE: unknown = expect.stringContaining('Running on engine 3');

@@ -9,12 +9,12 @@ import { lastLessonStopPerRun } from '../features/lessons/model/stop-scenario.ts
 import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
-import { ENGINE_VERSION } from '../core/trace/version.ts';
 import type { Frame } from '../core/view/frame.ts';
 import { unwrapOrReject } from '../runtime/host/handler-context.ts';
 import { isUserFacingError } from '../runtime/host/rejected-error.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { printStderr } from './output.ts';
+import { ENGINE_VERSION } from '../core/sim/engines.ts';
 
 export interface CheckedLesson {
   readonly mistakes: readonly LessonDiagnostic[];

@@ -12,7 +12,7 @@ import { scenarioDefaultsOf } from '../core/scenario/options.ts';
 import type { AnyEventRecord, Violation } from '../core/sim/events.ts';
 import type { InputJournalEntry } from '../core/sim/inputs.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
-import { ENGINE_VERSION, writeTrace, type TraceDigest } from '../core/trace/trace-file.ts';
+import { writeTrace, type TraceDigest } from '../core/trace/trace-file.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { executeBranchOrThrow, wrapAssertionFailures } from '../runtime/traces/open-source.ts';
 import { formatViolationCause, formatViolationLine } from '../runtime/traces/describe-run.ts';
@@ -21,8 +21,8 @@ import { readTraceSource, engineForScenario, warningPrinterFor } from './files.t
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { isUnexpectedViolation } from '../core/checks/unexpected-violation.ts';
-import { isFrozenEngine } from '../core/trace/version.ts';
 import { describeEngineFaults, type EngineFaultReport } from '../core/narration/describe-engine-faults.ts';
+import { ENGINE_VERSION, isFrozenEngine } from '../core/sim/engines.ts';
 
 /** Number of events between digests in a trace. */
 const DIGEST_INTERVAL = 500;

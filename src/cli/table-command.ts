@@ -8,7 +8,6 @@ import { answerTable, type TableAnswer } from '../core/table/table-answers.ts';
 import { gridToTable } from '../core/table/table-grid.ts';
 import { describeAssumedProtocol, describeReading, printMarkdownTable, type TableReading } from '../core/table/table-text.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
-import { isFrozenEngine } from '../core/trace/version.ts';
 import { readTableFile } from '../features/log-table/state/read-table-file.ts';
 import { DEFAULT_PROTOCOL, protocolUiTextsOf } from '../protocols/catalog.ts';
 import { tableSolverOf } from '../protocols/tables.ts';
@@ -21,6 +20,7 @@ import { decodeTextFile } from '../ui/state/file-text.ts';
 import { EXIT_CODES, type CliOptions, type ExitCode } from './command-line.ts';
 import { displayNameOf, readInputBytes, readTraceSource, rejectWrongKind, withEngineVersion } from './files.ts';
 import { printStderr, printStdout } from './output.ts';
+import { isFrozenEngine } from '../core/sim/engines.ts';
 
 export async function runTableCommand(options: CliOptions): Promise<ExitCode> {
   const { table, reading } = await readTable(options);

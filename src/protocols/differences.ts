@@ -4,12 +4,11 @@ import { formatWordList } from '../base/format.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../core/sim/config.ts';
 import { CONFIG_FIELDS, CONFIG_FIELD_NAMES } from '../core/sim/fields.ts';
 import { protocolUsesSetting } from './catalog.ts';
-import { usesEngine4 } from './common/known-faults.ts';
 
 /** `config` is the configuration of the Multi-Paxos run, with the α that is in effect. */
 const DIFFERENCES: readonly (readonly [applies: (config: WorldConfig) => boolean, text: string])[] = [
   [
-    (c) => usesEngine4({ settings: c }),
+    (c) => c.engine <= 4,
     'In engine 4, check-quorum waits one election timeout in Raft and two in Multi-Paxos, and only Raft repeats a pre-vote request after the resend interval.',
   ],
   [

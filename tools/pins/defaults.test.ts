@@ -7,7 +7,7 @@ import { readScenario } from '../../src/core/scenario/scenario-json.ts';
 import { DEFAULT_CONFIG, defaultConfigOf } from '../../src/core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../src/core/sim/fields.ts';
 import { readTrace, writeTrace } from '../../src/core/trace/trace-file.ts';
-import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, TRACE_FILE_VERSION } from '../../src/core/trace/version.ts';
+import { TRACE_FILE_VERSION } from '../../src/core/trace/version.ts';
 import { parseComparisonFragment } from '../../src/features/compare/model/comparison.ts';
 import { parseSweepUrlHash } from '../../src/features/sweep/model/sweep-link.ts';
 import { unwrapOrReject } from '../../src/runtime/host/handler-context.ts';
@@ -15,6 +15,7 @@ import { storedHeaderSchema, toRunHeader } from '../../src/runtime/storage/store
 import { validateWithSchema } from '../../src/core/trace/schema.ts';
 import { loadTraceOperations } from '../../src/runtime/traces/load-trace-ops.ts';
 import { recordPath } from './releases.ts';
+import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE } from '../../src/core/sim/engines.ts';
 
 const releasedTrace = (engine: number): string => readFileSync(`tools/released/engine-${engine}/world-calm.synod`, 'utf8');
 

@@ -1,6 +1,5 @@
 // The seeds and student IDs that `record.ts` records. The tests read their cases from the records, so this list may change.
 import { readdirSync, readFileSync } from 'node:fs';
-import { ENGINE_VERSION } from '../../src/core/trace/version.ts';
 import { formatQuestionKind, listQuestionKinds } from '../../src/features/exam/model/question.ts';
 import { PRACTICE_LEVELS } from '../../src/features/practice/model/exercise.ts';
 import { EXERCISE_EDITIONS } from '../../src/features/practice/model/random-run.ts';
@@ -8,7 +7,7 @@ import { TEST_DATA_DIR } from './releases.ts';
 import type { SeedCase, SeedRequest } from './seeds.ts';
 
 const QUESTIONS = listQuestionKinds().map(formatQuestionKind);
-const SUBMISSIONS_DIR = `tools/released/engine-${ENGINE_VERSION}/assignments`;
+const SUBMISSIONS_DIR = 'tools/released/engine-5/assignments';
 /** Runs of the built-in assignments with variants, and two assignments of a teacher. */
 const ASSIGNMENT_FILES = [
   ...readdirSync(SUBMISSIONS_DIR)

@@ -13,8 +13,8 @@ import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { formatInteger } from '../../base/units.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { CommandButton } from '../../ui/kit/CommandButton.tsx';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { migrateToCurrentEngine } from '../../ui/state/run-files.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 export function StatusBanners() {
   return (

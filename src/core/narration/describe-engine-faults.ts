@@ -5,7 +5,7 @@ import { isUnexpectedViolation } from '../checks/unexpected-violation.ts';
 import type { Violation } from '../sim/events.ts';
 import type { KnownFaultOccurrence } from '../sim/known-fault-log.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../trace/exports/replay-events.ts';
-import { ENGINE_VERSION } from '../trace/version.ts';
+import { ENGINE_VERSION } from '../sim/engines.ts';
 
 export interface EngineFaultReport {
   /** Blames the engine for a violation with all rules on. Null for any other violation, and on the current engine. */

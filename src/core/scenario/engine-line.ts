@@ -1,6 +1,6 @@
 // The `engine N` line of a scenario or challenge, and the `engine` field of a JSON scenario. These functions do not parse the rest of
 // the text, because the line selects the engine that will parse it.
-import { ENGINE_VERSION } from '../trace/version.ts';
+import { ENGINE_VERSION } from '../sim/engines.ts';
 
 const ENGINE_LINE = /^engine\s+(\S+)$/;
 

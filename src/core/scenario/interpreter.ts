@@ -1,10 +1,9 @@
-import { pluralize } from '../../base/format.ts';
+import { formatWordList, pluralize } from '../../base/format.ts';
 import { assertNever } from '../../base/assert.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { SimulationInput, RunHeader } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { describeEvent, describeNodeRefusal } from '../narration/describe.ts';
-import { BUILT_IN_ENGINES } from '../trace/version.ts';
 import { printCondition, type ScenarioCondition } from './condition.ts';
 import type { ScenarioDirective, TraceLevel } from './directive.ts';
 import { matchesMessagePattern, printMessagePattern } from './message-pattern.ts';
@@ -14,6 +13,7 @@ import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
 import { printMicros } from './token-reader.ts';
 import { findChosenByQuorum } from './ground-truth.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { BUILT_IN_ENGINES } from '../sim/engines.ts';
 
 /** Thrown when a scenario cannot continue. The message is shown to the user. */
 export class ScenarioStuckError extends Error {
@@ -108,7 +108,7 @@ export class ScenarioInterpreter {
     throw new ScenarioStuckError(
       BUILT_IN_ENGINES.includes(named)
         ? `found engine ${named}; the run has already started on engine ${engine}.`
-        : `found engine ${named}; only engines ${BUILT_IN_ENGINES.join(' and ')} are available here.`,
+        : `found engine ${named}; only engines ${formatWordList(BUILT_IN_ENGINES.map(String))} are available here.`,
     );
   }
 

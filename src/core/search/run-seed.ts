@@ -7,7 +7,6 @@ import { settingsAddedAfter, type WorldConfig } from '../sim/config.ts';
 import type { Violation } from '../sim/events.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makeAnyWorld } from '../sim/world.ts';
-import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE } from '../trace/version.ts';
 import { CheckedRun } from './checked-run.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { randomSearchConfig } from './random-config.ts';
@@ -16,6 +15,7 @@ import { replayJournal } from '../history/replay-journal.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
+import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE } from '../sim/engines.ts';
 
 export interface FuzzOptions {
   /** Defaults to Multi-Paxos. */

@@ -6,8 +6,8 @@ import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName, type ConfigFie
 import { describeUnsafeQuorums } from './quorums.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { ALL_RULE_SWITCHES, ruleSwitchesOf, unsupportedSwitchError } from './switches.ts';
-import { BUILT_IN_ENGINES, ENGINE_VERSION, FILE_VERSION_BY_ENGINE, TRACE_FILE_VERSION } from '../trace/version.ts';
 import { truncateText } from '../../base/format.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION, FILE_VERSION_BY_ENGINE } from './engines.ts';
 
 export type { ConfigFieldName };
 
@@ -44,7 +44,7 @@ export const settingsAddedAfter = (fileVersion: number): Partial<StoredConfig> =
 /** Returns the defaults for anything that names an engine. Unlike `DEFAULT_CONFIG`, they behave the same in every later release. */
 export const defaultConfigOf = (engine: number): WorldConfig => ({
   ...DEFAULT_CONFIG,
-  ...settingsAddedAfter(FILE_VERSION_BY_ENGINE[engine] ?? TRACE_FILE_VERSION),
+  ...settingsAddedAfter(FILE_VERSION_BY_ENGINE[engine] ?? Infinity),
   engine,
 });
 
@@ -105,7 +105,7 @@ function validateProperty(name: string, value: unknown): Result<unknown> {
   if (name === 'engine')
     return BUILT_IN_ENGINES.includes(value as number)
       ? ok(value)
-      : errorResult(`engine is ${quoteValue(value)}; expected ${BUILT_IN_ENGINES.join(' or ')}.`);
+      : errorResult(`engine is ${quoteValue(value)}; expected one of ${BUILT_IN_ENGINES.join(', ')}.`);
   if (name === 'switches') return checkSwitches(value);
   if (!Object.hasOwn(CONFIG_FIELDS, name))
     return errorResult(

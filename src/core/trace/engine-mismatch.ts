@@ -1,4 +1,5 @@
-import { BUILT_IN_ENGINES, ENGINE_VERSION, type TraceFile } from './version.ts';
+import type { TraceFile } from './version.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../sim/engines.ts';
 
 /** Returns a sentence, with a leading space, to append to a replay error if this source lacks the trace's engine. Otherwise returns ''. */
 export function describeEngineMismatch({ run }: TraceFile): string {

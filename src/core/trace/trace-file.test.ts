@@ -8,7 +8,7 @@ import { DEFAULT_CONFIG, settingsAddedAfter, type WorldConfig } from '../sim/con
 import type { DiskRow, SimulationInput, InputJournalEntry } from '../sim/inputs.ts';
 import { computeReplayDigests, SCRIPTED_TEST_RUNS, runTestScript, makePutCommandInput, makeTwoBranchRun, SAMPLE_TRACE } from './testing.ts';
 import { TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from './trace-file.ts';
-import { BUILT_IN_ENGINES } from './version.ts';
+import { BUILT_IN_ENGINES } from '../sim/engines.ts';
 
 const parseOrThrow = (text: string): TraceFile => {
   const read = readTrace(text);

@@ -9,9 +9,10 @@ import { settingsAddedAfter, toStoredConfig } from '../sim/config.ts';
 import { parseJsonLines, type JsonObject } from './read-lines.ts';
 import { TraceReader } from './trace-reader.ts';
 import { upgradeTraceLine } from './upgrade.ts';
-import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
+import { TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
+import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE } from '../sim/engines.ts';
 
-export { ENGINE_VERSION, TRACE_FILE_VERSION, type TraceDigest, type TraceFile } from './version.ts';
+export { TRACE_FILE_VERSION, type TraceDigest, type TraceFile } from './version.ts';
 
 /**
  * Serializes a run. The end line holds the line count, so that readers detect missing lines. Pass `engine` for a run of a frozen engine,

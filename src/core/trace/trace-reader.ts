@@ -20,10 +20,11 @@ import {
   type TraceHeader,
 } from './trace-lines.ts';
 import { upgradeTraceLine } from './upgrade.ts';
-import { ENGINE_VERSION, TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
+import { TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { diskRecordFormatOf } from './record-table.ts';
 import { unsupportedSwitchError } from '../sim/switches.ts';
+import { ENGINE_VERSION } from '../sim/engines.ts';
 
 interface PartialBranch {
   readonly branch: RunBranch;

@@ -9,7 +9,7 @@ import { TRACE_FILE_VERSION } from './version.ts';
 type UpgradeStep = (line: JsonObject, number: number) => Result<JsonObject>;
 
 /** The step to each version. A version that adds only settings needs none. */
-const STEPS: Readonly<Record<number, UpgradeStep>> = { 2: toVersion2, 3: toVersion3, 4: toVersion4, 5: toVersion5 };
+const STEPS: Readonly<Record<number, UpgradeStep>> = { 2: toVersion2, 3: toVersion3, 4: toVersion4, 5: toVersion5, 6: toVersion6 };
 
 /** Upgrades a line to the current version. Requires `1 <= version <= TRACE_FILE_VERSION`. */
 export function upgradeTraceLine(version: number, line: JsonObject, number: number): Result<JsonObject> {
@@ -88,13 +88,25 @@ function toVersion5(line: JsonObject, number: number): Result<JsonObject> {
 }
 
 function findVersion5Syntax(line: JsonObject): string | null {
-  const { type, config, input, record } = line;
+  const { type, input, record } = line;
   const field = type === 'bookmark' ? ['view', 'step'].find((key) => Object.hasOwn(line, key)) : undefined;
   if (field !== undefined) return `a field “${field}”`;
   if (Object.hasOwn(line, 'student')) return 'a field “student”';
   if (isJsonObject(input) && input['kind'] === 'election-timer') return 'an input “election-timer”';
   if (isJsonObject(record) && record['type'] === 'vote' && Object.hasOwn(record, 'configuration')) return 'a field “configuration”';
+  return findRuleSwitch(line, V5_RULE_SWITCHES);
+}
+
+const V6_RULE_SWITCHES = ['adopt-any-vote', 'forget-vote-ballot', 'vote-keeps-promise', 'count-old-promise', 'trust-heartbeat-commit'];
+
+// Version 6 adds five rule switches.
+function toVersion6(line: JsonObject, number: number): Result<JsonObject> {
+  const added = findRuleSwitch(line, V6_RULE_SWITCHES);
+  return added === null ? ok(line) : errorResult(`Line ${number}: found ${added}, which version 5 does not have.`);
+}
+
+function findRuleSwitch({ config }: JsonObject, names: readonly string[]): string | null {
   const switches = isJsonObject(config) ? config['switches'] : null;
-  const name = V5_RULE_SWITCHES.find((added) => Array.isArray(switches) && switches.includes(added));
+  const name = names.find((added) => Array.isArray(switches) && switches.includes(added));
   return name === undefined ? null : `the rule switch “${name}”`;
 }

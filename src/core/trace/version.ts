@@ -3,16 +3,7 @@ import type { Run } from '../history/run.ts';
 
 export const TRACE_FORMAT = 'synod-trace';
 /** Version of the trace file syntax. The reader supports all earlier versions. */
-export const TRACE_FILE_VERSION = 5;
-/** Version of the simulator's behavior. Increment it when a golden digest changes, since older traces then replay differently. */
-export const ENGINE_VERSION = 5;
-/** The engine versions that this source can run. `WorldConfig.engine` selects the version. Earlier engines are frozen bundles. */
-export const BUILT_IN_ENGINES: readonly number[] = [4, ENGINE_VERSION];
-
-export const isFrozenEngine = (engine: number): boolean => engine < BUILT_IN_ENGINES[0]!;
-
-/** The trace file version of the first release of each engine. */
-export const FILE_VERSION_BY_ENGINE: Readonly<Record<number, number>> = { 3: 3, 4: 4, 5: 5 };
+export const TRACE_FILE_VERSION = 6;
 
 /** Maximum events between digests in a saved branch, so that a forged file is detected early. */
 export const MAX_EVENTS_BETWEEN_DIGESTS = 10_000;

@@ -8,11 +8,11 @@ import { insertEngineDirective } from '../../core/scenario/engine-line.ts';
 import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { chooseEngine } from './choose-engine.ts';
 import { loadEngine } from './load.ts';
 import { ENGINE_3_ONLY_SCENARIO, ENGINE_4_ONLY_SCENARIO, STALE_READ_SCENARIO, STALE_READ_SCENARIOS } from './testing.ts';
 import { isUnexpectedViolation } from '../../core/checks/unexpected-violation.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 async function engineOrError(...texts: string[]): Promise<number | string> {
   const choice = await chooseEngine(texts);
@@ -120,13 +120,13 @@ describe('the fallback', () => {
     expect(await engineOrError(insertEngineDirective(text, 3))).toBe(3);
     // No known run violates an invariant on the current engine, so make engine 4 the current one.
     vi.resetModules();
-    vi.doMock('../../core/trace/version.ts', async (original) => ({
+    vi.doMock('../../core/sim/engines.ts', async (original) => ({
       ...(await original<object>()),
       ENGINE_VERSION: 4,
       BUILT_IN_ENGINES: [4],
     }));
     const released = await import('./choose-engine.ts').finally(() => {
-      vi.doUnmock('../../core/trace/version.ts');
+      vi.doUnmock('../../core/sim/engines.ts');
       vi.resetModules();
     });
     expect(await released.chooseEngine([text])).toEqual({

@@ -1,6 +1,6 @@
 // Loads frozen engines (bundled builds of earlier simulator versions) on demand and selects the engine for a run.
-import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { SimulatorEngine } from './engine.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 /** Loaders of earlier engine versions. `npm run freeze` builds each bundle; add its entry here by hand. */
 const FROZEN_LOADERS: Readonly<Record<number, () => Promise<SimulatorEngine>>> = {

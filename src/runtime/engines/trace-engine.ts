@@ -1,4 +1,5 @@
-import { ENGINE_VERSION, TRACE_FORMAT } from '../../core/trace/version.ts';
+import { TRACE_FORMAT } from '../../core/trace/version.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 /** Returns the engine version in a trace's first line. For any other text, returns the current engine, which reports the error. */
 export function detectTraceEngine(text: string): number {

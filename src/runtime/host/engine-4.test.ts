@@ -1,13 +1,13 @@
 // The current host runs engine 4, and keeps that version in everything that it stores and exports.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { recoverRunAsTrace } from '../../features/runs/job/rescue-run.ts';
 import { ENGINE_4_ONLY_SCENARIO, STALE_READ_SCENARIO } from '../engines/testing.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { unwrapOrReject } from './handler-context.ts';
 import { makeEngineRouter } from './router.ts';
 import { FakeBrowserStorage, HostTestPage } from './testing.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 const TRACE = readFileSync('tools/released/engine-4/world-leader-dies.synod', 'utf8');
 

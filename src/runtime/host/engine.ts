@@ -1,9 +1,9 @@
 // The current implementation of `SimulatorEngine`. `npm run freeze` bundles it with its dependencies to preserve this version.
 import type { SimulatorEngine } from '../engines/engine.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { requestHandlers } from './handlers.ts';
 import { makeHost as makeTodaysHost } from './host.ts';
 import { currentTraceOperations as todaysTraces } from '../traces/current-traces.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 export const engine: SimulatorEngine['engine'] = ENGINE_VERSION;
 export const requests: SimulatorEngine['requests'] = Object.keys(requestHandlers);

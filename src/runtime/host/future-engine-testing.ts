@@ -1,12 +1,12 @@
 // Test helper that simulates a future engine with the next version number and different behavior.
 import { vi } from 'vitest';
 import type * as prng from '../../base/prng.ts';
-import type * as version from '../../core/trace/version.ts';
+import type * as version from '../../core/sim/engines.ts';
 
 /** Runs `load` so that its imports use the simulated future engine. */
 export async function importWithMockNextEngine<T>(load: () => Promise<T>): Promise<T> {
   vi.resetModules();
-  vi.doMock('../../core/trace/version.ts', async (original) => {
+  vi.doMock('../../core/sim/engines.ts', async (original) => {
     const actual = await original<typeof version>();
     const next = actual.ENGINE_VERSION + 1;
     return { ...actual, ENGINE_VERSION: next, BUILT_IN_ENGINES: [next], isFrozenEngine: (engine: number) => engine < next };
@@ -19,7 +19,7 @@ export async function importWithMockNextEngine<T>(load: () => Promise<T>): Promi
   try {
     return await load();
   } finally {
-    vi.doUnmock('../../core/trace/version.ts');
+    vi.doUnmock('../../core/sim/engines.ts');
     vi.doUnmock('../../base/prng.ts');
     vi.resetModules();
   }

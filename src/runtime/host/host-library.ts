@@ -3,7 +3,7 @@
 import { openInMemoryRunLibrary } from '../storage/ephemeral-library.ts';
 import type { RunLibrary } from '../storage/library.ts';
 import type { OpenedStore, OpenStoreOptions, RunStore } from '../storage/store.ts';
-import { isFrozenEngine } from '../../core/trace/version.ts';
+import { isFrozenEngine } from '../../core/sim/engines.ts';
 
 export class EngineHostRunLibrary {
   /** Called when the requested run replaces the initial placeholder run, before it is displayed. */

@@ -5,9 +5,9 @@ import type { SimulatorEngine } from '../engines/engine.ts';
 import { loadEngine } from '../engines/load.ts';
 import { ENGINE_3_ONLY_SCENARIO } from '../engines/testing.ts';
 import { insertEngineDirective } from '../../core/scenario/engine-line.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { importWithMockNextEngine } from './future-engine-testing.ts';
 import { currentTraceOperations } from '../traces/current-traces.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 it('the fallback tries the newest legacy engine first', async () => {
   const engines: Record<number, Pick<SimulatorEngine, 'traces'>> = {

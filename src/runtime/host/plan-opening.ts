@@ -9,12 +9,12 @@ import { appendEngineDirective, declaredEngineVersion } from '../../core/scenari
 import { isScenarioFile } from '../../core/scenario/detect-format.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
-import { ENGINE_VERSION, isFrozenEngine } from '../../core/trace/version.ts';
 import { unwrapOrReject } from './handler-context.ts';
 import type { Notice, EngineReplies, EngineRequest } from './protocol.ts';
 import { UserFacingError } from './rejected-error.ts';
 import { openTraceOrScenario } from '../traces/open-source.ts';
 import { findChallengeWarnings } from '../traces/challenge-warnings.ts';
+import { ENGINE_VERSION, isFrozenEngine } from '../../core/sim/engines.ts';
 
 export type OpenScenarioOrTraceRequest = Extract<EngineRequest, { type: 'open-scenario' | 'open-trace' }>;
 

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { FROZEN_ENGINE_VERSIONS } from '../engines/load.ts';
 import { KEYFRAME_SAVE_INTERVAL } from '../../core/history/keyframes.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { importWithMockNextEngine } from './future-engine-testing.ts';
 import { FakeBrowserStorage, TEST_SCENARIO, type HostTestPage } from './testing.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 const FROZEN = FROZEN_ENGINE_VERSIONS.at(-1)!;
 const trace = readFileSync(new URL(`../../../tools/released/engine-${FROZEN}/world-leader-dies.synod`, import.meta.url), 'utf8');

@@ -4,7 +4,6 @@ import type { SimulatorEngine, EngineHost, ChunkedTask } from '../engines/engine
 import { rewriteConditionForEngine3 } from '../engines/legacy-scenario.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion, loadEngine } from '../engines/load.ts';
-import { ENGINE_VERSION, isFrozenEngine } from '../../core/trace/version.ts';
 import { validateEngineRequest } from './check-request.ts';
 import { upgradeLegacyMessage } from './legacy-messages.ts';
 import { unwrapOrReject } from './handler-context.ts';
@@ -16,6 +15,7 @@ import type { EngineWorkerMessage, EngineReplies, EngineRequest, EngineRequestMe
 import { EngineHostRunLibrary } from './host-library.ts';
 import { migrateTrace, type MigrationResult } from '../traces/migrate.ts';
 import { loadTraceOperations } from '../traces/load-trace-ops.ts';
+import { ENGINE_VERSION, isFrozenEngine } from '../../core/sim/engines.ts';
 
 type Start = Extract<EngineRequest, { type: 'start' }>;
 type Reply = Extract<EngineWorkerMessage, { type: 'reply' }>;

@@ -15,9 +15,9 @@ import type { EngineWorkerMessage, Notice, RunLoadProgress, RunViewModel, Branch
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import type { EngineHostDeps } from './host.ts';
 import { describeEngineFaults, type EngineFaultReport } from '../../core/narration/describe-engine-faults.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { KnownFault } from '../../protocols/common/known-faults.ts';
 import type { BoardOptions } from './step-cursor.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
 const summarizeBranchForUi = (t: Timeline, b: Branch): BranchViewModel => ({

@@ -3,8 +3,8 @@ import { sameJson } from '../../base/json.ts';
 import { Timeline } from '../../core/history/timeline.ts';
 import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { RunWithoutDisks } from './run-content.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 /** Whether the run has actions, branches, notes or bookmarks beyond those of its scenario. */
 export function hasUserChanges({ author, notes, bookmarks, branches, journal, header }: RunWithoutDisks): boolean {

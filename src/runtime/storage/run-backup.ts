@@ -4,10 +4,10 @@ import { sameJson } from '../../base/json.ts';
 import { jsonChecksum } from '../../base/fingerprint.ts';
 import { ANNOTATION_LIMITS, pickAnnotations } from '../../core/history/run-annotations.ts';
 import { annotationsSchema, validateWithSchema, journalEntrySchema } from '../../core/trace/schema.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { RunLibrary, StoredRunEntry } from './library.ts';
 import type { RunWithoutDisks } from './run-content.ts';
 import { branchesSchema, commitPointSchema, toRunHeader, toStoredHeader, storedHeaderSchema } from './store-layout.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 const MAX_DATE = 8.64e15;
 const amount = v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_DATE));

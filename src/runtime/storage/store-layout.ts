@@ -14,10 +14,10 @@ import {
   titleSchema,
   type StoredRunHeader,
 } from '../../core/trace/schema.ts';
-import { isFrozenEngine } from '../../core/trace/version.ts';
 import type { StorageCommitPoint, RunLoadResult, StorageCommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
 import { defaultConfigOf, toStoredConfig } from '../../core/sim/config.ts';
+import { isFrozenEngine } from '../../core/sim/engines.ts';
 
 export interface StoredMetaRecord {
   readonly key: 'header' | 'branches' | 'about' | 'cut';

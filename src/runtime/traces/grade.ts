@@ -15,7 +15,7 @@ import { hasDigestMismatch, executeBranchOrThrow, openTraceOrScenario, type Open
 import type { Result } from '../../base/result.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
 import { toStoredConfig } from '../../core/sim/config.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 interface ParsedChallenge {
   readonly from: ChallengeStart;

@@ -1,7 +1,6 @@
 import type { TraceOperationInput, TraceOperations, RunCursor, ChunkedTask, TraceExportOptions } from '../engines/engine.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion, loadEngine } from '../engines/load.ts';
-import { isFrozenEngine } from '../../core/trace/version.ts';
 import { upgradeLegacyFrame } from '../host/legacy-messages.ts';
 import { currentTraceOperations } from './current-traces.ts';
 import type { ExportEvent } from '../../core/trace/exports/replay-events.ts';
@@ -11,6 +10,7 @@ import { wrapAssertionFailures } from './open-source.ts';
 import { describeEngineFaults } from '../../core/narration/describe-engine-faults.ts';
 import { formatViolationCause } from './describe-run.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
+import { isFrozenEngine } from '../../core/sim/engines.ts';
 
 /**
  * Exports a legacy run to another tool's format. The legacy engine supplies the events and the current code formats them, so format fixes

@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import type { TraceOperationInput, ChunkedTask } from '../engines/engine.ts';
 import { FROZEN_ENGINE_VERSIONS, loadEngine } from '../engines/load.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { importWithMockNextEngine } from '../host/future-engine-testing.ts';
 import { migrateTrace } from './migrate.ts';
 import { currentTraceOperations } from './current-traces.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 const FROZEN = FROZEN_ENGINE_VERSIONS.at(-1)!;
 const FOLDER = new URL(`../../../tools/released/engine-${FROZEN}/`, import.meta.url);

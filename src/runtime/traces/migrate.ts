@@ -7,8 +7,9 @@ import { Moment } from '../../core/history/moment.ts';
 import type { Run, RunBranch } from '../../core/history/run.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { InputJournalEntry } from '../../core/sim/inputs.ts';
-import { ENGINE_VERSION, writeTrace, type TraceDigest } from '../../core/trace/trace-file.ts';
+import { writeTrace, type TraceDigest } from '../../core/trace/trace-file.ts';
 import { readTraceOrThrow } from './open-source.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 export interface MigrationResult {
   /** Text of the migrated trace. */

@@ -1,6 +1,5 @@
 // Connects the engine to the stores and reports engine state changes as notices. View data goes through `FrameSource` to the paint
 // callbacks and `useRunState`; run updates and notices go directly to `useRunState`.
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { engine, type WorkerLike } from './engine-client.ts';
 import { frameSource, type ViewUpdateMessage } from './frame-source.ts';
 import { makeBrowserPaintDeps, makePaintScheduler } from './paced-frames.ts';
@@ -11,6 +10,7 @@ import { currentPlaybackPosition } from './page-lifecycle.ts';
 import { dismissNotice, reportDisplayError, showNotice, useRunState } from './run-state.ts';
 import { PlaybackSpeedMeter } from './playback-speed-meter.ts';
 import { listFeatureHooks } from './feature-registry.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 /** Starts this window's render loop. `painted` is called when a view update is on screen and the worker may send the next. */
 export function startRenderLoop(painted: () => void): void {

@@ -10,7 +10,7 @@ import { confirmReplaceRun, markRunSaved } from './confirm-replace.ts';
 import { endRunScope } from './run-scope.ts';
 import { showNotice, useRunState } from './run-state.ts';
 import { listFeatureHooks } from './feature-registry.ts';
-import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 export { downloadText, downloadFile } from './download.ts';
 

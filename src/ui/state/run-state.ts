@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import type { Frame } from '../../core/view/frame.ts';
 import type { Notice, RunLoadProgress, RunViewModel } from '../../runtime/host/protocol.ts';
-import { isFrozenEngine } from '../../core/trace/version.ts';
+import { isFrozenEngine } from '../../core/sim/engines.ts';
 
 export interface RunOpeningStatus extends RunLoadProgress {
   /** Estimated time remaining, or null if not known yet. */

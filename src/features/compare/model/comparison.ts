@@ -5,13 +5,13 @@ import { settingsForRegions, DEPLOYMENT_PRESETS, suggestLongerTimeouts } from '.
 import type { FragmentParams } from '../../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { changedConfigFields } from '../../../core/scenario/config-change.ts';
-import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import {
   formatMeasurementUrlHash,
   invalidUrlParamError,
   parseLinkSettings,
   formatLinkSettings,
 } from '../../sweep/model/measurement-link.ts';
+import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 
 export const COMPARISON_TOPIC_IDS = ['leader', 'costs', 'outages'] as const;
 export type ComparisonTopicId = (typeof COMPARISON_TOPIC_IDS)[number];

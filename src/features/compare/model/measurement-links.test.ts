@@ -16,7 +16,7 @@ import {
 import { engineMismatchWarning } from '../../sweep/model/measurement-link.ts';
 import { parseSweepUrlHash, formatSweepUrlHash } from '../../sweep/model/sweep-link.ts';
 import { explorationFragment, parseExplorationFragment } from '../../explore/model/exploration-link.ts';
-import { ENGINE_VERSION } from '../../../core/trace/version.ts';
+import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 
 it('round-trips a comparison', () => {
   const custom: ProtocolComparison = {

@@ -2,9 +2,9 @@
 import type { TraceOperationInput } from '../../../runtime/engines/engine.ts';
 import { detectTraceEngine } from '../../../runtime/engines/trace-engine.ts';
 import { convertRunToLessonText } from '../../lessons/model/run-to-lesson.ts';
-import { isFrozenEngine } from '../../../core/trace/version.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
+import { isFrozenEngine } from '../../../core/sim/engines.ts';
 
 /** Throws if the run uses a frozen engine or cannot be converted. */
 export function traceToLessonText(source: TraceOperationInput): string {

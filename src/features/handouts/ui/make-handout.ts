@@ -1,7 +1,6 @@
 // Creates a handout in the page, one lesson step at a time so that the page stays responsive.
 import { toLatex } from '../../../core/print/to-latex.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
-import { isFrozenEngine } from '../../../core/trace/version.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
@@ -12,6 +11,7 @@ import { findUserLesson } from '../../lessons/state/user-lessons.ts';
 import type { HandoutFormat } from '../model/handouts.ts';
 import { generateLessonFrames } from '../model/step-frames.ts';
 import { buildWorksheetDocument } from '../model/worksheet-document.ts';
+import { isFrozenEngine } from '../../../core/sim/engines.ts';
 
 export interface HandoutRequest {
   readonly handout: HandoutFormat;

@@ -4,7 +4,6 @@ import { detectTraceEngine, isTraceText } from '../../../runtime/engines/trace-e
 import type { GradingChallenge, TraceGrade, TraceOperationInput, TraceOperations, ChunkedTask } from '../../../runtime/engines/engine.ts';
 import { resolveEngineVersion } from '../../../runtime/engines/load.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import { BUILT_IN_ENGINES, ENGINE_VERSION, isFrozenEngine } from '../../../core/trace/version.ts';
 import { isUserFacingError, UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { createVariant } from './variants.ts';
 import type { GradableAssignment } from './load-assignment.ts';
@@ -14,6 +13,7 @@ import { openTraceOrScenario, readTraceOrThrow } from '../../../runtime/traces/o
 import { loadTraceOperations } from '../../../runtime/traces/load-trace-ops.ts';
 import type { ExportChunk } from '../../../core/trace/exports/exports.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION, isFrozenEngine } from '../../../core/sim/engines.ts';
 
 export function makeRejectedGrade({ goals }: GradingChallenge, why: string, author = ''): TraceGrade {
   return { author, verdict: 'refused', acts: 0, goals: goals.map((goal) => ({ goal, event: null, at: null })), why };

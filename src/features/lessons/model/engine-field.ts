@@ -1,9 +1,9 @@
 // Adds the `Engine` field, which records the engine version, to a saved or shared lesson. The rest of its text is unchanged.
 import { NON_LF_LINE_ENDINGS } from '../../../core/scenario/clean-text.ts';
-import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { DiagnosticCollector } from './diagnostics.ts';
 import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
 import { MAX_LESSON_LENGTH } from './parse-lesson.ts';
+import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 
 /** Returns the text unchanged if it already has an `Engine` field, has no lesson step, or would exceed `MAX_LESSON_LENGTH`. */
 export function withEngineVersionField(text: string, engine: number = ENGINE_VERSION): string {

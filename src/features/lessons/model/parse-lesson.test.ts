@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { checkLesson } from './check-lesson.ts';
 import { LESSONS } from './index.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { scenarioUpToLessonStop } from './stop-scenario.ts';
 import { LESSON_TEXTS } from './texts.ts';
 import { writeLesson } from './write-lesson.ts';
+import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 
 const SMALL = `# One vote is not enough
 

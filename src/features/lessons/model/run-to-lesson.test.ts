@@ -7,12 +7,12 @@ import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import type { InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
-import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { convertRunToLessonText } from './run-to-lesson.ts';
 import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { rightAnswerOf } from './lesson.ts';
 import { scenarioUpToLessonStop } from './stop-scenario.ts';
+import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 
 /** Builds a run with a bookmark at each of these events. */
 function runWithBookmarks(header: RunHeader, journal: readonly InputJournalEntry[], events: readonly number[]): Run {

@@ -1,11 +1,11 @@
 // Serializes a lesson to Markdown. Inverse of `parseLesson`.
 import { formatAddress } from '../../../base/units.ts';
 import { printMicros } from '../../../core/scenario/token-reader.ts';
-import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { escapeInlineMarkdown } from './escape-markdown.ts';
 import type { Lesson, LessonStop, LessonHighlight, LessonQuestion } from './lesson.ts';
 import { titleToLessonId } from '../../../base/slug.ts';
 import { lessonTransitionScript } from './stop-scenario.ts';
+import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 
 /** Target line width in characters. Words are never split. */
 const LINE_WIDTH = 120;

@@ -2,13 +2,13 @@
 import type { Lesson } from '../model/lesson.ts';
 import { lastLessonStopPerRun } from '../model/stop-scenario.ts';
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
-import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { openScenarioPaused, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { parseUserLesson, getLessonStopScenario } from './parse-user-lesson.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 
 type EngineChoice = Pick<EngineReplies['choose-engine'], 'engine' | 'notice'>;
 

@@ -6,7 +6,6 @@ import type { LogTable } from '../../../core/table/log-table.ts';
 import { runToTable } from '../../../core/table/run-table.ts';
 import { answerTable, type TableAnswer } from '../../../core/table/table-answers.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
-import { isFrozenEngine } from '../../../core/trace/version.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import { tableSolverOf } from '../../../protocols/tables.ts';
 import { detectTraceEngine } from '../../../runtime/engines/trace-engine.ts';
@@ -14,6 +13,7 @@ import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { openTraceOrScenario } from '../../../runtime/traces/open-source.ts';
+import { isFrozenEngine } from '../../../core/sim/engines.ts';
 
 export const solveTable = (table: LogTable): readonly TableAnswer[] => answerTable(table, tableSolverOf(table));
 

@@ -5,7 +5,7 @@ import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../
 import type { MessageType } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
-import { beginDiskReplay, replayRecord } from '../../../protocols/paxos/algorithm/recovery.ts';
+import { beginDiskReplay } from '../../../protocols/paxos/algorithm/recovery.ts';
 import { labelEntry, NONE_OF_THESE_CHOICE, type PracticeChoice, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
 import {
   simulateNodeStep,
@@ -16,6 +16,7 @@ import {
   type MessageToSend,
   type PracticeDecisionPoint,
 } from './situation.ts';
+import { paxosAlgorithmOf } from '../../../protocols/paxos/simulation/paxos-algorithm.ts';
 
 /** Exercise questions that involve more log slots than this are omitted. */
 const MAX_SLOTS = 7;
@@ -122,7 +123,7 @@ function recordText(r: DiskRecord): string {
 /** (rule D7) Summarizes the state that recovery would produce if this record were appended. */
 function recoveredState(node: PaxosNode, record: DiskRecord | null): string {
   const found = { ...beginDiskReplay(), promised: node.promised, log: node.log.clone() };
-  if (record !== null) replayRecord(found, record);
+  if (record !== null) paxosAlgorithmOf(node.settings).replayRecord(found, record);
   const slots = slotsBetween(found.log.floor + 1, found.log.lastVote());
   return [formatBallot(found.promised), ...slots.map((n) => formatBallot(found.log.vote(n)?.ballot ?? { round: 0, node: 0 }))].join();
 }

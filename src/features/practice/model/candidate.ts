@@ -2,13 +2,14 @@
 // it steps down (rules E1, D1, L1, L3, L7).
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/common/ballot.ts';
-import { isMember, activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
+import { activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
 import type { PaxosNodeEffect } from '../../../protocols/paxos/algorithm/effects.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { PromiseMessage, ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';
 import { slotsBetween } from './acceptor.ts';
 import { yesNoChoices, type PracticeQuestionSet, type PracticeQuestion } from './decision.ts';
 import { incomingMessage, messagesToSend, incomingSender, type PracticeDecisionPoint } from './situation.ts';
+import { paxosAlgorithmOf } from '../../../protocols/paxos/simulation/paxos-algorithm.ts';
 
 /** An exercise omits situations in which the new leader must propose in more slots than this. */
 const MAX_SLOTS = 4;
@@ -18,7 +19,13 @@ export const TIMEOUT_QUESTIONS: PracticeQuestionSet = {
   id: 'time-out',
   parts: (s) => {
     const { input, node } = s;
-    if (input.kind !== 'timer' || input.timer !== 'election' || node.role !== 'follower' || !isMember(node) || node.settings.preVote)
+    if (
+      input.kind !== 'timer' ||
+      input.timer !== 'election' ||
+      node.role !== 'follower' ||
+      !paxosAlgorithmOf(node.settings).isMember(node) ||
+      node.settings.preVote
+    )
       return null;
     const round = node.roundSeen + 1;
     const other = activeMembers(node).find((m) => m !== node.id)!;

@@ -3,7 +3,7 @@
 import { makeRandomStream, pickRandom } from '../../../base/prng.ts';
 import { isClient, type EventNumber, type NodeId } from '../../../base/units.ts';
 import type { NodeInput } from '../../../protocols/paxos/algorithm/effects.ts';
-import { beginDiskReplay, replayRecord } from '../../../protocols/paxos/algorithm/recovery.ts';
+import { beginDiskReplay } from '../../../protocols/paxos/algorithm/recovery.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import { cloneSimNode, type SimNode } from '../../../core/sim/sim-node.ts';
 import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
@@ -18,6 +18,7 @@ import { generatePracticeRun, type ExerciseEdition } from './random-run.ts';
 import type { PracticeDecisionPoint } from './situation.ts';
 import { isInstructive, MIN_STEPS, selectByCategory, selectByMisconception, type StepCandidate } from './step-selection.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
+import { paxosAlgorithmOf } from '../../../protocols/paxos/simulation/paxos-algorithm.ts';
 
 export interface PracticeLevel {
   /** Identifies the difficulty level in URLs. */
@@ -190,7 +191,7 @@ class DecisionRecorder {
     const { node, disk } = before;
     const records = Array.from({ length: disk.rows.length }, (_, i) => disk.rows.get(i)!.record);
     const synced = beginDiskReplay();
-    for (const r of records.slice(0, disk.durable)) replayRecord(synced, r);
+    for (const r of records.slice(0, disk.durable)) paxosAlgorithmOf(node.settings).replayRecord(synced, r);
     const unsynced = records.slice(disk.durable);
     const situation: PracticeDecisionPoint = { event: record.number, at: record.at, node, unsynced, syncedPromise: synced.promised, input };
     for (const { id, parts: partsOf } of this.level.decisions) {

@@ -3,10 +3,10 @@ import type { Address, EventNumber, Micros } from '../../../base/units.ts';
 import type { Ballot } from '../../../protocols/common/ballot.ts';
 import type { PaxosNodeEffect, NodeInput } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { Message, MessageType } from '../../../protocols/paxos/algorithm/messages.ts';
-import { cloneNode, type PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
+import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
-import { stepPaxosNode } from '../../../protocols/paxos/algorithm/step.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
+import { paxosAlgorithmOf } from '../../../protocols/paxos/simulation/paxos-algorithm.ts';
 
 export interface PracticeDecisionPoint {
   readonly event: EventNumber;
@@ -25,9 +25,9 @@ export function simulateNodeStep(
   { node, input, at }: PracticeDecisionPoint,
   broken: readonly PaxosRuleSwitch[] = [],
 ): readonly PaxosNodeEffect[] {
-  const copy = cloneNode(node);
+  const copy = paxosAlgorithmOf(node.settings).clone(node);
   copy.settings = { ...copy.settings, broken: new Set(broken) };
-  return stepPaxosNode(copy, input, at);
+  return paxosAlgorithmOf(node.settings).step(copy, input, at);
 }
 
 /** Returns the incoming message if it has the given type, otherwise null. */

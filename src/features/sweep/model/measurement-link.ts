@@ -3,8 +3,8 @@
 import { encodeReadableUrlValue, formatFragment, type FragmentParams, type UrlFragmentInput } from '../../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { parseWorldConfig, toStoredConfig, defaultConfigOf, type WorldConfig } from '../../../core/sim/config.ts';
-import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { changedConfigFields, printConfigChange, parseConfigChange } from '../../../core/scenario/config-change.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../../../core/sim/engines.ts';
 
 export const formatMeasurementUrlHash = (values: UrlFragmentInput, engine = ENGINE_VERSION): string =>
   formatFragment({ ...values, engine }, encodeReadableUrlValue);

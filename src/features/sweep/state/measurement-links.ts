@@ -1,11 +1,11 @@
 // Copies and opens links that repeat a sweep, a comparison or an exploration.
 import type { Result } from '../../../base/result.ts';
 import { withFragment, type FragmentParams } from '../../../base/url-fragment.ts';
-import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import type { Notice } from '../../../runtime/host/protocol.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { engineMismatchWarning, measurementEngine } from '../model/measurement-link.ts';
+import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 
 /** Copies a link that repeats a sweep, comparison or exploration. If the page has no shareable URL, `save` is the fallback. */
 export const copyMeasurementLink = (fragment: string, save: () => void): Promise<void> =>

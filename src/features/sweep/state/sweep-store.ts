@@ -10,9 +10,9 @@ import { openNewCluster, type OpenRunResult } from '../../../ui/state/run-files.
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
-import { ENGINE_VERSION, isFrozenEngine } from '../../../core/trace/version.ts';
 import { MIN_SEEDS } from '../../../core/metrics/seed-statistics.ts';
 import { scopeToRun } from '../../../ui/state/run-scope.ts';
+import { ENGINE_VERSION, isFrozenEngine } from '../../../core/sim/engines.ts';
 
 /** Sweep options, applied on top of the open run's settings. */
 export interface SweepRequest {

@@ -4,7 +4,7 @@ import type { Entry } from '../../common/entry.ts';
 import { quorumSize, type QuorumPhase, type QuorumSettings } from '../../common/quorums.ts';
 import type { Configuration } from '../../common/members.ts';
 import type { Vote } from '../../common/ballot.ts';
-import { isVoteOfOldMembers } from '../algorithm/configuration.ts';
+import { paxosAlgorithmOf } from '../simulation/paxos-algorithm.ts';
 
 /** Mutable; copy with `clone()`. */
 export class MembershipTracker {
@@ -35,7 +35,10 @@ export class MembershipTracker {
 
   /** Rule M8: whether the vote was proposed under members that were replaced before its slot. */
   isObsolete(slot: Slot, vote: Vote): boolean {
-    return this.changed() && isVoteOfOldMembers(vote, slot, this.configurationAt(slot), { engine: this.engine });
+    return (
+      this.changed() &&
+      paxosAlgorithmOf({ engine: this.engine }).isVoteOfOldMembers(vote, slot, this.configurationAt(slot), { engine: this.engine })
+    );
   }
 
   isQuorum(slot: Slot, voters: number, phase: QuorumPhase = 'phase2'): boolean {

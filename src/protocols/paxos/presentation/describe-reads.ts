@@ -2,15 +2,14 @@
 import { pluralize } from '../../../base/format.ts';
 import { formatPossessive, formatTime, formatAddress } from '../../../base/units.ts';
 import { clientOfSession, formatCommandId } from '../../common/entry.ts';
-import { leaderLeaseExpiry } from '../algorithm/leases.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { type DecisionsOfKind, type PaxosEventContext, isActingNodeLeader } from './narration.ts';
 import { type SentenceSubjectForms, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
 import { specRuleIdForReadMode } from '../../../core/narration/read-modes.ts';
 import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
-import { isPhase1Complete } from '../algorithm/leader.ts';
 import { activeConfigurations } from '../algorithm/configuration.ts';
 import { nodeBit } from '../../common/members.ts';
+import { paxosAlgorithmOf } from '../simulation/paxos-algorithm.ts';
 
 type ReadNote = PaxosDecisionOfKind<'read'>;
 
@@ -73,7 +72,7 @@ function leaseExpiryOf(n: ReadNote, c: PaxosEventContext): number {
   const { leadership } = sim.node;
   return leadership === null || n.mode === 'quorum'
     ? sim.node.followerLease.until
-    : leaderLeaseExpiry(sim.node, leadership, localTime(sim.clock, c.world.now));
+    : paxosAlgorithmOf(sim.node.settings).leaderLeaseExpiry(sim.node, leadership, localTime(sim.clock, c.world.now));
 }
 
 const describeReadAnswered: ReadDescriber = (n, s, _c, reads) => {
@@ -109,14 +108,16 @@ export function describeLeaseEvent([n]: DecisionsOfKind<'lease'>, c: PaxosEventC
 function followerLeaseRefusal({ node: follower }: PaxosDecisionOfKind<'lease'>, c: PaxosEventContext): string {
   const { node, clock } = c.world.node(c.record.actor);
   const l = node.leadership;
-  if (l === null || !isPhase1Complete(node, l)) return 'it has not completed Phase 1';
+  if (l === null || !paxosAlgorithmOf(node.settings).isPhase1Complete(node, l)) return 'it has not completed Phase 1';
   if (l.transfer !== null) return 'a leadership transfer is in progress';
   if (!activeConfigurations(node).every(({ members }) => members.includes(follower))) return 'that node is joining or leaving the cluster';
   if ([...l.unapplied.keys()].some((slot) => slot > node.appliedIndex)) return 'a membership change is in progress';
   const lacksVote = [...l.proposals.values()].some((p) => p.chosen && (p.votes & nodeBit(follower)) === 0);
   if (lacksVote) return 'that node has not voted in a chosen slot';
   const now = localTime(clock, c.world.now);
-  return leaderLeaseExpiry(node, l, now) > now ? 'its own lease would expire first' : 'it holds no lease itself';
+  return paxosAlgorithmOf(node.settings).leaderLeaseExpiry(node, l, now) > now
+    ? 'its own lease would expire first'
+    : 'it holds no lease itself';
 }
 
 // Explains that a node bound by a lease rejects all candidates, including itself.

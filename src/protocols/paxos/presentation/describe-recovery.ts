@@ -4,7 +4,7 @@
 import { pluralize } from '../../../base/format.ts';
 import { formatAddress, type Lsn, type Slot } from '../../../base/units.ts';
 import { compareBallots, formatBallot } from '../../common/ballot.ts';
-import { beginDiskReplay, replayRecord, type DiskReplayState } from '../algorithm/recovery.ts';
+import { beginDiskReplay, type DiskReplayState } from '../algorithm/recovery.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import type { DiskRow } from '../../../core/sim/inputs.ts';
@@ -12,6 +12,7 @@ import type { SimNode } from '../../../core/sim/sim-node.ts';
 import { formatEntryPhrase, formatSlotRanges } from '../../../core/narration/narration-helpers.ts';
 import { summarizeDamage, type RecoveredState, type RecoveryStep } from '../../../core/narration/recovery.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { paxosAlgorithmOf } from '../simulation/paxos-algorithm.ts';
 
 /** `rows` are the disk rows before recovery, including torn ones. `after` is the node after the event. */
 export function describePaxosRecovery(
@@ -134,7 +135,7 @@ class RecoveryStepBuilder {
     const before = { promised: fold.promised, chosenUpTo: fold.commitIndex };
     const covered = isCovered(r, fold);
     const replaced = r.type === 'vote' ? fold.log.vote(r.slot) : undefined;
-    replayRecord(fold, r);
+    paxosAlgorithmOf(this.after.node.settings).replayRecord(fold, r);
     if (r.type === 'vote' && !covered) this.voted.add(r.slot);
     if (r.type === 'checkpoint' && !covered) this.appliedUpTo = r.checkpoint.index;
     const raised = compareBallots(fold.promised, before.promised) > 0 ? formatBallot(fold.promised) : '';

@@ -11,8 +11,8 @@ import { configurationAtSlot } from './members.ts';
 import type { StoredVotes } from './stored-votes.ts';
 import type { ChosenValueLookup } from '../../../core/view/protocol-view.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import { isVoteOfOldMembers } from '../algorithm/configuration.ts';
 import { findChosenInHistory } from '../simulation/paxos-reader.ts';
+import { paxosAlgorithmOf } from '../simulation/paxos-algorithm.ts';
 
 export interface SlotGroundTruth {
   readonly entry: Entry;
@@ -34,7 +34,7 @@ export function findChosenValueInSlot(
   const tally = tallyOf(
     votes.filter((_, i) => members.includes(world.nodes[i]!.id)),
     slot,
-  ).filter((t) => !isVoteOfOldMembers(t, slot, configuration, world.config));
+  ).filter((t) => !paxosAlgorithmOf(world.config).isVoteOfOldMembers(t, slot, configuration, world.config));
   const needed = configuredQuorumSize(world.config, 'phase2', members.length);
   const quorums = tally.filter((t) => t.count >= needed);
   const first = quorums.reduce<Tally | null>((low, t) => (low === null || compareBallots(t.ballot, low.ballot) < 0 ? t : low), null);

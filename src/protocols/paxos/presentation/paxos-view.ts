@@ -1,14 +1,13 @@
 // Multi-Paxos implementation of `ProtocolFrameBuilder` (protocol-view.ts): node cards, each node's log, and the ground truth. Cost is
 // proportional to the visible slots, not to the log length.
 import { configurationForSlot } from '../../common/members.ts';
-import { mayLead, requiredVotes } from '../algorithm/configuration.ts';
+import { requiredVotes } from '../algorithm/configuration.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
 import { isWitness } from '../../common/quorums.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { makeLogCell, EMPTY_CELL, CHECKPOINTED_CELL, LOG_GAP_CELL } from '../../../core/view/log-cells.ts';
 import { nodeLastSlot, clusterLastSlot, findLeaderOrMostCaughtUp } from './paxos-extent.ts';
-import { isBoundByLease, blockingLease, leaderLeaseExpiry } from '../algorithm/leases.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import { membershipStatusOf } from '../simulation/paxos-reader.ts';
 import { localTime, localToGlobalDuration } from '../../../core/sim/clock.ts';
@@ -25,6 +24,7 @@ import type { Reject } from '../algorithm/messages.ts';
 import type { Flight } from '../../../core/sim/events.ts';
 import type { LogCellViewModel, NodeViewModel, MessageShape, CheckpointViewModel, LeaseViewModel } from '../../../core/view/frame.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { paxosAlgorithmOf } from '../simulation/paxos-algorithm.ts';
 
 type NodeExtras = Pick<NodeViewModel, 'membership' | 'witness' | 'unaware' | 'change' | 'checkpoint' | 'logFloor' | 'leases'>;
 
@@ -76,12 +76,12 @@ function projectLeases(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): LeaseV
     if (until > now) leases.push({ what, node: owner, until: world.now + localToGlobalDuration(n.clock, until - now) });
   };
   if (node.leadership !== null) {
-    add('leader', n.id, leaderLeaseExpiry(node, node.leadership, now));
+    add('leader', n.id, paxosAlgorithmOf(node.settings).leaderLeaseExpiry(node, node.leadership, now));
     for (const [holder, until] of node.holders) add('holder', holder, until);
   } else {
     add('follower', n.id, node.followerLease.until);
-    const granted = blockingLease(node, now);
-    if (isBoundByLease(node, n.id, now)) add('bound', granted.to, granted.until);
+    const granted = paxosAlgorithmOf(node.settings).blockingLease(node, now);
+    if (paxosAlgorithmOf(node.settings).isBoundByLease(node, n.id, now)) add('bound', granted.to, granted.until);
   }
   return leases;
 }
@@ -143,7 +143,11 @@ function runningNodeState(n: SimNode<MultiPaxos>): NodeStateFields {
   const timer = n.timers.get('election') ?? n.timers.get('candidacy');
   // Rules A4, W1, E8: hide a timeout that cannot start an election.
   const showTimeout =
-    timer !== undefined && node.role !== 'leader' && n.status === 'up' && mayLead(node) && (node.ble === null || node.role === 'candidate');
+    timer !== undefined &&
+    node.role !== 'leader' &&
+    n.status === 'up' &&
+    paxosAlgorithmOf(node.settings).mayLead(node) &&
+    (node.ble === null || node.role === 'candidate');
   return {
     role: node.role,
     ballot: toBallotViewModel(node.role === 'follower' ? node.promised : node.ballot),

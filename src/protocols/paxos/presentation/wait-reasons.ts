@@ -2,10 +2,9 @@
 import { formatNodeList, pluralize } from '../../../base/format.ts';
 import type { Message } from '../algorithm/messages.ts';
 import { formatBallot } from '../../common/ballot.ts';
-import { responsiveNodesMask } from '../algorithm/leader.ts';
 import type { LeaderState } from '../algorithm/node.ts';
 import { countMembersInMask, configurationForSlot, nodeBitmask } from '../../common/members.ts';
-import { activeConfigurations, isMember, isQuorum, requiredVotes, newestConfiguration } from '../algorithm/configuration.ts';
+import { activeConfigurations, isQuorum, requiredVotes, newestConfiguration } from '../algorithm/configuration.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import { membershipStatusOf } from '../simulation/paxos-reader.ts';
@@ -13,6 +12,7 @@ import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { describeWhyNodeIsBlocked } from '../../../core/view/node-blocker.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { paxosAlgorithmOf } from '../simulation/paxos-algorithm.ts';
 
 export function describeNodeWaitReason(n: SimNode<MultiPaxos>, world: World<MultiPaxos>): string {
   const stopped = describeWhyNodeIsBlocked(n, world);
@@ -35,7 +35,8 @@ function describeHeldRecord(m: Message): string {
 // Rule L1: a candidate waits for a quorum of promises.
 function describeCandidateWait(n: SimNode<MultiPaxos>): string {
   const c = n.node.candidacy!;
-  if (isMember(n.node) && !c.promises.has(n.id)) return `Waiting for the fsync of its own promise for ${formatBallot(c.ballot)}.`;
+  if (paxosAlgorithmOf(n.node.settings).isMember(n.node) && !c.promises.has(n.id))
+    return `Waiting for the fsync of its own promise for ${formatBallot(c.ballot)}.`;
   const bits = nodeBitmask(c.promises.keys());
   const missing = activeConfigurations(n.node).map((k) => requiredVotes(n.node, k, 'phase1') - countMembersInMask(k.members, bits));
   return `Waiting for ${pluralize(Math.max(1, ...missing), 'more promise')}.`;
@@ -67,7 +68,7 @@ export function describeReconfigWaitReason(n: SimNode<MultiPaxos>, l: LeaderStat
     if (l.change.draining) return `Holding back commands until all open slots are chosen, before changing the members to ${members}.`;
     if (!l.change.caughtUp && l.learners.length > 0)
       return `Waiting for ${formatNodeList(l.learners)} to catch up before changing the members to ${members}.`;
-    return isQuorum(node, l.change, responsiveNodesMask(node, l, localTime(n.clock, world.now)), 'both')
+    return isQuorum(node, l.change, paxosAlgorithmOf(node.settings).responsiveNodesMask(node, l, localTime(n.clock, world.now)), 'both')
       ? `Waiting for room in the window before changing the members to ${members}.`
       : `Waiting for a quorum of ${members} to respond before proposing the membership change.`;
   }

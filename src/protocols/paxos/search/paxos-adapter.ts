@@ -1,6 +1,5 @@
 import { NO_BALLOT, sameBallot } from '../../common/ballot.ts';
 import { responsiveMicros } from '../../common/timeouts.ts';
-import { OFFER_TICKS } from '../algorithm/checkpoint.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { LeaderState, PaxosNode } from '../algorithm/node.ts';
 import { diskRecords } from '../../../core/sim/disk.ts';
@@ -13,6 +12,7 @@ import {
   type TimestampMapper,
 } from '../../../core/search/protocol-adapter.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { paxosAlgorithmOf } from '../simulation/paxos-algorithm.ts';
 
 interface PaxosScope extends ExplorationScope {
   /** Whether a membership change or a leadership transfer exists anywhere in the cluster. */
@@ -112,7 +112,7 @@ function mapTimestamps(node: PaxosNode, map: TimestampMapper): void {
   const { electionTimeoutMicros: T, resendMicros, followerLeaseMicros } = node.settings;
   node.heardAt = map('leader contact', node.heardAt, [0, T]); // Rule E5.
   for (const [to, offer] of node.offers)
-    node.offers.set(to, { ...offer, at: map(`offer ${to}`, offer.at, [0, OFFER_TICKS * resendMicros]) });
+    node.offers.set(to, { ...offer, at: map(`offer ${to}`, offer.at, [0, paxosAlgorithmOf(node.settings).offerTicks * resendMicros]) });
   if (node.takeover.failures > 0) node.takeover = { ...node.takeover, retryAt: map('takeover', node.takeover.retryAt, DEADLINE_AGES) };
   const l = node.leadership;
   if (l === null) return;

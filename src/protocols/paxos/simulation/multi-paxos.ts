@@ -5,13 +5,12 @@ import type { Configuration } from '../../common/members.ts';
 import { newestConfiguration } from '../algorithm/configuration.ts';
 import type { PaxosNodeEffect, NodeInput, PaxosDecision, TimerName } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
-import { cloneNode, type PaxosNode } from '../algorithm/node.ts';
+import type { PaxosNode } from '../algorithm/node.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
-import { recoverNode } from '../algorithm/recovery.ts';
 import type { PaxosSettings } from '../algorithm/settings.ts';
-import { stepPaxosNode } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
 import { messageBytes, recordBytes } from './sizes.ts';
+import { paxosAlgorithmOf } from './paxos-algorithm.ts';
 
 export interface MultiPaxos {
   readonly node: PaxosNode;
@@ -32,15 +31,15 @@ export class MultiPaxosProtocol implements Protocol<MultiPaxos> {
   readonly name = 'multi-paxos';
 
   recover(id: NodeId, settings: PaxosSettings, records: Iterable<DiskRecord>, damage: string | null): PaxosNode {
-    return recoverNode(id, settings, records, damage);
+    return paxosAlgorithmOf(settings).recover(id, settings, records, damage);
   }
 
   step(node: PaxosNode, input: NodeInput, now: Micros): readonly PaxosNodeEffect[] {
-    return stepPaxosNode(node, input, now);
+    return paxosAlgorithmOf(node.settings).step(node, input, now);
   }
 
   clone(node: PaxosNode): PaxosNode {
-    return cloneNode(node);
+    return paxosAlgorithmOf(node.settings).clone(node);
   }
 
   reign(node: PaxosNode): number {

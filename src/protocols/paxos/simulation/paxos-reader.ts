@@ -1,6 +1,4 @@
 import { configurationForSlot, type Configuration } from '../../common/members.ts';
-import { isMember, isVoteOfOldMembers } from '../algorithm/configuration.ts';
-import { leaderLeaseExpiry } from '../algorithm/leases.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from './multi-paxos.ts';
 import type { MembershipStatus, NodeStateReader } from '../../../core/sim/reader.ts';
@@ -16,10 +14,11 @@ import { isWitness } from '../../common/quorums.ts';
 import { sameEntry } from '../../common/entry.ts';
 import { repliesBeforeSync, type WorldConfig } from '../../../core/sim/config.ts';
 import type { ChosenValueLookup } from '../../../core/view/protocol-view.ts';
+import { paxosAlgorithmOf } from './paxos-algorithm.ts';
 
 /** Returns the node's membership status according to its own state (rules M5, A4). */
 export function membershipStatusOf(node: PaxosNode): MembershipStatus {
-  if (isMember(node)) return 'member';
+  if (paxosAlgorithmOf(node.settings).isMember(node)) return 'member';
   return node.retired.includes(node.id) || node.removedBy > 0 ? 'removed' : 'learner';
 }
 
@@ -42,7 +41,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   checkpoint: (node) => node.checkpoint,
   // Leader lease (rule Q3) or follower lease (rule Q4).
   leaseUntil(node, now) {
-    if (node.leadership !== null) return leaderLeaseExpiry(node, node.leadership, now);
+    if (node.leadership !== null) return paxosAlgorithmOf(node.settings).leaderLeaseExpiry(node, node.leadership, now);
     return sameBallot(node.followerLease.ballot, node.promised) ? node.followerLease.until : 0;
   },
   common: (record) => normalizeEventRecord(record, mapNote),
@@ -51,7 +50,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
 // Rules A4, W1, E8, E3, E4. A node that is bound by a lease reports that itself (rule Q3).
 function explainNoElection(node: PaxosNode): string {
   if (node.role === 'leader') return 'it is already the leader';
-  if (!isMember(node)) return 'it is not a member';
+  if (!paxosAlgorithmOf(node.settings).isMember(node)) return 'it is not a member';
   if (isWitness(node.settings, node.id)) return 'it is a witness';
   if (node.ble !== null) return 'in ballot leader election, only a probe round starts an election';
   return `in ${node.settings.election} mode, only a client request starts an election`;
@@ -86,7 +85,7 @@ function findChosenOnDisks(world: World<MultiPaxos>, slot: Slot): Vote | null {
   const tally = new Map<string, Vote & { readonly count: number }>();
   for (const n of voters)
     for (const vote of syncedVotes(n.disk, slot, PAXOS_STATE_READER)) {
-      if (isVoteOfOldMembers(vote, slot, configuration, world.config)) continue;
+      if (paxosAlgorithmOf(world.config).isVoteOfOldMembers(vote, slot, configuration, world.config)) continue;
       const { ballot, entry } = vote;
       const key = `${ballot.round}.${ballot.node}`;
       const known = tally.get(key) ?? { ballot, entry, count: 0 };

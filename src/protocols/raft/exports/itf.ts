@@ -19,8 +19,9 @@ import {
   type ItfModel,
 } from '../../../core/trace/exports/itf-values.ts';
 import type { RaftLogEntry } from '../algorithm/log.ts';
-import { beginRaftReplay, replayRaftRecord } from '../algorithm/recovery.ts';
+import { beginRaftReplay } from '../algorithm/recovery.ts';
 import type { Raft } from '../simulation/raft.ts';
+import { raftAlgorithmOf } from '../simulation/raft-algorithm.ts';
 
 const ENTRY = '{ term: Int, value: Str }';
 const LINK = 'from: Str, to: Str, term: Int';
@@ -92,12 +93,13 @@ export class RaftItfModel implements ItfModel<Raft> {
   }
 
   // Replays the synced records, unless they are the same as at the last call.
-  private readDisk({ id, disk: { rows, durable } }: SimNode<Raft>): DurableState {
+  private readDisk({ id, node, disk: { rows, durable } }: SimNode<Raft>): DurableState {
     const version = `${durable} ${rows.get(durable - 1)?.lsn ?? 0}`;
     const cached = this.disks.get(id);
     if (cached?.version === version) return cached;
     const replay = beginRaftReplay();
-    for (let i = 0; i < durable && rows.get(i)!.flaw === undefined; i++) replayRaftRecord(replay, rows.get(i)!.record);
+    for (let i = 0; i < durable && rows.get(i)!.flaw === undefined; i++)
+      raftAlgorithmOf(node.settings).replayRecord(replay, rows.get(i)!.record);
     const { term, votedFor, snapshot, first, tail } = replay;
     const state: DurableState = {
       version,

@@ -1,12 +1,13 @@
 // Describes a Raft server's recovery record by record (rules RP1, RP2), using the engine's own replay code
 // (`protocols/raft/algorithm/recovery.ts`).
 import type { RaftRecord } from '../algorithm/records.ts';
-import { beginRaftReplay, replayRaftRecord } from '../algorithm/recovery.ts';
+import { beginRaftReplay } from '../algorithm/recovery.ts';
 import type { RaftServer } from '../algorithm/server.ts';
 import type { DiskRow } from '../../../core/sim/inputs.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { summarizeDamage, type RecoveryStep } from '../../../core/narration/recovery.ts';
 import { formatEntryPhrase } from '../../../core/narration/narration-helpers.ts';
+import { raftAlgorithmOf } from '../simulation/raft-algorithm.ts';
 
 const KINDS = { identity: 'identity', term: 'promise', append: 'vote', snapshot: 'checkpoint' } as const;
 
@@ -46,7 +47,7 @@ export function describeRaftRecovery(rows: readonly DiskRow<Raft>[], server: Raf
       addStep('damage', lsn, 'RP2', `Record ${lsn} fails its checksum. It may have been durable, so other servers may rely on it.`);
       break;
     }
-    replayRaftRecord(found, record);
+    raftAlgorithmOf(server.settings).replayRecord(found, record);
     addStep(KINDS[record.type], lsn, 'RP1', `Record ${lsn} ${describeRecordContents(record)}.`);
   }
   const { id, damage, term, log } = server;

@@ -5,8 +5,7 @@ import { formatNodeList, pluralize } from '../../../base/format.ts';
 import { raftTermToBallot } from '../../common/ballot.ts';
 import type { Configuration } from '../../common/members.ts';
 import { countVotes, votersOf } from '../algorithm/configuration.ts';
-import { recoverServer } from '../algorithm/recovery.ts';
-import { isMembershipSettled, mayCampaign, type RaftServer } from '../algorithm/server.ts';
+import type { RaftServer } from '../algorithm/server.ts';
 import { findChosenByQuorum, findCurrentLeader } from '../../../core/scenario/ground-truth.ts';
 import { localTime, localToGlobalDuration } from '../../../core/sim/clock.ts';
 import { diskRecords } from '../../../core/sim/disk.ts';
@@ -19,6 +18,7 @@ import type { BallotViewModel, LogCellViewModel, SlotDetail } from '../../../cor
 import type { ChosenValueLookup, ProtocolNodeFields, ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
 import { describeWhyNodeIsBlocked } from '../../../core/view/node-blocker.ts';
 import { toBallotViewModel } from '../../../core/view/labels.ts';
+import { raftAlgorithmOf } from '../simulation/raft-algorithm.ts';
 
 type RaftNode = SimNode<Raft>;
 
@@ -32,7 +32,7 @@ function serverOf({ id, status, node, disk }: RaftNode): RaftServer {
   if (status !== 'crashed') return node;
   const rows = disk.rows.length;
   if (recoveryCache.get(node)?.rows !== rows)
-    recoveryCache.set(node, { rows, server: recoverServer(id, node.settings, diskRecords(disk), null) });
+    recoveryCache.set(node, { rows, server: raftAlgorithmOf(node.settings).recover(id, node.settings, diskRecords(disk), null) });
   return recoveryCache.get(node)!.server;
 }
 
@@ -68,7 +68,8 @@ function card(world: World<Raft>, n: RaftNode): ProtocolNodeFields {
   const s = serverOf(n);
   const { candidacy, snapshot, taking } = s;
   const configuration = s.log.configuration();
-  const timeout = n.status === 'up' && s.role !== 'leader' && mayCampaign(s) ? n.timers.get('election') : undefined;
+  const timeout =
+    n.status === 'up' && s.role !== 'leader' && raftAlgorithmOf(s.settings).mayCampaign(s) ? n.timers.get('election') : undefined;
   const serializeTimer = n.timers.get('checkpoint');
   const now = localTime(n.clock, world.now);
   const leaseLeft = RAFT_STATE_READER.leaseUntil(s, now) - now;
@@ -113,7 +114,7 @@ function card(world: World<Raft>, n: RaftNode): ProtocolNodeFields {
 
 function describeMembershipWait(s: RaftServer): string {
   const l = s.leadership;
-  if (l === null || isMembershipSettled(s, l)) return '';
+  if (l === null || raftAlgorithmOf(s.settings).isMembershipSettled(s, l)) return '';
   if (l.change?.round) return 'Waiting for the new servers to catch up.';
   if (l.change !== null) return 'Waiting to append the new configuration.';
   return `Waiting for the ${s.log.configuration().old === null ? 'new' : 'joint'} configuration to be committed.`;

@@ -2,9 +2,9 @@
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { isCandidateBehind } from '../algorithm/election.ts';
 import type { RequestVote } from '../algorithm/messages.ts';
 import type { Raft } from '../simulation/raft.ts';
+import { raftAlgorithmOf } from '../simulation/raft-algorithm.ts';
 
 /** Rule RE4: how voters compare logs. */
 export type LogComparison = 'up-to-date' | 'length' | 'none';
@@ -15,5 +15,7 @@ export const logComparisonOf = ({ switches }: WorldConfig): LogComparison =>
 /** Returns the RequestVote that the event delivers if rule RE4 requires the receiver to refuse it, and null otherwise. */
 export function findOutdatedVoteRequest({ actor, happening }: EventRecord<Raft>, world: World<Raft>): RequestVote | null {
   const request = happening.kind === 'deliver' ? happening.flight.message : null;
-  return request?.type === 'RequestVote' && isCandidateBehind(world.node(actor).node, request) ? request : null;
+  return request?.type === 'RequestVote' && raftAlgorithmOf(world.config).isCandidateBehind(world.node(actor).node, request)
+    ? request
+    : null;
 }

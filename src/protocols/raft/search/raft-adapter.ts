@@ -1,6 +1,4 @@
 import { responsiveMicros } from '../../common/timeouts.ts';
-import { resendTimeoutMicros } from '../algorithm/leader.ts';
-import { MAX_CATCH_UP_ROUNDS } from '../algorithm/membership.ts';
 import type { RaftMessage } from '../algorithm/messages.ts';
 import type { FollowerProgress, RaftServer } from '../algorithm/server.ts';
 import type { Raft } from '../simulation/raft.ts';
@@ -11,6 +9,7 @@ import {
   type ModelCheckerAdapter,
   type TimestampMapper,
 } from '../../../core/search/protocol-adapter.ts';
+import { raftAlgorithmOf } from '../simulation/raft-algorithm.ts';
 
 export const RAFT_EXPLORER_ADAPTER: ModelCheckerAdapter<Raft> = {
   mapTimestamps,
@@ -63,9 +62,9 @@ function mapTimestamps(server: RaftServer, map: TimestampMapper): void {
   if (takeover.failures > 0) server.takeover = { ...takeover, retryAt: map('takeover', takeover.retryAt, DEADLINE_AGES) };
   if (l === null) return;
   const silent = responsiveMicros(server.settings) + 1;
-  const replyAges = l.change === null ? [0, silent] : [0, T + 1, silent, MAX_CATCH_UP_ROUNDS * T]; // Rules RE7, RL2, RM6, RT4.
+  const replyAges = l.change === null ? [0, silent] : [0, T + 1, silent, raftAlgorithmOf(server.settings).maxCatchUpRounds * T]; // Rules RE7, RL2, RM6, RT4.
   for (const [id, f] of l.followers) {
-    const resendAges = [0, resendTimeoutMicros(server, f)];
+    const resendAges = [0, raftAlgorithmOf(server.settings).resendTimeoutMicros(server, f)];
     f.heardAt = map(`reply ${id}`, f.heardAt, replyAges);
     f.sentAt = map(`send ${id}`, f.sentAt, resendAges);
     f.repairedAt = map(`repair ${id}`, f.repairedAt, resendAges);

@@ -1,7 +1,7 @@
 // The conditions of the section "Liveness" in SPEC.md.
 import type { LivenessGuarantees } from '../../../core/search/liveness/guarantees.ts';
-import { isMembershipSettled } from '../algorithm/server.ts';
 import type { Raft } from '../simulation/raft.ts';
+import { raftAlgorithmOf } from '../simulation/raft-algorithm.ts';
 
 export const RAFT_LIVENESS: LivenessGuarantees<Raft> = {
   hasStableLeader: () => true,
@@ -14,6 +14,6 @@ export const RAFT_LIVENESS: LivenessGuarantees<Raft> = {
     if (leadership === null) return null;
     if (leadership.transfer !== null) return { kind: 'transfer', to: leadership.transfer.to };
     if (leadership.change !== null) return { kind: 'requested', members: leadership.change.members };
-    return isMembershipSettled(server, leadership) ? null : { kind: 'proposed' };
+    return raftAlgorithmOf(server.settings).isMembershipSettled(server, leadership) ? null : { kind: 'proposed' };
   },
 };

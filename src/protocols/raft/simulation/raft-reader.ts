@@ -1,12 +1,11 @@
 import { raftTermToBallot } from '../../common/ballot.ts';
 import { isVoter, votersOf } from '../algorithm/configuration.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
-import { raftLeaseExpiry } from '../algorithm/leases.ts';
 import type { Raft } from './raft.ts';
 import type { NodeStateReader } from '../../../core/sim/reader.ts';
 import { assertNever } from '../../../base/assert.ts';
 import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
-import { mayCampaign } from '../algorithm/server.ts';
+import { raftAlgorithmOf } from './raft-algorithm.ts';
 
 export const RAFT_STATE_READER: NodeStateReader<Raft> = {
   ballot: (s) => raftTermToBallot(s.term),
@@ -20,7 +19,7 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
   // Rules RM8, RR2.
   explainNoElection(s) {
     if (s.role === 'leader') return 'it is already the leader';
-    return mayCampaign(s) ? 'a lease that it may have granted has not expired' : 'it is not a member';
+    return raftAlgorithmOf(s.settings).mayCampaign(s) ? 'a lease that it may have granted has not expired' : 'it is not a member';
   },
   isRefusal: (n) => (n.kind === 'hand-over' || n.kind === 'change') && (n.stage === 'refused' || n.stage === 'not-cancelled'),
   vote(s, index) {
@@ -50,7 +49,7 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
     return wasVoter || s.settings.members.includes(s.id) ? 'removed' : 'learner';
   },
   checkpoint: (s) => s.snapshot,
-  leaseUntil: (s, now) => (s.leadership === null ? 0 : raftLeaseExpiry(s, s.leadership, now)),
+  leaseUntil: (s, now) => (s.leadership === null ? 0 : raftAlgorithmOf(s.settings).leaseExpiry(s, s.leadership, now)),
   common: (record) => normalizeEventRecord(record, mapNote),
 };
 

@@ -4,12 +4,11 @@ import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { RaftEffect, RaftInput, RaftDecision, RaftTimer } from '../algorithm/effects.ts';
 import type { RaftMessage } from '../algorithm/messages.ts';
 import type { RaftRecord } from '../algorithm/records.ts';
-import { recoverServer } from '../algorithm/recovery.ts';
-import { cloneServer, type RaftServer } from '../algorithm/server.ts';
+import type { RaftServer } from '../algorithm/server.ts';
 import type { RaftSettings } from '../algorithm/settings.ts';
-import { stepRaftServer } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
 import { clientMessageBytes, ENVELOPE_BYTES, bytesWithEnvelope } from '../../../core/sim/sizes.ts';
+import { raftAlgorithmOf } from './raft-algorithm.ts';
 
 export interface Raft {
   readonly node: RaftServer;
@@ -29,15 +28,15 @@ export class RaftProtocol implements Protocol<Raft> {
   readonly name = 'raft';
 
   recover(id: NodeId, settings: RaftSettings, records: Iterable<RaftRecord>, damage: string | null): RaftServer {
-    return recoverServer(id, settings, records, damage);
+    return raftAlgorithmOf(settings).recover(id, settings, records, damage);
   }
 
   step(server: RaftServer, input: RaftInput, now: Micros): readonly RaftEffect[] {
-    return stepRaftServer(server, input, now);
+    return raftAlgorithmOf(server.settings).step(server, input, now);
   }
 
   clone(server: RaftServer): RaftServer {
-    return cloneServer(server);
+    return raftAlgorithmOf(server.settings).clone(server);
   }
 
   reign(server: RaftServer): number {

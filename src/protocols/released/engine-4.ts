@@ -1,0 +1,23 @@
+// One source runs engines 4 and 5. A run must replay unchanged, so a run of engine 4 keeps the faults that engine 5 fixed. Each fix is
+// guarded by one of the two functions below.
+import type { KnownFault, KnownFaultNote } from '../common/known-faults.ts';
+import type { CommonSettings } from '../common/settings.ts';
+
+export interface NodeWithKnownFaults {
+  readonly settings: Pick<CommonSettings, 'engine'>;
+  /** The faults that this node has reported since it started. They do not affect its behavior. */
+  knownFaults: readonly KnownFault[];
+}
+
+/** Whether the run follows the rules of engine 4. */
+export const usesEngine4 = ({ settings }: Pick<NodeWithKnownFaults, 'settings'>): boolean => settings.engine <= 4;
+
+/** Returns whether the run keeps the fault, and reports the first occurrence. Call this only when the fix would change the outcome. */
+export function keepsKnownFault(node: NodeWithKnownFaults, fault: KnownFault, out: { push(note: KnownFaultNote): unknown }): boolean {
+  if (!usesEngine4(node)) return false;
+  if (!node.knownFaults.includes(fault)) {
+    node.knownFaults = [...node.knownFaults, fault];
+    out.push({ kind: 'known-fault', fault });
+  }
+  return true;
+}

@@ -1,0 +1,46 @@
+// The node algorithms of engines 4 and 5. Saved runs replay on this code, so its behavior must never change. Rule numbers refer to the
+// specifications of release 1549b79.
+import { OFFER_TICKS } from './paxos/checkpoint.ts';
+import { isMember, isVoteOfOldMembers, mayLead } from './paxos/configuration.ts';
+import { isPhase1Complete, responsiveNodesMask } from './paxos/leader.ts';
+import { blockingLease, isBoundByLease, leaderLeaseExpiry } from './paxos/leases.ts';
+import { cloneNode } from './paxos/node.ts';
+import { recoverNode, replayRecord } from './paxos/recovery.ts';
+import { stepPaxosNode } from './paxos/step.ts';
+import { isCandidateBehind } from './raft/election.ts';
+import { resendTimeoutMicros } from './raft/leader.ts';
+import { raftLeaseExpiry } from './raft/leases.ts';
+import { MAX_CATCH_UP_ROUNDS } from './raft/membership.ts';
+import { recoverServer, replayRaftRecord } from './raft/recovery.ts';
+import { cloneServer, isMembershipSettled, mayCampaign } from './raft/server.ts';
+import { stepRaftServer } from './raft/step.ts';
+
+export const RELEASED_ALGORITHMS = {
+  paxos: {
+    recover: recoverNode,
+    replayRecord,
+    step: stepPaxosNode,
+    clone: cloneNode,
+    isMember,
+    mayLead,
+    isPhase1Complete,
+    responsiveNodesMask,
+    leaderLeaseExpiry,
+    isBoundByLease,
+    blockingLease,
+    isVoteOfOldMembers,
+    offerTicks: OFFER_TICKS,
+  },
+  raft: {
+    recover: recoverServer,
+    replayRecord: replayRaftRecord,
+    step: stepRaftServer,
+    clone: cloneServer,
+    mayCampaign,
+    isCandidateBehind,
+    isMembershipSettled,
+    leaseExpiry: raftLeaseExpiry,
+    resendTimeoutMicros,
+    maxCatchUpRounds: MAX_CATCH_UP_ROUNDS,
+  },
+};
