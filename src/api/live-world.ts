@@ -17,7 +17,7 @@ import type { LogCellViewModel, LogViewModel } from '../core/view/frame.ts';
 import { MAX_VISIBLE_SLOTS, buildLogFrame } from '../core/view/project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../core/view/project-node.ts';
 import { frameBuilderOf } from '../core/view/protocol-view.ts';
-import { describeEngineFaults } from '../core/narration/describe-engine-faults.ts';
+import { describeEngineFaults } from '../core/trace/describe-engine-faults.ts';
 import { EngineFallback, positionOf, type CallResult, type RunPosition, type WorldCall } from './engine-fallback.ts';
 import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
 import { unsupportedSwitchError } from '../core/sim/switches.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pluralize } from '../base/format.ts';
 import { BOARD_VIEWS, type BoardView } from '../core/history/run-annotations.ts';
 import { MAX_FIGURE_SLOTS } from '../core/print/figure-style.ts';
-import { readMicros } from '../core/scenario/token-reader.ts';
+import { readMicros } from '../core/syntax/token-reader.ts';
 import { MAX_EXAM_VARIANTS } from '../features/exam/model/exam-request.ts';
 import { protocolNames, type ProtocolName } from '../protocols/catalog.ts';
 import {

@@ -40,7 +40,7 @@ import { MODEL_CHECK_LIMIT_OPTIONS, type ModelCheckLimitOption } from './help.ts
 import { printStderr, printStdout, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { readTraceAndEngineVersion } from './files.ts';
-import { findViolationCause } from '../core/narration/describe-engine-faults.ts';
+import { findViolationCause } from '../core/trace/describe-engine-faults.ts';
 import { formatViolationCause } from '../runtime/traces/describe-run.ts';
 import { isFrozenEngine } from '../core/sim/engines.ts';
 

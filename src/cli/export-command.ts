@@ -5,7 +5,7 @@ import { toSvg } from '../core/view/drawing/to-svg.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { traceToLessonText } from '../features/export/job/lesson.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
-import { toStudentTrace } from '../core/trace/student-copy.ts';
+import { toStudentTrace } from '../core/scenario/student-copy.ts';
 import { drawLogFile, readLogText } from './external-log-image.ts';
 import { renderRunImage } from './export-image.ts';
 import {

@@ -20,8 +20,8 @@ import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readTraceSource, engineForScenario, warningPrinterFor } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
-import { isUnexpectedViolation } from '../core/checks/unexpected-violation.ts';
-import { describeEngineFaults, type EngineFaultReport } from '../core/narration/describe-engine-faults.ts';
+import { isUnexpectedViolation } from '../core/trace/unexpected-violation.ts';
+import { describeEngineFaults, type EngineFaultReport } from '../core/trace/describe-engine-faults.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../core/sim/engines.ts';
 
 /** Number of events between digests in a trace. */

@@ -3,7 +3,7 @@
 import type { ProtocolUiStrings } from '../core/narration/protocol-texts.ts';
 import type { ConfigFieldName } from '../core/sim/fields.ts';
 import type { AnyMessageType } from '../core/sim/messages/table.ts';
-import type { MessageRole, ProtocolInfo } from '../core/sim/protocol-info.ts';
+import type { MessageRole, ProtocolInfo } from '../core/narration/protocol-info.ts';
 import { PAXOS_CATALOG_ENTRY } from './paxos/catalog.ts';
 import { RAFT_CATALOG_ENTRY } from './raft/catalog.ts';
 

@@ -1,5 +1,5 @@
 // Registry of each protocol's narrator, view and exporters.
-import type { ProtocolPresentation } from '../core/narration/protocol-presentation.ts';
+import type { ProtocolPresentation } from '../core/trace/protocol-presentation.ts';
 import type { AnyProtocol } from '../core/sim/protocol.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName, type HasProtocolName } from './catalog.ts';
 import { PAXOS_PRESENTATION } from './paxos/presentation.ts';

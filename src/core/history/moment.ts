@@ -1,5 +1,5 @@
 import type { EventNumber, Micros } from '../../base/units.ts';
-import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../sim/invariant-checks.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';

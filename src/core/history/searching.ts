@@ -4,7 +4,10 @@ import type { EventNumber } from '../../base/units.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
 import type { Moment } from './moment.ts';
 import type { Timeline } from './timeline.ts';
-import type { EventPredicate } from './step-units.ts';
+import type { AnyWorld } from '../sim/world.ts';
+
+/** Tests an event. `world` is the state after the event. */
+export type EventPredicate = (record: AnyEventRecord, world: AnyWorld) => boolean;
 
 const EVENTS_PER_YIELD = 1000;
 

@@ -8,7 +8,7 @@ import type { Timeline } from './timeline.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
 import { drainGenerator, findPreviousEvent, replayEventRange, findStepBackTarget } from './searching.ts';
 import { applyUserInput, makeNodeCrashInput, makeTestTimeline, advanceTimeline, referenceDigest } from './testing.ts';
-import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart } from './step-units.ts';
+import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart } from '../steps/step-units.ts';
 
 function collectEventRecords(t: Timeline, from: number, count: number): AnyEventRecord[] {
   const records: AnyEventRecord[] = [];

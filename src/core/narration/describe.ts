@@ -4,7 +4,7 @@ import type { AnyProtocolDecision, AnyEventRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { causingEventOf, describeEventCause } from './cause.ts';
-import type { DescribedEvent } from './described-event.ts';
+import { explainRequestId, type DescribedEvent } from './described-event.ts';
 import { describeWorldNote } from './describe-world-notes.ts';
 import { describeEventTrigger } from './describe-happening.ts';
 import { recoveredNodes } from './recovery.ts';
@@ -18,7 +18,6 @@ import {
 import { isClient, USER_CLIENT_ID } from '../../base/units.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
-import { explainRequestId } from '../view/labels.ts';
 
 export { describeInput } from './describe-input.ts';
 export { timelineMarkersOf } from './timeline-markers.ts';

@@ -61,3 +61,13 @@ export interface TimelineMarker {
   readonly actor: Address;
   readonly text: string;
 }
+
+export type TimelineMarkerKind = TimelineMarker['kind'];
+
+/** Explains a request ID such as `c1#7` or `you/2#1`. Returns '' for any other text. */
+export function explainRequestId(id: string): string {
+  const [, client, session, sequence] = /^(\w+)(?:\/(\d+))?#(\d+)$/.exec(id) ?? [];
+  if (client === undefined) return '';
+  const sender = session === undefined ? client : `${client === 'you' ? 'your' : `${client}’s`} client session ${session}`;
+  return `${id} is request ${sequence} from ${sender}.`;
+}

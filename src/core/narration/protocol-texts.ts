@@ -1,8 +1,7 @@
 // UI strings that differ between protocols. Each protocol implements these interfaces in its `presentation` folder. Properties are named
 // after the Multi-Paxos term, and the comments give the Raft text as an example.
 import type { ConfigFieldName } from '../sim/config.ts';
-import type { BallotViewModel } from '../view/frame.ts';
-import type { TimelineMarkerKind } from '../view/marker-icons.ts';
+import type { TimelineMarkerKind } from './described-event.ts';
 import type { ProtocolLimitations } from '../sim/limitation.ts';
 
 /** Short protocol-specific UI strings, included in the initial bundle. Look them up with `protocolUiTextsOf`. */
@@ -51,7 +50,7 @@ export interface ProtocolUiStrings {
   /** Names a ballot, given its short label: `t3` becomes "term 3". */
   readonly nameBallot: (label: string) => string;
   /** Formats the ballot suffix shown after a log entry, such as "(an entry of term 3)". */
-  readonly describeEntryBallot: (ballot: BallotViewModel) => string;
+  readonly describeEntryBallot: (ballot: { readonly round: number; readonly text: string }) => string;
   /** UI labels for a node's promised ballot. Callers append the ballot to each label except `none` and `noneStatus`. */
   readonly promised: Readonly<Record<'label' | 'none' | 'status' | 'noneStatus' | 'condition' | 'restart', string>>;
   /** UI labels for a node's stored log entry. Callers append the entry to `noun` and `status`, and its ballot to `ballot`. */

@@ -1,6 +1,6 @@
 // Draws the board's cluster for print.
 import { formatAddress } from '../../base/units.ts';
-import type { StepMessage } from '../steps/step.ts';
+import type { StepMessage } from '../view/board/step.ts';
 import { namedMessages, summarizeCluster, type BoardScene } from '../view/board/board-scene.ts';
 import { drawBoardCluster } from '../view/board/draw-cluster.ts';
 import type { ImageShape } from '../view/drawing/shapes.ts';

@@ -13,7 +13,8 @@ import {
   type ShapeStyle,
 } from '../view/drawing/shapes.ts';
 import { estimateTextWidth } from '../view/drawing/text-width.ts';
-import { TIMELINE_MARKER_ICONS, TIMELINE_MARKER_KINDS, type TimelineMarkerKind } from '../view/marker-icons.ts';
+import { TIMELINE_MARKER_ICONS, TIMELINE_MARKER_KINDS } from '../view/marker-icons.ts';
+import type { TimelineMarkerKind } from '../narration/described-event.ts';
 import { messageShapePath } from '../view/palette.ts';
 import { FOLLOWER_ALPHA } from '../view/space-time/draw-lanes.ts';
 import { broadcastKeyOf, needsLabel, type DiagramLabel } from '../view/space-time/labels.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { makeRunCursor } from '../../runtime/traces/run-walker.ts';
 import { BOARD_VIEWS, type BoardView } from '../history/run-annotations.ts';
 import { DEFAULT_SCENARIO } from '../scenario/worlds.ts';
-import type { StepKind } from '../steps/step.ts';
+import type { StepKind } from '../view/board/step.ts';
 import type { Frame } from '../view/frame.ts';
 import { findPrintFaults, textsOf } from './figure-testing.ts';
 import { drawRunFigure } from './run-figure.ts';

@@ -3,7 +3,7 @@
 import type { TraceFile } from '../trace/version.ts';
 import type { Micros } from '../../base/units.ts';
 import { parseCondition } from './condition.ts';
-import { printMicros, readMicros } from './token-reader.ts';
+import { printMicros, readMicros } from '../syntax/token-reader.ts';
 
 /** The tools that can find a solution for the student, with their names in a sentence. */
 export const SOLVER_NAMES = {

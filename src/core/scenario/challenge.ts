@@ -6,7 +6,7 @@ import { formatInteger } from '../../base/units.ts';
 import { applyAssignmentOption, type AssignmentOptions, type HomeworkAssignment } from './assignment.ts';
 import { parseCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
-import { readMicros } from './token-reader.ts';
+import { readMicros } from '../syntax/token-reader.ts';
 
 export interface ParsedChallenge extends HomeworkAssignment {
   readonly title: string;

@@ -17,7 +17,7 @@ import {
   tryReadOperationText,
   throwUnexpectedToken,
   TokenReader,
-} from './token-reader.ts';
+} from '../syntax/token-reader.ts';
 
 /** Parses a condition such as `gap 14` or `leader n3 and open 3`. `nodes` is the cluster size, if known. */
 export function parseCondition(text: string, nodes?: number): Result<ScenarioCondition> {

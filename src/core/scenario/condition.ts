@@ -12,11 +12,11 @@ import { nodeStateReaderOf, type MembershipStatus, type NodeStateReader } from '
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { syncedVotes } from '../sim/disk.ts';
-import { holdsLease } from './ground-truth.ts';
+import { holdsLease } from '../sim/ground-truth.ts';
 import { matchesEventCondition, type EventCondition } from './occurrences.ts';
 import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
-import { NO_OP_KEYWORD } from './token-reader.ts';
-import type { ChosenValueLookup } from '../view/protocol-view.ts';
+import { NO_OP_KEYWORD } from '../syntax/token-reader.ts';
+import type { ChosenValueLookup } from '../sim/invariant-checks.ts';
 import { isUnsafeConfig } from '../sim/config.ts';
 
 export { parseCondition, printCondition } from './condition-syntax.ts';

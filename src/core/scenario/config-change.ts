@@ -4,7 +4,7 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import type { SimulationInput } from '../sim/inputs.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue, parseConfigOption, applyConfigOption } from './options.ts';
-import { tryParse, printMicros, throwUnexpectedToken } from './token-reader.ts';
+import { tryParse, printMicros, throwUnexpectedToken } from '../syntax/token-reader.ts';
 import { ruleSwitchesOf } from '../sim/switches.ts';
 
 /** The configuration overrides of a what-if comparison run. */

@@ -10,7 +10,7 @@ import { parseEngineVersion } from './engine-line.ts';
 import { EXACT_TIMING_CONFIG, CONFIG_OPTION_NAMES, parseConfigOption, applyConfigOption, type ClusterSettings } from './options.ts';
 import { parseMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { SHOW_DIRECTIVE_TARGETS, type ShowDirectiveTarget } from './show.ts';
-import { parseHoldsLine, type HoldsLine } from './holds-line.ts';
+import { parseHoldsLine, type HoldsLine } from '../table/holds-line.ts';
 import {
   tryParse,
   DuplicateSettingGuard,
@@ -19,7 +19,7 @@ import {
   readOperation,
   throwUnexpectedToken,
   TokenReader,
-} from './token-reader.ts';
+} from '../syntax/token-reader.ts';
 
 export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'engine';
 export type TraceLevel = 'none' | 'protocol' | 'all';

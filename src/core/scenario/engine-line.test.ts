@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { declaredEngineVersion, insertEngineDirective, removeEngineDirective } from './engine-line.ts';
-import { looksLikeScenario } from './detect-format.ts';
+import { looksLikeScenario } from '../syntax/detect-format.ts';
 import { readScenario, writeScenarioJson } from './scenario-json.ts';
 
 const JSON_SCENARIO = '{"format":"synod-scenario","version":1,"steps":[]}';

@@ -3,7 +3,7 @@ import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { conditionHolds, type ScenarioCondition } from './condition.ts';
-import type { ChosenValueLookup } from '../view/protocol-view.ts';
+import type { ChosenValueLookup } from '../sim/invariant-checks.ts';
 
 export interface TrackedGoal {
   readonly text: string;

@@ -6,10 +6,10 @@ import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { tableSolverOf } from '../../protocols/tables.ts';
 import type { WorldConfig } from '../sim/config.ts';
 import type { LogTable } from '../table/log-table.ts';
-import type { Disks, StoredState } from '../table/table-disks.ts';
+import type { Disks, StoredState, SlotEntry } from '../sim/table-disks.ts';
 import { hasTerms, holdsLinesToTable } from '../table/table-scenario.ts';
 import { entryCommandText } from '../table/table-value.ts';
-import { entriesOfLine, entriesToRanges, MAX_ENTRIES_PER_NODE, type HoldsLine, type SlotEntry } from './holds-line.ts';
+import { entriesOfLine, entriesToRanges, MAX_ENTRIES_PER_NODE, type HoldsLine } from '../table/holds-line.ts';
 
 /** Fills in the promises, terms and votes that the lines omit. On failure, the error says why no run can start from the lines. */
 export function holdsLinesToDisks(lines: readonly HoldsLine[], config: WorldConfig): Result<Disks> {

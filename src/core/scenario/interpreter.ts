@@ -10,8 +10,8 @@ import { matchesMessagePattern, printMessagePattern } from './message-pattern.ts
 import { MAX_EVENTS_PER_WAIT, ScenarioRunner, type RunnerStopReason } from './runner.ts';
 import { formatWorldState, type ShowDirectiveTarget } from './show.ts';
 import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
-import { printMicros } from './token-reader.ts';
-import { findChosenByQuorum } from './ground-truth.ts';
+import { printMicros } from '../syntax/token-reader.ts';
+import { findChosenByQuorum } from '../sim/ground-truth.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { BUILT_IN_ENGINES } from '../sim/engines.ts';
 

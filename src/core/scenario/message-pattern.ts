@@ -21,7 +21,7 @@ import {
   tryReadOperationText,
   throwUnexpectedToken,
   type TokenReader,
-} from './token-reader.ts';
+} from '../syntax/token-reader.ts';
 
 export interface MessagePattern {
   readonly type: AnyMessageType | 'any';

@@ -6,7 +6,14 @@ import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import { parseRoundTrip } from '../sim/region-fields.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { ALL_RULE_SWITCHES } from '../sim/switches.ts';
-import { DuplicateSettingGuard, printMicros, readMicros, readPartsPerMillion, ParseError, throwUnexpectedToken } from './token-reader.ts';
+import {
+  DuplicateSettingGuard,
+  printMicros,
+  readMicros,
+  readPartsPerMillion,
+  ParseError,
+  throwUnexpectedToken,
+} from '../syntax/token-reader.ts';
 import { BUILT_IN_ENGINES } from '../sim/engines.ts';
 
 /** The option name of each configurable field. `nodes` has none because it is derived from the node list. */

@@ -8,9 +8,9 @@ import type { SimulationInput, RunHeader } from '../sim/inputs.ts';
 import type { ScenarioDirective } from './directive.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue, scenarioDefaultsOf } from './options.ts';
 import { printMessagePattern } from './message-pattern.ts';
-import { printHoldsLine } from './holds-line.ts';
+import { printHoldsLine } from '../table/holds-line.ts';
 import { disksToHoldsLines } from './initial-disks.ts';
-import { printMicros, throwUnexpectedToken } from './token-reader.ts';
+import { printMicros, throwUnexpectedToken } from '../syntax/token-reader.ts';
 import { hasTerms } from '../table/table-scenario.ts';
 import type { HasProtocolName } from '../../protocols/catalog.ts';
 

@@ -8,7 +8,7 @@ import type { InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import type { ScenarioBlock, Scenario } from './parse-scenario.ts';
 import { readScenario } from './scenario-json.ts';
 import { ScenarioInterpreter, ScenarioStuckError } from './interpreter.ts';
-import { describeEngineFaults } from '../narration/describe-engine-faults.ts';
+import { describeEngineFaults } from '../trace/describe-engine-faults.ts';
 
 export interface ScenarioRun {
   /** The scenario source text, with the output of each block of directives inserted below that block. */

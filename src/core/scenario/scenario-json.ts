@@ -11,7 +11,7 @@ import { scenarioDefaultsOf } from './options.ts';
 import { parseScenario, type ScenarioBlock, type Scenario } from './parse-scenario.ts';
 import { printClusterDirective } from './print-directive.ts';
 import { blockToJsonSteps, jsonStepToLine } from './scenario-steps.ts';
-import { tryParse } from './token-reader.ts';
+import { tryParse } from '../syntax/token-reader.ts';
 
 const SCENARIO_FORMAT = 'synod-scenario';
 const SCENARIO_VERSION = 1;

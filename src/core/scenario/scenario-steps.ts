@@ -10,8 +10,8 @@ import type { ScenarioBlock } from './parse-scenario.ts';
 import { printMessagePattern, parseMessagePattern } from './message-pattern.ts';
 import { printDirective } from './print-directive.ts';
 import { SHOW_DIRECTIVE_TARGETS } from './show.ts';
-import { parseHoldsLine, printHoldsLine } from './holds-line.ts';
-import { ParseError, throwUnexpectedToken, TokenReader } from './token-reader.ts';
+import { parseHoldsLine, printHoldsLine } from '../table/holds-line.ts';
+import { ParseError, throwUnexpectedToken, TokenReader } from '../syntax/token-reader.ts';
 
 const boundedLineSchema = (maxLength: number) =>
   v.pipe(v.string(), v.maxLength(maxLength), v.regex(/^[^\r\n\u2028\u2029]*$/, 'found a line break; expected one line'));

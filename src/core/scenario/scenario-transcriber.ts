@@ -10,7 +10,7 @@ import { printDirective, printInputDirective } from './print-directive.ts';
 import type { NormalizedEventRecord } from '../sim/node-event.ts';
 import { printCondition, type ScenarioCondition } from './condition.ts';
 import { matchesEventCondition, type EventCondition, type EventConditionName } from './occurrences.ts';
-import { throwUnexpectedToken, printMicros } from './token-reader.ts';
+import { throwUnexpectedToken, printMicros } from '../syntax/token-reader.ts';
 
 /** Above this number of events, the generated scenario line uses a duration instead of a `run until` condition. */
 const MAX_EVENTS_FOR_CONDITION = 20_000;

@@ -6,7 +6,7 @@ import { loadAndSetUpScenario } from './open-scenario.ts';
 import { CONFIG_OPTION_NAMES } from './options.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { runScenario } from './run-scenario.ts';
-import { printMicros, readMicros } from './token-reader.ts';
+import { printMicros, readMicros } from '../syntax/token-reader.ts';
 
 const parseErrorOf = (text: string): string => {
   const s = parseScenario(text);

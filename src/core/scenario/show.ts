@@ -13,11 +13,11 @@ import { isConfiguredWitness } from '../sim/quorums.ts';
 import { nodeStateReaderOf, type NodeStateReader } from '../sim/reader.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import { findChosenByQuorum } from './ground-truth.ts';
+import { findChosenByQuorum } from '../sim/ground-truth.ts';
 import { formatDiskRecord } from '../trace/record-table.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { printTimeInMillis } from './format-event-line.ts';
-import type { ChosenValueLookup } from '../view/protocol-view.ts';
+import type { ChosenValueLookup } from '../sim/invariant-checks.ts';
 
 export const SHOW_DIRECTIVE_TARGETS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
 export type ShowDirectiveTarget = (typeof SHOW_DIRECTIVE_TARGETS)[number];

@@ -9,7 +9,7 @@ import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
 import { printDirective } from './print-directive.ts';
 import { readScenario } from './scenario-json.ts';
-import { tryParse, TokenReader } from './token-reader.ts';
+import { tryParse, TokenReader } from '../syntax/token-reader.ts';
 
 function parse(line: string): ScenarioDirective | null {
   const read = tryParse('', () => parseDirective(new TokenReader(line, 5), 5));

@@ -18,7 +18,7 @@ import { printMessagePattern, type MessagePattern } from './message-pattern.ts';
 import type { EventCondition } from './occurrences.ts';
 import { CONFIG_OPTION_NAMES, EXACT_TIMING_CONFIG, printOptionValue } from './options.ts';
 import type { Scenario, ScenarioBlock } from './parse-scenario.ts';
-import { readBallot } from './token-reader.ts';
+import { readBallot } from '../syntax/token-reader.ts';
 import { formatAddress, isClient, USER_CLIENT_ID, type Address } from '../../base/units.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 

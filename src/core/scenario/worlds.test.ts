@@ -1,7 +1,7 @@
 // Each built-in scenario must open in the state that its `expect` line describes and continue without a violation, unless it is meant to
 // demonstrate that violation.
 import { describe, expect, it } from 'vitest';
-import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../sim/invariant-checks.ts';
 import type { AnyEventRecord, Violation } from '../sim/events.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { conditionHolds, parseCondition } from './condition.ts';

@@ -1,4 +1,4 @@
-import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../sim/invariant-checks.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import type { WorldConfig } from '../sim/config.ts';
 import type { AnyEventRecord, Violation } from '../sim/events.ts';

@@ -2,7 +2,7 @@
 // exactly.
 import { AssertionFailure } from '../../base/assert.ts';
 import { makeRandomStream, randomBelow } from '../../base/prng.ts';
-import { makeInvariantChecks } from '../checks/invariant-checks.ts';
+import { makeInvariantChecks } from '../sim/invariant-checks.ts';
 import { settingsAddedAfter, type WorldConfig } from '../sim/config.ts';
 import type { Violation } from '../sim/events.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';

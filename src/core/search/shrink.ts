@@ -1,7 +1,7 @@
 // Minimizes a failing run by removing inputs and simplifying settings while the same invariant still fails. Removal shifts later events, so
 // the remaining inputs are replayed on a best-effort basis. The result has its own journal, which replays exactly.
 import { AssertionFailure } from '../../base/assert.ts';
-import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../sim/invariant-checks.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { AnyEventRecord, Violation } from '../sim/events.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';

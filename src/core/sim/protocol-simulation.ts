@@ -1,7 +1,7 @@
 import type { SerializableClasses } from '../../base/graph-serializer.ts';
-import type { InvariantChecks } from '../checks/invariant-checks.ts';
-import type { TableDiskCodec } from '../table/table-disks.ts';
-import type { DiskRecordFormat } from '../trace/record-format.ts';
+import type { InvariantChecks } from './invariant-checks.ts';
+import type { TableDiskCodec } from './table-disks.ts';
+import type { DiskRecordFormat } from './record-format.ts';
 import type { MessageSpec } from './messages/spec.ts';
 import type { AnyProtocol, Protocol } from './protocol.ts';
 import type { NodeStateReader } from './reader.ts';

@@ -9,10 +9,18 @@ import type { AnyProtocol } from './protocol.ts';
 import type { NormalizedEventRecord } from './node-event.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import type { World } from './world.ts';
-import type { FollowerIndexes } from '../view/frame.ts';
-import type { ChosenValueLookup } from '../view/protocol-view.ts';
+import type { ChosenValueLookup } from './invariant-checks.ts';
 
 export type MembershipStatus = 'member' | 'learner' | 'removed';
+
+/** A Raft leader's record of one follower's log. */
+export interface FollowerIndexes {
+  readonly node: NodeId;
+  /** The next entry to send. */
+  readonly nextIndex: Slot;
+  /** The last entry that the follower has acknowledged. */
+  readonly matchIndex: Slot;
+}
 
 export interface NodeStateReader<P extends AnyProtocol> {
   /** The node's own ballot if it is a leader or candidate, otherwise its promised ballot. */

@@ -22,7 +22,7 @@ import {
   type ProtocolSteps,
   type StepContext,
 } from './protocol-steps.ts';
-import type { StepContent } from './step.ts';
+import type { StepContent } from '../view/board/step.ts';
 import { formatPositions } from './proposal-steps.ts';
 
 type Context = StepContext<AnyProtocol>;

@@ -19,7 +19,7 @@ import {
   type ProtocolSteps,
   type StepContext,
 } from './protocol-steps.ts';
-import type { StepContent } from './step.ts';
+import type { StepContent } from '../view/board/step.ts';
 
 type Context = StepContext<AnyProtocol>;
 

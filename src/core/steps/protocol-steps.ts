@@ -10,7 +10,7 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
 import { toBallotViewModel } from '../view/labels.ts';
 import type { StepMemory } from './step-memory.ts';
-import type { NodeCaptions, RuleLine, StepContent, StepMessage, StepRule } from './step.ts';
+import type { NodeCaptions, RuleLine, StepContent, StepMessage, StepRule } from '../view/board/step.ts';
 import { majorityOf } from '../../base/majority.ts';
 
 export interface StepContext<P extends AnyProtocol> {

@@ -4,7 +4,7 @@ import type { NodeId } from '../../base/units.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { splitSentences, makeRule, ranIf, stepFromNarration } from './protocol-steps.ts';
-import type { StepContent } from './step.ts';
+import type { StepContent } from '../view/board/step.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { pluralize } from '../../base/format.ts';
 

@@ -11,7 +11,7 @@ import type { NodeEvent } from '../sim/node-event.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
 import { makeRule, onePerLink, ran, ranIf, splitSentences, toStepMessage, type ProtocolSteps, type StepContext } from './protocol-steps.ts';
-import type { StepContent } from './step.ts';
+import type { StepContent } from '../view/board/step.ts';
 
 type Context = StepContext<AnyProtocol>;
 type Rules = ProtocolSteps<AnyProtocol>['rules'];

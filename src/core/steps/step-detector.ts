@@ -15,7 +15,7 @@ import { formatPositions, ProposalFollower } from './proposal-steps.ts';
 import { makeRule, ran, stepFromNarration, type ProtocolSteps, type StepContext } from './protocol-steps.ts';
 import { describeViolation, findStateMachineStep } from './state-machine-steps.ts';
 import { StepMemory } from './step-memory.ts';
-import type { Step, StepContent } from './step.ts';
+import type { Step, StepContent } from '../view/board/step.ts';
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
 export const ROUTINE_INTERVAL_EVENTS = 512;

@@ -5,7 +5,7 @@ import type { Moment } from '../history/moment.ts';
 import type { InputJournalEntry } from '../sim/inputs.ts';
 import { ROUTINE_INTERVAL_EVENTS, StepDetector } from './step-detector.ts';
 import { TOPIC_INTERVAL_EVENTS } from './step-memory.ts';
-import { compareStepPositions, type Step, type StepPosition } from './step.ts';
+import { compareStepPositions, type Step, type StepPosition } from '../view/board/step.ts';
 
 const CHAPTER_EVENTS = 4 * ROUTINE_INTERVAL_EVENTS;
 /** Detection starts this many events before a chapter, to learn which proposals and topics are in progress. */

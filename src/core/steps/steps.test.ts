@@ -8,7 +8,7 @@ import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed, type FuzzSeedOutcome } from '../sear
 import { nodeStateReaderOf } from '../sim/reader.ts';
 import { planCrashMidWrite } from './crash-mid-write.ts';
 import { splitSentences } from './protocol-steps.ts';
-import type { Step, StepKind } from './step.ts';
+import type { Step, StepKind } from '../view/board/step.ts';
 import { makeSteppedRun, openSteppedScenario } from './testing.ts';
 
 const stepsOf = (scenario: string, eventsAfterScript = 1500): Step[] => {

@@ -3,17 +3,13 @@ import type { NodeId } from '../../base/units.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { Ballot } from '../../protocols/common/ballot.ts';
 import type { QuorumSettings } from '../../protocols/common/quorums.ts';
+import type { SlotEntry } from '../sim/table-disks.ts';
 
 /** The size of the largest cluster that a run can start with. */
 export const MAX_TABLE_NODES = 9;
 export const MAX_TABLE_SLOTS = 200;
 
-export interface TableEntry {
-  /** The ballot of the node's latest vote, or the entry's term. A Paxos ballot with node 0 was written as `3`: its owner is unknown. */
-  readonly ballot: Ballot;
-  /** The value as the user wrote it, such as `x`, `x=4` or `no-op`. Null in a Raft table that lists only terms. */
-  readonly value: string | null;
-}
+export type TableEntry = Omit<SlotEntry, 'slot'>;
 
 export interface TableRow {
   /** The highest promise, or the current term. Null means unknown; `NO_BALLOT` means that the node has promised nothing. */

@@ -1,7 +1,7 @@
 // Converts between a table of logs and the `holds` lines of a scenario.
 import type { NodeId } from '../../base/units.ts';
 import { DEFAULT_PROTOCOL, protocolInfoOf, type HasProtocolName } from '../../protocols/catalog.ts';
-import { entriesOfLine, entriesToRanges, printHoldsLine, type HoldsLine } from '../scenario/holds-line.ts';
+import { entriesOfLine, entriesToRanges, printHoldsLine, type HoldsLine } from './holds-line.ts';
 import type { WorldConfig } from '../sim/config.ts';
 import { quorumSettings } from '../sim/quorums.ts';
 import type { LogTable, TableEntry, TableRow } from './log-table.ts';

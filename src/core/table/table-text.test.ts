@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { NO_BALLOT } from '../../protocols/common/ballot.ts';
 import { unwrapOrReject } from '../../runtime/host/handler-context.ts';
 import type { LogTable } from './log-table.ts';
-import { scenarioToTable } from './scenario-table.ts';
+import { scenarioToTable } from '../scenario/scenario-table.ts';
 import { tableStyles, writeTable } from './styles-testing.ts';
 import { gridToTable, tableToGrid } from './table-grid.ts';
 import { tableToScenario } from './table-scenario.ts';

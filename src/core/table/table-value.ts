@@ -2,7 +2,7 @@
 // value as the command `v=x`.
 import { NO_BALLOT, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatEntry, formatOperation, NOOP, type Entry, type Operation } from '../../protocols/common/entry.ts';
-import { NO_OP_KEYWORD, readOperation, TokenReader, tryParse } from '../scenario/token-reader.ts';
+import { NO_OP_KEYWORD, readOperation, TokenReader, tryParse } from '../syntax/token-reader.ts';
 import type { TableEntry } from './log-table.ts';
 
 export const BARE_VALUE_KEY = 'v';

@@ -2,7 +2,7 @@
 import { formatAddress } from '../../base/units.ts';
 import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import type { ProtocolDiskRecord, DiskRecordFormat } from './record-format.ts';
+import type { ProtocolDiskRecord, DiskRecordFormat } from '../sim/record-format.ts';
 
 type AnyRecord = AnyProtocol['record'];
 

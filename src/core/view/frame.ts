@@ -9,6 +9,7 @@ import type { WorldConfig } from '../sim/config.ts';
 import type { Violation } from '../sim/events.ts';
 import type { PowerFailureLoss } from '../metrics/crash-cost.ts';
 import type { BoardFrame } from './board/board-frame.ts';
+import type { FollowerIndexes } from '../sim/reader.ts';
 
 /** A ballot for display. `node` determines the color, and `text` is always shown with the color. */
 export interface BallotViewModel {
@@ -65,15 +66,6 @@ export interface HeldMessageViewModel {
   readonly type: string;
   readonly label: string;
   readonly ballot: BallotViewModel | null;
-}
-
-/** A Raft leader's record of one follower's log. */
-export interface FollowerIndexes {
-  readonly node: NodeId;
-  /** The next entry to send. */
-  readonly nextIndex: Slot;
-  /** The last entry that the follower has acknowledged. */
-  readonly matchIndex: Slot;
 }
 
 export interface NodeViewModel {

@@ -31,14 +31,6 @@ export function entryCommandName(entry: Entry): string {
   return only === null ? '' : formatCommandId(only.session, only.sequence);
 }
 
-/** Explains a request ID such as `c1#7` or `you/2#1`. Returns '' for any other text. */
-export function explainRequestId(id: string): string {
-  const [, client, session, sequence] = /^(\w+)(?:\/(\d+))?#(\d+)$/.exec(id) ?? [];
-  if (client === undefined) return '';
-  const sender = session === undefined ? client : `${client === 'you' ? 'your' : `${client}’s`} client session ${session}`;
-  return `${id} is request ${sequence} from ${sender}.`;
-}
-
 /** Names an invariant, such as `Agreement (I1)`. `title` has the form `Name: statement`, except in engine 3, which has no names. */
 export function formatInvariantName(id: string, title = ''): string {
   const name = /^([^:]+): /.exec(title)?.[1];

@@ -1,8 +1,7 @@
 // Icons for event markers on the timeline and in the space-time diagram. They are paths, so they do not depend on fonts. The shape
 // identifies the event and the color identifies the node.
-import type { TimelineMarker } from '../narration/described-event.ts';
+import type { TimelineMarkerKind } from '../narration/described-event.ts';
 
-export type TimelineMarkerKind = TimelineMarker['kind'];
 /** Name of a CSS color token. */
 type MarkerColorToken = 'bad' | 'warn' | 'ok' | 'ink-2';
 

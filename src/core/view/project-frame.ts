@@ -11,7 +11,8 @@ import { toMessageFrames } from './project-flight.ts';
 import { buildLogFrame, type LogViewport } from './project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from './project-node.ts';
 import { describeOperationResult } from '../sim/messages/client.ts';
-import { type ChosenValueLookup, frameBuilderOf } from './protocol-view.ts';
+import { frameBuilderOf } from './protocol-view.ts';
+import type { ChosenValueLookup } from '../sim/invariant-checks.ts';
 import { protocolHelpOf } from '../../protocols/help.ts';
 
 /** Describes an operation's result for the user, such as `x=4: done, version 3`. */

@@ -4,7 +4,8 @@ import type { Slot } from '../../base/units.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import type { Frame, LogCellViewModel, LogViewModel } from './frame.ts';
-import { type ChosenValueLookup, frameBuilderOf } from './protocol-view.ts';
+import { frameBuilderOf } from './protocol-view.ts';
+import type { ChosenValueLookup } from '../sim/invariant-checks.ts';
 
 export const MAX_VISIBLE_SLOTS = 200;
 

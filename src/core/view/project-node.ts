@@ -1,7 +1,7 @@
 // Builds the display data for one node and its disk. A crashed node shows only its disk state.
 import { formatDuration } from '../../base/format.ts';
 import { NO_BALLOT } from '../../protocols/common/ballot.ts';
-import { findCurrentLeader } from '../scenario/ground-truth.ts';
+import { findCurrentLeader } from '../sim/ground-truth.ts';
 import { localTime } from '../sim/clock.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
 import { hasRegions, regionLabel, regionOfAddress } from '../sim/regions.ts';

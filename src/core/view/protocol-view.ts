@@ -4,13 +4,10 @@ import type { Configuration } from '../../protocols/common/members.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
-import type { InvariantChecks } from '../checks/invariant-checks.ts';
+import type { ChosenValueLookup } from '../sim/invariant-checks.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import type { LogCellViewModel, LogViewModel, NodeViewModel, SlotDetail, MessageShape } from './frame.ts';
 import type { Flight } from '../sim/events.ts';
-
-/** Chosen values recorded by the invariant checker, which remembers quorums whose votes have since been replaced. */
-export type ChosenValueLookup = Partial<Pick<InvariantChecks, 'chosen'>>;
 
 /** The `NodeViewModel` fields that a protocol supplies. */
 export type ProtocolNodeFields = Omit<NodeViewModel, 'id' | 'status' | 'disk' | 'queued' | 'cutTo'>;

@@ -3,7 +3,7 @@ import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import { opensDrawer } from '../../ui/state/commands.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { leaveLesson, useUiState } from '../../ui/state/ui-state.ts';
-import { looksLikeLesson } from '../../core/scenario/detect-format.ts';
+import { looksLikeLesson } from '../../core/syntax/detect-format.ts';
 import { queueLessonImport } from './state/user-lessons.ts';
 import { GettingStartedHint } from './ui/GettingStartedHint.tsx';
 import { PendingLessonImport } from './ui/PendingLessonImport.tsx';

@@ -1,4 +1,4 @@
-import type { ProtocolPresentation } from '../../core/narration/protocol-presentation.ts';
+import type { ProtocolPresentation } from '../../core/trace/protocol-presentation.ts';
 import { PAXOS_EVENT_LINES } from './exports/event-lines.ts';
 import { PaxosItfModel } from './exports/itf.ts';
 import { PAXOS_NARRATOR } from './presentation/describe-paxos.ts';

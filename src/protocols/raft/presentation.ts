@@ -1,4 +1,4 @@
-import type { ProtocolPresentation } from '../../core/narration/protocol-presentation.ts';
+import type { ProtocolPresentation } from '../../core/trace/protocol-presentation.ts';
 import { RAFT_EVENT_LINES } from './exports/event-lines.ts';
 import { RaftItfModel } from './exports/itf.ts';
 import { describeRaftRecovery } from './presentation/describe-raft-recovery.ts';

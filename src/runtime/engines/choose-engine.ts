@@ -5,13 +5,13 @@ import { executeScenario, type LinePrinter } from '../../core/scenario/open-scen
 import { scenarioOnEngine, type Scenario } from '../../core/scenario/parse-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
 import type { Violation } from '../../core/sim/events.ts';
-import { hasUnexpectedViolation, isUnexpectedViolation, type CheckedEvent } from '../../core/checks/unexpected-violation.ts';
+import { hasUnexpectedViolation, isUnexpectedViolation, type CheckedEvent } from '../../core/trace/unexpected-violation.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import { rewriteForLegacyEngine, findEngine3PatternError } from './legacy-scenario.ts';
 import type { RunCursor } from './engine.ts';
 import { AVAILABLE_ENGINES, loadEngine } from './load.ts';
 import { findScenarioWarnings } from '../../core/scenario/warnings.ts';
-import { describeViolationCause, findViolationCause } from '../../core/narration/describe-engine-faults.ts';
+import { describeViolationCause, findViolationCause } from '../../core/trace/describe-engine-faults.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../../core/sim/engines.ts';
 
 export interface EngineChoice {

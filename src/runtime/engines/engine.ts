@@ -10,7 +10,7 @@ import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
-import type { Step } from '../../core/steps/step.ts';
+import type { Step } from '../../core/view/board/step.ts';
 import type { BoardView } from '../../core/history/run-annotations.ts';
 import type { BoardFrame } from '../../core/view/board/board-frame.ts';
 import type { LogViewport } from '../../core/view/project-log.ts';

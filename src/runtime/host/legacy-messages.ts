@@ -2,7 +2,7 @@
 import { completeFrozenConfig } from '../../core/trace/upgrade.ts';
 import type { CountersViewModel, Frame } from '../../core/view/frame.ts';
 import type { EngineWorkerMessage } from './protocol.ts';
-import { describeViolationCause } from '../../core/narration/describe-engine-faults.ts';
+import { describeViolationCause } from '../../core/trace/describe-engine-faults.ts';
 import { isUnsafeConfig } from '../../core/sim/config.ts';
 
 /** Converts a worker message from an earlier engine version to the current format. */

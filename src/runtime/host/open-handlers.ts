@@ -9,7 +9,7 @@ import { isChallengeFileText, parseChallenge } from '../../core/scenario/challen
 import { loadAndSetUpScenario as readScenario } from '../../core/scenario/open-scenario.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions } from '../storage/store.ts';
-import { isScenarioFile } from '../../core/scenario/detect-format.ts';
+import { isScenarioFile } from '../../core/syntax/detect-format.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
 import { queueQuery, unwrapOrReject, requireOpenRun } from './handler-context.ts';

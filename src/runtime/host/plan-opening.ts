@@ -6,7 +6,7 @@ import { ANNOTATION_LIMITS, type Bookmark } from '../../core/history/run-annotat
 import { printAssignment } from '../../core/scenario/assignment.ts';
 import { isChallengeFileText, parseChallenge, withChallengeLineNumbers, type ParsedChallenge } from '../../core/scenario/challenge.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
-import { isScenarioFile } from '../../core/scenario/detect-format.ts';
+import { isScenarioFile } from '../../core/syntax/detect-format.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 import { unwrapOrReject } from './handler-context.ts';

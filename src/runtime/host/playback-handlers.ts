@@ -1,7 +1,7 @@
 // Handlers for playing, stepping, seeking and running until a condition holds. Stepping and seeking pause playback.
 import { formatInteger, type EventNumber } from '../../base/units.ts';
-import { findStepBackTarget, findStepForwardTarget } from '../../core/history/searching.ts';
-import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart, type EventPredicate } from '../../core/history/step-units.ts';
+import { findStepBackTarget, findStepForwardTarget, type EventPredicate } from '../../core/history/searching.ts';
+import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart } from '../../core/steps/step-units.ts';
 import { conditionHolds, parseCondition, type ScenarioCondition } from '../../core/scenario/condition.ts';
 import { describeEvent } from '../../core/narration/describe.ts';
 import { queueMutation, queueQuery, unwrapOrReject } from './handler-context.ts';

@@ -11,8 +11,8 @@ import type { MessageViewModel, Frame, NodeStatus, SlotDetail } from '../../core
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 import type { RunLoadProgress, RunManagementReplies, RunManagementRequest } from './protocol-runs.ts';
 import type { BoardFrame } from '../../core/view/board/board-frame.ts';
-import type { BoardRequest } from '../../core/view/board/project-board.ts';
-import type { StepPosition } from '../../core/steps/step.ts';
+import type { BoardRequest } from '../../core/steps/project-board.ts';
+import type { StepPosition } from '../../core/view/board/step.ts';
 
 export type { FallbackRun, StoredRunSummary, RunLoadProgress, LastViewedPosition, RunStartOptions } from './protocol-runs.ts';
 

@@ -3,9 +3,9 @@ import type { EventNumber } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { StepIndex, type StepSource } from '../../core/steps/step-index.ts';
-import type { Step, StepPosition } from '../../core/steps/step.ts';
+import type { Step, StepPosition } from '../../core/view/board/step.ts';
 import type { BoardFrame } from '../../core/view/board/board-frame.ts';
-import { buildBoardFrame, formatAppliedValues, type BoardRequest } from '../../core/view/board/project-board.ts';
+import { buildBoardFrame, formatAppliedValues, type BoardRequest } from '../../core/steps/project-board.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly steps: boolean };
 

@@ -14,7 +14,7 @@ import type { Playhead } from './playhead.ts';
 import type { EngineWorkerMessage, Notice, RunLoadProgress, RunViewModel, BranchViewModel } from './protocol.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import type { EngineHostDeps } from './host.ts';
-import { describeEngineFaults, type EngineFaultReport } from '../../core/narration/describe-engine-faults.ts';
+import { describeEngineFaults, type EngineFaultReport } from '../../core/trace/describe-engine-faults.ts';
 import type { KnownFault } from '../../protocols/common/known-faults.ts';
 import type { BoardOptions } from './step-cursor.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';

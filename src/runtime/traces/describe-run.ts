@@ -10,10 +10,10 @@ import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
 import { hasDigestMismatch, executeBranchOrThrow, openTraceOrScenario, type OpenedTraceOrScenario } from './open-source.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
-import { describeEngineFaults } from '../../core/narration/describe-engine-faults.ts';
+import { describeEngineFaults } from '../../core/trace/describe-engine-faults.ts';
 import { Moment } from '../../core/history/moment.ts';
 import { sequentialStepSource, StepIndex } from '../../core/steps/step-index.ts';
-import type { Step } from '../../core/steps/step.ts';
+import type { Step } from '../../core/view/board/step.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 export const formatViolationLine = (v: Violation): string => `Event ${v.event} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;

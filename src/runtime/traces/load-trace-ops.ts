@@ -7,7 +7,7 @@ import type { ExportEvent } from '../../core/trace/exports/replay-events.ts';
 import { exportFromEvents, isRecordOnlyExportFormat } from '../../core/trace/exports/exports.ts';
 import { completeFrozenConfig } from '../../core/trace/upgrade.ts';
 import { wrapAssertionFailures } from './open-source.ts';
-import { describeEngineFaults } from '../../core/narration/describe-engine-faults.ts';
+import { describeEngineFaults } from '../../core/trace/describe-engine-faults.ts';
 import { formatViolationCause } from './describe-run.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { isFrozenEngine } from '../../core/sim/engines.ts';

@@ -12,10 +12,10 @@ import { buildViewFrame } from '../../core/view/project-frame.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { describeEventWithViolation } from '../host/describe-checked-event.ts';
 import { openTraceOrScenario } from './open-source.ts';
-import type { Step } from '../../core/steps/step.ts';
+import type { Step } from '../../core/view/board/step.ts';
 import type { BoardView } from '../../core/history/run-annotations.ts';
 import type { BoardFrame } from '../../core/view/board/board-frame.ts';
-import { buildBoardFrame } from '../../core/view/board/project-board.ts';
+import { buildBoardFrame } from '../../core/steps/project-board.ts';
 import type { LogViewport } from '../../core/view/project-log.ts';
 import { sequentialStepSource, StepIndex, type StepSource } from '../../core/steps/step-index.ts';
 

@@ -7,7 +7,7 @@ import type { TraceFile } from '../../core/trace/trace-file.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { executeBranchOrThrow, openTraceOrScenario } from './open-source.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
-import { describeEngineFaults } from '../../core/narration/describe-engine-faults.ts';
+import { describeEngineFaults } from '../../core/trace/describe-engine-faults.ts';
 import type { KnownFaultOccurrence } from '../../core/sim/known-fault-log.ts';
 import type { KnownFault } from '../../protocols/common/known-faults.ts';
 

@@ -2,7 +2,7 @@
 import { MAX_SCENARIO_CHARACTERS } from '../../base/file-limits.ts';
 import { isChallengeFileText } from '../../core/scenario/challenge.ts';
 import { normalizeImportedText, stripAnsiColors } from '../../core/scenario/clean-text.ts';
-import { firstContentLine, looksLikeLesson, looksLikeScenario } from '../../core/scenario/detect-format.ts';
+import { firstContentLine, looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
 import { isDirective } from '../../core/scenario/directive.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 

@@ -5,7 +5,7 @@ import { formatInteger } from '../../base/units.ts';
 import { findTraceUrlParams } from '../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
-import { looksLikeLesson, looksLikeScenario } from '../../core/scenario/detect-format.ts';
+import { looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
 import { EMBEDDED_JSON, normalizeImportedText, NON_LF_LINE_ENDINGS, stripAnsiColors } from '../../core/scenario/clean-text.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
 import { describeBinaryFile } from './binary-formats.ts';

@@ -3,7 +3,7 @@
 import { formatFragment, withFragment } from '../../base/url-fragment.ts';
 import { errorResult, type Result } from '../../base/result.ts';
 import { base64urlLength, deflateText, fromBase64url, inflateText, toBase64url } from '../../core/trace/compression.ts';
-import { toStudentTrace } from '../../core/trace/student-copy.ts';
+import { toStudentTrace } from '../../core/scenario/student-copy.ts';
 import { engine } from './engine-client.ts';
 import { openTraceFile, type OpenRunResult } from './run-files.ts';
 import { MAX_LINK_LENGTH } from './link-length.ts';

@@ -1,6 +1,6 @@
 // Moves through a run by its steps, one at a time or at reading speed.
 import { create } from 'zustand';
-import { stepSeconds, type StepPosition } from '../../core/steps/step.ts';
+import { stepSeconds, type StepPosition } from '../../core/view/board/step.ts';
 import { notifyForked, pausePlayback, requestOrShowError, stepPlayhead } from './actions.ts';
 import { engine } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';

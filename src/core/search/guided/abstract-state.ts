@@ -2,7 +2,7 @@
 // Hazards ignore node IDs, values and times, so that similar clusters have the same abstract state.
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { sameEntry, type Entry } from '../../../protocols/common/entry.ts';
-import type { InvariantChecks } from '../../checks/invariant-checks.ts';
+import type { InvariantChecks } from '../../sim/invariant-checks.ts';
 import { localTime } from '../../sim/clock.ts';
 import { nodeStateReaderOf } from '../../sim/reader.ts';
 import type { AnySimNode } from '../../sim/sim-node.ts';

@@ -2,7 +2,7 @@ import type { Result } from '../../../base/result.ts';
 import { insertEngineDirective } from '../../scenario/engine-line.ts';
 import { printRunHeader } from '../../scenario/print-directive.ts';
 import { ScenarioTranscriber } from '../../scenario/scenario-transcriber.ts';
-import { tryParse } from '../../scenario/token-reader.ts';
+import { tryParse } from '../../syntax/token-reader.ts';
 import type { FuzzSeedOutcome } from '../run-seed.ts';
 
 /** Writes a stalled run as a scenario that ends at the missed deadline and shows the nodes and clients. */

@@ -2,7 +2,7 @@
 // event.
 import type { EventNumber } from '../../../base/units.ts';
 import type { Run } from '../../history/run.ts';
-import { makeInvariantChecks, type InvariantChecks } from '../../checks/invariant-checks.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../../sim/invariant-checks.ts';
 import type { EventRecord, Violation, AnyEventRecord } from '../../sim/events.ts';
 import type { InputJournalEntry, RunHeader } from '../../sim/inputs.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';

@@ -2,7 +2,7 @@
 import type { Micros, Slot } from '../../../base/units.ts';
 import type { BoardView } from '../../history/run-annotations.ts';
 import type { TrendSeries } from '../../metrics/trend.ts';
-import type { Step } from '../../steps/step.ts';
+import type { Step } from './step.ts';
 import type { LogViewModel } from '../frame.ts';
 import type { SpaceTimeData } from '../space-time/model.ts';
 

@@ -1,7 +1,7 @@
 // The input that all parts of the board draw from, and the messages and captions that they share.
 import { formatAddress, isClient, type Address, type ClientId, type Micros, type NodeId, type Slot } from '../../../base/units.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import type { Step, StepMessage } from '../../steps/step.ts';
+import type { Step, StepMessage } from './step.ts';
 import { isStaleLeader, summarizeNode } from '../describe-stage.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
 import type { Frame, NodeViewModel } from '../frame.ts';

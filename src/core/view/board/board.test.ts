@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { BOARD_VIEWS, type BoardView } from '../../history/run-annotations.ts';
-import type { Step } from '../../steps/step.ts';
+import type { Step } from './step.ts';
 import { openSteppedScenario, type SteppedRun } from '../../steps/testing.ts';
 import { THEME_COLORS } from '../drawing/image-themes.ts';
 import type { ImageShape } from '../drawing/shapes.ts';
@@ -9,7 +9,7 @@ import type { CenteredBox } from '../stage-layout.ts';
 import { firstBoardSlot } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { describeBoard, drawBoard } from './draw-board.ts';
-import { buildBoardFrame } from './project-board.ts';
+import { buildBoardFrame } from '../../steps/project-board.ts';
 
 const LAPTOP = { width: 1318, height: 360, text: 14 };
 const PHONE = { width: 364, height: 340, text: 14 };

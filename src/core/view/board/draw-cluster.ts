@@ -1,6 +1,6 @@
 // Draws the board's cluster: large cards, an arrow with a label for each message that matters, and faint dots for the rest.
 import { formatAddress, USER_CLIENT_ID, type Address } from '../../../base/units.ts';
-import type { StepMessage } from '../../steps/step.ts';
+import type { StepMessage } from './step.ts';
 import { ballotColor, mixColors, nodeColor } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, pathShape, rectShape, roundCoordinate, textShape, type ImageShape } from '../drawing/shapes.ts';
 import { estimateTextWidth, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';

@@ -1,7 +1,7 @@
 // A single measured run. It records its inputs so that it can be opened as a scenario.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { printClusterDirective, printInputDirective } from '../../../core/scenario/print-directive.ts';
-import { printMicros } from '../../../core/scenario/token-reader.ts';
+import { printMicros } from '../../../core/syntax/token-reader.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { AnyEventRecord } from '../../../core/sim/events.ts';
 import type { SimulationInput } from '../../../core/sim/inputs.ts';

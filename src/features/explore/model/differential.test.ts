@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../base/prng.ts';
 import type { Moment } from '../../../core/history/moment.ts';
 import { conditionHolds, parseCondition, printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
-import { highestLogSlot } from '../../../core/scenario/ground-truth.ts';
+import { highestLogSlot } from '../../../core/sim/ground-truth.ts';
 import { EVENT_CONDITION_ARGS } from '../../../core/scenario/occurrences.ts';
 import { ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
 import type { AnyEventRecord } from '../../../core/sim/events.ts';

@@ -1,7 +1,7 @@
 // A bounded model checker. It explores every interleaving from a given state breadth first, so the first path to a finding is a shortest
 // one. docs/reference/model-checker.md explains why the reductions miss nothing.
 import type { Slot } from '../../../base/units.ts';
-import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
+import type { InvariantChecks } from '../../../core/sim/invariant-checks.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { ExplorerStep } from './actions.ts';
 import {

@@ -3,7 +3,7 @@ import { MAX_FAULT_COUNT, unpackFaultCount } from '../../../core/search/bounds.t
 import type { AnyInFlightMessage } from '../../../core/sim/events.ts';
 import type { ActionEffect, ExplorerStateSpace } from './state-space.ts';
 import type { ExplorerState } from './visited-states.ts';
-import { NO_OP_KEYWORD } from '../../../core/scenario/token-reader.ts';
+import { NO_OP_KEYWORD } from '../../../core/syntax/token-reader.ts';
 import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { formatEntry, formatOperation, NOOP, type Operation } from '../../../protocols/common/entry.ts';

@@ -3,7 +3,7 @@
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import { conditionHolds } from '../../../core/scenario/condition.ts';
-import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
+import type { InvariantChecks } from '../../../core/sim/invariant-checks.ts';
 import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 import type { AnyEventRecord, AnyInFlightMessage, Violation } from '../../../core/sim/events.ts';
 import type { SimulationInput, InputJournalEntry } from '../../../core/sim/inputs.ts';

@@ -3,7 +3,7 @@ import { errorResult, ok, type Result } from '../../../base/result.ts';
 import type { EventNumber, Slot } from '../../../base/units.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { parseCondition, printCondition } from '../../../core/scenario/condition.ts';
-import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
+import type { InvariantChecks } from '../../../core/sim/invariant-checks.ts';
 import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';

@@ -2,7 +2,7 @@
 // computes an action's effect on a part only once, however many states share it.
 import { isClient, type NodeId, type Slot } from '../../../base/units.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
-import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
+import type { InvariantChecks } from '../../../core/sim/invariant-checks.ts';
 import type { ExplorationScope, StateAbstraction } from '../../../core/search/protocol-adapter.ts';
 import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 import type { SimClientSession } from '../../../core/sim/clients.ts';

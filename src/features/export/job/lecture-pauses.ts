@@ -2,7 +2,7 @@
 import { pluralize } from '../../../base/format.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
-import { stepSeconds } from '../../../core/steps/step.ts';
+import { stepSeconds } from '../../../core/view/board/step.ts';
 import { isQuestionSlide, type LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';

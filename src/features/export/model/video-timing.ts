@@ -3,7 +3,7 @@
 import type { Micros } from '../../../base/units.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
-import { readingSeconds } from '../../../core/steps/step.ts';
+import { readingSeconds } from '../../../core/view/board/step.ts';
 
 export interface VideoPlan {
   readonly from: Micros;

@@ -2,7 +2,7 @@
 import { Moment } from '../../../core/history/moment.ts';
 import type { ScenarioInterpreter } from '../../../core/scenario/interpreter.ts';
 import { sequentialStepSource } from '../../../core/steps/step-index.ts';
-import { buildBoardFrame } from '../../../core/view/board/project-board.ts';
+import { buildBoardFrame } from '../../../core/steps/project-board.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import type { Lesson, LessonStop } from '../../lessons/model/lesson.ts';

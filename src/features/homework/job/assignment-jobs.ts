@@ -1,5 +1,5 @@
 // Background jobs for one assignment: creating a student's variant, and the blind check of the assignment editor.
-import { makeInvariantChecks } from '../../../core/checks/invariant-checks.ts';
+import { makeInvariantChecks } from '../../../core/sim/invariant-checks.ts';
 import { parseCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { makeAnyWorld } from '../../../core/sim/world.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';

@@ -1,6 +1,6 @@
 // Tracks the goals of an assignment in a copy of its start, so that the editor can try many sequences of actions.
 import type { Micros } from '../../../base/units.ts';
-import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
+import type { InvariantChecks } from '../../../core/sim/invariant-checks.ts';
 import type { ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { GoalTracker } from '../../../core/scenario/goal-tracker.ts';
 import type { AnyEventRecord, Violation } from '../../../core/sim/events.ts';

@@ -2,7 +2,7 @@
 import { findTraceUrlParams } from '../../../base/url-fragment.ts';
 import { isTraceText } from '../../../runtime/engines/trace-engine.ts';
 import { isChallengeFileText } from '../../../core/scenario/challenge.ts';
-import { looksLikeScenario } from '../../../core/scenario/detect-format.ts';
+import { looksLikeScenario } from '../../../core/syntax/detect-format.ts';
 import { fromBase64url, inflateText } from '../../../core/trace/compression.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../../core/trace/standalone-page.ts';
 import { readAnswersFile } from '../../lessons/state/answers.ts';

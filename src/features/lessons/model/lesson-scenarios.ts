@@ -5,7 +5,7 @@ import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { parseDirective, type ScenarioDirective } from '../../../core/scenario/directive.ts';
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
-import { tryParse, TokenReader } from '../../../core/scenario/token-reader.ts';
+import { tryParse, TokenReader } from '../../../core/syntax/token-reader.ts';
 import type { LessonDiagnostic } from './diagnostics.ts';
 import type { SourceLine } from './lesson-lines.ts';
 import type { Lesson, LessonAction, LessonStop } from './lesson.ts';

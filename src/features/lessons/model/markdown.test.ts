@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { is } from 'valibot';
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
-import { looksLikeLesson } from '../../../core/scenario/detect-format.ts';
+import { looksLikeLesson } from '../../../core/syntax/detect-format.ts';
 import { bookmarkSchema } from '../../../core/trace/schema.ts';
 import { lessonToLectureSteps } from './lesson-to-cues.ts';
 import { withEngineVersionField } from './engine-field.ts';

@@ -6,7 +6,7 @@ import type { Micros } from '../../../base/units.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { printRunHeader } from '../../../core/scenario/print-directive.ts';
 import { ScenarioTranscriber } from '../../../core/scenario/scenario-transcriber.ts';
-import { tryParse } from '../../../core/scenario/token-reader.ts';
+import { tryParse } from '../../../core/syntax/token-reader.ts';
 import { toFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { escapeInlineMarkdown, escapeParagraph } from './escape-markdown.ts';
 import { titleToLessonId } from '../../../base/slug.ts';

@@ -1,6 +1,6 @@
 // Serializes a lesson to Markdown. Inverse of `parseLesson`.
 import { formatAddress } from '../../../base/units.ts';
-import { printMicros } from '../../../core/scenario/token-reader.ts';
+import { printMicros } from '../../../core/syntax/token-reader.ts';
 import { escapeInlineMarkdown } from './escape-markdown.ts';
 import type { Lesson, LessonStop, LessonHighlight, LessonQuestion } from './lesson.ts';
 import { titleToLessonId } from '../../../base/slug.ts';

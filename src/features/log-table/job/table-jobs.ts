@@ -3,7 +3,7 @@ import type { EventNumber } from '../../../base/units.ts';
 import { drawLogTableFigure } from '../../../core/print/table-figure.ts';
 import { toTikz } from '../../../core/print/to-tikz.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
-import { runToTable } from '../../../core/table/run-table.ts';
+import { runToTable } from '../../../core/scenario/run-table.ts';
 import { answerTable, type TableAnswer } from '../../../core/table/table-answers.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';

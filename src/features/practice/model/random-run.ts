@@ -4,7 +4,7 @@ import { randomBelow, randomBetween, randomChance, makeRandomStream, pickRandom,
 import { ms, type Micros, type NodeId } from '../../../base/units.ts';
 import { printClusterDirective, printInputDirective } from '../../../core/scenario/print-directive.ts';
 import { ScenarioRunner, type EventRecordListener } from '../../../core/scenario/runner.ts';
-import { printMicros } from '../../../core/scenario/token-reader.ts';
+import { printMicros } from '../../../core/syntax/token-reader.ts';
 import { defaultConfigOf, type WorldConfig } from '../../../core/sim/config.ts';
 import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';

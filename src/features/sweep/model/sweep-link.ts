@@ -1,7 +1,7 @@
 // Example: `#measure=window&values=1,4&warm-up=1s&span=1s&with=protocol=raft`.
 import type { FragmentParams } from '../../../base/url-fragment.ts';
 import { ok, type Result } from '../../../base/result.ts';
-import { printMicros, readMicros } from '../../../core/scenario/token-reader.ts';
+import { printMicros, readMicros } from '../../../core/syntax/token-reader.ts';
 import { defaultConfigOf, type ConfigFieldName } from '../../../core/sim/config.ts';
 import type { ParameterSweep } from './sweep.ts';
 import { checkSweepValues, SWEEP_DURATION_BOUNDS, SWEEP_SEED_BOUNDS, WARM_UP_BOUNDS } from './sweep-options.ts';

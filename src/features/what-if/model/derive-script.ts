@@ -4,7 +4,7 @@
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { conditionHolds, type ScenarioCondition } from '../../../core/scenario/condition.ts';
-import { highestLogSlot, findCurrentLeader } from '../../../core/scenario/ground-truth.ts';
+import { highestLogSlot, findCurrentLeader } from '../../../core/sim/ground-truth.ts';
 import { inputToDirective, type ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import type { InputJournalEntry } from '../../../core/sim/inputs.ts';
 import { maxLinkDelay } from '../../../core/sim/regions.ts';

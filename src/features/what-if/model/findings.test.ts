@@ -6,7 +6,7 @@ import type { Micros } from '../../../base/units.ts';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import type { PromiseMessage } from '../../../protocols/paxos/algorithm/messages.ts';
 import { formatCommandId, formatOperation, type Command, type Entry } from '../../../protocols/common/entry.ts';
-import { findChosenByQuorum } from '../../../core/scenario/ground-truth.ts';
+import { findChosenByQuorum } from '../../../core/sim/ground-truth.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';

@@ -1,7 +1,7 @@
 // Adapts a what-if script to the other protocol. Conditions such as "an Accept for slot 8 is in flight" have no meaning there, so each
 // action runs at the same virtual time instead. An action on a message waits for the equivalent message type.
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
-import { MESSAGE_ROLES } from '../../../core/sim/protocol-info.ts';
+import { MESSAGE_ROLES } from '../../../core/narration/protocol-info.ts';
 import { messageTypesWithRole } from '../../../protocols/catalog.ts';
 import type { WhatIfStep } from './what-if-script.ts';
 

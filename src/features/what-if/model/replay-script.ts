@@ -4,7 +4,7 @@ import type { EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { formatExactDuration } from '../../../base/format.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { conditionHolds, printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
-import { highestLogSlot, findCurrentLeader } from '../../../core/scenario/ground-truth.ts';
+import { highestLogSlot, findCurrentLeader } from '../../../core/sim/ground-truth.ts';
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { actionToInputs, isNetworkAction, findMissingNode } from './action-to-inputs.ts';

@@ -4,7 +4,7 @@ import { sameJson } from '../../../base/json.ts';
 import { errorResult, type Result } from '../../../base/result.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { printDirective, printRunHeader } from '../../../core/scenario/print-directive.ts';
-import { tryParse, printMicros } from '../../../core/scenario/token-reader.ts';
+import { tryParse, printMicros } from '../../../core/syntax/token-reader.ts';
 import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { printTriggerCondition, type WhatIfStep, type WhatIfScript } from './what-if-script.ts';
 

@@ -9,7 +9,7 @@ import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { configurationAtSlot } from './members.ts';
 import type { StoredVotes } from './stored-votes.ts';
-import type { ChosenValueLookup } from '../../../core/view/protocol-view.ts';
+import type { ChosenValueLookup } from '../../../core/sim/invariant-checks.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { findChosenInHistory } from '../simulation/paxos-reader.ts';
 import { paxosAlgorithmOf } from '../simulation/paxos-algorithm.ts';

@@ -13,7 +13,7 @@ import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../.
 import { isWitness } from '../../common/quorums.ts';
 import { sameEntry } from '../../common/entry.ts';
 import { repliesBeforeSync, type WorldConfig } from '../../../core/sim/config.ts';
-import type { ChosenValueLookup } from '../../../core/view/protocol-view.ts';
+import type { ChosenValueLookup } from '../../../core/sim/invariant-checks.ts';
 import { paxosAlgorithmOf } from './paxos-algorithm.ts';
 
 /** Returns the node's membership status according to its own state (rules M5, A4). */

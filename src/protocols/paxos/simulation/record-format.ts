@@ -3,7 +3,7 @@ import { formatBallot, type Ballot } from '../../common/ballot.ts';
 import { formatEntry } from '../../common/entry.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
-import { canonicalLogEntry, canonicalMachineState, type DiskRecordFormat } from '../../../core/trace/record-format.ts';
+import { canonicalLogEntry, canonicalMachineState, type DiskRecordFormat } from '../../../core/sim/record-format.ts';
 import {
   bytesSchema,
   digestSchema,

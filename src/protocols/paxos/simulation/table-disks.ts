@@ -1,8 +1,7 @@
 // Writes the promises and votes of a table to Multi-Paxos disks, and reads them back.
 import { USER_CLIENT_ID, type NodeId } from '../../../base/units.ts';
-import type { SlotEntry } from '../../../core/scenario/holds-line.ts';
+import type { SlotEntry, Disks, StoredState, TableDiskCodec } from '../../../core/sim/table-disks.ts';
 import type { DiskRow } from '../../../core/sim/inputs.ts';
-import type { Disks, StoredState, TableDiskCodec } from '../../../core/table/table-disks.ts';
 import { entryOperation, logEntryToValue } from '../../../core/table/table-value.ts';
 import { compareBallots, NO_BALLOT } from '../../common/ballot.ts';
 import { makeSessionId, NOOP, type Entry } from '../../common/entry.ts';

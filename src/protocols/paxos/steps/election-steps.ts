@@ -12,7 +12,7 @@ import {
   toStepMessage,
   type StepContext,
 } from '../../../core/steps/protocol-steps.ts';
-import type { StepContent } from '../../../core/steps/step.ts';
+import type { StepContent } from '../../../core/view/board/step.ts';
 import type { CandidacyReason, PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 

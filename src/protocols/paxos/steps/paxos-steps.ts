@@ -5,7 +5,7 @@ import {
   type MembershipStage,
   type TransferStage,
 } from '../../../core/steps/reconfiguration-steps.ts';
-import type { StepContent } from '../../../core/steps/step.ts';
+import type { StepContent } from '../../../core/view/board/step.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { findElectionStep, findPrepareStep } from './election-steps.ts';

@@ -17,7 +17,7 @@ import {
   type FollowedProposal,
   type StepContext,
 } from '../../../core/steps/protocol-steps.ts';
-import type { StepContent } from '../../../core/steps/step.ts';
+import type { StepContent } from '../../../core/view/board/step.ts';
 import { formatBallot, sameBallot } from '../../common/ballot.ts';
 import { configurationForSlot } from '../../common/members.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';

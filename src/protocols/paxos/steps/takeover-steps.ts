@@ -17,7 +17,7 @@ import {
   toStepMessage,
   type StepContext,
 } from '../../../core/steps/protocol-steps.ts';
-import type { NodeCaptions, StepContent, StepMessage, StepRule, Takeover } from '../../../core/steps/step.ts';
+import type { NodeCaptions, StepContent, StepMessage, StepRule, Takeover } from '../../../core/view/board/step.ts';
 import { toBallotViewModel } from '../../../core/view/labels.ts';
 import { makeLogCell } from '../../../core/view/log-cells.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../common/ballot.ts';

@@ -3,7 +3,7 @@ import { formatAddress } from '../../../base/units.ts';
 import { formatEntry } from '../../common/entry.ts';
 import { findRaftLogGap, type RaftRecord } from '../algorithm/records.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';
-import { canonicalLogEntry, canonicalMachineState, type DiskRecordFormat } from '../../../core/trace/record-format.ts';
+import { canonicalLogEntry, canonicalMachineState, type DiskRecordFormat } from '../../../core/sim/record-format.ts';
 import {
   bytesSchema,
   digestSchema,

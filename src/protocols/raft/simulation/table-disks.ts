@@ -1,7 +1,6 @@
 // Writes the terms, votes and logs of a table to Raft disks, and reads them back.
 import { USER_CLIENT_ID, type NodeId, type Slot } from '../../../base/units.ts';
-import type { SlotEntry } from '../../../core/scenario/holds-line.ts';
-import type { Disks, StoredState, TableDiskCodec } from '../../../core/table/table-disks.ts';
+import type { SlotEntry, Disks, StoredState, TableDiskCodec } from '../../../core/sim/table-disks.ts';
 import { entryOperation, logEntryToValue } from '../../../core/table/table-value.ts';
 import { raftTermToBallot } from '../../common/ballot.ts';
 import { makeSessionId, NOOP, type Entry } from '../../common/entry.ts';

@@ -11,7 +11,7 @@ import {
   toStepMessage,
   type StepContext,
 } from '../../../core/steps/protocol-steps.ts';
-import type { StepContent } from '../../../core/steps/step.ts';
+import type { StepContent } from '../../../core/view/board/step.ts';
 import { votersOf } from '../algorithm/configuration.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import { logComparisonOf, type LogComparison } from '../presentation/vote-reasons.ts';

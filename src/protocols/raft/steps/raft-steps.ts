@@ -5,7 +5,7 @@ import {
   type MembershipStage,
   type TransferStage,
 } from '../../../core/steps/reconfiguration-steps.ts';
-import type { StepContent } from '../../../core/steps/step.ts';
+import type { StepContent } from '../../../core/view/board/step.ts';
 import type { RaftDecision, RaftMembershipChangeStatus } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { findElectionStep, findVoteRequestStep } from './election-steps.ts';

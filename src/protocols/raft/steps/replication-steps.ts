@@ -17,7 +17,7 @@ import {
   type FollowedProposal,
   type StepContext,
 } from '../../../core/steps/protocol-steps.ts';
-import type { StepContent, StepMessage, StepRule } from '../../../core/steps/step.ts';
+import type { StepContent, StepMessage, StepRule } from '../../../core/view/board/step.ts';
 import { votersOf } from '../algorithm/configuration.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../base/units.ts';
 import { isUnsafeConfig, type WorldConfig } from '../../../core/sim/config.ts';
 import type { Flight } from '../../../core/sim/events.ts';
 import { makeRule, onePerLink, ran, ranIf, toStepMessage, type StepContext } from '../../../core/steps/protocol-steps.ts';
-import type { StepContent, StepRule } from '../../../core/steps/step.ts';
+import type { StepContent, StepRule } from '../../../core/view/board/step.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import { findOutdatedVoteRequest, logComparisonOf } from '../presentation/vote-reasons.ts';
 import type { Raft } from '../simulation/raft.ts';

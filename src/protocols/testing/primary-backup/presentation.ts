@@ -1,6 +1,6 @@
 import type { Slot } from '../../../base/units.ts';
 import { makeRoutineDescription } from '../../../core/narration/narration-helpers.ts';
-import type { ProtocolPresentation } from '../../../core/narration/protocol-presentation.ts';
+import type { ProtocolPresentation } from '../../../core/trace/protocol-presentation.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { LogCellViewModel } from '../../../core/view/frame.ts';
 import { toBallotViewModel } from '../../../core/view/labels.ts';

@@ -3,7 +3,7 @@
 import { useRef } from 'react';
 import { formatTime } from '../../../base/units.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { TimelineMarkerKind } from '../../../core/view/marker-icons.ts';
+import type { TimelineMarkerKind } from '../../../core/narration/described-event.ts';
 import type { NonlinearizableWindow, RunViewModel } from '../../../runtime/host/protocol.ts';
 import { layoutTimelineMarkers, layoutLeaderSpans, describeTimelineMarkers, type TimeToPixels } from '../timeline/layout.ts';
 import { TimelineMarkerIcon } from '../timeline/marker-icons.tsx';

@@ -1,9 +1,8 @@
 // One row of the event list. Memoized; the list handles clicks by delegation.
 import { memo } from 'react';
 import { CornerDownLeft } from 'lucide-react';
-import { explainRequestId } from '../../../core/view/labels.ts';
+import { explainRequestId, type DescribedEvent } from '../../../core/narration/described-event.ts';
 import { formatTime, isClient, formatAddress } from '../../../base/units.ts';
-import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 import { splitTextForHighlight } from './rows.ts';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 

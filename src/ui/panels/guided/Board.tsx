@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState, type CSSProperties, type 
 import { Network } from 'lucide-react';
 import type { Micros } from '../../../base/units.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
-import type { Step } from '../../../core/steps/step.ts';
+import type { Step } from '../../../core/view/board/step.ts';
 import type { BoardHighlight, BoardScene } from '../../../core/view/board/board-scene.ts';
 import { describeBoard, drawBoard } from '../../../core/view/board/draw-board.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';

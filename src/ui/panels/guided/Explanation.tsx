@@ -1,6 +1,6 @@
 // The current step's headline and reason, and on request the pseudocode of its rule.
 import { useState } from 'react';
-import type { StepRule } from '../../../core/steps/step.ts';
+import type { StepRule } from '../../../core/view/board/step.ts';
 import { Button } from '../../kit/Button.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { useRunState } from '../../state/run-state.ts';

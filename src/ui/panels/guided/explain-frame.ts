@@ -1,4 +1,4 @@
-import type { Step } from '../../../core/steps/step.ts';
+import type { Step } from '../../../core/view/board/step.ts';
 import { describeLeadership } from '../../../core/view/describe-stage.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { formatSimulationStatus } from '../start/describe-status.ts';

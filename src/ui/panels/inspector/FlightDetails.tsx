@@ -1,5 +1,5 @@
 // Inspector view of a message: its fields, progress and actions. The message stays visible after it is delivered or lost.
-import { explainRequestId } from '../../../core/view/labels.ts';
+import { explainRequestId } from '../../../core/narration/described-event.ts';
 import { formatDuration } from '../../../base/format.ts';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { formatTime, isClient, formatAddress, type EventNumber } from '../../../base/units.ts';

@@ -1,5 +1,5 @@
 // A Raft leader's nextIndex and matchIndex for each follower.
-import type { FollowerIndexes } from '../../../core/view/frame.ts';
+import type { FollowerIndexes } from '../../../core/sim/reader.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { NodeName } from './PropertyList.tsx';
 

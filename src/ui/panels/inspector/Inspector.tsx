@@ -1,6 +1,6 @@
 // Shows the details of the selected item and the actions available for it.
 import { MousePointerClick } from 'lucide-react';
-import { explainRequestId } from '../../../core/view/labels.ts';
+import { explainRequestId } from '../../../core/narration/described-event.ts';
 import { formatAddress, formatTime } from '../../../base/units.ts';
 import { useUiState, type SelectedItem } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';

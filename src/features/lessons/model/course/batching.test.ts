@@ -1,6 +1,6 @@
 // Checks every statement and figure in the lesson "Batching commands" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
+import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
 import { predictCapacity } from '../../../../core/metrics/performance-model.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import { stepPaxosNode } from '../../../../protocols/paxos/algorithm/step.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
+import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import {
   everyNode,

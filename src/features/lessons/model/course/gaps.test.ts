@@ -1,7 +1,7 @@
 // Checks every statement in the lesson "A gap in the log" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
+import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
 import {

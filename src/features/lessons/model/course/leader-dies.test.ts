@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../../protocols/common/entry.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
+import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
 import { getCourseLesson } from '../index.ts';
 import {
   everyNode,

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { configurationForSlot } from '../../../../protocols/common/members.ts';
 import { isMember, activeMembers } from '../../../../protocols/paxos/algorithm/configuration.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
+import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
 import { membershipStatusOf } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { isMember } from '../../../../protocols/paxos/algorithm/configuration.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
+import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { diskRowsAtRecovery } from '../../../../core/narration/recovery.ts';
 import { describePaxosRecovery } from '../../../../protocols/paxos/presentation/describe-recovery.ts';

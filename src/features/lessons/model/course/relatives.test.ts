@@ -1,7 +1,7 @@
 // Checks every statement in the lesson "Raft and other relatives" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatEntry } from '../../../../protocols/common/entry.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
+import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import {
   appliedIndexes,

@@ -2,11 +2,11 @@ import type { EventRecord } from '../sim/events.ts';
 import type { DiskRow } from '../sim/inputs.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
-import type { ProtocolEventLines } from '../trace/exports/event-line-data.ts';
-import type { ItfModel } from '../trace/exports/itf-values.ts';
+import type { ProtocolEventLines } from './exports/event-line-data.ts';
+import type { ItfModel } from './exports/itf-values.ts';
 import type { ProtocolFrameBuilder } from '../view/protocol-view.ts';
-import type { ProtocolNarrator } from './narration-helpers.ts';
-import type { RecoveryStep } from './recovery.ts';
+import type { ProtocolNarrator } from '../narration/narration-helpers.ts';
+import type { RecoveryStep } from '../narration/recovery.ts';
 
 /** Everything needed to describe, draw and export a protocol's runs. Each protocol exports one from its `presentation.ts`. */
 export interface ProtocolPresentation<P extends AnyProtocol> {

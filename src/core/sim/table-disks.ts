@@ -1,8 +1,15 @@
 // The interface through which a protocol writes a table of logs to its disks, and reads the table back.
 import type { NodeId, Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/common/ballot.ts';
-import type { SlotEntry } from '../scenario/holds-line.ts';
-import type { DiskRow } from '../sim/inputs.ts';
+import type { DiskRow } from './inputs.ts';
+
+export interface SlotEntry {
+  readonly slot: Slot;
+  /** The ballot of the node's latest vote, or the entry's term. A Paxos ballot with node 0 was written as `3`: its owner is unknown. */
+  readonly ballot: Ballot;
+  /** The value as the user wrote it, such as `x`, `x=4` or `no-op`. Null in a Raft table that lists only terms. */
+  readonly value: string | null;
+}
 
 /** One node's persistent state, with no unknown parts. */
 export interface StoredState {

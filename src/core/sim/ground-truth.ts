@@ -1,12 +1,12 @@
-// Global facts about a world, read directly from the disks and memory of all nodes. Used by conditions and by `show`.
+// Global facts about a world, read directly from the disks and memory of all nodes.
 import type { Slot } from '../../base/units.ts';
-import { localTime } from '../sim/clock.ts';
-import type { AnyProtocol } from '../sim/protocol.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
-import type { SimNode, AnySimNode } from '../sim/sim-node.ts';
-import type { AnyWorld, World } from '../sim/world.ts';
+import { localTime } from './clock.ts';
+import type { AnyProtocol } from './protocol.ts';
+import { nodeStateReaderOf } from './reader.ts';
+import type { SimNode, AnySimNode } from './sim-node.ts';
+import type { AnyWorld, World } from './world.ts';
 import { compareBallots, type Vote } from '../../protocols/common/ballot.ts';
-import type { ChosenValueLookup } from '../view/protocol-view.ts';
+import type { ChosenValueLookup } from './invariant-checks.ts';
 
 /** Returns the leader with the highest ballot, or null. */
 export function findCurrentLeader<P extends AnyProtocol>(world: World<P>): SimNode<P> | null {

@@ -1,6 +1,6 @@
 // Removes the presenter notes from a trace before it is given to students.
 import type { Bookmark } from '../history/run-annotations.ts';
-import { parseAssignment } from '../scenario/assignment.ts';
+import { parseAssignment } from './assignment.ts';
 
 /** A bookmark's text is the presenter's notes, unless it holds an assignment. Its answer stays hidden until the student has answered. */
 const toStudentBookmark = (bookmark: Bookmark): Bookmark =>

@@ -1,10 +1,10 @@
 // Tells violations that the user provoked, by disabling a rule, from those that reveal a fault of the engine.
 import { isUnsafeConfig } from '../sim/config.ts';
 import type { AnyEventRecord, Violation } from '../sim/events.ts';
-import type { FlattenedRun } from '../trace/exports/replay-events.ts';
-import { completeFrozenConfig } from '../trace/upgrade.ts';
-import { checkLinearizability } from './linearizability/check.ts';
-import { ClientHistory } from './linearizability/client-history.ts';
+import type { FlattenedRun } from './exports/replay-events.ts';
+import { completeFrozenConfig } from './upgrade.ts';
+import { checkLinearizability } from '../checks/linearizability/check.ts';
+import { ClientHistory } from '../checks/linearizability/client-history.ts';
 
 /** Whether the run has a violation that no rule switch, unsafe setting or disk battery failure explains. */
 export function isUnexpectedViolation(run: Pick<FlattenedRun, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {

@@ -1,6 +1,6 @@
 // A step is one idea in a run, as a teacher would draw it on a board: "n1 sends Prepare", "slot 8 gets a no-op". Steps are plain data.
-import type { Address, EventNumber, Micros, NodeId, Slot } from '../../base/units.ts';
-import type { BallotViewModel, LogCellViewModel } from '../view/frame.ts';
+import type { Address, EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
+import type { BallotViewModel, LogCellViewModel } from '../frame.ts';
 
 export type StepKind =
   | 'start'

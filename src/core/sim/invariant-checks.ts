@@ -1,8 +1,8 @@
 import type { EventNumber, NodeId, Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/common/ballot.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
-import type { AnyEventRecord, Violation } from '../sim/events.ts';
-import type { AnyWorld } from '../sim/world.ts';
+import type { AnyEventRecord, Violation } from './events.ts';
+import type { AnyWorld } from './world.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 
 /** The protocol-independent interface of the invariant checks. Mutable; clone it whenever the world is cloned. */
@@ -18,6 +18,9 @@ export interface InvariantChecks {
   appliedBy(node: NodeId): Slot;
   clone(): InvariantChecks;
 }
+
+/** Chosen values recorded by the invariant checker, which remembers quorums whose votes have since been replaced. */
+export type ChosenValueLookup = Partial<Pick<InvariantChecks, 'chosen'>>;
 
 /** Creates the checks for the world's protocol. Call before the world's first event. */
 export const makeInvariantChecks = (world: AnyWorld): InvariantChecks => protocolSimulationOf(world.config).makeChecks(world);

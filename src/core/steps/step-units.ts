@@ -1,5 +1,5 @@
 // Predicates for stepping by event, delivery, newly chosen slot or phase start. Stepping to the next major event depends on event
-// descriptions (`src/core/trace`), so the caller supplies that predicate.
+// descriptions (`src/core/narration`), so the caller supplies that predicate.
 import type { AnyEventRecord, AnyInFlightMessage, AnyMessage } from '../sim/events.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
 import type { AnyWorld } from '../sim/world.ts';
@@ -7,9 +7,7 @@ import { messageHasType, messageSpecOf } from '../sim/messages/table.ts';
 import { frameBuilderOf } from '../view/protocol-view.ts';
 import { protocolInfoOf } from '../../protocols/catalog.ts';
 import { sameBallot } from '../../protocols/common/ballot.ts';
-
-/** Tests an event. `world` is the state after the event. */
-export type EventPredicate = (record: AnyEventRecord, world: AnyWorld) => boolean;
+import type { EventPredicate } from '../history/searching.ts';
 
 export const isAnyEvent: EventPredicate = () => true;
 

@@ -1,6 +1,6 @@
-import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
-import type { ConfigFieldName } from './fields.ts';
-import type { AnyMessageType } from './messages/table.ts';
+import type { ProtocolUiStrings } from './protocol-texts.ts';
+import type { ConfigFieldName } from '../sim/fields.ts';
+import type { AnyMessageType } from '../sim/messages/table.ts';
 
 /** Protocol-independent message roles. For example, Prepare and RequestVote are both an `electionRequest`. */
 export const MESSAGE_ROLES = ['electionRequest', 'electionReply', 'replicate', 'replicateReply', 'installSnapshot', 'transfer'] as const;

@@ -3,10 +3,10 @@ import type { Result } from '../../base/result.ts';
 import { protocolNames } from '../../protocols/catalog.ts';
 import { tableSolverOf } from '../../protocols/tables.ts';
 import { drainGenerator } from '../history/searching.ts';
-import { loadAndSetUpScenario } from '../scenario/open-scenario.ts';
-import type { LogTable } from './log-table.ts';
+import { loadAndSetUpScenario } from './open-scenario.ts';
+import type { LogTable } from '../table/log-table.ts';
 import { runToTable } from './run-table.ts';
-import { tableToGrid } from './table-grid.ts';
+import { tableToGrid } from '../table/table-grid.ts';
 
 function tableAfter(...lines: readonly string[]): Result<LogTable> {
   const opened = loadAndSetUpScenario(lines.join('\n'));

@@ -2,13 +2,13 @@
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { replayJournal } from '../history/replay-journal.ts';
-import { disksToHoldsLines, storedStateToHoldsLine } from '../scenario/initial-disks.ts';
+import { disksToHoldsLines, storedStateToHoldsLine } from './initial-disks.ts';
 import type { DiskRow, SimulationInput } from '../sim/inputs.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
 import { makeAnyWorld } from '../sim/world.ts';
 import type { FlattenedRun } from '../trace/exports/replay-events.ts';
-import { MAX_TABLE_SLOTS, type LogTable } from './log-table.ts';
-import { holdsLinesToTable } from './table-scenario.ts';
+import { MAX_TABLE_SLOTS, type LogTable } from '../table/log-table.ts';
+import { holdsLinesToTable } from '../table/table-scenario.ts';
 
 /** A table assumes fixed members and disks that keep every synced record. */
 const UNSUPPORTED_INPUTS: Partial<Record<SimulationInput['kind'], string>> = {

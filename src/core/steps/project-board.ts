@@ -1,15 +1,15 @@
 // Builds a `BoardFrame`. The cost does not depend on the length of the run.
-import type { Slot } from '../../../base/units.ts';
-import type { Moment } from '../../history/moment.ts';
-import type { BoardView } from '../../history/run-annotations.ts';
-import { TrendCollector } from '../../metrics/trend.ts';
-import type { StepIndex, StepSource } from '../../steps/step-index.ts';
-import type { Step } from '../../steps/step.ts';
-import { buildLogFrame, type LogViewport } from '../project-log.ts';
-import { frameBuilderOf } from '../protocol-view.ts';
-import { SpaceTimeCollector } from '../space-time/collect.ts';
-import { initialDiagramRange } from '../space-time/layout.ts';
-import { firstBoardSlot, focusOfStep, type BoardFrame, type StepMarker } from './board-frame.ts';
+import type { Slot } from '../../base/units.ts';
+import type { Moment } from '../history/moment.ts';
+import type { BoardView } from '../history/run-annotations.ts';
+import { TrendCollector } from '../metrics/trend.ts';
+import type { StepIndex, StepSource } from './step-index.ts';
+import type { Step } from '../view/board/step.ts';
+import { buildLogFrame, type LogViewport } from '../view/project-log.ts';
+import { frameBuilderOf } from '../view/protocol-view.ts';
+import { SpaceTimeCollector } from '../view/space-time/collect.ts';
+import { initialDiagramRange } from '../view/space-time/layout.ts';
+import { firstBoardSlot, focusOfStep, type BoardFrame, type StepMarker } from '../view/board/board-frame.ts';
 
 const LOG_SLOTS = 12;
 const MAX_NEIGHBORS = 8;

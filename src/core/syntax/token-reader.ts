@@ -1,5 +1,5 @@
-// Tokenizer and value parsers for the scenario language: nodes, ballots, durations, percentages and operations. Invalid input throws a
-// `ParseError`, which `tryParse` converts to a `Result` before it leaves this folder.
+// Tokenizer and value parsers for scenarios and tables: nodes, ballots, durations, percentages and operations. Invalid input throws a
+// `ParseError`, which `tryParse` converts to a `Result` for callers.
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import { ms, USER_CLIENT_ID, type Address, type Micros, type NodeId, type Slot } from '../../base/units.ts';
 import { raftTermToBallot, type Ballot } from '../../protocols/common/ballot.ts';

@@ -1,10 +1,10 @@
 // Reads the table that a scenario declares; the inverse of `tableToScenario`.
 import { errorResult, ok, type Result } from '../../base/result.ts';
-import type { ScenarioDirective } from '../scenario/directive.ts';
-import { parseScenarioWithoutDisks } from '../scenario/parse-scenario.ts';
-import { readScenario } from '../scenario/scenario-json.ts';
-import { MAX_TABLE_SLOTS, type LogTable } from './log-table.ts';
-import { holdsLinesToTable } from './table-scenario.ts';
+import type { ScenarioDirective } from './directive.ts';
+import { parseScenarioWithoutDisks } from './parse-scenario.ts';
+import { readScenario } from './scenario-json.ts';
+import { MAX_TABLE_SLOTS, type LogTable } from '../table/log-table.ts';
+import { holdsLinesToTable } from '../table/table-scenario.ts';
 
 const PASSIVE_DIRECTIVES: readonly ScenarioDirective['kind'][] = ['head', 'cluster', 'holds', 'show', 'expect', 'trace'];
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Bookmark } from '../history/run-annotations.ts';
-import { loadAndSetUpScenario } from '../scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from './open-scenario.ts';
 import { toStudentTrace } from './student-copy.ts';
-import { readTrace, writeTrace } from './trace-file.ts';
+import { readTrace, writeTrace } from '../trace/trace-file.ts';
 
 const answers = [
   { text: 'n1', right: true },
