@@ -15,6 +15,25 @@ const PROTOCOLS_DIR = `${import.meta.dirname}/src/protocols`;
 /** The folders in src/protocols that hold a protocol. */
 const PROTOCOLS = readdirSync(PROTOCOLS_DIR).filter((name) => existsSync(`${PROTOCOLS_DIR}/${name}/simulation.ts`));
 
+/** The folders of src/core, lowest first. Each imports only those before it, also for types. */
+const CORE_ORDER = [
+  'syntax',
+  'markdown',
+  'text-search',
+  'sim',
+  'checks',
+  'metrics',
+  'narration',
+  'history',
+  'view',
+  'steps',
+  'table',
+  'trace',
+  'scenario',
+  'print',
+  'search',
+];
+
 const FEATURES = readdirSync(`${import.meta.dirname}/src/features`);
 /** The features that other features may import. Each of them imports only those before it, which rules out cycles. */
 const SHARED_FEATURES = ['bookmarks', 'exam', 'user-guide', 'sweep', 'explore', 'what-if', 'lessons', 'export'];
@@ -24,9 +43,14 @@ const importableFrom = (name) =>
 /** The import rules of docs/development/architecture.md. */
 const IMPORT_ZONES = [
   forbid('base', '!(base)/**', 'base depends on nothing.'),
-  forbid('protocols/{common,*/algorithm}', '!(base|protocols)/**', 'An algorithm depends only on base and protocols/common.'),
-  forbid('protocols/{common,*/algorithm}', 'protocols/!(common)/!(algorithm)/**', 'An algorithm does not depend on its adapters.'),
-  forbid('protocols/{common,*/algorithm}', 'protocols/*.ts', 'An algorithm does not depend on the registries.'),
+  forbid('protocols/common', '{!(base|protocols)/**,protocols/!(common)/**,protocols/*.ts}', 'The shared vocabulary depends only on base.'),
+  ...CORE_ORDER.map((name, i) =>
+    forbid(`core/${name}`, `core/!(${CORE_ORDER.slice(0, i + 1).join('|')})/**`, 'The folders of core import each other in CORE_ORDER.'),
+  ),
+  forbid(`core/!(${CORE_ORDER.join('|')})`, 'core/**', 'Add the folder to CORE_ORDER.'),
+  forbid('protocols/*/algorithm', '!(base|protocols)/**', 'An algorithm depends only on base and protocols/common.'),
+  forbid('protocols/*/algorithm', 'protocols/!(common)/!(algorithm)/**', 'An algorithm does not depend on its adapters.'),
+  forbid('protocols/*/algorithm', 'protocols/*.ts', 'An algorithm does not depend on the registries.'),
   forbid('protocols/*/algorithm', 'protocols/!(common)/*.ts', 'An algorithm does not depend on its entry files.'),
   ...PROTOCOLS.map((name) => forbid(`protocols/!(${name}|released)`, `protocols/${name}/**`, 'A protocol imports no other protocol.')),
   forbid(
