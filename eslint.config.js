@@ -17,6 +17,7 @@ const PROTOCOLS = readdirSync(PROTOCOLS_DIR).filter((name) => existsSync(`${PROT
 
 /** The folders of src/core, lowest first. Each imports only those before it, also for types. */
 const CORE_ORDER = [
+  'specification',
   'syntax',
   'markdown',
   'text-search',
@@ -44,6 +45,7 @@ const importableFrom = (name) =>
 const IMPORT_ZONES = [
   forbid('base', '!(base)/**', 'base depends on nothing.'),
   forbid('protocols/common', '{!(base|protocols)/**,protocols/!(common)/**,protocols/*.ts}', 'The shared vocabulary depends only on base.'),
+  forbid('core/specification', '!(core)/**', 'A specification shares no code with the algorithms.'),
   ...CORE_ORDER.map((name, i) =>
     forbid(`core/${name}`, `core/!(${CORE_ORDER.slice(0, i + 1).join('|')})/**`, 'The folders of core import each other in CORE_ORDER.'),
   ),
