@@ -126,7 +126,7 @@ test(
     const user = new KeyboardPageDriver(lab);
     await lab.openWorld(HEALTHY_SCENARIO);
     const network = await user.drawerFromMenu('Faults', 'Network faults');
-    const link = network.getByRole('region', { name: 'One-way link failure' }).or(network);
+    const link = network.getByRole('region', { name: 'One link or one message type' }).or(network);
     await user.press(link.getByRole('button', { name: 'Cut', exact: true }).first());
     await expect(network.getByText('n1 → n2 is cut')).toBeVisible();
     expect((await lab.frame()).cuts).toEqual([[1, 2]]);

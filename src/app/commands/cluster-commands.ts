@@ -9,6 +9,7 @@ import { crashAtNextWrite } from '../../ui/state/run-until.ts';
 import { openDrawer, useUiState } from '../../ui/state/ui-state.ts';
 import { VIEW_COMMANDS } from './view-commands.ts';
 import { crashLeaderMidWrite } from '../../ui/state/step-playback.ts';
+import { hasNetworkFault } from '../../core/view/describe-stage.ts';
 
 export const CLUSTER_COMMANDS = {
   crashLeader: {
@@ -85,10 +86,10 @@ export const CLUSTER_COMMANDS = {
   heal: {
     label: 'Heal all links',
     icon: Waypoints,
-    tooltip: 'Ends every partition and isolation.',
+    tooltip: 'Ends every partition, isolation and standing loss.',
     menu: { name: 'Faults', order: 14 },
     shortcut: { key: 'E', group: 'Actions' },
-    isEnabled: ({ frame }) => frame !== null && frame.cuts.length > 0,
+    isEnabled: ({ frame }) => frame !== null && hasNetworkFault(frame),
     run: actions.healNetwork,
   },
   drop: {

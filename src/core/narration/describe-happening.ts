@@ -65,6 +65,7 @@ function describeLostMessage({ flight, why }: LossTrigger, { record, world }: Na
   const reason = {
     loss: 'is lost in the network',
     cut: 'is lost, because the link is down',
+    'standing-loss': 'is lost, because messages of its type were dropped on this link',
     down: `is lost, because ${formatAddress(to)} ${isReplayingLog ? 'is still replaying its log' : 'is down'}`,
     hand: 'is dropped manually',
   }[why];

@@ -14,6 +14,7 @@ import { READ_MODE_LABELS } from './read-modes.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from './protocol-texts.ts';
 import { formatNodeNames, formatMessageWithSender, type NarrationContext, type EventDescriptionPart } from './narration-helpers.ts';
+import { formatStandingLoss } from '../sim/standing-loss.ts';
 
 /** Returns an imperative label for an input, such as "Crash n1". Used for undo and branch names. */
 export function describeInput(input: SimulationInput, t: ProtocolUiStrings): string {
@@ -44,6 +45,10 @@ export function describeInput(input: SimulationInput, t: ProtocolUiStrings): str
       return `Heal the link from ${formatAddress(input.from)} to ${formatAddress(input.to)}`;
     case 'isolate':
       return `Isolate n${input.node}`;
+    case 'drop-every':
+      return `Drop every ${formatStandingLoss(input)}`;
+    case 'stop-dropping':
+      return `Stop dropping ${formatStandingLoss(input)}`;
     case 'heal':
       return 'Heal all links';
     case 'drop':
@@ -127,6 +132,8 @@ const TOPICS: Readonly<Record<SimulationInput['kind'], EventFilterCategory>> = {
   cut: 'network',
   mend: 'network',
   isolate: 'network',
+  'drop-every': 'network',
+  'stop-dropping': 'network',
   heal: 'network',
   drop: 'network',
   delay: 'network',
@@ -193,6 +200,10 @@ function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>
       return `The link from ${formatAddress(input.from)} to ${formatAddress(input.to)} is healed.`;
     case 'isolate':
       return `n${input.node} is isolated. All messages to and from it are dropped.`;
+    case 'drop-every':
+      return `Every ${formatStandingLoss(input)} is now dropped. This does not affect other messages.`;
+    case 'stop-dropping':
+      return `The standing loss of ${formatStandingLoss(input)} ends.`;
     case 'heal':
       return 'All links are healed.';
     case 'delay':

@@ -89,6 +89,8 @@ const INPUT_MARKERS: Readonly<Record<SimulationInput['kind'], TimelineMarker['ki
   cut: 'cut',
   mend: 'healed',
   isolate: 'cut',
+  'drop-every': 'cut',
+  'stop-dropping': 'healed',
   heal: 'healed',
   drop: null,
   delay: 'input',

@@ -8,7 +8,7 @@ import { printCondition, consumeCondition } from './condition-syntax.ts';
 import type { ScenarioCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
 import { EXACT_TIMING_CONFIG, CONFIG_OPTION_NAMES, parseConfigOption, applyConfigOption, type ClusterSettings } from './options.ts';
-import { parseMessagePattern, type MessagePattern } from './message-pattern.ts';
+import { printMessagePattern, parseMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { SHOW_DIRECTIVE_TARGETS, type ShowDirectiveTarget } from './show.ts';
 import { parseHoldsLine, type HoldsLine } from '../table/holds-line.ts';
 import {
@@ -20,6 +20,7 @@ import {
   throwUnexpectedToken,
   TokenReader,
 } from '../syntax/token-reader.ts';
+import { makeStandingLoss, type StandingLoss } from '../sim/standing-loss.ts';
 
 export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'engine';
 export type TraceLevel = 'none' | 'protocol' | 'all';
@@ -118,7 +119,12 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   cut: (words) => input({ kind: 'cut', ...takeLink(words) }),
   mend: (words) => input({ kind: 'mend', ...takeLink(words) }),
   heal: () => input({ kind: 'heal' }),
-  drop: (words) => takeMessageAction('drop', words),
+  drop: (words) => (words.takeIf('every') ? input({ kind: 'drop-every', ...takeStandingLoss(words) }) : takeMessageAction('drop', words)),
+  stop: (words) => {
+    words.require('dropping', 'dropping, after “stop”');
+    words.takeIf('every');
+    return input({ kind: 'stop-dropping', ...takeStandingLoss(words) });
+  },
   delay: (words) => takeMessageAction('delay', words),
   duplicate: (words) => takeMessageAction('duplicate', words),
   hold: (words) => takeMessageAction('hold', words),
@@ -243,6 +249,15 @@ function takeLink(words: TokenReader): { readonly from: NodeId; readonly to: Nod
   if (!words.takeIf('->') && !words.takeIf('→')) throwUnexpectedToken(words.peek(), '-> between two nodes');
   const to = words.node();
   return from === to ? throwUnexpectedToken(`n${to}`, 'another node') : { from, to };
+}
+
+function takeStandingLoss(words: TokenReader): StandingLoss {
+  const pattern = parseMessagePattern(words);
+  const { type, slot, ballot, content, from, to } = pattern;
+  if (type === 'any') return throwUnexpectedToken(type, 'one message type; use “cut” or “isolate” to drop messages of all types');
+  if (slot !== null || ballot !== null || content !== null)
+    throwUnexpectedToken(printMessagePattern(pattern), 'only a message type and a link, such as Accepted n2 -> n1');
+  return makeStandingLoss(type, from, to);
 }
 
 function takeMessageAction(act: InFlightMessageAction['kind'], words: TokenReader): ScenarioDirective {

@@ -66,7 +66,7 @@ function formatTrigger(h: EventTrigger<AnyProtocol>): string {
 
 /** Labels for manual actions on a message. A drop has no label, because the simulator reports it separately. */
 const MESSAGE_ACTION_LABELS = { drop: '', delay: 'delayed', duplicate: 'sent twice', hold: 'held', deliver: 'delivered by hand' } as const;
-const LOSS_REASON_LABELS = { loss: 'lost', cut: 'link cut', down: 'node down', hand: 'dropped' } as const;
+const LOSS_REASON_LABELS = { loss: 'lost', cut: 'link cut', 'standing-loss': 'standing loss', down: 'node down', hand: 'dropped' } as const;
 
 // If an input affects several nodes, each trace event is prefixed with the name of its node.
 function formatNotes(r: AnyEventRecord, protocol: ProtocolName): string[] {

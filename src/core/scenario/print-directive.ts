@@ -13,6 +13,7 @@ import { disksToHoldsLines } from './initial-disks.ts';
 import { printMicros, throwUnexpectedToken } from '../syntax/token-reader.ts';
 import { hasTerms } from '../table/table-scenario.ts';
 import type { HasProtocolName } from '../../protocols/catalog.ts';
+import { formatStandingLoss } from '../sim/standing-loss.ts';
 
 export function printDirective(d: ScenarioDirective): string {
   switch (d.kind) {
@@ -94,6 +95,9 @@ export function printInputDirective(i: SimulationInput, run: HasProtocolName = {
     case 'cut':
     case 'mend':
       return `${i.kind} n${i.from} -> n${i.to}`;
+    case 'drop-every':
+    case 'stop-dropping':
+      return `${i.kind.replace('-', ' ')} ${formatStandingLoss(i)}`;
     case 'drop':
     case 'duplicate':
     case 'delay':

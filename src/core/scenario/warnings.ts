@@ -114,6 +114,11 @@ function checkInput(input: SimulationInput, configs: Configs): readonly string[]
   const config = configs[0]!;
   if (input.kind === 'set') return checkSetting(input.field, input.value, configs);
   if (input.kind === 'set-node-sync') return checkNodeSync(input.node, configs);
+  if (input.kind === 'drop-every')
+    return checkPattern(
+      { type: input.type, slot: null, ballot: null, content: null, from: input.from ?? null, to: input.to ?? null },
+      configs,
+    );
   if (input.kind === 'command' && input.mode !== undefined)
     return limited(input.mode, findReadModeLimitation({ ...config, readMode: input.mode }));
   // The default policy is not reported, because a line without `by` has it too.

@@ -1,7 +1,7 @@
 // Applies inputs to a world: faults, message manipulation, setting changes and user commands. An invalid input changes nothing and records
 // the reason.
 import { assertNever } from '../../base/assert.ts';
-import { formatAddress, USER_CLIENT_ID, type Address, type Micros, type NodeId } from '../../base/units.ts';
+import { isClient, formatAddress, USER_CLIENT_ID, type Address, type Micros, type NodeId } from '../../base/units.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { sendNewRequest } from './clients.ts';
@@ -17,6 +17,7 @@ import { bootNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.
 import type { AnyWorld } from './world.ts';
 import { nodeStateReaderOf } from './reader.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { formatStandingLoss, isSameLoss, type StandingLoss } from './standing-loss.ts';
 
 /** Maximum manual message delay or disk stall: ten minutes. */
 const MAX_DELAY_MICROS: Micros = 600_000_000;
@@ -51,6 +52,9 @@ function dispatchInput(world: AnyWorld, input: SimulationInput): Address {
     case 'isolate':
     case 'heal':
       return applyLinkInput(world, input);
+    case 'drop-every':
+    case 'stop-dropping':
+      return applyLossInput(world, input);
     case 'drop':
     case 'delay':
     case 'duplicate':
@@ -129,6 +133,7 @@ function referencedNodes(input: SimulationInput): readonly NodeId[] {
   if (input.kind === 'partition') return input.groups.flat();
   if (input.kind === 'reconfigure') return input.members;
   if (input.kind === 'cut' || input.kind === 'mend') return [input.from, input.to];
+  if ('type' in input) return [input.from ?? [], input.to ?? []].flat().filter((address) => !isClient(address));
   return input.kind === 'command' && input.to !== undefined ? [input.to] : [];
 }
 
@@ -257,6 +262,17 @@ function applyLinkInput(
     default:
       return assertNever(input);
   }
+}
+
+function applyLossInput(world: AnyWorld, { kind, ...loss }: Extract<SimulationInput, StandingLoss>): Address {
+  const { standingLosses } = world.network;
+  const others = standingLosses.filter((other) => !isSameLoss(other, loss));
+  if (kind === 'stop-dropping' && others.length === standingLosses.length) {
+    const current = others.map(formatStandingLoss).join(', ') || 'none';
+    return refuse(world, `There is no standing loss of ${formatStandingLoss(loss)}. Standing losses: ${current}.`);
+  }
+  world.network.standingLosses = kind === 'drop-every' ? [...others, loss] : others;
+  return 0;
 }
 
 function applyFlightInput(world: AnyWorld, input: InFlightMessageAction): Address {

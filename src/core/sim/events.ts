@@ -17,7 +17,7 @@ export interface Flight<P extends AnyProtocol> {
   readonly endsAt: Micros;
   /** Time when the message would arrive. Later than `endsAt` if it is lost in transit. */
   readonly arrivesAt: Micros;
-  readonly fate: 'arrive' | 'lost' | 'cut';
+  readonly fate: 'arrive' | 'lost' | 'cut' | 'standing-loss';
   readonly sentBy: EventNumber;
   /** ID of the original message, if this message is a duplicate. */
   readonly copyOf?: number;
@@ -28,8 +28,8 @@ export interface Flight<P extends AnyProtocol> {
 export type EventTrigger<P extends AnyProtocol> =
   /** A message is delivered and handled. If `from` equals `to`, a sync released it and it bypassed the network. */
   | { readonly kind: 'deliver'; readonly flight: Flight<P> }
-  /** A message is lost to packet loss, a cut link, a node that is down, or a manual drop. */
-  | { readonly kind: 'lose'; readonly flight: Flight<P>; readonly why: 'loss' | 'cut' | 'down' | 'hand' }
+  /** A message is lost to packet loss, a cut link, a standing loss of its type, a node that is down, or a manual drop. */
+  | { readonly kind: 'lose'; readonly flight: Flight<P>; readonly why: 'loss' | 'cut' | 'standing-loss' | 'down' | 'hand' }
   /** A group commit deadline passes, and the disk starts a sync. */
   | { readonly kind: 'group'; readonly node: NodeId }
   /** A sync completes. Rows through `upTo` are durable, and the messages waiting for them are released. */

@@ -6,6 +6,7 @@ import type { Operation } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { WorldConfig, ConfigFieldName } from './config.ts';
 import type { AnyProtocol } from './protocol.ts';
+import type { StandingLoss } from './standing-loss.ts';
 
 export type SimulationInput =
   /** Changes a configuration field while the simulation runs. */
@@ -29,7 +30,10 @@ export type SimulationInput =
   | { readonly kind: 'mend'; readonly from: NodeId; readonly to: NodeId }
   /** Cuts all of the node's links in both directions, including links to clients. */
   | { readonly kind: 'isolate'; readonly node: NodeId }
-  /** Restores all links. */
+  /** Starts or ends a standing loss of one message type. */
+  | ({ readonly kind: 'drop-every' } & StandingLoss)
+  | ({ readonly kind: 'stop-dropping' } & StandingLoss)
+  /** Restores all links, and ends all standing losses. */
   | { readonly kind: 'heal' }
   /** These inputs target an in-flight message by its ID. */
   | { readonly kind: 'drop'; readonly flight: number }

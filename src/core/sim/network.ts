@@ -1,5 +1,5 @@
-// Simulated network with per-message delay, loss and duplication, and directed link cuts. A node's messages pass through its network card
-// and then the link. A lost message travels part of the way, so that the loss is a separate event.
+// Simulated network with per-message delay, loss and duplication, directed link cuts and standing losses. A node's messages pass through
+// its network card and then the link. A lost message travels part of the way, so that the loss is a separate event.
 import { randomBetween, randomChance, cloneRandomStream, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import { isClient, type Address, type EventNumber, type Micros } from '../../base/units.ts';
 import type { WorldConfig } from './config.ts';
@@ -7,6 +7,8 @@ import type { Flight } from './events.ts';
 import type { AnyProtocol, Protocol } from './protocol.ts';
 import { linkDelay } from './regions.ts';
 import { transferMicros } from './sizes.ts';
+import { messageHasType } from './messages/table.ts';
+import { lossAffectsLink, type StandingLoss } from './standing-loss.ts';
 
 /** Extra delay of the heavy-tailed distribution, in percent of the base delay. One message in sixteen takes ten times as long. */
 const HEAVY_PERCENT = [0, 0, 0, 0, 0, 0, 0, 0, 5, 10, 20, 40, 80, 150, 300, 900];
@@ -21,6 +23,7 @@ const linkKey = (from: Address, to: Address): number => from * 1000 + to;
 
 /** Network state of one world. Mutable; use `clone()` to copy. */
 export class Network<P extends AnyProtocol> {
+  standingLosses: readonly StandingLoss[] = [];
   private readonly rules: Protocol<P>;
   private delays: RandomStream;
   private losses: RandomStream;
@@ -44,6 +47,14 @@ export class Network<P extends AnyProtocol> {
 
   isCut(from: Address, to: Address): boolean {
     return this.cut.size > 0 && this.cut.has(linkKey(from, to));
+  }
+
+  /** Returns the fault that currently keeps this message from crossing its link, or null. */
+  findBlockage(from: Address, to: Address, message: P['message']): 'cut' | 'standing-loss' | null {
+    if (this.isCut(from, to)) return 'cut';
+    for (const loss of this.standingLosses)
+      if (lossAffectsLink(loss, from, to) && messageHasType(message, loss.type)) return 'standing-loss';
+    return null;
   }
 
   /** Returns all cut links as `[from, to]` pairs. */
@@ -71,6 +82,7 @@ export class Network<P extends AnyProtocol> {
   heal(): void {
     this.cut.clear();
     this.isolated.clear();
+    this.standingLosses = [];
   }
 
   /** Sends a message and returns it in flight, twice if the network duplicates it. `now` is when the sender's CPU is done. */
@@ -106,6 +118,7 @@ export class Network<P extends AnyProtocol> {
     copy.nextId = this.nextId;
     copy.cut = new Set(this.cut);
     copy.isolated = new Set(this.isolated);
+    copy.standingLosses = this.standingLosses;
     copy.latest = new Map(this.latest);
     copy.linkFree = new Map(this.linkFree);
     copy.cardFree = new Map(this.cardFree);
@@ -124,7 +137,7 @@ export class Network<P extends AnyProtocol> {
     if (config.delayShape === 'heavy') arrivesAt += Math.floor((delay * pickRandom(this.delays, HEAVY_PERCENT)) / 100);
     const lost = randomChance(this.losses, config.lossPpm);
     if (config.fifo) arrivesAt = this.inOrder(from, to, arrivesAt);
-    const fate = this.isCut(from, to) ? 'cut' : lost ? 'lost' : 'arrive';
+    const fate = this.findBlockage(from, to, message) ?? (lost ? 'lost' : 'arrive');
     const endsAt = fate === 'arrive' ? arrivesAt : now + Math.max(1, (arrivesAt - now) >> 1);
     const waits = config.byHand && fate === 'arrive' && !isClient(from) && !isClient(to);
     return { id: this.nextId++, from, to, message, sentAt: now, endsAt, arrivesAt, fate, sentBy, ...(waits ? { waits } : {}) };

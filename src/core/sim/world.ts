@@ -271,7 +271,8 @@ export class World<P extends AnyProtocol> {
   private deliver(flight: Flight<P>, s: ScheduledEvent<P>): EventTrigger<P> {
     const { from, to, message } = flight;
     if (flight.fate === 'lost') return { kind: 'lose', flight, why: 'loss' };
-    if (flight.fate === 'cut' || this.isCut(from, to)) return { kind: 'lose', flight, why: 'cut' };
+    const blockage = flight.fate === 'arrive' ? this.network.findBlockage(from, to, message) : flight.fate;
+    if (blockage !== null) return { kind: 'lose', flight, why: blockage };
     if (isClient(to)) this.toClient(message);
     else {
       const n = this.node(to);

@@ -37,6 +37,8 @@ const INPUT_LABELS: Readonly<Partial<Record<SimulationInput['kind'], string>>> =
   isolate: 'Isolate',
   cut: 'Link cut',
   mend: 'Link healed',
+  'drop-every': 'Standing loss',
+  'stop-dropping': 'Loss ends',
   heal: 'Heal',
   delay: 'Delay',
   duplicate: 'Duplicate',

@@ -73,7 +73,8 @@ export const makeRule = (codes: readonly string[], ...lines: readonly RuleLine[]
 
 export function toStepMessage(flight: AnyInFlightMessage, fate: StepMessage['fate'], detail = '', name?: string): StepMessage {
   const { id, from, to, message } = flight;
-  return { id, from, to, name: name ?? message.type, detail, ballot: toBallotViewModel(messageBallotOf(message) ?? NO_BALLOT), fate };
+  const ballot = toBallotViewModel(messageBallotOf(message) ?? NO_BALLOT);
+  return { id, from, to, name: name ?? message.type, detail, ballot, fate, ...(flight.fate === 'standing-loss' && { isDropped: true }) };
 }
 
 /** Keeps the first message of each link between two different addresses. */

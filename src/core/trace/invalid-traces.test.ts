@@ -40,6 +40,11 @@ describe('an invalid trace file', () => {
       /^Line \d+: found an input “election-timer”, which version 4 does not have\.$/,
     ],
     [
+      'version 5 with an input of version 6',
+      changed(0, (l) => ({ ...l, version: 5, engine: 5 })).replace(/"input":\{"kind":"crash"/, '"input":{"kind":"drop-every"'),
+      /^Line \d+: found an input “drop-every”, which version 5 does not have\.$/,
+    ],
+    [
       'version 4 with a bookmark field of version 5',
       changed(0, (l) => ({ ...l, version: 4, config: {} })).replace('{"type":"input"', '{"type":"bookmark","view":"log"}\n{"type":"input"'),
       /^Line \d+: found a field “view”, which version 4 does not have\.$/,

@@ -23,6 +23,8 @@ import {
 } from './value-schemas.ts';
 import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 import { isJsonObject } from './read-lines.ts';
+import { USER_CLIENT_ID } from '../../base/units.ts';
+import { MESSAGE_TYPES } from '../sim/messages/table.ts';
 
 const lsn = integer(1, RUN_DATA_LIMITS.lsn);
 
@@ -45,6 +47,7 @@ export const diskRowSchema: v.GenericSchema<unknown, DiskRow> = v.strictObject({
 const READ_MODES = ['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'] as const satisfies readonly ReadMode[];
 
 const flight = integer(0, RUN_DATA_LIMITS.events);
+const address = v.union([node, integer(USER_CLIENT_ID, USER_CLIENT_ID + 99)], 'expected a node or a client');
 const nodes = v.pipe(v.array(node), v.maxLength(RUN_DATA_LIMITS.nodes));
 const fieldValue = v.union([v.pipe(v.number(), v.safeInteger()), text(MAX_TEXT_FIELD_LENGTH), v.boolean()]);
 
@@ -72,6 +75,12 @@ export const simInputSchema: v.GenericSchema<unknown, SimulationInput> = v.varia
   v.strictObject({ kind: v.literal('damage'), node, lsn }),
   v.strictObject({ kind: v.literal('partition'), groups: v.pipe(v.array(nodes), v.maxLength(RUN_DATA_LIMITS.nodes)) }),
   v.strictObject({ kind: v.picklist(['cut', 'mend']), from: node, to: node }),
+  v.strictObject({
+    kind: v.picklist(['drop-every', 'stop-dropping']),
+    type: v.picklist(MESSAGE_TYPES, 'expected a message type'),
+    from: v.exactOptional(address),
+    to: v.exactOptional(address),
+  }),
   v.strictObject({ kind: v.picklist(['heal', 'power-failure', 'add-node', 'cancel-reconfigure', 'go-on']) }),
   v.strictObject({ kind: v.picklist(['drop', 'duplicate', 'hold', 'deliver']), flight }),
   v.strictObject({ kind: v.literal('delay'), flight, byMicros: micros }),

@@ -99,9 +99,11 @@ function findVersion5Syntax(line: JsonObject): string | null {
 
 const V6_RULE_SWITCHES = ['adopt-any-vote', 'forget-vote-ballot', 'vote-keeps-promise', 'count-old-promise', 'trust-heartbeat-commit'];
 
-// Version 6 adds five rule switches.
+// Version 6 adds five rule switches, and the inputs of a standing loss.
 function toVersion6(line: JsonObject, number: number): Result<JsonObject> {
-  const added = findRuleSwitch(line, V6_RULE_SWITCHES);
+  const { input } = line;
+  const kind = isJsonObject(input) ? input['kind'] : null;
+  const added = kind === 'drop-every' || kind === 'stop-dropping' ? `an input “${kind}”` : findRuleSwitch(line, V6_RULE_SWITCHES);
   return added === null ? ok(line) : errorResult(`Line ${number}: found ${added}, which version 5 does not have.`);
 }
 

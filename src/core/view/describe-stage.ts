@@ -5,6 +5,7 @@ import { formatAddress, USER_CLIENT_ID, type Address, type Micros } from '../../
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 import type { ClientViewModel, MessageViewModel, Frame, HeldMessageViewModel, NodeViewModel } from './frame.ts';
+import { formatStandingLoss } from '../sim/standing-loss.ts';
 
 /** Maximum number of messages listed individually. */
 const MAX_LISTED_FLIGHTS = 12;
@@ -128,8 +129,16 @@ function cutSentences(frame: Frame): string[] {
   return [
     twoWay.length === 0 ? '' : `Links cut in both directions: ${twoWay.join('; ')}.`,
     oneWay.length === 0 ? '' : `Links cut in one direction: ${oneWay.join('; ')}.`,
+    describeStandingLosses(frame),
   ];
 }
+
+/** Returns '' if there is no standing loss. */
+export const describeStandingLosses = ({ standingLosses = [] }: Frame): string =>
+  standingLosses.length === 0 ? '' : `Every ${standingLosses.map(formatStandingLoss).join(' and every ')} is dropped.`;
+
+/** Whether healing the network would change anything. */
+export const hasNetworkFault = ({ cuts, standingLosses = [] }: Frame): boolean => cuts.length + standingLosses.length > 0;
 
 function flightsSentence(frame: Frame): string {
   if (frame.flightCount === 0) return 'No messages are in flight.';

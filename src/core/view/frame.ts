@@ -10,6 +10,7 @@ import type { Violation } from '../sim/events.ts';
 import type { PowerFailureLoss } from '../metrics/crash-cost.ts';
 import type { BoardFrame } from './board/board-frame.ts';
 import type { FollowerIndexes } from '../sim/reader.ts';
+import type { StandingLoss } from '../sim/standing-loss.ts';
 
 /** A ballot for display. `node` determines the color, and `text` is always shown with the color. */
 export interface BallotViewModel {
@@ -287,6 +288,9 @@ export interface Frame {
   readonly flightCount: number;
   /** Disconnected network links, as directed [from, to] pairs. */
   readonly cuts: readonly (readonly [Address, Address])[];
+  /** The standing losses, and the message types that a loss can name. Frozen engines have neither. */
+  readonly standingLosses?: readonly StandingLoss[];
+  readonly messageTypes?: readonly StandingLoss['type'][];
   readonly log: LogViewModel;
   readonly strip?: LogStripFrame;
   readonly leader: { readonly node: NodeId; readonly ballot: BallotViewModel } | null;

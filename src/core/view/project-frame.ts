@@ -14,6 +14,7 @@ import { describeOperationResult } from '../sim/messages/client.ts';
 import { frameBuilderOf } from './protocol-view.ts';
 import type { ChosenValueLookup } from '../sim/invariant-checks.ts';
 import { protocolHelpOf } from '../../protocols/help.ts';
+import { networkMessageTypesOf } from '../sim/messages/table.ts';
 
 /** Describes an operation's result for the user, such as `x=4: done, version 3`. */
 function describeKvResultForUser(o: Operation, r: OperationResult): string {
@@ -64,6 +65,8 @@ export function buildViewFrame(
     flights: toMessageFrames(world, flights),
     flightCount: flights.length,
     cuts,
+    standingLosses: world.network.standingLosses,
+    messageTypes: networkMessageTypesOf(world.config),
     log,
     strip,
     leader: buildLeaderFrame(world),

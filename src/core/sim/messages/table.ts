@@ -28,6 +28,10 @@ export function protocolSendsMessage({ protocol }: { readonly protocol: Protocol
   return type in CLIENT_MESSAGES || type in messages || Object.values(messages).some((spec) => spec.alias?.type === type);
 }
 
+/** Returns the message types that can cross the network in a run of the protocol. */
+export const networkMessageTypesOf = (config: { readonly protocol: ProtocolName }): readonly AnyMessageType[] =>
+  MESSAGE_TYPES.filter((type) => protocolSendsMessage(config, type) && messageSpecOf({ type }).toSelf !== true);
+
 /** Whether the message has this type, or has it as an alias. */
 export function messageHasType(m: AnyMessage, type: AnyMessageType): boolean {
   const { alias } = messageSpecOf(m);

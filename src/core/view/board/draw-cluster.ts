@@ -21,6 +21,7 @@ import {
   type ClusterLayout,
   type Point,
 } from './cluster-layout.ts';
+import { describeStandingLosses } from '../describe-stage.ts';
 
 /** More labels than this would hide the cluster. Further messages keep their arrows. */
 const MAX_LABELS = 9;
@@ -38,13 +39,15 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea): BoardClust
   const named = namedMessages(scene);
   const active = step === null ? frame.clients.filter((c) => c.operation !== '').map((c) => c.id) : [];
   const clients = [...new Set([...clientsOfMessages(named), ...(scene.highlight?.clients ?? []), ...active])].slice(0, MAX_BOARD_CLIENTS);
+  const losses = wrapToWidth(describeStandingLosses(frame), area.text * 0.8, area.width, 2).filter((line) => line !== '');
+  const height = area.height - losses.length * area.text;
   const layout = layOutCluster(
-    area,
+    { ...area, height },
     frame.nodes.map((n) => n.id),
     clients.toSorted((a, b) => a - b),
   );
   const { cards } = layout;
-  const isCut = (m: StepMessage): boolean => frame.cuts.some(([from, to]) => from === m.from && to === m.to);
+  const isCut = (m: StepMessage): boolean => m.isDropped === true || frame.cuts.some(([from, to]) => from === m.from && to === m.to);
   // Messages that can arrive come first, so that they get the labels.
   const messages = named.filter((m) => cards.has(m.from) && cards.has(m.to)).toSorted((a, b) => Number(isCut(a)) - Number(isCut(b)));
   const labels = new Map<number, CenteredBox>();
@@ -75,6 +78,9 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea): BoardClust
   }
   const shapes = [
     ...drawCuts(scene, layout),
+    ...losses.map((line, row) =>
+      textShape(area.width / 2, height + (row + 0.8) * area.text, line, area.text * 0.8, scene.colors.bad, { anchor: 'middle' }),
+    ),
     ...drawOtherMessages(scene, layout, new Set(step === null ? [] : messages.map((m) => m.id))),
     ...arrows,
     ...frame.nodes.map((node) => drawNode(scene, layout, node)),

@@ -44,6 +44,8 @@ export interface StepMessage {
   readonly detail: string;
   readonly ballot: BallotViewModel | null;
   readonly fate: 'sent' | 'arrived' | 'late' | 'lost';
+  /** Set if a standing loss drops the message. */
+  readonly isDropped?: true;
 }
 
 /** Phase 1 as the new leader saw it: the votes that each promise reported, and the proposals that follow from them. */

@@ -8,6 +8,7 @@ import { clientBoxIndexes, findNodeOrClientBox } from '../stage-positions.ts';
 import { ballotColor } from './colors.ts';
 import { makeGroupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
 import type { ClusterDrawContext } from './stage-context.ts';
+import { lossAffectsLink } from '../../sim/standing-loss.ts';
 
 export interface NetworkLinkShapes {
   /** IDs of the two linked nodes, such as `1-2`. */
@@ -29,7 +30,8 @@ export function drawNetworkLinks(stage: ClusterDrawContext): NetworkLinkShapes[]
     const cut = there && back ? 'both' : there ? 'there' : back ? 'back' : 'none';
     const down = a.status === 'crashed' || b.status === 'crashed';
     const intact = down ? { stroke: c.lineSoft, dash: [3, 5] } : { stroke: c.line };
-    const style = cut === 'none' ? intact : { stroke: c.bad, strokeOpacity: 0.55, width: 1.5, dash: [1, 6], round: true };
+    const hasLoss = frame.standingLosses?.some((loss) => lossAffectsLink(loss, a.id, b.id) || lossAffectsLink(loss, b.id, a.id)) === true;
+    const style = cut === 'none' && !hasLoss ? intact : { stroke: c.bad, strokeOpacity: 0.55, width: 1.5, dash: [1, 6], round: true };
     const line = lineShape(from.x, from.y, to.x, to.y, { className: 'stage-link', ...style });
     const bar = cut === 'none' ? [] : drawCutBar(stage, there ? from : to, there ? to : from, cut !== 'both');
     return { name: `${a.id}-${b.id}`, cut, d: line.d, shapes: [line, ...bar] };

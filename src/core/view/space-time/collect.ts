@@ -122,7 +122,7 @@ const clipFlight = (f: DiagramMessage, to: Micros): DiagramMessage =>
 
 type MutableFlight = { -readonly [K in keyof DiagramMessage]: DiagramMessage[K] };
 
-const END_BY_LOSS_REASON = { loss: 'lost', cut: 'cut', down: 'down', hand: 'dropped' } as const;
+const END_BY_LOSS_REASON = { loss: 'lost', cut: 'cut', 'standing-loss': 'standing-loss', down: 'down', hand: 'dropped' } as const;
 
 /** Tracks each message in a time range from send to arrival, loss or drop. Mutable; do not share. */
 export class MessageCollector {

@@ -32,6 +32,8 @@ function describeOutcome(f: DiagramMessage): string {
       return `lost ${at}`;
     case 'cut':
       return `lost ${at}: the link was cut`;
+    case 'standing-loss':
+      return `lost ${at}: messages of its type were dropped on this link`;
     case 'down':
       return `lost ${at}: ${formatAddress(f.to)} was down`;
     case 'dropped':

@@ -24,7 +24,7 @@ export interface SpaceTimeData {
   readonly heartbeats: boolean;
 }
 
-export type MessageOutcome = 'arrived' | 'lost' | 'cut' | 'down' | 'dropped' | 'under way';
+export type MessageOutcome = 'arrived' | 'lost' | 'cut' | 'standing-loss' | 'down' | 'dropped' | 'under way';
 
 /** A message's whole lifetime. Its line runs from (`sentAt`, `from`) toward (`arrivesAt`, `to`) and stops at `endsAt`. */
 export interface DiagramMessage extends Pick<

@@ -316,7 +316,7 @@ class PathReplayer {
 
   // Suspends a message's delivery. This also applies to client messages and to messages in flight before the replay.
   private hold(f: AnyInFlightMessage): void {
-    const isNeeded = f.fate !== 'cut' || this.query?.aboutMessages === true;
+    const isNeeded = f.fate === 'arrive' || f.fate === 'lost' || this.query?.aboutMessages === true;
     if (f.waits !== true && isNeeded && f.from !== f.to) this.input({ kind: 'hold', flight: f.id });
   }
 

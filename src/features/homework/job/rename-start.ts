@@ -84,8 +84,8 @@ function renameInputNodes(order: NodeOrder, input: SimulationInput): SimulationI
   if (input.kind === 'partition') return { ...input, groups: input.groups.map((group) => group.map(rename)) };
   if (input.kind === 'reconfigure') return { ...input, members: input.members.map(rename) };
   if ('node' in input) return { ...input, node: rename(input.node) };
-  if ('from' in input) return { ...input, from: rename(input.from), to: rename(input.to) };
-  return 'to' in input && input.to !== undefined ? { ...input, to: rename(input.to) } : input;
+  const renamed = 'from' in input ? { ...input, from: rename(input.from) } : input;
+  return 'to' in renamed && renamed.to !== undefined ? { ...renamed, to: rename(renamed.to) } : renamed;
 }
 
 /** Identifies a message in flight. Message IDs depend on the order of the nodes, so they differ in a renamed run. */

@@ -14,7 +14,7 @@ export function findMissingNode(action: ActionDirective, { nodes }: AnyWorld): N
 
 /** Whether the action targets a link or a message. A replay skips such an action if its node is not in the cluster. */
 export const isNetworkAction = (action: ActionDirective): boolean =>
-  action.kind === 'message' || action.input.kind === 'cut' || action.input.kind === 'mend';
+  action.kind === 'message' || ['cut', 'mend', 'drop-every', 'stop-dropping'].includes(action.input.kind);
 
 /** Returns an error message if no in-flight message matches. `nodes` is the size of the original cluster at that point. */
 export function actionToInputs(action: ActionDirective, world: AnyWorld, nodes: number): readonly SimulationInput[] | string {

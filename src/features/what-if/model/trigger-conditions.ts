@@ -21,6 +21,7 @@ const ACTIVITY_INDEPENDENT_INPUTS: readonly SimulationInput['kind'][] = [
   'resume',
   'heal',
   'mend',
+  'stop-dropping',
   'free-disk',
   'command',
   'set',

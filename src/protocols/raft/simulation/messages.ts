@@ -72,6 +72,7 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     kind: 'phase2',
     answers: false,
     isEmpty: (m) => m.entries.length === 0,
+    alias: { type: 'Heartbeat', applies: (m) => m.entries.length === 0 },
     label: (m) => (m.entries.length === 0 ? 'Heartbeat' : `AppendEntries ${formatEntries(m)}`),
     name: (m) => (m.entries.length === 0 ? `heartbeat (term ${m.term})` : `AppendEntries (${formatEntries(m)})`),
     line: (m) =>

@@ -18,61 +18,70 @@ import { Section } from '../../kit/Panel.tsx';
 import { applyRegionPreset } from '../regions/edits.ts';
 import { RegionEditor } from '../regions/RegionEditor.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
+import { formatStandingLoss, makeStandingLoss, type StandingLoss } from '../../../core/sim/standing-loss.ts';
 
-/** Controls for cutting a link in one direction only. */
-function OneWayLinkControls() {
+const ANY = 'any';
+
+/** Controls for cutting a link in one direction, and for a standing loss of one message type. */
+function LinkFaultControls() {
   const frame = useRunState((s) => s.frame);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
-  const [ends, setEnds] = useState<readonly [NodeId, NodeId]>([1, 2]);
+  const [ends, setEnds] = useState<readonly [string, string]>(['1', '2']);
+  const [typeName, setTypeName] = useState(ANY);
   if (frame === null || frame.nodes.length < 2) return null;
-  const nodes = frame.nodes.map((n) => n.id);
-  const [from, to] = ends.every((n) => nodes.includes(n)) ? ends : [nodes[0]!, nodes[1]!];
-  const options = nodes.map((n) => ({ value: String(n), label: formatAddress(n) }));
-  const isCut = frame.cuts.some(([a, b]) => a === from && b === to);
-  const { oneWay } = groupCutLinks(frame.cuts);
+  const { messageTypes = [], standingLosses = [] } = frame;
+  const type = messageTypes.find((t) => t === typeName);
+  const nodes = frame.nodes.map((n) => ({ value: String(n.id), label: formatAddress(n.id) }));
+  const options = type === undefined ? nodes : [{ value: ANY, label: 'any' }, ...nodes];
+  const [from, to] = ends.every((end) => options.some((o) => o.value === end)) ? ends : ['1', '2'];
+  const toNode = (end: string): NodeId | null => (end === ANY ? null : Number(end));
+  const fault = type === undefined ? linkCut(Number(from), Number(to)) : typeLoss(makeStandingLoss(type, toNode(from), toNode(to)));
+  const isActive = [...frame.cuts.map(([a, b]) => linkCut(a, b)), ...standingLosses.map(typeLoss)].some((f) => f.status === fault.status);
+  const listed = [...groupCutLinks(frame.cuts).oneWay.map(([a, b]) => linkCut(a, b)), ...standingLosses.map(typeLoss)];
   return (
-    <Section title="One-way link failure" note={APPLIES_IMMEDIATELY_HINT}>
+    <Section title="One link or one message type" note={APPLIES_IMMEDIATELY_HINT}>
+      <Select
+        label="Messages"
+        value={type ?? ANY}
+        options={[{ value: ANY, label: 'All types' }, ...messageTypes.map((t) => ({ value: t, label: t }))]}
+        disabled={readOnly}
+        onChange={setTypeName}
+      />
       <div className="kit-row controls-link">
         <Select
           bare
           label="From"
-          value={String(from)}
+          value={from}
           options={options}
           disabled={readOnly}
-          onChange={(v) => setEnds([Number(v), Number(v) === to ? from : to])}
+          onChange={(v) => setEnds([v, v === to && v !== ANY ? from : to])}
         />
         <ArrowRight className="kit-icon" aria-label="to" />
         <Select
           bare
           label="To"
-          value={String(to)}
+          value={to}
           options={options}
           disabled={readOnly}
-          onChange={(v) => setEnds([Number(v) === from ? to : from, Number(v)])}
+          onChange={(v) => setEnds([v === from && v !== ANY ? to : from, v])}
         />
         <Button
           size="sm"
-          icon={isCut ? Link2 : Scissors}
+          icon={isActive ? Link2 : Scissors}
           disabled={readOnly}
-          onClick={() => void sendSimInput({ kind: isCut ? 'mend' : 'cut', from, to })}
+          onClick={() => void sendSimInput(isActive ? fault.end : fault.start)}
         >
-          {isCut ? 'Heal' : 'Cut'}
+          {isActive ? 'Heal' : type === undefined ? 'Cut' : 'Drop'}
         </Button>
       </div>
-      <p className="kit-sentence">
-        Messages from {formatAddress(from)} to {formatAddress(to)} are dropped. The opposite direction is not affected.
-      </p>
-      {oneWay.length > 0 && (
+      <p className="kit-sentence">{fault.description}</p>
+      {listed.length > 0 && (
         <ul className="controls-links">
-          {oneWay.map(([a, b]) => (
-            <li key={`${a} ${b}`}>
-              {formatAddress(a)} → {formatAddress(b)} is cut
-              <ToolButton
-                icon={Link2}
-                label={`Heal ${formatAddress(a)} to ${formatAddress(b)}`}
-                disabled={readOnly}
-                onClick={() => void sendSimInput({ kind: 'mend', from: a, to: b })}
-              />
+          {listed.map(({ status, endLabel, end }) => (
+            <li key={status}>
+              {status}
+              <ToolButton icon={Link2} label={endLabel} disabled={readOnly} onClick={() => void sendSimInput(end)} />
             </li>
           ))}
         </ul>
@@ -80,6 +89,30 @@ function OneWayLinkControls() {
     </Section>
   );
 }
+
+interface LinkFault {
+  readonly description: string;
+  readonly status: string;
+  readonly endLabel: string;
+  readonly start: SimulationInput;
+  readonly end: SimulationInput;
+}
+
+const linkCut = (from: NodeId, to: NodeId): LinkFault => ({
+  description: `Messages from n${from} to n${to} are dropped. The opposite direction is not affected.`,
+  status: `n${from} → n${to} is cut`,
+  endLabel: `Heal n${from} to n${to}`,
+  start: { kind: 'cut', from, to },
+  end: { kind: 'mend', from, to },
+});
+
+const typeLoss = (loss: StandingLoss): LinkFault => ({
+  description: `Drops every ${formatStandingLoss(loss)} until you heal it. Other messages are not affected.`,
+  status: `Every ${formatStandingLoss(loss)} is dropped`,
+  endLabel: `Stop dropping ${formatStandingLoss(loss)}`,
+  start: { kind: 'drop-every', ...loss },
+  end: { kind: 'stop-dropping', ...loss },
+});
 
 /** Geographic region settings of the running simulation. Hidden if the run's engine does not support regions. */
 function RegionControls() {
@@ -128,7 +161,7 @@ export function NetworkFaults() {
   return (
     <>
       <PartitionControls />
-      <OneWayLinkControls />
+      <LinkFaultControls />
     </>
   );
 }

@@ -11,6 +11,7 @@ import { describeCutLinks, describePartitionQuorum, findPartitionSides } from '.
 import { currentMembers } from './membership.ts';
 import { APPLIES_IMMEDIATELY_HINT } from './LiveFields.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
+import { describeStandingLosses } from '../../../core/view/describe-stage.ts';
 import './controls.css';
 
 export function PartitionControls() {
@@ -25,7 +26,7 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
   const [selected, setSelected] = useState<readonly NodeId[] | null>(null);
   const secondSide = (selected ?? findPartitionSides(frame.cuts, nodes)?.at(-1) ?? []).filter((n) => nodes.includes(n));
   const firstSide = nodes.filter((n) => !secondSide.includes(n));
-  const cuts = describeCutLinks(frame.cuts, nodes);
+  const cuts = `${describeCutLinks(frame.cuts, nodes)} ${describeStandingLosses(frame)}`.trim();
   const leader = frame.leader?.node ?? null;
   const move = (n: NodeId): void =>
     setSelected(secondSide.includes(n) ? secondSide.filter((o) => o !== n) : [...secondSide, n].sort((a, b) => a - b));

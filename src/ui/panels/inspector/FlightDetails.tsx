@@ -50,11 +50,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
         </p>
         {notInFlight ? <NotInFlightNote flight={f} at={frame.at} ended={past?.ended ?? null} /> : <FlightProgress flight={f} />}
         <SeekButtons sentBy={f.sentBy ?? sentBy} endedBy={past?.ended?.event ?? null} />
-        <InspectorActions
-          label="Actions on this message"
-          actions={getMessageActions(id, f.waits !== undefined)}
-          disabled={notInFlight || readOnly}
-        />
+        <InspectorActions label="Actions on this message" actions={getMessageActions(f, frame)} disabled={notInFlight || readOnly} />
       </div>
       <Section title="Contents">
         <PropertyList entries={f.fields} />

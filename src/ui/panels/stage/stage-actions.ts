@@ -1,12 +1,26 @@
 // Actions on a node, its disk or a message, for the inspector's buttons and the cluster diagram's context menu. An action that does not
 // apply is omitted, or disabled with a reason.
-import { BatteryWarning, Crown, DatabaseZap, Eraser, HardDriveDownload, Play, Snail, Timer, Vote, type LucideIcon } from 'lucide-react';
+import {
+  BatteryWarning,
+  Crown,
+  DatabaseZap,
+  Eraser,
+  FunnelX,
+  HardDriveDownload,
+  Play,
+  Snail,
+  Timer,
+  Vote,
+  type LucideIcon,
+} from 'lucide-react';
 import * as actions from '../../state/actions.ts';
 import { canStartElection } from '../../../core/view/node-card.ts';
-import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
+import { type MessageViewModel, type Frame, type NodeViewModel } from '../../../core/view/frame.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import { getCommand, resolveAppCommandText } from '../../state/commands.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
+import { hasNetworkFault } from '../../../core/view/describe-stage.ts';
+import { formatStandingLoss, type StandingLoss } from '../../../core/sim/standing-loss.ts';
 
 export interface ClusterAction {
   readonly label: string;
@@ -45,7 +59,7 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): readonly Clus
     ...(status === 'damaged' && node.disk.full === true ? [freeDisk(id)] : []),
     status === 'paused' ? resume(id) : up ? sleep : disableAction(sleep, `n${id} is ${STATUS_LABELS[status]}.`),
     clusterActionForCommand('isolate', id),
-    ...(frame.cuts.length > 0 ? [clusterActionForCommand('heal')] : []),
+    ...(hasNetworkFault(frame) ? [clusterActionForCommand('heal')] : []),
     election(node),
     electionTimer(node),
     ...(canTakeOver(node, frame) ? [transfer(id)] : []),
@@ -110,13 +124,21 @@ export function getDiskActions({ id, status, disk }: NodeViewModel): readonly Cl
   ];
 }
 
-export const getMessageActions = (id: number, isHeld: boolean): readonly ClusterAction[] => [
+export const getMessageActions = ({ id, type, from, to, waits }: MessageViewModel, frame: Frame): readonly ClusterAction[] => [
   clusterActionForCommand('deliver', id),
-  ...(isHeld ? [] : [clusterActionForCommand('hold', id)]),
+  ...(waits !== undefined ? [] : [clusterActionForCommand('hold', id)]),
   clusterActionForCommand('drop', id, 'danger'),
+  ...(frame.messageTypes ?? []).filter((known) => known === type && from !== to).map((known) => dropEvery({ type: known, from, to })),
   clusterActionForCommand('delay', id),
   clusterActionForCommand('duplicate', id),
 ];
+
+const dropEvery = (loss: StandingLoss): ClusterAction => ({
+  label: `Drop every ${loss.type}`,
+  icon: FunnelX,
+  description: `Drops every ${formatStandingLoss(loss)} until you heal the links.`,
+  run: () => actions.sendSimInput({ kind: 'drop-every', ...loss }),
+});
 
 const resume = (id: number): ClusterAction => ({
   label: 'Resume',

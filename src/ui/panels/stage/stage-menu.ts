@@ -2,7 +2,7 @@
 import { Plus, Unlink, Waypoints } from 'lucide-react';
 import { addNode, sendSimInput, sendSimInputs } from '../../state/actions.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
-import { describeInFlightMessage, describeNodeStatus } from '../../../core/view/describe-stage.ts';
+import { hasNetworkFault, describeInFlightMessage, describeNodeStatus } from '../../../core/view/describe-stage.ts';
 import type { MenuItem } from '../../kit/menu.ts';
 import {
   getDiskActions,
@@ -124,11 +124,11 @@ function crashLeaderItem({ leader }: Frame): MenuItem {
   );
 }
 
-const healItem = ({ cuts }: Frame): MenuItem =>
-  toMenuItem(cuts.length > 0 ? clusterActionForCommand('heal') : disableAction(clusterActionForCommand('heal'), 'No link is cut.'));
+const healItem = (frame: Frame): MenuItem =>
+  toMenuItem(hasNetworkFault(frame) ? clusterActionForCommand('heal') : disableAction(clusterActionForCommand('heal'), 'No link is cut.'));
 
 function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);
   if (f === undefined) return [{ heading: 'This message is no longer in flight.' }];
-  return [{ heading: describeInFlightMessage(f) }, ...getMessageActions(id, f.waits !== undefined).map(toMenuItem)];
+  return [{ heading: describeInFlightMessage(f) }, ...getMessageActions(f, frame).map(toMenuItem)];
 }

@@ -8,6 +8,7 @@ import type { RunOpeningStatus } from '../../state/run-state.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { getActiveMembership } from './active-membership.ts';
 import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { describeStandingLosses } from '../../../core/view/describe-stage.ts';
 
 export function formatSimulationStatus(frame: Frame, playing: boolean): string {
   if (playing) return describeClusterState(frame);
@@ -31,7 +32,7 @@ function describeClusterState(frame: Frame): string {
   const { members, quorum } = getActiveMembership(frame);
   if (members.filter((n) => !down.includes(n)).length < quorum)
     return `${describeDownNodes(down)} A quorum needs ${quorum} of ${members.length} nodes, so nothing can be ${protocolUiTextsOf(frame.config).chosen}.`;
-  const parts = [describeLeader(frame)];
+  const parts = [describeLeader(frame), describeStandingLosses(frame)].filter((part) => part !== '');
   if (frame.log.gaps.length > 0) parts.push(describeGaps(frame));
   if (frame.cuts.length > 0) parts.push('Some links are down.');
   if (down.length > 0) parts.push(describeDownNodes(down));

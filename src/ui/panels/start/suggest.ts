@@ -5,6 +5,7 @@ import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { getActiveMembership } from './active-membership.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
+import { hasNetworkFault } from '../../../core/view/describe-stage.ts';
 
 export type SuggestedAction =
   | { readonly kind: 'crash' | 'campaign' | 'restart' | 'free' | 'resume' | 'isolate'; readonly node: NodeId }
@@ -62,8 +63,10 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
       says: 'The first follower to time out starts an election.',
       keys: 'hurry',
     };
-  if (frame.cuts.length > 0)
-    return { act: { kind: 'heal' }, label: 'Heal the network', says: 'Watch the isolated nodes catch up.', keys: 'heal' };
+  if (hasNetworkFault(frame)) {
+    const says = frame.cuts.length > 0 ? 'Watch the isolated nodes catch up.' : 'Messages of every type arrive again.';
+    return { act: { kind: 'heal' }, label: 'Heal the network', says, keys: 'heal' };
+  }
   // Check cluster members first, because a removed node does not need to be restarted.
   const out = [...members, ...frame.nodes].find((n) => n.status === 'crashed' || n.status === 'damaged');
   if (out !== undefined) return suggestRecovery(out);
