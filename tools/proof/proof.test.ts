@@ -1,0 +1,103 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { formatTerm, parseModel, parseTerms, type Model, type Term } from './model.ts';
+import { listObligations } from './obligations.ts';
+import { commit, COUNTEREXAMPLES, elect, ENTRIES, LEGAL_TRACES, MODEL, proposal, runTrace, SLOTS } from './traces-testing.ts';
+
+const PRECONDITIONS = MODEL.actions.flatMap((action) => action.preconditions.map(({ name }) => [name, action.name] as const));
+
+describe('z3', { tags: ['slow'] }, () => {
+  let z3: ((script: string) => string) | undefined;
+
+  /** Returns the title and answer of the first obligation that z3 does not prove, among those whose title starts with `prefix`. */
+  async function findUnproved(model: Model, prefix = ''): Promise<string | undefined> {
+    z3 ??= await (await import('./z3.ts')).loadZ3();
+    for (const { title, script } of listObligations(model).filter((obligation) => obligation.title.startsWith(prefix))) {
+      const answer = z3(script);
+      if (answer !== 'unsat') return `${title}: ${answer}`;
+    }
+    return undefined;
+  }
+
+  it('proves that the invariant is inductive and implies agreement', async () => {
+    expect(listObligations(MODEL).at(-1)?.title).toBe('the invariant implies agreement');
+    expect(await findUnproved(MODEL)).toBeUndefined();
+  });
+
+  it.each(PRECONDITIONS)('refutes the proof without %s', async (precondition, actionName) => {
+    const actions = MODEL.actions.map((action) => ({
+      ...action,
+      preconditions: action.preconditions.filter(({ name }) => name !== precondition),
+    }));
+    expect(await findUnproved({ ...MODEL, actions }, `${actionName} `)).toMatch(/: sat$/);
+  });
+
+  it('refutes an invariant that is false at first', async () => {
+    const { invariants } = parseModel('(invariant wrong (exists ((s Slot) (e Entry)) (chosen s e)))');
+    expect(await findUnproved({ ...MODEL, invariants, theorems: [] })).toBe('the invariant holds at first: sat');
+  });
+
+  it('refutes that nothing is ever chosen', async () => {
+    const { invariants } = parseModel('(invariant wrong (forall ((s Slot) (e Entry)) (not (chosen s e))))');
+    expect(await findUnproved({ ...MODEL, invariants, theorems: [] })).toBe('choose preserves wrong: sat');
+  });
+
+  it('does not accept a script with an error as proved', async () => {
+    const { theorems } = parseModel('(theorem misspelled (forall ((s Slot) (e Entry)) (chozen s e)))');
+    expect(await findUnproved({ ...MODEL, invariants: [], theorems }, 'the invariant implies')).toContain('unknown constant chozen');
+  });
+});
+
+describe('the model', () => {
+  it.each(PRECONDITIONS)('chooses two entries in one slot without %s', (precondition) => {
+    const { state, violated } = runTrace(COUNTEREXAMPLES[precondition] ?? []);
+    expect([...new Set(violated)]).toEqual([precondition]);
+    expect(SLOTS.filter((slot) => state.holds('chosen', slot, 'x') && state.holds('chosen', slot, 'y'))).toHaveLength(1);
+  });
+
+  it('chooses two entries in one slot if quorums do not intersect', () => {
+    const trace = [...elect(1, [1]), ...commit(proposal(1, 1, 'x'), [1]), ...elect(2, [2]), ...commit(proposal(2, 1, 'y'), [2])];
+    const { state, violated } = runTrace(trace, { alpha: 1, quorum1: 1, quorum2: 1 });
+    expect(violated).toEqual([]);
+    expect(state.findViolated(MODEL.axioms)).toEqual(['quorums-intersect']);
+    expect(state.findViolated(MODEL.theorems)).toContain('agreement');
+  });
+
+  it.each(LEGAL_TRACES)('satisfies its axioms and allows that $title', ({ trace, settings, log }) => {
+    const { state, violated } = runTrace(trace, settings);
+    expect([...state.findViolated(MODEL.axioms), ...violated]).toEqual([]);
+    expect(SLOTS.flatMap((slot) => ENTRIES.filter((entry) => state.holds('chosen', slot, entry)))).toEqual(log);
+  });
+});
+
+describe('a model file', () => {
+  it.each([
+    ['(theorem a (using a) (p))', 'The proof of a cannot use a.'],
+    ['(theorem a (using b) (p)) (theorem b (using a) (p))', 'The proof of a cannot use b.'],
+    ['(action act ()) (invariant a (using a.next) (p))', 'The proof of a cannot use a.next.'],
+    ['(action act ()) (invariant a (using b.next) (p)) (invariant b (p))', 'The proof of a cannot use b.next.'],
+    ['(invariant a (p) (q))', 'Expected one of using, hiding, but found (p).'],
+    ['(action act () (require a (p) (q)))', 'Expected one term, but found ((p) (q)).'],
+    ['(state p (S)) (action act () (update q (x) (p x)))', 'The state has no relation q with 1 arguments.'],
+    ['(invarient a (p))', 'but found (invarient a (p)).'],
+    ['(sort S', 'The model lacks a closing parenthesis.'],
+  ])('is rejected if it is %s', (text, message) => expect(() => listObligations(parseModel(text))).toThrow(message));
+
+  it('is read as it is written, or rejected with a syntax error', () => {
+    const symbol = fc.constantFrom('sort', 'state', 'define', 'action', 'require', 'update', 'invariant', 'using', 'S', '=>');
+    const { term } = fc.letrec<{ term: Term }>((tie) => ({
+      term: fc.oneof({ maxDepth: 4 }, symbol, fc.array(tie('term'), { maxLength: 4 })),
+    }));
+    fc.assert(
+      fc.property(fc.array(term, { maxLength: 2 }), (terms) => {
+        const text = terms.map(formatTerm).join(' ; (a comment\n');
+        expect(parseTerms(text)).toEqual(terms);
+        try {
+          parseModel(text);
+        } catch (error) {
+          expect(error).toBeInstanceOf(SyntaxError);
+        }
+      }),
+    );
+  });
+});
