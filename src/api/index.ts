@@ -119,6 +119,6 @@ export interface Violation {
   readonly text: string;
   /** Descriptions of the two observations that contradict each other and so violate the invariant. */
   readonly facts: readonly [string, string];
-  /** Set if an earlier engine violates the invariant with all rules on. Describes that engine's known fault. */
+  /** Set if an earlier engine violates the invariant with all rules on. Describes that engine's known fault. Also set if an earlier engine does not stop at the violation. */
   readonly cause?: string;
 }

@@ -17,7 +17,7 @@ import type { LogCellViewModel, LogViewModel } from '../core/view/frame.ts';
 import { MAX_VISIBLE_SLOTS, buildLogFrame } from '../core/view/project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../core/view/project-node.ts';
 import { frameBuilderOf } from '../core/view/protocol-view.ts';
-import { describeEngineFaults } from '../core/trace/describe-engine-faults.ts';
+import { describeEngineFaults, describeMissedViolation } from '../core/trace/describe-engine-faults.ts';
 import { EngineFallback, positionOf, type CallResult, type RunPosition, type WorldCall } from './engine-fallback.ts';
 import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
 import { unsupportedSwitchError } from '../core/sim/switches.ts';
@@ -128,9 +128,10 @@ export class ScriptedSimulation implements World {
 
   check(): Violation | null {
     const { runner } = this.script;
-    const { violation: found } = runner;
+    const found = runner.violation ?? runner.checks.missed ?? null;
     if (found === null) return null;
-    const { violationCause: cause } = describeEngineFaults(this.engine, runner, found, runner.world.knownFaults);
+    const { violationCause } = describeEngineFaults(this.engine, runner, found, runner.world.knownFaults);
+    const cause = runner.violation === null ? describeMissedViolation(this.engine) : violationCause;
     return { invariant: found.invariant, event: found.event, text: found.says, facts: found.facts, ...(cause === null ? {} : { cause }) };
   }
 

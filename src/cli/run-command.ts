@@ -15,13 +15,15 @@ import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { writeTrace, type TraceDigest } from '../core/trace/trace-file.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { executeBranchOrThrow, wrapAssertionFailures } from '../runtime/traces/open-source.ts';
-import { formatViolationCause, formatViolationLine } from '../runtime/traces/describe-run.ts';
+import { formatViolationCause } from '../runtime/traces/describe-run.ts';
+import { formatViolationLine } from '../core/checks/findings.ts';
+import type { InvariantChecks } from '../core/sim/invariant-checks.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readTraceSource, engineForScenario, warningPrinterFor } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { isUnexpectedViolation } from '../core/trace/unexpected-violation.ts';
-import { describeEngineFaults, type EngineFaultReport } from '../core/trace/describe-engine-faults.ts';
+import { describeEngineFaults, describeMissedViolation, type EngineFaultReport } from '../core/trace/describe-engine-faults.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../core/sim/engines.ts';
 
 /** Number of events between digests in a trace. */
@@ -34,10 +36,12 @@ interface ScenarioTrace {
   /** The run's digest after its last event, or undefined if the run has no events. */
   readonly last: TraceDigest | undefined;
   readonly violation: Violation | null;
+  /** A violation at which a released engine does not stop. */
+  readonly missed: Violation | null;
   readonly faults: EngineFaultReport;
 }
 
-type Step = RunCursor['moment'] & { readonly record: AnyEventRecord };
+type Step = RunCursor['moment'] & { readonly record: AnyEventRecord; readonly checks?: InvariantChecks };
 
 /** Executes a scenario, continues to `--until`, and writes the trace. */
 export async function runScenarioCommand({ files, seed, until, out, progress }: CliOptions): Promise<ExitCode> {
@@ -47,7 +51,7 @@ export async function runScenarioCommand({ files, seed, until, out, progress }: 
     printed.forEach(printStderr);
     throw error;
   });
-  const { title, last, violation, faults } = await withProgress('run', progress, async (reporter) => {
+  const { title, last, violation, missed, faults } = await withProgress('run', progress, async (reporter) => {
     const traced = await recordScenarioTrace(choice, until, reporter);
     await writeOutput(out, [traced.trace], reporter);
     return traced;
@@ -55,9 +59,10 @@ export async function runScenarioCommand({ files, seed, until, out, progress }: 
   printed.forEach(printStderr);
   printStderr(`${title}: ${last?.event ?? 0} events, digest ${last === undefined ? 'none' : formatDigest(last.digest)}`);
   faults.notices.forEach(printStderr);
+  if (missed !== null) printStderr(`${formatViolationLine(missed)}\n${formatViolationCause(describeMissedViolation(choice.engine))}`);
   if (violation !== null) printStderr(formatViolationLine(violation));
   if (faults.violationCause !== null) printStderr(formatViolationCause(faults.violationCause));
-  return violation === null ? EXIT_CODES.done : EXIT_CODES.found;
+  return violation === null && missed === null ? EXIT_CODES.done : EXIT_CODES.found;
 }
 
 /** Executes the whole scenario on the selected engine version, then continues to virtual time `until`. */
@@ -73,12 +78,14 @@ export async function recordScenarioTrace(
     : executeBranchOrThrow({ header, journal, events: Infinity });
   const digests: TraceDigest[] = [];
   let violation: Violation | null = null;
+  let missed: Violation | null = null;
   let world: Step['world'] | null = null;
   let tip = 0;
   for (const e of steps) {
     world = e.world;
     reporter.report(world.events, Infinity, e.record.at, until);
     violation ??= e.violation;
+    missed = e.checks?.missed ?? null;
     tip = world.events;
     if (tip % DIGEST_INTERVAL === 0) digests.push({ event: tip, digest: world.digest() });
     if (
@@ -105,7 +112,7 @@ export async function recordScenarioTrace(
     current: 0,
   };
   const faults = describeEngineFaults(engine, course, violation, world?.knownFaults);
-  return { title, trace: writeTrace(run, new Map([[0, digests]]), engine), last: digests.at(-1), violation, faults };
+  return { title, trace: writeTrace(run, new Map([[0, digests]]), engine), last: digests.at(-1), violation, missed, faults };
 }
 
 function* stepsOf(walker: RunCursor): Generator<Step> {

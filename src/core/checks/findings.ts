@@ -42,6 +42,8 @@ export function nodesInBitmask(mask: number): NodeId[] {
 /** Formats nodes as `n1, n2 and n3`, or `no node` for an empty list. */
 export const formatNodesOrNobody = (nodes: readonly NodeId[]): string => formatWordList(nodes.map(formatAddress)) || 'no node';
 
+export const formatViolationLine = (v: Violation): string => `Event ${v.event} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;
+
 export const formatEventPrefix = (event: EventNumber): string => (event < 0 ? 'Before this run,' : `At event ${event},`);
 
 /** Formats a result as `version 3`, `version 3, value 4` or `version 2, failed`. */

@@ -7,7 +7,7 @@ import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../pro
 import type { AppliedCommandOutcome } from '../../protocols/common/effects.ts';
 import type { ClientReply } from '../../protocols/common/client-messages.ts';
 import type { SimulatorNote } from '../sim/events.ts';
-import { formatCommandId, type Command, type OperationResult } from '../../protocols/common/entry.ts';
+import { formatCommandId, type Command, type CommandId, type OperationResult } from '../../protocols/common/entry.ts';
 import {
   formatEventPrefix,
   makeInvariantFinding,
@@ -17,11 +17,19 @@ import {
 } from './findings.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 
-/** A key's value and version from log slot `slot` onward. Immutable. */
+/** A key's value and version from log slot `slot` onward. A deleted key has no value, but still gets a new version. Immutable. */
 interface KeyVersion {
   readonly slot: Slot;
   readonly version: number;
   readonly value: string | undefined;
+  /** The command that wrote this version, unless it ran before the run started. */
+  readonly command?: CommandId;
+}
+
+/** The newest version of a key that any client has seen, and the event at which one first saw it. Immutable. */
+interface SeenVersion {
+  readonly state: KeyVersion;
+  readonly event: EventNumber;
 }
 
 /** A node's progress on a read that bypasses the log. */
@@ -34,16 +42,14 @@ interface ReadProgress {
   readonly ballot?: Ballot;
 }
 
-/** Maximum versions retained per key. A reply that shows an older version is not checked. */
+/** Maximum versions retained per key. A reply that shows an older version is checked only for staleness. */
 const MAX_VERSIONS = 128;
 
-/** An unanswered client request, with the oldest log slot that its reply may reflect. Immutable. */
+/** An unanswered client request, with the oldest version that its reply may show. Immutable. */
 interface OutstandingRequest {
   readonly sequence: number;
   readonly key: string;
-  /** Log slot of the newest version of the key that any client had seen when this request was sent. */
-  readonly since: Slot;
-  readonly sinceEvent: EventNumber;
+  readonly since: SeenVersion | undefined;
 }
 
 /** A read that a leader confirmed using a lease that was no longer valid. Immutable. */
@@ -73,54 +79,68 @@ const MAX_REMEMBERED_BALLOTS = 4;
 export class ReadChecker {
   private versions = new Map<string, readonly KeyVersion[]>();
   private asked = new Map<SessionId, OutstandingRequest>();
-  private told = new Map<string, { readonly slot: Slot; readonly event: EventNumber }>();
+  private seen = new Map<string, SeenVersion>();
   private outlived = new Map<SessionId, ExpiredLeaseRead>();
   /** The elections that each node has won, newest last. */
   private led = new Map<NodeId, readonly LeadershipRecord[]>();
+  /** Engines 4 and 5 ignore seen deletes and forgotten versions, and treat a redirected read as a new one. */
+  private readonly asReleased: boolean;
+
+  constructor(asReleased = false) {
+    this.asReleased = asReleased;
+  }
 
   /** Records a slot's writes the first time that any node applies it. */
   onEffect(slot: Slot, commands: readonly Command[], results: readonly AppliedCommandOutcome[]): void {
-    commands.forEach(({ operation: o }, i) => {
+    commands.forEach((command, i) => {
+      const o = command.operation;
       const r = results[i];
       if (r === undefined || r.repeated || o.op === 'get' || r.result.ok === false) return;
-      const list = this.versions.get(o.key) ?? [];
-      const state = { slot, version: r.result.version, value: o.op === 'delete' ? undefined : o.value };
-      this.versions.set(o.key, [...list.slice(-MAX_VERSIONS + 1), state]);
+      const version = o.op === 'delete' ? (this.versionsOf(o.key).at(-1)?.version ?? 0) + 1 : r.result.version;
+      this.addVersion(o.key, { slot, version, value: o.op === 'delete' ? undefined : o.value, command });
     });
   }
 
   /** Initializes each key's value and version from a checkpoint that was on disk before the run started. */
   assumeState(slot: Slot, items: readonly (readonly [string, string | null, number])[]): void {
-    for (const [key, value, version] of items) {
-      const list = this.versions.get(key) ?? [];
-      if (list.at(-1)?.version === version) continue;
-      this.versions.set(key, [...list.slice(-MAX_VERSIONS + 1), { slot, version, value: value ?? undefined }]);
-    }
+    for (const [key, value, version] of items)
+      if (this.versionsOf(key).at(-1)?.version !== version) this.addVersion(key, { slot, version, value: value ?? undefined });
   }
 
   onWorldNote(n: SimulatorNote<AnyProtocol>, event: EventNumber): void {
-    if (n.kind === 'invoke' && n.attempt === 1) {
-      const acknowledged = this.told.get(n.operation.key);
-      this.asked.set(n.session, {
-        sequence: n.sequence,
-        key: n.operation.key,
-        since: acknowledged?.slot ?? 0,
-        sinceEvent: acknowledged?.event ?? -1,
-      });
-    } else if (n.kind === 'answered' && n.mode !== 'stale') this.recordSeenState(n.operation.key, n.result, event);
+    if (n.kind === 'invoke' && n.attempt === 1 && (this.asReleased || this.asked.get(n.session)?.sequence !== n.sequence))
+      this.asked.set(n.session, { sequence: n.sequence, key: n.operation.key, since: this.seen.get(n.operation.key) });
+    if (n.kind !== 'answered' || n.mode === 'stale') return;
+    const state = this.findSeenVersion(n);
+    const { key } = n.operation;
+    if (state !== undefined && state.version > (this.seen.get(key)?.state.version ?? 0)) this.seen.set(key, { state, event });
   }
 
-  /** Invariant I10: checks the reply to a read that bypassed the log. `position` is the protocol's word for a log position. */
-  onReply(node: NodeId, m: ClientReply, event: EventNumber, tried: InvariantCheckCounts, position = 'slot'): InvariantFinding | null {
+  /**
+   * Invariant I10: checks the reply to a read that bypassed the log. `position` is the protocol's word for a log position. The states
+   * before `firstKnown` are unknown.
+   */
+  onReply(
+    node: NodeId,
+    m: ClientReply,
+    event: EventNumber,
+    tried: InvariantCheckCounts,
+    position = 'slot',
+    firstKnown = 0,
+  ): InvariantFinding | null {
     if (m.mode === 'log') return null;
-    const pendingRead = this.asked.get(m.session);
-    if (pendingRead === undefined || pendingRead.sequence !== m.sequence) return null;
+    const request = this.asked.get(m.session);
+    if (request === undefined || request.sequence !== m.sequence) return null;
     tried.I10!++;
-    const list = this.versions.get(pendingRead.key) ?? [];
-    const shown = stateAt(list, m.appliedIndex);
-    if (shown !== 'forgotten' && !matchesState(m.result, shown)) return impossibleState(node, m, event, pendingRead.key, shown, position);
-    if (m.mode === 'stale' || shown === 'forgotten' || (shown?.slot ?? 0) >= pendingRead.since) return null;
-    return staleRead(node, replyFact(node, m, event, position), pendingRead, list, position);
+    const { key, since } = request;
+    const list = this.versionsOf(key);
+    const shown = m.appliedIndex < firstKnown ? 'forgotten' : stateAt(list, m.appliedIndex);
+    if (shown !== 'forgotten' && !matchesState(m.result, shown)) return impossibleState(node, m, event, key, shown, position);
+    if (m.mode === 'stale' || since === undefined || m.appliedIndex >= since.state.slot || m.result.version >= since.state.version)
+      return null;
+    // A key that was absent in an old state may be absent again, and then the result is correct.
+    const isExempt = this.asReleased ? shown === 'forgotten' : m.result.version === 0 && findDeleteSince(list, since) !== undefined;
+    return isExempt ? null : staleRead(node, replyFact(node, m, event, position), key, since, position);
   }
 
   /**
@@ -176,23 +196,39 @@ export class ReadChecker {
   }
 
   clone(): ReadChecker {
-    const copy = new ReadChecker();
+    const copy = new ReadChecker(this.asReleased);
     copy.versions = new Map(this.versions);
     copy.asked = new Map(this.asked);
-    copy.told = new Map(this.told);
+    copy.seen = new Map(this.seen);
     copy.outlived = new Map(this.outlived);
     copy.led = new Map(this.led);
     return copy;
   }
 
-  // Records that a client has seen this state of the key. Later reads must not return an older state.
-  private recordSeenState(key: string, result: OperationResult, event: EventNumber): void {
-    const list = this.versions.get(key) ?? [];
-    const state = result.version === 0 ? undefined : list.findLast((v) => v.version === result.version);
-    const known = this.told.get(key);
-    if (state !== undefined && state.slot > (known?.slot ?? 0)) this.told.set(key, { slot: state.slot, event });
+  private versionsOf(key: string): readonly KeyVersion[] {
+    return this.versions.get(key) ?? NO_VERSIONS;
+  }
+
+  private addVersion(key: string, state: KeyVersion): void {
+    this.versions.set(key, [...this.versionsOf(key).slice(1 - MAX_VERSIONS), state]);
+  }
+
+  // A result has version 0 if the key is absent. Unless the operation deleted the key itself, it saw at least the next delete.
+  private findSeenVersion(n: Extract<SimulatorNote<AnyProtocol>, { kind: 'answered' }>): KeyVersion | undefined {
+    const list = this.versionsOf(n.operation.key);
+    if (n.result.version > 0) return list.findLast((v) => v.version === n.result.version);
+    if (this.asReleased) return undefined;
+    if (n.result.ok === true) return list.findLast(({ command: c }) => c?.session === n.session && c.sequence === n.sequence);
+    const since = this.asked.get(n.session)?.since;
+    return since === undefined || list[0]!.version > since.state.version + 1 ? undefined : findDeleteSince(list, since);
   }
 }
+
+const NO_VERSIONS: readonly KeyVersion[] = [];
+
+/** Returns the first retained version without a value that is no older than the seen version. */
+const findDeleteSince = (list: readonly KeyVersion[], { state }: SeenVersion): KeyVersion | undefined =>
+  state.value === undefined ? state : list.find((v) => v.version > state.version && v.value === undefined);
 
 const isSupersededBy = ({ ballot, over }: LeadershipRecord, by: Election): boolean =>
   (over === null || over.configuration < by.configuration) && compareBallots(ballot, by.ballot) < 0;
@@ -229,17 +265,9 @@ function impossibleState(
   );
 }
 
-function staleRead(
-  node: NodeId,
-  reply: string,
-  request: OutstandingRequest,
-  list: readonly KeyVersion[],
-  position: string,
-): InvariantFinding {
-  const { key, since, sinceEvent } = request;
-  const newer = list.findLast((v) => v.slot === since);
-  const state =
-    newer === undefined ? `${key} as of ${position} ${since}` : `version ${newer.version} of ${key} (${position} ${newer.slot})`;
-  const says = 'A read returns stale data. A client had already seen a newer state before the read was sent.';
-  return makeInvariantFinding('I10', [node], since, says, `${formatEventPrefix(sinceEvent)} a client saw ${state}.`, reply);
+function staleRead(node: NodeId, reply: string, key: string, { state, event }: SeenVersion, position: string): InvariantFinding {
+  const seen = state.value === undefined ? `that ${key} is deleted` : `version ${state.version} of ${key}`;
+  const summary = 'A read returns stale data. A client had already seen a newer state before the read was sent.';
+  const fact = `${formatEventPrefix(event)} a client saw ${seen} (${position} ${state.slot}).`;
+  return makeInvariantFinding('I10', [node], state.slot, summary, fact, reply);
 }

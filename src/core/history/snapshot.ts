@@ -6,6 +6,7 @@ import { Heap } from '../../base/heap.ts';
 import { StateMachine } from '../../protocols/common/state-machine.ts';
 import { EventQueue } from '../sim/event-queue.ts';
 import { ReadChecker } from '../checks/read-checker.ts';
+import { ReleasedEngineChecks } from '../sim/released-engine-checks.ts';
 import { EventRecorder } from '../sim/event-recorder.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import { Network } from '../sim/network.ts';
@@ -29,6 +30,7 @@ const CLASSES: SerializableClasses = {
   Moment: Moment as unknown as SerializableClasses[string],
   Network,
   Reads: ReadChecker,
+  ReleasedEngineChecks,
   World,
   ...Object.fromEntries(Object.values(PROTOCOL_SIMULATIONS).flatMap((s) => Object.entries(s.classes))),
 };

@@ -137,14 +137,9 @@ describe('evaluation', () => {
     until(w, 'applied 1 everywhere');
     const ballot = w.nodes.find((n) => n.node.role === 'leader')!.node.ballot;
     const name = `${ballot.round}.n${ballot.node}`;
-    for (const trueCondition of ['chosen 1 x=4 everywhere', 'chosen 1 x=4 in fact', `voted 1 ${name} x=4`, `synced 1 ${name}`])
+    for (const trueCondition of ['chosen 1 x=4 everywhere', `voted 1 ${name} x=4`, `synced 1 ${name}`])
       expect(conditionHolds(read(trueCondition), null, w), trueCondition).toBe(true);
-    for (const falseCondition of [
-      'chosen 1 x=5',
-      'chosen 1 no-op in fact',
-      `voted 1 ${ballot.round + 1}.n${ballot.node}`,
-      `voted 1 ${name} x=5`,
-    ])
+    for (const falseCondition of ['chosen 1 x=5', `voted 1 ${ballot.round + 1}.n${ballot.node}`, `voted 1 ${name} x=5`])
       expect(conditionHolds(read(falseCondition), null, w), falseCondition).toBe(false);
   });
 

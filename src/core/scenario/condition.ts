@@ -16,7 +16,7 @@ import { holdsLease } from '../sim/ground-truth.ts';
 import { matchesEventCondition, type EventCondition } from './occurrences.ts';
 import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { NO_OP_KEYWORD } from '../syntax/token-reader.ts';
-import type { ChosenValueLookup } from '../sim/invariant-checks.ts';
+import { hasReleasedChecks, type ChosenValueLookup } from '../sim/invariant-checks.ts';
 import { isUnsafeConfig } from '../sim/config.ts';
 
 export { parseCondition, printCondition } from './condition-syntax.ts';
@@ -194,15 +194,14 @@ function isKnownChosen(reader: NodeStateReader<AnyProtocol>, { node }: AnySimNod
   return entry === undefined ? c.content === null && c.slot <= node.commitIndex : matchesContent(entry, c);
 }
 
-// Conditions decide where a scenario's inputs fall and whether a submission passes, so an engine 4 run keeps that engine's definition.
+// Conditions decide where a scenario's inputs fall and whether a submission passes, so engines 4 and 5 keep their definitions.
 function isChosenInFact(world: AnyWorld, c: ContentFilter & { readonly slot: Slot }, checks: ChosenValueLookup | null): boolean {
   const reader = nodeStateReaderOf(world);
-  const isEngine4 = world.config.engine <= 4;
-  const chosen = isEngine4
-    ? (reader.findChosenInEngine4 ?? reader.findChosen)(world, c.slot, null)
+  const chosen = hasReleasedChecks(world.config.engine)
+    ? (reader.findChosenAsReleased ?? reader.findChosen)(world, c.slot, checks?.released ?? checks)
     : reader.findChosen(world, c.slot, checks);
   if (chosen !== null) return matchesContent(chosen.entry, c);
-  if (isEngine4 || c.content !== null || isUnsafeConfig(world.config)) return false;
+  if (world.config.engine <= 4 || c.content !== null || isUnsafeConfig(world.config)) return false;
   // A checkpoint covers only chosen slots, but their content is no longer known.
   return world.nodes.some((n) => (reader.checkpoint(n.node)?.index ?? 0) >= c.slot);
 }

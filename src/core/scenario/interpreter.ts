@@ -4,6 +4,7 @@ import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { SimulationInput, RunHeader } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { describeEvent, describeNodeRefusal } from '../narration/describe.ts';
+import { describeMissedViolation } from '../trace/describe-engine-faults.ts';
 import { printCondition, type ScenarioCondition } from './condition.ts';
 import type { ScenarioDirective, TraceLevel } from './directive.ts';
 import { matchesMessagePattern, printMessagePattern } from './message-pattern.ts';
@@ -177,6 +178,7 @@ export class ScenarioInterpreter {
   private showChecks(): string[] {
     const { violation, checks } = this.runner;
     if (violation !== null) return printViolationLines(violation);
+    if (checks.missed) return [...printViolationLines(checks.missed), `  ${describeMissedViolation(this.runner.header.config.engine)}`];
     const tried = Object.entries(checks.tried).filter(([, n]) => n > 0);
     return [`no violation; tried: ${tried.map(([id]) => id).join(' ')}`];
   }

@@ -8,7 +8,8 @@ import type { InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import type { ScenarioBlock, Scenario } from './parse-scenario.ts';
 import { readScenario } from './scenario-json.ts';
 import { ScenarioInterpreter, ScenarioStuckError } from './interpreter.ts';
-import { describeEngineFaults } from '../trace/describe-engine-faults.ts';
+import { formatViolationLine } from '../checks/findings.ts';
+import { describeEngineFaults, describeMissedViolation } from '../trace/describe-engine-faults.ts';
 
 export interface ScenarioRun {
   /** The scenario source text, with the output of each block of directives inserted below that block. */
@@ -48,7 +49,7 @@ export const scenarioToRunHeader = ({ config, disks }: Scenario): RunHeader => (
 export const hasShowEventsDirective = ({ blocks }: Pick<Scenario, 'blocks'>): boolean =>
   blocks.some((b) => b.steps.some(({ directive: d }) => d.kind === 'show' && d.show === 'events'));
 
-/** Executes one block of scenario directives. If it ends early, returns the error and any known faults met so far, otherwise null. */
+/** Executes one block of scenario directives. If it ends early, returns the error, with any violation and known faults so far. */
 export function runScenarioBlock(script: ScenarioInterpreter, block: ScenarioBlock): string | null {
   for (const { where, directive } of block.steps)
     try {
@@ -56,8 +57,11 @@ export function runScenarioBlock(script: ScenarioInterpreter, block: ScenarioBlo
     } catch (error) {
       if (!(error instanceof ScenarioStuckError)) throw error;
       const { runner } = script;
-      const { notices } = describeEngineFaults(runner.header.config.engine, runner, null, runner.world.knownFaults);
-      return [`${where}: ${error.message}`, ...notices].join(' ');
+      const { violation, checks, header, world } = runner;
+      const { notices } = describeEngineFaults(header.config.engine, runner, null, world.knownFaults);
+      const missed = checks.missed ? [formatViolationLine(checks.missed), describeMissedViolation(header.config.engine)] : [];
+      const stop = runner.isStopped ? ['The run has stopped at a violation.', formatViolationLine(violation!)] : [];
+      return [`${where}: ${error.message}`, ...missed, ...stop, ...notices].join(' ');
     }
   return null;
 }

@@ -43,6 +43,11 @@ export class ScenarioRunner {
     return this.world.events;
   }
 
+  /** Whether a violation keeps the run from executing further events. */
+  get isStopped(): boolean {
+    return this.violation !== null && !this.continuedPastViolation;
+  }
+
   /** Applies an input at the current time. Returns the rejection reason, or null on success. */
   input(input: SimulationInput): string | null {
     const at = this.clock;
@@ -88,7 +93,7 @@ export class ScenarioRunner {
   }
 
   step(): RunnerStopReason | null {
-    if (this.violation !== null && !this.continuedPastViolation) return 'violation';
+    if (this.isStopped) return 'violation';
     if (this.world.events >= this.maxEvents) return 'bound';
     const record = this.world.step();
     if (record === null) return 'nothing';

@@ -188,7 +188,7 @@ function continueRun(world: AnyWorld, checks: InvariantChecks, conditions: reado
     const record: AnyEventRecord | null = world.step();
     if (record === null) break; // No events are pending when delivery is manual.
     found = checks.observe(record, world);
-    while (remaining.length > 0 && conditionHolds(remaining[0]!, record, world, found)) remaining.shift();
+    while (remaining.length > 0 && conditionHolds(remaining[0]!, record, world, found, checks)) remaining.shift();
   }
   expect(remaining, 'everything came in its order').toEqual([]);
   return found;

@@ -22,7 +22,7 @@ export function findCurrentLeader<P extends AnyProtocol>(world: World<P>): SimNo
 export const highestLogSlot = (world: AnyWorld): Slot => Math.max(...world.nodes.map((n) => n.node.log.last()));
 
 /** Returns the entry that a quorum has chosen in the slot, whether or not any running node knows it, or null. */
-export const findChosenByQuorum = (world: AnyWorld, slot: Slot, checks: ChosenValueLookup | null = null): Vote | null =>
+export const findChosenByQuorum = (world: AnyWorld, slot: Slot, checks: ChosenValueLookup | null): Vote | null =>
   nodeStateReaderOf(world).findChosen(world, slot, checks);
 
 /** Whether the node may serve reads locally, according to its own clock. */

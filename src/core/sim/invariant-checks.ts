@@ -3,12 +3,18 @@ import type { Ballot } from '../../protocols/common/ballot.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import type { AnyEventRecord, Violation } from './events.ts';
 import type { AnyWorld } from './world.ts';
+import { ReleasedEngineChecks } from './released-engine-checks.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 
 /** The protocol-independent interface of the invariant checks. Mutable; clone it whenever the world is cloned. */
 export interface InvariantChecks {
   /** Number of times that each check has run, by check ID. */
   readonly tried: Readonly<Record<string, number>>;
+  /** On engines 4 and 5: the engine's own checks, which decide where its runs stop, and the current checks, which are stricter. */
+  readonly released?: InvariantChecks;
+  readonly current?: InvariantChecks;
+  /** The first violation, if only the current checks found it. It does not stop the run. */
+  readonly missed?: Violation | null;
   /** Checks the event just executed in `world` and returns the first violation, if any. */
   observe(record: AnyEventRecord, world: AnyWorld): Violation | null;
   allFound(event: EventNumber): readonly Violation[];
@@ -19,8 +25,15 @@ export interface InvariantChecks {
   clone(): InvariantChecks;
 }
 
-/** Chosen values recorded by the invariant checker, which remembers quorums whose votes have since been replaced. */
-export type ChosenValueLookup = Partial<Pick<InvariantChecks, 'chosen'>>;
+/** The part of the checks that remembers the chosen entries, even after their votes are gone. */
+export type ChosenValueLookup = Partial<Pick<InvariantChecks, 'chosen' | 'released'>>;
+
+/** Whether the engine was released with weaker checks, on which its traces and grades depend. */
+export const hasReleasedChecks = (engine: number): boolean => engine <= 5;
 
 /** Creates the checks for the world's protocol. Call before the world's first event. */
-export const makeInvariantChecks = (world: AnyWorld): InvariantChecks => protocolSimulationOf(world.config).makeChecks(world);
+export function makeInvariantChecks(world: AnyWorld): InvariantChecks {
+  const simulation = protocolSimulationOf(world.config);
+  const current = simulation.makeChecks(world, false);
+  return hasReleasedChecks(world.config.engine) ? new ReleasedEngineChecks(simulation.makeChecks(world, true), current) : current;
+}

@@ -43,10 +43,10 @@ export interface NodeStateReader<P extends AnyProtocol> {
   vote(node: P['node'], slot: Slot): Vote | undefined;
   /** The entry that the node knows to be chosen in the slot. */
   chosen(node: P['node'], slot: Slot): Entry | undefined;
-  /** The entry that a quorum has chosen in the slot, or null. A protocol whose definition depends on past syncs needs `checks`. */
+  /** The entry that a quorum has chosen in the slot, or null. Only `checks` remembers past syncs. */
   findChosen(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): Vote | null;
-  /** Replaces `findChosen` in the conditions of an engine 4 run, if that engine had another definition. */
-  findChosenInEngine4?(world: World<P>, slot: Slot): Vote | null;
+  /** Replaces `findChosen` in the conditions of a run of engine 4 or 5. `checks` are that engine's own. */
+  findChosenAsReleased?(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): Vote | null;
   /** The vote stored in a disk record, or null for other record types. */
   voteIn(record: P['record']): (Vote & { readonly slot: Slot }) | null;
   /** Number of slots that the leader has proposed but does not yet know to be chosen. */

@@ -39,12 +39,18 @@ export function describeEngineFaults(
   };
 }
 
-/** Replays a run of a built-in engine up to its first violation, and returns the `violationCause`. */
+/** Explains why a run continues past a violation that only the current checks find. */
+export const describeMissedViolation = (engine: number): string =>
+  `Engine ${engine} does not stop at this violation, because it was released with weaker checks.`;
+
+/** Replays a run of a built-in engine up to its first violation, and returns the `violationCause`, or why the run does not stop there. */
 export function findViolationCause(run: FlattenedRun): string | null {
   const { engine } = run.header.config;
   if (engine === ENGINE_VERSION) return null;
-  for (const { world, violation } of replayFlattenedRun(run))
+  for (const { world, violation, checks } of replayFlattenedRun(run)) {
     if (violation !== null) return describeEngineFaults(engine, run, violation, world.knownFaults).violationCause;
+    if (checks.missed) return describeMissedViolation(engine);
+  }
   return null;
 }
 

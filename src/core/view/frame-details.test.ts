@@ -42,7 +42,7 @@ describe('checkpoints', () => {
     expect(f.log.rows.every((r) => r.cells.every((c) => c.state !== 'gap' || f.log.first > 10))).toBe(true);
     expect(describeClusterDiagram(f).join(' ')).toContain('Its checkpoint is at slot 10, and its log is truncated up to there.');
     expect(node(f, 1).checkpoint).toMatchObject({ index: 10, installingFrom: 0 });
-    expect(describePaxosSlot(w, 3).lines[0]).toMatch(/^Slot 3 is covered by a checkpoint/);
+    expect(describePaxosSlot(w, 3, null).lines[0]).toMatch(/^Slot 3 is covered by a checkpoint/);
   });
 
   it('shows checkpoint messages as catch-up squares with size and content', () => {

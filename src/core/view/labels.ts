@@ -38,8 +38,8 @@ export function formatInvariantName(id: string, title = ''): string {
 }
 
 /** Names the invariant that the run has violated. Returns '' if all invariants hold. */
-export function violatedInvariantName(frame: Pick<Frame, 'violation' | 'checks'> | null): string {
-  const id = frame?.violation?.invariant;
+export function violatedInvariantName(frame: Pick<Frame, 'violation' | 'missedViolation' | 'checks'> | null): string {
+  const id = (frame?.violation ?? frame?.missedViolation)?.invariant;
   return id === undefined ? '' : formatInvariantName(id, frame?.checks.find((check) => check.id === id)?.title);
 }
 

@@ -9,17 +9,32 @@ import type { World } from '../sim/world.ts';
 import type { Frame } from './frame.ts';
 import { MAX_MESSAGES_PER_FRAME, toMessageFrame } from './project-flight.ts';
 import { describePaxosSlot } from '../../protocols/paxos/presentation/slot-detail.ts';
+import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
 import { buildViewFrame } from './project-frame.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
-const world = (change: Partial<WorldConfig> = {}): World<MultiPaxos> => makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
+const checksByWorld = new WeakMap<World<MultiPaxos>, PaxosChecks>();
+const checksOf = (w: World<MultiPaxos>): PaxosChecks => checksByWorld.get(w)!;
+
+function world(change: Partial<WorldConfig> = {}): World<MultiPaxos> {
+  const w = makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
+  checksByWorld.set(w, new PaxosChecks(w));
+  return w;
+}
+
+function observed(w: World<MultiPaxos>, record: EventRecord<MultiPaxos>): EventRecord<MultiPaxos> {
+  checksOf(w).observe(record, w);
+  return record;
+}
+
+const step = (w: World<MultiPaxos>): EventRecord<MultiPaxos> => observed(w, w.step()!);
 const project = (w: World<MultiPaxos>, firstSlot: number | null = null, slots = 24): Frame =>
-  buildViewFrame(w, { firstSlot, slots }, null, 'A sentence.');
-const applyInput = (w: World<MultiPaxos>, input: SimulationInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
+  buildViewFrame(w, { firstSlot, slots }, checksOf(w), 'A sentence.');
+const applyInput = (w: World<MultiPaxos>, input: SimulationInput): EventRecord<MultiPaxos> => observed(w, w.apply(input, w.now));
 
 function stepUntil(w: World<MultiPaxos>, predicate: (r: EventRecord<MultiPaxos>) => boolean, bound = 20_000): EventRecord<MultiPaxos> {
   for (let i = 0; i < bound; i++) {
-    const r = w.step()!;
+    const r = step(w);
     if (predicate(r)) return r;
   }
   throw new Error('it did not come to that');
@@ -69,7 +84,7 @@ describe('ground truth row', () => {
       const w = world({ seed, lossPpm: 60_000, syncMicros: 6_000, clients: 4, electionTimeoutMicros: 60_000, keys: 3 });
       const oracle = new ChosenOracle();
       for (let i = 0; i < 4000; i++) {
-        w.step();
+        step(w);
         if (i % 97 === 96) applyInput(w, FAULTS[((i / 97 + seed * 5) % FAULTS.length) | 0]!);
         oracle.observe(w);
         if (i % 50 !== 0) continue;
@@ -97,7 +112,7 @@ describe('ground truth row', () => {
     const f = project(w);
     const slot = f.log.truth.findIndex((c) => c.state === 'chosen');
     expect(slot).toBeGreaterThanOrEqual(0);
-    expect(describePaxosSlot(w, f.log.first + slot).lines.join(' ')).toMatch(/ is chosen in ballot .* No running node knows/);
+    expect(describePaxosSlot(w, f.log.first + slot, checksOf(w)).lines.join(' ')).toMatch(/ is chosen in ballot .* No running node knows/);
   });
 
   it("does not trust a node's state when rules are switched off", () => {
@@ -113,7 +128,7 @@ describe('nodes', () => {
   it('shows only the disk state of a crashed node', () => {
     const w = world({ syncMicros: 20_000 });
     stepUntil(w, (r) => r.notes.some((n) => n.kind === 'lead'));
-    for (let i = 0; i < 400; i++) w.step();
+    for (let i = 0; i < 400; i++) step(w);
     const leader = project(w).leader!.node;
     stepUntil(w, () => w.node(leader).disk.rows.length > w.node(leader).disk.durable);
     applyInput(w, { kind: 'crash', node: leader });
@@ -129,7 +144,7 @@ describe('nodes', () => {
     const w = world({ syncMicros: 30_000, lossPpm: 100_000, clients: 4 });
     const reasons = new Set<string>();
     for (let i = 0; i < 6000; i++) {
-      w.step();
+      step(w);
       if (i % 900 === 700) applyInput(w, { kind: 'campaign', node: 1 + (i % 5) });
       if (i % 3 === 0) for (const n of project(w, null, 1).nodes) reasons.add(n.waitsFor.replace(/\d+(\.n\d)?/g, '#'));
     }
@@ -162,7 +177,7 @@ describe('messages', () => {
     const w = world({ lossPpm: 150_000, clients: 4, electionTimeoutMicros: 60_000 });
     const kinds = new Map<string, string>();
     for (let i = 0; i < 8000; i++) {
-      w.step();
+      step(w);
       if (i % 400 === 300) applyInput(w, { kind: 'campaign', node: 1 + (i % 5) });
       if (i % 4 > 0) continue;
       for (const f of w.flights().map((x) => toMessageFrame(w, x))) {
@@ -219,9 +234,9 @@ describe('bounds', () => {
       w.nodes.forEach((n) => (n.disk.rows.get = originals[n.id - 1]!));
       return count;
     };
-    for (let i = 0; i < 40_000; i++) w.step();
+    for (let i = 0; i < 40_000; i++) step(w);
     const early = reads();
-    for (let i = 0; i < 120_000; i++) w.step();
+    for (let i = 0; i < 120_000; i++) step(w);
     expect(w.nodes[0]!.disk.rows.length).toBeGreaterThan(8000);
     expect(reads()).toBeLessThan(early * 1.3 + 500);
   });
@@ -231,7 +246,7 @@ describe('bounds', () => {
     const firsts = new Set<number>();
     let events = 0;
     while (project(w).log.last < 60) {
-      w.step();
+      step(w);
       events++;
       const { first, count, last } = project(w, null, 12).log;
       firsts.add(first);
@@ -243,9 +258,9 @@ describe('bounds', () => {
 
   it('describes the first slot and slots beyond the end of the log', () => {
     const w = world({ checkpointEvery: 0 });
-    for (let i = 0; i < 1500; i++) w.step();
-    expect(describePaxosSlot(w, 5000).lines[0]).toMatch(/^Nothing has been proposed in slot 5000/);
-    expect(describePaxosSlot(w, 1).lines[0]).toMatch(/ is chosen in ballot /);
+    for (let i = 0; i < 1500; i++) step(w);
+    expect(describePaxosSlot(w, 5000, checksOf(w)).lines[0]).toMatch(/^Nothing has been proposed in slot 5000/);
+    expect(describePaxosSlot(w, 1, checksOf(w)).lines[0]).toMatch(/ is chosen in ballot /);
     expect(project(w, 1, 5).log).toMatchObject({ first: 1, count: 5 });
   });
 });

@@ -34,6 +34,7 @@ export type { LogViewport } from './project-log.ts';
 /** The part of the invariant checker's state that is needed to build view data. */
 export interface InvariantCheckerState extends ChosenValueLookup {
   readonly tried: Readonly<Record<string, number>>;
+  readonly missed?: Violation | null;
 }
 
 /** Data about the run that is not part of the simulation state, supplied by the caller. */
@@ -74,6 +75,7 @@ export function buildViewFrame(
     crashCost: estimatePowerFailureLoss(world),
     checks: checks === null ? [] : projectChecks(world, checks),
     violation: extras.violation ?? null,
+    ...(checks?.missed && { missedViolation: checks.missed }),
     counters: { ...ZERO_COUNTERS, acknowledged: world.sessions.reduce((sum, s) => sum + s.acknowledged, 0), ...extras.counters },
     sentence,
   };

@@ -29,6 +29,6 @@ export const PAXOS_SIMULATION: ProtocolSimulation<MultiPaxos> = {
     Promises: AcceptorPromiseChecker,
     SlotLog,
   },
-  makeChecks: (world) => new PaxosChecks(world),
+  makeChecks: (world, asReleased) => new PaxosChecks(world, asReleased),
   tableDisks: PAXOS_TABLE_DISKS,
 };

@@ -14,6 +14,6 @@ export const RAFT_SIMULATION: ProtocolSimulation<Raft> = {
   messages: RAFT_MESSAGE_METADATA,
   records: RAFT_RECORD_FORMAT,
   classes: { CommitTracker, RaftChecks, RaftLog, RaftRules: RaftProtocol },
-  makeChecks: (world) => new RaftChecks(world),
+  makeChecks: (world, asReleased) => new RaftChecks(world, asReleased),
   tableDisks: RAFT_TABLE_DISKS,
 };

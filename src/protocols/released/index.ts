@@ -1,7 +1,7 @@
 // The node algorithms of engines 4 and 5. Saved runs replay on this code, so its behavior must never change. Rule numbers refer to the
 // specifications of release 1549b79.
 import { OFFER_TICKS } from './paxos/checkpoint.ts';
-import { isMember, isVoteOfOldMembers, mayLead } from './paxos/configuration.ts';
+import { isMember, mayLead } from './paxos/configuration.ts';
 import { isPhase1Complete, responsiveNodesMask } from './paxos/leader.ts';
 import { blockingLease, isBoundByLease, leaderLeaseExpiry } from './paxos/leases.ts';
 import { cloneNode } from './paxos/node.ts';
@@ -28,7 +28,6 @@ export const RELEASED_ALGORITHMS = {
     leaderLeaseExpiry,
     isBoundByLease,
     blockingLease,
-    isVoteOfOldMembers,
     offerTicks: OFFER_TICKS,
   },
   raft: {

@@ -80,7 +80,7 @@ export async function chooseEngine(texts: readonly string[], options: ChooseEngi
   if (first.error === null) return ok({ engine, notice: null, runs: first.runs });
   const { error, violation } = first;
   if (violation === null) return fallback ?? errorResult(error);
-  return errorResult(`${error} Event ${violation.event} violates ${violation.invariant} with all rules on: ${violation.says}`);
+  return errorResult(`${error} Event ${violation.event} violates ${violation.invariant} with all rules on.`);
 }
 
 /** Returns the text that makes `engine` run the scenario. `seed` applies only to a frozen engine, which takes no other options. */

@@ -14,7 +14,8 @@ import type { Playhead } from './playhead.ts';
 import type { EngineWorkerMessage, Notice, RunLoadProgress, RunViewModel, BranchViewModel } from './protocol.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import type { EngineHostDeps } from './host.ts';
-import { describeEngineFaults, type EngineFaultReport } from '../../core/trace/describe-engine-faults.ts';
+import { formatViolationLine } from '../../core/checks/findings.ts';
+import { describeEngineFaults, describeMissedViolation, type EngineFaultReport } from '../../core/trace/describe-engine-faults.ts';
 import type { KnownFault } from '../../protocols/common/known-faults.ts';
 import type { BoardOptions } from './step-cursor.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
@@ -166,9 +167,12 @@ export class PageUpdateSender {
   private engineFaultsOf({ header, current, shown }: Timeline): EngineFaultReport {
     const { knownFaults } = shown.world;
     const report = describeEngineFaults(header.config.engine, { header, journal: current.journal }, shown.violation, knownFaults);
+    const { missed } = shown.checks;
+    const violationCause =
+      report.violationCause ?? (missed ? `${formatViolationLine(missed)} ${describeMissedViolation(header.config.engine)}` : null);
     const announced = this.announcedFaults.size;
     for (const { fault } of knownFaults) this.announcedFaults.add(fault);
-    return this.announcedFaults.size > announced ? report : { ...report, notices: [] };
+    return { violationCause, notices: this.announcedFaults.size > announced ? report.notices : [] };
   }
 }
 

@@ -10,13 +10,12 @@ import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
 import { hasDigestMismatch, executeBranchOrThrow, openTraceOrScenario, type OpenedTraceOrScenario } from './open-source.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
-import { describeEngineFaults } from '../../core/trace/describe-engine-faults.ts';
+import { describeEngineFaults, describeMissedViolation } from '../../core/trace/describe-engine-faults.ts';
+import { formatViolationLine } from '../../core/checks/findings.ts';
 import { Moment } from '../../core/history/moment.ts';
 import { sequentialStepSource, StepIndex } from '../../core/steps/step-index.ts';
 import type { Step } from '../../core/view/board/step.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
-
-export const formatViolationLine = (v: Violation): string => `Event ${v.event} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;
 
 export const formatViolationCause = (cause: string): string => `${cause} \`synod move\` replays a trace on engine ${ENGINE_VERSION}.`;
 
@@ -25,6 +24,7 @@ export function* describeRunAsText(source: TraceOperationInput, { events, steps 
   const opened = openTraceOrScenario(source, (line) => printed.push(line));
   const { course, digests, file } = opened;
   let broken: Violation | null = null;
+  let missed: Violation | null = null;
   let different: number | null = null;
   let last: AnyWorld | null = null;
   const toPart = (text: string): ExportChunk => ({ text, done: last?.events ?? 0, total: course.events });
@@ -32,9 +32,10 @@ export function* describeRunAsText(source: TraceOperationInput, { events, steps 
   if (steps)
     for (const step of new StepIndex(sequentialStepSource(Moment.first(course.header), course.journal)).between(0, course.events))
       yield { text: sanitizeForTerminal(formatStep(step)), done: step.event, total: course.events };
-  for (const { record, world, violation } of executeBranchOrThrow(course)) {
+  for (const { record, world, violation, checks } of executeBranchOrThrow(course)) {
     last = world;
     broken ??= violation;
+    missed = checks.missed ?? null;
     if (different === null && hasDigestMismatch(digests, world)) different = world.events;
     const { text, interest } = describeEvent(record, world);
     yield toPart(
@@ -45,6 +46,8 @@ export function* describeRunAsText(source: TraceOperationInput, { events, steps 
   }
   for (const line of printed) yield toPart(`${sanitizeForTerminal(line)}\n`);
   if (last !== null) for (const line of formatWorldState('nodes', last, [])) yield toPart(`${line}\n`);
+  if (missed !== null)
+    yield toPart(`${formatViolationLine(missed)}\n${formatViolationCause(describeMissedViolation(course.header.config.engine))}\n`);
   if (broken !== null) yield toPart(`${formatViolationLine(broken)}\n`);
   const { violationCause, notices } = describeEngineFaults(course.header.config.engine, course, broken, last?.knownFaults);
   if (violationCause !== null) yield toPart(`${formatViolationCause(violationCause)}\n`);
@@ -52,7 +55,7 @@ export function* describeRunAsText(source: TraceOperationInput, { events, steps 
     yield toPart(
       `The digest after event ${different} differs from the file, so the replay no longer matches the saved run.${describeEngineMismatch(file!)}\n`,
     );
-  return { sound: broken === null && different === null, faultNotices: notices };
+  return { sound: broken === null && missed === null && different === null, faultNotices: notices };
 }
 
 const formatStep = ({ event, at, headline, sentences }: Step): string =>

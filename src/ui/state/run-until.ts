@@ -33,11 +33,11 @@ export async function runUntilCondition(condition: string, watch: boolean): Prom
 }
 
 function notifyNotReached(condition: string): void {
-  const violated = violatedInvariantName(useRunState.getState().frame);
+  const { frame } = useRunState.getState();
   const reason =
-    violated === ''
+    (frame?.violation ?? null) === null
       ? 'The run was interrupted, or the condition did not hold within 100,000 events.'
-      : `The run stopped first, because ${violated} is violated.`;
+      : `The run stopped first, because ${violatedInvariantName(frame)} is violated.`;
   showNotice({ id: 'until', tone: 'info', title: `“${condition}” was not reached`, text: reason });
 }
 

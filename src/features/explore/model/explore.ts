@@ -58,7 +58,7 @@ export function* exploreStates(
   query: ReachabilityQuery | null = null,
   settings: ExplorationSettings = {},
 ): Generator<ExplorationResult, ExplorationResult, boolean | undefined> {
-  const explorer = new Explorer(world, checks, bounds, query, settings.unreduced !== true);
+  const explorer = new Explorer(world, checks.current ?? checks, bounds, query, settings.unreduced !== true);
   do {
     for (let n = 1; explorer.next(); n++)
       if (n % STATES_PER_YIELD === 0 && (yield explorer.result('asked')) === true) return explorer.result('asked');

@@ -1,7 +1,7 @@
 // @module-tag slow
 // Checks that every lesson is well formed, that its steps are reachable, and that playing it step by step matches its scenario.
 import { describe, expect, it } from 'vitest';
-import { conditionHolds, parseCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
+import { parseCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { ScenarioRunner } from '../../../core/scenario/runner.ts';
 import { reviewQuestionOptionOrder } from './option-order.ts';
 import {
@@ -76,8 +76,8 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
       if (stop.task === null) return;
       const goal = condition(stop.task.goal);
       expect(lesson.stops[i + 1]!.scenario).toBeUndefined();
-      expect(conditionHolds(goal, null, runAtStop(i).world)).toBe(false);
-      expect(conditionHolds(goal, null, runAtStop(i + 1).world)).toBe(true);
+      expect(runAtStop(i).runner.holds(goal, null)).toBe(false);
+      expect(runAtStop(i + 1).runner.holds(goal, null)).toBe(true);
     });
   });
 

@@ -6,7 +6,7 @@ import type { Micros } from '../../../base/units.ts';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import type { PromiseMessage } from '../../../protocols/paxos/algorithm/messages.ts';
 import { formatCommandId, formatOperation, type Command, type Entry } from '../../../protocols/common/entry.ts';
-import { findChosenByQuorum } from '../../../core/sim/ground-truth.ts';
+import type { InvariantChecks } from '../../../core/sim/invariant-checks.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
@@ -43,6 +43,7 @@ function runComparison(course: FlattenedRun, change: ConfigChange): WhatIfResult
 interface PlainReplay {
   readonly records: readonly EventRecord<AnyProtocol>[];
   readonly world: World<AnyProtocol>;
+  readonly checks: InvariantChecks;
   readonly violated: string | null;
 }
 
@@ -50,14 +51,15 @@ function replayPlainly({ sides, until }: WhatIfResult, side: 0 | 1): PlainReplay
   const { header, current } = sides[side].timeline;
   const records: EventRecord<AnyProtocol>[] = [];
   let world: World<AnyProtocol> | null = null;
+  let checks: InvariantChecks | null = null;
   let violated: string | null = null;
   for (const e of replayFlattenedRun({ header, journal: current.journal, events: current.tipEvent })) {
     records.push(e.record);
-    world = e.world;
+    ({ world, checks } = e);
     violated ??= e.violation?.invariant ?? null;
   }
   expect(world!.now).toBeLessThanOrEqual(until);
-  return { records, world: world!, violated };
+  return { records, world: world!, checks: checks!, violated };
 }
 
 const answers = ({ records }: PlainReplay) =>
@@ -90,7 +92,7 @@ function checkWriteOutcome(f: WriteOutcome, b: PlainReplay): void {
   expect(answers(b).find((a) => formatCommandId(a.session, a.sequence) === f.name)?.at ?? null).toBe(f.answeredAt);
   const last = Math.max(...b.world.nodes.map((n) => n.node.log.last()), 1);
   const slots = Array.from({ length: last }, (_, i) => i + 1);
-  const entries = slots.flatMap((slot) => findChosenByQuorum(b.world, slot)?.entry ?? []);
+  const entries = slots.flatMap((slot) => b.checks.chosen(slot)?.entry ?? []);
   if ((f.end === 'kept' || f.end === 'retried') && b.violated === null) expect(entries.some((e) => containsCommand(e, f.name))).toBe(true);
   if (f.end === 'lost' && b.violated === null) expect(entries.some((e) => containsCommand(e, f.name))).toBe(false);
   for (const reporter of f.rescue?.reporters ?? []) {

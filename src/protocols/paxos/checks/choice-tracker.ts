@@ -1,5 +1,5 @@
 // Derives the chosen entries from votes, and checks I1 (agreement), I2 (one entry per ballot and slot) and I5 (a chosen entry stays
-// chosen). It observes Accept messages, vote records and Accepted messages, never a node's internal state.
+// chosen). It observes proposals and votes, never a node's internal state.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot, type Vote } from '../../common/ballot.ts';
@@ -102,7 +102,12 @@ export class ChosenEntryTracker {
     return this.recordProposal(by, slot, vote, event);
   }
 
-  /** Invariant I1: counts an `Accepted` sent by node `by`. Returns the chosen entry if this vote completes the first quorum. */
+  /** Whether the slot is open and this vote has not been counted. */
+  needsVote(by: NodeId, ballot: Ballot, slot: Slot): boolean {
+    return slot > this.floor && this.chosen.get(slot) === undefined && ((this.tally(slot, ballot)?.voters ?? 0) & (1 << by)) === 0;
+  }
+
+  /** Invariant I1: counts a vote of node `by`. Returns the chosen entry if this vote completes the first quorum. */
   onVote(by: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: InvariantCheckCounts): InvariantFinding | ChosenEntry | null {
     tried.I1!++;
     if (slot <= this.floor) return null;
@@ -131,8 +136,8 @@ export class ChosenEntryTracker {
     return voted.length === 0 ? 'no node has voted' : voted.map((t) => `only ${formatVotes(t)}`).join('; ');
   }
 
-  clone(): ChosenEntryTracker {
-    const copy = new ChosenEntryTracker(this.members.clone());
+  clone(members = this.members.clone()): ChosenEntryTracker {
+    const copy = new ChosenEntryTracker(members);
     copy.floor = this.floor;
     copy.prefix = this.prefix;
     copy.chosen = this.chosen.clone();

@@ -1,10 +1,13 @@
 // Tracks each slot's members from the chosen configurations (rule M1), so that the checks can count quorums independently of the protocol.
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
-import { quorumSize, type QuorumPhase, type QuorumSettings } from '../../common/quorums.ts';
+import type { QuorumSettings } from '../../common/quorums.ts';
 import type { Configuration } from '../../common/members.ts';
 import type { Vote } from '../../common/ballot.ts';
-import { paxosAlgorithmOf } from '../simulation/paxos-algorithm.ts';
+
+/** In engine 5, a vote names the configuration under which it was proposed, and chooses nothing if a later one governs its slot. */
+export const isObsoleteVote = (vote: Vote, governing: Configuration, engine: number): boolean =>
+  engine === 5 && (vote.configuration ?? 0) < governing.slot;
 
 /** Mutable; copy with `clone()`. */
 export class MembershipTracker {
@@ -33,19 +36,17 @@ export class MembershipTracker {
     return this.configurationAt(slot).members;
   }
 
-  /** Rule M8: whether the vote was proposed under members that were replaced before its slot. */
   isObsolete(slot: Slot, vote: Vote): boolean {
-    return (
-      this.changed() &&
-      paxosAlgorithmOf({ engine: this.engine }).isVoteOfOldMembers(vote, slot, this.configurationAt(slot), { engine: this.engine })
-    );
+    return isObsoleteVote(vote, this.configurationAt(slot), this.engine);
   }
 
-  isQuorum(slot: Slot, voters: number, phase: QuorumPhase = 'phase2'): boolean {
+  /** Rules F1, F3: a quorum is a majority, unless a size is configured and the cluster has its initial size. */
+  isQuorum(slot: Slot, voters: number, phase: 'phase1' | 'phase2' = 'phase2'): boolean {
     const members = this.membersForSlot(slot);
     let n = 0;
     for (const m of members) if ((voters & (1 << m)) !== 0) n++;
-    return n >= quorumSize(this.sizes, members.length, phase);
+    const size = phase === 'phase1' ? this.sizes.quorum1 : this.sizes.quorum2;
+    return size > 0 && members.length === this.sizes.nodes ? n >= Math.min(size, members.length) : 2 * n > members.length;
   }
 
   changed(): boolean {

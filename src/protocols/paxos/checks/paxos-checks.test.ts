@@ -7,6 +7,7 @@ import type { DiskRecord } from '../algorithm/records.ts';
 import { makeBallot, makePutEntry } from '../algorithm/testing.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { EventRecord, EventTrigger, Violation, SimulatorNote } from '../../../core/sim/events.ts';
+import { writeDiskRow } from '../../../core/sim/disk.ts';
 import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import { runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
@@ -30,12 +31,15 @@ class CheckHarness {
       notes?: PaxosDecision[];
       worldNotes?: SimulatorNote<MultiPaxos>[];
       input?: SimulationInput;
+      syncedRows?: number;
     },
   ): Violation | null {
     const number = this.number++;
     const happening: EventTrigger<MultiPaxos> = what.input
       ? { kind: 'input', input: what.input }
-      : { kind: 'timer', node: actor, timer: 'resend' };
+      : what.syncedRows
+        ? { kind: 'sync', node: actor, upTo: 0, rows: what.syncedRows, began: 0 }
+        : { kind: 'timer', node: actor, timer: 'resend' };
     const flights = (what.sent ?? []).map((message, id) => ({
       id,
       from: actor,
@@ -64,13 +68,22 @@ class CheckHarness {
     return this.checks.observe(record, this.world);
   }
 
-  /** Simulates a vote by node `n`: the disk record and the Accepted message. */
+  /** Simulates a vote by node `n`: the disk record, which is not synced, and the Accepted message. */
   vote(n: number, round: number, owner: number, slot: number, entry: Entry): Violation | null {
     const b = makeBallot(round, owner);
     return this.feed(n, {
       written: [{ type: 'vote', ballot: b, slot, entry, commitIndex: 0 }],
       sent: [{ type: 'Accepted', ballot: b, slot }],
     });
+  }
+
+  /** Simulates a vote by node `n` that reaches the disk, with no Accepted message. */
+  syncVote(n: number, round: number, owner: number, slot: number, entry: Entry): Violation | null {
+    const record: DiskRecord = { type: 'vote', ballot: makeBallot(round, owner), slot, entry, commitIndex: 0 };
+    const { disk } = this.world.node(n);
+    const found = this.feed(n, { written: [writeDiskRow(disk, record, false).record] });
+    disk.durable = disk.rows.length;
+    return found ?? this.feed(n, { syncedRows: 1 });
   }
 
   choose(slot: number, entry: Entry, round = 1, owner = 1, voters = [1, 2, 3]): void {
@@ -133,11 +146,11 @@ describe('I1: one entry per slot is ever chosen', () => {
       [1, 4],
       [1, 4],
     ] as const)
-      t.vote(n, round, 1, 1, A);
+      t.syncVote(n, round, 1, 1, A);
     expect(t.checks.chosen(1)).toBeUndefined();
-    t.vote(2, 4, 1, 1, A);
+    t.syncVote(2, 4, 1, 1, A);
     expect(t.checks.chosen(1)).toBeUndefined();
-    t.vote(3, 4, 1, 1, A);
+    t.syncVote(3, 4, 1, 1, A);
     expect(t.checks.chosen(1)).toMatchObject({ ballot: makeBallot(4, 1), entry: A });
   });
 });
@@ -362,7 +375,7 @@ describe('the combined checks', () => {
     t.choose(1, A);
     const copy = t.checks.clone();
     const before = { ...copy.tried };
-    t.choose(2, B);
+    for (const n of [1, 2, 3]) t.syncVote(n, 1, 1, 2, B);
     t.apply(1, 1, A);
     expect(copy.tried).toEqual(before);
     expect(copy.chosen(2)).toBeUndefined();

@@ -5,6 +5,7 @@ import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts
 import type { Message } from '../algorithm/messages.ts';
 import type { EventRecord, Flight, Violation } from '../../../core/sim/events.ts';
 import { isConfiguredWitness, quorumSettings } from '../../../core/sim/quorums.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { initialMembers } from '../../../core/sim/config.ts';
 import { ReplyChecker } from './reply-checker.ts';
@@ -23,7 +24,7 @@ import {
   type InvariantCheckCounts,
 } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import type { Ballot } from '../../common/ballot.ts';
+import type { Ballot, Vote } from '../../common/ballot.ts';
 import { nodeBitmask } from '../../common/members.ts';
 
 /** The kinds of node decisions that at least one invariant check uses. */
@@ -38,22 +39,31 @@ const CHECKED_NOTE_KINDS: ReadonlySet<PaxosDecision['kind']> = new Set([
   'truncate',
 ] as const);
 
+const IGNORED_COUNTS = emptyInvariantCounts();
+
 /** All Multi-Paxos invariant checks for one run. Create before the first event. Mutable; clone with the simulation state. */
 export class PaxosChecks {
   private counts: InvariantCheckCounts = emptyInvariantCounts();
+  /** The entries that the invariants treat as chosen. A vote counts once it is synced or its Accepted is sent. */
   private choices: ChosenEntryTracker;
+  /** The entries that are chosen: a copy of `choices` that counts only synced votes. Null until a node reports an unsynced vote. */
+  private syncedChoices: ChosenEntryTracker | null = null;
+  /** Engines 4 and 5 count a vote only when its Accepted is sent. */
+  private asReleased: boolean;
   private promises: AcceptorPromiseChecker;
   private applied: ApplyChecker;
   private answers = new ReplyChecker();
-  private reads = new ReadChecker();
+  private reads: ReadChecker;
   private checkpoints: CheckpointChecker;
   /** Violations found in the current event. */
   private found: InvariantFinding[] = [];
   /** A violation already present on the initial disks, reported at the first event. */
   private before: InvariantFinding | null = null;
 
-  constructor(world: World<MultiPaxos>) {
+  constructor(world: World<MultiPaxos>, asReleased = false) {
     const { nodes } = world;
+    this.asReleased = asReleased;
+    this.reads = new ReadChecker(asReleased);
     const fresh = world.header.disks === undefined && world.events === 0;
     this.choices = new ChosenEntryTracker(
       new MembershipTracker(initialMembers(world.header.config.nodes), quorumSettings(world.config), world.config.engine),
@@ -63,7 +73,7 @@ export class PaxosChecks {
     this.applied = new ApplyChecker(nodes.length, fresh);
     const initialViolation = fresh
       ? null
-      : initCheckersFromDisks(world, this.choices, this.promises, this.applied, this.answers, this.reads);
+      : initCheckersFromDisks(world, this.choices, this.promises, this.applied, this.answers, this.reads, asReleased);
     if (world.events === 0) this.before = initialViolation;
   }
 
@@ -86,13 +96,13 @@ export class PaxosChecks {
     return this.found.map((f) => ({ ...f, event }));
   }
 
-  /** Returns the entry that the votes have chosen in a slot, even if no node knows it yet. */
+  /** Returns the entry for which a quorum has synced votes in one ballot, even if no node knows it yet. */
   chosen(slot: Slot): ChosenEntry | undefined {
-    return this.choices.get(slot);
+    return (this.syncedChoices ?? this.choices).get(slot);
   }
 
   lastChosen(): Slot {
-    return this.choices.last();
+    return (this.syncedChoices ?? this.choices).last();
   }
 
   /** Returns the applied index that the node has reported since it started, or -1 if unknown. */
@@ -106,6 +116,8 @@ export class PaxosChecks {
     copy.before = this.before;
     copy.counts = { ...this.counts };
     copy.choices = this.choices.clone();
+    copy.syncedChoices = this.syncedChoices?.clone(copy.choices.memberships()) ?? null;
+    copy.asReleased = this.asReleased;
     copy.promises = this.promises.clone();
     copy.applied = this.applied.clone();
     copy.answers = this.answers.clone();
@@ -114,13 +126,14 @@ export class PaxosChecks {
     return copy;
   }
 
-  // Processes crashes, writes, node decisions and then sent messages, because later checks depend on earlier ones.
+  // Processes crashes, syncs, writes, node decisions and then sent messages, because later checks depend on earlier ones.
   private inspectEvent(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): void {
-    const { number, actor, written, notes, noteActors, sent } = record;
-    if (record.happening.kind === 'input') this.onInput(record, world);
+    const { number, actor, happening, written, notes, noteActors, sent } = record;
+    if (happening.kind === 'input') this.onInput(record, world);
+    if (happening.kind === 'sync') this.onSynced(world.node(actor), happening.rows, number);
     for (let i = 0; i < written.length; i++) {
       const r = written[i]!.record;
-      if (r.type === 'vote') this.report(this.choices.onProposal(actor, r, number, this.counts));
+      if (r.type === 'vote') this.report(this.onProposal(actor, r, number));
     }
     for (let i = 0; i < notes.length; i++) {
       const note = notes[i]!;
@@ -157,6 +170,7 @@ export class PaxosChecks {
 
   private onCrash(node: NodeId, world: World<MultiPaxos>, event: EventNumber): void {
     const crashed = world.node(node);
+    this.onSynced(crashed, crashed.disk.durable, event); // Unsynced records that survive a crash are durable from then on.
     this.report(this.promises.onCrash(node, crashed.disk, event, this.counts));
     const harmed = (n: NodeId): boolean => this.promises.isDiskDamaged(n);
     this.report(this.answers.onCrash(crashed, world.nodes, harmed, this.choices, event, this.counts));
@@ -216,10 +230,11 @@ export class PaxosChecks {
     this.promises.onTruncate(node, index);
     const truncatedIndex = this.checkpoints.commonFloor(world.nodes.length);
     this.choices.forget(truncatedIndex);
+    this.syncedChoices?.forget(truncatedIndex);
     this.applied.forget(truncatedIndex);
   }
 
-  // Invariant I13: when a leader treats a slot as chosen, the sent votes must form a quorum of that slot's configuration.
+  // Invariant I13: when a leader treats a slot as chosen, the votes must form a quorum of that slot's configuration.
   private onCounted(node: NodeId, slot: Slot): void {
     const members = this.choices.memberships();
     if (!members.changed()) return;
@@ -239,15 +254,35 @@ export class PaxosChecks {
         return this.promises.onPromise(from, m.ballot, event, this.counts);
       case 'Accept':
         this.report(this.promises.onOwnBallot(from, m.ballot, event, this.counts));
-        return this.choices.onProposal(from, m, event, this.counts);
+        return this.onProposal(from, m, event);
       case 'Accepted':
         this.report(this.promises.onVote(from, m.ballot, m.slot, event, this.counts));
+        if (!this.asReleased && this.syncedChoices === null) {
+          if (!this.choices.needsVote(from, m.ballot, m.slot)) return null;
+          this.syncedChoices = this.choices.clone(this.choices.memberships());
+        }
         return this.onVote(from, m.ballot, m.slot, event);
       case 'Reply':
         if (m.mode === 'log') return this.answers.onReply(from, m, event, this.applied, this.counts);
         return this.reads.onReply(from, m, event, this.counts);
       default:
         return null;
+    }
+  }
+
+  private onProposal(node: NodeId, proposal: Vote & { readonly slot: Slot }, event: EventNumber): InvariantFinding | null {
+    this.syncedChoices?.onProposal(node, proposal, event, IGNORED_COUNTS);
+    return this.choices.onProposal(node, proposal, event, this.counts);
+  }
+
+  // Counts the votes in the last `rows` durable rows of the node's disk.
+  private onSynced({ id, disk }: SimNode<MultiPaxos>, rows: number, event: EventNumber): void {
+    if (this.asReleased) return;
+    for (let i = disk.durable - rows; i < disk.durable; i++) {
+      const { record, flaw } = disk.rows.get(i)!;
+      if (record.type !== 'vote' || flaw !== undefined) continue;
+      this.syncedChoices?.onVote(id, record.ballot, record.slot, event, IGNORED_COUNTS);
+      this.report(this.onVote(id, record.ballot, record.slot, event));
     }
   }
 

@@ -1,9 +1,9 @@
 // Initializes the invariant checks for a run that starts from the disks of an earlier run. The disk records determine the votes, the chosen
 // entries and the resulting state. Node memory is never read.
-import type { Slot } from '../../../base/units.ts';
+import type { NodeId, Slot } from '../../../base/units.ts';
 import type { AppliedCommandOutcome } from '../../common/effects.ts';
 import type { Entry } from '../../common/entry.ts';
-import { compareBallots } from '../../common/ballot.ts';
+import { compareBallots, type Vote } from '../../common/ballot.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import { StateMachine } from '../../common/state-machine.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
@@ -33,10 +33,14 @@ export function initCheckersFromDisks(
   applied: ApplyChecker,
   answers: ReplyChecker,
   reads: ReadChecker,
+  asReleased: boolean,
 ): InvariantFinding | null {
   const checkpoints = checkpointsOf(nodes);
   for (const c of checkpoints) for (const m of c.configurations) if (m.slot > 0) choices.memberships().assume(m.slot, m.from, m.members);
-  const findings = nodes.flatMap((n) => seedVotes(n, choices, promises));
+  const votes = nodes.flatMap((n) => seedPromises(n, promises));
+  // In this order, a slot's members are known before its votes are counted, and the lowest ballot with a quorum chooses.
+  if (!asReleased) votes.sort((a, b) => a.slot - b.slot || compareBallots(a.ballot, b.ballot));
+  const findings = seedVotes(votes, choices);
   for (const n of nodes) seedChosenMarks(n, choices);
   seedCovered(nodes, checkpoints.at(-1)?.index ?? 0, choices);
   const replicas = nodes.filter((n) => !isConfiguredWitness(config, n.id));
@@ -98,20 +102,30 @@ function replay(
   }
 }
 
-// A synced vote counts, whether or not its message was sent.
-function seedVotes(n: SimNode<MultiPaxos>, choices: ChosenEntryTracker, promises: AcceptorPromiseChecker): readonly InvariantFinding[] {
+interface VoteOnDisk extends Vote {
+  readonly slot: Slot;
+  readonly by: NodeId;
+}
+
+/** Records the node's promises and votes as sent, and returns the votes. */
+function seedPromises(n: SimNode<MultiPaxos>, promises: AcceptorPromiseChecker): VoteOnDisk[] {
   const tried = emptyInvariantCounts();
-  const findings: InvariantFinding[] = [];
-  for (const record of intactRecords(n.disk)) {
-    if (record.type === 'identity' || record.type === 'learned') continue;
+  return [...intactRecords(n.disk)].flatMap((record) => {
+    if (record.type === 'identity' || record.type === 'learned') return [];
     promises.seed(n.id, record.ballot, record.type === 'vote' ? 'vote' : 'promise');
-    if (record.type !== 'vote') continue;
-    const proposed = choices.onProposal(n.id, record, BEFORE_RUN, tried);
-    if (proposed?.invariant === 'I2') findings.push(proposed);
-    choices.onVote(n.id, record.ballot, record.slot, BEFORE_RUN, tried);
+    if (record.type !== 'vote') return [];
     promises.onVote(n.id, record.ballot, record.slot, BEFORE_RUN, tried);
-  }
-  return findings;
+    return { ...record, by: n.id };
+  });
+}
+
+function seedVotes(votes: readonly VoteOnDisk[], choices: ChosenEntryTracker): readonly InvariantFinding[] {
+  const tried = emptyInvariantCounts();
+  return votes.flatMap((vote) => {
+    const proposed = choices.onProposal(vote.by, vote, BEFORE_RUN, tried);
+    choices.onVote(vote.by, vote.ballot, vote.slot, BEFORE_RUN, tried);
+    return proposed?.invariant === 'I2' ? proposed : [];
+  });
 }
 
 // Every learned slot is chosen, as is every slot up to a recorded commit index. A learned entry takes precedence over a vote.

@@ -5,11 +5,9 @@ import { configurationForSlot, type Configuration } from '../../common/members.t
 import type { World } from '../../../core/sim/world.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-export const configurationAtSlot = (world: World<MultiPaxos>, slot: Slot): Configuration =>
-  configurationForSlot({ configurations: knownConfigurations(world) }, slot);
-
 /** Returns the members whose votes count in the slot. */
-export const membersAtSlot = (world: World<MultiPaxos>, slot: Slot): readonly NodeId[] => configurationAtSlot(world, slot).members;
+export const membersAtSlot = (world: World<MultiPaxos>, slot: Slot): readonly NodeId[] =>
+  configurationForSlot({ configurations: knownConfigurations(world) }, slot).members;
 
 /** Returns every configuration known to any node, sorted by starting slot. */
 export function collectConfigurations(world: World<MultiPaxos>): readonly Configuration[] {

@@ -16,7 +16,7 @@ import { readRecoverableState, lastSlotOnDisk, readStoredVotes, type StoredVote,
 import { collectConfigurations, membersAtSlot } from './members.ts';
 import type { ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
 import type { ChosenValueLookup } from '../../../core/sim/invariant-checks.ts';
-import { findChosenValueInSlot } from './ground-truth.ts';
+import { findChosenByQuorum } from '../../../core/sim/ground-truth.ts';
 import { describeNodeWaitReason, describeReconfigWaitReason } from './wait-reasons.ts';
 import { toBallotViewModel } from '../../../core/view/labels.ts';
 import { type Slot, isClient } from '../../../base/units.ts';
@@ -109,10 +109,7 @@ export const PAXOS_FRAME_BUILDER: ProtocolFrameBuilder<MultiPaxos> = {
     };
   },
   row: (n, slots) => rowOf(n, votesIn(n, slots), slots),
-  truth(world, slots, checks) {
-    const votes = world.nodes.map((n) => votesIn(n, slots));
-    return slots.map((slot) => truthCell(world, votes, slot, checks));
-  },
+  truth: (world, slots, checks) => slots.map((slot) => truthCell(world, slot, checks)),
   configurations: collectConfigurations,
   members: membersAtSlot,
   slot: describePaxosSlot,
@@ -193,15 +190,12 @@ function findMissingSlots(world: World<MultiPaxos>): readonly Slot[] {
   return [...lacking].sort((a, b) => a - b);
 }
 
-function truthCell(
-  world: World<MultiPaxos>,
-  votes: readonly StoredVotes[],
-  slot: Slot,
-  checks: ChosenValueLookup | null,
-): LogCellViewModel {
-  const truth = findChosenValueInSlot(world, votes, slot, checks);
+function truthCell(world: World<MultiPaxos>, slot: Slot, checks: ChosenValueLookup | null): LogCellViewModel {
+  const truth = findChosenByQuorum(world, slot, checks);
   if (truth === null) return world.nodes.some((n) => slot <= n.node.log.floor) ? CHECKPOINTED_CELL : EMPTY_CELL;
-  return makeLogCell(truth.applied ? 'applied' : 'chosen', truth.entry, truth.ballot === null ? null : toBallotViewModel(truth.ballot));
+  const state = world.nodes.some((n) => n.node.appliedIndex >= slot) ? 'applied' : 'chosen';
+  // An entry that the initial disks hold only as a learned record has no ballot.
+  return makeLogCell(state, truth.entry, truth.ballot.node === 0 ? null : toBallotViewModel(truth.ballot));
 }
 
 function rowOf(n: SimNode<MultiPaxos>, votes: StoredVotes, slots: readonly Slot[]): LogCellViewModel[] {

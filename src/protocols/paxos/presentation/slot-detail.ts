@@ -9,15 +9,17 @@ import type { SlotDetail } from '../../../core/view/frame.ts';
 import { collectConfigurations, membersAtSlot } from './members.ts';
 import { clusterLastSlot } from './paxos-extent.ts';
 import { readStoredVotes, type StoredVotes } from './stored-votes.ts';
-import { findChosenValueInSlot, type SlotGroundTruth } from './ground-truth.ts';
+import { findChosenByQuorum } from '../../../core/sim/ground-truth.ts';
+import type { ChosenValueLookup } from '../../../core/sim/invariant-checks.ts';
 import { entryCommandName } from '../../../core/view/labels.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-export function describePaxosSlot(world: World<MultiPaxos>, slot: Slot): SlotDetail {
+export function describePaxosSlot(world: World<MultiPaxos>, slot: Slot, checks: ChosenValueLookup | null): SlotDetail {
   const votes = world.nodes.map((n) => readStoredVotes(n, slot, slot));
-  const truth = findChosenValueInSlot(world, votes, slot);
+  const truth = findChosenByQuorum(world, slot, checks);
   const ballots = votesByBallot(world, votes, slot);
-  if (truth === null && ballots.length === 0) return { slot, lines: [describeEmptySlot(world, slot)] };
+  if (truth === null && (ballots.length === 0 || world.nodes.some((n) => slot <= n.node.log.floor)))
+    return { slot, lines: [describeEmptySlot(world, slot)] };
   const lines = [
     describeOutcome(world, slot, truth, ballots),
     ...ballots.map(voteLine),
@@ -70,10 +72,10 @@ function describeVoters(world: World<MultiPaxos>, slot: Slot): string {
   return `Members for this slot: ${formatNodeList(c.members)}.${where}`;
 }
 
-function describeOutcome(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundTruth | null, ballots: readonly BallotVotes[]): string {
+function describeOutcome(world: World<MultiPaxos>, slot: Slot, truth: Vote | null, ballots: readonly BallotVotes[]): string {
   const needed = configuredQuorumSize(world.config, 'phase2', membersAtSlot(world, slot).length);
   if (truth !== null) {
-    const by = truth.ballot === null ? '' : ` in ballot ${formatBallot(truth.ballot)}`;
+    const by = truth.ballot.node === 0 ? '' : ` in ballot ${formatBallot(truth.ballot)}`;
     return `${formatEntry(truth.entry)} is chosen${by}, because a quorum of ${needed} made its votes durable.`;
   }
   const maxVotes = Math.max(0, ...ballots.map((b) => b.synced.length));
@@ -88,7 +90,7 @@ function voteLine(b: BallotVotes): string {
 }
 
 // Rules L3, L4: explains the value's origin, from the leader's state if available and otherwise from the entry itself.
-function describeOrigin(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundTruth | null): string {
+function describeOrigin(world: World<MultiPaxos>, slot: Slot, truth: Vote | null): string {
   const leader = world.nodes.find((n) => n.status !== 'crashed' && n.node.leadership !== null);
   const reported = leader?.node.leadership?.reported.get(slot);
   if (leader !== undefined && reported !== undefined)
@@ -102,7 +104,7 @@ function describeOrigin(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundT
   return sequence === undefined ? '' : `The entry is request ${sequence} from ${session!}.`;
 }
 
-function describeKnowledge(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundTruth | null): string[] {
+function describeKnowledge(world: World<MultiPaxos>, slot: Slot, truth: Vote | null): string[] {
   if (truth === null) return [];
   const up = world.nodes.filter((n) => n.status !== 'crashed');
   const knows = up.filter((n) => n.node.log.chosen(slot) !== undefined || n.node.log.floor >= slot).map((n) => n.id);

@@ -1,12 +1,10 @@
 // Selects the Paxos algorithm by a run's engine. Adapters read every node through the current types, so the compiler checks here that the
 // nodes, messages and notes of the released engines fit those types.
-import type { Micros, NodeId, Slot } from '../../../base/units.ts';
+import type { Micros, NodeId } from '../../../base/units.ts';
 import { usesReleasedAlgorithm } from '../../../core/sim/engines.ts';
-import type { Vote } from '../../common/ballot.ts';
-import type { Configuration } from '../../common/members.ts';
 import { releasedAlgorithms } from '../../released-algorithms.ts';
 import { OFFER_TICKS } from '../algorithm/checkpoint.ts';
-import { isMember, isVoteOfOldMembers, mayLead } from '../algorithm/configuration.ts';
+import { isMember, mayLead } from '../algorithm/configuration.ts';
 import type { NodeInput, PaxosNodeEffect } from '../algorithm/effects.ts';
 import { isPhase1Complete, responsiveNodesMask } from '../algorithm/leader.ts';
 import { blockingLease, isBoundByLease, leaderLeaseExpiry } from '../algorithm/leases.ts';
@@ -29,8 +27,6 @@ export interface PaxosAlgorithm {
   leaderLeaseExpiry(node: PaxosNode, leadership: LeaderState, now: Micros): Micros;
   isBoundByLease(node: PaxosNode, candidate: NodeId, now: Micros): boolean;
   blockingLease(node: PaxosNode, now: Micros): LeaseGranted;
-  /** Whether the vote was proposed under members that were replaced before its slot. Such a vote chooses nothing. */
-  isVoteOfOldMembers(vote: Vote, slot: Slot, configuration: Configuration, settings: Pick<PaxosSettings, 'engine'>): boolean;
   /** The number of resend intervals before a node sends the same checkpoint again. */
   readonly offerTicks: number;
 }
@@ -47,7 +43,6 @@ const CURRENT_ALGORITHM: PaxosAlgorithm = {
   leaderLeaseExpiry,
   isBoundByLease,
   blockingLease,
-  isVoteOfOldMembers,
   offerTicks: OFFER_TICKS,
 };
 

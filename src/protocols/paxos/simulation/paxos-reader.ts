@@ -1,4 +1,5 @@
 import { configurationForSlot, type Configuration } from '../../common/members.ts';
+import { isObsoleteVote } from '../checks/membership-tracker.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from './multi-paxos.ts';
 import type { MembershipStatus, NodeStateReader } from '../../../core/sim/reader.ts';
@@ -12,7 +13,7 @@ import type { Slot } from '../../../base/units.ts';
 import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { sameEntry } from '../../common/entry.ts';
-import { repliesBeforeSync, type WorldConfig } from '../../../core/sim/config.ts';
+import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import type { ChosenValueLookup } from '../../../core/sim/invariant-checks.ts';
 import { paxosAlgorithmOf } from './paxos-algorithm.ts';
 
@@ -31,7 +32,8 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   isRefusal: (n) => (n.kind === 'transfer' || n.kind === 'membership') && (n.stage === 'refused' || n.stage === 'not-cancelled'),
   vote: (node, slot) => node.log.vote(slot),
   chosen: (node, slot) => node.log.chosen(slot),
-  findChosen: (world, slot, checks) => findChosenOnDisks(world, slot) ?? findChosenInHistory(world.config, slot, checks),
+  findChosen,
+  findChosenAsReleased,
   voteIn: (record) => (record.type === 'vote' ? record : null),
   open: (node) => node.leadership?.proposals.size ?? 0,
   lastRecoveredSlot: (node) => node.leadership?.recoverTo,
@@ -63,18 +65,20 @@ function actualConfigurationAt(world: World<MultiPaxos>, slot: Slot): Configurat
   return configurationForSlot(best, slot);
 }
 
-/**
- * Returns the entry that the checks saw chosen, even if the votes have since been lost or truncated. The checks count a vote when its
- * Accepted is sent, which implies durability only if nodes sync before replying.
- */
-export function findChosenInHistory(config: WorldConfig, slot: Slot, checks: ChosenValueLookup | null): Vote | null {
-  const syncsFirst = !repliesBeforeSync(config) && !config.switches.includes('vote-before-sync');
-  const chosen = syncsFirst ? checks?.chosen?.(slot) : undefined;
+function findChosen(_world: World<MultiPaxos>, slot: Slot, checks: ChosenValueLookup | null): Vote | null {
+  const chosen = checks?.chosen?.(slot);
   return chosen === undefined ? null : { ballot: chosen.ballot!, entry: chosen.entry };
 }
 
+// Engine 4 counts the votes that are still on disk. Engine 5 also counts sent Accepted messages, if they imply a sync.
+function findChosenAsReleased(world: World<MultiPaxos>, slot: Slot, checks: ChosenValueLookup | null): Vote | null {
+  const { config } = world;
+  const countsSent = config.engine > 4 && !repliesBeforeSync(config) && !config.switches.includes('vote-before-sync');
+  return findChosenOnDisks(world, slot) ?? (countsSent ? findChosen(world, slot, checks) : null);
+}
+
 /** Returns the entry chosen by a quorum of synced votes in one ballot, with the lowest such ballot, or null. */
-function findChosenOnDisks(world: World<MultiPaxos>, slot: Slot): Vote | null {
+export function findChosenOnDisks(world: World<MultiPaxos>, slot: Slot): Vote | null {
   const configuration = actualConfigurationAt(world, slot);
   if (configuration.from > slot) return findChosenByFormerMembers(world, slot);
   const { members } = configuration;
@@ -85,7 +89,7 @@ function findChosenOnDisks(world: World<MultiPaxos>, slot: Slot): Vote | null {
   const tally = new Map<string, Vote & { readonly count: number }>();
   for (const n of voters)
     for (const vote of syncedVotes(n.disk, slot, PAXOS_STATE_READER)) {
-      if (paxosAlgorithmOf(world.config).isVoteOfOldMembers(vote, slot, configuration, world.config)) continue;
+      if (isObsoleteVote(vote, configuration, world.config.engine)) continue;
       const { ballot, entry } = vote;
       const key = `${ballot.round}.${ballot.node}`;
       const known = tally.get(key) ?? { ballot, entry, count: 0 };

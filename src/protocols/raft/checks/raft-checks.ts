@@ -67,17 +67,19 @@ export class RaftChecks {
   private declared = new ChunkedArray<DeclaredEntry>();
   private applied = new ChunkedArray<FirstApplyReport>();
   private commits: CommitTracker;
-  /** Engine 4 checks R4 only against declared commits. A violation stops a run, so its runs must not get an earlier one. */
+  /** Engine 4 checks R4 only against declared commits. */
   private checksSyncedCommits: boolean;
-  private reads = new ReadChecker();
+  private reads: ReadChecker;
   /** Index of the newest snapshot on the initial disks. Earlier entries are unknown. */
   private base: Slot = 0;
   /** Violations found in the current event. */
   private found: InvariantFinding[] = [];
 
-  constructor(world: World<Raft>) {
+  /** `asReleased` selects the weaker checks of the world's released engine. */
+  constructor(world: World<Raft>, asReleased = false) {
+    this.reads = new ReadChecker(asReleased);
     this.commits = new CommitTracker(world);
-    this.checksSyncedCommits = world.config.engine > 4;
+    this.checksSyncedCommits = !asReleased || world.config.engine > 4;
     this.servers = world.nodes.map((n) => makeObservedServer(this.commits.logOf(n.id)));
     for (const { id } of world.nodes) {
       const log = this.commits.logOf(id);
@@ -206,7 +208,7 @@ export class RaftChecks {
 
   private onSend({ from, message: m }: Flight<Raft>, event: EventNumber): void {
     if (m.type === 'AppendEntries' || m.type === 'InstallSnapshot') this.checkOneLeader(from, m.term);
-    const found = m.type === 'Reply' && m.appliedIndex >= this.base ? this.reads.onReply(from, m, event, this.counts, 'index') : null;
+    const found = m.type === 'Reply' ? this.reads.onReply(from, m, event, this.counts, 'index', this.base) : null;
     if (found !== null) this.found.push(found);
   }
 

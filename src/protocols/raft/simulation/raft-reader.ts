@@ -32,7 +32,8 @@ export const RAFT_STATE_READER: NodeStateReader<Raft> = {
     return committed === undefined ? null : { ballot: raftTermToBallot(committed.term!), entry: committed.entry };
   },
   // Engine 4 waits until a server, even a crashed one, knows that the entry is committed.
-  findChosenInEngine4(world, index) {
+  findChosenAsReleased(world, index, checks) {
+    if (world.config.engine > 4) return RAFT_STATE_READER.findChosen(world, index, checks);
     const informed = world.nodes.find((n) => RAFT_STATE_READER.chosen(n.node, index) !== undefined);
     return informed === undefined ? null : RAFT_STATE_READER.vote(informed.node, index)!;
   },

@@ -25,7 +25,8 @@ export function ChecksPanel() {
         text="The invariants are checked after every event. Press Play to begin."
       />
     );
-  const { checks, violation } = frame;
+  const { checks } = frame;
+  const violation = frame.violation ?? frame.missedViolation ?? null;
   const tried = checks.reduce((sum, c) => sum + c.tried, 0);
   return (
     <>

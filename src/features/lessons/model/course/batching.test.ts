@@ -1,6 +1,6 @@
 // Checks every statement and figure in the lesson "Batching commands" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
+import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import { predictCapacity } from '../../../../core/metrics/performance-model.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
@@ -134,7 +134,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         NODES.filter((n) => syncedVoteTexts(w, n, 1).length > 0),
         [1, 4],
       ) &&
-      findChosenByQuorum(w, 1) === null &&
+      findChosenOnDisks(w, 1) === null &&
       jsonEqual(listInFlightMessages(w, 'Accepted'), ['n4>n1 1']),
     'n1 crashes now.': 'reasoning',
     'n3 will become the leader with promises from n2 and n4.': () =>

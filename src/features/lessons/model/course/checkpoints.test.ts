@@ -1,7 +1,7 @@
 // Checks every statement in the lesson "Checkpoints and log truncation" against the simulation.
 import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../protocols/paxos/algorithm/checkpoint.ts';
-import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
+import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
 import {
@@ -195,6 +195,6 @@ describe('Checkpoints and log truncation', () => {
       Array.from({ length: 13 }, (_, i) => [i + 1, 1]),
     );
     expect(world.sessions.reduce((sum, s) => sum + s.acknowledged, 0)).toBe(13);
-    expect(syncedVoteTexts(world, 1, 13).length + (findChosenByQuorum(world, 13) === null ? 0 : 1)).toBe(0); // The slot is truncated because the checkpoint covers it.
+    expect(syncedVoteTexts(world, 1, 13).length + (findChosenOnDisks(world, 13) === null ? 0 : 1)).toBe(0); // The slot is truncated because the checkpoint covers it.
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import { stepPaxosNode } from '../../../../protocols/paxos/algorithm/step.ts';
-import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
+import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import {
   everyNode,
@@ -38,7 +38,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       !isNodeUp(at.world, 1) && hasEventText(at, /^n1 becomes the leader of ballot 1\.n1,/),
     'Before that, x=2 was chosen in slot 2 by n1, n4 and n5, and acknowledged to you.': (at) =>
       jsonEqual(votersIn(at.world, 2, '1.n1 x=2'), [1, 4, 5]) &&
-      findChosenByQuorum(at.world, 2) !== null &&
+      findChosenOnDisks(at.world, 2) !== null &&
       hasEventText(at, /: x=2 is done/),
     'n2 and n3 know nothing about slot 2.': ({ world: w }) =>
       [2, 3].every((n) => nodeVoteText(w, n, 2) === '' && !nodeKnowsSlotChosen(w, n, 2)),

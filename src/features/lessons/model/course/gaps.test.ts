@@ -1,7 +1,7 @@
 // Checks every statement in the lesson "A gap in the log" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
-import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
+import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
 import {
@@ -59,7 +59,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         w.sessions.map((s) => s.acknowledged),
         [1, 0, 0, 0, 0],
       ) &&
-      [3, 4].every((s) => findChosenByQuorum(w, s) !== null),
+      [3, 4].every((s) => findChosenOnDisks(w, s) !== null),
     'A majority has voted in slot 4, the highest slot so far.': ({ world: w }) =>
       voters(w, 4, '1.n1 d=4').length >= 3 && everyNode(w, (n) => nodeVoteText(w, n, 5) === ''),
     'What is n1’s commit index?': ({ world: w }) => w.node(1).node.commitIndex === 1,
@@ -113,7 +113,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(voters(w, 7, '1.n1 g=7'), [1, 2]) &&
       [3, 4].every((n) => [6, 7].every((s) => nodeVoteText(w, n, s) === '')),
     'Neither entry is chosen, but neither is lost: a third vote in 1.n1 would choose it, and a later leader may find the existing votes.':
-      ({ world: w }) => [6, 7].every((s) => findChosenByQuorum(w, s) === null),
+      ({ world: w }) => [6, 7].every((s) => findChosenOnDisks(w, s) === null),
     'n1 crashes.': 'reasoning',
     'n3 starts an election with 2.n3 and gets promises from n2 and n4, but not from n5.': 'reasoning',
     'What will n3 propose in slots 6 and 7?': 'reasoning',
@@ -130,7 +130,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(voters(w, 6, '1.n1 f=6'), [1, 5]) && !w.node(3).node.leadership!.reported.has(6),
     'This is safe, because n2, n3 and n4 have promised not to vote in 1.n1, so a third vote in that ballot is impossible.': ({
       world: w,
-    }) => findChosenByQuorum(w, 6) === null && [2, 3, 4].every((n) => promised(w, n) === '2.n3'),
+    }) => findChosenOnDisks(w, 6) === null && [2, 3, 4].every((n) => promised(w, n) === '2.n3'),
     'n3 also crashes, after its Accepts reach only n4.': 'reasoning',
     'n5 starts an election with 3.n5 and gets promises from n2 and n4.': 'reasoning',
     'In slot 6, n5 has voted in 1.n1 for f=6, and n4 in 2.n3 for n3’s entry.': ({ world: w }) => nodeVoteText(w, 5, 6) === '1.n1 f=6',
@@ -148,7 +148,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         ) &&
       jsonEqual(syncedVoteTexts(at.world, 5, 6), ['1.n1 f=6']),
     'In slot 7, n1, n2 and n4 had all voted for g=7, yet it was not chosen.': ({ world: w }) =>
-      [1, 2, 4].every((n) => syncedVoteTexts(w, n, 7).length === 1) && findChosenByQuorum(w, 7) === null,
+      [1, 2, 4].every((n) => syncedVoteTexts(w, n, 7).length === 1) && findChosenOnDisks(w, 7) === null,
     'n1 and n2 voted in 1.n1, while n4 voted in 2.n3.': ({ world: w }) =>
       jsonEqual(voters(w, 7, '1.n1 g=7'), [1, 2]) && jsonEqual(voters(w, 7, '2.n3 g=7'), [4]),
     'Suppose n3’s two Accepts to n4 had been lost as well.': 'reasoning',

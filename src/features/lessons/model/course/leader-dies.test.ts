@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../../protocols/common/entry.ts';
-import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
+import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import { getCourseLesson } from '../index.ts';
 import {
   everyNode,
@@ -41,7 +41,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n1, n2 and n4 have fsynced their votes for x=4 in slot 4, all in ballot 1.n1.': ({ world: w }) =>
       [1, 2, 4].every((n) => jsonEqual(syncedVoteTexts(w, n, 4), ['1.n1 x=4'])),
     'So x=4 is chosen, as the log’s “Chosen” row shows.': ({ world: w }) =>
-      formatEntry(findChosenByQuorum(w, 4)!.entry) === 'x=4' &&
+      formatEntry(findChosenOnDisks(w, 4)!.entry) === 'x=4' &&
       !everyNode(w, (n) => nodeKnowsSlotChosen(w, n, 4)) &&
       [1, 2, 3, 4, 5].every((n) => !nodeKnowsSlotChosen(w, n, 4)),
     'No node knows this yet, because the Accepted messages from n2 and n4 are still in flight.': ({ world: w }) =>
@@ -55,7 +55,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(
         [1, 2, 3, 4, 5].filter((n) => nodeVoteText(w, n, 6) !== ''),
         [1, 4],
-      ) && findChosenByQuorum(w, 6) === null,
+      ) && findChosenOnDisks(w, 6) === null,
     'Slot 5 has only n1’s vote, and is a gap in n4’s log because n4 has voted in a later slot.': ({ world: w }) =>
       jsonEqual(
         [1, 2, 3, 4, 5].filter((n) => nodeVoteText(w, n, 5) !== ''),
@@ -134,7 +134,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
         .at(-1)!
         .includes('It adopts x=4 in slot 4 and z=6 in slot 6, because each has the highest ballot reported for its slot (1.n1).'),
     'No vote was reported in slot 5, so no entry is chosen there, and none can be chosen in 1.n1 any more.': ({ world: w }) =>
-      findChosenByQuorum(w, 5) === null &&
+      findChosenOnDisks(w, 5) === null &&
       !w.node(3).node.leadership!.reported.has(5) &&
       [2, 3, 4].every((n) => formatBallot(w.node(n).node.promised) === '2.n3'),
     'n3 fills the gap with a no-op, an entry that has no effect.': ({ world: w }) => nodeVoteText(w, 3, 5) === '2.n3 ∅',
@@ -147,7 +147,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   gap: {
     'Slot 5 reaches a quorum first, so n3 knows that the no-op is chosen in 2.n3.': ({ world: w }) =>
-      chosenEntryText(w, 3, 5) === '∅' && formatBallot(findChosenByQuorum(w, 5)!.ballot) === '2.n3' && !nodeKnowsSlotChosen(w, 3, 6),
+      chosenEntryText(w, 3, 5) === '∅' && formatBallot(findChosenOnDisks(w, 5)!.ballot) === '2.n3' && !nodeKnowsSlotChosen(w, 3, 6),
     'In slot 4, n3 has counted only two votes so far.': ({ world: w }) =>
       !nodeKnowsSlotChosen(w, 3, 4) && countVotesReceived(w, 3, 4) === 2,
     'Its log therefore has a gap at slot 4.': ({ world: w }) => jsonEqual(appliedIndexes(w, 3), [3]),

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { configurationForSlot } from '../../../../protocols/common/members.ts';
 import { isMember, activeMembers } from '../../../../protocols/paxos/algorithm/configuration.ts';
-import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
+import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import { membershipStatusOf } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
@@ -178,6 +178,6 @@ describe('Membership changes', () => {
 
   it('the new members alone choose b=3 in slot 3 before n2 leads', () => {
     const { world } = simulateToLessonStop(membership, 6);
-    expect([voters(world, 3, '1.n1 b=3'), findChosenByQuorum(world, 3) !== null]).toEqual([[1, 4, 5], true]);
+    expect([voters(world, 3, '1.n1 b=3'), findChosenOnDisks(world, 3) !== null]).toEqual([[1, 4, 5], true]);
   });
 });

@@ -1,7 +1,7 @@
 // Checks every statement in the lesson "Persist before replying" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
-import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
+import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
 import {
@@ -81,7 +81,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'Its vote in slot 1 was not fsynced and is gone.': ({ world: w }) =>
       nodeVoteText(w, 3, 1) === '' && syncedVoteTexts(w, 3, 1).length === 0,
     'n3 never sent Accepted, so n1 has counted only its own vote and has not replied to you.': ({ world: w }) =>
-      countVotesReceived(w, 1, 1) === 1 && findChosenByQuorum(w, 1) === null && w.sessions.every((s) => s.state === 'waiting'),
+      countVotesReceived(w, 1, 1) === 1 && findChosenOnDisks(w, 1) === null && w.sessions.every((s) => s.state === 'waiting'),
     'Suppose n3 had sent Accepted before the fsync, and n1 had acknowledged x=1.': 'reasoning',
     'Then n3 loses its vote, and n1 becomes unreachable.': 'reasoning',
     'What do n2 and n3 find?': ({ world: w }) => nodeVoteText(w, 2, 1) === '' && nodeVoteText(w, 3, 1) === '',
@@ -91,7 +91,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       hasEventText(at, /^n3 completes an fsync of 1 record\. It now sends Accepted for slot 1 to n1\./),
     'n1 counted the second vote, applied x=1 and replied to you.': ({ world: w }) =>
       chosenEntryText(w, 1, 1) === 'x=1' &&
-      findChosenByQuorum(w, 1) !== null &&
+      findChosenOnDisks(w, 1) !== null &&
       w.node(1).node.appliedIndex === 1 &&
       w.sessions.every((s) => s.acknowledged === 1),
     'Your reply is backed by fsynced votes on n1 and n3.': ({ world: w }) =>

@@ -1,6 +1,6 @@
 // Checks every statement in the lesson "The phantom write" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
+import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
 import {
@@ -44,7 +44,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       listInFlightMessages(w, 'Accept').length === 4 &&
       isN1Isolated(w) &&
       runner.violation?.invariant === 'I9' &&
-      findChosenByQuorum(w, 1) === null,
+      findChosenOnDisks(w, 1) === null,
   },
   told: {
     'After 20 ms you have a reply, which says that x=7 was written as version 1.': (at) =>
@@ -53,7 +53,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(syncedVoteTexts(at.world, 1, 1), ['1.n1 x=7']) &&
       at.eventTexts.filter((t) => /^n1’s Accept \(1, 1\.n1, x=7\) to n[2-5] is lost/.test(t)).length === 4,
     'Its four Accept messages were lost, so only one of the five disks has a vote for x=7.': ({ world: w }) =>
-      noVotes(w, 2, 3, 4, 5) && findChosenByQuorum(w, 1) === null,
+      noVotes(w, 2, 3, 4, 5) && findChosenOnDisks(w, 1) === null,
     'Now n1 crashes and the partition heals.': 'reasoning',
     'What will the next leader learn about x=7?': ({ world: w }) => noVotes(w, 2, 3, 4, 5),
   },
@@ -110,7 +110,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n2 proposed x=7 in slot 1 with ballot 2.n2, and replied after a quorum had fsynced its votes.': (at) =>
       hasEventText(at, /^n2 proposes x=7 in slot 1 \(ballot 2\.n2/) &&
       hasEventText(at, /^n2 now knows that x=7 is chosen in slot 1, .* It applies x=7 \(slot 1\) and replies to you\.$/) &&
-      findChosenByQuorum(at.world, 1) !== null,
+      findChosenOnDisks(at.world, 1) !== null,
     'Without failures, waiting for the quorum costs 21 ms here, which is one round trip between nodes plus one fsync.': (at) =>
       hasEventText(at, /^You receive the reply to you#1 after 441 ms: x=7 is done, version 1\.$/) &&
       timeOf(at, /^n2 now knows that x=7 is chosen/) - timeOf(at, /^n2 proposes x=7/) === 21_000 &&

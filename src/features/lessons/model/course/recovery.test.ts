@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { isMember } from '../../../../protocols/paxos/algorithm/configuration.ts';
-import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
+import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { diskRowsAtRecovery } from '../../../../core/narration/recovery.ts';
 import { describePaxosRecovery } from '../../../../protocols/paxos/presentation/describe-recovery.ts';
@@ -123,7 +123,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(appliedIndexes(w, 1), [9]) && w.node(1).node.checkpoint?.index === 3,
     'But it cannot recover its promise or its vote in slot 9, because only n3 had a complete record of its promises and votes.': ({
       world: w,
-    }) => nodeVoteText(w, 3, 9) === '' && promised(w, 3) !== '1.n1' && findChosenByQuorum(w, 9) === null,
+    }) => nodeVoteText(w, 3, 9) === '' && promised(w, 3) !== '1.n1' && findChosenOnDisks(w, 9) === null,
     'Suppose n3 continued as if it had never voted.': 'reasoning',
     'n1 crashes, and n2 starts an election.': 'reasoning',
     'What happens to i=9, which was chosen and acknowledged?': (at) => answered(at, 'i=9'),

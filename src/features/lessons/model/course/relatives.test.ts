@@ -1,7 +1,7 @@
 // Checks every statement in the lesson "Raft and other relatives" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatEntry } from '../../../../protocols/common/entry.ts';
-import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
+import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import {
   appliedIndexes,
@@ -32,9 +32,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   gaps: {
     'z=3 is chosen in slot 3 with votes from n1, n2 and n3.': ({ world: w }) =>
-      jsonEqual(votersIn(w, 3, '1.n1 z=3'), [1, 2, 3]) && formatEntry(findChosenByQuorum(w, 3)!.entry) === 'z=3',
+      jsonEqual(votersIn(w, 3, '1.n1 z=3'), [1, 2, 3]) && formatEntry(findChosenOnDisks(w, 3)!.entry) === 'z=3',
     'In slot 2, only n1 and n4 have voted for y=2.': ({ world: w }) =>
-      jsonEqual(votersIn(w, 2, '1.n1 y=2'), [1, 4]) && findChosenByQuorum(w, 2) === null,
+      jsonEqual(votersIn(w, 2, '1.n1 y=2'), [1, 4]) && findChosenOnDisks(w, 2) === null,
     'Then n1 crashed.': ({ world: w }) => !isNodeUp(w, 1),
     'n5, whose log ends at slot 1, has started an election with ballot 2.n5.': (at) =>
       at.eventTexts.at(-1)!.startsWith('n5 starts an election with ballot 2.n5, because it has not heard from a leader') &&

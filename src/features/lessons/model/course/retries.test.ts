@@ -1,6 +1,6 @@
 // Checks every statement in the lesson "Why clients retry" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
+import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
 import {
@@ -45,7 +45,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'n1 and n2 have fsynced their votes, so x=1 is chosen.': (at) =>
       hasEventText(at, /^n1’s Accept \(1, 1\.n1, x=1\) to n3 is lost, because the link is down/) &&
       [1, 2].every((n) => jsonEqual(syncedVoteTexts(at.world, n, 1), ['1.n1 x=1'])) &&
-      findChosenByQuorum(at.world, 1) !== null,
+      findChosenOnDisks(at.world, 1) !== null,
     'No node knows this yet, because n2’s Accepted is still in flight to n1.': ({ world: w }) =>
       jsonEqual(listInFlightMessages(w, 'Accepted'), ['n2>n1 1']) && !everyNode(w, (n) => nodeKnowsSlotChosen(w, n, 1)),
     'Now a partition separates n1 from n2 and n3, and that message will be lost.': 'reasoning',

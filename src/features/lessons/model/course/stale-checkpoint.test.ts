@@ -1,7 +1,7 @@
 // Checks every statement in the lesson "The stale checkpoint" against the simulation.
 import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../protocols/paxos/algorithm/checkpoint.ts';
-import { findChosenByQuorum } from '../../../../core/sim/ground-truth.ts';
+import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../index.ts';
 import {
@@ -63,7 +63,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       chosenEntryText(w, 2, 1) === 'x=1' &&
       chosenEntryText(w, 2, 2) === 'z=3' &&
       jsonEqual(appliedIndexes(w, 2, 3), [2, 2]) &&
-      findChosenByQuorum(w, 2) !== null,
+      findChosenOnDisks(w, 2) !== null,
     'n1 is still paused.': ({ world: w }) => w.node(1).status === 'paused',
     'Its queue holds two Accepted messages for slot 1, followed by n2’s messages.': ({ world: w }) => {
       const waiting = w.node(1).deferred.flatMap(({ what }) => (what.kind === 'deliver' ? [what.flight.message.type] : []));
