@@ -110,7 +110,7 @@ function resetSamples(c: RunCounters, at: Micros): void {
 
 // Measures how long a stop-the-world reconfiguration blocks requests. An alpha-window change has no pause.
 function countPause(c: RunCounters, at: Micros, stage: Extract<NodeEvent, { kind: 'membership' }>['stage']): void {
-  if (stage === 'draining') c.drainingSince = at;
+  if (stage === 'holding') c.drainingSince = at;
   else if (stage === 'proposed' && c.drainingSince === null) c.pauseMicros = 0;
   else if (stage === 'resumed' && c.drainingSince !== null) {
     c.pauseMicros = at - c.drainingSince;

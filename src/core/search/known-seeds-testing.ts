@@ -45,6 +45,10 @@ export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosRuleSwitch, ViolatingSe
   'no-dedup': { any: [1, 2], byInvariant: { I8: 1 } },
   amnesia: { any: [9, 17], byInvariant: { I3: 158, I4: 9 } },
   'believe-commit-index': { any: [40, 62], byInvariant: { I6: 40, I7: 40 } },
+  'adopt-any-vote': { any: [1], byInvariant: { I5: 1 } },
+  'forget-vote-ballot': { any: [1], byInvariant: { I5: 1 } },
+  'vote-keeps-promise': { any: [1], byInvariant: { I3: 1 } },
+  'count-old-promise': { any: [1], byInvariant: { I5: 1 } },
 };
 
 export const RAFT_VIOLATION_SEEDS: Readonly<Record<RaftRuleSwitch, number>> = {

@@ -57,7 +57,7 @@ export type NodeEvent =
   /** The node applied a configuration entry. `members` take effect at slot `from`. */
   | { readonly kind: 'configured'; readonly slot: Slot; readonly from: Slot; readonly members: readonly NodeId[] }
   /** Progress of a membership change. At the `promises` stage, a quorum of the new members supports the leader. */
-  | { readonly kind: 'membership'; readonly stage: 'draining' | 'proposed' | 'resumed' | 'promises' | 'removed' | 'handed-over' }
+  | { readonly kind: 'membership'; readonly stage: 'holding' | 'proposed' | 'resumed' | 'promises' | 'removed' | 'handed-over' }
   | { readonly kind: 'lease-refused' }
   /** Progress of a read that bypasses the log. */
   | { readonly kind: 'read'; readonly stage: 'asked' | 'confirmed' | 'answered' }

@@ -10,7 +10,7 @@ import { pluralize } from '../../base/format.ts';
 
 type Event = { readonly record: AnyEventRecord; readonly world: AnyWorld };
 
-export type MembershipStage = 'asked' | 'caught-up' | 'draining' | 'decided' | 'promises' | 'removed' | 'abandoned';
+export type MembershipStage = 'asked' | 'caught-up' | 'holding' | 'decided' | 'promises' | 'removed' | 'abandoned';
 export type TransferStage = 'asked' | 'sent' | 'abandoned';
 
 export function describeMembershipStep(event: Event, stage: MembershipStage, members: readonly NodeId[]): StepContent {
@@ -19,7 +19,7 @@ export function describeMembershipStep(event: Event, stage: MembershipStage, mem
   const titles: Readonly<Record<MembershipStage, readonly [label: string, headline: string]>> = {
     asked: ['Reconfigure', `${node} is asked to change the members to ${formatNodeNames(members)}.`],
     'caught-up': ['Caught up', 'The new members are ready.'],
-    draining: ['Drain', `${node} stops proposing commands until the change is decided.`],
+    holding: ['Hold', `${node} holds back commands until the change is in effect.`],
     decided: ['New members', `The new members are ${formatNodeNames(members)}.`],
     promises: ['New quorum', `A quorum of the new members supports ${node}.`],
     removed: ['Removed', `${node} is no longer a member.`],
@@ -31,7 +31,7 @@ export function describeMembershipStep(event: Event, stage: MembershipStage, mem
     step.rule.codes,
     ranIf(stage === 'asked' || stage === 'abandoned', 'to change the members, one change at a time:', set),
     ranIf(stage === 'caught-up', '  let new nodes catch up, without a vote'),
-    ranIf(stage === 'draining', '  propose the new members as a log entry'),
+    ranIf(stage === 'holding', '  propose the new members as a log entry'),
     ranIf(stage === 'decided' || stage === 'promises', '  from the point that the entry sets, count quorums of the new members', set),
     ranIf(stage === 'removed', '  a removed node stops taking part', node),
   );

@@ -28,6 +28,6 @@ export const formatBallot = (b: Ballot): string => (b.round === 0 ? 'none' : b.n
 export interface Vote {
   readonly ballot: Ballot;
   readonly entry: Entry;
-  /** Rule M8: the slot of the configuration under which the entry was proposed. Absent for the initial members, in Raft and in engine 4. */
+  /** Only in Multi-Paxos of engine 5: the slot of the configuration under which the entry was proposed, unless that is the initial one. */
   readonly configuration?: Slot;
 }

@@ -16,7 +16,7 @@ export type GenericNodeInput<Message, Timer> =
   | { readonly kind: 'campaign'; readonly round?: number; readonly proposer?: true }
   /** An operator requests a leadership transfer (rule H1). */
   | { readonly kind: 'transfer'; readonly to: NodeId }
-  /** An operator requests a membership change (rule M1). `policy` selects whether rule M2 or rule M3 applies. */
+  /** An operator requests a membership change (rule M1). `policy` selects whether the leader holds back commands (rule M2). */
   | { readonly kind: 'reconfigure'; readonly members: readonly NodeId[]; readonly policy: MembershipPolicy }
   /** An operator cancels the membership change in progress (rule M7). */
   | { readonly kind: 'cancel-reconfigure' };

@@ -24,8 +24,8 @@ export type Entry =
   | { readonly type: 'noop' }
   | { readonly type: 'commands'; readonly commands: readonly Command[] }
   /**
-   * Rule M1: `members` take effect `after` slots later (rule M2: 1, rule M3: α). In Raft they apply at once; `old` marks a joint
-   * configuration (rule RM3).
+   * In Multi-Paxos, `members` take effect `after` = α slots later (rule M1). A stop-the-world change of engines 4 and 5 has `after` = 1.
+   * In Raft they apply at once, and `old` marks a joint configuration (rule RM3).
    */
   | { readonly type: 'configuration'; readonly members: readonly NodeId[]; readonly after: number; readonly old?: readonly NodeId[] };
 

@@ -1,10 +1,12 @@
 // The node algorithms of engines 4 and 5. Saved runs replay on this code, so its behavior must never change. Rule numbers refer to the
 // specifications of release 1549b79.
+import type { Micros } from '../../base/units.ts';
+import { sameBallot } from '../common/ballot.ts';
 import { OFFER_TICKS } from './paxos/checkpoint.ts';
-import { isMember, mayLead } from './paxos/configuration.ts';
+import { isMember, isQuorum, mayLead } from './paxos/configuration.ts';
 import { isPhase1Complete, responsiveNodesMask } from './paxos/leader.ts';
 import { blockingLease, isBoundByLease, leaderLeaseExpiry } from './paxos/leases.ts';
-import { cloneNode } from './paxos/node.ts';
+import { cloneNode, type LeaderState, type MembershipChange, type PaxosNode } from './paxos/node.ts';
 import { recoverNode, replayRecord } from './paxos/recovery.ts';
 import { stepPaxosNode } from './paxos/step.ts';
 import { isCandidateBehind } from './raft/election.ts';
@@ -24,8 +26,14 @@ export const RELEASED_ALGORITHMS = {
     isMember,
     mayLead,
     isPhase1Complete,
-    responsiveNodesMask,
+    knowsRemoval: (node: PaxosNode): boolean => node.retired.includes(node.id) || node.removedBy > 0,
+    hasUnappliedConfiguration: (node: PaxosNode, l: LeaderState): boolean =>
+      [...l.unapplied.keys()].some((slot) => slot > node.appliedIndex),
+    areNewMembersResponsive: (node: PaxosNode, l: LeaderState, change: MembershipChange, now: Micros): boolean =>
+      isQuorum(node, change, responsiveNodesMask(node, l, now), 'both'),
+    holdsBackCommands: (l: LeaderState): boolean => l.change?.draining === true,
     leaderLeaseExpiry,
+    isFollowerLeaseUsable: (node: PaxosNode): boolean => sameBallot(node.followerLease.ballot, node.promised),
     isBoundByLease,
     blockingLease,
     offerTicks: OFFER_TICKS,

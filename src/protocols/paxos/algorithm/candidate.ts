@@ -1,88 +1,56 @@
-// The candidate role: runs Phase 1 until a quorum promises or the candidacy fails (rules D1, L1, E2). An elected candidate continues in
+// The candidate: runs Phase 1 until a quorum promises or the candidacy fails (rules D1, L1, E2). An elected candidate continues in
 // `leader.ts`.
-import type { Address, Micros } from '../../../base/units.ts';
-import { buildPromiseMessage, trackHighestRound } from './acceptor.ts';
+import type { Address } from '../../../base/units.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
-import { nodeBitmask, countMembersInMask } from '../../common/members.ts';
-import { activeConfigurations, isQuorumOfAllConfigs, activeMembers, requiredVotes } from './configuration.ts';
-import { type PaxosNodeEffect, type CandidacyReason, reportIgnoredMessage } from './effects.ts';
-import { isBoundByLease, blockingLease } from './leases.ts';
-import type { Message, OutgoingMessage, Prepare, PromiseMessage, Reject } from './messages.ts';
-import type { PaxosNode } from './node.ts';
-import { backOff, becomeFollower, backoffFactor, stepDown } from './role.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
-import { keepsKnownFault } from '../../common/known-faults.ts';
+import { countMembersInMask, nodeBitmask } from '../../common/members.ts';
+import { buildPromiseMessage, promiseRecord } from './acceptor.ts';
+import { activeMembers, governingConfiguration, isQuorumOfAllConfigs, requiredVotes } from './configuration.ts';
+import { type PaxosNodeEffect, type CandidacyReason, reportIgnoredMessage } from './effects.ts';
+import type { Message, OutgoingMessage, Prepare, PromiseMessage, Reject } from './messages.ts';
+import type { Candidacy, PaxosNode } from './node.ts';
+import { backOff, backoffFactor, becomeCandidate, becomeFollower, stepDown, trackHighestRound } from './role.ts';
 
-/** Rule Q3: postpones the election until the lease that this node granted to another leader expires. */
-export function waitForLeaseExpiry(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
-  const { to, until } = blockingLease(node, now);
-  const wait = until - now;
-  out.push({ kind: 'lease', what: 'refused', whose: 'leader', node: to, until });
-  out.push(fixedTimerEffect('election', wait));
-}
-
-/** Starts Phase 1 with a ballot higher than any the node has seen. Rule D1: no Prepare is sent before that ballot is synced. */
-export function startPhase1(node: PaxosNode, why: CandidacyReason, now: Micros, out: PaxosNodeEffect[], resigned?: Ballot): void {
-  if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
-  if (node.role === 'leader') becomeFollower(node, out);
+/** Phase 1a: picks a ballot above any that the node has seen, promises it, and asks the other members to promise it. */
+export function startPhase1(node: PaxosNode, why: CandidacyReason, out: PaxosNodeEffect[], options: Pick<Prepare, 'resigned'> = {}): void {
   const ballot: Ballot = { round: node.roundSeen + 1, node: node.id };
+  const candidacy: Candidacy = { ballot, firstSlot: node.commitIndex + 1, promises: new Map(), ...options };
   const previous = node.promised;
-  node.roundSeen = ballot.round;
+  becomeCandidate(node, candidacy, why, out);
   node.promised = ballot;
-  node.ballot = ballot;
-  node.role = 'candidate';
-  node.leader = 0;
-  node.expecting = false;
-  node.preVote = null;
-  node.reached = 0;
-  const prepare: Prepare = { type: 'Prepare', ballot, firstSlot: node.commitIndex + 1, ...(resigned && { resigned }) };
-  node.candidacy = { ballot, firstSlot: prepare.firstSlot, promises: new Map(), ...(resigned && { resigned }) };
-  out.push({ kind: 'candidate', ballot, firstSlot: prepare.firstSlot, why });
-  out.push({ kind: 'cancel', timer: 'election' });
+  const prepare = makePrepare(candidacy);
   const own = buildPromiseMessage(node, prepare);
   out.push({ kind: 'promise', ballot, previous, votes: own.votes.length });
+  if (node.settings.broken.has('skip-phase-1')) return void out.push({ kind: 'write', record: promiseRecord(node), then: [] });
   writeOwnPromise(node, prepare, own, out);
-  if (node.settings.broken.has('skip-phase-1')) return;
   const timeout = node.settings.electionTimeoutMicros * backoffFactor(node);
   out.push({ kind: 'timer', timer: 'candidacy', min: timeout, max: 2 * timeout - 1 });
   out.push(fixedTimerEffect('resend', node.settings.resendMicros));
 }
 
+const makePrepare = ({ promises: _, ...request }: Candidacy): Prepare => ({ type: 'Prepare', ...request });
+
+// No Prepare is sent before the ballot is on disk. Otherwise the node could use the ballot again after a restart (rule D1).
 function writeOwnPromise(node: PaxosNode, prepare: Prepare, own: PromiseMessage, out: PaxosNodeEffect[]): void {
-  const prepares = toOthers(node, prepare);
-  // Rule E10: a candidate counts its own promise only if it is a member of an active configuration.
+  const prepares = toOtherMembers(node, prepare);
+  // A candidate counts its own promise only if it is a member (rule E10).
   const toSelf: OutgoingMessage[] = activeMembers(node).includes(node.id) ? [{ to: node.id, message: own }] : [];
-  const record = { type: 'promise', ballot: prepare.ballot, commitIndex: node.commitIndex } as const;
   const { broken } = node.settings;
-  if (broken.has('skip-phase-1')) {
-    out.push({ kind: 'write', record, then: [] });
-    return;
-  }
   const early = [...(broken.has('reuse-ballot') ? prepares : []), ...(broken.has('promise-before-sync') ? toSelf : [])];
   for (const { to, message } of early) out.push({ kind: 'send', to, message });
-  out.push({ kind: 'write', record, then: [...prepares, ...toSelf].filter((o) => !early.includes(o)) });
+  out.push({ kind: 'write', record: promiseRecord(node), then: [...prepares, ...toSelf].filter((o) => !early.includes(o)) });
 }
 
-/** Addresses the message to every other member, without sending it. */
-const toOthers = (node: PaxosNode, message: Message): OutgoingMessage[] =>
+const toOtherMembers = (node: PaxosNode, message: Message): OutgoingMessage[] =>
   activeMembers(node)
     .filter((m) => m !== node.id)
     .map((to) => ({ to, message }));
 
-/** Rule L6: resends Prepare to nodes that have not promised, after the candidate's own promise is synced (rule D1). */
-export function resendPrepare(node: PaxosNode, out: PaxosNodeEffect[]): void {
-  const c = node.candidacy!;
-  const message: Prepare = { type: 'Prepare', ballot: c.ballot, firstSlot: c.firstSlot, ...(c.resigned && { resigned: c.resigned }) };
-  const unanswered = toOthers(node, message).filter((o) => !c.promises.has(o.to));
-  if (unanswered.length === 0) return;
-  out.push({ kind: 'resend', what: 'Prepare', slots: [], to: unanswered.map((o) => o.to) });
-  out.push({ kind: 'write', record: null, then: unanswered });
-}
-
-/** Rule L1: counts a promise for this node's current candidacy. */
+/** Counts a promise. A promise for an earlier ballot does not count, because the acceptor may have voted since it sent it (rule L1). */
 export function onPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: PaxosNodeEffect[]): void {
   const c = node.candidacy;
-  if (c === null || !sameBallot(c.ballot, m.ballot)) return reportIgnoredMessage(m.type, 'stale', out);
+  if (c === null || (!sameBallot(c.ballot, m.ballot) && !node.settings.broken.has('count-old-promise')))
+    return reportIgnoredMessage(m.type, 'stale', out);
   if (c.promises.has(from)) return reportIgnoredMessage(m.type, 'repeated', out);
   if (!activeMembers(node).includes(from)) return reportIgnoredMessage(m.type, 'stale', out);
   c.promises.set(from, m);
@@ -91,22 +59,16 @@ export function onPromise(node: PaxosNode, from: Address, m: PromiseMessage, out
 
 /** `promised` is a bitmask of the nodes that have promised the ballot so far. */
 export function reportPromiseCount(node: PaxosNode, ballot: Ballot, by: Address, promised: number, out: PaxosNodeEffect[]): void {
-  const next = activeConfigurations(node)[0]!;
-  out.push({
-    kind: 'promised',
-    ballot,
-    by,
-    count: countMembersInMask(next.members, promised),
-    needed: requiredVotes(node, next, 'phase1'),
-  });
+  const c = governingConfiguration(node);
+  out.push({ kind: 'promised', ballot, by, count: countMembersInMask(c.members, promised), needed: requiredVotes(node, c, 'phase1') });
 }
 
-/** Rule L1: whether a quorum of every active configuration has promised the candidate's ballot. */
+/** A candidate is elected when a quorum of every active configuration has promised its ballot (rule L1). */
 export const isElected = (node: PaxosNode): boolean =>
   node.candidacy !== null &&
   (node.settings.broken.has('skip-phase-1') || isQuorumOfAllConfigs(node, nodeBitmask(node.candidacy.promises.keys()), 'phase1'));
 
-/** Rules E2, L7: steps down if an acceptor has promised a higher ballot. */
+/** A candidate or leader steps down if an acceptor has promised a higher ballot (rules E2, L7). */
 export function onReject(node: PaxosNode, m: Reject, out: PaxosNodeEffect[]): void {
   trackHighestRound(node, m.promised);
   const current = node.role !== 'follower' && sameBallot(node.ballot, m.refused);
@@ -114,17 +76,16 @@ export function onReject(node: PaxosNode, m: Reject, out: PaxosNodeEffect[]): vo
   stepDown(node, m.promised, 'higher-ballot', out);
 }
 
-/** Rule E2: backs off after failing to reach a quorum in time. */
-export function onCandidacyTimeout(node: PaxosNode, out: PaxosNodeEffect[]): void {
-  if (node.role !== 'candidate') return;
-  becomeFollower(node, out);
-  backOff(node, out);
-  // Rule E9: probes do not show a stalled disk, so the other nodes would keep electing this node.
-  if (node.ble === null || keepsKnownFault(node, 'reelect-stuck-candidate', out)) return;
-  node.ble.restRounds = 2 * backoffFactor({ attempts: ++node.ble.failures });
+/** Resends Prepare to the members that have not promised (rule L6), once the candidate's own promise is synced (rule D1). */
+export function resendPrepare(node: PaxosNode, c: Candidacy, out: PaxosNodeEffect[]): void {
+  const unanswered = toOtherMembers(node, makePrepare(c)).filter((o) => !c.promises.has(o.to));
+  if (unanswered.length === 0) return;
+  out.push({ kind: 'resend', what: 'Prepare', slots: [], to: unanswered.map((o) => o.to) });
+  out.push({ kind: 'write', record: null, then: unanswered });
 }
 
-/** Rule E4: starts a new ballot if requests are queued while there is no leader. */
-export function campaignIfRequestsQueued(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
-  if (node.queue.length > 0) startPhase1(node, 'request', now, out);
+/** A candidate that finds no quorum in time backs off (rule E2). */
+export function onCandidacyTimeout(node: PaxosNode, out: PaxosNodeEffect[]): void {
+  becomeFollower(node, out);
+  backOff(node, out);
 }

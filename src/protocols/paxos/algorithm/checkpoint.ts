@@ -3,10 +3,10 @@
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots } from '../../common/ballot.ts';
 import { nodeBit, nodeBitmask, configurationForSlot, type Configuration } from '../../common/members.ts';
-import { isQuorum, activeMembers, newestConfiguration, activeReplicas } from './configuration.ts';
+import { isQuorum, activeMembers, governingConfiguration, newestConfiguration, activeReplicas } from './configuration.ts';
 import { type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
 import type { CheckpointAtMessage, InstallCheckpoint, TruncateLogMessage } from './messages.ts';
-import type { PaxosNode } from './node.ts';
+import type { LeaderState, PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { replyAfterCheckpointInstall } from '../../common/replies.ts';
 import { usesCoordinatedCheckpoints } from './settings.ts';
@@ -135,9 +135,10 @@ export function onCheckpointSaved(node: PaxosNode, checkpoint: Checkpoint, out: 
     node.settings.thrifty && node.role === 'leader' && node.installing === null ? (node.checkpoint?.index ?? 0) : checkpoint.index;
   node.checkpoint = checkpoint;
   out.push({ kind: 'checkpoint', index: checkpoint.index, digest: checkpoint.digest, bytes: checkpoint.bytes, stage: 'saved' });
-  const installed = node.installing !== null && node.installing.index <= checkpoint.index;
+  const { installing } = node;
+  const installed = installing !== null && installing.index <= checkpoint.index;
   if (installed) {
-    out.push({ kind: 'send', to: node.installing!.from, message: { type: 'Installed', index: checkpoint.index } });
+    out.push({ kind: 'send', to: installing.from, message: { type: 'Installed', index: checkpoint.index } });
     node.installing = null;
   }
   if (isWitness(node.settings, node.id)) return truncate(node, checkpoint.index, out);
@@ -182,31 +183,30 @@ export function onCheckpointDone(node: PaxosNode, from: Address, index: Slot, ou
 }
 
 /**
- * Rule C4: records a member's checkpoint, reported by CheckpointDone or HeartbeatAck. Truncates the log as soon as all members have
- * reported.
+ * Records a member's checkpoint, reported by CheckpointDone or HeartbeatAck, and truncates the log as soon as all members have reported
+ * (rule C4). These are the current members, because earlier ones may have been switched off.
  */
 export function recordMemberCheckpoint(node: PaxosNode, from: Address, index: Slot, out: PaxosNodeEffect[]): void {
-  const round = node.leadership?.checkpointRound;
-  if (round === undefined || round === null || index < round.index) return;
+  const l = node.leadership;
+  const round = l?.checkpointRound;
+  if (!l || !round || index < round.index) return;
   round.done |= nodeBit(from);
-  const { members } = configurationForSlot(node, round.index + 1);
-  if (members.every((m) => (round.done & nodeBit(m)) !== 0)) endRound(node, out);
+  if (governingConfiguration(node).members.every((m) => (round.done & nodeBit(m)) !== 0)) endRound(node, l, round.index, out);
 }
 
-/** Rule C4: after the checkpoint deadline, reports from a quorum suffice to truncate the log. With fewer, the leader waits. */
+/** After the checkpoint deadline, reports from a quorum suffice to truncate the log. With fewer, the leader waits (rule C4). */
 export function onCheckpointDeadline(node: PaxosNode, out: PaxosNodeEffect[]): void {
-  const round = node.leadership?.checkpointRound;
-  if (round === undefined || round === null) return onCheckpointDue(node, out);
-  if (isQuorum(node, configurationForSlot(node, round.index + 1), round.done, 'phase2')) return endRound(node, out);
+  const l = node.leadership;
+  const round = l?.checkpointRound;
+  if (!l || !round) return onCheckpointDue(node, out);
+  if (isQuorum(node, governingConfiguration(node), round.done, 'phase2')) return endRound(node, l, round.index, out);
   out.push(fixedTimerEffect('checkpoint-bound', node.settings.checkpointWaitMicros));
 }
 
-function endRound(node: PaxosNode, out: PaxosNodeEffect[]): void {
-  const l = node.leadership!;
-  const { index } = l.checkpointRound!;
+function endRound(node: PaxosNode, l: LeaderState, index: Slot, out: PaxosNodeEffect[]): void {
   l.checkpointRound = null;
   out.push({ kind: 'cancel', timer: 'checkpoint-bound' });
-  for (const to of configurationForSlot(node, index + 1).members)
+  for (const to of governingConfiguration(node).members)
     if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'Truncate', ballot: l.ballot, index } });
   truncate(node, Math.min(index, node.checkpoint?.index ?? 0), out);
   takeDueCheckpoint(node, true, out);
@@ -219,7 +219,7 @@ export function onTruncate(node: PaxosNode, m: TruncateLogMessage, out: PaxosNod
 }
 
 /** Rule R5: sends the checkpoint in place of a truncated slot, unless the same checkpoint is probably still in flight. */
-export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: PaxosNodeEffect[], source = node.checkpoint!): void {
+export function offerCheckpoint(node: PaxosNode, to: Address, source: Checkpoint, now: Micros, out: PaxosNodeEffect[]): void {
   if (isWitness(node.settings, node.id)) return reportIgnoredMessage('CatchUpRequest', 'witness', out);
   const checkpoint = isWitness(node.settings, to) ? withoutState(source) : source;
   const offer = node.offers.get(to);
@@ -245,7 +245,7 @@ export function installCheckpoint(node: PaxosNode, from: Address, m: InstallChec
   node.installing = { from, index: checkpoint.index };
   node.taking = null;
   out.push({ kind: 'cancel', timer: 'checkpoint' });
-  out.push({ kind: 'install', index: checkpoint.index, digest: checkpoint.digest, from, members: node.configurations.at(-1)!.members });
+  out.push({ kind: 'install', index: checkpoint.index, digest: checkpoint.digest, from, members: newestConfiguration(node).members });
   out.push({ kind: 'busy', micros: checkpointCostMicros(node, checkpoint) });
   writeCheckpoint(node, checkpoint, out);
   replyAfterCheckpointInstall(node, out);

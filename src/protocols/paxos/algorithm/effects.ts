@@ -28,7 +28,10 @@ export type TransferRejectionReason = 'no-leader' | 'leads' | 'no-member' | 'wit
 
 export type PaxosNodeEffect = HostEffect<Message, DiskRecord, TimerName> | PaxosDecision;
 
-/** Describes an in-memory state change of a node, for the event list, exports and invariant checks. */
+/**
+ * Describes an in-memory state change of a node, for the event list, exports and invariant checks. Only released engines report the
+ * membership stage `draining`, and ignore a message for `old-members`.
+ */
 export type PaxosDecision =
   | CommonNodeDecision
   | {
@@ -95,7 +98,7 @@ export type PaxosDecision =
   | { readonly kind: 'follow'; readonly leader: NodeId; readonly ballot: Ballot }
   /**
    * Rules L3, L4: the leader proposed an entry. `adopted` is the entry that `reporters` reported with the highest ballot (`from`). `filled`
-   * means that no vote was reported, or that the stop-the-world entry reported in ballot `from` was discarded (rule M2).
+   * means that no vote was reported. A `new` no-op brings a membership change into effect (rule M3).
    */
   | {
       readonly kind: 'propose';
@@ -140,6 +143,7 @@ export type PaxosDecision =
         | 'cancelled'
         | 'not-cancelled'
         | 'caught-up'
+        | 'holding'
         | 'draining'
         | 'proposed'
         | 'resumed'

@@ -1,19 +1,19 @@
 // Election triggers (rules E1–E6): the leader is silent for a timeout, or a request is queued with no known leader. Before raising its
 // ballot, a node runs a pre-vote, so that a partitioned or unneeded node cannot depose a working leader.
 import type { Address, Micros } from '../../../base/units.ts';
-import { replyToRemovedNode, trackHighestRound } from './acceptor.ts';
 import type { Ballot } from '../../common/ballot.ts';
-import { startPhase1, waitForLeaseExpiry } from './candidate.ts';
+import { fixedTimerEffect } from '../../common/effects.ts';
 import { nodeBit, countMembersInMask } from '../../common/members.ts';
-import { activeConfigurations, isMember, isQuorumOfAllConfigs, isRemoved, mayLead, activeMembers, requiredVotes } from './configuration.ts';
-import { type PaxosNodeEffect, type CandidacyReason, type NodeInput, reportIgnoredMessage } from './effects.ts';
-import { isBoundByLease } from './leases.ts';
-import type { PreVote, PreVoteReply } from './messages.ts';
-import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
+import { startPhase1 } from './candidate.ts';
+import { activeMembers, governingConfiguration, isMember, isQuorumOfAllConfigs, mayLead, requiredVotes } from './configuration.ts';
+import { type PaxosNodeEffect, type CandidacyReason, type NodeInput, reportIgnoredMessage } from './effects.ts';
+import { blockingLease, isBoundByLease } from './extensions/leases.ts';
+import { announceMembers } from './handover.ts';
+import type { Prepare, PreVote, PreVoteReply } from './messages.ts';
+import type { PaxosNode } from './node.ts';
 import { redirectQueuedRequests } from './replies.ts';
-import { backoffFactor, setElectionTimer } from './role.ts';
-import { announceMembers, forgetUnlearnedRemoval } from './announce-members.ts';
+import { backoffFactor, becomeFollower, setElectionTimer, trackHighestRound } from './role.ts';
 
 /**
  * Rule E5: pre-vote replies are discarded after this many attempts. Until then, late replies count, because the timeout may be shorter than
@@ -21,10 +21,32 @@ import { announceMembers, forgetUnlearnedRemoval } from './announce-members.ts';
  */
 const MAX_PRE_VOTE_ATTEMPTS = 8;
 
+/** Starts Phase 1, unless the node must first wait for a lease that it has granted to expire (rule Q3). */
+export function campaign(
+  node: PaxosNode,
+  why: CandidacyReason,
+  now: Micros,
+  out: PaxosNodeEffect[],
+  options?: Pick<Prepare, 'resigned'>,
+): void {
+  if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
+  if (node.role === 'leader') becomeFollower(node, out);
+  startPhase1(node, why, out, options);
+}
+
+function waitForLeaseExpiry(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
+  const { to, until } = blockingLease(node, now);
+  out.push({ kind: 'lease', what: 'refused', whose: 'leader', node: to, until });
+  out.push(fixedTimerEffect('election', until - now));
+}
+
+const hasNeverBeenMember = (node: PaxosNode): boolean => !isMember(node) && !node.retired.includes(node.id);
+
 /** Rule E1: handles the election timeout. Rule E3: in lazy election mode the node only forgets the leader, unless requests are queued. */
 export function onElectionTimeout(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   if (node.role !== 'follower') return;
-  forgetUnlearnedRemoval(node);
+  // Only a failed candidacy makes a separate proposer back off, and it then tries again (rule E10).
+  if (hasNeverBeenMember(node) && node.attempts > 0) return campaign(node, 'retry', now, out);
   if (!isMember(node)) return announceMembers(node, out);
   node.expecting = false;
   // Rules W1, E8: a timeout starts no election on a witness or under ballot leader election.
@@ -49,15 +71,15 @@ export function onCampaignRequest(
   now: Micros,
   out: PaxosNodeEffect[],
 ): void {
-  const onlyProposes = proposer === true && !isMember(node) && !node.retired.includes(node.id) && node.removedBy === 0;
+  const onlyProposes = proposer === true && hasNeverBeenMember(node);
   if (node.role === 'leader' || !(mayLead(node) || onlyProposes)) return;
   node.roundSeen = Math.max(node.roundSeen, round - 1);
-  startPhase1(node, 'asked', now, out);
+  campaign(node, 'asked', now, out);
 }
 
 /** Rule E5: runs a pre-vote first, unless pre-vote is off or the mode is Basic Paxos, where every command runs Phase 1 (rule E4). */
 export function startElection(node: PaxosNode, why: CandidacyReason, now: Micros, out: PaxosNodeEffect[]): void {
-  if (!node.settings.preVote || node.settings.election === 'basic') return startPhase1(node, why, now, out);
+  if (!node.settings.preVote || node.settings.election === 'basic') return campaign(node, why, now, out);
   if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
   forgetLeader(node, out);
   const ballot: Ballot = { round: node.roundSeen + 1, node: node.id };
@@ -80,7 +102,6 @@ function forgetLeader(node: PaxosNode, out: PaxosNodeEffect[]): void {
  * another node's election.
  */
 export function onPreVote(node: PaxosNode, from: Address, m: PreVote, now: Micros, out: PaxosNodeEffect[]): void {
-  if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'PreVote', out);
   const heardRecently = node.leader !== from && node.heardAt !== null && now - node.heardAt < node.settings.electionTimeoutMicros;
   const granted = node.role !== 'leader' && !heardRecently && !isBoundByLease(node, from, now);
   out.push({ kind: 'pre-vote', stage: granted ? 'granted' : 'refused', ballot: m.ballot, node: from });
@@ -93,7 +114,7 @@ export function onPreVoteReply(node: PaxosNode, from: Address, m: PreVoteReply, 
   const p = node.preVote;
   if (p === null) return reportIgnoredMessage('PreVoteReply', 'stale', out);
   p.granted = m.granted ? p.granted | nodeBit(from) : p.granted & ~nodeBit(from);
-  const next = activeConfigurations(node)[0]!;
+  const next = governingConfiguration(node);
   const count = countMembersInMask(next.members, p.granted);
   const needed = requiredVotes(node, next, 'both');
   out.push({ kind: 'pre-vote', stage: 'counted', ballot: m.ballot, node: from, granted: m.granted, count, needed });
@@ -101,5 +122,5 @@ export function onPreVoteReply(node: PaxosNode, from: Address, m: PreVoteReply, 
 }
 
 function campaignIfPreVoteWon(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
-  if (node.preVote !== null && isQuorumOfAllConfigs(node, node.preVote.granted, 'both')) startPhase1(node, node.preVote.why, now, out);
+  if (node.preVote !== null && isQuorumOfAllConfigs(node, node.preVote.granted, 'both')) campaign(node, node.preVote.why, now, out);
 }

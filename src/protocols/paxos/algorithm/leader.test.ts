@@ -97,14 +97,11 @@ describe('a leader', () => {
     expect([n1.role, decisionsOfKind(out, 'propose')]).toEqual(['leader', []]);
   });
 
-  it.each([
-    [4, [1]],
-    [5, []],
-  ])('[L2] closes a proposal whose slot it learns from a peer, except in engine 4: engine %i', (engine, open) => {
+  it('[L2] closes a proposal whose slot it learns from a peer', () => {
     const entry = makePutEntry('x', 'a');
-    const n1 = makeTestLeader({ engine }, [{ slot: 1, ballot: makeBallot(0, 3), entry }]);
+    const n1 = makeTestLeader({}, [{ slot: 1, ballot: makeBallot(0, 3), entry }]);
     deliverMessage(n1, 2, { type: 'CatchUpReply', fromSlot: 1, entries: [entry], commitIndex: 1 });
-    expect([...n1.leadership!.proposals.keys()]).toEqual(open);
+    expect([...n1.leadership!.proposals.keys()]).toEqual([]);
   });
 
   it('[L4] proposes in the next free slots, at most α beyond the commit index', () => {

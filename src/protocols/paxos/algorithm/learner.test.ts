@@ -169,26 +169,20 @@ it('[R2] a late Accept does not make a node forget a higher commit index', () =>
   expect(decisionsOfKind(fireTimer(n2, 'catch-up'), 'ask')).toMatchObject([{ upTo: 2 }]);
 });
 
-it.each([
-  [4, []],
-  [5, [{ min: 25_000 }]],
-])('[R2] a new leader ends the catch-up backoff, except in engine 4: engine %i', (engine, timers) => {
-  const n2 = startTestNode(2, { engine });
+it('[R2] a new leader ends the catch-up backoff', () => {
+  const n2 = startTestNode(2);
   deliverMessage(n2, 1, heartbeat(1, 2));
   for (let unanswered = 0; unanswered < 5; unanswered++) fireTimer(n2, 'catch-up');
   const catchUpTimers = (out: PaxosNodeEffect[]) => out.filter((e) => e.kind === 'timer' && e.timer === 'catch-up');
   expect(catchUpTimers(deliverMessage(n2, 1, heartbeat(1, 3)))).toEqual([]);
-  expect(catchUpTimers(deliverMessage(n2, 3, { ...heartbeat(2, 3), ballot: makeBallot(2, 3) }))).toMatchObject(timers);
+  expect(catchUpTimers(deliverMessage(n2, 3, { ...heartbeat(2, 3), ballot: makeBallot(2, 3) }))).toMatchObject([{ min: 25_000 }]);
 });
 
-it.each([
-  [4, []],
-  [5, [1]],
-])('[R5] passes on an installed checkpoint before syncing it, except in engine 4: engine %i', (engine, indexes) => {
-  const n3 = startTestNode(3, { engine });
+it('[R5] passes on an installed checkpoint before syncing it', () => {
+  const n3 = startTestNode(3);
   deliverMessage(n3, 1, accept(1, 1, 'a', 1));
-  const n2 = startTestNode(2, { engine });
+  const n2 = startTestNode(2);
   deliverMessage(n2, 3, { type: 'InstallCheckpoint', checkpoint: captureCheckpoint(n3) });
   const out = deliverMessage(n2, 1, { type: 'CatchUpRequest', fromSlot: 1 });
-  expect(sentMessages(out, 'InstallCheckpoint').map(({ message }) => message.checkpoint.index)).toEqual(indexes);
+  expect(sentMessages(out, 'InstallCheckpoint').map(({ message }) => message.checkpoint.index)).toEqual([1]);
 });

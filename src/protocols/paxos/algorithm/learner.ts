@@ -1,23 +1,18 @@
-// The learner role: discovers chosen entries from votes, the leader's commit index and peers (rules R1, R2, R5). It never affects which
-// entries are chosen.
-import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
+// The learner: finds out which entries are chosen, and applies them in slot order (rules R1–R4). It never affects which entries are
+// chosen. `catch-up.ts` fetches the entries that a node has missed.
+import { assert } from '../../../base/assert.ts';
+import type { Address, NodeId, Slot } from '../../../base/units.ts';
 import { sameBallot, type Ballot } from '../../common/ballot.ts';
-import { captureCheckpoint, installCheckpoint, offerCheckpoint } from './checkpoint.ts';
-import { isMember, activeReplicas, newestConfiguration } from './configuration.ts';
-import { type PaxosNodeEffect, type PaxosDecisionOfKind, reportIgnoredMessage } from './effects.ts';
+import type { AppliedCommandOutcome } from '../../common/effects.ts';
 import type { Entry } from '../../common/entry.ts';
-import type { CatchUpReply, CatchUpRequest, InstallCheckpoint } from './messages.ts';
+import { applyConfiguration } from './apply-configuration.ts';
+import type { PaxosDecisionOfKind, PaxosNodeEffect } from './effects.ts';
+import { hasStateMachine } from './hooks.ts';
 import type { PaxosNode } from './node.ts';
-import { isWitness } from '../../common/quorums.ts';
-import { stepDownIfSuperseded } from './role.ts';
-import { onConfigurationLearned } from './configuration-learned.ts';
-import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
+import { replyAfterApply } from './replies.ts';
 
-/** Rule R2: maximum number of slots beyond its commit index that a follower scans at once. */
+/** The maximum number of slots beyond its commit index that a follower scans at once. */
 const MAX_LOOK_AHEAD = 128;
-const MAX_CATCH_UP_ENTRIES = 64;
-/** Rule L6: maximum catch-up backoff, in resend intervals. */
-const MAX_BACKOFF_INTERVALS = 64;
 
 /** Records that the slot is chosen. Never overwrites a known chosen entry. */
 export function markChosen(
@@ -47,7 +42,7 @@ export function highestChosenSlot(node: PaxosNode): Slot {
   return slot;
 }
 
-/** Rule R2: handles a commit index from the leader of `ballot`. The node's votes in that ballot, up to `commitIndex`, are chosen. */
+/** Handles a commit index from the leader of `ballot`. Only the node's votes in that ballot are known to be chosen (rule R2). */
 export function learnCommitIndex(node: PaxosNode, commitIndex: Slot, ballot: Ballot, from: Address, out: PaxosNodeEffect[]): void {
   if (commitIndex <= node.commitIndex) return;
   const trustsAnyVote = node.settings.broken.has('believe-commit-index');
@@ -58,105 +53,46 @@ export function learnCommitIndex(node: PaxosNode, commitIndex: Slot, ballot: Bal
       markChosen(node, slot, vote.ballot, vote.entry, 'commit-index', out);
   }
   advanceCommitIndex(node);
-  if (node.commitIndex < commitIndex) waitForEntries(node, from, commitIndex, out);
+  if (node.commitIndex < commitIndex) scheduleCatchUp(node, from, commitIndex, out);
 }
 
-// Delays the catch-up request, because an in-flight Accept often delivers the missing entry.
-function waitForEntries(node: PaxosNode, peer: NodeId, upTo: Slot, out: PaxosNodeEffect[]): void {
-  const alreadyWaiting = isBehind(node) && !endsCatchUpBackoff(node, peer, upTo, out);
-  // A late Accept has an older commit index. Keep the newer index, which Basic Paxos mode (rule E4) announces only once.
-  if (alreadyWaiting && upTo < node.behind!.upTo) return;
-  node.behind = { upTo, peer, wait: alreadyWaiting ? node.behind!.wait : 0 };
-  const { catchUpMicros } = node.settings;
-  if (!alreadyWaiting) out.push({ kind: 'timer', timer: 'catch-up', min: catchUpMicros, max: catchUpMicros + (catchUpMicros >> 1) });
-}
-
-// Rule R2: the backoff results from a peer that did not answer, so it does not apply to a new leader.
-function endsCatchUpBackoff(node: PaxosNode, peer: NodeId, upTo: Slot, out: PaxosNodeEffect[]): boolean {
-  const b = node.behind!;
-  const isNewSource = peer !== b.peer && peer === node.leader && upTo >= b.upTo;
-  return isNewSource && b.wait > 2 * node.settings.resendMicros && !keepsKnownFault(node, 'keep-catch-up-backoff', out);
-}
-
-const isBehind = (node: PaxosNode): boolean => node.behind !== null && node.behind.upTo > node.commitIndex;
-
-/**
- * Requests the missing entries with exponential backoff. An earlier reply may still be in flight on a slow link, which frequent retries
- * would congest.
- */
-export function onCatchUpTimer(node: PaxosNode, out: PaxosNodeEffect[]): void {
-  const b = node.behind;
-  if (b === null || b.upTo <= node.commitIndex) {
-    node.behind = null;
-    return;
+// The request for missing entries is delayed, because an Accept that is in flight often delivers them.
+function scheduleCatchUp(node: PaxosNode, peer: NodeId, upTo: Slot, out: PaxosNodeEffect[]): void {
+  const { behind } = node;
+  const { catchUpMicros, resendMicros } = node.settings;
+  if (behind !== null && behind.upTo > node.commitIndex) {
+    // A late Accept has an older commit index. Basic mode announces the newer one only once (rule E4).
+    if (upTo < behind.upTo) return;
+    // A backoff results from a peer that did not answer, so it does not apply to a new leader.
+    const endsBackoff = peer !== behind.peer && peer === node.leader && behind.wait > 2 * resendMicros;
+    node.behind = { upTo, peer, wait: behind.wait };
+    if (!endsBackoff) return;
   }
-  node.behind = { ...b, wait: 2 * b.wait };
-  const source = node.leader !== 0 && node.leader !== node.id ? node.leader : b.peer;
-  requestChosenEntries(node, source, b.upTo, out);
+  node.behind = { upTo, peer, wait: 0 };
+  out.push({ kind: 'timer', timer: 'catch-up', min: catchUpMicros, max: catchUpMicros + (catchUpMicros >> 1) });
 }
 
-/** Requests chosen entries and schedules a retry. While the node is behind, the retry keeps the current backoff delay. */
-export function requestChosenEntries(node: PaxosNode, peer: NodeId, upTo: Slot, out: PaxosNodeEffect[]): void {
-  const fromSlot = node.commitIndex + 1;
-  const { resendMicros } = node.settings;
-  const wait = Math.max(resendMicros, isBehind(node) ? Math.min(node.behind!.wait, MAX_BACKOFF_INTERVALS * resendMicros) : 0);
-  node.behind = { upTo, peer, wait };
-  out.push({ kind: 'ask', from: peer, fromSlot, upTo });
-  // Rule W3: if the peer is a witness, also ask the replicas. A witness may have truncated these slots and stores no state.
-  const peers = isWitness(node.settings, peer) ? [peer, ...activeReplicas(node).filter((m) => m !== node.id)] : [peer];
-  for (const to of peers) out.push({ kind: 'send', to, message: { type: 'CatchUpRequest', fromSlot } });
-  out.push({ kind: 'timer', timer: 'catch-up', min: wait, max: wait + (wait >> 1) });
-}
-
-/** Replies with chosen entries, which any node may share, or with the checkpoint if they are truncated. */
-export function onCatchUpRequest(node: PaxosNode, from: Address, m: CatchUpRequest, now: Micros, out: PaxosNodeEffect[]): void {
-  if (m.fromSlot <= node.log.floor && node.checkpoint !== null) return offerCheckpoint(node, from, now, out);
-  const last = Math.min(node.commitIndex, m.fromSlot + MAX_CATCH_UP_ENTRIES - 1);
-  const entries: Entry[] = [];
-  for (let slot = m.fromSlot; slot <= last; slot++) {
+/** Applies the chosen entries in slot order, never past a gap (rule R3). Returns whether any slot was applied. */
+export function applyChosenEntries(node: PaxosNode, out: PaxosNodeEffect[]): boolean {
+  const before = node.appliedIndex;
+  while (node.appliedIndex < node.commitIndex) {
+    const slot = ++node.appliedIndex;
     const entry = node.log.chosen(slot);
-    if (entry === undefined) break;
-    entries.push(entry);
+    assert(entry !== undefined || node.settings.broken.size > 0, 'R3: every slot up to the commit index holds a chosen entry', { slot });
+    if (entry !== undefined && hasStateMachine(node)) execute(node, slot, entry, out);
+    if (entry?.type === 'configuration') applyConfiguration(node, slot, entry, out);
   }
-  // Rule R5: a checkpoint that is installed but not synced yet covers slots that are in neither the log nor the durable checkpoint.
-  const isCoveredByInstall = entries.length === 0 && m.fromSlot <= (node.installing?.index ?? 0);
-  if (isCoveredByInstall && !keepsKnownFault(node, 'hide-installed-checkpoint', out))
-    return offerCheckpoint(node, from, now, out, captureCheckpoint(node));
-  if (entries.length === 0) return reportIgnoredMessage('CatchUpRequest', 'stale', out);
-  out.push({ kind: 'send', to: from, message: { type: 'CatchUpReply', fromSlot: m.fromSlot, entries, commitIndex: node.commitIndex } });
+  return node.appliedIndex > before;
 }
 
-/** Learned entries are written lazily, because they can be learned again after a crash. */
-export function onCatchUpReply(node: PaxosNode, from: Address, m: CatchUpReply, out: PaxosNodeEffect[]): void {
-  stepDownIfSuperseded(node, m.fromSlot + m.entries.length - 1, (slot) => m.entries[slot - m.fromSlot], out);
-  const before = node.commitIndex;
-  m.entries.forEach((entry, i) => {
-    const slot = m.fromSlot + i;
-    if (slot <= node.commitIndex || node.log.chosen(slot) !== undefined) return;
-    const record = { type: 'learned', slot, entry, commitIndex: node.commitIndex } as const;
-    out.push({ kind: 'write', record, then: [], lazy: true });
-    markChosen(node, slot, node.leaderBallot, entry, 'catch-up', out);
-    if (!usesEngine4(node)) node.leadership?.proposals.delete(slot); // The members of this slot may be gone, and would never vote.
-  });
-  advanceCommitIndex(node);
-  if (node.commitIndex === before) reportIgnoredMessage('CatchUpReply', 'repeated', out);
-  else if (node.commitIndex < m.commitIndex) requestChosenEntries(node, from, m.commitIndex, out);
-}
-
-/** Whether the node has an open proposal in a slot up to `index`. */
-const hasProposalUpTo = (node: PaxosNode, index: Slot): boolean =>
-  node.leadership !== null && [...node.leadership.proposals.keys()].some((slot) => slot <= index);
-
-/** Rules C6, R5: installs the checkpoint and requests any later entries that are still missing. */
-export function onInstallCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: PaxosNodeEffect[]): void {
-  stepDownIfSuperseded(node, m.checkpoint.index, () => undefined, out);
-  // Rules L2, R2: a leader with open proposals in these slots does not need the checkpoint, and could not tell from it whether its own
-  // entries were chosen.
-  if (hasProposalUpTo(node, m.checkpoint.index)) return reportIgnoredMessage('InstallCheckpoint', 'proposing', out);
-  const wasMember = isMember(node);
-  const before = newestConfiguration(node);
-  if (!installCheckpoint(node, from, m, out)) return;
-  if (newestConfiguration(node).slot !== before.slot) onConfigurationLearned(node, wasMember, out);
-  advanceCommitIndex(node);
-  if (node.behind !== null && node.behind.upTo > node.commitIndex) requestChosenEntries(node, from, node.behind.upTo, out);
+// The node that received a request replies after it has applied the command (rule R4).
+function execute(node: PaxosNode, slot: Slot, entry: Entry, out: PaxosNodeEffect[]): void {
+  const results: AppliedCommandOutcome[] = [];
+  if (entry.type === 'commands')
+    for (const command of entry.commands) {
+      const { result, repeated } = node.machine.apply(command, !node.settings.broken.has('no-dedup'));
+      results.push({ session: command.session, sequence: command.sequence, result, repeated });
+    }
+  out.push({ kind: 'apply', slot, entry, digest: node.machine.digest(), results });
+  for (const r of results) replyAfterApply(node, r, out);
 }

@@ -24,8 +24,17 @@ const vote = (node: PaxosNode, from: number, slot: number): PaxosNodeEffect[] =>
   deliverMessage(node, from, { type: 'Accepted', ballot: node.ballot, slot });
 /** Chooses the slot with votes from the leader and n2. */
 const choose = (node: PaxosNode, slot: number): PaxosNodeEffect[] => [...vote(node, 1, slot), ...vote(node, 2, slot)];
-const ack = (node: PaxosNode, from: number, appliedIndex: number): PaxosNodeEffect[] =>
-  deliverMessage(node, from, { type: 'HeartbeatAck', ballot: node.ballot, sentAt: 0, round: 1, appliedIndex, checkpointIndex: 0 });
+const ack = (node: PaxosNode, from: number, appliedIndex: number, round = node.leadership!.round): PaxosNodeEffect[] =>
+  deliverMessage(node, from, { type: 'HeartbeatAck', ballot: node.ballot, sentAt: 0, round, appliedIndex, checkpointIndex: 0 });
+/** Requests a change, and lets all new members answer. */
+const change = (node: PaxosNode, members: readonly number[], policy: MembershipPolicy): PaxosNodeEffect[] => [
+  ...reconfigure(node, members, policy),
+  ...members.filter((m) => m !== node.id).flatMap((m) => ack(node, m, 0)),
+];
+const proposals = (out: readonly PaxosNodeEffect[]) => decisionsOfKind(out, 'propose').map((p) => `${p.slot} ${p.entry.type}`);
+const promise = (node: PaxosNode, from: number, firstSlot: number): PaxosNodeEffect[] =>
+  deliverMessage(node, from, { type: 'Promise', ballot: node.ballot, firstSlot, votes: [], chosenUpTo: 0, checkpointIndex: 0 });
+const ALPHA_1 = { alpha: 1, window: 1 };
 const stages = (out: readonly PaxosNodeEffect[]): string[] => decisionsOfKind(out, 'membership').map((n) => n.stage);
 /** Tells the node that slot 1 has removed n3. */
 const learnRemovalOfN3 = (node: PaxosNode): PaxosNodeEffect[] =>
@@ -37,9 +46,9 @@ const learnRemovalOfN3 = (node: PaxosNode): PaxosNodeEffect[] =>
   });
 
 describe('a membership change', () => {
-  it('[M1] [M3] goes through the log and, with α-window, takes effect α slots later', () => {
+  it('[M1] [M3] goes through the log and takes effect α slots later', () => {
     const n1 = makeTestLeader({ alpha: 4, window: 4 });
-    expect(decisionsOfKind(reconfigure(n1, [1, 2], 'alpha-window'), 'propose')[0]!.entry).toEqual({
+    expect(decisionsOfKind(change(n1, [1, 2], 'alpha-window'), 'propose')[0]!.entry).toEqual({
       type: 'configuration',
       members: [1, 2],
       after: 4,
@@ -48,25 +57,52 @@ describe('a membership change', () => {
     expect(decisionsOfKind(out, 'configuration')).toEqual([{ kind: 'configuration', slot: 1, from: 5, members: [1, 2] }]);
   });
 
-  it('[M2] with stop-the-world drains open proposals and blocks later proposals until it is applied', () => {
+  it('[M3] leaves the window to commands until the new members have promised, and then fills it with no-ops', () => {
+    const n1 = makeTestLeader({ alpha: 4, window: 2 });
+    change(n1, [1, 4, 5], 'alpha-window');
+    expect(proposals(choose(n1, 1))).toEqual([]);
+    expect(proposals(deliverMessage(n1, 101, makePutRequest('a')))).toEqual(['2 commands']);
+    expect(proposals(promise(n1, 4, 2))).toEqual(['3 noop', '4 noop']);
+  });
+
+  it('[M3] is completed by the next leader', () => {
+    const entry = { type: 'configuration', members: [1, 2], after: 3 } as const;
+    const n1 = makeTestLeader({ alpha: 3, window: 3 }, [{ slot: 1, ballot: makeBallot(0, 3), entry }]);
+    expect(proposals(choose(n1, 1))).toEqual(['2 noop', '3 noop']);
+  });
+
+  it('[M2] with stop-the-world holds back commands until it is in effect', () => {
+    const n1 = makeTestLeader({ alpha: 2, window: 2 });
+    expect(stages(change(n1, [1, 2], 'stop-the-world'))).toEqual(['asked', 'holding', 'proposed']);
+    expect(decisionsOfKind(deliverMessage(n1, 101, makePutRequest('a')), 'queue')).toMatchObject([{ why: 'membership' }]);
+    expect(proposals(choose(n1, 1))).toEqual(['2 noop']);
+    const inEffect = choose(n1, 2);
+    expect([stages(inEffect), proposals(inEffect)]).toEqual([['resumed'], ['3 commands']]);
+  });
+
+  it('[M5] waits for replies to a heartbeat that was sent after the request, and lets commands continue', () => {
     const n1 = makeTestLeader();
-    deliverMessage(n1, 101, makePutRequest('a'));
-    expect(stages(reconfigure(n1, [1, 2], 'stop-the-world'))).toEqual(['asked', 'draining']);
-    deliverMessage(n1, 102, makePutRequest('b', 102_000));
-    expect(n1.queue).toHaveLength(1);
-    const drained = choose(n1, 1);
-    expect(decisionsOfKind(drained, 'propose').map((p) => p.entry.type)).toEqual(['configuration']);
-    expect(n1.queue).toHaveLength(1);
-    const applied = choose(n1, 2);
-    expect(stages(applied)).toContain('resumed');
-    expect(decisionsOfKind(applied, 'propose').map((p) => p.slot)).toEqual([3]);
+    reconfigure(n1, [1, 3], 'stop-the-world');
+    expect(stages(ack(n1, 3, 0, 1))).toEqual([]);
+    expect(proposals(deliverMessage(n1, 101, makePutRequest('a')))).toEqual(['1 commands']);
+    expect(stages(ack(n1, 3, 0))).toEqual(['holding', 'proposed']);
+  });
+
+  it('[M6] is on disk before a member acknowledges the heartbeat of a removed leader', () => {
+    const n2 = startTestNode(2, ALPHA_1);
+    const ballot = makeBallot(1, 1);
+    deliverMessage(n2, 1, { type: 'Accept', ballot, slot: 1, entry: { type: 'configuration', members: [2, 3], after: 1 }, commitIndex: 0 });
+    const out = deliverMessage(n2, 1, { type: 'Heartbeat', ballot, commitIndex: 1, sentAt: 0, round: 1, checkpointAt: 0 });
+    expect(out.filter((e) => e.kind === 'write')).toMatchObject([
+      { record: { commitIndex: 1 } },
+      { then: [{ to: 1, message: { type: 'HeartbeatAck', appliedIndex: 1 } }] },
+    ]);
+    expect(sentMessages(out, 'HeartbeatAck')).toEqual([]);
   });
 
   it('[M4] proposes under the new members only with promises from a quorum of them', () => {
-    const n1 = makeTestLeader();
-    reconfigure(n1, [1, 4, 5], 'stop-the-world');
-    ack(n1, 4, 0);
-    ack(n1, 5, 0);
+    const n1 = makeTestLeader(ALPHA_1);
+    change(n1, [1, 4, 5], 'stop-the-world');
     const applied = choose(n1, 1);
     expect(sentMessages(applied, 'Prepare').map((p) => p.to)).toEqual([4, 5]);
     deliverMessage(n1, 101, makePutRequest('a'));
@@ -82,17 +118,15 @@ describe('a membership change', () => {
     });
     expect(stages(out)).toEqual(['promises', 'resumed']);
     // Rule L3: the entry reported by a new member is re-proposed before the client's command.
-    expect(decisionsOfKind(out, 'propose').map((p) => [p.slot, p.why])).toEqual([
+    expect(decisionsOfKind([...out, ...vote(n1, 1, 2), ...vote(n1, 4, 2)], 'propose').map((p) => [p.slot, p.why])).toEqual([
       [2, 'adopted'],
       [3, 'new'],
     ]);
   });
 
   it('[M4] with two-memberships proposes immediately', () => {
-    const n1 = makeTestLeader(withDisabledRules('two-memberships'));
-    reconfigure(n1, [1, 4, 5], 'stop-the-world');
-    ack(n1, 4, 0);
-    ack(n1, 5, 0);
+    const n1 = makeTestLeader({ ...ALPHA_1, ...withDisabledRules('two-memberships') });
+    change(n1, [1, 4, 5], 'stop-the-world');
     choose(n1, 1);
     deliverMessage(n1, 101, makePutRequest('a'));
     expect(n1.leadership!.proposals.size).toBe(1);
@@ -106,15 +140,15 @@ describe('a membership change', () => {
     choose(n1, 2);
     expect(stages(reconfigure(n1, [1, 2, 3, 4], 'alpha-window'))).toEqual(['asked']);
     expect(sentMessages(fireTimer(n1, 'heartbeat'), 'Heartbeat').map((h) => h.to)).toEqual([2, 3, 4]);
-    expect(stages(ack(n1, 4, 0))).toEqual([]);
+    expect(stages([...ack(n1, 2, 2), ...ack(n1, 4, 0)])).toEqual([]);
     expect(stages(ack(n1, 4, 1))).toEqual(['caught-up', 'proposed']);
   });
 
   it('[M6] a removed leader hands over once the new members have applied the change', () => {
-    const n1 = makeTestLeader();
-    reconfigure(n1, [2, 3], 'stop-the-world');
+    const n1 = makeTestLeader(ALPHA_1);
+    change(n1, [2, 3], 'stop-the-world');
     choose(n1, 1);
-    deliverMessage(n1, 3, { type: 'Promise', ballot: n1.ballot, firstSlot: 2, votes: [], chosenUpTo: 0, checkpointIndex: 0 });
+    promise(n1, 3, 2);
     expect(n1.role).toBe('leader');
     ack(n1, 2, 1);
     expect(stages(ack(n1, 3, 1))).toEqual(['handed-over']);
@@ -122,8 +156,8 @@ describe('a membership change', () => {
   });
 
   it('[M6] a removed leader that is ready to hand over queues new requests until its open slot is chosen', () => {
-    const n1 = makeTestLeader();
-    reconfigure(n1, [2], 'stop-the-world');
+    const n1 = makeTestLeader(ALPHA_1);
+    change(n1, [2], 'stop-the-world');
     choose(n1, 1);
     deliverMessage(n1, 101, makePutRequest('a'));
     ack(n1, 2, 1);
@@ -133,10 +167,10 @@ describe('a membership change', () => {
   });
 
   it('[M6] [E4] a removed leader also hands over in Basic mode', () => {
-    const n1 = startTestNode(1, { election: 'basic' });
+    const n1 = startTestNode(1, { ...ALPHA_1, election: 'basic' });
     const own = messagesAwaitingSync(stepPaxosNode(n1, { kind: 'campaign' }, 0), 'Promise')[0]!.message;
     for (const from of [1, 2]) deliverMessage(n1, from, own);
-    reconfigure(n1, [2], 'stop-the-world');
+    change(n1, [2], 'stop-the-world');
     choose(n1, 1);
     expect([stages(ack(n1, 2, 1)), n1.role]).toEqual([['handed-over'], 'follower']);
   });
@@ -145,12 +179,13 @@ describe('a membership change', () => {
     const n1 = makeTestLeader();
     expect(cloneNode(n1)).toEqual(n1);
     reconfigure(n1, [1, 2, 3, 4], 'alpha-window');
+    ack(n1, 2, 0);
     for (const node of [cloneNode(n1), n1]) expect(stages(ack(node, 4, 0))).toEqual(['caught-up', 'proposed']);
   });
 
   it('[M7] is rejected while another change is in progress', () => {
     const n1 = makeTestLeader({ alpha: 4, window: 4 });
-    reconfigure(n1, [1, 2], 'alpha-window');
+    change(n1, [1, 2], 'alpha-window');
     expect(stages(reconfigure(n1, [1, 3], 'alpha-window'))).toEqual(['refused']);
     choose(n1, 1);
     expect(stages(reconfigure(n1, [1, 3], 'alpha-window'))).toEqual(['refused']); // The first change has not taken effect yet.
@@ -165,22 +200,22 @@ describe('a membership change', () => {
     expect(sentMessages(deliverMessage(n2, 3, prepare), 'Members')[0]!.message).toEqual({ type: 'Members', slot: 1, members: [1, 2] });
     expect(decisionsOfKind(deliverMessage(n2, 4, { ...prepare, ballot: makeBallot(9, 4) }), 'promise')).toHaveLength(1);
     const n3 = startTestNode(3);
-    expect(stages(deliverMessage(n3, 2, { type: 'Members', slot: 1, members: [1, 2] }))).toEqual(['removed']);
-    deliverMessage(n3, 2, { type: 'CatchUpReply', fromSlot: 1, entries: [entry], commitIndex: 1 });
+    expect(sentMessages(deliverMessage(n3, 2, { type: 'Members', slot: 1, members: [1, 2] }), 'CatchUpRequest')).toHaveLength(1);
+    expect(stages(learnRemovalOfN3(n3))).toEqual(['removed']);
     expect(decisionsOfKind(fireTimer(n3, 'election'), 'candidate')).toEqual([]);
   });
 
-  it.each([
-    [4, 0],
-    [5, 1],
-  ])('[A4] a node that cannot fetch the configuration that removed it campaigns again, except in engine 4: engine %i', (engine, count) => {
-    const n3 = startTestNode(3, { engine });
+  it('[A4] a node that cannot fetch the configuration that removed it remains a member', () => {
+    const n3 = startTestNode(3);
     deliverMessage(n3, 2, { type: 'Members', slot: 1, members: [1, 2] });
-    expect(decisionsOfKind(fireTimer(n3, 'election'), 'candidate')).toHaveLength(count);
+    expect(decisionsOfKind(fireTimer(n3, 'election'), 'candidate')).toHaveLength(1);
   });
 
-  it('[A4] a node accepts its removal from a new member that it does not know', () => {
-    expect(stages(deliverMessage(startTestNode(3), 4, { type: 'Members', slot: 1, members: [4, 5] }))).toEqual(['removed']);
+  it('[A4] a candidate stops when it learns that its removal is in effect', () => {
+    const n3 = startTestNode(3);
+    fireTimer(n3, 'election');
+    learnRemovalOfN3(n3);
+    expect(n3.role).toBe('follower');
   });
 
   it('[A4] [E7] a probe from a removed node is answered with the members', () => {
@@ -196,15 +231,6 @@ describe('a membership change', () => {
     learnRemovalOfN3(n3);
     deliverMessage(n3, 2, { type: 'Members', slot: 5, members: [2, 4], confirms: true });
     expect(sentMessages(fireTimer(n3, 'election'), 'Members').map((a) => a.to)).toEqual([1, 2]);
-  });
-
-  it('[M6] in engine 4, a removed node announces the members only until the first member replies', () => {
-    const n3 = startTestNode(3, { engine: 4 });
-    learnRemovalOfN3(n3);
-    const announce = (): number[] => sentMessages(fireTimer(n3, 'election'), 'Members').map((a) => a.to);
-    expect(announce()).toEqual([1, 2]);
-    deliverMessage(n3, 2, { type: 'Members', slot: 1, members: [1, 2] });
-    expect(announce()).toEqual([]);
   });
 
   it('[M6] a removed node announces the members until each has confirmed from its disk', () => {

@@ -11,11 +11,10 @@ import type { ReadMode } from '../../common/client-messages.ts';
 import type { ProbeReply, PromiseMessage } from './messages.ts';
 import type { PaxosSettings } from './settings.ts';
 import type { PendingRequest, NodeWithWaitingClients } from '../../common/replies.ts';
-import type { NodeWithKnownFaults } from '../../common/known-faults.ts';
 import type { TakeoverBackoff } from '../../common/timeouts.ts';
 
 /** Mutable; do not share. Copy with `cloneNode`. */
-export interface PaxosNode extends NodeWithWaitingClients, NodeWithKnownFaults {
+export interface PaxosNode extends NodeWithWaitingClients {
   settings: PaxosSettings;
   /** Number of disk records read during crash recovery, reported in the `recover` trace event. */
   readonly replayed: number;
@@ -54,8 +53,6 @@ export interface PaxosNode extends NodeWithWaitingClients, NodeWithKnownFaults {
   configurations: readonly Configuration[];
   /** Rule A4: former members. */
   retired: readonly NodeId[];
-  /** Rule A4: slot of the configuration that removed this node, as reported by a peer; 0 if none. */
-  removedBy: Slot;
   /** Rule M6: on a removed node, a bitmask of the members that have confirmed the newest configuration. */
   informedMembers: number;
   /**
@@ -126,7 +123,7 @@ export interface BallotElection {
   readonly replies: Map<NodeId, ProbeReply>;
 }
 
-interface Candidacy {
+export interface Candidacy {
   readonly ballot: Ballot;
   readonly firstSlot: Slot;
   readonly promises: Map<NodeId, PromiseMessage>;
@@ -140,8 +137,6 @@ export interface Proposal {
   votes: number;
   /** Rule Q4: true if a quorum has voted but a follower's lease still blocks the commit. */
   chosen: boolean;
-  /** Rule M8: the slot of the configuration under which the entry was proposed. */
-  readonly configuration: Slot;
   /** Rule L6: the number of times that the Accept was due to be resent, and the resend intervals to skip before the next time. */
   resends: number;
   skipIntervals: number;
@@ -155,12 +150,12 @@ export interface HighestReportedVote extends Vote {
 export interface MembershipChange {
   readonly members: readonly NodeId[];
   readonly policy: MembershipPolicy;
+  /** The heartbeat round that was sent with the request. A quorum of the new members must acknowledge it (rule M5). */
+  readonly round: number;
   /** Rule M5: the target commit index and the start time of the current catch-up round. */
   goal: Slot;
   since: Micros;
   caughtUp: boolean;
-  /** Rule M2: true while the leader proposes no new commands, so that open slots can be chosen first. */
-  draining: boolean;
 }
 
 /** Rule H1: a leadership transfer in progress. Immutable. */
@@ -208,18 +203,18 @@ export interface LeaderState {
   checkpointRound: { readonly index: Slot; done: number } | null;
   /** Rules M1, M5: the membership change that was requested but not yet proposed. */
   change: MembershipChange | null;
+  /** The first slot of a stop-the-world change's members, while the leader holds back commands for that change (rule M2). */
+  resumeSlot: Slot | null;
   transfer: LeadershipTransfer | null;
   /** Rule F4: bitmask of the quorum that voted fastest, or 0 if unknown. */
   fastest: number;
-  /** Rule M6: true if the leader has applied a configuration that its members may not know yet. */
+  /** Rule M6: true if a configuration has taken effect under this leader, so its members may not know of it yet. */
   announces: boolean;
   /** Rule M5: joining nodes, which also receive heartbeats. */
   learners: readonly NodeId[];
-  /** Rules M1, M2: configurations proposed or reported but not applied. Maps each entry's slot to the slot where it takes effect. */
-  readonly unapplied: Map<Slot, Slot>;
   /** Rule L6: the slot of each node's last Accepted in the current resend interval. */
   readonly recentVotes: Map<NodeId, Slot>;
-  /** Rule E6: local time of the last reply from each node. */
+  /** The local time from which each node's silence is measured: its last reply, or the start of its first timeout (rule E6). */
   readonly heard: Map<NodeId, Micros>;
   /**
    * Each node's last acknowledged heartbeat: its round, its send time on the leader's clock (rule Q3), and the node's applied index (rule
@@ -228,6 +223,36 @@ export interface LeaderState {
   readonly acks: Map<NodeId, { readonly round: number; readonly sentAt: Micros; readonly appliedIndex: Slot }>;
   reads: LeaderRead[];
 }
+
+export const makeLeaderState = ({ id, ballot, commitIndex }: PaxosNode): LeaderState => ({
+  ballot,
+  nextSlot: commitIndex + 1,
+  proposals: new Map(),
+  chosenUpTo: commitIndex,
+  learnFrom: id,
+  checkpointed: 0,
+  reproposes: false,
+  learnTries: 0,
+  recoverTo: commitIndex,
+  reported: new Map(),
+  promised: 0,
+  inFlight: new Map(),
+  round: 0,
+  served: false,
+  batchDue: false,
+  batchWaits: false,
+  checkpointRound: null,
+  change: null,
+  resumeSlot: null,
+  transfer: null,
+  fastest: 0,
+  announces: false,
+  learners: [],
+  acks: new Map(),
+  recentVotes: new Map(),
+  heard: new Map(),
+  reads: [],
+});
 
 export function cloneNode(n: PaxosNode): PaxosNode {
   return {
@@ -256,7 +281,6 @@ function cloneLeadership(l: LeaderState): LeaderState {
     inFlight: new Map(l.inFlight),
     checkpointRound: l.checkpointRound && { ...l.checkpointRound },
     change: l.change && { ...l.change },
-    unapplied: new Map(l.unapplied),
     acks: new Map(l.acks),
     recentVotes: new Map(l.recentVotes),
     heard: new Map(l.heard),

@@ -1,6 +1,5 @@
-// Tests that no quorum of former members is trusted (rules M2, M4, M7, M8, Q2–Q4, H2), by driving one node directly.
+// Tests that no quorum of former members is trusted (rules M3, M4, M7, Q2–Q4, H2), by driving one node directly.
 import { describe, expect, it } from 'vitest';
-import { isVoteOfOldMembers } from './configuration.ts';
 import { isPhase1Complete } from './leader.ts';
 import { stepPaxosNode } from './step.ts';
 import {
@@ -20,7 +19,8 @@ import type { PaxosNodeEffect } from './effects.ts';
 import type { Message, ReportedVote } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 
-const stop = (...members: number[]): Entry => ({ type: 'configuration', members, after: 1 });
+/** A change that takes effect in the next slot, as with α = 1. */
+const change = (...members: number[]): Entry => ({ type: 'configuration', members, after: 1 });
 const Y = makePutEntry('y', '2', 102_000);
 const Z = makePutEntry('z', '3', 103_000);
 const promise = (n1: PaxosNode, votes: ReportedVote[] = [], chosenUpTo = 0): Message => ({
@@ -37,79 +37,48 @@ const proposals = (out: PaxosNodeEffect[]) => decisionsOfKind(out, 'propose').ma
 
 /** Elects n1 in round 9 with n2's promise. Returns the node and the effects of its election. */
 function elect(votes: ReportedVote[], chosenUpTo = 0, settings = {}) {
-  const n1 = startTestNode(1, settings);
+  const n1 = startTestNode(1, { alpha: 1, ...settings });
   deliverMessage(n1, 1, messagesAwaitingSync(stepPaxosNode(n1, { kind: 'campaign', round: 9 }, 0), 'Promise')[0]!.message);
   return [n1, deliverMessage(n1, 2, promise(n1, votes, chosenUpTo))] as const;
 }
 
-describe('recovering a stop-the-world change', () => {
-  const change = { slot: 1, ballot: makeBallot(2, 2), entry: stop(1, 4, 5) };
-
-  it('[M2] discards the change if a higher ballot used a later slot under the old members', () => {
-    const [, out] = elect([change, { slot: 2, ballot: makeBallot(3, 3), entry: Y }]);
-    expect(proposals(out)).toEqual([
-      [1, { type: 'noop' }],
-      [2, Y],
-    ]);
+describe('a leader that does not know the members of a slot', () => {
+  it('[M3] [L4] proposes there only after it has applied the slot that is α earlier', () => {
+    const reported = { slot: 1, ballot: makeBallot(2, 2), entry: change(1, 2) };
+    const [n1, out] = elect([reported, { slot: 2, ballot: makeBallot(3, 3), entry: Y }]);
+    expect(proposals(out)).toEqual([[1, reported.entry]]);
+    deliverMessage(n1, 1, { type: 'Accepted', ballot: n1.ballot, slot: 1 });
+    expect(proposals(deliverMessage(n1, 2, { type: 'Accepted', ballot: n1.ballot, slot: 1 }))).toEqual([[2, Y]]);
   });
 
-  it.each([
-    ['a lower ballot', { ballot: makeBallot(1, 3) }],
-    ['the same ballot', { ballot: change.ballot }],
-    ['the new members', { ballot: makeBallot(3, 3), configuration: 1 }],
-  ])('[M2] keeps the change if the later vote is from %s', (_, vote) => {
-    expect(proposals(elect([change, { slot: 2, entry: Y, ...vote }])[1])).toEqual([[1, change.entry]]);
-  });
-
-  it('[M8] prefers a vote under the new members to a higher ballot under the old members', () => {
-    const [n1] = elect([change, { slot: 2, ballot: makeBallot(5, 3), entry: Y }], 1);
-    learn(n1, change.entry);
-    const out = deliverMessage(n1, 4, promise(n1, [{ slot: 2, ballot: makeBallot(1, 4), entry: Z, configuration: 1 }]));
-    expect(sentMessages(out, 'Accept')[0]!.message).toMatchObject({ slot: 2, entry: Z, configuration: 1 });
-  });
-});
-
-describe('a proposal to the old members', () => {
-  it('[M8] does not replace a vote under the new members, which a promise still reports after a restart', () => {
-    const vote = { ballot: makeBallot(1, 4), slot: 2, entry: Z, configuration: 1 };
-    const accepted = deliverMessage(startTestNode(2), 4, { type: 'Accept', ...vote, commitIndex: 0 });
-    const n2 = startTestNode(2, {}, [messagesAwaitingSync(accepted, 'Accepted')[0]!.record!]);
-    const late = deliverMessage(n2, 3, { type: 'Accept', ballot: makeBallot(5, 3), slot: 2, entry: Y, commitIndex: 0 });
-    expect(messagesAwaitingSync(late, 'Accepted')).toEqual([]);
-    const out = deliverMessage(n2, 1, { type: 'Prepare', ballot: makeBallot(6, 1), firstSlot: 1 });
-    expect(messagesAwaitingSync(out, 'Promise')[0]!.message.votes).toEqual([vote]);
-  });
-
-  it('[M8] stays valid in the slots before the new members take effect', () => {
-    const vote = { ballot: makeBallot(1, 1), entry: Y };
-    const configuration = { slot: 1, from: 5, members: [4, 5, 6] };
-    expect([4, 5].map((slot) => isVoteOfOldMembers(vote, slot, configuration, { engine: 5 }))).toEqual([false, true]);
-  });
-
-  it('[M8] makes the leader step down when it learns that other members govern the slot', () => {
+  it('[M3] [L2] queues a command while it learns the chosen slots', () => {
     const [n1] = elect([], 1);
-    expect(proposals(deliverMessage(n1, 101, makePutRequest('a')))).toHaveLength(1);
-    expect(decisionsOfKind(learn(n1, stop(1, 2)), 'step-down')).toMatchObject([{ why: 'overtaken' }]);
+    expect(proposals(deliverMessage(n1, 101, makePutRequest('a')))).toEqual([]);
+    expect(sentMessages(learn(n1, change(1, 2)), 'Accept')).toMatchObject([{ to: 2, message: { slot: 2 } }]);
   });
 });
 
 describe('a leader that learns of changes after its election', () => {
   it('[M4] needs promises from every configuration that governs an unchosen slot', () => {
-    const [n1] = elect([], 3, { alpha: 4, window: 4 });
-    const out = learn(n1, stop(4, 5, 6), { type: 'configuration', members: [1, 2, 3], after: 4 });
+    const [n1] = elect([], 4, { alpha: 2 });
+    const [first, second] = [
+      [4, 5, 6],
+      [1, 2, 3],
+    ].map((members): Entry => ({ type: 'configuration', members, after: 2 }));
+    const out = learn(n1, first!, second!);
     expect(new Set(sentMessages(out, 'Prepare').map((p) => p.to))).toEqual(new Set([4, 5, 6]));
     expect(sentMessages(fireTimer(n1, 'resend'), 'Prepare').map((p) => p.to)).toEqual([4, 5, 6]);
   });
 
   it('[M4] [L2] re-proposes a chosen slot from the promises of the new members', () => {
     const [n1] = elect([{ slot: 2, ballot: makeBallot(1, 3), entry: Y }], 2);
-    learn(n1, stop(1, 4, 5));
-    deliverMessage(n1, 4, promise(n1, [{ slot: 2, ballot: makeBallot(2, 4), entry: Z, configuration: 1 }]));
+    learn(n1, change(1, 4, 5));
+    deliverMessage(n1, 4, promise(n1, [{ slot: 2, ballot: makeBallot(2, 4), entry: Z }]));
     expect(proposals(fireTimer(n1, 'learn'))).toEqual([[2, Z]]);
   });
 
   it('[Q4] completes Phase 1 only with promises from a configuration that is not in effect yet', () => {
-    const [n1] = elect([], 1);
+    const [n1] = elect([], 1, { alpha: 8 });
     learn(n1, { type: 'configuration', members: [1, 4, 5], after: 8 });
     expect(isPhase1Complete(n1, n1.leadership!)).toBe(false);
     deliverMessage(n1, 4, promise(n1));
@@ -118,7 +87,7 @@ describe('a leader that learns of changes after its election', () => {
 
   it('[M6] completes its handover although a new member has already reported the removal', () => {
     const [n1] = elect([], 1);
-    learn(n1, stop(4, 5, 6));
+    learn(n1, change(4, 5, 6));
     deliverMessage(n1, 4, { type: 'Members', slot: 1, members: [4, 5, 6] });
     const ack: Message = { type: 'HeartbeatAck', ballot: n1.ballot, sentAt: 0, round: 1, appliedIndex: 1, checkpointIndex: 0 };
     deliverMessage(n1, 4, ack);
@@ -128,7 +97,7 @@ describe('a leader that learns of changes after its election', () => {
 
   it('[M6] [W1] does not hand over to a quorum that consists of witnesses', () => {
     const [n1] = elect([], 1, { members: [1, 2, 3, 4, 5], witnesses: 2, quorum1: 2, quorum2: 4 });
-    learn(n1, stop(3, 4, 5));
+    learn(n1, change(3, 4, 5));
     const ack: Message = { type: 'HeartbeatAck', ballot: n1.ballot, sentAt: 0, round: 1, appliedIndex: 1, checkpointIndex: 0 };
     for (const witness of [4, 5]) deliverMessage(n1, witness, ack);
     expect(n1.role).toBe('leader');
@@ -137,13 +106,12 @@ describe('a leader that learns of changes after its election', () => {
 
   it('[M7] cancels a requested change when a late promise reveals an earlier one', () => {
     const [n1] = elect([], 1);
-    learn(n1, stop(1, 4, 5));
+    learn(n1, change(1, 4, 5));
     stepPaxosNode(n1, { kind: 'reconfigure', members: [1, 4], policy: 'stop-the-world' }, 0);
     const earlier: ReportedVote = {
       slot: 2,
       ballot: makeBallot(2, 4),
-      entry: { type: 'configuration', members: [4, 5], after: 8 },
-      configuration: 1,
+      entry: { type: 'configuration', members: [4, 5], after: 1 },
     };
     expect(decisionsOfKind(deliverMessage(n1, 4, promise(n1, [earlier])), 'membership').map((n) => n.stage)).toContain('cancelled');
   });
@@ -161,12 +129,6 @@ describe('a granted lease', () => {
     const prepare = { type: 'Prepare', ballot: makeBallot(2, 3), firstSlot: 1 } as const;
     expect(promises(n2, prepare, 999)).toHaveLength(0);
     expect(promises(n2, prepare, 1000)).toHaveLength(1);
-  });
-
-  it('[H2] in engine 4 is also released by the resignation of another node', () => {
-    const n2 = startTestNode(2, { engine: 4, leaseMicros: 1000 });
-    deliverMessage(n2, 1, heartbeat(makeBallot(1, 1)));
-    expect(promises(n2, { type: 'Prepare', ballot: makeBallot(6, 3), firstSlot: 1, resigned: makeBallot(5, 4) }, 0)).toHaveLength(1);
   });
 
   it('[H2] is released only by the resignation of its holder', () => {

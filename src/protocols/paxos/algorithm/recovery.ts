@@ -8,7 +8,7 @@ import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import type { PaxosSettings } from './settings.ts';
 import { NO_TAKEOVER_BACKOFF } from '../../common/timeouts.ts';
-import { NO_LEASE } from './leases.ts';
+import { NO_LEASE } from './extensions/leases.ts';
 
 /** Builds a restarted node from its records. `damage` is the reason why the disk cannot be trusted, or null. */
 export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterable<DiskRecord>, damage: string | null): PaxosNode {
@@ -42,7 +42,6 @@ export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterab
     behind: null,
     configurations: [{ from: 1, slot: 0, members: settings.members }],
     retired: [],
-    removedBy: 0,
     informedMembers: 0,
     checkpoint: recovered.checkpoint,
     taking: null,
@@ -57,10 +56,18 @@ export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterab
     holders: new Map(),
     followerLease: { until: 0, upTo: 0, ballot: NO_BALLOT },
     reads: [],
-    knownFaults: [],
   };
   if (recovered.checkpoint !== null) restoreCheckpoint(node, recovered.checkpoint);
+  if (settings.broken.has('forget-vote-ballot')) forgetVoteBallots(node);
   return node;
+}
+
+// Deliberate bug, enabled by the `forget-vote-ballot` switch: the only ballot that the node reads from its disk is its promise.
+function forgetVoteBallots({ log, promised }: PaxosNode): void {
+  for (let slot = log.floor + 1; slot <= log.lastVote(); slot++) {
+    const vote = log.vote(slot);
+    if (vote !== undefined) log.setVote(slot, { ballot: promised, entry: vote.entry });
+  }
 }
 
 // Rule D8: a disk without an identity record is lost or wiped, and is never treated as a new node's disk.

@@ -8,11 +8,10 @@ import { mayPropose, propose } from './leader.ts';
 import type { ClientRequest } from '../../common/client-messages.ts';
 import type { LeaderState, PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
-import { onRead } from './reads.ts';
+import { onRead } from './extensions/reads.ts';
 import { sendRedirect, sendReply, type PendingRequest, replyIfDuplicate } from '../../common/replies.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
-import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
-import { isReadyToHandOver } from './membership.ts';
+import { isReadyToHandOver } from './handover.ts';
 
 /** Maximum queued requests per node. Further requests are redirected. */
 const MAX_QUEUED_REQUESTS = 1000;
@@ -49,7 +48,7 @@ function queueReason(node: PaxosNode): PaxosDecisionOfKind<'queue'>['why'] {
   if (l === null) return 'no-leader';
   if (l.nextSlot <= l.recoverTo || node.commitIndex < l.chosenUpTo) return 'learning';
   if (l.transfer?.draining === true) return 'transfer';
-  if (isReadyToHandOver(node, l) && !usesEngine4(node)) return 'membership';
+  if (l.resumeSlot !== null || isReadyToHandOver(node, l)) return 'membership';
   if (hasRoom(node, l)) return 'batch';
   return l.nextSlot <= node.commitIndex + node.settings.window ? 'membership' : 'window';
 }
@@ -71,7 +70,7 @@ const isInFlight = (node: PaxosNode, m: ClientRequest): boolean =>
 
 const hasRoom = (node: PaxosNode, l: LeaderState): boolean =>
   l.nextSlot <= node.commitIndex + node.settings.window &&
-  l.change?.draining !== true &&
+  l.resumeSlot === null &&
   l.transfer?.draining !== true &&
   mayPropose(node, l, l.nextSlot);
 
@@ -83,13 +82,13 @@ export function proposeQueuedRequests(node: PaxosNode, l: LeaderState, out: Paxo
   while (node.queue.length > 0 && hasRoom(node, l)) {
     if (node.settings.election === 'basic' && l.served) return;
     // Rule M6: under load, a removed leader that kept proposing would always have an open slot.
-    if (isReadyToHandOver(node, l) && !keepsKnownFault(node, 'lead-after-removal', out)) return;
+    if (isReadyToHandOver(node, l)) return;
     if (waitsForBatch(node, l, out)) return;
     const batch = node.queue.splice(0, node.settings.election === 'basic' ? 1 : node.settings.batchSize);
     l.served = true;
     for (const q of batch) l.inFlight.set(q.session, q.sequence);
     const commands = batch.map(({ session, sequence, operation }): Command => ({ session, sequence, operation }));
-    propose(node, l.nextSlot++, { type: 'commands', commands }, 'new', out);
+    propose(node, l, l.nextSlot++, { type: 'commands', commands }, 'new', out);
     if (node.settings.broken.has('reply-early')) for (const q of batch) replyEarly(node, q, out);
   }
 }

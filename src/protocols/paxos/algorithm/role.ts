@@ -1,12 +1,13 @@
 // Role transitions, leader tracking and election timers (rules E1, E2, L7).
+import { assert } from '../../../base/assert.ts';
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
-import type { PaxosNodeEffect, PaxosDecisionOfKind } from './effects.ts';
+import { NO_TAKEOVER_BACKOFF } from '../../common/timeouts.ts';
+import type { CandidacyReason, PaxosNodeEffect, PaxosDecisionOfKind } from './effects.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
-import type { PaxosNode } from './node.ts';
+import { makeLeaderState, type Candidacy, type LeaderState, type PaxosNode } from './node.ts';
 import { redirectQueuedRequests } from './replies.ts';
 import { isLeaving } from './configuration.ts';
-import { usesEngine4 } from '../../common/known-faults.ts';
 
 /** Rule E2: maximum number of times that the backoff doubles. */
 const MAX_DOUBLINGS = 6;
@@ -16,7 +17,7 @@ const MAX_DOUBLINGS = 6;
  * node needs the timer to announce the new members (rule M6).
  */
 export function resetElectionTimer(node: PaxosNode, out: PaxosNodeEffect[]): void {
-  if (node.role !== 'follower' || (node.settings.election === 'basic' && (!isLeaving(node) || usesEngine4(node)))) return;
+  if (node.role !== 'follower' || (node.settings.election === 'basic' && !isLeaving(node))) return;
   setElectionTimer(node, 1, out);
 }
 
@@ -36,6 +37,22 @@ export function backOff(node: PaxosNode, out: PaxosNodeEffect[]): void {
   setElectionTimer(node, backoffFactor(node), out);
 }
 
+/** Tracks the highest round seen, so that the next candidacy starts above it (rule E1). */
+export function trackHighestRound(node: PaxosNode, ballot: Ballot): void {
+  if (ballot.round > node.roundSeen) node.roundSeen = ballot.round;
+}
+
+/** A node that has made a promise gives that candidate a full timeout to take over (rules E1, E3, E5). */
+export function onCandidateContact(node: PaxosNode, isNewBallot: boolean, now: Micros, out: PaxosNodeEffect[]): void {
+  if (isNewBallot) {
+    node.leader = 0;
+    node.expecting = true;
+  }
+  node.heardAt = now;
+  node.preVote = null;
+  resetElectionTimer(node, out);
+}
+
 /** Records contact from the leader of `ballot`. */
 export function onLeaderContact(node: PaxosNode, from: NodeId, ballot: Ballot, now: Micros, out: PaxosNodeEffect[]): void {
   const late = compareBallots(ballot, node.leaderBallot) < 0;
@@ -53,7 +70,41 @@ export function onLeaderContact(node: PaxosNode, from: NodeId, ballot: Ballot, n
   resetElectionTimer(node, out);
 }
 
+export function becomeCandidate(node: PaxosNode, candidacy: Candidacy, why: CandidacyReason, out: PaxosNodeEffect[]): void {
+  const { ballot, firstSlot } = candidacy;
+  assert(node.role !== 'leader', 'a leader steps down before it becomes a candidate', { ballot });
+  assert(compareBallots(ballot, node.promised) > 0, 'a candidate’s ballot is above its promise', { ballot, promised: node.promised });
+  node.role = 'candidate';
+  node.candidacy = candidacy;
+  node.ballot = ballot;
+  node.roundSeen = ballot.round;
+  node.leader = 0;
+  node.expecting = false;
+  node.preVote = null;
+  node.reached = 0;
+  out.push({ kind: 'candidate', ballot, firstSlot, why });
+  out.push({ kind: 'cancel', timer: 'election' });
+}
+
+export function becomeLeader(node: PaxosNode, out: PaxosNodeEffect[]): LeaderState {
+  const { role, candidacy, promised } = node;
+  assert(role === 'candidate' && candidacy !== null, 'only a candidate becomes the leader', { role });
+  assert(sameBallot(candidacy.ballot, promised), 'a candidate steps down when it promises a higher ballot', { promised });
+  node.role = 'leader';
+  node.candidacy = null;
+  node.leadership = makeLeaderState(node);
+  node.leader = node.id;
+  node.leaderBallot = node.ballot;
+  node.attempts = 0;
+  node.takeover = NO_TAKEOVER_BACKOFF;
+  if (node.settings.broken.has('forget-lease-holders')) node.holders.clear();
+  out.push({ kind: 'lead', ballot: node.ballot, quorum: [...candidacy.promises.keys()] });
+  out.push({ kind: 'cancel', timer: 'candidacy' });
+  return node.leadership;
+}
+
 export function becomeFollower(node: PaxosNode, out: PaxosNodeEffect[]): void {
+  assert(node.role !== 'follower', 'only a leader or a candidate steps down');
   node.role = 'follower';
   node.candidacy = null;
   node.leadership = null;

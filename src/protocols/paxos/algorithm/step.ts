@@ -1,12 +1,17 @@
 // The protocol as one deterministic function (SPEC.md). `stepPaxosNode` mutates only the node that it is given and uses no clock, network,
 // disk or randomness. The caller executes the returned effects (core/sim/node-host.ts). Each input goes to its handler, and then
 // `runEnabledNodeActions` makes any progress that became possible.
+//
+// To learn the algorithm, read `acceptor.ts`, `candidate.ts`, `leader.ts` and `learner.ts` in that order. The `extensions` folder is optional.
 import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
-import { acknowledgeHeartbeat, onAccept, onHeartbeat, onPrepare } from './acceptor.ts';
-import { onProbe, onProbeTimer, startBallotElection } from './ballot-election.ts';
 import { sameBallot } from '../../common/ballot.ts';
+import { fixedTimerEffect } from '../../common/effects.ts';
+import { onAccept, onPrepare } from './acceptor.ts';
+import { runEnabledNodeActions } from './advance-node.ts';
+import { requestMissingPromises } from './apply-configuration.ts';
 import { onCandidacyTimeout, onPromise, onReject, resendPrepare } from './candidate.ts';
+import { onCatchUpReply, onCatchUpRequest, onCatchUpTimer, onInstallCheckpoint, onLearnTimeout } from './catch-up.ts';
 import {
   onCheckpointAtMessage,
   onCheckpointDeadline,
@@ -15,29 +20,32 @@ import {
   onCheckpointSaved,
   onCheckpointTimer,
   onTruncate,
+  takeDueCheckpoint,
 } from './checkpoint.ts';
+import { isRemoved } from './configuration.ts';
 import { type PaxosNodeEffect, type NodeInput, type TimerName, reportIgnoredMessage } from './effects.ts';
-import { onCampaignRequest, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
-import { onAccepted, onHeartbeatAck, onHeartbeatTimer, onLearnTimeout, onLeaseTimer } from './leader.ts';
-import { advanceCommitIndex, onCatchUpReply, onCatchUpRequest, onCatchUpTimer, onInstallCheckpoint } from './learner.ts';
-import { blockPromisesOnRestart } from './leases.ts';
-import { requestMissingPromises, onCancelReconfigure, onLatePromise, onReconfigure } from './membership.ts';
-import type { Message, PromiseMessage } from './messages.ts';
-import type { PaxosNode } from './node.ts';
-import { runEnabledNodeActions } from './advance-node.ts';
-import { onLeaseGrant, onLeaseRequest } from './reads.ts';
-import { reportQueuedRequest, onBatchTimer, onRequest } from './requests.ts';
-import { resetElectionTimer } from './role.ts';
+import { campaign, onCampaignRequest, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
+import { onProbe, onProbeTimer, restAfterFailedPhase1, startBallotElection } from './extensions/ballot-election.ts';
+import { sendHeartbeatDuringChange } from './extensions/basic-mode.ts';
+import { blockPromisesOnRestart, isBoundByLease, rejectUnderLease, releaseLease } from './extensions/leases.ts';
+import { onLeaseGrant, onLeaseRequest } from './extensions/reads.ts';
 import {
   recordProbeReply,
   onTakeOverMessage,
   onTransferLeadership,
   probeIfPreferredLeader,
   transferToPreferredLeader,
-} from './transfer.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
+} from './extensions/transfer.ts';
+import { onMembersMessage, replyToRemovedNode } from './handover.ts';
+import { acknowledgeHeartbeat, onHeartbeat, onHeartbeatAck, onHeartbeatTimer } from './heartbeats.ts';
+import { commit, onAccepted } from './leader.ts';
+import { advanceCommitIndex, applyChosenEntries } from './learner.ts';
+import { onCancelReconfigure, onLatePromise, onReconfigure } from './membership.ts';
+import type { Message, PromiseMessage } from './messages.ts';
+import type { PaxosNode } from './node.ts';
+import { reportQueuedRequest, onBatchTimer, onRequest } from './requests.ts';
 import { resendAccepts } from './resend.ts';
-import { onMembersMessage } from './announce-members.ts';
+import { resetElectionTimer } from './role.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the node's local time. */
 export function stepPaxosNode(node: PaxosNode, input: NodeInput, now: Micros): PaxosNodeEffect[] {
@@ -85,9 +93,12 @@ function start(node: PaxosNode, isNew: boolean, now: Micros, out: PaxosNodeEffec
   advanceCommitIndex(node);
   resetElectionTimer(node, out);
   if (node.settings.election === 'ble') startBallotElection(node, out);
+  takeDueCheckpoint(node, applyChosenEntries(node, out), out);
 }
 
 function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out: PaxosNodeEffect[]): void {
+  if ((m.type === 'Prepare' || m.type === 'PreVote' || m.type === 'Probe') && isRemoved(node, from))
+    return replyToRemovedNode(node, from, m.type, out);
   switch (m.type) {
     case 'PreVote':
       return onPreVote(node, from, m, now, out);
@@ -101,6 +112,8 @@ function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out:
     case 'TakeOver':
       return onTakeOverMessage(node, from, m, now, out);
     case 'Prepare':
+      if (m.resigned !== undefined) releaseLease(node, m.resigned);
+      if (isBoundByLease(node, from, now)) return rejectUnderLease(node, from, m, now, out);
       return onPrepare(node, from, m, now, out);
     case 'Promise':
       return onAnyPromise(node, from, m, out);
@@ -157,21 +170,27 @@ function onAnyPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: Pa
 }
 
 function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: PaxosNodeEffect[]): void {
+  const l = node.leadership;
   switch (timer) {
     case 'election':
       return onElectionTimeout(node, now, out);
     case 'candidacy':
+      if (node.role !== 'candidate') return;
+      if (node.ble !== null) restAfterFailedPhase1(node.ble);
       return onCandidacyTimeout(node, out);
     case 'heartbeat':
-      return onHeartbeatTimer(node, now, out);
+      if (l !== null) onHeartbeatTimer(node, l, now, out);
+      return;
     case 'probe':
-      return onProbeTimer(node, now, out);
+      if (node.ble !== null) onProbeTimer(node, node.ble, now, out);
+      return;
     case 'resend':
       return onResendTimer(node, now, out);
     case 'catch-up':
       return onCatchUpTimer(node, out);
     case 'learn':
-      return onLearnTimeout(node, now, out);
+      if (l !== null && onLearnTimeout(node, l, now, out)) campaign(node, 'retry', now, out);
+      return;
     case 'batch':
       return onBatchTimer(node);
     case 'checkpoint':
@@ -181,7 +200,9 @@ function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: PaxosNodeE
     case 'checkpoint-bound':
       return onCheckpointDeadline(node, out);
     case 'lease':
-      return onLeaseTimer(node, now, out);
+      // A follower's lease has expired, so the slots that waited for its vote can commit (rule Q4).
+      if (l !== null) for (const [slot, p] of [...l.proposals]) if (p.chosen) commit(node, l, slot, p, now, out);
+      return;
     default:
       return assertNever(timer);
   }
@@ -189,9 +210,11 @@ function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: PaxosNodeE
 
 // Rule L6: resends unanswered messages.
 function onResendTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
-  if (node.role === 'follower') return;
-  out.push(fixedTimerEffect('resend', node.settings.resendMicros));
-  if (node.role === 'candidate') return resendPrepare(node, out);
-  requestMissingPromises(node, out);
-  resendAccepts(node, node.leadership!, now, out);
+  const { candidacy, leadership: l } = node;
+  if (node.role !== 'follower') out.push(fixedTimerEffect('resend', node.settings.resendMicros));
+  if (candidacy !== null) resendPrepare(node, candidacy, out);
+  if (l === null) return;
+  requestMissingPromises(node, l, out);
+  if (node.settings.election === 'basic') sendHeartbeatDuringChange(node, l, now, out);
+  resendAccepts(node, l, out);
 }

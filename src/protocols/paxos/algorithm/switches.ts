@@ -27,6 +27,10 @@ export const PAXOS_RULE_SWITCHES = {
   'no-dedup': 'The state machine executes duplicate requests (rule S2 off).',
   amnesia: 'A node that lost its disk rejoins under its old identity and votes (rule D8 off).',
   'believe-commit-index': 'A follower treats its votes up to the commit index as chosen, regardless of their ballots (rule R2 off).',
+  'adopt-any-vote': 'A new leader adopts the first vote that is reported in a slot, not the one with the highest ballot (rule L3 off).',
+  'forget-vote-ballot': 'A vote’s ballot is not stored, so a restarted acceptor reports its votes under its promised ballot (rule A3 off).',
+  'vote-keeps-promise': 'A vote in a higher ballot does not raise the acceptor’s promise (rule A3 off).',
+  'count-old-promise': 'A candidate counts a promise that answers one of its earlier ballots (rule L1 off).',
 } as const;
 
 export type PaxosRuleSwitch = keyof typeof PAXOS_RULE_SWITCHES;

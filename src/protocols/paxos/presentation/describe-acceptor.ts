@@ -96,7 +96,7 @@ export function describeIgnoredMessage([n]: DecisionsOfKind<'ignore'>, c: PaxosE
   return {
     weight: 30,
     text: (s) => `${s.start} ignores ${what}, because ${ignoreReason(n, c)}.`,
-    rules: damaged ? ['D7', 'D8'] : n.why === 'removed' ? ['A4'] : n.why === 'witness' ? ['W3'] : n.why === 'old-members' ? ['M8'] : [],
+    rules: damaged ? ['D7', 'D8'] : n.why === 'removed' ? ['A4'] : n.why === 'witness' ? ['W3'] : n.why === 'old-members' ? ['M1'] : [],
     topics: [eventFilterForMessageType(n.what)],
     interest: 'routine',
   };

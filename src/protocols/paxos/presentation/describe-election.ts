@@ -210,13 +210,33 @@ export function describeProposals(notes: DecisionsOfKind<'propose'>, c: PaxosEve
     discarded: describeDiscardedChanges,
     adopted: describeAdoptedProposals,
     new: describeNewProposals,
+    window: describeWindowNoops,
   };
   return Object.entries(describers).flatMap(([why, describe]) => {
-    const matching = notes.filter((n) => (n.why === 'filled' && n.from !== undefined ? 'discarded' : n.why) === why);
+    const matching = notes.filter((n) => proposalKind(n) === why);
     return matching.length === 0 ? [] : [{ ...describe(matching, c), note: matching[0]! }];
   });
 }
 
+function proposalKind({ why, from, entry }: PaxosDecisionOfKind<'propose'>): string {
+  if (why === 'filled' && from !== undefined) return 'discarded';
+  return why === 'new' && entry.type === 'noop' ? 'window' : why;
+}
+
+function describeWindowNoops(notes: readonly PaxosDecisionOfKind<'propose'>[]): EventDescriptionPart {
+  const slots = notes.map((n) => n.slot);
+  return {
+    weight: 37,
+    text: (s) =>
+      `${s.start} proposes ${slots.length === 1 ? 'a no-op' : 'no-ops'} in ${formatSlotRanges(slots)}, so that the membership change takes effect without further commands.`,
+    rules: ['M3'],
+    topics: ['membership', 'phase2'],
+    interest: 'notable',
+    slot: slots[0]!,
+  };
+}
+
+// Only engine 5 discards a reported change.
 function describeDiscardedChanges(notes: readonly PaxosDecisionOfKind<'propose'>[]): EventDescriptionPart {
   const slots = notes.map((n) => n.slot);
   return {
@@ -254,9 +274,11 @@ function describeAdoptedProposals(notes: readonly PaxosDecisionOfKind<'propose'>
   const what =
     notes.length <= 3 ? formatWordList(notes.map(bySlot)) : `the reported values in ${formatSlotRanges(notes.map((n) => n.slot))}`;
   const learning = c.record.happening.kind === 'timer';
+  const anyVote = c.world.config.switches.includes('adopt-any-vote');
   return {
     weight: 68,
-    text: (s) => `${s.start} adopts ${what}, because ${describeHighestBallot(notes)}.`,
+    text: (s) =>
+      `${s.start} adopts ${what}, ${anyVote ? 'without comparing the ballots of the reported votes, because that rule is disabled' : `because ${describeHighestBallot(notes)}`}.`,
     rules: learning ? ['L2', 'L3'] : ['L3'],
     topics: ['phase2'],
     interest: 'landmark',

@@ -1,4 +1,5 @@
 // Describes vote counting, chosen and applied slots, queued requests and recovery (rules R1–R4, S2, L4, L6, D7, D8).
+import { paxosAlgorithmOf } from '../simulation/paxos-algorithm.ts';
 import { formatExactDuration, formatWordList, pluralize } from '../../../base/format.ts';
 import { formatPossessive, type Slot, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
@@ -114,7 +115,8 @@ function describeRepeats(repeats: readonly CommandId[]): string {
 export function describeQueuedRequest([n]: DecisionsOfKind<'queue'>, c: PaxosEventContext): EventDescriptionPart {
   const command = formatCommandId(n.session, n.sequence);
   const { leadership, commitIndex, settings } = c.world.node(c.record.actor).node;
-  const isLimitedByAlpha = leadership !== null && leadership.nextSlot > commitIndex + settings.alpha;
+  const isHeldBack = leadership === null || paxosAlgorithmOf(settings).holdsBackCommands(leadership);
+  const isLimitedByAlpha = !isHeldBack && leadership.nextSlot > commitIndex + settings.alpha;
   const why = {
     window: `its window of ${pluralize(c.world.config.window, 'slot')} past the commit index is full`,
     'no-leader': 'it is not the leader yet',

@@ -7,14 +7,13 @@ import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
 /** Describes an applied configuration entry (rule M1). Recovery may apply several, and only the last is described. */
 export function describeConfigApplied(notes: DecisionsOfKind<'configuration'>, c: PaxosEventContext): EventDescriptionPart {
   const n = notes[notes.length - 1]!;
-  const soon = n.from === n.slot + 1;
   const members = `${n.members.length === 1 ? 'only member is' : 'members are'} ${formatNodeNames(n.members)}`;
   const first = c.record.notes.some((x) => x.kind === 'chosen' && x.how === 'quorum');
   return {
     weight: 38,
     note: n,
     text: () => `The membership change in slot ${n.slot} takes effect at slot ${n.from}, where the ${members}.`,
-    rules: ['M1', soon ? 'M2' : 'M3'],
+    rules: ['M1'],
     topics: ['membership'],
     interest: first ? 'landmark' : 'notable',
     slot: n.slot,
@@ -59,6 +58,11 @@ const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNo
     text: (s) => `${s.start} learns that ${formatNodeNames(n.members)} ${n.members.length === 1 ? 'has' : 'have'} caught up.`,
     rules: ['M5'],
   }),
+  holding: (n) => ({
+    text: (s) => `${s.start} holds back new commands until the change to ${formatNodeNames(n.members)} is in effect.`,
+    rules: ['M2'],
+    weight: 61,
+  }),
   draining: (n) => ({
     text: (s) =>
       `${s.start} holds back new commands until all open slots are chosen. It will then propose the membership change to ${formatNodeNames(n.members)}.`,
@@ -66,10 +70,11 @@ const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNo
   }),
   proposed: (n, c) => ({
     text: (s) => `${s.start} proposes changing the members to ${formatNodeNames(n.members)}.${describeEffectiveSlot(c)}`,
-    rules: ['M1', ...policyRule(c)],
+    rules: ['M1'],
   }),
   resumed: (n) => ({
-    text: (s) => `${s.start} resumes proposing commands, because a quorum of ${formatNodeNames(n.members)} has promised its ballot.`,
+    text: (s) =>
+      `${s.start} resumes proposing commands, because the change is in effect and a quorum of ${formatNodeNames(n.members)} has promised its ballot.`,
     rules: ['M2', 'M4'],
     weight: 57,
   }),
@@ -112,9 +117,4 @@ function describeEffectiveSlot(c: PaxosEventContext): string {
   return p === undefined || p.entry.type !== 'configuration'
     ? ''
     : ` If the change is chosen in slot ${p.slot}, it takes effect at slot ${p.slot + p.entry.after}.`;
-}
-
-function policyRule(c: PaxosEventContext): string[] {
-  const p = proposalOf(c);
-  return p === undefined || p.entry.type !== 'configuration' ? [] : [p.entry.after === 1 ? 'M2' : 'M3'];
 }

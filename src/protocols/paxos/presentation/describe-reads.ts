@@ -111,7 +111,7 @@ function followerLeaseRefusal({ node: follower }: PaxosDecisionOfKind<'lease'>, 
   if (l === null || !paxosAlgorithmOf(node.settings).isPhase1Complete(node, l)) return 'it has not completed Phase 1';
   if (l.transfer !== null) return 'a leadership transfer is in progress';
   if (!activeConfigurations(node).every(({ members }) => members.includes(follower))) return 'that node is joining or leaving the cluster';
-  if ([...l.unapplied.keys()].some((slot) => slot > node.appliedIndex)) return 'a membership change is in progress';
+  if (paxosAlgorithmOf(node.settings).hasUnappliedConfiguration(node, l)) return 'a membership change is in progress';
   const lacksVote = [...l.proposals.values()].some((p) => p.chosen && (p.votes & nodeBit(follower)) === 0);
   if (lacksVote) return 'that node has not voted in a chosen slot';
   const now = localTime(clock, c.world.now);

@@ -60,7 +60,9 @@ export function formatPaxosDecision(n: PaxosDecision): string {
     case 'propose': {
       const why =
         n.why === 'new'
-          ? ''
+          ? n.entry.type === 'noop'
+            ? ' (fills the window)'
+            : ''
           : n.why === 'filled'
             ? ` (${n.from === undefined ? 'nobody reported a vote' : `discards the change from ${formatBallot(n.from)}`})`
             : ` (from ${formatBallot(n.from!)}, by ${names(n.reporters!)})`;
@@ -101,6 +103,7 @@ const MEMBERSHIP_STAGE_LABELS: Readonly<Record<PaxosDecisionOfKind<'membership'>
   cancelled: 'gives up',
   'not-cancelled': 'has no change to give up beside',
   'caught-up': 'newcomers have caught up for',
+  holding: 'holds back commands for',
   draining: 'admits nothing until it is empty for',
   proposed: 'proposes',
   resumed: 'resumes under',

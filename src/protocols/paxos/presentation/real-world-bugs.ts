@@ -51,4 +51,12 @@ export const PAXOS_REAL_WORLD_BUGS: Readonly<Record<PaxosRuleSwitch, string>> = 
     'Any system can have this bug if a failed machine is replaced under its old identity. Systems that truncate or rebuild a corrupted log and then keep voting were shown to lose data (Alagappan et al., 2018).',
   'believe-commit-index':
     'Any system can have this bug if it copies Raft’s commit index without Raft’s consistency check. A Raft follower also compares the term of the preceding entry.',
+  'adopt-any-vote':
+    'Any implementation can have this bug if it takes the first report that it receives. Tests find it only if two ballots have left different votes in one slot.',
+  'forget-vote-ballot':
+    'Any implementation can have this bug if it stores one ballot per acceptor, for both its promise and its votes. A later promise then makes an old vote look new.',
+  'vote-keeps-promise':
+    'Any implementation can have this bug if it assumes that every Accept follows a Prepare for the same ballot. That Prepare may have been lost.',
+  'count-old-promise':
+    'Any implementation can have this bug if a reply does not name the ballot that it answers, or if the candidate does not compare it with its own.',
 };

@@ -4,7 +4,7 @@ import type { Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, type Ballot, type Vote } from '../../common/ballot.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import { withConfiguration } from '../algorithm/configuration.ts';
+import { configurationField } from '../simulation/record-format.ts';
 
 /** Number of rows scanned from the end of the disk. */
 const LOOK_BACK = 768;
@@ -35,7 +35,7 @@ export function readStoredVotes(n: SimNode<MultiPaxos>, first: Slot, last: Slot)
     const row = rows.get(i)!;
     const { record } = row;
     if (record.type !== 'vote' || row.flaw !== undefined || record.slot < first || record.slot > last) continue;
-    const vote: StoredVote = withConfiguration({ ballot: record.ballot, entry: record.entry, synced: i < durable }, record.configuration);
+    const vote: StoredVote = { ballot: record.ballot, entry: record.entry, synced: i < durable, ...configurationField(record) };
     const known = found.get(record.slot);
     if (known === undefined) found.set(record.slot, [vote]);
     else known.push(vote);
@@ -49,8 +49,7 @@ function addOlder(n: SimNode<MultiPaxos>, first: Slot, last: Slot, found: Map<Sl
   const lastReliable = n.status === 'crashed' && n.disk.lost > 0 ? readRecoverableState(n).commitIndex : last;
   for (let slot = first; slot <= Math.min(last, lastReliable); slot++) {
     const vote = found.has(slot) ? undefined : n.node.log.vote(slot);
-    if (vote !== undefined)
-      found.set(slot, [withConfiguration({ ballot: vote.ballot, entry: vote.entry, synced: true }, vote.configuration)]);
+    if (vote !== undefined) found.set(slot, [{ ballot: vote.ballot, entry: vote.entry, synced: true, ...configurationField(vote) }]);
   }
 }
 

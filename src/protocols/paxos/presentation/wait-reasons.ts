@@ -63,17 +63,20 @@ function describeLeaderWait(n: SimNode<MultiPaxos>, l: LeaderState, world: World
 /** Rules M2, M4, M5: describes why a requested or started membership change is waiting, or returns '' if there is none. */
 export function describeReconfigWaitReason(n: SimNode<MultiPaxos>, l: LeaderState, world: World<MultiPaxos>): string {
   const { node } = n;
+  const algorithm = paxosAlgorithmOf(node.settings);
   if (l.change !== null) {
     const members = formatNodeList(l.change.members);
-    if (l.change.draining) return `Holding back commands until all open slots are chosen, before changing the members to ${members}.`;
+    if (algorithm.holdsBackCommands(l))
+      return `Holding back commands until all open slots are chosen, before changing the members to ${members}.`;
     if (!l.change.caughtUp && l.learners.length > 0)
       return `Waiting for ${formatNodeList(l.learners)} to catch up before changing the members to ${members}.`;
-    return isQuorum(node, l.change, paxosAlgorithmOf(node.settings).responsiveNodesMask(node, l, localTime(n.clock, world.now)), 'both')
+    return algorithm.areNewMembersResponsive(node, l, l.change, localTime(n.clock, world.now))
       ? `Waiting for room in the window before changing the members to ${members}.`
       : `Waiting for a quorum of ${members} to respond before proposing the membership change.`;
   }
   const c = newestConfiguration(node);
-  if (isQuorum(node, c, l.promised, 'phase1')) return '';
+  if (isQuorum(node, c, l.promised, 'phase1'))
+    return algorithm.holdsBackCommands(l) ? 'Holding back commands until the membership change is in effect (M2).' : '';
   return `Waiting for promises from a quorum of ${formatNodeList(c.members)}, the members from slot ${c.from} on (M4).`;
 }
 

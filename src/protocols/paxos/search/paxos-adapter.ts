@@ -61,7 +61,7 @@ function hasHandover({ node, disk }: SimNode<MultiPaxos>): boolean {
 
 function nodeKey(node: PaxosNode, scope: PaxosScope): object {
   const { election } = node.settings;
-  const key: Partial<Record<keyof PaxosNode, unknown>> = { ...node, settings: null, replayed: 0, knownFaults: null };
+  const key: Partial<Record<keyof PaxosNode | 'knownFaults', unknown>> = { ...node, settings: null, replayed: 0, knownFaults: null };
   // Only ballot leader election reads a follower's last ballot (rule E7).
   if (node.role === 'follower' && node.ble === null) key.ballot = NO_BALLOT;
   // In eager mode, no request starts an election, so the backoff only sets the length of timers (rules E2, E3).

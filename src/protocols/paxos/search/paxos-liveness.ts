@@ -2,6 +2,7 @@
 import type { LivenessGuarantees } from '../../../core/search/liveness/guarantees.ts';
 import { activeConfigurations } from '../algorithm/configuration.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { paxosAlgorithmOf } from '../simulation/paxos-algorithm.ts';
 
 export const PAXOS_LIVENESS: LivenessGuarantees<MultiPaxos> = {
   hasStableLeader: ({ election }) => election !== 'basic',
@@ -12,10 +13,10 @@ export const PAXOS_LIVENESS: LivenessGuarantees<MultiPaxos> = {
   },
 
   openOperation(node) {
-    const { transfer, change, unapplied } = node.leadership ?? {};
+    const { transfer, change } = node.leadership ?? {};
     if (transfer) return { kind: 'transfer', to: transfer.to };
     if (change) return { kind: 'requested', members: change.members };
-    const isUnapplied = [...(unapplied?.keys() ?? [])].some((slot) => slot > node.appliedIndex);
+    const isUnapplied = node.leadership !== null && paxosAlgorithmOf(node.settings).hasUnappliedConfiguration(node, node.leadership);
     return isUnapplied || activeConfigurations(node).length > 1 ? { kind: 'proposed' } : null;
   },
 };

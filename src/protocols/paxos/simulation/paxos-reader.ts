@@ -19,8 +19,9 @@ import { paxosAlgorithmOf } from './paxos-algorithm.ts';
 
 /** Returns the node's membership status according to its own state (rules M5, A4). */
 export function membershipStatusOf(node: PaxosNode): MembershipStatus {
-  if (paxosAlgorithmOf(node.settings).isMember(node)) return 'member';
-  return node.retired.includes(node.id) || node.removedBy > 0 ? 'removed' : 'learner';
+  const algorithm = paxosAlgorithmOf(node.settings);
+  if (algorithm.isMember(node)) return 'member';
+  return algorithm.knowsRemoval(node) ? 'removed' : 'learner';
 }
 
 export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
@@ -44,7 +45,7 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   // Leader lease (rule Q3) or follower lease (rule Q4).
   leaseUntil(node, now) {
     if (node.leadership !== null) return paxosAlgorithmOf(node.settings).leaderLeaseExpiry(node, node.leadership, now);
-    return sameBallot(node.followerLease.ballot, node.promised) ? node.followerLease.until : 0;
+    return paxosAlgorithmOf(node.settings).isFollowerLeaseUsable(node) ? node.followerLease.until : 0;
   },
   common: (record) => normalizeEventRecord(record, mapNote),
 };
@@ -153,6 +154,7 @@ function mapNote(n: PaxosDecision): NodeEventOrList {
     case 'configuration':
       return { kind: 'configured', slot: n.slot, from: n.from, members: n.members };
     case 'membership':
+      if (n.stage === 'draining') return { kind: 'membership', stage: 'holding' };
       return isReportedStage(n.stage) ? { kind: 'membership', stage: n.stage } : [];
     case 'lease':
       return n.what === 'refused' ? { kind: 'lease-refused' } : [];
@@ -169,4 +171,4 @@ function mapNote(n: PaxosDecision): NodeEventOrList {
 }
 
 const isReportedStage = (s: PaxosDecisionOfKind<'membership'>['stage']): s is Extract<NodeEvent, { kind: 'membership' }>['stage'] =>
-  s === 'draining' || s === 'proposed' || s === 'resumed' || s === 'promises' || s === 'removed' || s === 'handed-over';
+  s === 'holding' || s === 'proposed' || s === 'resumed' || s === 'promises' || s === 'removed' || s === 'handed-over';

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { formatBallot, type Ballot } from '../../common/ballot.ts';
 import { formatEntry } from '../../common/entry.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
+import type { Vote } from '../../common/ballot.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 import { canonicalLogEntry, canonicalMachineState, type DiskRecordFormat } from '../../../core/sim/record-format.ts';
 import {
@@ -18,7 +19,6 @@ import {
   slotSchema,
 } from '../../../core/trace/value-schemas.ts';
 import { formatCheckpointSummary } from './messages.ts';
-import { withConfiguration } from '../algorithm/configuration.ts';
 
 const ballot = v.strictObject({ round: ballotRoundSchema, node: integerSchema(0, RUN_DATA_LIMITS.nodes) });
 
@@ -56,10 +56,14 @@ export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
       case 'promise':
         return { type: r.type, ballot: canonicalBallot(r.ballot), commitIndex };
       case 'vote':
-        return withConfiguration(
-          { type: r.type, ballot: canonicalBallot(r.ballot), slot: r.slot, entry: canonicalLogEntry(r.entry), commitIndex },
-          r.configuration,
-        );
+        return {
+          type: r.type,
+          ballot: canonicalBallot(r.ballot),
+          slot: r.slot,
+          entry: canonicalLogEntry(r.entry),
+          commitIndex,
+          ...configurationField(r),
+        };
       case 'learned':
         return { type: r.type, slot: r.slot, entry: canonicalLogEntry(r.entry), commitIndex };
       case 'checkpoint':
@@ -92,3 +96,6 @@ function canonicalCheckpoint(c: Checkpoint): Checkpoint {
     bytes: c.bytes,
   };
 }
+
+/** A vote of engine 5 names its configuration, unless that is the initial one. */
+export const configurationField = ({ configuration }: Vote): Pick<Vote, 'configuration'> => (configuration ? { configuration } : {});

@@ -1,4 +1,6 @@
-import { findStepsInNotes, type ProtocolSteps, type StepContext } from '../../../core/steps/protocol-steps.ts';
+import { formatMembers } from '../../../base/format.ts';
+import { formatSlotRanges } from '../../../core/narration/narration-helpers.ts';
+import { findStepsInNotes, makeRule, ran, type ProtocolSteps, type StepContext } from '../../../core/steps/protocol-steps.ts';
 import {
   describeMembershipStep,
   describeTransferStep,
@@ -6,6 +8,7 @@ import {
   type TransferStage,
 } from '../../../core/steps/reconfiguration-steps.ts';
 import type { StepContent } from '../../../core/view/board/step.ts';
+import { newestConfiguration } from '../algorithm/configuration.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { findElectionStep, findPrepareStep } from './election-steps.ts';
@@ -17,7 +20,8 @@ const MEMBERSHIP_STAGES: Readonly<Partial<Record<PaxosDecisionOfKind<'membership
   refused: 'abandoned',
   cancelled: 'abandoned',
   'caught-up': 'caught-up',
-  draining: 'draining',
+  holding: 'holding',
+  draining: 'holding',
   promises: 'promises',
   removed: 'removed',
   'handed-over': 'removed',
@@ -31,9 +35,35 @@ const TRANSFER_STAGES: Readonly<Partial<Record<PaxosDecisionOfKind<'transfer'>['
   'given-up': 'abandoned',
 };
 
+function describeWindowStep(c: StepContext<MultiPaxos>): StepContent {
+  const { node } = c.world.node(c.record.actor);
+  const { from, members } = newestConfiguration(node);
+  const slots = c.record.notes.flatMap((n) => (n.kind === 'propose' && n.why === 'new' && n.entry.type === 'noop' ? [n.slot] : []));
+  const headline = `n${node.id} fills ${formatSlotRanges(slots)} with ${slots.length === 1 ? 'a no-op' : 'no-ops'}.`;
+  return {
+    kind: 'membership',
+    label: 'Fill the window',
+    headline,
+    sentences: [
+      `The old members still govern the slots before slot ${from}, so they are needed until those slots are chosen.`,
+      'The no-ops end the change without waiting for more commands.',
+    ],
+    nodes: [node.id],
+    slots,
+    messages: [],
+    rule: makeRule(
+      ['M1', 'M3'],
+      ran('a configuration in slot i governs from slot i + α on', `${formatMembers(members)} from slot ${from}`),
+      ran('  propose a no-op in each free slot before that', formatSlotRanges(slots)),
+    ),
+  };
+}
+
 function findReconfigurationStep(c: StepContext<MultiPaxos>, note: PaxosDecision): StepContent | null {
   if (note.kind === 'configuration')
     return c.memory.isNewTopic(`members ${note.slot}`) ? describeMembershipStep(c, 'decided', note.members) : null;
+  if (note.kind === 'propose' && note.why === 'new' && note.entry.type === 'noop')
+    return c.memory.isNewTopic(`members window ${c.record.actor}`) ? describeWindowStep(c) : null;
   if (note.kind === 'membership') {
     const stage = MEMBERSHIP_STAGES[note.stage];
     return stage !== undefined && c.memory.isNewTopic(`members ${stage} ${c.record.actor}`)

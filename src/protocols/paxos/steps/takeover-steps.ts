@@ -74,7 +74,7 @@ export function findTakeoverSteps(c: Context): StepContent[] {
   const adopted = recovered.filter((p) => p.why === 'adopted');
   const filled = recovered.filter((p) => p.why === 'filled');
   if (adopted.length > 0 && c.memory.isNewTopic(`adopt ${formatBallot(ballot)}`))
-    steps.push({ ...describeAdoption(phase1, adopted), ...shared, takeover: toTakeover(phase1, adopted) });
+    steps.push({ ...describeAdoption(c, phase1, adopted), ...shared, takeover: toTakeover(phase1, adopted) });
   if (filled.length > 0) steps.push({ ...describeNoOps(c, phase1, filled), ...shared, takeover: toTakeover(phase1, recovered) });
   return steps;
 }
@@ -98,9 +98,10 @@ const reportsIn = ({ promises }: Phase1, slot: Slot): (ReportedVote & { readonly
 function toTakeover(phase1: Phase1, proposals: readonly Proposal[]): Takeover {
   const { leader, promises } = phase1;
   const toCell = ({ slot, entry, ballot }: ReportedVote) => ({ slot, cell: makeLogCell('voted', entry, toBallotViewModel(ballot)) });
-  const reasonFor = ({ slot, why, entry }: Proposal): string => {
+  const reasonFor = ({ slot, why, entry, from }: Proposal): string => {
     const reports = reportsIn(phase1, slot);
     if (why === 'filled') return reports.length === 0 ? 'none reported' : 'report ignored';
+    if (reports.some((v) => compareBallots(v.ballot, from!) > 0 && !sameEntry(v.entry, entry))) return 'not the highest';
     return reports.some((v) => !sameEntry(v.entry, entry)) ? 'highest ballot' : 'reported';
   };
   return {
@@ -142,7 +143,7 @@ function describeElection({ world }: Context, { leader, ballot, promises }: Phas
   };
 }
 
-function describeAdoption(phase1: Phase1, adopted: readonly Proposal[]): Explanation {
+function describeAdoption({ world }: Context, phase1: Phase1, adopted: readonly Proposal[]): Explanation {
   const { leader } = phase1;
   const slots = adopted.map((p) => p.slot);
   const contested = adopted.find((p) => reportsIn(phase1, p.slot).some((v) => !sameEntry(v.entry, p.entry)));
@@ -166,9 +167,11 @@ function describeAdoption(phase1: Phase1, adopted: readonly Proposal[]): Explana
           ]
         : [
             `${winner}, and n${loser.node} reported ${describeEntry(loser.entry)} from ${formatBallot(loser.ballot)}.`,
-            isHigher
-              ? 'The highest ballot wins, because its leader had already taken all lower ballots into account.'
-              : `n${leader} prefers the vote that was cast under the newer membership, or else the first report.`,
+            world.config.switches.includes('adopt-any-vote')
+              ? `The rule to compare ballots is switched off, so n${leader} keeps the first report, which may replace a chosen value.`
+              : isHigher
+                ? 'The highest ballot wins, because its leader had already taken all lower ballots into account.'
+                : `n${leader} prefers the vote that was cast under the newer membership, or else the first report.`,
           ],
     slots,
     rule: recoveryRule(adopted, []),

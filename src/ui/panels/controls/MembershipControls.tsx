@@ -35,7 +35,7 @@ const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: str
   {
     value: 'stop-the-world',
     label: 'Stop the world',
-    says: 'The leader pauses new commands until all open slots are chosen. The change takes effect at the next slot.',
+    says: 'The leader holds back new commands until the change is in effect.',
   },
 ];
 

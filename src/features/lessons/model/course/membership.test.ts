@@ -58,7 +58,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
   },
   draining: {
     'n4 has told n1 that it has applied slot 3.': ({ world: w }) => w.node(1).node.leadership!.acks.get(4)?.appliedIndex === 3,
-    'n1 now stops proposing new commands.': ({ world: w }) => w.node(1).node.leadership!.change!.draining,
+    'n1 now stops proposing new commands.': ({ world: w }) => w.node(1).node.leadership!.resumeSlot !== null,
     'f=6 is still open in slot 6.': ({ world: w }) =>
       nodeVoteText(w, 1, 6) === '1.n1 f=6' && !nodeKnowsSlotChosen(w, 1, 6) && w.node(1).node.leadership!.proposals.size === 1,
     'n1 proposes no other entry until that slot is chosen.': 'reasoning',

@@ -1,7 +1,7 @@
 // Checks every statement and figure in the lesson "Five ways to read" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
-import { leaderLeaseExpiry } from '../../../../protocols/paxos/algorithm/leases.ts';
+import { leaderLeaseExpiry } from '../../../../protocols/paxos/algorithm/extensions/leases.ts';
 import type { ReadMode } from '../../../../protocols/common/client-messages.ts';
 import { holdsLease } from '../../../../core/sim/ground-truth.ts';
 import type { SimulatorNote } from '../../../../core/sim/events.ts';

@@ -1,10 +1,10 @@
 // A thrifty leader (rule F4) sends each Accept only to the quorum that voted fastest. Other members learn the entry after it is chosen
 // (rule R2).
-import type { NodeId, Slot } from '../../../base/units.ts';
-import { nodeBit, configurationForSlot } from '../../common/members.ts';
-import { isQuorum } from './configuration.ts';
-import type { PaxosNodeEffect } from './effects.ts';
-import type { LeaderState, PaxosNode } from './node.ts';
+import type { NodeId, Slot } from '../../../../base/units.ts';
+import { nodeBit, configurationForSlot } from '../../../common/members.ts';
+import { isQuorum } from '../configuration.ts';
+import type { PaxosNodeEffect } from '../effects.ts';
+import type { LeaderState, PaxosNode } from '../node.ts';
 
 /** Every nth slot's Accept goes to all members instead of the fastest quorum, in case other nodes have become faster. */
 const BROADCAST_INTERVAL_SLOTS = 32;
@@ -13,9 +13,9 @@ const shouldBroadcast = (node: PaxosNode, l: LeaderState, slot: Slot): boolean =
   slot % BROADCAST_INTERVAL_SLOTS === 0 || !isQuorum(node, configurationForSlot(node, slot), l.fastest, 'phase2');
 
 /** Returns the recipients of the slot's Accept. Followers that hold a lease are always included (rule Q4). */
-export function acceptRecipients(node: PaxosNode, l: LeaderState, slot: Slot): readonly NodeId[] {
+export function thriftyRecipients(node: PaxosNode, l: LeaderState, slot: Slot): readonly NodeId[] {
   const { members } = configurationForSlot(node, slot);
-  if (!node.settings.thrifty || shouldBroadcast(node, l, slot)) return members;
+  if (shouldBroadcast(node, l, slot)) return members;
   return members.filter((m) => (l.fastest & nodeBit(m)) !== 0 || node.holders.has(m));
 }
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { PaxosNodeEffect } from './effects.ts';
-import type { ReadMode } from '../../common/client-messages.ts';
-import type { Message } from './messages.ts';
-import type { PaxosNode } from './node.ts';
-import { stepPaxosNode } from './step.ts';
+import type { PaxosNodeEffect } from '../effects.ts';
+import type { ReadMode } from '../../../common/client-messages.ts';
+import type { Message } from '../messages.ts';
+import type { PaxosNode } from '../node.ts';
+import { stepPaxosNode } from '../step.ts';
 import {
   makeBallot,
   withDisabledRules,
@@ -14,7 +14,7 @@ import {
   deliverMessage,
   sentMessages,
   startTestNode,
-} from './testing.ts';
+} from '../testing.ts';
 
 const read = (mode: ReadMode, session = 105_000): Message => ({
   type: 'Request',
@@ -152,6 +152,7 @@ describe('a follower’s lease', () => {
     ack(n1, 0, 2, 1, 0);
     deliverAt(n1, 10_000, 3, { type: 'LeaseRequest', ballot: n1.ballot, sentAt: 7 });
     stepPaxosNode(n1, { kind: 'reconfigure', members: [1, 2], policy: 'stop-the-world' }, 10_000);
+    ack(n1, 10_000, 2, n1.leadership!.round, 0);
     const votes = [1, 2, 3].flatMap((from) => vote(n1, from, 2, 11_000));
     expect(decisionsOfKind(votes, 'chosen')).toEqual([]);
     expect(decisionsOfKind(stepPaxosNode(n1, { kind: 'timer', timer: 'lease' }, 30_000), 'chosen')).toHaveLength(1);

@@ -1,16 +1,16 @@
 // Ballot leader election from Omni-Paxos (rules E7–E9). In each round, every node probes which peers it can reach. Among the nodes that
 // reach a quorum, the node with the highest ballot runs Phase 1. This only decides who tries to lead; safety does not depend on it.
-import type { Address, Micros, NodeId } from '../../../base/units.ts';
-import { replyToRemovedNode } from './acceptor.ts';
-import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
-import { startPhase1 } from './candidate.ts';
-import { nodeBit, nodeBitmask } from '../../common/members.ts';
-import { isMember, isQuorumOfAllConfigs, isRemoved, mayLead, activeMembers } from './configuration.ts';
-import type { PaxosNodeEffect } from './effects.ts';
+import type { Address, Micros, NodeId } from '../../../../base/units.ts';
+import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from '../../../common/ballot.ts';
+import { campaign } from '../election.ts';
+import { backoffFactor } from '../role.ts';
+import { nodeBit, nodeBitmask } from '../../../common/members.ts';
+import { isMember, isQuorumOfAllConfigs, mayLead, activeMembers } from '../configuration.ts';
+import type { PaxosNodeEffect } from '../effects.ts';
 import { isBoundByLease } from './leases.ts';
-import type { ProbeReply } from './messages.ts';
-import type { BallotElection, PaxosNode } from './node.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
+import type { ProbeReply } from '../messages.ts';
+import type { BallotElection, PaxosNode } from '../node.ts';
+import { fixedTimerEffect } from '../../../common/effects.ts';
 
 /** Rule E9: leaderless probe rounds to wait before retrying. News of another leader can take two rounds to arrive. */
 const ROUNDS_BEFORE_RETRY = 3;
@@ -31,6 +31,11 @@ export function startBallotElection(node: PaxosNode, out: PaxosNodeEffect[]): vo
   startRound(node, out);
 }
 
+/** A node whose Phase 1 has timed out sits out some rounds, because probes do not show a stalled disk (rule E9). */
+export function restAfterFailedPhase1(ble: BallotElection): void {
+  ble.restRounds = 2 * backoffFactor({ attempts: ++ble.failures });
+}
+
 function startRound(node: PaxosNode, out: PaxosNodeEffect[]): void {
   if (isMember(node)) sendProbes(node, out);
   out.push(fixedTimerEffect('probe', node.settings.electionTimeoutMicros));
@@ -44,7 +49,6 @@ export function sendProbes(node: PaxosNode, out: PaxosNodeEffect[]): void {
  * Rule E7: replies with this node's own ballot, never the leader's. In other election modes, the reply only shows reachability (rule H3).
  */
 export function onProbe(node: PaxosNode, from: Address, out: PaxosNodeEffect[]): void {
-  if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'Probe', out);
   out.push({ kind: 'send', to: from, message: makeProbeReply(node, from) });
 }
 
@@ -59,8 +63,7 @@ function makeProbeReply(node: PaxosNode, requester: Address): ProbeReply {
 }
 
 /** Rule E7: ends the current probe round. A leader needs only a Phase 2 quorum (rule F2). */
-export function onProbeTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
-  const ble = node.ble!;
+export function onProbeTimer(node: PaxosNode, ble: BallotElection, now: Micros, out: PaxosNodeEffect[]): void {
   const wasQuorumConnected = (ble.connected & nodeBit(node.id)) !== 0;
   const isQuorumConnected = isQuorumOfAllConfigs(
     node,
@@ -97,5 +100,5 @@ function elect(node: PaxosNode, ble: BallotElection, now: Micros, out: PaxosNode
   if (compareBallots(top, higherBallot(node.promised, node.leaderBallot)) <= 0 && ble.leaderless < ROUNDS_BEFORE_RETRY) return;
   node.roundSeen = Math.max(node.roundSeen, top.round - 1);
   ble.leaderless = 0;
-  startPhase1(node, 'elected', now, out);
+  campaign(node, 'elected', now, out);
 }

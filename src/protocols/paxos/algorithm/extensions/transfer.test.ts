@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { PaxosNodeEffect } from './effects.ts';
-import type { Message } from './messages.ts';
-import type { PaxosNode } from './node.ts';
-import { stepPaxosNode } from './step.ts';
+import type { PaxosNodeEffect } from '../effects.ts';
+import type { Message } from '../messages.ts';
+import type { PaxosNode } from '../node.ts';
+import { stepPaxosNode } from '../step.ts';
 import {
   makeBallot,
   makeTestLeader,
@@ -12,7 +12,7 @@ import {
   sentMessages,
   startTestNode,
   messagesAwaitingSync,
-} from './testing.ts';
+} from '../testing.ts';
 
 const B = makeBallot(1, 1);
 const LEASES = { leaseMicros: 300_000, followerLeaseMicros: 100_000 };

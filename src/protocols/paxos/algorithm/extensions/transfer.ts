@@ -1,30 +1,30 @@
 // Leadership transfer (rules H1–H3): the leader steps down and tells a successor to start an election immediately. The successor runs Phase
 // 1 like any candidate.
-import type { Address, Micros, NodeId } from '../../../base/units.ts';
-import { trackHighestRound } from './acceptor.ts';
+import type { Address, Micros, NodeId } from '../../../../base/units.ts';
 import { sendProbes } from './ballot-election.ts';
-import { compareBallots, NO_BALLOT } from '../../common/ballot.ts';
-import { startPhase1 } from './candidate.ts';
-import { nodeBit } from '../../common/members.ts';
-import { activeConfigurations, isQuorumOfAllConfigs, mayLead } from './configuration.ts';
-import { type PaxosNodeEffect, type TransferRejectionReason, reportIgnoredMessage } from './effects.ts';
-import { acknowledgedRoundMask, isPhase1Complete, responsiveNodesMask, sendHeartbeat } from './leader.ts';
-import { learnCommitIndex } from './learner.ts';
+import { compareBallots, NO_BALLOT } from '../../../common/ballot.ts';
+import { campaign } from '../election.ts';
+import { nodeBit } from '../../../common/members.ts';
+import { activeConfigurations, isQuorumOfAllConfigs, mayLead } from '../configuration.ts';
+import { type PaxosNodeEffect, type TransferRejectionReason, reportIgnoredMessage } from '../effects.ts';
+import { acknowledgedRoundMask, responsiveNodesMask, sendHeartbeat } from '../heartbeats.ts';
+import { isPhase1Complete } from '../leader.ts';
+import { learnCommitIndex } from '../learner.ts';
 import { releaseLease } from './leases.ts';
-import type { TakeOverMessage } from './messages.ts';
-import type { LeaderState, PaxosNode, LeadershipTransfer } from './node.ts';
-import { isWitness } from '../../common/quorums.ts';
-import { sendRedirect } from '../../common/replies.ts';
-import { redirectQueuedRequests } from './replies.ts';
-import { becomeFollower, resetElectionTimer } from './role.ts';
-import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
-import { addFailedTakeover } from '../../common/timeouts.ts';
+import type { TakeOverMessage } from '../messages.ts';
+import type { LeaderState, PaxosNode, LeadershipTransfer } from '../node.ts';
+import { isWitness } from '../../../common/quorums.ts';
+import { sendRedirect } from '../../../common/replies.ts';
+import { redirectQueuedRequests } from '../replies.ts';
+import { becomeFollower, resetElectionTimer, trackHighestRound } from '../role.ts';
+import { addFailedTakeover } from '../../../common/timeouts.ts';
 
 /** Rule H1: handles an operator's transfer request. */
 export function onTransferLeadership(node: PaxosNode, to: NodeId, now: Micros, out: PaxosNodeEffect[]): void {
-  const why = findTransferBlocker(node, to, now, out);
-  if (why === null) beginTransfer(node, to, 'asked', now, out);
-  else out.push({ kind: 'transfer', stage: 'refused', to, why });
+  const l = node.leadership;
+  const why = l === null ? 'no-leader' : findTransferBlocker(node, l, to, now);
+  if (why !== null) out.push({ kind: 'transfer', stage: 'refused', to, why });
+  else if (l !== null) beginTransfer(node, l, to, 'asked', now, out);
 }
 
 /** Rule H3: the preferred leader probes its peers on every heartbeat. Returns whether it is ready to take over. */
@@ -33,7 +33,7 @@ export function probeIfPreferredLeader(node: PaxosNode, now: Micros, out: PaxosN
   const ready = isQuorumOfAllConfigs(node, node.reached, 'both') && now >= node.barredUntil;
   node.reached = nodeBit(node.id);
   sendProbes(node, out);
-  return ready && (now >= node.takeover.retryAt || keepsKnownFault(node, 'retry-takeover', out));
+  return ready && now >= node.takeover.retryAt;
 }
 
 /** Rule H3: records a probe reply, but only while this node is probing as the preferred leader. */
@@ -44,32 +44,37 @@ export function recordProbeReply(node: PaxosNode, from: Address): void {
 /** Rule H3: starts a transfer after the preferred leader reports that it is ready. */
 export function transferToPreferredLeader(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const to = node.settings.preferredLeader;
-  if (node.leadership?.transfer === null && findTransferBlocker(node, to, now, out) === null)
-    beginTransfer(node, to, 'preferred', now, out);
+  const l = node.leadership;
+  if (l?.transfer === null && findTransferBlocker(node, l, to, now) === null) beginTransfer(node, l, to, 'preferred', now, out);
 }
 
-function findTransferBlocker(node: PaxosNode, to: NodeId, now: Micros, out: PaxosNodeEffect[]): TransferRejectionReason | null {
-  if (node.leadership === null || node.settings.election === 'basic') return 'no-leader';
+function findTransferBlocker(node: PaxosNode, l: LeaderState, to: NodeId, now: Micros): TransferRejectionReason | null {
+  if (node.settings.election === 'basic') return 'no-leader';
   if (to === node.id) return 'leads';
   if (isWitness(node.settings, to)) return 'witness';
   if (!activeConfigurations(node).every((c) => c.members.includes(to))) return 'no-member';
-  if (node.leadership.change !== null) return 'membership';
+  if (l.change !== null) return 'membership';
   // Rule F2: a leader can keep working with fewer nodes than an election needs.
-  const canElect = isQuorumOfAllConfigs(node, responsiveNodesMask(node, node.leadership, now), 'both');
-  return canElect || keepsKnownFault(node, 'transfer-without-quorum', out) ? null : 'no-quorum';
+  return isQuorumOfAllConfigs(node, responsiveNodesMask(node, l, now), 'both') ? null : 'no-quorum';
 }
 
-function beginTransfer(node: PaxosNode, to: NodeId, stage: 'asked' | 'preferred', now: Micros, out: PaxosNodeEffect[]): void {
-  const l = node.leadership!;
+function beginTransfer(
+  node: PaxosNode,
+  l: LeaderState,
+  to: NodeId,
+  stage: 'asked' | 'preferred',
+  now: Micros,
+  out: PaxosNodeEffect[],
+): void {
   out.push({ kind: 'transfer', stage, to });
-  sendHeartbeat(node, now, out);
+  sendHeartbeat(node, l, now, out);
   const leasesEnd = Math.max(now, ...node.holders.values());
   l.transfer = { to, round: l.round, goal: node.commitIndex, leasesEnd, draining: false };
 }
 
 /** Rule H1: steps down once a quorum has answered, the successor has caught up and no slot is open. Aborts after two timeouts. */
 export function advanceTransfer(node: PaxosNode, l: LeaderState, t: LeadershipTransfer, now: Micros, out: PaxosNodeEffect[]): void {
-  const blocker = findTransferBlocker(node, t.to, now, out);
+  const blocker = findTransferBlocker(node, l, t.to, now);
   if (now > t.leasesEnd + 2 * node.settings.electionTimeoutMicros || blocker !== null) {
     l.transfer = null;
     out.push({ kind: 'transfer', stage: 'given-up', to: t.to, why: blocker ?? 'too-slow' });
@@ -77,7 +82,7 @@ export function advanceTransfer(node: PaxosNode, l: LeaderState, t: LeadershipTr
   }
   const ack = l.acks.get(t.to);
   if (ack === undefined || ack.round < t.round || ack.appliedIndex < t.goal || now < t.leasesEnd) return;
-  if (!isQuorumOfAllConfigs(node, acknowledgedRoundMask(node, l, t.round), 'both') && !usesEngine4(node)) return;
+  if (!isQuorumOfAllConfigs(node, acknowledgedRoundMask(node, l, t.round), 'both')) return;
   if (l.proposals.size === 0 && isPhase1Complete(node, l)) return resign(node, l, t.to, out);
   if (t.draining) return;
   l.transfer = { ...t, draining: true };
@@ -105,5 +110,5 @@ export function onTakeOverMessage(node: PaxosNode, from: Address, m: TakeOverMes
   releaseLease(node, m.ballot);
   // Rule H3: the attempt counts as failed until this node leads.
   if (node.settings.preferredLeader === node.id) node.takeover = addFailedTakeover(node.takeover, node.settings, now);
-  startPhase1(node, 'transfer', now, out, m.ballot);
+  campaign(node, 'transfer', now, out, { resigned: m.ballot });
 }

@@ -1,17 +1,17 @@
 // Reads that bypass the log (rules Q2–Q5): quorum-confirmed, lease-based or stale. They never affect which entries are chosen.
-import { assertNever } from '../../../base/assert.ts';
-import type { Address, Micros, Slot } from '../../../base/units.ts';
-import { NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
-import { type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
-import { acknowledgedRoundMask, isPhase1Complete, sendHeartbeat } from './leader.ts';
-import { highestChosenSlot } from './learner.ts';
+import { assertNever } from '../../../../base/assert.ts';
+import type { Address, Micros, Slot } from '../../../../base/units.ts';
+import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../../common/ballot.ts';
+import { type PaxosNodeEffect, reportIgnoredMessage } from '../effects.ts';
+import { acknowledgedRoundMask, sendHeartbeat } from '../heartbeats.ts';
+import { isPhase1Complete } from '../leader.ts';
+import { highestChosenSlot } from '../learner.ts';
 import { leaderLeaseExpiry, followerLeaseExpiry, subtractClockDrift } from './leases.ts';
-import type { ReadMode, ClientRequest } from '../../common/client-messages.ts';
-import type { LeaseGrant, LeaseRequest } from './messages.ts';
-import type { FollowerRead, LeaderRead, LeaderState, PaxosNode } from './node.ts';
-import { sendRedirect, type PendingRequest, sendReply } from '../../common/replies.ts';
-import { isQuorumOfAllConfigs } from './configuration.ts';
-import { keepsKnownFault } from '../../common/known-faults.ts';
+import type { ReadMode, ClientRequest } from '../../../common/client-messages.ts';
+import type { LeaseGrant, LeaseRequest } from '../messages.ts';
+import type { FollowerRead, LeaderRead, LeaderState, PaxosNode } from '../node.ts';
+import { sendRedirect, type PendingRequest, sendReply } from '../../../common/replies.ts';
+import { isQuorumOfAllConfigs } from '../configuration.ts';
 
 /** Maximum pending reads per node. Further reads are redirected. */
 const MAX_PENDING_READS = 1000;
@@ -63,7 +63,7 @@ function confirmReads(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): 
 // Rule Q2: all pending reads share one heartbeat round. Reads that arrive during a round wait for the next.
 function startReadRound(node: PaxosNode, l: LeaderState, now: Micros, out: PaxosNodeEffect[]): void {
   const waiting = l.reads.filter((r) => !r.confirmed);
-  if (waiting.length > 0 && waiting.every((r) => r.round > l.round)) sendHeartbeat(node, now, out);
+  if (waiting.length > 0 && waiting.every((r) => r.round > l.round)) sendHeartbeat(node, l, now, out);
 }
 
 /** Serves confirmed reads whose read index has been applied. A follower's read index covers every slot it had voted for. */
@@ -98,10 +98,11 @@ function onFollowerRead(node: PaxosNode, read: FollowerRead, now: Micros, out: P
   admitFollowerReads(node, now, out);
 }
 
-const holdsLease = (node: PaxosNode, now: Micros): boolean =>
-  now < node.followerLease.until &&
-  sameBallot(node.followerLease.ballot, node.leaderBallot) &&
-  sameBallot(node.promised, node.leaderBallot);
+/** A lease is void once the follower follows or promises a higher ballot. Its promise may be lower, because heartbeats do not raise it. */
+export const isFollowerLeaseUsable = ({ followerLease: { ballot }, leaderBallot, promised }: PaxosNode): boolean =>
+  sameBallot(ballot, leaderBallot) && compareBallots(promised, ballot) <= 0;
+
+const holdsLease = (node: PaxosNode, now: Micros): boolean => now < node.followerLease.until && isFollowerLeaseUsable(node);
 
 // Rule Q4: assigns a read index to the reads that were waiting for a lease.
 function admitFollowerReads(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
@@ -139,18 +140,15 @@ export function onLeaseRequest(node: PaxosNode, from: Address, m: LeaseRequest, 
   const until = isPhase1Complete(node, l) ? followerLeaseExpiry(node, l, from, now) : 0;
   if (until > 0) node.holders.set(from, until);
   out.push({ kind: 'lease', what: until > 0 ? 'granted' : 'refused', whose: 'follower', node: from, until });
-  const upTo = lastSlotBeforeLease(node, until > 0, out);
+  const upTo = lastSlotBeforeLease(node);
   const lastsMicros = until > 0 ? node.settings.followerLeaseMicros : 0;
   out.push({ kind: 'send', to: from, message: { type: 'LeaseGrant', ballot: l.ballot, sentAt: m.sentAt, lastsMicros, upTo } });
 }
 
 // Rule Q4: returns the highest slot that may be chosen without the holder's vote. An installed checkpoint raises the commit index at once,
 // but the log reflects it only after the sync.
-function lastSlotBeforeLease(node: PaxosNode, isGranted: boolean, out: PaxosNodeEffect[]): Slot {
-  if (node.settings.broken.has('lease-below-gap')) return node.commitIndex;
-  const inLog = highestChosenSlot(node);
-  return inLog < node.commitIndex && isGranted && !keepsKnownFault(node, 'lease-below-checkpoint', out) ? node.commitIndex : inLog;
-}
+const lastSlotBeforeLease = (node: PaxosNode): Slot =>
+  node.settings.broken.has('lease-below-gap') ? node.commitIndex : Math.max(node.commitIndex, highestChosenSlot(node));
 
 /** Rule Q4: measures the lease from the request's send time. If the lease is denied, waiting reads are redirected to the leader. */
 export function onLeaseGrant(node: PaxosNode, from: Address, m: LeaseGrant, now: Micros, out: PaxosNodeEffect[]): void {

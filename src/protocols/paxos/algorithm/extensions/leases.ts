@@ -1,14 +1,14 @@
 // Leases (rules Q3, Q4) are promises that expire on the grantor's clock. An acceptor that acknowledges a heartbeat promises no other node's
 // ballot for the lease period, so the leader can serve reads locally. The leader in turn promises a follower that nothing is chosen without
 // its vote, so that follower can serve reads too. Both rely on ε, the bound on clock drift.
-import type { Micros, NodeId } from '../../../base/units.ts';
-import { compareBallots, type Ballot } from '../../common/ballot.ts';
-import { nodeBit, type Configuration } from '../../common/members.ts';
-import { activeConfigurations, requiredVotes } from './configuration.ts';
-import type { PaxosNodeEffect } from './effects.ts';
-import type { LeaderState, LeaseGranted, PaxosNode, Proposal } from './node.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
-import { usesEngine4 } from '../../common/known-faults.ts';
+import type { Address, Micros, NodeId } from '../../../../base/units.ts';
+import { compareBallots, type Ballot } from '../../../common/ballot.ts';
+import { nodeBit, type Configuration } from '../../../common/members.ts';
+import { activeConfigurations, hasUnappliedConfiguration, requiredVotes } from '../configuration.ts';
+import type { PaxosNodeEffect } from '../effects.ts';
+import type { Prepare } from '../messages.ts';
+import type { LeaderState, LeaseGranted, PaxosNode, Proposal } from '../node.ts';
+import { fixedTimerEffect } from '../../../common/effects.ts';
 
 const MILLION = 1_000_000;
 const driftBoundPpm = (node: PaxosNode): number => (node.settings.broken.has('no-drift-bound') ? 0 : node.settings.driftBoundPpm);
@@ -24,7 +24,7 @@ export const NO_LEASE: LeaseGranted = { to: 0, until: 0 };
 
 function isBoundByDisplacedLease(node: PaxosNode, now: Micros): boolean {
   const { broken } = node.settings;
-  return now < node.displacedLease.until && !usesEngine4(node) && !broken.has('overwrite-lease') && !broken.has('follow-old-leader');
+  return now < node.displacedLease.until && !broken.has('overwrite-lease') && !broken.has('follow-old-leader');
 }
 
 /** Rule Q3: whether a granted lease requires the node to reject this candidate, which may be the node itself. */
@@ -35,6 +35,13 @@ export const isBoundByLease = (node: PaxosNode, candidate: NodeId, now: Micros):
 export function blockingLease(node: PaxosNode, now: Micros): LeaseGranted {
   if (now < node.barredUntil) return { to: 0, until: node.barredUntil };
   return isBoundByDisplacedLease(node, now) ? node.displacedLease : node.bound;
+}
+
+/** Rejects a Prepare because of a lease that this node has granted. The node's promise does not change. */
+export function rejectUnderLease(node: PaxosNode, from: Address, m: Prepare, now: Micros, out: PaxosNodeEffect[]): void {
+  const { to, until } = blockingLease(node, now);
+  out.push({ kind: 'lease', what: 'refused', whose: 'leader', node: to, until });
+  out.push({ kind: 'send', to: from, message: { type: 'Reject', refused: m.ballot, promised: node.promised } });
 }
 
 /**
@@ -51,7 +58,7 @@ export function grantLease(node: PaxosNode, leader: NodeId, now: Micros): void {
 /** Rule H2: releases a lease granted to the owner of ballot `resigned`, who has stepped down, unless that node has led again since. */
 export function releaseLease(node: PaxosNode, resigned: Ballot): void {
   if (compareBallots(node.leaderBallot, resigned) > 0) return;
-  if (node.bound.to === resigned.node || usesEngine4(node)) node.bound = NO_LEASE;
+  if (node.bound.to === resigned.node) node.bound = NO_LEASE;
 }
 
 /**
@@ -94,7 +101,7 @@ export function followerLeaseExpiry(node: PaxosNode, l: LeaderState, follower: N
   if (node.bound.until < until) return 0; // Rule F2: if the leader alone is a quorum, only the lease that it granted to itself blocks other candidates.
   if (l.transfer !== null) return 0; // Rule H1: no lease is granted during a leadership transfer.
   if (!activeConfigurations(node).every((c) => c.members.includes(follower))) return 0;
-  for (const slot of l.unapplied.keys()) if (slot > node.appliedIndex) return 0;
+  if (hasUnappliedConfiguration(node, l)) return 0;
   for (const p of l.proposals.values()) if (p.chosen && (p.votes & nodeBit(follower)) === 0) return 0;
   return until;
 }
