@@ -130,6 +130,42 @@ describe('operations', () => {
     expect((await check(readsNil, '--ignore-nil-reads')).code).toBe(0);
   });
 
+  const FAILED = 'A write that would explain it was reported as failed:';
+  const NO_WRITE = 'No write had completed when it began.';
+  it.each([
+    [
+      'a failed write',
+      '0 invoke read nil; 5 invoke write 8; 5 fail write 8; 0 ok read 8',
+      [`${FAILED} write 8 by process 5 (lines 2 and 3).`],
+    ],
+    [
+      'a failed compare-and-set',
+      `${done('write', '1')}; 2 invoke cas [1 2]; 2 fail cas [1 2]; ${done('read', 'nil', '2')}`,
+      [`${FAILED} cas [1 2] by process 2 (lines 3 and 4).`],
+    ],
+    [
+      'no failed call that could not have succeeded, or is malformed',
+      `2 invoke cas [1 2]; 2 fail cas [1 2]; 2 invoke cas 7; 2 fail cas 7; ${done('read', 'nil', '2')}`,
+      [NO_WRITE, 'Keys start absent. If they start with 2, pass that value with --initial.'],
+    ],
+    [
+      'a read that saw an unfinished write',
+      `${done('write', '1')}; ${done('read', 'nil', '1')}; 2 invoke write 2; ${done('read', 'nil', '2')}; ${done('read', 'nil', '1')}`,
+      [
+        'The last write completed before it began: write 1 by process 1 (lines 1 and 2).',
+        'It conflicts with an earlier result: read 2 by process 1 (lines 6 and 7).',
+      ],
+    ],
+    [
+      'a write that began too late, and no initial value that would not help',
+      `${done('read', 'nil')}; ${done('read', 'nil', '3')}; ${done('write', '3')}`,
+      [NO_WRITE, 'The first write of that value began after it completed: write 3 by process 1 (lines 5 and 6).'],
+    ],
+  ])('names %s', async (_name, entries, expected) => {
+    const { out } = await check(edn(entries));
+    expect(out.split('\n').filter((line) => line.startsWith('  '))).toEqual(expected.map((line) => `  ${line}`));
+  });
+
   it('exits with 4 if the result is undecided', async () => {
     const writes = Array.from({ length: 40 }, (_, key) => `[:write ${key} 1]`);
     expect(await check(edn(done('txn', `[${writes.join(' ')}]`)))).toMatchObject({ code: 4, out: expect.stringContaining('undecided') });

@@ -1,16 +1,11 @@
 // Checks a client history for linearizability and describes the verdict.
-import { formatWordList, pluralize } from '../../../base/format.ts';
+import { pluralize } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
-import {
-  checkPartition,
-  isReadOnlyAction,
-  MAX_LINKED_KEYS,
-  partitionByKey,
-  type KeyPartition,
-} from '../linearizability/key-value-calls.ts';
+import { checkPartition, MAX_LINKED_KEYS, partitionByKey, type KeyPartition } from '../linearizability/key-value-calls.ts';
 import { SEARCH_LIMITS, type SearchVerdict } from '../linearizability/linearization-search.ts';
-import { encodeValue, formatEncodedValue, formatValue, type HistoryValue } from './edn-values.ts';
-import { isRead, REGISTER_KEY, toHistoryCalls, type HistoryCall } from './history-calls.ts';
+import { describeViolation, formatKeys, MAX_KEYS_SHOWN } from './describe-violation.ts';
+import { encodeValue, type HistoryValue } from './edn-values.ts';
+import { toHistoryCalls, type HistoryCall } from './history-calls.ts';
 import type { ParsedHistory } from './history-reader.ts';
 
 export interface HistoryCheckOptions {
@@ -25,7 +20,6 @@ export interface HistoryVerdict {
   readonly lines: readonly string[];
 }
 
-const MAX_KEYS_SHOWN = 5;
 const VERDICT_SENTENCES: Readonly<Record<HistoryVerdict['kind'], string>> = {
   linearizable: 'The history is linearizable.',
   violation: 'The history is not linearizable.',
@@ -33,7 +27,8 @@ const VERDICT_SENTENCES: Readonly<Record<HistoryVerdict['kind'], string>> = {
 };
 
 export function checkHistory(history: ParsedHistory, { initial, ignoreNilReads }: HistoryCheckOptions): HistoryVerdict {
-  const calls = toHistoryCalls(history.operations, ignoreNilReads);
+  const allCalls = toHistoryCalls(history.operations, ignoreNilReads);
+  const calls = allCalls.filter((call) => !call.hasFailed);
   const partitions = partitionByKey(calls);
   const initialValue = initial === null || initial === '' ? undefined : encodeValue(initial);
   const violations: { readonly partition: KeyPartition<HistoryCall>; readonly call: HistoryCall }[] = [];
@@ -47,52 +42,13 @@ export function checkHistory(history: ParsedHistory, { initial, ignoreNilReads }
   const kind = violations.length > 0 ? 'violation' : undecided.length > 0 ? 'undecided' : 'linearizable';
   const lines = [
     VERDICT_SENTENCES[kind],
-    ...violations.slice(0, MAX_KEYS_SHOWN).flatMap(({ partition, call }) => describeViolation(partition, call, initialValue)),
+    ...violations.slice(0, MAX_KEYS_SHOWN).flatMap(({ partition, call }) => describeViolation(partition, call, allCalls, initialValue)),
     ...(violations.length > MAX_KEYS_SHOWN ? [`Violations on other keys: ${formatInteger(violations.length - MAX_KEYS_SHOWN)}.`] : []),
     ...undecided.slice(0, MAX_KEYS_SHOWN).map(describeUndecided),
     ...(undecided.length > MAX_KEYS_SHOWN ? [`Other undecided keys: ${formatInteger(undecided.length - MAX_KEYS_SHOWN)}.`] : []),
     describeTotals(history, calls, partitions),
   ];
   return { kind, lines };
-}
-
-function formatKeys({ keys }: KeyPartition<HistoryCall>): string {
-  if (keys.length > 1) return `Keys ${formatWordList(keys.map(formatEncodedValue), MAX_KEYS_SHOWN)}`;
-  return keys[0] === REGISTER_KEY ? 'Register' : `Key ${formatEncodedValue(keys[0]!)}`;
-}
-
-function formatCall({ source: { process, f, invocation, completion }, answered }: HistoryCall): string {
-  const { value, exported } = isRead(f) || f === 'txn' ? (completion ?? invocation) : invocation;
-  const version = completion?.exported?.version;
-  const lines =
-    answered === Infinity || completion!.line === invocation.line
-      ? `line ${invocation.line}`
-      : `lines ${invocation.line} and ${completion!.line}`;
-  const operation = exported?.op ?? f;
-  return `${operation} ${formatValue(value)}${version === undefined ? '' : ` with version ${version}`} by process ${formatValue(process)} (${lines})`;
-}
-
-function describeViolation(partition: KeyPartition<HistoryCall>, call: HistoryCall, initialValue: string | undefined): readonly string[] {
-  const writes = partition.calls.filter((other) => !other.actions.every(isReadOnlyAction));
-  const lastWrite = writes
-    .filter((other) => other.answered < call.invoked)
-    .sort((a, b) => a.answered - b.answered)
-    .at(-1);
-  const [first] = call.actions;
-  const readValue = first!.operation.op === 'get' && call.source.invocation.exported === null ? first!.result?.value : undefined;
-  const hint =
-    readValue === null && call.source.f === 'read'
-      ? 'Knossos accepts a read of nil in any state. To do the same, pass --ignore-nil-reads.'
-      : typeof readValue === 'string' && lastWrite === undefined && initialValue === undefined
-        ? `Keys start absent. If they start with ${formatEncodedValue(readValue)}, pass that value with --initial.`
-        : null;
-  return [
-    `${formatKeys(partition)}: no order of the operations explains ${formatCall(call)}.`,
-    lastWrite === undefined
-      ? '  No write had completed when it began.'
-      : `  The last write completed before it began: ${formatCall(lastWrite)}.`,
-    ...(hint === null ? [] : [`  ${hint}`]),
-  ];
 }
 
 const describeUndecided = (partition: KeyPartition<HistoryCall>): string =>

@@ -7,6 +7,8 @@ import { HistoryFormatError } from './map-scanner.ts';
 
 export interface HistoryCall extends KeyValueCall {
   readonly source: HistoryOperation;
+  /** A failed call had no effect. Its actions are those that it attempted. */
+  readonly hasFailed: boolean;
 }
 
 /** The key of a history without keys. No value has this encoding. */
@@ -23,7 +25,7 @@ interface HistoryStyle {
   readonly ignoreNilReads: boolean;
 }
 
-/** Leaves out operations that failed. Throws `HistoryFormatError` for an operation that the store does not have. */
+/** Throws `HistoryFormatError` for an operation that the store does not have. */
 export function toHistoryCalls(operations: readonly HistoryOperation[], ignoreNilReads: boolean): readonly HistoryCall[] {
   const unsupported = operations.find(({ f }) => !FUNCTIONS.includes(f));
   if (unsupported !== undefined)
@@ -33,15 +35,21 @@ export function toHistoryCalls(operations: readonly HistoryOperation[], ignoreNi
     );
   const style = { hasTuples: operations.every(hasTupleValue), emptyIsAbsent: operations.some(({ f }) => f === 'get'), ignoreNilReads };
   const keyed = operations.find(({ invocation }) => invocation.key !== undefined);
-  return operations.flatMap((source): HistoryCall[] => {
+  return operations.map((source): HistoryCall => {
     const { f, invocation, completion } = source;
     if (keyed !== undefined && invocation.key === undefined && f !== 'txn')
       throw new HistoryFormatError(invocation.line, `key is missing; expected a key, as in line ${keyed.invocation.line}`);
     // The `edn` export marks a rejected compare-and-set as failed, but its reply still reports the current version.
     const reply = completion?.type === 'ok' || completion?.exported?.ok === false ? completion : null;
-    if (reply === null && completion?.type === 'fail') return [];
-    const actions = invocation.exported === null ? jepsenActions(source, reply, style) : exportedActions(source, reply);
-    return [{ source, actions, invoked: invocation.position, answered: reply?.position ?? Infinity }];
+    const hasFailed = reply === null && completion?.type === 'fail';
+    const call = { source, hasFailed, invoked: invocation.position, answered: reply?.position ?? Infinity };
+    try {
+      return { ...call, actions: invocation.exported === null ? jepsenActions(source, reply, style) : exportedActions(source, reply) };
+    } catch (error) {
+      // An operation may have failed because its arguments are malformed.
+      if (hasFailed && error instanceof HistoryFormatError) return { ...call, actions: [] };
+      throw error;
+    }
   });
 }
 

@@ -36,6 +36,17 @@ const put = (value: string): Operation => ({ op: 'put', key: 'x', value });
 const get: Operation = { op: 'get', key: 'x' };
 
 describe('handwritten histories', () => {
+  it('names a failed compare-and-set whose value was read', () => {
+    const { window } = checkOperationsLinearizable(
+      rows(
+        [1, put('1'), 0, 1, { version: 1 }],
+        [2, { op: 'cas', key: 'x', expect: 7, value: '8' }, 2, 5, { version: 1, ok: false }],
+        [3, get, 3, 6, { version: 2, value: '8' }],
+      ),
+    );
+    expect(window!.facts[0]).toMatch(/^c2 sent x=8 if v7 .* “failed”/);
+  });
+
   it('accepts either result for a read that overlaps a write', () => {
     expect(checkOperationsLinearizable(rows([1, put('1'), 0, 10, { version: 1 }], [2, get, 2, 5, { version: 0 }])).window).toBeNull();
     expect(

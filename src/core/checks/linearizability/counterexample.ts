@@ -73,12 +73,11 @@ function findLatestStart(operations: readonly ClientOperation[]): number | null 
   return events[low]!;
 }
 
-// Removes operations that leave the key unchanged, one at a time, while the history stays non-linearizable. Keeps an unanswered write if a
-// read returned its value.
+// Removes operations that leave the key unchanged, one at a time, while the history stays non-linearizable. Keeps an unanswered or failed write if a read returned its value.
 function dropIrrelevantOperations(operations: readonly ClientOperation[], initial: KeyState, last: ClientOperation): ClientOperation[] {
   let remaining = [...operations];
   for (const o of operations) {
-    const hasNoEffect = o.operation.op === 'get' || o.result?.ok === false || (o.result === null && !wasValueRead(o, operations));
+    const hasNoEffect = o.operation.op === 'get' || ((o.result === null || o.result.ok === false) && !wasValueRead(o, operations));
     if (!hasNoEffect || (o.session === last.session && o.sequence === last.sequence)) continue;
     const without = remaining.filter((x) => x !== o);
     if (isNonLinearizable(without, initial)) remaining = without;
@@ -92,7 +91,9 @@ const wasValueRead = ({ operation: o }: ClientOperation, operations: readonly Cl
 function explain(key: string, operations: readonly ClientOperation[], last: ClientOperation): { says: string; facts: [string, string] } {
   const countText = operations.length === 1 ? 'this operation' : `these ${operations.length} operations`;
   const others = operations.filter((o) => o.answered !== null && o !== last);
-  const before = others.filter((o) => o.answered! < last.invoked).at(-1) ?? others.at(-1) ?? operations.find((o) => o !== last);
+  const failedWrite = others.findLast((o) => o.result?.ok === false && wasValueRead(o, [last]));
+  const before =
+    failedWrite ?? others.filter((o) => o.answered! < last.invoked).at(-1) ?? others.at(-1) ?? operations.find((o) => o !== last);
   return {
     says: `The history of ${key} is not linearizable: no order of ${countText} explains ${last.client === USER_CLIENT_ID ? 'your last' : `${formatAddress(last.client)}’s`} result.`,
     facts: [before === undefined ? `Nothing had been written to ${key}.` : describeClientOperation(before), describeClientOperation(last)],
