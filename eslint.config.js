@@ -54,6 +54,11 @@ const IMPORT_ZONES = [
   forbid('protocols/*/algorithm', 'protocols/!(common)/!(algorithm)/**', 'An algorithm does not depend on its adapters.'),
   forbid('protocols/*/algorithm', 'protocols/*.ts', 'An algorithm does not depend on the registries.'),
   forbid('protocols/*/algorithm', 'protocols/!(common)/*.ts', 'An algorithm does not depend on its entry files.'),
+  {
+    target: 'src/protocols/paxos/algorithm/{acceptor,candidate,leader,learner}.ts',
+    from: 'src/protocols/paxos/algorithm/extensions/**',
+    message: 'The four roles reach the extensions only through hooks.ts.',
+  },
   ...PROTOCOLS.map((name) => forbid(`protocols/!(${name}|released)`, `protocols/${name}/**`, 'A protocol imports no other protocol.')),
   forbid(
     '{!(protocols|features),features/!(practice|compare)}',
