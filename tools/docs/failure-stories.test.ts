@@ -9,7 +9,7 @@ const BODY_ROW = /^\| .*$(?!\n\|-)/gm;
 const rows = readFileSync('docs/guide/failure-stories.md', 'utf8').match(BODY_ROW) ?? [];
 
 describe('docs/guide/failure-stories.md', () => {
-  it('has all its rows', () => expect(rows).toHaveLength(37));
+  it('has all its rows', () => expect(rows).toHaveLength(38));
 
   it.each(rows)('%s', (row) => {
     const references = [...row.matchAll(/`([^`]+)`/g)].map((match) => match[1]!);

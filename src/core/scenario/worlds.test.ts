@@ -20,6 +20,7 @@ const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
   'raft-figure-8': 'R4',
   'raft-forget-vote': 'R1',
   'raft-always-truncate': 'R4',
+  'raft-trust-heartbeat': 'R5',
   'raft-longest-log': 'R4',
 };
 /** The conditions that must hold, in order, when each scenario continues without inputs. */
@@ -68,6 +69,7 @@ const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   'raft-figure-8': ['leader n5'],
   'raft-forget-vote': ['leader n1', 'leader n3'],
   'raft-always-truncate': ['arrival AppendEntries 2 n1 -> n2', 'election'],
+  'raft-trust-heartbeat': ['arrival Heartbeat n2 -> n1'],
   'raft-longest-log': ['leader n1'],
   'raft-joint': ['member n5', 'handover n1', 'election', 'removed n2', 'acknowledged 16'],
   'raft-transfer': ['sent TimeoutNow', 'election n3', 'acknowledged 12'],

@@ -58,6 +58,7 @@ export const RAFT_VIOLATION_SEEDS: Readonly<Record<RaftRuleSwitch, number>> = {
   'forget-vote': 5,
   'always-truncate': 9,
   'no-consistency-check': 3,
+  'trust-heartbeat-commit': 60,
   'commit-earlier-terms': 46,
   'read-without-quorum': 2,
   'no-joint-consensus': 3,

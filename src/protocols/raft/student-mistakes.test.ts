@@ -1,4 +1,4 @@
-// Tests how the built-in scenarios of common Raft mistakes are explained, and that engine 4 refuses their rule switches.
+// Tests how the built-in scenarios of common Raft mistakes are explained, and that earlier engines refuse their rule switches.
 import { describe, expect, it } from 'vitest';
 import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
@@ -28,6 +28,13 @@ const MISTAKES = [
     sentence: 'It ignores the terms of the last entries: 1 on n1, and 2 in its own log.',
     untrue: /at least as up to date|less up to date|No voter’s log/,
   },
+  {
+    id: 'raft-trust-heartbeat',
+    name: 'trust-heartbeat-commit',
+    headlines: ['n1 believes a heartbeat, and takes its own entry at index 2 as committed.'],
+    sentence: 'takes its own entries up to index 2 as committed, although the heartbeat confirms none of them.',
+    untrue: /n1 learns from the leader/,
+  },
 ] as const;
 
 describe.each(MISTAKES)('the scenario $id', ({ id, name, headlines, sentence, untrue }) => {
@@ -49,9 +56,13 @@ describe.each(MISTAKES)('the scenario $id', ({ id, name, headlines, sentence, un
     expect(opened).toMatchObject({ ok: true, value: { violation: null } });
   });
 
-  it('is refused by engine 4', () => {
-    const refusal = { ok: false, error: `The rule switch “${name}” needs engine 5 or later, but the run uses engine 4.` };
-    expect(loadAndSetUpScenario(`engine 4\n${text}`)).toEqual(refusal);
-    expect(parseWorldConfig({ engine: 4, protocol: 'raft', switches: [name] })).toEqual(refusal);
+  it('is refused by earlier engines', () => {
+    const engine = name === 'trust-heartbeat-commit' ? 5 : 4;
+    const refusal = {
+      ok: false,
+      error: `The rule switch “${name}” needs engine ${engine + 1} or later, but the run uses engine ${engine}.`,
+    };
+    expect(loadAndSetUpScenario(`engine ${engine}\n${text}`)).toEqual(refusal);
+    expect(parseWorldConfig({ engine, protocol: 'raft', switches: [name] })).toEqual(refusal);
   });
 });

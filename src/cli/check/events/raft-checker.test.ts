@@ -75,6 +75,7 @@ const EXPECTED_RULES: Readonly<Record<RaftRuleSwitch, string>> = {
   'forget-vote': 'election-safety',
   'always-truncate': 'leader-completeness',
   'no-consistency-check': 'log-matching',
+  'trust-heartbeat-commit': 'state-machine-safety',
   'commit-earlier-terms': 'leader-completeness',
   'read-without-quorum': 'linearizability',
   'no-joint-consensus': 'leader-completeness',
@@ -95,6 +96,7 @@ describe('Raft runs with a disabled rule', () => {
       'raft-figure-8': expect.arrayContaining(['leader-completeness']),
       'raft-forget-vote': expect.arrayContaining(['sent-before-sync', 'durability', 'one-vote', 'election-safety']),
       'raft-always-truncate': expect.arrayContaining(['leader-completeness']),
+      'raft-trust-heartbeat': expect.arrayContaining(['state-machine-safety']),
       'raft-longest-log': expect.arrayContaining(['leader-completeness']),
     });
   });

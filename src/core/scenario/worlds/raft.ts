@@ -154,6 +154,25 @@ crash n1
 expect stored 3 x=2 on n2
 `,
 
+  // Rule RC3 is disabled for heartbeats.
+  'raft-trust-heartbeat': `
+title Raft trusts a heartbeat’s commit index
+group Raft
+about Followers believe a heartbeat’s commit index without a log check (rule RC3 disabled). n1 has the uncommitted entry x=1 at index 2, where n2 and n3 have committed a no-op. The partition has healed, but the entries that would repair n1’s log are delayed.
+try Watch n1 apply x=1 when the heartbeat arrives, although the other servers have a no-op there.
+try Deliver the delayed AppendEntries first. n1 then replaces x=1 before it learns the commit index.
+cluster 3 exact protocol=raft timeout=1s client-timeout=10s break=trust-heartbeat-commit
+timeout n1
+run until applied 1 everywhere
+partition n1 | n2 n3
+command x=1 to n1
+timeout n2
+run until applied 2 on n2
+heal
+delay next AppendEntries 2 n2 -> n1 by 100ms
+expect stored 2 x=1 on n1
+`,
+
   // Rule RE4 is disabled for the terms of the last entries.
   'raft-longest-log': `
 title Raft elects the longest log

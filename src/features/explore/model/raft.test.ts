@@ -73,6 +73,13 @@ const DISABLED_RULE_CASES: Readonly<Record<RaftRuleSwitch, Case>> = {
     'R3',
     2,
   ],
+  'trust-heartbeat-commit': [
+    '3 exact',
+    `${WITH_ISOLATED_LEADER}; command x=1 to n1; ${elect(2)}; run until applied 2 on n2; heal; run until sent Heartbeat n2 -> n1`,
+    {},
+    'R5',
+    1,
+  ],
   'commit-earlier-terms': [
     '3 exact',
     `${WITH_ISOLATED_LEADER}; command x=1 to n1; ${elect(2)}; partition n1 n3 | n2; command x=2 to n2; run until step-down n1; ${elect(1)};

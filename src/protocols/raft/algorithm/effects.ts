@@ -76,8 +76,8 @@ export type RaftDecision =
   /** Rule RL4: the leader moved a follower's next index back. */
   | { readonly kind: 'back-up'; readonly to: NodeId; readonly next: Slot }
   | { readonly kind: 'resend'; readonly to: NodeId; readonly from: Slot }
-  /** Rules RC1, RC3: all entries through `index` are committed. */
-  | { readonly kind: 'commit'; readonly index: Slot; readonly how: 'majority' | 'told' }
+  /** Rules RC1, RC3: all entries through `index` are committed. `matched` is set if the log is known to match only up to that index. */
+  | { readonly kind: 'commit'; readonly index: Slot; readonly how: 'majority' | 'told'; readonly matched?: Slot }
   | { readonly kind: 'install'; readonly index: Slot; readonly digest: number; readonly from: NodeId }
   /** Rule RM1: the latest configuration in the log changed. `reverted` means that the previous configuration's entry was overwritten. */
   | ({ readonly kind: 'use-configuration'; readonly reverted: boolean } & RaftConfiguration)

@@ -4,9 +4,7 @@ import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { Command, Entry } from '../../common/entry.ts';
 import type { RaftEffect } from './effects.ts';
 import type { AppendEntries, AppendReply, AppendSyncedMessage } from './messages.ts';
-import { highestValueOnQuorum, type FollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
-import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
+import { progressOf, highestValueOnQuorum, type FollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
 import { resendBackoffIntervals } from '../../common/timeouts.ts';
 
 export const MAX_ENTRIES_PER_MESSAGE = 64;
@@ -74,18 +72,17 @@ export function sendHeartbeats(s: RaftServer, l: RaftLeaderState, now: Micros, o
   l.round++;
   for (const [to, f] of l.followers)
     out.push({ kind: 'send', to, message: makeAppendEntries(s, l, s.log.termAt(f.match) === undefined ? s.log.floor : f.match, [], now) });
-  if (usesEngine4(s)) out.push(fixedTimerEffect('heartbeat', s.settings.heartbeatMicros));
 }
 
 /** Rule RM8: sends a removed server its unconfirmed entries and the commit index, as a final message. */
 export function sendToRemovedServer(s: RaftServer, l: RaftLeaderState, to: NodeId, now: Micros, out: RaftEffect[]): void {
-  const prevIndex = Math.max(l.followers.get(to)!.match, s.log.floor);
+  const prevIndex = Math.max(progressOf(l, to).match, s.log.floor);
   out.push({ kind: 'send', to, message: makeAppendEntries(s, l, prevIndex, s.log.from(prevIndex + 1, MAX_ENTRIES_PER_MESSAGE), now) });
 }
 
 /** Rule RL2: the time to wait for the follower's acknowledgment before a resend. */
 export const resendTimeoutMicros = (s: RaftServer, f: FollowerProgress): Micros =>
-  s.settings.resendMicros * (f.installing ? SNAPSHOT_TICKS : 1) * (usesEngine4(s) ? 1 : resendBackoffIntervals(f.resends));
+  s.settings.resendMicros * (f.installing ? SNAPSHOT_TICKS : 1) * resendBackoffIntervals(f.resends);
 
 /** Rule RL2: resends entries that were not acknowledged in time, with backoff. */
 export function resendEntries(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
@@ -94,7 +91,7 @@ export function resendEntries(s: RaftServer, l: RaftLeaderState, now: Micros, ou
     const timeoutMicros = resendTimeoutMicros(s, f);
     // New entries keep `sentAt` recent, and their rejections are ignored during a repair, so a repair has its own timeout.
     const isRepairLost = f.repaired && now - f.repairedAt >= timeoutMicros;
-    if (now - f.sentAt < timeoutMicros && (!isRepairLost || keepsKnownFault(s, 'lose-repair', out))) continue;
+    if (now - f.sentAt < timeoutMicros && !isRepairLost) continue;
     f.resends++;
     out.push({ kind: 'resend', to, from: f.from });
     f.next = f.from;
@@ -159,7 +156,7 @@ function backtrackFollower(
 
 /** Rules RC1, RC2: commits the highest entry synced on a majority, and all earlier entries, if it is from the current term. */
 export function commitReplicatedEntries(s: RaftServer, l: RaftLeaderState, out: RaftEffect[]): void {
-  const index = highestValueOnQuorum(s, (m) => (m === s.id ? l.synced : l.followers.get(m)!.match));
+  const index = highestValueOnQuorum(s, l, 'match', l.synced);
   if (index <= s.commitIndex || (s.log.termAt(index) !== s.term && !s.settings.broken.has('commit-earlier-terms'))) return;
   s.commitIndex = index;
   out.push({ kind: 'commit', index, how: 'majority' });

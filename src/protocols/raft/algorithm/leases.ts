@@ -11,6 +11,11 @@ export const addRaftClockDrift = ({ settings }: RaftServer, micros: Micros): Mic
 /** Returns the local time until which the leader may serve reads without a quorum, or 0 if it holds no lease. */
 export function raftLeaseExpiry(s: RaftServer, l: RaftLeaderState, now: Micros): Micros {
   const { leaseMicros, driftBoundPpm } = s.settings;
-  const since = highestValueOnQuorum(s, (m) => (m === s.id ? now : l.followers.get(m)!.ackedAt));
+  const since = highestValueOnQuorum(s, l, 'ackedAt', now);
   return leaseMicros === 0 || l.leaseGivenUp || since < 0 ? 0 : since + Math.floor((leaseMicros * (MILLION - driftBoundPpm)) / MILLION);
 }
+
+/** Whether the server is bound by a lease that it granted by replying to its leader, or may have granted before a restart. */
+export const isBoundByLease = (s: RaftServer, now: Micros): boolean =>
+  s.settings.leaseMicros > 0 &&
+  (now < s.barredUntil || (s.heardAt !== null && now - s.heardAt < addRaftClockDrift(s, s.settings.leaseMicros)));

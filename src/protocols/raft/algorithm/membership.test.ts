@@ -9,6 +9,8 @@ import {
   makeAppendAck,
   decisionsOfKind,
   deliverMessage,
+  fireTimer,
+  sentMessages,
   TEST_ELECTION_TIMEOUT,
   startTestServer,
 } from './testing.ts';
@@ -76,6 +78,26 @@ describe('a membership change', () => {
     expect(entries(s)).toEqual(['∅']);
     for (const from of [2, 3]) deliverMessage(s, from, makeAppendAck(s, 1));
     expect(entries(s)).toEqual(['∅', '{n1 n2}']);
+  });
+
+  it('[RM5] sends a new server nothing until the leader has committed an entry of its term', () => {
+    const s = startTestServer(1);
+    runElection(s);
+    const asked = stepRaftServer(s, { kind: 'reconfigure', members: [1, 2, 3, 4], policy: 'alpha-window' }, 0);
+    const receivers = (out: readonly RaftEffect[]): number[] => sentMessages(out, 'AppendEntries').map(({ to }) => to);
+    expect(receivers([...asked, ...fireTimer(s, 'resend', TEST_ELECTION_TIMEOUT)])).toEqual([2, 3]);
+    deliverMessage(s, 2, makeAppendAck(s, 1));
+    expect(receivers(deliverMessage(s, 3, makeAppendAck(s, 1)))).toEqual([4]);
+  });
+
+  it('[RM6] does not count a member that has not replied since the election', () => {
+    const c = new RaftTestCluster(3);
+    c.isolated = [1];
+    c.fire(2, 'election');
+    c.reconfigure([1, 2], 2);
+    expect(entries(c.at(2))).toEqual(['∅', '∅']);
+    c.isolated = [];
+    expect(stages(c.fire(2, 'resend', TEST_ELECTION_TIMEOUT))).toContain('done');
   });
 
   it('[RM6] with an unresponsive new server can be canceled, and is eventually aborted', () => {

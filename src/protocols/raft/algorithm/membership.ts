@@ -1,11 +1,22 @@
 // Raft membership changes (rules RM1–RM8). The leader appends a requested change once the new servers have caught up. A configuration takes
 // effect on a server as soon as it is in that server's log.
-import type { Micros, NodeId, Slot } from '../../../base/units.ts';
-import { isVoter, highestValueOnMajority, type RaftConfiguration } from './configuration.ts';
+import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
+import { isVoter, type RaftConfiguration } from './configuration.ts';
 import type { RaftMembershipChangeStatus, RaftEffect, RaftRefusalReason } from './effects.ts';
-import { resetElectionTimer } from './election.ts';
 import { appendAsLeader, sendToRemovedServer } from './leader.ts';
-import { isMembershipSettled, isResponsive, makeFollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
+import type { RequestVote, VoteReply } from './messages.ts';
+import { becomeFollower, resetElectionTimer } from './roles.ts';
+import {
+  type FollowerProgress,
+  hasLeader,
+  isMembershipSettled,
+  progressOf,
+  isResponsive,
+  makeFollowerProgress,
+  type RaftLeaderState,
+  type RaftServer,
+} from './server.ts';
+import { majorityOf } from '../../../base/majority.ts';
 
 /** Rule RM6: a change is aborted after this many catch-up rounds, or when a new server is silent for this many election timeouts. */
 export const MAX_CATCH_UP_ROUNDS = 10;
@@ -25,9 +36,7 @@ export function onReconfigure(s: RaftServer, members: readonly NodeId[], now: Mi
   const refusal = l === null ? 'not-leader' : findChangeBlocker(s, l, members);
   if (refusal !== null) out.push({ kind: 'change', stage: 'refused', members, refusal });
   if (l === null || refusal !== null) return;
-  const added = newServers(s, members);
-  for (const m of added) l.followers.set(m, makeFollowerProgress(s.log.last(), now));
-  l.change = { members, round: added.length === 0 ? null : { number: 1, goal: s.log.last(), since: now } };
+  l.change = { members, round: newServers(s, members).length === 0 ? null : { number: 1, goal: s.log.last(), since: now } };
   reportStage('asked', members, out);
 }
 
@@ -55,23 +64,21 @@ function abandonChange(s: RaftServer, l: RaftLeaderState, stage: 'cancelled' | '
 
 /** Rules RM2, RM3, RM5: appends the next configuration once its preconditions hold. */
 export function advanceRaftMembership(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
+  // Rule RM5: until the leader has committed an entry of its own term, it appends no configuration and sends new servers nothing.
+  if (s.log.termAt(s.commitIndex) !== s.term && !s.settings.broken.has('change-before-commit')) return;
   const c = s.log.configuration();
-  if (c.old !== null && c.index <= s.commitIndex && hasCommittedOwnTerm(s))
-    appendAsLeader(s, { type: 'configuration', members: c.members, after: 1 }, 'new', out);
+  if (c.old !== null && c.index <= s.commitIndex) appendAsLeader(s, { type: 'configuration', members: c.members, after: 1 }, 'new', out);
   catchUp(s, l, now, out);
-  if (l.change === null || l.change.round !== null || !hasCommittedOwnTerm(s)) return;
+  if (l.change === null || l.change.round !== null) return;
   const { members } = l.change;
-  // Rule RM6: a configuration without a responsive majority would halt the cluster.
-  const heardAt = highestValueOnMajority(members, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
-  if (!isResponsive(s, heardAt, now)) return;
+  // Rule RM6: a configuration without a responsive majority would halt the cluster. Only a server that has acknowledged an entry counts,
+  // because `heardAt` starts at the election.
+  const responds = ({ match, heardAt }: FollowerProgress): boolean => match > 0 && isResponsive(s, heardAt, now);
+  if (members.filter((m) => m === s.id || responds(progressOf(l, m))).length < majorityOf(members.length)) return;
   l.change = null;
   const joint = countDifferences(members, c.members) > 1 && !s.settings.broken.has('no-joint-consensus');
   appendAsLeader(s, { type: 'configuration', members, after: 1, ...(joint && { old: c.members }) }, 'new', out);
 }
-
-// Rule RM5: whether the leader has committed an entry of its own term.
-const hasCommittedOwnTerm = (s: RaftServer): boolean =>
-  s.log.termAt(s.commitIndex) === s.term || s.settings.broken.has('change-before-commit');
 
 // Rule RM6: a round ends when the new servers have every entry that existed at its start. After a short round, few entries remain, so they
 // count as caught up.
@@ -79,7 +86,8 @@ function catchUp(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect
   if (l.change === null || l.change.round === null) return;
   const { members, round } = l.change;
   const T = s.settings.electionTimeoutMicros;
-  const added = newServers(s, members).map((m) => l.followers.get(m)!);
+  for (const m of newServers(s, members)) if (!l.followers.has(m)) l.followers.set(m, makeFollowerProgress(s.log.last(), now));
+  const added = newServers(s, members).map((m) => progressOf(l, m));
   if (round.number > MAX_CATCH_UP_ROUNDS || added.some((f) => now - f.heardAt >= MAX_CATCH_UP_ROUNDS * T))
     return abandonChange(s, l, 'aborted', out);
   if (added.some((f) => f.match < round.goal)) return;
@@ -101,6 +109,27 @@ export function onConfigurationApplied(s: RaftServer, index: Slot, now: Micros, 
     }
   }
   if (!isVoter(c, s.id) && isVoter(s.log.configurationAt(index - 1), s.id)) reportStage('removed', c.members, out);
+}
+
+/** Rule RM8: a candidate whose log has a later term may have been added by a newer leader, so it is not treated as a non-member. */
+export const isDisruptiveNonMember = (s: RaftServer, from: Address, m: RequestVote, now: Micros): boolean =>
+  m.forced === undefined && !isVoter(s.log.configuration(), from) && m.lastTerm <= s.term && hasLeader(s, now);
+
+/** Rule RM8: rejects a non-member without adopting its term. A leader also reports the removal, so that the candidate stops campaigning. */
+export function rejectNonMember(s: RaftServer, from: Address, { term, pre }: RequestVote, out: RaftEffect[]): void {
+  const canConfirmRemoval = s.leadership !== null && isMembershipSettled(s, s.leadership);
+  const removed = { index: s.commitIndex, members: s.log.configuration().members };
+  out.push({ kind: 'ballot', term, pre, candidate: from, granted: false, why: 'not-member' });
+  const message = { type: 'Vote', term: s.term, election: term, pre, granted: false, ...(canConfirmRemoval && { removed }) } as const;
+  out.push({ kind: 'send', to: from, message });
+}
+
+/** Rule RM8: accepts the leader's removal notice, unless this server's log has a later configuration. */
+export function onRemovalNotice(s: RaftServer, { index, members }: NonNullable<VoteReply['removed']>, out: RaftEffect[]): void {
+  if (s.candidacy === null || s.log.configuration().index > index) return;
+  s.removedAt = index;
+  reportStage('removed', members, out);
+  becomeFollower(s, out);
 }
 
 /** Rule RM1: reports a change of the latest configuration and resets the election timer, which a new voter needs. */

@@ -66,7 +66,6 @@ export function recoverServer(id: NodeId, settings: RaftSettings, records: Itera
     waiting: new Map(),
     snapshot,
     taking: null,
-    knownFaults: [],
   };
 }
 

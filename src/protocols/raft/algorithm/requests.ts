@@ -7,8 +7,7 @@ import { sendHeartbeats } from './leader.ts';
 import { raftLeaseExpiry } from './leases.ts';
 import { highestValueOnQuorum, type RaftLeaderState, type PendingRaftRead, type RaftServer } from './server.ts';
 import { type PendingRequest, sendReply, sendRedirect, replyIfDuplicate } from '../../common/replies.ts';
-import { keepsKnownFault } from '../../common/known-faults.ts';
-import { isTransferOverdue } from './transfer.ts';
+import type { AppliedCommandOutcome } from '../../common/effects.ts';
 
 /** Maximum queued requests, and maximum pending reads, on a leader. Further requests are redirected. */
 const MAX_WAITING = 1000;
@@ -31,6 +30,15 @@ export function reportQueuedRequest(s: RaftServer, { session, sequence }: Client
   const queue = s.leadership?.queue ?? [];
   if (queue.some((q) => q.session === session && q.sequence === sequence))
     out.push({ kind: 'queue', session, sequence, why: 'window', length: queue.length });
+}
+
+/** The server that received a request replies after applying it. */
+export function replyAfterApply(s: RaftServer, r: AppliedCommandOutcome, out: RaftEffect[]): void {
+  s.leadership?.inFlight.delete(r.session);
+  const w = s.waiting.get(r.session);
+  if (w === undefined || w.sequence !== r.sequence) return;
+  s.waiting.delete(r.session);
+  sendReply(s, w.client, r, out);
 }
 
 // Rule RR3: any server can serve a stale read, and reports how far it lags behind its log.
@@ -66,7 +74,6 @@ export function serveReadyReads(s: RaftServer, l: RaftLeaderState, now: Micros, 
   confirmReads(s, l, out);
   const open = l.reads.filter((r) => !r.confirmed);
   if (open.length > 0 && open.every((r) => r.round > l.round)) {
-    if (isTransferOverdue(s, l, now - s.settings.heartbeatMicros)) keepsKnownFault(s, 'starve-heartbeat-timer', out);
     sendHeartbeats(s, l, now, out);
     confirmReads(s, l, out); // In a single-server cluster, the leader alone is a majority.
   }
@@ -81,7 +88,7 @@ export function serveReadyReads(s: RaftServer, l: RaftLeaderState, now: Micros, 
 }
 
 function confirmReads(s: RaftServer, l: RaftLeaderState, out: RaftEffect[]): void {
-  const round = highestValueOnQuorum(s, (m) => (m === s.id ? l.round : l.followers.get(m)!.round));
+  const round = highestValueOnQuorum(s, l, 'round', l.round);
   for (const r of l.reads) {
     if (r.confirmed || r.round > round) continue;
     r.confirmed = true;

@@ -5,11 +5,11 @@ import type { RaftLog } from './log.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftSnapshot } from './snapshot.ts';
 import type { PendingRequest, NodeWithWaitingClients } from '../../common/replies.ts';
-import { usesEngine4, type NodeWithKnownFaults } from '../../common/known-faults.ts';
 import { responsiveMicros, type TakeoverBackoff } from '../../common/timeouts.ts';
+import { assert } from '../../../base/assert.ts';
 
 /** Mutable; do not share. Copy with `cloneServer`. */
-export interface RaftServer extends NodeWithWaitingClients, NodeWithKnownFaults {
+export interface RaftServer extends NodeWithWaitingClients {
   settings: RaftSettings;
   /** Number of disk records read during recovery. */
   readonly replayed: number;
@@ -25,8 +25,7 @@ export interface RaftServer extends NodeWithWaitingClients, NodeWithKnownFaults 
   barredUntil: Micros;
   /** Rule RM8: the commit index in a leader's notice that this server was removed; null if there was no notice. */
   removedAt: Slot | null;
-  /** The election in progress. `votes` is a bitmask of supporters. During a pre-vote, the server is still a follower (rule RE6). */
-  candidacy: { readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer'; votes: number } | null;
+  candidacy: Candidacy | null;
   leadership: RaftLeaderState | null;
   /** Rule RT4: delays this server's next takeover as the preferred leader, unless the last one succeeded. */
   takeover: TakeoverBackoff;
@@ -34,6 +33,9 @@ export interface RaftServer extends NodeWithWaitingClients, NodeWithKnownFaults 
   snapshot: RaftSnapshot | null;
   taking: RaftSnapshot | null;
 }
+
+/** An election in progress. `votes` is a bitmask of supporters. During a pre-vote, the server is still a follower (rule RE6). */
+export type Candidacy = { readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer'; votes: number };
 
 /** Leader-only state, discarded when the leader steps down. */
 export interface RaftLeaderState {
@@ -99,8 +101,9 @@ export interface FollowerProgress {
   held: boolean;
   /** Rule RS2: true while a snapshot is in flight. */
   installing: boolean;
-  /** Time of the last reply, the highest acknowledged round, and the latest acknowledged send time. Times are on the leader's clock. */
+  /** Time of the last reply, on the leader's clock. Before the first reply, the time when replication began. */
   heardAt: Micros;
+  /** The highest heartbeat round and the latest send time that the follower has acknowledged. */
   round: number;
   ackedAt: Micros;
 }
@@ -130,15 +133,30 @@ export const makeFollowerProgress = (next: Slot, now: Micros): FollowerProgress 
   ackedAt: -1,
 });
 
-/** Returns the highest value that a majority has reached. Rule RM3: a joint configuration needs a majority of each side. */
-export function highestValueOnQuorum(s: RaftServer, getValue: (member: NodeId) => number): number {
+/** Returns the highest value that a majority has reached, where `own` is the leader's. A joint configuration needs both sides (rule RM3). */
+export function highestValueOnQuorum(
+  s: RaftServer,
+  l: RaftLeaderState,
+  field: 'match' | 'round' | 'heardAt' | 'ackedAt',
+  own: number,
+): number {
   const { members, old } = s.log.configuration();
+  const getValue = (m: NodeId): number => (m === s.id ? own : progressOf(l, m)[field]);
   return Math.min(highestValueOnMajority(members, getValue), old === null ? Infinity : highestValueOnMajority(old, getValue));
 }
 
+export function progressOf(l: RaftLeaderState, id: NodeId): FollowerProgress {
+  const progress = l.followers.get(id);
+  assert(progress !== undefined, 'a leader tracks every server that it replicates to');
+  return progress;
+}
+
 /** Rules RE7, RM6: whether a server that last replied at `heardAt` counts as responsive. */
-export const isResponsive = (s: RaftServer, heardAt: Micros, now: Micros): boolean =>
-  usesEngine4(s) ? now - heardAt < s.settings.electionTimeoutMicros : now - heardAt <= responsiveMicros(s.settings);
+export const isResponsive = (s: RaftServer, heardAt: Micros, now: Micros): boolean => now - heardAt <= responsiveMicros(s.settings);
+
+/** Rules RE6, RE8, RM8: whether the server leads, or has heard from a leader within the election timeout. */
+export const hasLeader = (s: RaftServer, now: Micros): boolean =>
+  s.role === 'leader' || (s.heardAt !== null && now - s.heardAt < s.settings.electionTimeoutMicros);
 
 /** Rule RP1: the vote to write to disk. */
 export const voteToPersist = (s: RaftServer): NodeId => (s.settings.broken.has('forget-vote') ? 0 : s.votedFor);

@@ -16,6 +16,7 @@ export const RAFT_RULE_SWITCHES = {
   'no-consistency-check': 'A server appends entries without checking that the preceding entry matches (rule RL3 off).',
   'commit-earlier-terms':
     'A new leader skips its no-op, and commits entries from earlier terms once a majority stores them (rule RC2 off).',
+  'trust-heartbeat-commit': 'A follower believes a heartbeat’s commit index for entries that were not checked to match (rule RC3 off).',
   'read-without-quorum': 'A leader serves a read without confirming its leadership with a majority (rule RR1 off).',
   'no-joint-consensus': 'A leader changes several members in one step, without a joint configuration (rule RM3 off).',
   'overlapping-changes': 'A leader starts a membership change before the previous change is committed (rule RM4 off).',

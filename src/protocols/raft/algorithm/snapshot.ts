@@ -1,12 +1,11 @@
 // A snapshot holds the state machine and session table at an applied index, and replaces the log through that index (rules RS1, RS2).
-import type { Address, NodeId, Slot } from '../../../base/units.ts';
+import type { Slot } from '../../../base/units.ts';
 import { checkpointBytes, type StateMachineDump } from '../../common/state-machine.ts';
 import type { RaftConfiguration } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
-import type { InstallSnapshot, RaftOutgoingMessage } from './messages.ts';
+import type { RaftOutgoingMessage } from './messages.ts';
 import { voteToPersist, type RaftServer } from './server.ts';
 import { replyAfterCheckpointInstall } from '../../common/replies.ts';
-import { acknowledgeAppend, makeAppendReply } from './replies.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
 import { checkpointCostMicros } from '../../common/node.ts';
 
@@ -69,18 +68,16 @@ export function onSnapshotSaved(s: RaftServer, snapshot: RaftSnapshot, out: Raft
 }
 
 /** Rule RS2: treats the covered entries as committed. Later entries are kept only if the log matches the snapshot. */
-export function installSnapshot(s: RaftServer, from: Address, m: InstallSnapshot, out: RaftEffect[]): void {
-  const { snapshot } = m;
+export function installSnapshot(s: RaftServer, snapshot: RaftSnapshot, reply: RaftOutgoingMessage, out: RaftEffect[]): void {
   const { index, term, digest } = snapshot;
-  if (index <= s.commitIndex) return acknowledgeAppend(s, from, m, index, out);
   if (s.log.termAt(index) !== term) s.log.replace(index, term, snapshot.configuration);
   s.machine.load(snapshot.state);
   s.snapshot = snapshot;
   s.commitIndex = s.appliedIndex = index;
   s.taking = null;
   out.push({ kind: 'cancel', timer: 'checkpoint' });
-  out.push({ kind: 'install', index, digest, from: from as NodeId });
+  out.push({ kind: 'install', index, digest, from: reply.to });
   out.push({ kind: 'busy', micros: checkpointCostMicros(s, snapshot) });
-  writeSnapshot(s, snapshot, [{ to: from, message: makeAppendReply(s, m, index, null) }], out);
+  writeSnapshot(s, snapshot, [reply], out);
   replyAfterCheckpointInstall(s, out);
 }

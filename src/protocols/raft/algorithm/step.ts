@@ -4,8 +4,8 @@ import { assert, assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
 import { type AppliedCommandOutcome, fixedTimerEffect } from '../../common/effects.ts';
 import type { RaftEffect, RaftInput, RaftTimer } from './effects.ts';
-import { adoptTerm, sendVoteRequests, onRequestVote, onVote, resetElectionTimer, resignLeadership, startElection } from './election.ts';
-import { onAppendEntries, onInstallSnapshot } from './follower.ts';
+import { onVote, sendVoteRequests, startElection } from './candidate.ts';
+import { onAppendEntries, onInstallSnapshot, onRequestVote } from './follower.ts';
 import {
   appendQueuedRequests,
   commitReplicatedEntries,
@@ -24,12 +24,12 @@ import {
   advanceRaftMembership,
 } from './membership.ts';
 import type { RaftMessage } from './messages.ts';
-import { replyAfterApply } from './replies.ts';
-import { serveReadyReads, reportQueuedRequest, onRequest } from './requests.ts';
+import { startPreVote } from './pre-vote.ts';
+import { serveReadyReads, replyAfterApply, reportQueuedRequest, onRequest } from './requests.ts';
+import { adoptTerm, resetElectionTimer, resignLeadership } from './roles.ts';
 import { highestValueOnQuorum, isResponsive, type RaftServer } from './server.ts';
 import { onSnapshotSaved, onSnapshotTimer, takeDueSnapshot } from './snapshot.ts';
 import { onTimeoutNow, onTransferLeadership, onTransferTick, advanceRaftTransfer } from './transfer.ts';
-import { keepsKnownFault, usesEngine4 } from '../../common/known-faults.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the server's local time. */
 export function stepRaftServer(s: RaftServer, input: RaftInput, now: Micros): RaftEffect[] {
@@ -56,7 +56,7 @@ function handle(s: RaftServer, input: RaftInput, now: Micros, out: RaftEffect[])
     case 'timer':
       return onTimer(s, input.timer, now, out);
     case 'campaign':
-      return startElection(s, false, 'asked', now, out, input.round);
+      return startElection(s, 'asked', now, out, input.round);
     case 'transfer':
       return onTransferLeadership(s, input.to, now, out);
     case 'reconfigure':
@@ -108,7 +108,7 @@ function onMessage(s: RaftServer, from: Address, m: RaftMessage, now: Micros, ou
 function onTimer(s: RaftServer, timer: RaftTimer, now: Micros, out: RaftEffect[]): void {
   switch (timer) {
     case 'election':
-      return startElection(s, s.settings.preVote, 'timeout', now, out);
+      return s.settings.preVote ? startPreVote(s, now, out) : startElection(s, 'timeout', now, out);
     case 'heartbeat':
       return onHeartbeatTimer(s, now, out);
     case 'resend':
@@ -124,24 +124,20 @@ function onTimer(s: RaftServer, timer: RaftTimer, now: Micros, out: RaftEffect[]
 function onHeartbeatTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null) return;
-  const heardAt = highestValueOnQuorum(s, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
-  if (s.settings.checkQuorum && !isResponsive(s, heardAt, now)) {
-    if (s.commitIndex < l.first) keepsKnownFault(s, 'short-check-quorum', out);
-    return resignLeadership(s, 'no-quorum', out);
-  }
+  const heardAt = highestValueOnQuorum(s, l, 'heardAt', now);
+  if (s.settings.checkQuorum && !isResponsive(s, heardAt, now)) return resignLeadership(s, l, 'no-quorum', out);
   sendHeartbeats(s, l, now, out);
-  if (!usesEngine4(s)) out.push(fixedTimerEffect('heartbeat', s.settings.heartbeatMicros));
+  out.push(fixedTimerEffect('heartbeat', s.settings.heartbeatMicros));
   onTransferTick(s, l, now, out);
 }
 
 // Rules RE2, RL2: resends unanswered messages.
 function onResendTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
-  if (s.leadership === null && s.candidacy === null) return;
-  if (s.candidacy?.pre === true && !usesEngine4(s)) return; // Rule RE6: only the next election timeout repeats a pre-vote.
+  const { leadership: l, candidacy: c } = s;
+  if (l === null && (c === null || c.pre)) return; // Rule RE6: only the next election timeout repeats a pre-vote.
   out.push(fixedTimerEffect('resend', s.settings.resendMicros));
-  if (s.leadership !== null) resendEntries(s, s.leadership, now, out);
-  // No vote request is sent before the candidate's own vote is synced.
-  else if (s.candidacy!.votes !== 0) sendVoteRequests(s, out);
+  if (l !== null) resendEntries(s, l, now, out);
+  else if (c !== null && c.votes !== 0) sendVoteRequests(s, c, out); // No request is sent before the candidate's own vote is synced.
 }
 
 function advanceServer(s: RaftServer, now: Micros, out: RaftEffect[]): void {

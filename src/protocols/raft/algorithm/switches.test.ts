@@ -56,4 +56,14 @@ describe('a Raft server with a rule switch', () => {
       1, 2, 3, 3,
     ]);
   });
+
+  it('[RC3] trust-heartbeat-commit: commits unchecked entries on a heartbeat, but not beyond the log or on other messages', () => {
+    const commitIndex = (broken: RaftRuleSwitch[], entries: number[]): number => {
+      const s = startTestServer(2, { broken }, makeRaftRecords(2, 1, 1, 1, 1));
+      deliverMessage(s, 1, makeAppendMessage(2, 0, 0, makeLogWithTerms(...entries), 5));
+      return s.commitIndex;
+    };
+    const broken: RaftRuleSwitch[] = ['trust-heartbeat-commit'];
+    expect([commitIndex([], []), commitIndex(broken, []), commitIndex(broken, [1])]).toEqual([0, 3, 1]);
+  });
 });

@@ -95,13 +95,21 @@ const NOTE_DESCRIBERS: { readonly [K in RaftDecision['kind']]: NoteDescriber<K> 
   ),
   resend: (notes) =>
     serverSentence(50, 'phase2', ['RL2'], `resends entries to ${formatNodeNames(notes.map((n) => n.to))}, because no reply has arrived`),
-  commit: perNote(({ index, how }) =>
+  commit: perNote(({ index, how, matched }) =>
     how === 'majority'
       ? serverSentence(78, 'chosen', ['RC1', 'RC2'], `commits the log up to index ${index}, because a majority has that entry on disk`, {
           ...NOTABLE,
           slot: index,
         })
-      : serverSentence(48, 'chosen', ['RC3'], `learns from the leader that the log is committed up to index ${index}`, { slot: index }),
+      : matched !== undefined
+        ? serverSentence(
+            78,
+            'chosen',
+            ['RC3'],
+            `takes its own entries up to index ${index} as committed, although the heartbeat confirms ${matched === 0 ? 'none of them' : `them only up to index ${matched}`}`,
+            { slot: index },
+          )
+        : serverSentence(48, 'chosen', ['RC3'], `learns from the leader that the log is committed up to index ${index}`, { slot: index }),
   ),
   apply: describeApply,
   checkpoint: perNote((n) =>

@@ -116,8 +116,10 @@ function card(world: World<Raft>, n: RaftNode): ProtocolNodeFields {
 function describeMembershipWait(s: RaftServer): string {
   const l = s.leadership;
   if (l === null || raftAlgorithmOf(s.settings).isMembershipSettled(s, l)) return '';
-  if (l.change?.round) return 'Waiting for the new servers to catch up.';
-  if (l.change !== null) return 'Waiting to append the new configuration.';
+  const needsOwnCommit = s.log.termAt(s.commitIndex) !== s.term && !s.settings.broken.has('change-before-commit');
+  if (l.change !== null && needsOwnCommit) return 'Waiting to commit an entry of the current term first.';
+  if (l.change !== null)
+    return `Waiting for ${l.change.round ? 'the new servers to catch up' : 'a majority of the new members to respond'}.`;
   return `Waiting for the ${s.log.configuration().old === null ? 'new' : 'joint'} configuration to be committed.`;
 }
 

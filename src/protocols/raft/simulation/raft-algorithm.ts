@@ -4,7 +4,7 @@ import type { Micros, NodeId } from '../../../base/units.ts';
 import { usesReleasedAlgorithm } from '../../../core/sim/engines.ts';
 import { releasedAlgorithms } from '../../released-algorithms.ts';
 import type { RaftEffect, RaftInput } from '../algorithm/effects.ts';
-import { isCandidateBehind } from '../algorithm/election.ts';
+import { isCandidateBehind } from '../algorithm/follower.ts';
 import { resendTimeoutMicros } from '../algorithm/leader.ts';
 import { raftLeaseExpiry } from '../algorithm/leases.ts';
 import { MAX_CATCH_UP_ROUNDS } from '../algorithm/membership.ts';

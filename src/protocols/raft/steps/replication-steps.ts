@@ -110,6 +110,7 @@ export function describeCommit({ world, memory }: Context, { leader, ballot, ent
 export function findRepairStep(c: Context, note: RaftDecision): StepContent | null {
   if (note.kind === 'mismatch') return describeMismatch(c, note);
   if (note.kind === 'resend') return describeResend(c, note);
+  if (note.kind === 'commit' && note.matched !== undefined) return describeUncheckedCommit(c, note.index, note.matched);
   if (note.kind !== 'append' || note.why !== 'copied') return null;
   const lastBefore = note.index + note.removed - 1;
   if (note.rewritten && lastBefore > c.world.node(c.record.actor).node.log.last()) return describeNeedlessTruncation(c, note, lastBefore);
@@ -211,6 +212,31 @@ function describeNeedlessTruncation({ record, world }: Context, { index }: Note<
     messages: happening.kind === 'deliver' ? [toAppendMessage(happening.flight, 'arrived')] : [],
     captions: { [node]: `loses ${pluralize(slots.length, 'entry', 'entries')}` },
     rule: followerRule(world, 'replace', where),
+  };
+}
+
+// Most unchecked entries match anyway, so only one that differs from the leader's gets a step.
+function describeUncheckedCommit({ record, world }: Context, index: Slot, matched: Slot): StepContent | null {
+  const { actor: node, happening } = record;
+  const { log, leader } = world.node(node).node;
+  const [own, leaders] = [log.termAt(index), world.node(leader).node.log.termAt(index)];
+  if (leaders === undefined || own === leaders) return null;
+  return {
+    kind: 'chosen',
+    label: 'Unchecked commit',
+    headline: `n${node} believes a heartbeat, and takes its own entry at index ${index} as committed.`,
+    sentences: [
+      `That entry is from term ${own}, but the leader’s entry there is from term ${leaders}.`,
+      'A Raft follower commits only entries that the message shows to match the leader’s log.',
+    ],
+    nodes: [node],
+    slots: [index],
+    messages: happening.kind === 'deliver' ? [toStepMessage(happening.flight, 'arrived', 'commit index', 'Heartbeat')] : [],
+    rule: makeRule(
+      ['RC3'],
+      ranIf(false, 'commit no further than the last entry known to match', `index ${matched}`),
+      ran('commit up to the leader’s commit index', `index ${index}`),
+    ),
   };
 }
 
