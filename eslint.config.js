@@ -60,9 +60,23 @@ const IMPORT_ZONES = [
     message: 'The four roles reach the extensions only through hooks.ts.',
   },
   ...PROTOCOLS.map((name) => forbid(`protocols/!(${name}|released)`, `protocols/${name}/**`, 'A protocol imports no other protocol.')),
+  {
+    target: 'src/protocols/released/**',
+    from: 'src/{!(base|protocols)/**,protocols/*.ts,protocols/!(common|released)/**}',
+    except: ['**/algorithm/log.ts'],
+    message: 'A released algorithm depends only on base, protocols/common and the log classes that snapshots name.',
+  },
+  {
+    target: [
+      'src/{!(protocols|runtime),protocols/!(released),runtime/!(engines)}/**/*',
+      'src/{protocols/!(released-algorithms),runtime/engines/!(load-released)}.ts',
+    ],
+    from: 'src/protocols/released/**',
+    message: 'The page loads the released algorithms on demand. Use paxosAlgorithmOf or raftAlgorithmOf.',
+  },
   forbid(
     '{!(protocols|features),features/!(practice|compare)}',
-    'protocols/!(common)/**/*',
+    'protocols/!(common|released)/**/*',
     'Only the registries in src/protocols name a protocol. The exercises and the comparison are about specific protocols.',
   ),
   forbid('{protocols,core}', '{runtime,ui,features,api}/**', 'protocols and core depend on no higher layer.'),

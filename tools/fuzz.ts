@@ -31,7 +31,7 @@ import {
   UsageError,
 } from '../src/cli/arguments.ts';
 import { searchSeedWithExplorer } from '../src/features/search/model/search-with-explorer.ts';
-import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../src/core/sim/engines.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION, newestEngineWith } from '../src/core/sim/engines.ts';
 
 const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NAME] [--engine N] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
 
@@ -127,6 +127,7 @@ function readOptions(args: readonly string[]): Options {
   const switches = options.filter((option) => option.name === '--switch');
   if (protocol === 'both' && switches.length > 0) throw new UsageError('--switch needs one protocol; found both.');
   if (protocol !== 'both') o = { ...o, switches: switches.map((option) => parseChoiceOption(option, ruleSwitchesOf(protocol))) };
+  if (!options.some(({ name }) => name === '--engine')) o = { ...o, engine: newestEngineWith(o.switches) };
   const unsupported = unsupportedSwitchError(o);
   if (unsupported !== null) throw new UsageError(unsupported);
   return o;

@@ -20,7 +20,7 @@ import { frameBuilderOf } from '../core/view/protocol-view.ts';
 import { describeEngineFaults, describeMissedViolation } from '../core/trace/describe-engine-faults.ts';
 import { EngineFallback, positionOf, type CallResult, type RunPosition, type WorldCall } from './engine-fallback.ts';
 import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
-import { unsupportedSwitchError } from '../core/sim/switches.ts';
+import { unsupportedSwitchError, describeRetiredSwitch } from '../core/sim/switches.ts';
 import { BUILT_IN_ENGINES } from '../core/sim/engines.ts';
 
 /** Converts a running simulation to the public `State` type, using the same view models as the web app. */
@@ -83,9 +83,11 @@ export class ScriptedSimulation implements World {
     const unsupported = unsupportedSwitchError(read.config);
     if (unsupported !== null) throw new Error(unsupported);
     this.script = start(read.config.engine);
-    this.fallbacks = (read.engine === null ? BUILT_IN_ENGINES.toReversed().slice(1) : [])
+    this.fallbacks = (read.engine === null ? BUILT_IN_ENGINES.filter((engine) => engine < read.config.engine).reverse() : [])
       .filter((engine) => unsupportedSwitchError({ ...read.config, engine }) === null)
       .map((engine) => new EngineFallback(start(engine)));
+    const note = read.engine === null ? describeRetiredSwitch(read.config.switches) : null;
+    if (note !== null) this.script.warnings.push(note);
     this.runBlocks(read.blocks);
   }
 

@@ -135,13 +135,12 @@ export async function convertScenarioCommand({ files, json, out, progress }: Cli
 
 /** Runs the scenario to find its engine version. A valid scenario can be converted even if no engine can finish it. */
 async function readWithEngine({ name, text }: TraceOperationInput): Promise<Result<Scenario>> {
-  const defaultEngine = declaredEngineVersion(text) ?? ENGINE_VERSION;
-  const unknown = unknownEngineError(defaultEngine);
+  const unknown = unknownEngineError(declaredEngineVersion(text) ?? ENGINE_VERSION);
   if (unknown !== null) return errorResult(unknown);
   const read = readScenario(text);
   if (!read.ok) return read;
   const choice = await chooseEngine([text], { warn: warningPrinterFor(name) });
-  if (!choice.ok) return ok({ ...read.value, engine: defaultEngine });
+  if (!choice.ok) return ok({ ...read.value, engine: read.value.engine ?? read.value.config.engine });
   const { engine, notice, runs } = choice.value;
   if (notice !== null) printStderr(sanitizeForTerminal(`${name}: ${notice}`));
   // Serialization omits default values, so the output contains no setting that the selected engine version lacks.

@@ -21,6 +21,7 @@ import {
   TokenReader,
 } from '../syntax/token-reader.ts';
 import { makeStandingLoss, type StandingLoss } from '../sim/standing-loss.ts';
+import { newestEngineWith } from '../sim/engines.ts';
 
 export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'engine';
 export type TraceLevel = 'none' | 'protocol' | 'all';
@@ -175,7 +176,7 @@ function takeCluster(words: TokenReader): ScenarioDirective {
       guard.once(`value for ${option.kind === 'field' ? word.split('=')[0] : `sync.n${option.node}`}`, word, option);
     settings = applyConfigOption(settings, option);
   }
-  const validated = validateConfigConsistency({ ...DEFAULT_CONFIG, ...settings });
+  const validated = validateConfigConsistency({ ...DEFAULT_CONFIG, ...settings, engine: newestEngineWith(settings.switches) });
   if (!validated.ok) throw new ParseError(validated.error.replace(/\.$/, ''));
   return { kind: 'cluster', settings };
 }

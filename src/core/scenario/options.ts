@@ -14,7 +14,7 @@ import {
   ParseError,
   throwUnexpectedToken,
 } from '../syntax/token-reader.ts';
-import { BUILT_IN_ENGINES } from '../sim/engines.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../sim/engines.ts';
 
 /** The option name of each configurable field. `nodes` has none because it is derived from the node list. */
 export const CONFIG_OPTION_NAMES = Object.fromEntries(
@@ -119,7 +119,7 @@ export function applyConfigOption(config: ClusterSettings, option: ConfigOption)
 
 /** Returns the values of the options that a scenario omits. A frozen engine applies its own defaults when it parses the scenario. */
 export const scenarioDefaultsOf = (engine: number | null): WorldConfig =>
-  engine !== null && BUILT_IN_ENGINES.includes(engine) ? defaultConfigOf(engine) : DEFAULT_CONFIG;
+  engine !== null && engine < ENGINE_VERSION && BUILT_IN_ENGINES.includes(engine) ? defaultConfigOf(engine) : DEFAULT_CONFIG;
 
 /** Settings that make a run predictable by hand: no client load, no jitter, and no disk transfer or replay time. */
 export const EXACT_TIMING_CONFIG: Partial<WorldConfig> = {

@@ -12,6 +12,7 @@ import { holdsLinesToDisks } from './initial-disks.ts';
 import { hasTerms } from '../table/table-scenario.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { scenarioDefaultsOf } from './options.ts';
+import { newestEngineWith } from '../sim/engines.ts';
 
 interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
@@ -150,10 +151,10 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
   return ok({ where: `Line ${line}`, directive });
 }
 
-const configOf = (steps: readonly ScenarioStep[], engine: number | null = null): WorldConfig => ({
-  ...scenarioDefaultsOf(engine),
-  ...steps.map((s) => s.directive).find((d) => d.kind === 'cluster')?.settings,
-});
+function configOf(steps: readonly ScenarioStep[], engine: number | null = null): WorldConfig {
+  const settings = steps.map((s) => s.directive).find((d) => d.kind === 'cluster')?.settings;
+  return { ...scenarioDefaultsOf(engine ?? newestEngineWith(settings?.switches ?? [])), ...settings };
+}
 
 /** Returns the scenario as it runs on a built-in engine, with that engine's defaults. */
 export function scenarioOnEngine(scenario: Scenario, engine: number): Scenario {

@@ -15,12 +15,12 @@ import { replayJournal } from '../history/replay-journal.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
-import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE } from '../sim/engines.ts';
+import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, newestEngineWith } from '../sim/engines.ts';
 
 export interface FuzzOptions {
   /** Defaults to Multi-Paxos. */
   readonly protocol?: ProtocolName;
-  /** Defaults to the current engine version. */
+  /** Defaults to the newest engine that has the switches. */
   readonly engine?: number;
   readonly switches: readonly AnyRuleSwitch[];
   /** Maximum number of events in the fault phase. The liveness check is not counted. */
@@ -53,7 +53,7 @@ export const DEFAULT_FUZZ_OPTIONS: FuzzOptions = { switches: [], maxEvents: 1500
 /** Returns the settings that the options fix for every run of a seed. Later settings stay off, so an earlier engine's seeds keep their runs. */
 export const baseConfigOf = (
   seed: number,
-  { protocol = DEFAULT_PROTOCOL, engine = ENGINE_VERSION, switches }: FuzzOptions,
+  { protocol = DEFAULT_PROTOCOL, switches, engine = newestEngineWith(switches) }: FuzzOptions,
 ): Pick<WorldConfig, 'seed' | 'protocol' | 'engine' | 'switches'> => ({
   ...(engine < ENGINE_VERSION && settingsAddedAfter(FILE_VERSION_BY_ENGINE[engine]!)),
   seed,

@@ -7,7 +7,7 @@ import { describeUnsafeQuorums } from './quorums.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { ALL_RULE_SWITCHES, ruleSwitchesOf, unsupportedSwitchError } from './switches.ts';
 import { truncateText } from '../../base/format.ts';
-import { BUILT_IN_ENGINES, ENGINE_VERSION, FILE_VERSION_BY_ENGINE } from './engines.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION, FILE_VERSION_BY_ENGINE, newestEngineWith } from './engines.ts';
 
 export type { ConfigFieldName };
 
@@ -82,13 +82,14 @@ export function validateConfigField(field: ConfigFieldName, value: unknown): Res
 export function parseWorldConfig(found: unknown): Result<WorldConfig> {
   if (typeof found !== 'object' || found === null || Array.isArray(found))
     return errorResult(`The configuration is ${quoteValue(found)}; expected an object.`);
-  const config: Record<string, unknown> = { engine: ENGINE_VERSION };
+  const config: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(found)) {
     const checked = validateProperty(name, value);
     if (!checked.ok) return checked;
     config[name] = checked.value;
   }
-  return validateConfigConsistency({ ...defaultConfigOf(config['engine'] as number), ...config });
+  const { switches = [], engine = newestEngineWith(switches) } = config as Partial<WorldConfig>;
+  return validateConfigConsistency({ ...defaultConfigOf(engine), ...config });
 }
 
 /** Checks that individually valid fields are consistent with each other. */

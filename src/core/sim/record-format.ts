@@ -3,6 +3,7 @@ import type * as v from 'valibot';
 import { assertNever } from '../../base/assert.ts';
 import { NOOP, type Entry, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
 import type { StateMachineDump } from '../../protocols/common/state-machine.ts';
+import type { WorldConfig } from './config.ts';
 
 /** A protocol's disk records, excluding the `identity` record, which all protocols share and common code handles. */
 export type ProtocolDiskRecord<R> = Exclude<R, { readonly type: 'identity' }>;
@@ -20,8 +21,8 @@ export interface DiskRecordFormat<R> {
   canonical(record: ProtocolDiskRecord<R>): R;
   /** Formats a record for scenario output, such as `vote 3 1.n1 x=4`. */
   print(record: ProtocolDiskRecord<R>): string;
-  /** Explains why no node could have written this sequence of records, or returns null. */
-  findDiskError?(records: readonly R[]): string | null;
+  /** Explains why no node of this run could have written this sequence of records, or returns null. */
+  findDiskError?(records: readonly R[], config: WorldConfig): string | null;
 }
 
 export function canonicalMachineState({ items, sessions }: StateMachineDump): StateMachineDump {

@@ -1,17 +1,27 @@
 // Rule switches of all protocols. Each switch disables one protocol rule.
 import { protocolNames, type ProtocolName } from '../../protocols/catalog.ts';
 import { protocolHelpOf, type AnyRuleSwitch } from '../../protocols/help.ts';
+import { ENGINE_VERSION, firstEngineOf, hasRuleSwitch, lastEngineOf, newestEngineWith } from './engines.ts';
 
-export const ruleSwitchesOf = (protocol: ProtocolName): readonly AnyRuleSwitch[] =>
-  Object.keys(protocolHelpOf({ protocol }).switches) as AnyRuleSwitch[];
+/** Lists the protocol's switches on one engine, or on any engine if `engine` is omitted. */
+export const ruleSwitchesOf = (protocol: ProtocolName, engine?: number): readonly AnyRuleSwitch[] =>
+  (Object.keys(protocolHelpOf({ protocol }).switches) as AnyRuleSwitch[]).filter(
+    (name) => engine === undefined || hasRuleSwitch(engine, name),
+  );
 
 /** Describes the bug that a rule switch introduces, in one sentence. Two protocols may use the same switch name. */
 export const describeRuleSwitch = (protocol: ProtocolName, name: AnyRuleSwitch): string =>
   protocolHelpOf({ protocol }).switches[name] ?? '';
 
-export const ALL_RULE_SWITCHES: readonly AnyRuleSwitch[] = [...new Set(protocolNames().flatMap(ruleSwitchesOf))];
+export const ALL_RULE_SWITCHES: readonly AnyRuleSwitch[] = [...new Set(protocolNames().flatMap((protocol) => ruleSwitchesOf(protocol)))];
 
-const SWITCHES_SINCE_ENGINE_5: readonly AnyRuleSwitch[] = ['longest-log-wins', 'forget-vote', 'always-truncate'];
+/** Tells the user why a run with these switches does not use the current engine. Returns null if it does. */
+export function describeRetiredSwitch(switches: readonly AnyRuleSwitch[]): string | null {
+  const name = switches.find((each) => !hasRuleSwitch(ENGINE_VERSION, each));
+  return name === undefined
+    ? null
+    : `Running on engine ${newestEngineWith(switches)}, an earlier version of the simulator, because engine ${ENGINE_VERSION} does not have the rule that “${name}” turns off.`;
+}
 
 /** Returns an error message if the engine lacks one of the switches, and null otherwise. */
 export function unsupportedSwitchError({
@@ -21,6 +31,9 @@ export function unsupportedSwitchError({
   readonly engine: number;
   readonly switches: readonly AnyRuleSwitch[];
 }): string | null {
-  const name = engine < 5 ? switches.find((s) => SWITCHES_SINCE_ENGINE_5.includes(s)) : undefined;
-  return name === undefined ? null : `The rule switch “${name}” needs engine 5 or later, but the run uses engine ${engine}.`;
+  const name = switches.find((each) => !hasRuleSwitch(engine, each));
+  if (name === undefined) return null;
+  return engine < firstEngineOf(name)
+    ? `The rule switch “${name}” needs engine ${firstEngineOf(name)} or later, but the run uses engine ${engine}.`
+    : `The rule switch “${name}” needs engine ${lastEngineOf(name)} or earlier, because engine ${engine} does not have its rule.`;
 }

@@ -25,6 +25,7 @@ import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { diskRecordFormatOf } from './record-table.ts';
 import { unsupportedSwitchError } from '../sim/switches.ts';
 import { ENGINE_VERSION } from '../sim/engines.ts';
+import { findRunHeaderError } from '../sim/check-run-header.ts';
 
 interface PartialBranch {
   readonly branch: RunBranch;
@@ -77,12 +78,9 @@ export class TraceReader {
     if (this.header === null) return errorResult('The file is empty; expected a Synod trace.');
     if (this.current === null) return errorResult(`The file is truncated after line ${lines}; expected a line of type end.`);
     const { title, author, notes, config, scripted, student } = this.header;
-    const { rules, records } = protocolSimulationOf(config);
-    for (const [i, rows] of this.disks.entries()) {
-      const error = records.findDiskError?.(rows.map((row) => row.record)) ?? null;
-      if (error !== null) return errorResult(`The disk of n${i + 1}: ${error}.`);
-    }
-    const used = maxSessionsPerClient(rules, this.disks);
+    const error = findRunHeaderError({ config, disks: this.disks });
+    if (error !== null) return errorResult(error);
+    const used = maxSessionsPerClient(protocolSimulationOf(config).rules, this.disks);
     if (used > RUN_DATA_LIMITS.sessionsUsed)
       return errorResult(
         `The disks: found session number ${formatInteger(used)} of a client; expected at most ${formatInteger(RUN_DATA_LIMITS.sessionsUsed)}, to leave numbers for new sessions.`,

@@ -12,7 +12,9 @@ import type { RunCursor } from './engine.ts';
 import { AVAILABLE_ENGINES, loadEngine } from './load.ts';
 import { findScenarioWarnings } from '../../core/scenario/warnings.ts';
 import { describeViolationCause, findViolationCause } from '../../core/trace/describe-engine-faults.ts';
-import { ENGINE_VERSION, isFrozenEngine } from '../../core/sim/engines.ts';
+import { ENGINE_VERSION, isFrozenEngine, newestEngineWith } from '../../core/sim/engines.ts';
+import { loadAlgorithmsOf } from './load-released.ts';
+import { describeRetiredSwitch } from '../../core/sim/switches.ts';
 
 export interface EngineChoice {
   readonly engine: number;
@@ -43,9 +45,6 @@ interface ParsedText {
   readonly scenario: Scenario;
 }
 
-/** Earlier engines, newest first, which is the fallback order. */
-const EARLIER_ENGINES = AVAILABLE_ENGINES.filter((version) => version < ENGINE_VERSION).reverse();
-
 /** Returns an error message if this build does not include the engine version; otherwise null. */
 export function unknownEngineError(engine: number): string | null {
   if (AVAILABLE_ENGINES.includes(engine)) return null;
@@ -71,13 +70,15 @@ export async function chooseEngine(texts: readonly string[], options: ChooseEngi
   }
   if (named !== undefined && isFrozenEngine(named)) return runOnFrozenEngine(named, parsed, options, null);
 
-  const engine = named ?? ENGINE_VERSION;
+  const switches = parsed.flatMap(({ scenario }) => scenario.config.switches);
+  const engine = named ?? newestEngineWith(switches);
+  await loadAlgorithmsOf(engine);
   const first = runOnBuiltInEngine(engine, parsed, options);
   const fallback =
-    first.error !== null && first.violation === null && named === undefined ? await fallBack(parsed, options, first.error) : null;
+    first.error !== null && first.violation === null && named === undefined ? await fallBack(engine, parsed, options, first.error) : null;
   if (fallback?.ok === true) return fallback;
   reportOutput(first, options);
-  if (first.error === null) return ok({ engine, notice: null, runs: first.runs });
+  if (first.error === null) return ok({ engine, notice: named === undefined ? describeRetiredSwitch(switches) : null, runs: first.runs });
   const { error, violation } = first;
   if (violation === null) return fallback ?? errorResult(error);
   return errorResult(`${error} Event ${violation.event} violates ${violation.invariant} with all rules on.`);
@@ -121,17 +122,23 @@ function reportOutput({ printed, refusals }: BuiltInEngineAttempt, { print, warn
   for (const refusal of refusals) warn?.(refusal);
 }
 
-async function fallBack(parsed: readonly ParsedText[], options: ChooseEngineOptions, error: string): Promise<Result<EngineChoice>> {
+async function fallBack(
+  failed: number,
+  parsed: readonly ParsedText[],
+  options: ChooseEngineOptions,
+  error: string,
+): Promise<Result<EngineChoice>> {
   const reasons = [error];
-  for (const engine of EARLIER_ENGINES) {
-    const notice = `Running on engine ${engine}, an earlier version of the simulator, because the scenario names no engine and cannot finish on engine ${ENGINE_VERSION}. ${error}`;
+  for (const engine of AVAILABLE_ENGINES.filter((version) => version < failed).reverse()) {
+    const notice = `Running on engine ${engine}, an earlier version of the simulator, because the scenario names no engine and cannot finish on engine ${failed}. ${error}`;
+    try {
+      await (isFrozenEngine(engine) ? loadEngine(engine) : loadAlgorithmsOf(engine));
+    } catch (loadError) {
+      return errorResult(`${error} ${messageOf(loadError)}`);
+    }
     if (isFrozenEngine(engine)) {
-      try {
-        const choice = await runOnFrozenEngine(engine, parsed, options, notice);
-        if (choice.ok) return choice;
-      } catch (loadError) {
-        return errorResult(`${error} ${messageOf(loadError)}`);
-      }
+      const choice = await runOnFrozenEngine(engine, parsed, options, notice);
+      if (choice.ok) return choice;
     } else {
       const attempt = runOnBuiltInEngine(engine, parsed, options);
       const { runs, error: stuck } = attempt;

@@ -1,6 +1,7 @@
 // Loads frozen engines (bundled builds of earlier simulator versions) on demand and selects the engine for a run.
 import type { SimulatorEngine } from './engine.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../../core/sim/engines.ts';
+import { describeEngineLoadFailure } from './load-released.ts';
 
 /** Loaders of earlier engine versions. `npm run freeze` builds each bundle; add its entry here by hand. */
 const FROZEN_LOADERS: Readonly<Record<number, () => Promise<SimulatorEngine>>> = {
@@ -17,7 +18,7 @@ export const AVAILABLE_ENGINES: readonly number[] = [...new Set([...FROZEN_ENGIN
 /** Loads the bundle of an earlier engine version. Rejects with a user-facing message if the file cannot be loaded. */
 export const loadEngine = (version: number): Promise<SimulatorEngine> =>
   FROZEN_LOADERS[version]!().catch((cause: unknown) => {
-    throw new Error(`Engine ${version} could not be loaded. Check the network connection, or reload the page.`, { cause });
+    throw new Error(describeEngineLoadFailure(version), { cause });
   });
 
 /**

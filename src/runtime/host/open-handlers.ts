@@ -6,7 +6,7 @@ import { Timeline } from '../../core/history/timeline.ts';
 import type { RunHeader, InputJournalEntry } from '../../core/sim/inputs.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
 import { isChallengeFileText, parseChallenge } from '../../core/scenario/challenge.ts';
-import { loadAndSetUpScenario as readScenario } from '../../core/scenario/open-scenario.ts';
+import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions } from '../storage/store.ts';
 import { isScenarioFile } from '../../core/syntax/detect-format.ts';
@@ -19,6 +19,8 @@ import type { HandlerContext, RequestHandler } from './host.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
 import { RunPersister } from './recorder.ts';
 import { UserFacingError } from './rejected-error.ts';
+import { readScenario } from '../../core/scenario/scenario-json.ts';
+import { loadAlgorithmsOf } from '../engines/load-released.ts';
 
 /** Maximum state digests per branch in a share link, because digests do not compress. */
 const MAX_LINK_DIGESTS = 8;
@@ -74,6 +76,7 @@ export async function timelineFromTrace(
 ): Promise<Result<{ readonly created: TimelineToOpen; readonly note: string | null }>> {
   const file = readTrace(text);
   if (!file.ok) return file;
+  await loadAlgorithmsOf(file.value.run.header.config.engine);
   const generation = context.openGeneration;
   const stopped = (): boolean => context.openGeneration !== generation;
   const replayed = await replayTraceFile(context.queue, file.value, name, (progress) => context.sender.opening(progress), stopped);
@@ -111,7 +114,8 @@ async function timelineFromChallenge(context: HandlerContext, name: string, text
 
 /** Executes a scenario up to its first displayed state. Throws an error naming the invalid line. */
 export async function timelineFromScenario(context: HandlerContext, title: string, text: string): Promise<TimelineToOpen> {
-  const s = unwrapOrReject(readScenario(text));
+  await loadAlgorithmsOf(unwrapOrReject(readScenario(text)).config.engine);
+  const s = unwrapOrReject(loadAndSetUpScenario(text));
   const runTitle = title || s.title || 'A scenario';
   return timelineFromHeader(context, runTitle, s.header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);
 }
@@ -124,6 +128,7 @@ async function timelineFromHeader(
   isAtStart: (timeline: Timeline) => boolean,
   at: number,
 ): Promise<TimelineToOpen> {
+  await loadAlgorithmsOf(header.config.engine);
   const watch = new RunObserver();
   const timeline = new Timeline(header, script, { ...makeTimelineOptions(watch), about: makeRunAnnotations(title) });
   const slice = context.queue.slice();

@@ -20,6 +20,7 @@ import {
 } from './open-handlers.ts';
 import type { FallbackRun, LastViewedPosition } from './protocol.ts';
 import { RunPersister } from './recorder.ts';
+import { loadAlgorithmsOf } from '../engines/load-released.ts';
 
 export const handleEngineStart: RequestHandler<'start'> = (
   context,
@@ -48,6 +49,7 @@ export async function openAndReplay<T extends OpenedStore>(
 ): Promise<{ readonly opened: T; readonly executed: TimelineWithObserver | null }> {
   let executed: TimelineWithObserver | null = null;
   const replay: StoreReplayFunction = async (run, branch, event, past) => {
+    await loadAlgorithmsOf(run.header.config.engine);
     const restored = await restoreFromKeyframes(context, run, branch, event, past);
     if ('why' in restored) return { ok: false, why: restored.why };
     executed = restored;

@@ -2,6 +2,7 @@
 import { SerialQueue, type Clock } from '../host/serial-queue.ts';
 import { sleep } from '../host/sleep.ts';
 import { JOB_LOAD_ERROR, type JobContext, type JobLoaders, type JobReply, type JobRequest } from './job.ts';
+import { loadReleasedAlgorithms } from '../engines/load-released.ts';
 
 const PROGRESS_INTERVAL_MS = 120;
 const HEARTBEAT_INTERVAL_MS = 5000;
@@ -36,7 +37,10 @@ export function makeJobServer(loaders: JobLoaders, post: (reply: JobReply) => vo
     try {
       const load = loaders[name];
       if (load === undefined) throw new Error(`The job “${name}” is not available in this page.`);
-      const job = await load().catch((cause: unknown) => Promise.reject(new Error(JOB_LOAD_ERROR, { cause })));
+      // A job's input can name any engine, at any depth, so every job gets the released algorithms.
+      const [job] = await Promise.all([load(), loadReleasedAlgorithms()]).catch((cause: unknown) =>
+        Promise.reject(new Error(JOB_LOAD_ERROR, { cause })),
+      );
       const context = makeJobContext(clock, (progress) => post({ type: 'progress', id, progress }), stopSignal);
       // The signature of `JobWorker.run` ties the input to the job's name.
       post({ type: 'result', id, result: await job(input as never, context) });

@@ -10,6 +10,8 @@ import type { InputJournalEntry } from '../../core/sim/inputs.ts';
 import { writeTrace, type TraceDigest } from '../../core/trace/trace-file.ts';
 import { readTraceOrThrow } from './open-source.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
+import { findRunHeaderError } from '../../core/sim/check-run-header.ts';
+import { UserFacingError } from '../host/rejected-error.ts';
 
 export interface MigrationResult {
   /** Text of the migrated trace. */
@@ -26,6 +28,8 @@ const EVENTS_PER_DIGEST = 500;
 export function* migrateTrace(source: TraceOperationInput, from: TraceOperations): ChunkedTask<MigrationResult> {
   const { run: original } = readTraceOrThrow(source);
   const run = { ...original, header: { ...original.header, config: { ...original.header.config, engine: ENGINE_VERSION } } };
+  const unsupported = findRunHeaderError(run.header);
+  if (unsupported !== null) throw new UserFacingError(`${source.name} cannot be replayed on engine ${ENGINE_VERSION}. ${unsupported}`);
   const total = run.branches.reduce((sum, b) => sum + b.tip - b.forkEvent, 0);
   const migrated = new Map<number, BranchMigration>();
   let before = 0;

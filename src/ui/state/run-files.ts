@@ -10,7 +10,7 @@ import { confirmReplaceRun, markRunSaved } from './confirm-replace.ts';
 import { endRunScope } from './run-scope.ts';
 import { showNotice, useRunState } from './run-state.ts';
 import { listFeatureHooks } from './feature-registry.ts';
-import { ENGINE_VERSION } from '../../core/sim/engines.ts';
+import { newestEngineWith } from '../../core/sim/engines.ts';
 
 export { downloadText, downloadFile } from './download.ts';
 
@@ -89,7 +89,12 @@ export const openStoredRun = (run: string, title: string, options?: OpenRunOptio
   replaceRun(`“${title}”`, () => engine.request('open-run', { run }), options);
 
 /** Opens a new cluster at virtual time `at` and plays it. `version` replaces the engine of the run that `config` was taken from. */
-export async function openNewCluster(title: string, config: WorldConfig, at: Micros = 0, version = ENGINE_VERSION): Promise<OpenRunResult> {
+export async function openNewCluster(
+  title: string,
+  config: WorldConfig,
+  at: Micros = 0,
+  version = newestEngineWith(config.switches),
+): Promise<OpenRunResult> {
   return replaceRun('The new run', async () => {
     await engine.request('open-config', { title, config: { ...config, engine: version }, at });
     await playOrPause();

@@ -12,6 +12,7 @@ import type { HandoutFormat } from '../model/handouts.ts';
 import { generateLessonFrames } from '../model/step-frames.ts';
 import { buildWorksheetDocument } from '../model/worksheet-document.ts';
 import { isFrozenEngine } from '../../../core/sim/engines.ts';
+import { loadAlgorithmsOf } from '../../../runtime/engines/load-released.ts';
 
 export interface HandoutRequest {
   readonly handout: HandoutFormat;
@@ -58,6 +59,7 @@ async function prepareLesson(lesson: Lesson): Promise<Lesson> {
   if (mistake !== undefined) throw new Error(`Line ${mistake.line} of the lesson has an error. ${mistake.says}`);
   const { engine } = await selectLessonEngine(lesson.id);
   if (isFrozenEngine(engine)) throw new Error(`The lesson needs engine ${engine}. Save it as a file, and use the handout command.`);
+  await loadAlgorithmsOf(engine);
   const prepared = { ...lesson, engine, id: findUserLesson(lesson.id)?.name ?? lesson.id };
   for (const stop of lastLessonStopPerRun(prepared))
     if (!loadAndSetUpScenario(scenarioUpToLessonStop(prepared, stop)).ok)

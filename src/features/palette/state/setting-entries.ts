@@ -10,6 +10,7 @@ import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { PaletteEntry } from './palette-entry.ts';
 import { revealSetting } from './reveal-setting.ts';
+import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 
 /** Lists the settings and safety rules that the open run's protocol and engine support. */
 export function listSettingEntries(): readonly PaletteEntry[] {
@@ -29,7 +30,7 @@ export function listSettingEntries(): readonly PaletteEntry[] {
         run: () => revealSetting(group, controlOf(name)),
       };
     });
-  const rules = ruleSwitchesOf(protocol).map((name): PaletteEntry => ({
+  const rules = ruleSwitchesOf(protocol, frame?.config.engine ?? ENGINE_VERSION).map((name): PaletteEntry => ({
     id: `rule-${name}`,
     kind: 'Setting',
     title: `Break a rule: ${formatRuleName(name)}`,

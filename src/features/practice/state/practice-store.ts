@@ -28,6 +28,7 @@ import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { openScenarioPaused } from '../../../ui/state/run-files.ts';
 import { useDialogFragments } from '../../../ui/state/url-params.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
+import { loadReleasedAlgorithms } from '../../../runtime/engines/load-released.ts';
 
 export interface PracticeState {
   /** Null if no exercise has been started. */
@@ -69,15 +70,20 @@ usePracticeStore.subscribe(({ exercise }, before) => {
 
 export const randomExerciseSeed = (): number => 1 + Math.floor(Math.random() * MAX_EXERCISE_SEED);
 
-export function startExercise(level: PracticeLevel, seed: number, edition: ExerciseEdition = CURRENT_EXERCISE_EDITION): void {
+export async function startExercise(
+  level: PracticeLevel,
+  seed: number,
+  edition: ExerciseEdition = CURRENT_EXERCISE_EDITION,
+): Promise<void> {
+  await loadReleasedAlgorithms(); // Every edition runs on a released engine.
   usePracticeStore.setState({ exercise: makeExercise(level, seed, edition), ...INITIAL_EXERCISE_STATE });
 }
 
 /** Opens the exercise named by a URL fragment such as `#practise=leader&seed=7&edition=2`. Returns false, since no run is opened. */
-export function openExerciseLink(levelId: string, params: FragmentParams): boolean {
+export async function openExerciseLink(levelId: string, params: FragmentParams): Promise<boolean> {
   const seed = Math.min(MAX_EXERCISE_SEED, Math.max(1, Number(params.get('seed')) || 1));
   const edition = EXERCISE_EDITIONS.find((each) => String(each) === (params.get('edition') ?? '1')) ?? CURRENT_EXERCISE_EDITION;
-  startExercise(PRACTICE_LEVELS.find((l) => l.id === levelId) ?? PRACTICE_LEVELS[0]!, seed, edition);
+  await startExercise(PRACTICE_LEVELS.find((l) => l.id === levelId) ?? PRACTICE_LEVELS[0]!, seed, edition);
   openDialog('practice');
   return false;
 }

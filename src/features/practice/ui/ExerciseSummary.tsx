@@ -51,7 +51,7 @@ export function ExerciseSummary({ exercise }: { readonly exercise: PracticeExerc
         </>
       )}
       <p className="kit-row-wrap">
-        <Button variant="primary" icon={ArrowRight} onClick={() => startExercise(exercise.level, randomExerciseSeed())}>
+        <Button variant="primary" icon={ArrowRight} onClick={() => void startExercise(exercise.level, randomExerciseSeed())}>
           New exercise
         </Button>
         <Button icon={RotateCcw} onClick={() => restartExercise(false)}>

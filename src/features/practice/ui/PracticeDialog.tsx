@@ -39,7 +39,7 @@ function ExercisePicker() {
       <ul className="kit-stack">
         {PRACTICE_LEVELS.map((level) => (
           <li key={level.id}>
-            <button type="button" className="practice-level" onClick={() => startExercise(level, seed)}>
+            <button type="button" className="practice-level" onClick={() => void startExercise(level, seed)}>
               <b>{`${level.difficulty}: ${level.title}`}</b>
               <span>{level.description}</span>
               <ArrowRight className="kit-icon" aria-hidden />

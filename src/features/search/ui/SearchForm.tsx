@@ -1,7 +1,7 @@
 // Form that starts and stops a violation search, given a protocol, an optional rule to disable, and a seed range.
 import { useState, type SyntheticEvent } from 'react';
 import { Hammer, Search, Square } from 'lucide-react';
-import { protocolNames, type ProtocolName, protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolNames, protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { type AnyRuleSwitch, protocolHelpOf } from '../../../protocols/help.ts';
 import { describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import type { ViolationSearchRequest } from '../job/search-types.ts';
@@ -20,11 +20,12 @@ import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { validateIntegerInput, TextField } from '../../../ui/kit/Field.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { newestEngineWith } from '../../../core/sim/engines.ts';
 
 const NONE = 'none';
-const ruleOptionsOf = (protocol: ProtocolName) => [
+const ruleOptionsOf = ({ protocol, switchName }: RandomSearchState['request']) => [
   { value: NONE, label: 'None: every rule is on', sentence: 'No violation is expected.' },
-  ...ruleSwitchesOf(protocol).map((name) => ({
+  ...ruleSwitchesOf(protocol, newestEngineWith(switchName === null ? [] : [switchName])).map((name) => ({
     value: name as string,
     label: formatRuleName(name),
     sentence: describeRuleSwitch(protocol, name),
@@ -67,7 +68,7 @@ export function SearchForm({ search }: { readonly search: RandomSearchState }) {
       <Select
         label="Rule turned off"
         value={request.switchName ?? NONE}
-        options={ruleOptionsOf(request.protocol)}
+        options={ruleOptionsOf(request)}
         disabled={busy}
         onChange={(value) => updateRandomSearchRequest({ switchName: value === NONE ? null : (value as AnyRuleSwitch) })}
       />

@@ -4,7 +4,7 @@ import { encodeReadableUrlValue, formatFragment, type FragmentParams, type UrlFr
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { parseWorldConfig, toStoredConfig, defaultConfigOf, type WorldConfig } from '../../../core/sim/config.ts';
 import { changedConfigFields, printConfigChange, parseConfigChange } from '../../../core/scenario/config-change.ts';
-import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../../../core/sim/engines.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION, newestEngineWith } from '../../../core/sim/engines.ts';
 
 export const formatMeasurementUrlHash = (values: UrlFragmentInput, engine = ENGINE_VERSION): string =>
   formatFragment({ ...values, engine }, encodeReadableUrlValue);
@@ -15,7 +15,10 @@ export const invalidUrlParamError = <T>(params: FragmentParams, name: string, ex
 /** Tells the reader of an exported file how to repeat the measurement. Gives only the URL fragment, as the app's URL is unknown. */
 export const describeHowToRemeasure = (fragment: string): string => `To measure it again, append this to Synod’s URL: \`#${fragment}\``;
 
-const linkedEngine = (params: FragmentParams): number => Number(params.get('engine')) || ENGINE_VERSION;
+function linkedEngine(params: FragmentParams): number {
+  const change = parseConfigChange(params.get('with') ?? '');
+  return Number(params.get('engine')) || newestEngineWith((change.ok && change.value.switches) || []);
+}
 
 /** Returns a warning if the link's engine cannot take the measurement, so that the current engine takes it. Otherwise returns null. */
 export function engineMismatchWarning(params: FragmentParams): string | null {

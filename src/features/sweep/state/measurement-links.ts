@@ -19,7 +19,7 @@ const earlierEngineNotice = (engine: number): Notice => ({
   id: 'open',
   tone: 'info',
   title: `Measuring on engine ${engine}`,
-  text: `The link names engine ${engine}, an earlier version of the simulator with known faults. The current engine is ${ENGINE_VERSION}.`,
+  text: `The link uses engine ${engine}, an earlier version of the simulator with known faults. The current engine is ${ENGINE_VERSION}.`,
 });
 
 /** Creates a URL handler that parses the parameters of a sweep, comparison or exploration and passes them to `start`. */

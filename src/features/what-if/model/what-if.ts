@@ -24,7 +24,7 @@ import type { WhatIfStep, WhatIfScript } from './what-if-script.ts';
 import { compareRunResults, type WhatIfFinding, type RunPair, type CompletedRunResult } from './findings.ts';
 import { repeatWithOtherSeeds, type SeedRepetitions } from './seed-repetitions.ts';
 import { describeImplementationDifferences } from '../../../protocols/differences.ts';
-import { unsupportedSwitchError } from '../../../core/sim/switches.ts';
+import { findRunHeaderError } from '../../../core/sim/check-run-header.ts';
 
 export interface WhatIfOptions {
   readonly course: FlattenedRun;
@@ -80,11 +80,11 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfPhaseProgres
   if (typeof forkPoint === 'string') return errorResult(forkPoint);
   const { header } = course;
   const otherHeader = forkPoint === undefined ? { ...header, config: applyConfigChange(header.config, change) } : header;
-  const unsupported = unsupportedSwitchError(otherHeader.config);
-  if (unsupported !== null) return errorResult(unsupported);
   const changesProtocol = otherHeader.config.protocol !== header.config.protocol;
   if (changesProtocol && header.disks !== undefined)
     return errorResult('This run begins with records on its disks, and the other protocol cannot read them.');
+  const unsupported = findRunHeaderError(otherHeader);
+  if (unsupported !== null) return errorResult(unsupported);
   const steps = script.map((step, i) =>
     leftOut.includes(i) || step.event < from ? null : changesProtocol && step.own !== true ? adaptStepToOtherProtocol(step) : step,
   );

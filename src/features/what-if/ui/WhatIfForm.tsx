@@ -76,7 +76,7 @@ function RuleSelect({ change, run, busy }: { readonly change: ConfigChange; read
       label: broken ? `Unchanged: without “${run.switches.map(formatRuleName).join('”, “')}”` : 'None: every rule is on, as in this run',
     },
     ...(broken ? [{ value: ALL_RULES, label: 'None: every rule is on' }] : []),
-    ...ruleSwitchesOf(protocol).map((name) => ({
+    ...ruleSwitchesOf(protocol, run.engine).map((name) => ({
       value: name as string,
       label: formatRuleName(name),
       sentence: describeRuleSwitch(protocol, name),

@@ -19,6 +19,8 @@ import {
   slotSchema,
 } from '../../../core/trace/value-schemas.ts';
 import { formatCheckpointSummary } from './messages.ts';
+import { usesReleasedAlgorithm } from '../../../core/sim/engines.ts';
+import { pluralize } from '../../../base/format.ts';
 
 const ballot = v.strictObject({ round: ballotRoundSchema, node: integerSchema(0, RUN_DATA_LIMITS.nodes) });
 
@@ -82,7 +84,24 @@ export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
         return `checkpoint ${formatCheckpointSummary(r.checkpoint)} ${formatBallot(r.ballot)}`;
     }
   },
+  // From engine 6 on, every configuration takes effect α slots after its entry, and agreement depends on that.
+  findDiskError(records, config) {
+    if (usesReleasedAlgorithm(config.engine)) return null;
+    if (records.some((r) => r.type === 'vote' && 'configuration' in r))
+      return 'found a vote that names a configuration, which only engine 5 can read';
+    const alpha = Math.max(config.alpha, config.window);
+    const delay = records.flatMap(configurationDelays).find((slots) => slots !== alpha);
+    return delay === undefined
+      ? null
+      : `found members that take effect ${pluralize(delay, 'slot')} after their entry; engine ${config.engine} expects α = ${alpha}`;
+  },
 };
+
+/** Returns, for each membership change in the record, the slots between its entry and its first slot. */
+function configurationDelays(r: DiskRecord): readonly number[] {
+  if (r.type === 'checkpoint') return r.checkpoint.configurations.filter(({ slot }) => slot > 0).map(({ from, slot }) => from - slot);
+  return (r.type === 'vote' || r.type === 'learned') && r.entry.type === 'configuration' ? [r.entry.after] : [];
+}
 
 const canonicalBallot = ({ round, node }: Ballot): Ballot => ({ round, node });
 

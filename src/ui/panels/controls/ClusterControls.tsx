@@ -50,7 +50,7 @@ function RuleSwitches() {
         </Button>
       )}
       <div className="kit-stack-loose controls-switches">
-        {ruleSwitchesOf(protocol).map((name) => (
+        {ruleSwitchesOf(protocol, config.engine).map((name) => (
           <ToggleSwitch
             key={name}
             setting={name}

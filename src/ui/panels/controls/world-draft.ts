@@ -35,7 +35,7 @@ export function applyDraftToConfig(running: WorldConfig, { fields, switches }: C
   const config: WorldConfig = { ...running, ...(fields as Partial<WorldConfig>) };
   return {
     ...config,
-    switches: (switches ?? running.switches).filter((name) => ruleSwitchesOf(config.protocol).includes(name)),
+    switches: (switches ?? running.switches).filter((name) => ruleSwitchesOf(config.protocol, running.engine).includes(name)),
     nodeSyncMicros: running.nodeSyncMicros.slice(0, config.nodes),
   };
 }
