@@ -17,7 +17,7 @@ describe('a trace of engine 4', () => {
     expect(headerOf(out)).toEqual({ ...released, title: expect.any(String), author: '', notes: '' });
   });
 
-  it('gets the current file version if it uses newer syntax', async () => {
+  it('gets a later file version if it uses newer syntax', async () => {
     const { out } = await runCli(['run', '-'], 'engine 4\ncluster 3 break=overwrite-lease\nrun 1ms');
     expect(headerOf(out)).toMatchObject({ version: 5, engine: 4 });
     expect((await runCli(['verify', '-'], out.replace('"version":5', '"version":4'))).out).toContain('which version 4 does not have');

@@ -7,7 +7,7 @@ import { defaultConfigOf, parseWorldConfig } from '../core/sim/config.ts';
 import type { RunHeader } from '../core/sim/inputs.ts';
 import { ruleSwitchesOf } from '../core/sim/switches.ts';
 import { parseSweepUrlHash } from '../features/sweep/model/sweep-link.ts';
-import { runCli } from './testing.ts';
+import { runCliWithLegacyFallback } from './testing.ts';
 
 describe('a switch whose rule is gone', () => {
   const SCENARIO = 'cluster 3 break=adopt-stale-stop\nrun until leader\n';
@@ -15,10 +15,10 @@ describe('a switch whose rule is gone', () => {
   const ERROR = 'needs engine 5 or earlier, because engine 6 does not have its rule';
 
   it('runs on engine 5 with a note, and the run cannot be moved', async () => {
-    const run = await runCli(['run', '-'], SCENARIO);
+    const run = await runCliWithLegacyFallback(['run', '-'], SCENARIO);
     expect(run).toMatchObject({ code: 0, out: expect.stringContaining('"version":5,"engine":5'), err: expect.stringContaining(NOTE) });
-    expect((await runCli(['move', '-'], run.out)).err).toContain(ERROR);
-    expect((await runCli(['scenario', '-'], SCENARIO)).out).toContain('engine 5');
+    expect((await runCliWithLegacyFallback(['move', '-'], run.out)).err).toContain(ERROR);
+    expect((await runCliWithLegacyFallback(['scenario', '-'], SCENARIO)).out).toContain('engine 5');
     expect(makeWorld(SCENARIO)).toMatchObject({ engine: 5, warnings: [expect.stringContaining(NOTE)] });
   });
 
@@ -29,7 +29,7 @@ describe('a switch whose rule is gone', () => {
   });
 
   it('is an error on engine 6, and is not offered there', async () => {
-    expect((await runCli(['run', '-'], `engine 6\n${SCENARIO}`)).err).toContain(ERROR);
+    expect((await runCliWithLegacyFallback(['run', '-'], `engine 6\n${SCENARIO}`)).err).toContain(ERROR);
     expect(() => makeWorld(`engine 6\n${SCENARIO}`)).toThrow(ERROR);
     expect([5, 6].map((engine) => ruleSwitchesOf('multi-paxos', engine).includes('adopt-stale-stop'))).toEqual([true, false]);
   });

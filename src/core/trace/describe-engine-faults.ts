@@ -15,7 +15,13 @@ export interface EngineFaultReport {
 }
 
 /** Faults that can make replicas diverge, and so can violate any invariant. */
-const LOG_FAULTS: readonly KnownFault[] = ['adopt-stale-stop', 'keep-old-proposals', 'overwrite-chosen-vote'];
+const LOG_FAULTS: readonly KnownFault[] = [
+  'adopt-stale-stop',
+  'keep-old-proposals',
+  'overwrite-chosen-vote',
+  'discard-chosen-stop',
+  'checkpoint-hides-change',
+];
 /** The faults that can violate only the invariants about reads, by invariant. */
 const READ_FAULTS: Readonly<Record<string, readonly KnownFault[]>> = {
   I10: ['keep-read-confirmed', 'overwrite-lease', 'lease-below-checkpoint'],

@@ -40,17 +40,22 @@ export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly Trace
   return lines.map((l) => `${escapeReplacementChar(JSON.stringify(l))}\n`).join('');
 }
 
-/** A run of an earlier engine keeps that release's file version unless it uses newer syntax, so that the release can still read it. */
+/** A run gets the oldest file version that has its engine and its syntax, so that earlier releases can still read it. */
 function toReleasedHeader(engine: number, config: JsonObject, [header, ...body]: readonly JsonObject[]): JsonObject {
-  const version = FILE_VERSION_BY_ENGINE[engine];
-  if (version === undefined || engine === ENGINE_VERSION) return header!;
-  const implied: JsonObject = settingsAddedAfter(version);
-  const released = {
-    ...header,
-    version,
-    config: Object.fromEntries(Object.entries(config).filter(([name, value]) => value !== implied[name])),
-  };
-  return [released, ...body].every((line, i) => upgradeTraceLine(version, line, i + 1).ok) ? released : header!;
+  for (
+    let version = FILE_VERSION_BY_ENGINE[engine] ?? TRACE_FILE_VERSION;
+    version < TRACE_FILE_VERSION && engine !== ENGINE_VERSION;
+    version++
+  ) {
+    const implied: JsonObject = settingsAddedAfter(version);
+    const released = {
+      ...header,
+      version,
+      config: Object.fromEntries(Object.entries(config).filter(([name, value]) => value !== implied[name])),
+    };
+    if ([released, ...body].every((line, i) => upgradeTraceLine(version, line, i + 1).ok)) return released;
+  }
+  return header!;
 }
 
 /** Returns the number of inputs that came from a scenario script, capped at the root branch's input count. */

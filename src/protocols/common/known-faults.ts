@@ -2,8 +2,9 @@
 // guarded by one of the two functions below.
 import type { CommonSettings } from './settings.ts';
 
-/** The faults of engine 4, each described in one sentence. */
+/** The faults that runs of released engines report, each described in one sentence. */
 export const KNOWN_FAULTS = {
+  // Fixed in engine 5
   'adopt-stale-stop': 'A new leader recovers a stop-the-world entry although the old members may have chosen later slots.',
   'keep-read-confirmed': 'A read stays confirmed by the old members after the leader learns of new members.',
   'overwrite-lease': 'A heartbeat from another leader ends a lease that is still valid.',
@@ -23,11 +24,21 @@ export const KNOWN_FAULTS = {
   'keep-catch-up-backoff': 'A follower whose requests for entries went unanswered waits just as long before it asks a new leader.',
   'hide-installed-checkpoint': 'A node does not pass on an installed checkpoint before syncing it, so its stalled disk blocks a follower.',
   'short-check-quorum': 'A Raft leader steps down after one election timeout without replies, while a Multi-Paxos leader waits for two.',
+  // Fixed in engine 6
+  'discard-chosen-stop': 'A new leader replaces a stop-the-world entry with a no-op, although the entry may be chosen.',
+  'checkpoint-hides-change': 'After installing a checkpoint, a leader counts the votes of new members for a proposal to the old members.',
+  'wait-for-checkpoint': 'A leader that is behind a checkpoint keeps asking one node for it, and proposes nothing while that node is down.',
+  'learner-blocks-election': 'A new Raft server with uncommitted entries refuses its vote, although it cannot be elected itself.',
+  'drain-while-waiting': 'A stop-the-world change holds back all commands while it waits for members that do not respond.',
+  'trust-silent-members': 'A new leader changes to members of which no quorum has replied to it, so the cluster can halt.',
+  'revive-abandoned-change': 'A new leader recovers a membership change that was proposed to earlier members, which undoes a newer change.',
+  'idle-window': 'An α-window change takes effect only after α more commands, so it never ends in an idle cluster.',
+  'ignore-follower-lease': 'A follower that has not promised the leader’s ballot gets a lease and does not use it, so its reads time out.',
 } as const;
 
 export type KnownFault = keyof typeof KNOWN_FAULTS;
 
-/** Reports that a node of an engine 4 run acted on a known fault. */
+/** Reports that a node of a released engine acted on a known fault. */
 export interface KnownFaultNote {
   readonly kind: 'known-fault';
   readonly fault: KnownFault;

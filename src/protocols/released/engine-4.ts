@@ -1,5 +1,5 @@
 // One source runs engines 4 and 5. A run must replay unchanged, so a run of engine 4 keeps the faults that engine 5 fixed. Each fix is
-// guarded by one of the two functions below.
+// guarded by `usesEngine4` or `keepsKnownFault`.
 import type { KnownFault, KnownFaultNote } from '../common/known-faults.ts';
 import type { CommonSettings } from '../common/settings.ts';
 
@@ -14,10 +14,13 @@ export const usesEngine4 = ({ settings }: Pick<NodeWithKnownFaults, 'settings'>)
 
 /** Returns whether the run keeps the fault, and reports the first occurrence. Call this only when the fix would change the outcome. */
 export function keepsKnownFault(node: NodeWithKnownFaults, fault: KnownFault, out: { push(note: KnownFaultNote): unknown }): boolean {
-  if (!usesEngine4(node)) return false;
-  if (!node.knownFaults.includes(fault)) {
-    node.knownFaults = [...node.knownFaults, fault];
-    out.push({ kind: 'known-fault', fault });
-  }
-  return true;
+  if (usesEngine4(node)) reportKnownFault(node, fault, out);
+  return usesEngine4(node);
+}
+
+/** Reports the fault, unless the node has done so since it started. */
+export function reportKnownFault(node: NodeWithKnownFaults, fault: KnownFault, out: { push(note: KnownFaultNote): unknown }): void {
+  if (node.knownFaults.includes(fault)) return;
+  node.knownFaults = [...node.knownFaults, fault];
+  out.push({ kind: 'known-fault', fault });
 }

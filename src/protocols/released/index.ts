@@ -8,20 +8,20 @@ import { isPhase1Complete, responsiveNodesMask } from './paxos/leader.ts';
 import { blockingLease, isBoundByLease, leaderLeaseExpiry } from './paxos/leases.ts';
 import { cloneNode, type LeaderState, type MembershipChange, type PaxosNode } from './paxos/node.ts';
 import { recoverNode, replayRecord } from './paxos/recovery.ts';
-import { stepPaxosNode } from './paxos/step.ts';
+import { stepNodeAndReportFaults } from './paxos/detect-faults.ts';
 import { isCandidateBehind } from './raft/election.ts';
 import { resendTimeoutMicros } from './raft/leader.ts';
 import { raftLeaseExpiry } from './raft/leases.ts';
 import { MAX_CATCH_UP_ROUNDS } from './raft/membership.ts';
 import { recoverServer, replayRaftRecord } from './raft/recovery.ts';
 import { cloneServer, isMembershipSettled, mayCampaign } from './raft/server.ts';
-import { stepRaftServer } from './raft/step.ts';
+import { stepServerAndReportFaults } from './raft/detect-faults.ts';
 
 export const RELEASED_ALGORITHMS = {
   paxos: {
     recover: recoverNode,
     replayRecord,
-    step: stepPaxosNode,
+    step: stepNodeAndReportFaults,
     clone: cloneNode,
     isMember,
     mayLead,
@@ -41,7 +41,7 @@ export const RELEASED_ALGORITHMS = {
   raft: {
     recover: recoverServer,
     replayRecord: replayRaftRecord,
-    step: stepRaftServer,
+    step: stepServerAndReportFaults,
     clone: cloneServer,
     mayCampaign,
     isCandidateBehind,

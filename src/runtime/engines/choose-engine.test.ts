@@ -124,6 +124,7 @@ describe('the fallback', () => {
       ...(await original<object>()),
       ENGINE_VERSION: 4,
       BUILT_IN_ENGINES: [4],
+      newestEngineWith: () => 4,
     }));
     const released = await import('./choose-engine.ts').finally(() => {
       vi.doUnmock('../../core/sim/engines.ts');

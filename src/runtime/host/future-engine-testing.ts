@@ -9,7 +9,13 @@ export async function importWithMockNextEngine<T>(load: () => Promise<T>): Promi
   vi.doMock('../../core/sim/engines.ts', async (original) => {
     const actual = await original<typeof version>();
     const next = actual.ENGINE_VERSION + 1;
-    return { ...actual, ENGINE_VERSION: next, BUILT_IN_ENGINES: [next], isFrozenEngine: (engine: number) => engine < next };
+    return {
+      ...actual,
+      ENGINE_VERSION: next,
+      BUILT_IN_ENGINES: [next],
+      newestEngineWith: () => next,
+      isFrozenEngine: (engine: number) => engine < next,
+    };
   });
   // Offset the seed so that random choices differ.
   vi.doMock('../../base/prng.ts', async (original) => {
