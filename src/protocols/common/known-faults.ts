@@ -1,6 +1,4 @@
-// One source runs engines 4 and 5. A run must replay unchanged, so a run of engine 4 keeps the faults that engine 5 fixed. Each fix is
-// guarded by one of the two functions below.
-import type { CommonSettings } from './settings.ts';
+// A run must replay unchanged, so a run of a released engine keeps the faults that later engines fixed.
 
 /** The faults that runs of released engines report, each described in one sentence. */
 export const KNOWN_FAULTS = {
@@ -42,23 +40,4 @@ export type KnownFault = keyof typeof KNOWN_FAULTS;
 export interface KnownFaultNote {
   readonly kind: 'known-fault';
   readonly fault: KnownFault;
-}
-
-export interface NodeWithKnownFaults {
-  readonly settings: Pick<CommonSettings, 'engine'>;
-  /** The faults that this node has reported since it started. They do not affect its behavior. */
-  knownFaults: readonly KnownFault[];
-}
-
-/** Whether the run follows the rules of engine 4. */
-export const usesEngine4 = ({ settings }: Pick<NodeWithKnownFaults, 'settings'>): boolean => settings.engine <= 4;
-
-/** Returns whether the run keeps the fault, and reports the first occurrence. Call this only when the fix would change the outcome. */
-export function keepsKnownFault(node: NodeWithKnownFaults, fault: KnownFault, out: { push(note: KnownFaultNote): unknown }): boolean {
-  if (!usesEngine4(node)) return false;
-  if (!node.knownFaults.includes(fault)) {
-    node.knownFaults = [...node.knownFaults, fault];
-    out.push({ kind: 'known-fault', fault });
-  }
-  return true;
 }
