@@ -2,16 +2,18 @@
 import '../ui/tokens.css';
 import '../ui/base.css';
 import '../ui/kit/layout.css';
-import { StrictMode } from 'react';
+import { StrictMode, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx';
 import { installFocusRecovery } from '../ui/kit/focus-restore.ts';
 import { Shell } from './shell/Shell.tsx';
 import { installConsoleApi } from './console.ts';
-import { FatalErrorScreen } from './FatalErrorScreen.tsx';
 import { installShortcuts } from './keyboard.ts';
 import { applyAppearance } from './theme.ts';
 import { startBoardRequests } from '../ui/state/board-request.ts';
+import { saveRunAsFile } from '../ui/state/actions.ts';
+import { Button } from '../ui/kit/Button.tsx';
+import './failure.css';
 
 export function renderApp(): void {
   applyAppearance();
@@ -25,5 +27,26 @@ export function renderApp(): void {
         <Shell />
       </ErrorBoundary>
     </StrictMode>,
+  );
+}
+
+/** Replaces the page after a rendering error that no panel's boundary caught. The engine runs in its worker and is not affected. */
+function FatalErrorScreen({ error, retry }: { readonly error: Error; readonly retry: () => void }): ReactNode {
+  return (
+    <main className="failure" role="alert">
+      <h1>The page could not be shown</h1>
+      <p>The error was “{error.message}”. Your run is not affected. Reload the page to continue, or save the run as a file.</p>
+      <p className="kit-actions">
+        <Button variant="primary" onClick={() => location.reload()}>
+          Reload the page
+        </Button>
+        <Button onClick={() => void saveRunAsFile()}>Save the run</Button>
+        <Button onClick={retry}>Try again</Button>
+      </p>
+      <details>
+        <summary>Technical details</summary>
+        <pre>{error.stack ?? error.message}</pre>
+      </details>
+    </main>
   );
 }

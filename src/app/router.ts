@@ -9,17 +9,17 @@ import type { StoredRunSummary } from '../runtime/host/protocol.ts';
 import { seekToEvent } from '../ui/state/actions.ts';
 import { isPhoneLayout } from '../ui/kit/layout-mode.ts';
 import { engine } from '../ui/state/engine-client.ts';
-import { openStoredRun, openTraceFile } from '../ui/state/run-files.ts';
+import { openStoredRun, openTraceFile, openScenarioPaused } from '../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../ui/state/run-state.ts';
 import { isProjectorPage, standalonePageData } from '../ui/state/standalone.ts';
 import { isSafari } from '../ui/state/storage-persistence.ts';
 import { wasTabReloaded } from '../ui/state/tab-state.ts';
 import { leaveLesson, setEmbedMode, useUiState } from '../ui/state/ui-state.ts';
 import './features.ts';
-import { isBuiltInScenario, openBuiltInRun } from './built-in-runs.ts';
 import { isSameRunOrLesson, type HistoryEntry } from './history-entry.ts';
 import { currentPlace, startPageHistory, wasWrittenByThisPage } from './page-history.ts';
 import { listFeatureHooks, featureRegistry } from '../ui/state/feature-registry.ts';
+import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
 
 /** Navigates to the page's URL, then keeps the URL in sync. Returns true if the URL selected a different run or event. */
 export const startRouter = (): Promise<boolean> => startPageHistory({ load, followLink, restore });
@@ -169,4 +169,19 @@ function notifyEventOutOfRange(requestedEvent: number, tip: number): void {
     title: `Event ${formatInteger(requestedEvent)} has not happened yet`,
     text: `This run has only ${formatInteger(tip)} events so far, so the page shows the latest one.`,
   });
+}
+
+const isNamedBy = (slug: string, { id, title }: { readonly id: string; readonly title: string }): boolean =>
+  id === slug || titleToUrlSlug(title) === slug;
+
+const isBuiltInScenario = (slug: string): boolean => BUILT_IN_SCENARIOS.some((scenario) => isNamedBy(slug, scenario));
+
+/** Returns the kind of run that was opened, 'unknown' if the slug names none, or 'failed' if the run did not open. */
+async function openBuiltInRun(slug: string, isAssignment: boolean): Promise<'scenario' | 'assignment' | 'unknown' | 'failed'> {
+  const scenario = BUILT_IN_SCENARIOS.find((candidate) => isNamedBy(slug, candidate));
+  if (scenario !== undefined && !isAssignment) return (await openScenarioPaused(scenario.title, scenario.text)).ok ? 'scenario' : 'failed';
+  const { LINKED_ASSIGNMENTS } = await import('../features/homework/model/linked-assignments.ts');
+  const assignment = LINKED_ASSIGNMENTS.find((candidate) => isNamedBy(slug, candidate));
+  if (assignment === undefined) return 'unknown';
+  return (await openTraceFile({ name: assignment.title, text: assignment.text })).ok ? 'assignment' : 'failed';
 }

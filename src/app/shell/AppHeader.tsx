@@ -1,15 +1,17 @@
 // Page header: the run's title and status, the task menus, the protocol choice, Search, Share and Help.
 import type { ReactNode } from 'react';
-import { ChevronDown, CircleQuestionMark, Search, Share2, type LucideIcon } from 'lucide-react';
-import { toggleDrawer, useUiState } from '../../ui/state/ui-state.ts';
-import { useRunState } from '../../ui/state/run-state.ts';
+import { ChevronDown, CircleQuestionMark, Search, Share2, OctagonAlert, ShieldCheck, type LucideIcon } from 'lucide-react';
+import { toggleDrawer, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
+import { useRunState, type RunState } from '../../ui/state/run-state.ts';
 import { runCommand } from '../../ui/state/commands.ts';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import { Button, type ButtonProps } from '../../ui/kit/Button.tsx';
 import { KeyHint } from '../../ui/kit/KeyHint.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
+import { violatedInvariantName } from '../../core/view/labels.ts';
+import { standalonePageData } from '../../ui/state/standalone.ts';
+import { Chip } from '../../ui/kit/Chip.tsx';
 import { CommandMenu, TaskMenus } from './CommandMenu.tsx';
-import { RunStatus } from './RunStatus.tsx';
 import './header.css';
 
 // Five nodes in a ring, with one sending to the others.
@@ -85,4 +87,55 @@ function ProtocolMenu({ short }: { readonly short: boolean }) {
       </Button>
     </CommandMenu>
   );
+}
+
+/** Header status: whether the invariants hold, and where the run is stored. Only a violation is a button. */
+function RunStatus() {
+  const invariants = useRunState((s) => s.frame?.checks.length ?? 0);
+  const violated = useRunState((s) => violatedInvariantName(s.frame));
+  const storage = useRunState(storageStatusOf);
+  return (
+    <div className="shell-status" data-part="checks">
+      {violated !== '' ? (
+        <Chip
+          tone="bad"
+          icon={OctagonAlert}
+          aria-label={`Invariant violated: ${violated}. Open the invariants.`}
+          onClick={() => openDrawer('checks')}
+        >
+          <span className="shell-violated">Invariant violated</span>
+        </Chip>
+      ) : (
+        invariants > 0 && (
+          <p className="shell-invariants" title="Synod checks every invariant after every event. All of them hold.">
+            <ShieldCheck className="kit-icon" aria-hidden />
+            <span className="shell-status-text">{`${invariants} invariants hold`}</span>
+          </p>
+        )
+      )}
+      {storage !== null && (
+        <p className={storage.isWarning ? 'shell-storage-warning' : 'shell-status-text'} title={storage.detail}>
+          {storage.text}
+        </p>
+      )}
+    </div>
+  );
+}
+
+interface StorageStatus {
+  readonly text: string;
+  readonly detail: string;
+  readonly isWarning?: true;
+}
+
+const STORAGE_STATUSES = {
+  readOnly: { text: 'Read-only', detail: 'This run is open in another tab.', isWarning: true },
+  standalone: { text: 'Standalone page', detail: 'Changes are lost when this page closes. Save the run as a file to keep them.' },
+  memory: { text: 'Not saved', detail: 'This run is in memory only, and is lost when the tab closes.', isWarning: true },
+  indexeddb: { text: 'Saved on this device', detail: 'This run is stored in the browser and survives a browser crash.' },
+} as const satisfies Record<string, StorageStatus>;
+
+function storageStatusOf({ run }: RunState): StorageStatus | null {
+  if (run === null) return null;
+  return STORAGE_STATUSES[run.readOnly ? 'readOnly' : standalonePageData === null ? run.storage.kind : 'standalone'];
 }

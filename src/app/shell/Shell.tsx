@@ -3,19 +3,20 @@ import { useEffect, useState } from 'react';
 import { Footprints, LayoutDashboard } from 'lucide-react';
 import { toggleGuidedView, useUiState } from '../../ui/state/ui-state.ts';
 import { useReplaceRunPrompt } from '../../ui/state/confirm-replace.ts';
-import { useRunState } from '../../ui/state/run-state.ts';
+import { useRunState, dismissNotice } from '../../ui/state/run-state.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { useMenu } from '../../ui/kit/menu.ts';
 import { Dialogs } from './Dialogs.tsx';
 import { DropZone } from './DropZone.tsx';
 import { AppHeader, HeaderButton } from './AppHeader.tsx';
 import { useLayoutMode, usePhoneLayout, type LayoutMode } from '../../ui/kit/layout-mode.ts';
-import { NoticeArea } from './NoticeArea.tsx';
 import { HiddenFileInput } from '../../ui/kit/HiddenFileInput.tsx';
 import { TaskMenus } from './CommandMenu.tsx';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import { useInstructionPanel } from '../../ui/state/active-guide.ts';
 import '../features.ts';
+import { NoticeList } from '../../ui/kit/Notices.tsx';
+import { useOpenDialogs } from '../../ui/kit/open-dialogs.ts';
 import './shell.css';
 
 const LiveRegion = lazyComponent(async () => (await import('./LiveRegion.tsx')).LiveRegion);
@@ -195,4 +196,21 @@ function SkipLinks() {
 function focusInstead(event: { preventDefault: () => void }, id: string): void {
   event.preventDefault();
   document.getElementById(id)?.focus();
+}
+
+/**
+ * Shows notices at the right above the timeline until they are dismissed. On phones they get their own row so that they cover nothing, and
+ * all but errors dismiss automatically.
+ */
+function NoticeArea() {
+  const notices = useRunState((s) => s.notices);
+  const phone = useLayoutMode() === 'phone';
+  const isDialogOpen = useOpenDialogs(({ closers }) => closers.length > 0);
+  // A banner already shows that the run is open in another tab.
+  const shown = notices.filter((n) => n.id !== 'storage-read-only' && !(isDialogOpen && n.showsInDialog === true));
+  return (
+    <div className="notice-area">
+      <NoticeList notices={shown} transient={phone} onDismiss={dismissNotice} />
+    </div>
+  );
 }

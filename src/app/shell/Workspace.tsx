@@ -1,8 +1,8 @@
 // Main area on larger screens: the lesson, assignment or lecture notes, then the cluster diagram, then the log above the events. On a
 // portrait tablet the diagram is on top. The inspector sits next to the events if there is room, replaces them otherwise, and floats in a
 // corner if they are closed, so selecting never shifts the layout. Panels can be resized, closed, and reopened from the right edge.
-import type { ReactNode } from 'react';
-import { Panel, Separator } from 'react-resizable-panels';
+import { useMemo, type ReactNode } from 'react';
+import { Panel, Separator, Group, type Layout, type LayoutChangedMeta } from 'react-resizable-panels';
 import { selectItem } from '../../ui/state/actions.ts';
 import { setPanelOpen, useUiState, type PanelName } from '../../ui/state/ui-state.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
@@ -10,7 +10,6 @@ import { PanelCloseContext } from '../../ui/kit/Panel.tsx';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
 import { StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
-import { PanelGroup } from './PanelGroup.tsx';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import { useInstructionPanel } from '../../ui/state/active-guide.ts';
 import type { InstructionPanelSpec } from '../../ui/state/feature-hooks.ts';
@@ -271,4 +270,25 @@ function ClosedPanels() {
       ))}
     </div>
   );
+}
+
+interface PanelGroupProps {
+  readonly name: string;
+  /** The ID of each open panel, or false for a closed panel. The group remounts when this list changes. */
+  readonly panels: readonly (string | false)[];
+  readonly orientation: 'horizontal' | 'vertical';
+  readonly children: ReactNode;
+}
+
+/** A group of resizable panels. Its sizes are persisted separately for each combination of open panels. */
+function PanelGroup({ name, panels, ...rest }: PanelGroupProps) {
+  const key = `${name}:${panels.filter(Boolean).join('+')}`;
+  const sizes = useMemo(() => {
+    const stored = useUiState.getState().layout[key];
+    const onLayoutChanged = (layout: Layout, meta: LayoutChangedMeta): void => {
+      if (meta.isUserInteraction) useUiState.setState((c) => ({ layout: { ...c.layout, [key]: { ...(meta.requestedLayout ?? layout) } } }));
+    };
+    return { defaultLayout: stored === undefined ? undefined : { ...stored }, onLayoutChanged };
+  }, [key]);
+  return <Group key={key} {...sizes} {...rest} className="workspace-group" />;
 }

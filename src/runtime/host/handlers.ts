@@ -18,8 +18,8 @@ import {
   handleReadDiskRows,
   handleSetLogViewport,
   handleMetricsTrend,
+  handleRecoveryDetail,
 } from './query-handlers.ts';
-import { handleRecoveryDetail } from './recovery-handler.ts';
 import {
   handleCreateLink,
   handleOpenConfig,

@@ -1,6 +1,6 @@
-// Read-only handlers for events, slots, stored rows, metrics and the digest. Events are recovered by replay.
+// Read-only handlers for events, slots, stored rows, recoveries, metrics and the digest. Events are recovered by replay.
 import { formatDigest } from '../../base/digest.ts';
-import type { NodeId } from '../../base/units.ts';
+import { formatAddress, type NodeId } from '../../base/units.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { replayEventRange } from '../../core/history/searching.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
@@ -16,6 +16,10 @@ import type { EventFilter } from './protocol.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import { TrendCollector } from '../../core/metrics/trend.ts';
 import type { StoredRow } from '../storage/run-database.ts';
+import { recoveredNodes, diskRowsAtRecovery } from '../../core/narration/recovery.ts';
+import { protocolPresentationOf } from '../../protocols/presentation.ts';
+import { nodeStateReaderOf } from '../../core/sim/reader.ts';
+import { UserFacingError } from './rejected-error.ts';
 
 /** Real-time budget for one search request, after which it returns partial results. */
 const SEARCH_BUDGET_MS = 120;
@@ -140,3 +144,18 @@ async function disksMatch(world: AnyWorld, store: RunStore): Promise<boolean> {
   }
   return true;
 }
+
+/** Describes how a node recovered from its disk by replaying the event on a copy of the state. Read-only. */
+export const handleRecoveryDetail: RequestHandler<'recovery'> = (context, { node, event, from, count }) =>
+  queueQuery(context, ({ timeline }) => {
+    if (event >= timeline.tipEvent)
+      throw new UserFacingError(`There is no event ${event} in this branch; expected one below ${timeline.tipEvent}.`);
+    const moment = timeline.momentAt(event);
+    const before = moment.world.clone();
+    const record = moment.step(timeline.current.journal)!;
+    if (!recoveredNodes(nodeStateReaderOf(before).common(record)).includes(node))
+      throw new UserFacingError(`${formatAddress(node)} does not recover from its disk at event ${event}.`);
+    const after = moment.world.node(node);
+    const steps = protocolPresentationOf(before.config).describeRecovery(diskRowsAtRecovery(before, record, node), after, record);
+    return { at: record.at, total: steps.length, steps: steps.slice(from, from + count) };
+  });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { BranchViewModel, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
 import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
-import { buildOutcomeRows } from './OutcomeTable.tsx';
+import { buildOutcomeRows } from './BranchComparisonView.tsx';
 import {
   defaultComparisonBranch,
   countDescendants,

@@ -1,16 +1,25 @@
 // Dialog that exports the run as images, a video, a standalone page or text for other tools.
 import { useMemo, useState } from 'react';
+import { RadioGroup } from 'radix-ui';
 import { formatInteger } from '../../../base/units.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import { bookmarksOnBranchPath } from '../../../ui/state/bookmark-path.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
-import { cancelExport, updateExportOptions, startExport, startMainThreadExport, useExportState } from '../state/export-state.ts';
+import {
+  cancelExport,
+  updateExportOptions,
+  startExport,
+  startMainThreadExport,
+  useExportState,
+  type ExportJobStatus,
+  type ExportFormatId,
+} from '../state/export-state.ts';
 import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import { latestSimFrame } from '../../../ui/state/frame-source.ts';
 import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
+import { ToggleSwitch, Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
@@ -19,13 +28,21 @@ import { contentOf, buildExportJob, buildStandaloneHtmlExport, type ExportSettin
 import { LectureVideoFields, LectureSlideFields, ContentField } from './LectureFields.tsx';
 import { SlidePreview } from './SlidePreview.tsx';
 import { VideoFields, VideoSettingsFields } from './VideoFields.tsx';
-import { ExportFormatList, ExportFormatSelect } from './FormatList.tsx';
-import { ALL_EXPORT_FORMATS, VIDEO_SPEEDS, FULL_HISTORY_FORMATS, nearestOnLogScale, SEQUENCE_FORMATS } from './formats.ts';
+import {
+  ALL_EXPORT_FORMATS,
+  VIDEO_SPEEDS,
+  FULL_HISTORY_FORMATS,
+  nearestOnLogScale,
+  SEQUENCE_FORMATS,
+  EXPORT_FORMAT_GROUPS,
+} from './formats.ts';
 import { ExportThemeField, ThemeAndLogFields, ImageFormatFields } from './ImageStyleFields.tsx';
-import { ExportStatus } from './ExportStatus.tsx';
 import { eventRangeEndingAt, fullEventRange, type EventRange } from './range.ts';
 import { EventRangeFields, useEventRangeTimes } from './EventRangeFields.tsx';
 import { resolvedPageTheme } from '../../../ui/kit/page-theme.ts';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { formatBytes } from '../../../ui/kit/format.ts';
+import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
 import { FigureFields, PictureFields } from './ImageFields.tsx';
 import { useExportImage, type ExportImage } from './use-export-image.ts';
 import './export.css';
@@ -221,5 +238,74 @@ function PageFields() {
         onChange={(on) => updateExportOptions({ teacherCopy: on })}
       />
     </>
+  );
+}
+
+/** Export progress and result, shown in the dialog footer and announced to screen readers. */
+function ExportStatus() {
+  const status = useExportState((s) => s.status);
+  return (
+    <div className="export-state" data-stage={status.stage}>
+      {status.stage === 'failed' ? (
+        <p className="export-says" role="alert">
+          {status.error}
+        </p>
+      ) : (
+        <Status progress={status.stage === 'working'} className="export-says">
+          {describeStage(status)}
+        </Status>
+      )}
+      {status.stage === 'working' && (
+        <progress aria-label="Progress of the export" {...(status.total === 0 ? {} : { value: status.done, max: status.total })} />
+      )}
+    </div>
+  );
+}
+
+function describeStage(status: Exclude<ExportJobStatus, { stage: 'failed' }>): string {
+  switch (status.stage) {
+    case 'idle':
+      return '';
+    case 'working':
+      return status.total === 0 ? `${status.phase}.` : `${status.phase}: ${formatInteger(status.done)} of ${formatInteger(status.total)}.`;
+    case 'done':
+      return `${status.name} is in your downloads: ${formatBytes(status.bytes)}.${status.note === '' ? '' : ` ${status.note}`}`;
+  }
+}
+
+function ExportFormatList() {
+  const format = useExportState((s) => s.options.format);
+  return (
+    <RadioGroup.Root
+      className="export-formats"
+      aria-label="What to export"
+      value={format}
+      onValueChange={(f) => updateExportOptions({ format: f as ExportFormatId })}
+    >
+      {EXPORT_FORMAT_GROUPS.map((group) => (
+        <div key={group.title} role="group" aria-label={group.title}>
+          <p className="kit-fine-print export-group">{group.title}</p>
+          {group.formats.map((f) => (
+            <Tooltip key={f.id} text={f.sentence} side="right">
+              <RadioGroup.Item value={f.id} className="export-format">
+                {f.title}
+              </RadioGroup.Item>
+            </Tooltip>
+          ))}
+        </div>
+      ))}
+    </RadioGroup.Root>
+  );
+}
+
+function ExportFormatSelect() {
+  const format = useExportState((s) => s.options.format);
+  return (
+    <Select
+      label="What to export"
+      value={format}
+      options={ALL_EXPORT_FORMATS.map(({ id, title }) => ({ value: id, label: title }))}
+      onChange={(f) => updateExportOptions({ format: f })}
+    />
   );
 }

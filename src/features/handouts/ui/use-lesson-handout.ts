@@ -9,7 +9,6 @@ import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { useUserLessons } from '../../lessons/state/user-lessons.ts';
 import { HANDOUT_FORMATS, type HandoutFormat } from '../model/handouts.ts';
 import { makeHandout, type HandoutFile, type HandoutRequest } from './make-handout.ts';
-import { printPage } from './print-page.ts';
 
 export const ALL_LESSONS = 'all';
 
@@ -84,4 +83,18 @@ export function useLessonHandout(): LessonHandoutState {
       void create(settings.format, ({ content, extension }) => downloadFile(`synod-${fileName}-${handout.id}.${extension}`, content)),
     print: () => void create('html', async ({ content }) => printPage(await content.text())),
   };
+}
+
+/** Prints HTML from a hidden iframe. The iframe stays until the next call, because some browsers read it while printing. */
+function printPage(html: string): void {
+  document.getElementById('printed')?.remove();
+  const frame = document.createElement('iframe');
+  frame.id = 'printed';
+  frame.title = 'Handout to print';
+  frame.tabIndex = -1;
+  frame.setAttribute('aria-hidden', 'true');
+  frame.style.cssText = 'position:fixed;width:0;height:0;border:0';
+  frame.onload = () => frame.contentWindow?.print();
+  frame.srcdoc = html;
+  document.body.append(frame);
 }

@@ -1,9 +1,9 @@
 // Student's panel for an assignment: question, goals, written answer and submit button. The engine evaluates goals exactly as it does when
 // grading. The answer and name are saved with the run as they are typed.
 import { useEffect, useRef, useState } from 'react';
-import { ClipboardList, FileCheck, RotateCcw, X, ChevronLeft, ChevronRight, Table2 } from 'lucide-react';
+import { ClipboardList, FileCheck, RotateCcw, X, ChevronLeft, ChevronRight, Table2, Check, Flag, Lightbulb } from 'lucide-react';
 import { formatWordList, pluralize } from '../../../base/format.ts';
-import { parseAssignment, SOLVER_NAMES, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
+import { parseAssignment, SOLVER_NAMES, pointsOfGoal, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
 import { downloadSubmission } from '../state/assignment-actions.ts';
 import { isOnCurrentBranchPath } from '../../../ui/state/bookmark-path.ts';
@@ -16,12 +16,14 @@ import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { focusLessonIfAllowed } from '../../../ui/kit/guide-focus.ts';
 import { useRunMetadataForm } from '../../bookmarks/ui/use-run-metadata-form.ts';
-import { Hints } from './Hints.tsx';
 import { StudentIdForm } from './StudentIdForm.tsx';
-import { formatPoints } from './describe-goal.ts';
-import { GoalChecklist } from './GoalChecklist.tsx';
+import { formatPoints, describeGoal } from './describe-goal.ts';
 import { countReachedGoals, useReachedGoals, type ReachedGoals } from './use-reached-goals.ts';
 import { openDialog } from '../../../ui/state/ui-state.ts';
+import { formatTime } from '../../../base/units.ts';
+import type { GoalProgress } from '../../../core/scenario/goal-tracker.ts';
+import { seekToEvent } from '../../../ui/state/actions.ts';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { buildGradeRows } from './grade-rows.ts';
 import './homework.css';
 
@@ -206,4 +208,97 @@ function SolverNote({ assignment: { solversOff, solversUsed } }: { readonly assi
   return solversOff === true ? (
     <p className="kit-sentence">Solvers, such as the model checker, are turned off for this assignment.</p>
   ) : null;
+}
+
+interface GoalChecklistProps {
+  readonly assignment: HomeworkAssignment;
+  readonly progress: ReachedGoals;
+}
+
+/** Shows the status of each goal of an assignment. */
+function GoalChecklist({ assignment, progress }: GoalChecklistProps) {
+  const { goals, by } = assignment;
+  const { reached, error } = progress;
+  const tip = useRunState((s) => s.run?.tipAt ?? 0);
+  const showsPoints = assignment.points !== undefined || assignment.answerPoints !== undefined;
+  const late = by !== null && tip > by;
+  const remaining = goals.length - countReachedGoals(progress);
+  return (
+    <section className="task-goals" aria-label="Goals">
+      <h3>{goals.length === 1 ? 'Goal' : 'Goals'}</h3>
+      <ul>
+        {goals.map((goal, i) => (
+          <GoalItem key={i} goal={goal} points={showsPoints ? pointsOfGoal(assignment, i) : null} reached={reached[i] ?? null} />
+        ))}
+      </ul>
+      <p className="kit-sentence">
+        Synod checks the goals as you work. A goal counts as soon as it holds{goals.length > 1 ? ', in any order' : ''}, and does not have
+        to hold at the end.
+      </p>
+      {by !== null && (
+        <p className="kit-sentence" data-tone={late && remaining > 0 ? 'bad' : undefined}>
+          {late && remaining > 0 ? 'Time is up. Go back and try again. ' : ''}Time limit: {formatTime(by).replace(/\.000$/, '')} ms of
+          simulated time.
+        </p>
+      )}
+      {error !== '' && (
+        <p className="kit-sentence" data-tone="bad">
+          {error}
+        </p>
+      )}
+      <Status skipInitial className="unseen">
+        {remaining === 0 ? 'All goals are reached.' : `${goals.length - remaining} of ${goals.length} goals reached.`}
+      </Status>
+    </section>
+  );
+}
+
+interface GoalItemProps {
+  readonly goal: string;
+  readonly points: number | null;
+  readonly reached: GoalProgress | null;
+}
+
+function GoalItem({ goal, points, reached }: GoalItemProps) {
+  const description = describeGoal(goal, useProtocolTexts());
+  const event = reached?.event ?? null;
+  return (
+    <li className="kit-row task-goal" data-reached={event !== null || undefined}>
+      {event === null ? <Flag className="kit-icon" aria-hidden /> : <Check className="kit-icon" aria-hidden />}
+      <span>
+        {description}
+        <small>
+          {event === null ? 'Not reached yet' : 'Reached'}
+          {points !== null && ` · ${formatPoints(points)}`}
+        </small>
+      </span>
+      {event !== null && (
+        <Button size="sm" variant="quiet" tooltip="Go to the event that reached this goal" onClick={() => void seekToEvent(event + 1)}>
+          {formatTime(reached!.at!)} ms
+        </Button>
+      )}
+    </li>
+  );
+}
+
+/** Reveals an assignment's hints one at a time. */
+function Hints({ hints }: { readonly hints: readonly string[] }) {
+  const [count, setCount] = useState(0);
+  if (hints.length === 0) return null;
+  const isLast = count === hints.length;
+  return (
+    <div className="kit-stack-tight task-hints">
+      {hints.slice(0, count).map((hint, i) => (
+        <p key={i} dir="auto">
+          <b>Hint {i + 1}:</b> {hint}
+        </p>
+      ))}
+      <Button size="sm" icon={Lightbulb} onClick={() => setCount(isLast ? 0 : count + 1)}>
+        {isLast ? 'Hide the hints' : `Show hint ${count + 1} of ${hints.length}`}
+      </Button>
+      <Status skipInitial className="unseen">
+        {hints[count - 1] ?? ''}
+      </Status>
+    </div>
+  );
 }

@@ -1,6 +1,6 @@
 // Grading dialog. Submissions are graded locally as they are added, and shown as a goal table, written answers or lesson answer totals.
 import { useState } from 'react';
-import { ClipboardCheck, Download, FileUp, FolderUp, Trash2 } from 'lucide-react';
+import { ClipboardCheck, Download, FileUp, FolderUp, Trash2, Check, X } from 'lucide-react';
 import { pluralize } from '../../../base/format.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { useGrading, clearSubmissions, importAssignmentFiles, importSubmissionFiles, type GradingState } from '../state/grading.ts';
@@ -20,9 +20,9 @@ import { FilePicker } from './FilePicker.tsx';
 import { GradebookView } from './GradebookView.tsx';
 import { WrittenAnswers } from './WrittenAnswers.tsx';
 import { GradesTable } from './GradesTable.tsx';
-import { LessonAnswerTotals } from './LessonAnswerTotals.tsx';
 import { gradingErrorOf, buildGradeRows, type GradeRow } from './grade-rows.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
+import { tallyClassAnswers, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 import './homework.css';
 import './grades.css';
 
@@ -231,5 +231,38 @@ function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingC
       )}
       {assignment.notice && <p className="kit-sentence">{assignment.notice}</p>}
     </div>
+  );
+}
+
+/** Totals of a class's lesson answers. The most missed questions come first, and wrong options precede the right option. */
+function LessonAnswerTotals({ answers }: { readonly answers: readonly LessonAnswersFile[] }) {
+  return (
+    <ul className="grades-tallies">
+      {tallyClassAnswers(answers).map(({ lesson, question, students, options }) => (
+        <li key={`${lesson} ${question}`}>
+          <p className="kit-sentence">{lesson}</p>
+          <h3>{question}</h3>
+          <ol className="kit-stack-tight">
+            {options.map(({ text, right, chosenBy }) => (
+              <li key={text} data-right={right}>
+                {right ? <Check className="kit-icon" aria-label="right" /> : <X className="kit-icon" aria-label="wrong" />}
+                <span>
+                  {text}
+                  {chosenBy.length > 0 && <small>{chosenBy.join(', ')}</small>}
+                </span>
+                <span className="grades-share" aria-hidden>
+                  <span style={{ inlineSize: `${(100 * chosenBy.length) / Math.max(1, students)}%` }} />
+                </span>
+                <b>
+                  <span className="unseen">chosen by </span>
+                  {chosenBy.length}
+                  <span className="unseen"> of {students}</span>
+                </b>
+              </li>
+            ))}
+          </ol>
+        </li>
+      ))}
+    </ul>
   );
 }

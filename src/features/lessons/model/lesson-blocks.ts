@@ -1,7 +1,7 @@
 // Classifies the Markdown blocks of a lesson as titles, fields, scenarios, questions, options, replies or prose.
+import { FAILSAFE_SCHEMA, loadAll, YAMLException } from 'js-yaml';
 import { normalizeImportedText, NON_LF_LINE_ENDINGS } from '../../../core/scenario/clean-text.ts';
 import type { DiagnosticCollector } from './diagnostics.ts';
-import { readFrontMatter } from './front-matter.ts';
 import {
   truncateForDiagnostic,
   listAllowedFields,
@@ -20,11 +20,11 @@ import {
   MarkdownLimitError,
   parseBlockTokens,
   appendLinkDefinitions,
+  visitMarkdownTokens,
   type LinkDefinitions,
   type MarkdownTokenNode,
 } from '../../../core/markdown/markdown-parser.ts';
-import { warnAboutMarkup } from './markup-warnings.ts';
-import { inlineToPlainText } from '../../../core/markdown/markup.ts';
+import { inlineToPlainText, isEmbeddedImage, isSafeLink } from '../../../core/markdown/markup.ts';
 
 export type LessonBlock = SourceLine &
   (
@@ -244,3 +244,81 @@ class Classifier {
 
 /** The value of a field that is not Markdown, without enclosing backticks or the escapes that formatters add. */
 const literalValue = (value: string): string => /^`([^`]+)`$/.exec(value)?.[1] ?? value.replace(/\\([*_])/g, '$1').replaceAll('\n', ' ');
+
+interface FrontMatter {
+  /** Number of front matter lines, including the closing delimiter; 0 if there is no front matter. */
+  readonly length: number;
+  /** Top-level values as text. Keys are lowercase, with spaces in place of `-` and `_`. */
+  readonly values: ReadonlyMap<string, SourceLine>;
+}
+
+const normalizeKey = (key: string): string => key.toLowerCase().replace(/[-_]/g, ' ').replace(/["']/g, '').trimEnd();
+
+/** Returns only the front matter keys listed in `keys`. Other keys are left to other Markdown tools. */
+function readFrontMatter(lines: readonly string[], keys: readonly string[], diagnostics: DiagnosticCollector): FrontMatter {
+  const values = new Map<string, SourceLine>();
+  const start = lines.findIndex((line) => line.trim() !== '');
+  if (lines[start]?.trim() !== '---') return { length: 0, values };
+  const end = lines.findIndex((line, i) => i > start && /^(---|\.\.\.)\s*$/.test(line));
+  if (end < 0) {
+    diagnostics.error(start + 1, 'The front matter is not closed; expected a line “---” after it.');
+    return { length: start + 1, values };
+  }
+  const yaml = lines.slice(start + 1, end);
+  const firstLine = start + 2;
+  const data = new Map(parseEntries(yaml.join('\n'), firstLine, diagnostics).map(([key, value]) => [normalizeKey(key), value]));
+  for (const key of keys) {
+    const value = data.get(key) ?? '';
+    if (value === '') continue;
+    const index = yaml.findIndex((text) => normalizeKey(text.split(':')[0]!) === key);
+    const line = firstLine + Math.max(0, index);
+    // YAML aliases can repeat a long value many times, so duplicates are dropped.
+    const items = [...new Set<unknown>([value].flat())];
+    if (items.some((item) => typeof item !== 'string'))
+      diagnostics.error(line, `Found nested values under “${key}”; expected text or a list.`);
+    else if (items.length > 0) values.set(key, { line, text: items.join(', ').replace(/\s+/g, ' ').trim() });
+  }
+  return { length: end + 1, values };
+}
+
+function parseEntries(yaml: string, firstLine: number, diagnostics: DiagnosticCollector): [string, unknown][] {
+  try {
+    const [data] = loadAll(yaml, { schema: FAILSAFE_SCHEMA });
+    return typeof data === 'object' && data !== null ? Object.entries(data) : [];
+  } catch (error) {
+    const yamlError = error instanceof YAMLException ? error : null;
+    diagnostics.warn(
+      firstLine + (yamlError?.mark?.line ?? 0),
+      `The front matter is ignored because it is not valid YAML: ${yamlError?.reason ?? String(error)}.`,
+    );
+    return [];
+  }
+}
+
+const TEXT_WARNINGS: readonly (readonly [pattern: RegExp, warning: string])[] = [
+  [/%%/, 'Students will see the text between “%%” marks. To hide a note, write “<!-- note -->”.'],
+  [/<!(?:[–—]|-(?!-))/, 'Students will see this comment. Start it with “<!--”, using two plain hyphens.'],
+  [/\$\$|\$[^\s$](?:[^$]*[^\s$])?\$(?!\d)/, 'Formulas are not typeset: students will see the dollar signs and the LaTeX source.'],
+  [/<\/[a-z]+>|<(?:br|img|hr)\b/i, 'HTML is shown as text. Use Markdown for formatting.'],
+];
+
+/** Each warning names the first line of its paragraph, heading or table row. */
+function warnAboutMarkup(nodes: readonly MarkdownTokenNode[], lines: readonly SourceLine[], diagnostics: DiagnosticCollector): void {
+  let line = 1;
+  let previous = '';
+  const warn = (message: string): void => diagnostics.warn(line, message);
+  visitMarkdownTokens(nodes, (token) => {
+    if (token.map !== null) line = lines[token.map[0]]?.line ?? line;
+    const url = String(token.attrGet('href') ?? token.attrGet('src') ?? '');
+    if (token.type === 'link_open' && !isSafeLink(url))
+      warn(`The link to “${truncateForDiagnostic(url)}” is shown as text. Links must start with https://, http:// or mailto:.`);
+    if (token.type === 'image' && !isEmbeddedImage(url))
+      warn(
+        `The image “${truncateForDiagnostic(url)}” is replaced by its description. Only PNG, JPEG, GIF and WebP images in a data: URL are shown.`,
+      );
+    if (token.type === 'em_open' && /\d/.test(previous))
+      warn('An asterisk after a number starts emphasis here. For multiplication, write “\\*” or use backticks.');
+    if (token.type === 'text') for (const [pattern, warning] of TEXT_WARNINGS) if (pattern.test(token.content)) warn(warning);
+    previous = token.type === 'text' ? token.content.slice(-1) : '';
+  });
+}

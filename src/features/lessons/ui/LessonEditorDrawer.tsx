@@ -1,5 +1,5 @@
 // Lesson editor with a live preview. Reruns the scenario up to the lesson stop at the cursor and lists errors by line.
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useRef, useState, memo, type ReactNode, type KeyboardEvent, type RefObject } from 'react';
 import { Download, FileText, Link, PencilLine, Play, TriangleAlert } from 'lucide-react';
 import { estimateLessonMinutes } from '../model/index.ts';
 import type { LessonDiagnostic, LessonParseResult } from '../model/parse-lesson.ts';
@@ -14,7 +14,6 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
-import { LineNumberedEditor } from './LineNumberedEditor.tsx';
 import { parseUserLesson } from '../state/parse-user-lesson.ts';
 import { useLesson } from '../state/player.ts';
 import {
@@ -194,3 +193,68 @@ function goToLine(field: HTMLTextAreaElement, line: number): void {
   field.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
   field.parentElement?.querySelector(`[data-line="${line}"]`)?.scrollIntoView({ block: 'center' });
 }
+
+interface LineNumberedEditorProps {
+  readonly label: string;
+  readonly text: string;
+  /** One-based numbers of the lines with errors. */
+  readonly bad: readonly number[];
+  readonly field: RefObject<HTMLTextAreaElement | null>;
+  readonly onChange: (text: string) => void;
+  readonly onCursorLine: (line: number) => void;
+}
+
+/**
+ * Textarea with line numbers and error highlighting. The numbers are drawn in a copy of the text behind the field, which wraps identically.
+ */
+function LineNumberedEditor({ label, text, bad, field, onChange, onCursorLine }: LineNumberedEditorProps) {
+  const marked = new Set(bad);
+  // React's onSelect misses a cursor that moves without a key or the mouse.
+  useEffect(() => {
+    const moved = (): void => {
+      if (field.current !== null && document.activeElement === field.current) onCursorLine(cursorLine(field.current));
+    };
+    document.addEventListener('selectionchange', moved);
+    return () => document.removeEventListener('selectionchange', moved);
+  }, [field, onCursorLine]);
+  return (
+    <div className="lined">
+      <div className="lined-sheet">
+        <div className="lined-lines" aria-hidden>
+          {text.split('\n').map((line, i) => (
+            <Line key={i} number={i + 1} text={line} bad={marked.has(i + 1)} />
+          ))}
+        </div>
+        <textarea
+          ref={field}
+          aria-label={label}
+          aria-invalid={bad.length > 0}
+          spellCheck={false}
+          value={text}
+          onChange={(e) => {
+            onChange(e.currentTarget.value);
+            onCursorLine(cursorLine(e.currentTarget));
+          }}
+          onKeyDown={blurOnEscape}
+        />
+      </div>
+    </div>
+  );
+}
+
+const cursorLine = ({ value, selectionStart }: HTMLTextAreaElement): number => value.slice(0, selectionStart).split('\n').length;
+
+/** Escape blurs the field, so that keyboard navigation can continue from there. */
+function blurOnEscape(event: KeyboardEvent<HTMLTextAreaElement>): void {
+  if (event.key !== 'Escape') return;
+  event.stopPropagation();
+  event.currentTarget.blur();
+}
+
+const Line = memo(function Line({ number, text, bad }: { readonly number: number; readonly text: string; readonly bad: boolean }) {
+  return (
+    <div className="lined-line" data-line={number} data-bad={bad || undefined}>
+      {text === '' ? ' ' : text}
+    </div>
+  );
+});

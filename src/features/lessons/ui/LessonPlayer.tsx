@@ -1,5 +1,5 @@
 // Lesson panel next to the running cluster. The user may act on the cluster at any lesson step, and can undo those actions.
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState, useLayoutEffect, type ReactNode } from 'react';
 import { GraduationCap, X, CircleCheck, Target, OctagonAlert, ShieldCheck } from 'lucide-react';
 import { invariantNameOf } from '../../../protocols/help.ts';
 import type { Lesson, LessonTask } from '../model/lesson.ts';
@@ -11,7 +11,6 @@ import { PredictionQuestion, PredictionFeedback } from './PredictionQuestion.tsx
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
 import { LessonSummary } from './LessonSummary.tsx';
 import { focusLessonIfAllowed } from '../../../ui/kit/guide-focus.ts';
-import { CollapsibleFeedback } from './CollapsibleFeedback.tsx';
 import { LessonFooter } from './LessonFooter.tsx';
 import { LessonHighlightStyle } from './LessonHighlightStyle.tsx';
 import { HighlightButtons } from './HighlightButtons.tsx';
@@ -25,6 +24,7 @@ import { engine } from '../../../ui/state/engine-client.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { makeThrottle } from '../../../ui/state/throttle.ts';
+import { fontSizeOf, observeSize } from '../../../ui/kit/observe-size.ts';
 import './lesson.css';
 
 /** Matches a scenario setting that disables a protocol rule. */
@@ -254,5 +254,40 @@ function StopPrediction({ lesson, stop }: { readonly lesson: Lesson; readonly st
       />
       {shown && <PredictionFeedback {...givenAnswer} showAnswer={false} />}
     </>
+  );
+}
+
+/** Height of the panel's padding, the margins and the first line of text, as a multiple of the font size. */
+const RESERVED_EM = 5.5;
+
+/**
+ * Collapses the feedback in a short panel, so that the start of the step's text stays visible. Must be a child of the lesson panel's body,
+ * directly before the step's heading.
+ */
+function CollapsibleFeedback({ children }: { readonly children: ReactNode }): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  const [maxHeight, setMaxHeight] = useState<number | null>(null);
+  const [expanded, setExpanded] = useState(false);
+  useLayoutEffect(() => {
+    const body = box.current!.parentElement!;
+    const heading = box.current!.nextElementSibling as HTMLElement;
+    const feedback = box.current!.firstElementChild as HTMLElement;
+    const update = (): void => {
+      const available = body.clientHeight - heading.offsetHeight - RESERVED_EM * fontSizeOf(body);
+      setMaxHeight(feedback.offsetHeight > available ? Math.max(0, available) : null);
+    };
+    update();
+    return observeSize([body, feedback], update);
+  }, []);
+  const collapsed = maxHeight !== null && !expanded;
+  return (
+    <div ref={box} className="lesson-feedback" data-collapsed={collapsed || undefined} style={collapsed ? { maxHeight } : undefined}>
+      {children}
+      {maxHeight !== null && (
+        <Button size="sm" aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
+          {expanded ? 'Show less' : 'Show more'}
+        </Button>
+      )}
+    </div>
   );
 }

@@ -12,14 +12,17 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { isAssignmentOpen, requestSolver } from '../../../ui/state/solver-access.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { isGridEmpty } from '../model/edit-grid.ts';
-import { saveTableAsMarkdown, saveTableAsScenario, saveTableFigure, startRunFromTable } from '../state/table-actions.ts';
-import { adoptRunProtocol, importTableText, showTableMessage, useTableEditor } from '../state/table-editor.ts';
+import { saveTableAsMarkdown, saveTableAsScenario, saveTableFigure, startRunFromTable, playFinding } from '../state/table-actions.ts';
+import { adoptRunProtocol, importTableText, showTableMessage, useTableEditor, setPastedText } from '../state/table-editor.ts';
 import { useTableAnswers } from '../state/use-table-answers.ts';
+import { TextArea } from '../../../ui/kit/Field.tsx';
+import { pluralize, capitalize } from '../../../base/format.ts';
+import { describeReading, type TableReading } from '../../../core/table/table-text.ts';
+import type { TableAnswer, TableFinding } from '../../../core/table/table-answers.ts';
+import { Chip } from '../../../ui/kit/Chip.tsx';
+import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 import { DialogMenu } from './DialogMenu.tsx';
 import { GridEditor } from './GridEditor.tsx';
-import { PasteForm } from './PasteForm.tsx';
-import { ReadingSummary } from './ReadingSummary.tsx';
-import { TableAnswers } from './TableAnswers.tsx';
 import { TableToolbar } from './TableToolbar.tsx';
 import './log-table.css';
 
@@ -143,4 +146,118 @@ function listenForPastedTables(): () => void {
   };
   document.addEventListener('paste', paste);
   return () => document.removeEventListener('paste', paste);
+}
+
+/** A text box for a whole table, which the user can correct before the text replaces the grid. */
+function PasteForm({ text }: { readonly text: string }) {
+  const [error, setError] = useState('');
+  const submit = (): void => {
+    const problem = importTableText(text);
+    setError(problem);
+    if (problem === '') setPastedText(null);
+  };
+  return (
+    <div className="log-table-paste">
+      <TextArea
+        label="Spreadsheet cells, a Markdown or LaTeX table, or one line for each node"
+        rows={6}
+        wrap="off"
+        spellCheck={false}
+        autoFocus
+        value={text}
+        onChange={(event) => setPastedText(event.target.value)}
+      />
+      {error !== '' && (
+        <p className="kit-sentence" data-tone="bad" role="alert">
+          {error}
+        </p>
+      )}
+      <Button size="sm" variant="primary" disabled={text.trim() === ''} onClick={submit}>
+        Replace the table
+      </Button>
+    </div>
+  );
+}
+
+/** Lists how the table differs from the text that it was read from. */
+function ReadingSummary({ reading }: { readonly reading: TableReading }) {
+  const sentences = describeReading(reading);
+  if (sentences.length + reading.ignoredLines.length === 0) return null;
+  return (
+    <div className="log-table-reading" role="group" aria-label="How the text was read" tabIndex={0}>
+      <strong>How the text was read</strong>
+      {reading.ignoredLines.length > 0 && ` (${pluralize(reading.ignoredLines.length, 'ignored line')})`}
+      <ul>
+        {sentences.map((sentence, i) => (
+          <li key={i}>{sentence}</li>
+        ))}
+        {reading.ignoredLines.map(({ line, text }, i) => (
+          <li key={`line ${i}`}>
+            Ignored line {line}: <code>{text}</code>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+interface TableAnswersProps {
+  readonly table: LogTable;
+  readonly answers: readonly TableAnswer[];
+  /** True while the answers belong to an earlier version of the table. */
+  readonly isStale: boolean;
+}
+
+/** The answers about a table. Each question shows its short answer, and expands to the reasons and the runs. */
+function TableAnswers({ table, answers, isStale }: TableAnswersProps) {
+  const [isOpening, setOpening] = useState(false);
+  const play = (finding: TableFinding): void => {
+    setOpening(true);
+    void playFinding(table, finding).finally(() => setOpening(false));
+  };
+  return (
+    <div className="log-table-answers" aria-busy={isStale}>
+      {answers.map(({ question, title, summary, findings }) => (
+        <details key={question} open={question === 'possible' && findings[0]!.verdict !== 'yes'}>
+          <summary>
+            <strong>{title}</strong>
+            <span>{oneSentencePerLine(summary)}</span>
+          </summary>
+          <ul>
+            {findings.map((finding) => (
+              <li key={JSON.stringify(finding.claim)}>
+                <div>
+                  <span>{finding.claim.kind === 'elected' ? finding.subject : capitalize(finding.subject)}</span>
+                  <Chip tone={toneOf(finding)}>{finding.outcome}</Chip>
+                  {finding.verdict === 'yes' && (
+                    <Button
+                      size="sm"
+                      variant="quiet"
+                      icon={Play}
+                      disabled={isStale || isOpening}
+                      aria-label={`Play: ${finding.outcome}, ${finding.subject}`}
+                      onClick={() => play(finding)}
+                    >
+                      Play
+                    </Button>
+                  )}
+                </div>
+                <p>
+                  <TranslatableText text={finding.reason} />
+                </p>
+              </li>
+            ))}
+          </ul>
+        </details>
+      ))}
+    </div>
+  );
+}
+
+const oneSentencePerLine = (text: string): string => text.replaceAll('. ', '.\n');
+
+function toneOf({ verdict, claim }: TableFinding): 'plain' | 'ok' | 'warn' | 'bad' {
+  if (verdict === 'undecided') return 'warn';
+  if (verdict === 'yes') return claim.kind === 'lost' ? 'bad' : 'ok';
+  return claim.kind === 'possible' ? 'bad' : 'plain';
 }

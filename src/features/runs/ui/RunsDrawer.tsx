@@ -1,20 +1,29 @@
 // "My runs" drawer: lists all runs stored in this browser, most recently used first.
 import { useEffect, useState } from 'react';
-import { Archive, ArchiveRestore, FolderClock, Globe } from 'lucide-react';
+import { Archive, ArchiveRestore, FolderClock, Globe, Download, Pencil, Trash2 } from 'lucide-react';
 import { backUpEverything, useBackupStatus } from '../state/backup.ts';
 import { openDrawer } from '../../../ui/state/ui-state.ts';
 import { describeStoragePersistence, useStoragePersistence } from '../../../ui/state/storage-persistence.ts';
-import { refreshStoredRuns, useStoredRuns, deleteRunWithUndo, downloadRunFromList } from '../state/stored-runs.ts';
+import {
+  refreshStoredRuns,
+  useStoredRuns,
+  deleteRunWithUndo,
+  downloadRunFromList,
+  openRunFromList,
+  renameStoredRun,
+} from '../state/stored-runs.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
-import { Button } from '../../../ui/kit/Button.tsx';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { RunCard } from './RunCard.tsx';
-import { filterRunsByTitle, runDisplayTitle } from './run-labels.ts';
+import { filterRunsByTitle, runDisplayTitle, describeRunRetention, describeRunSize, describeRunDates } from './run-labels.ts';
 import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
+import { useOtherTabs } from '../../../ui/state/other-tabs.ts';
+import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
+import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
 import './runs.css';
 
 function DeleteRunDialog({ run, onDone }: { readonly run: StoredRunSummary; readonly onDone: () => void }) {
@@ -121,5 +130,83 @@ function NoRuns({ searched, onShowAll }: { readonly searched: boolean; readonly 
     />
   ) : (
     <EmptyState icon={FolderClock} title="No runs yet" text="Open a scenario or a lesson, and its run will appear here." />
+  );
+}
+
+interface RunCardProps {
+  readonly run: StoredRunSummary;
+  /** Whether this run is open in this tab. */
+  readonly open: boolean;
+  readonly onDelete: () => void;
+}
+
+/** An entry in the list of runs. Clicking opens the run, and its title can be edited in place. */
+function RunCard({ run, open, onDelete }: RunCardProps) {
+  const openInOtherTab = useOtherTabs((o) => o.open.includes(run.id));
+  const busy = useStoredRuns((r) => r.busy === run.id);
+  const now = useStoredRuns((r) => r.fetchedAt);
+  const [renaming, setRenaming] = useState(false);
+  const title = runDisplayTitle(run);
+  const handleOpen = async (): Promise<void> => {
+    if (open || (await openRunFromList(run))) closeDrawerOnPhone();
+  };
+  const rename = (name: string | null): void => {
+    setRenaming(false);
+    if (name !== null) void renameStoredRun(run, name);
+  };
+  const deleteBlockedReason = open
+    ? 'This run is open. To delete it, first open another run.'
+    : openInOtherTab
+      ? 'This run is open in another tab.'
+      : null;
+  return (
+    <li className="kit-list-card run" data-current={open || undefined} aria-busy={busy || undefined}>
+      <button
+        type="button"
+        className="kit-list-card-button run-open"
+        aria-current={open || undefined}
+        disabled={busy}
+        onClick={() => void handleOpen()}
+      >
+        <span className="kit-list-card-title run-title">
+          <span className="run-name">{title}</span>
+          {(open || openInOtherTab) && <span className="kit-current-badge">{open ? 'open' : 'in another tab'}</span>}
+        </span>
+        <span className="kit-list-card-time run-when">{describeRunDates(run, open || openInOtherTab, now)}</span>
+        <span className="kit-list-card-time run-when">{describeRunSize(run)}</span>
+        <span className="kit-list-card-time run-when">{busy ? 'Working…' : describeRunRetention(run)}</span>
+      </button>
+      {renaming && <RenameField name={run.title} subject="run" onDone={rename} />}
+      <span className="run-acts">
+        <IconButton
+          icon={Pencil}
+          label={`Rename “${title}”`}
+          tooltip="Rename"
+          variant="quiet"
+          size="sm"
+          disabled={busy || (openInOtherTab && !open)}
+          onClick={() => setRenaming(true)}
+        />
+        <IconButton
+          icon={Download}
+          label={`Save “${title}” as a file`}
+          tooltip="Save as a file"
+          variant="quiet"
+          size="sm"
+          disabled={busy}
+          onClick={() => void downloadRunFromList(run)}
+        />
+        <IconButton
+          icon={Trash2}
+          label={`Delete “${title}”`}
+          tooltip={deleteBlockedReason ?? 'Delete'}
+          variant="quiet"
+          size="sm"
+          disabled={busy}
+          aria-disabled={deleteBlockedReason !== null || undefined}
+          onClick={() => deleteBlockedReason === null && onDelete()}
+        />
+      </span>
+    </li>
   );
 }

@@ -1,10 +1,10 @@
 // The what-if jobs replay a run's actions with different settings, compare the two runs and export the results. They run in one
 // long-lived worker, which holds the loaded script and the latest comparison.
-import { formatInteger } from '../../../base/units.ts';
+import { formatInteger, type Micros } from '../../../base/units.ts';
 import { toFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace, writeTrace } from '../../../core/trace/trace-file.ts';
 import { parseComparisonSpec } from '../model/comparison-spec.ts';
-import type { WhatIfScript } from '../model/what-if-script.ts';
+import { describeStepAction, printTriggerCondition, type WhatIfScript } from '../model/what-if-script.ts';
 import { MAX_WHAT_IF_EVENTS, deriveWhatIfScript } from '../model/derive-script.ts';
 import { whatIfScriptToScenario } from '../model/to-scenario.ts';
 import { runWhatIf, type WhatIfResult, type WhatIfPhaseProgress } from '../model/what-if.ts';
@@ -13,8 +13,6 @@ import { prepareTraceExport } from '../../../runtime/host/replay-trace.ts';
 import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { TimelineMarkerCollector } from '../../../runtime/host/time-track.ts';
-import { describeScriptActions, toWhatIfViewModel } from './what-if-frame.ts';
-import { buildComparisonFrames } from './what-if-seek.ts';
 import type {
   ComparisonFrames,
   ComparisonFramesRequest,
@@ -22,8 +20,17 @@ import type {
   WhatIfExportFile,
   WhatIfViewModel,
   WhatIfProgress,
+  ReplayedActionOutcome,
+  WhatIfTimelineData,
 } from './what-if-types.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
+import { earliestDifferenceTime } from '../model/difference.ts';
+import { describeWhatIfFinding, describeRunDifference } from '../model/describe-findings.ts';
+import { describeStepTrigger } from '../model/describe-trigger.ts';
+import { buildSeedTable, describeSeedRepetitions } from '../model/describe-repetitions.ts';
+import type { Timeline } from '../../../core/history/timeline.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { buildDisplayedFrame } from '../../../runtime/host/update-sender.ts';
 
 const PROGRESS_LABELS: Readonly<Record<WhatIfPhaseProgress['part'], string>> = {
   replaying: 'Replaying the actions with the change',
@@ -97,4 +104,79 @@ export function buildWhatIfExport(format: 'trace' | 'scenario'): WhatIfExportFil
   const name = `${title} – what if`;
   const { run, digests } = prepareTraceExport(requireComparison().sides[1].timeline);
   return { name, text: writeTrace({ ...run, title: name }, digests) };
+}
+
+const describeScriptActions = (script: WhatIfScript): readonly ScriptActionDescription[] =>
+  script.map((s) => ({ act: describeStepAction(s), says: describeStepTrigger(s), when: printTriggerCondition(s), at: s.at }));
+
+/** Builds the view data for a what-if comparison. Both runs are identical up to event `from`. */
+function toWhatIfViewModel(
+  answer: WhatIfResult,
+  from: number,
+  tracks: readonly [TimelineMarkerCollector, TimelineMarkerCollector],
+): WhatIfViewModel {
+  const { story, sides, until, difference, verdict, repetitions, caveats } = answer;
+  const side = (i: 0 | 1): WhatIfTimelineData => {
+    const { timeline } = sides[i];
+    const { marks, leaderSpans } = tracks[i].frameOf(timeline.current);
+    return { marks, leaderSpans, endsAt: timeline.stopped() === null ? until : timeline.live.at };
+  };
+  return {
+    acts: story.map((_, i) => toReplayedAction(answer, i, from)),
+    sides: [side(0), side(1)],
+    until,
+    difference:
+      difference === null ? null : { at: earliestDifferenceTime(difference), each: difference.at, says: describeRunDifference(difference) },
+    verdict: [
+      ...verdict.map((finding) => describeWhatIfFinding(finding, story)),
+      ...(repetitions === null ? [] : [describeSeedRepetitions(repetitions)]),
+    ],
+    seedTable: buildSeedTable(repetitions),
+    caveats,
+  };
+}
+
+function toReplayedAction({ story, leftOut, retold }: WhatIfResult, i: number, from: number): ReplayedActionOutcome {
+  const { event, at } = story[i]!;
+  if (event < from) return { at, not: '' };
+  const not = leftOut.includes(i)
+    ? 'Skipped, because it would undo the changed setting.'
+    : ([...retold.skipped, retold.ends].find((n) => n?.step === i)?.why ?? '');
+  return { at: retold.done.find((d) => d.step === i)?.at ?? null, not };
+}
+
+/** The comparison needs only a few log slots, because it shows node cards but no log grid. */
+const VIEW = { firstSlot: null, slots: 8 };
+/** A forward seek of at most this much virtual time steps through events. Any other seek restores a state snapshot. */
+const NEAR_MICROS = 100_000;
+
+/** Seeks both runs of a what-if comparison to the same virtual time and builds their view data. */
+function buildComparisonFrames({ sides, until }: WhatIfResult, request: ComparisonFramesRequest): ComparisonFrames {
+  const timelines = [sides[0].timeline, sides[1].timeline] as const;
+  const at = Math.min(until, request.type === 'show' ? request.at : stepFrom(timelines, request));
+  const next = timelines.map((t) => seekTimeline(t, at));
+  const nextAt = at >= until ? null : Math.min(until, ...next);
+  const frame = (t: Timeline): Frame => ({ ...buildDisplayedFrame(t, VIEW), nextAt });
+  return { at, nextAt, frames: [frame(timelines[0]), frame(timelines[1])] };
+}
+
+/** Moves the timeline to `at` and returns the time of its next event, or Infinity at its end. */
+function seekTimeline(t: Timeline, at: Micros): Micros {
+  if (at < t.shown.at || at - t.shown.at > NEAR_MICROS) t.seekTime(at);
+  while (!t.atTip && (t.nextAt() ?? Infinity) <= at) t.forward();
+  return t.atTip ? Infinity : (t.nextAt() ?? Infinity);
+}
+
+/** Returns the time of the next event in either run or, when stepping back, of the previous one. */
+function stepFrom(
+  timelines: readonly [Timeline, Timeline],
+  { from, direction }: Extract<ComparisonFramesRequest, { type: 'step' }>,
+): Micros {
+  const next = timelines.map((t) => seekTimeline(t, from));
+  return direction === 1 ? Math.min(...next) : Math.max(...timelines.map((t) => lastBefore(t, from)));
+}
+
+function lastBefore(t: Timeline, at: Micros): Micros {
+  while (t.shown.at >= at && t.shown.event > 0) t.seek(t.shown.event - 1);
+  return t.shown.event === 0 ? 0 : t.shown.at;
 }

@@ -5,8 +5,9 @@ import { Button } from '../../kit/Button.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { useRunState } from '../../state/run-state.ts';
 import { openRulesDialog, useUiState } from '../../state/ui-state.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import { explainFrame } from './explain-frame.ts';
-import { Introduction } from './Introduction.tsx';
 
 export function Explanation() {
   const frame = useRunState((s) => s.frame);
@@ -62,5 +63,22 @@ function Pseudocode({ rule: { codes, lines } }: { readonly rule: StepRule }) {
         </Button>
       )}
     </div>
+  );
+}
+
+/** Defines the board's terms for a first-time visitor, until the playhead first moves. */
+function Introduction({ frame }: { readonly frame: Frame }) {
+  const [firstEvent, setFirstEvent] = useState<number | null>(frame.event);
+  const isNewUser = useUiState((c) => !c.knowsStart && !c.embed && Object.keys(c.lessons).length === 0);
+  if (firstEvent !== null && frame.event !== firstEvent) setFirstEvent(null);
+  const ballot = frame.nodes.find((n) => n.promised !== null)?.promised?.text;
+  const isPaxos = (frame.config.protocol ?? DEFAULT_PROTOCOL) === DEFAULT_PROTOCOL;
+  if (!isNewUser || firstEvent === null || ballot === undefined || !isPaxos) return null;
+  return (
+    <p className="explanation-introduction">
+      <TranslatableText
+        text={`These nodes must agree on one command for each slot of a log. A ballot, such as ${ballot}, is one node’s turn as the leader. Press Next.`}
+      />
+    </p>
   );
 }

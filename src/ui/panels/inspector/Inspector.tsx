@@ -17,7 +17,6 @@ import { seekToEvent, selectItem, showRecovery } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useLatestReply } from './use-reply.ts';
-import { FollowerTable } from './FollowerTable.tsx';
 import { FlightDetails } from './FlightDetails.tsx';
 import { InspectorActions } from './InspectorActions.tsx';
 import { DiskDetails } from './DiskDetails.tsx';
@@ -26,6 +25,7 @@ import { optionalNodeProperties } from './node-properties.ts';
 import { StoredLog } from './StoredLog.tsx';
 import { RecoveryDetails, LastRecovery } from './RecoveryDetails.tsx';
 import { CommandButton } from '../../kit/CommandButton.tsx';
+import type { FollowerIndexes } from '../../../core/sim/reader.ts';
 import './inspector.css';
 
 function SlotDetails({ slot, node, frame }: { readonly slot: number; readonly node: number | null; readonly frame: Frame }) {
@@ -279,4 +279,39 @@ function Details({ selection, frame }: { readonly selection: SelectedItem; reado
     case 'recovery':
       return <RecoveryDetails key={`${selection.node} ${selection.event}`} node={selection.node} event={selection.event} />;
   }
+}
+
+const VARIABLES = ['nextIndex', 'matchIndex'] as const;
+
+/** A Raft leader's nextIndex and matchIndex for each follower. */
+function FollowerTable({ followers }: { readonly followers: readonly FollowerIndexes[] }) {
+  return (
+    <Section title="Followers">
+      <table className="inspector-followers" aria-label="Replication state of each follower">
+        <thead>
+          <tr>
+            <th scope="col">Server</th>
+            {VARIABLES.map((name) => (
+              <th key={name} scope="col">
+                <code>{name}</code>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {followers.map((follower) => (
+            <tr key={follower.node}>
+              <th scope="row">
+                <NodeName id={follower.node} />
+              </th>
+              {VARIABLES.map((name) => (
+                <td key={name}>{follower[name]}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p className="kit-fine-print">nextIndex advances when the leader sends an entry, and matchIndex when the follower acknowledges it.</p>
+    </Section>
+  );
 }

@@ -28,13 +28,13 @@ import { useLinearizabilityCheck, nonlinearizableWindowFor } from '../../state/h
 import { operationTimeRange } from '../checks/history-report.ts';
 import { seekToEvent } from '../../state/actions.ts';
 import { TimelineMarkerIcon } from './marker-icons.tsx';
-import { TimelineTextAlternative } from './TimelineTextAlternative.tsx';
 import { TimelineAxis } from './TimelineAxis.tsx';
 import { visiblePlayheadX, TimelineTrack } from './TimelineTrack.tsx';
 import { useTimelineZoom, TIMELINE_ZOOM_STEP, type TimelineZoom } from './use-timeline-zoom.ts';
 import { useElementMetrics } from '../../kit/use-width.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { useProtocolTexts, currentProtocolTexts } from '../../state/protocol-texts.ts';
 import { ToolButton } from '../ToolButton.tsx';
+import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import './timeline.css';
 
 /** Icons above the timeline that mark notable events. Hovering describes the event, and clicking seeks to it. */
@@ -224,4 +224,42 @@ function useFollow(reveal: (from: number) => void, x: (at: number) => number, wi
   useEffect(() => {
     if (at !== null && width > 0 && (x(at) > width || x(at) < 0)) reveal(x(at));
   }, [at, width, x, reveal]);
+}
+
+/** Maximum number of leadership periods, and of timeline markers, listed for screen readers. */
+const MAX_LISTED = 20;
+
+function TimelineTextAlternative({ run }: { readonly run: RunViewModel }) {
+  return (
+    <div className="unseen">
+      <h2>Timeline description</h2>
+      <p>{describeLeaderSpans(run, currentProtocolTexts())}</p>
+      <p>{describeBookmarks(run)}</p>
+      <ol>
+        {run.marks.slice(-MAX_LISTED).map((m) => (
+          <li key={`${m.event} ${m.kind} ${m.text}`}>
+            {formatTime(m.at)} ms: {m.text}
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+const describeBookmarks = (run: RunViewModel): string =>
+  bookmarksOnBranchPath(run)
+    .map((b) => `Bookmark at ${formatTime(b.at)} ms: ${b.title}.`)
+    .join(' ');
+
+/** Describes the most recent leadership periods, one sentence each. */
+export function describeLeaderSpans({ leaderSpans }: Pick<RunViewModel, 'leaderSpans'>, t: ProtocolUiStrings): string {
+  if (leaderSpans.length === 0) return 'No leader has been elected yet.';
+  const sentences = leaderSpans
+    .slice(-MAX_LISTED)
+    .map(
+      (r) =>
+        `n${r.node} led in ${t.nameBallot(r.ballot)} from ${formatTime(r.from)} ms ${r.to === null ? 'and still leads' : `to ${formatTime(r.to)} ms`}.`,
+    );
+  const omitted = leaderSpans.length - sentences.length;
+  return `${omitted > 0 ? `${omitted} earlier leaders are not listed. ` : ''}${sentences.join(' ')}`;
 }

@@ -11,7 +11,7 @@ import {
   describeTimelineMarkers,
   timelineEndTime,
 } from './layout.ts';
-import { describeLeaderSpans } from './TimelineTextAlternative.tsx';
+import { describeLeaderSpans } from './Timeline.tsx';
 
 /** Time scale of 1 px per millisecond. `at` is in microseconds. */
 const x = (at: number): number => at / 1000;

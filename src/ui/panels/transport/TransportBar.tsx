@@ -1,6 +1,6 @@
 // Playback controls: step back, play, step forward, fast-forward and speed, plus the playhead position.
-import { useLayoutEffect, useRef } from 'react';
-import { Pause, Play, GitBranch } from 'lucide-react';
+import { useLayoutEffect, useRef, useState } from 'react';
+import { Pause, Play, GitBranch, ChevronDown } from 'lucide-react';
 import { useRunState } from '../../state/run-state.ts';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Tooltip } from '../../kit/Tooltip.tsx';
@@ -11,7 +11,8 @@ import { formatInteger, formatTime } from '../../../base/units.ts';
 import { SpeedMenu, SpeedSlider } from './SpeedControls.tsx';
 import { CommandButton, CommandIconButton } from '../../kit/CommandButton.tsx';
 import { getCommand, isRunReady, runCommand } from '../../state/commands.ts';
-import { StepButtons } from './StepButtons.tsx';
+import { IconButton } from '../../kit/Button.tsx';
+import { Menu } from '../../kit/Menu.tsx';
 import './transport.css';
 
 /**
@@ -121,5 +122,46 @@ function PlayButton() {
         {playing ? <Pause aria-hidden /> : <Play aria-hidden />}
       </button>
     </Tooltip>
+  );
+}
+
+const STEP_UNITS = ['event', 'message', 'commit', 'phase'] as const;
+type StepUnit = (typeof STEP_UNITS)[number];
+
+/** Buttons that advance the playhead by one event, message, commit or phase. */
+function StepButtons({ mode }: { readonly mode: LayoutMode }) {
+  return (
+    <div className="transport-steps" role="group" aria-label="Step">
+      {mode === 'phone' ? <SplitStepButton /> : STEP_UNITS.map((unit) => <StepButton key={unit} unit={unit} showKey={mode !== 'tablet'} />)}
+    </div>
+  );
+}
+
+function StepButton({ unit, showKey }: { readonly unit: StepUnit; readonly showKey: boolean }) {
+  return (
+    <CommandButton command={unit} aria-label={getCommand(unit).label}>
+      {unit}
+      {showKey && <KeyHint shortcut={unit} />}
+    </CommandButton>
+  );
+}
+
+/** A phone has room for one step button. The menu offers every unit, and the button repeats the last choice. */
+function SplitStepButton() {
+  const [lastUnit, setLastUnit] = useState<StepUnit>('event');
+  const items = STEP_UNITS.map((unit) => ({
+    command: unit,
+    run: () => {
+      setLastUnit(unit);
+      runCommand(unit);
+    },
+  }));
+  return (
+    <>
+      <StepButton unit={lastUnit} showKey={false} />
+      <Menu items={[...items, 'line', { command: 'hurry' }]}>
+        <IconButton label="Other step sizes" icon={ChevronDown} />
+      </Menu>
+    </>
   );
 }
