@@ -17,6 +17,7 @@ import {
   mergeFuzzTotals,
   type FuzzTotals,
 } from '../src/core/search/search-totals.ts';
+import { describeIllegalAction } from '../src/core/search/trace-validation.ts';
 import type { AnyRuleSwitch } from '../src/protocols/help.ts';
 import { describeRuleSwitch, ruleSwitchesOf, unsupportedSwitchError } from '../src/core/sim/switches.ts';
 import { minimizedRunTitle, violatingRunToScenario } from '../src/core/scenario/write-scenario.ts';
@@ -233,6 +234,7 @@ function finish(options: Options, t: FuzzTotals): void {
       event: o.violation?.event ?? o.events,
       violation: o.violation,
       why: o.why,
+      illegalAction: o.illegalAction,
       header: o.header,
       journal: o.journal,
       small: minimized,
@@ -278,7 +280,8 @@ function formatReport(options: Options, t: FuzzTotals, minimized: FailingRun | n
       `  ${facts[0]}`,
       `  ${facts[1]}`,
     );
-  } else lines.push(`${o.kind} at event ${o.events}: ${o.why}.${o.kind === 'stuck' ? ' --out FILE saves the scenario.' : ''}`);
+  } else lines.push(`${o.kind} at event ${o.events}: ${o.why}.${o.kind !== 'failed' ? ' --out FILE saves the scenario.' : ''}`);
+  if (o.illegalAction !== null) lines.push(describeIllegalAction(o.illegalAction));
   if (minimized !== null)
     lines.push(
       `Shrunk from ${o.journal.length} to ${minimized.journal.length} inputs, with the violation at event ${minimized.violation.event} (--minimize prints the scenario, --out FILE saves it).`,

@@ -84,9 +84,10 @@ async function checkEventLines(input: Iterable<string>, options: CliOptions, rep
   }
   const { lines: count, problems, undecided } = checker.finish();
   const lines = [
-    ...problems.flatMap(({ event, rule, says }) => [
+    ...problems.flatMap(({ event, rule, says, precondition }) => [
       `event ${event} ${rule}: ${says}`,
-      ...(SELF_EXPLANATORY_RULES.includes(rule) ? [] : [`  Violated rule: ${EVENT_LOG_RULES[rule]}`]),
+      ...(SELF_EXPLANATORY_RULES.includes(rule) || !(rule in EVENT_LOG_RULES) ? [] : [`  Violated rule: ${EVENT_LOG_RULES[rule]}`]),
+      ...(precondition === undefined ? [] : [`  Violated precondition ${precondition.name}: ${precondition.description}`]),
     ]),
     ...undecided.map((key) => `Linearizability is undecided for ${key}: its operations have too many possible orders.`),
     ...(problems.length > 0 ? [] : [`${count} lines; every ${undecided.length > 0 ? 'other ' : ''}rule holds.`]),

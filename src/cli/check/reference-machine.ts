@@ -1,6 +1,12 @@
 // The checker's independent key-value state machine, written from docs/reference/event-lines.md. Versions are never reused, and a table of
 // each session's last request answers duplicates.
-import type { AppliedCommandResult, EventLogCommand, EventLogEntry, Operation, OperationResult } from './events/event-file.ts';
+import type {
+  AppliedCommandResult,
+  EventLogCommand,
+  EventLogEntry,
+  Operation,
+  OperationResult,
+} from '../../core/specification/event-file.ts';
 
 /** State of one key. `value` is undefined if the key is absent; the version survives deletion. */
 export interface ReferenceKeyState {

@@ -9,11 +9,14 @@ import { bugSearchAdapterOf } from '../../protocols/search.ts';
 import { findHistoryViolation } from './history-violation.ts';
 import type { CoverageCounter } from './protocol-search.ts';
 import { countSharedCoverage } from './shared-coverage.ts';
+import { TraceValidation } from './trace-validation.ts';
 
 /** A world whose events are checked and counted, and whose inputs are journaled. Stops at the first violation. Copy with `clone()`. */
 export class CheckedRun {
   readonly world: AnyWorld;
   readonly checks: InvariantChecks;
+  /** An illegal action does not stop the run, which may go on to violate an invariant. */
+  readonly validation: TraceValidation;
   violation: Violation | null = null;
   journal: InputJournalEntry[] = [];
   private history = new ClientHistory();
@@ -21,16 +24,17 @@ export class CheckedRun {
   /** If set, only violations of these invariants stop the run. */
   private readonly only: readonly string[] | undefined;
 
-  private constructor(world: AnyWorld, checks: InvariantChecks, only: readonly string[] | undefined) {
+  private constructor(world: AnyWorld, checks: InvariantChecks, validation: TraceValidation, only: readonly string[] | undefined) {
     this.world = world;
     this.checks = checks;
+    this.validation = validation;
     this.only = only;
     this.counter = bugSearchAdapterOf(world.config).makeCoverageCounter();
   }
 
   static start(config: WorldConfig, only?: readonly string[]): CheckedRun {
     const world = makeAnyWorld({ config });
-    return new CheckedRun(world, makeInvariantChecks(world), only);
+    return new CheckedRun(world, makeInvariantChecks(world), TraceValidation.start(world), only);
   }
 
   /** How often the run has reached each coverage point. */
@@ -39,7 +43,7 @@ export class CheckedRun {
   }
 
   clone(): CheckedRun {
-    const copy = new CheckedRun(this.world.clone(), this.checks.clone(), this.only);
+    const copy = new CheckedRun(this.world.clone(), this.checks.clone(), this.validation.clone(), this.only);
     copy.violation = this.violation;
     copy.journal = this.journal.slice();
     copy.history = this.history.upTo(this.world.events);
@@ -69,6 +73,7 @@ export class CheckedRun {
   private observe(record: AnyEventRecord): void {
     const { world, checks, only } = this;
     this.history.observe(record);
+    this.validation.observe(record, world);
     this.counter.observe(record, world);
     countSharedCoverage(record, world, this.counter.counts);
     const violation = checks.observe(record, world);

@@ -11,6 +11,7 @@ import { CheckedRun } from './checked-run.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { randomSearchConfig } from './random-config.ts';
 import { checkLiveness } from './liveness/check-liveness.ts';
+import { TraceValidation, type IllegalAction } from './trace-validation.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
@@ -33,9 +34,13 @@ export interface FuzzOptions {
 
 export interface FuzzSeedOutcome {
   readonly seed: number;
-  /** `held`: all checks passed. `violation`: an invariant failed. `stuck`: the cluster stalled. `failed`: an engine assertion failed. */
-  readonly kind: 'held' | 'violation' | 'stuck' | 'failed';
+  /**
+   * `held`: all checks passed. `violation`: an invariant failed. `stuck`: the cluster stalled. `failed`: an engine assertion failed.
+   * `illegal`: only the specification rejected the run, although every rule is on.
+   */
+  readonly kind: 'held' | 'violation' | 'stuck' | 'failed' | 'illegal';
   readonly violation: Violation | null;
+  readonly illegalAction: IllegalAction | null;
   /** Description of the failure, or empty if there is none. */
   readonly why: string;
   readonly header: RunHeader;
@@ -108,10 +113,14 @@ export function runToOutcome(run: CheckedRun, execute: () => string | null | voi
     failure = { kind: 'failed', why: error.message };
   }
   const { world, checks, violation, journal, coverage } = run;
+  const illegalAction = run.validation.firstIllegalAction;
+  if (failure.kind === 'held' && illegalAction !== null && world.config.switches.length === 0)
+    failure = { kind: 'illegal', why: 'the specification does not allow this run' };
   return {
     seed: world.config.seed,
     ...(violation === null ? failure : { kind: 'violation', why: violation.says }),
     violation,
+    illegalAction,
     header: world.header,
     journal,
     events: world.events,
@@ -149,12 +158,15 @@ export function replayRun(
   header: RunHeader,
   journal: readonly InputJournalEntry[],
   events: number,
-): { readonly violation: Violation | null; readonly digest: number } {
+): Pick<FuzzSeedOutcome, 'violation' | 'illegalAction' | 'digest'> {
   const world = makeAnyWorld(header);
   const checks = makeInvariantChecks(world);
+  const validation = TraceValidation.start(world);
+  let violation: Violation | null = null;
   for (const record of replayJournal(world, journal, events)) {
-    const violation = checks.observe(record, world);
-    if (violation !== null) return { violation, digest: world.digest() };
+    validation.observe(record, world);
+    violation = checks.observe(record, world);
+    if (violation !== null) break;
   }
-  return { violation: null, digest: world.digest() };
+  return { violation, illegalAction: validation.firstIllegalAction, digest: world.digest() };
 }

@@ -21,7 +21,7 @@ export interface FuzzTotals {
   exploredStates: number;
   /** For each pair of options, the number of clusters in which one run used both options. */
   optionPairs: Record<string, number>;
-  /** Count of failing seeds and the lowest such seed, keyed by invariant ID, or by the outcome kind (`stuck` or `failed`). */
+  /** Count of failing seeds and the lowest such seed, keyed by invariant ID, or by the outcome kind (`stuck`, `failed` or `illegal`). */
   found: Record<string, { count: number; seed: number }>;
   /** The outcome of the failing fuzzing seed with the lowest number, or null if no seed failed. */
   worst: FuzzSeedOutcome | null;

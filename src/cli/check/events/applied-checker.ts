@@ -1,8 +1,9 @@
 // Checks state machine application from the event log alone: slots are applied in order and once, results match the checker's reference
 // machine, digests agree per slot, each command takes effect once, and no reply precedes its command's application.
+import type { Findings } from '../../../core/specification/findings.ts';
 import { findResultViolation, ReferenceStateMachine } from '../reference-machine.ts';
-import type { AppliedCommandResult, EventLogHeader, EventLogLine, ViolationReporter } from './event-file.ts';
-import type { RaftEventHeader, RaftEventLine } from './raft-event-file.ts';
+import type { AppliedCommandResult, EventLogHeader, EventLogLine } from '../../../core/specification/event-file.ts';
+import type { RaftEventHeader, RaftEventLine } from '../../../core/specification/raft-event-file.ts';
 
 type Line = EventLogLine | RaftEventLine;
 type LineOfKind<K extends Line['kind']> = Extract<Line, { readonly kind: K }>;
@@ -21,10 +22,10 @@ export class AppliedLogChecker {
   private readonly position: string;
   /** Whether the run starts from disks with earlier entries, whose commands and results the event lines do not show. */
   readonly startsFromDisks: boolean;
-  private readonly report: ViolationReporter;
+  private readonly findings: Findings;
 
-  constructor(header: EventLogHeader | RaftEventHeader, report: ViolationReporter) {
-    this.report = report;
+  constructor(header: EventLogHeader | RaftEventHeader, findings: Findings) {
+    this.findings = findings;
     this.witnesses = ('witnesses' in header ? header.witnesses : undefined) ?? [];
     this.isRaft = header.protocol === 'raft';
     this.position = this.isRaft ? 'index' : 'slot';
@@ -55,7 +56,7 @@ export class AppliedLogChecker {
   private apply(line: LineOfKind<'apply'>): void {
     const node = line.node;
     const next = this.nextSlots.get(node) ?? line.slot;
-    if (line.slot !== next) this.report('order', line, `${node} applies ${this.position} ${line.slot}; expected ${next}.`);
+    if (line.slot !== next) this.findings.report('order', line, `${node} applies ${this.position} ${line.slot}; expected ${next}.`);
     this.nextSlots.set(node, line.slot + 1);
     const commands = line.results ?? (line.entry.type === 'commands' ? line.entry.commands : []);
     for (const r of commands) this.applied.set(r.session, Math.max(this.applied.get(r.session) ?? 0, r.sequence));
@@ -74,7 +75,7 @@ export class AppliedLogChecker {
         : findResultViolation(expected, line.results);
     if (violatedRule === null) return;
     const results = `${JSON.stringify(line.results)}; expected ${JSON.stringify(expected)}`;
-    this.report(violatedRule, line, `${line.node} applies ${this.position} ${line.slot} with ${results}.`);
+    this.findings.report(violatedRule, line, `${line.node} applies ${this.position} ${line.slot} with ${results}.`);
   }
 
   private checkDigest(line: Pick<EventLogLine, 'event' | 'node'>, slot: number, digest: string | undefined): void {
@@ -82,13 +83,17 @@ export class AppliedLogChecker {
     const before = this.digests.get(slot);
     if (before === undefined) this.digests.set(slot, digest);
     else if (before !== digest)
-      this.report('digest', line, `${line.node}’s digest after ${this.position} ${slot} is ${digest}, but another node’s was ${before}.`);
+      this.findings.report(
+        'digest',
+        line,
+        `${line.node}’s digest after ${this.position} ${slot} is ${digest}, but another node’s was ${before}.`,
+      );
   }
 
   private checkCheckpoint(line: LineOfKind<'checkpoint'>): void {
     const last = (this.nextSlots.get(line.node) ?? Infinity) - 1;
     if (line.index > last)
-      this.report(
+      this.findings.report(
         'checkpoint',
         line,
         `${line.node} has a ${this.isRaft ? 'snapshot' : 'checkpoint'} at ${this.position} ${line.index}, but has applied only up to ${last}.`,
@@ -99,7 +104,7 @@ export class AppliedLogChecker {
     const text = JSON.stringify([line.from, line.members]);
     const before = this.members.get(line.slot);
     if (before !== undefined && before !== text)
-      this.report('agreement', line, `Slot ${line.slot} results in two different configurations.`);
+      this.findings.report('agreement', line, `Slot ${line.slot} results in two different configurations.`);
     this.members.set(line.slot, text);
   }
 
@@ -107,6 +112,10 @@ export class AppliedLogChecker {
   private checkReply({ message: m, ...line }: LineOfKind<'send'>): void {
     if (m.type !== 'Reply' || m.mode !== 'log' || this.startsFromDisks || this.hasApplied(m.session, m.sequence)) return;
     if (this.isRaft && this.applied.size === 0) return; // The entries of another Raft implementation need not name their requests.
-    this.report('answered-early', line, `Request ${m.sequence} of session ${m.session} is answered before any node has applied it.`);
+    this.findings.report(
+      'answered-early',
+      line,
+      `Request ${m.sequence} of session ${m.session} is answered before any node has applied it.`,
+    );
   }
 }

@@ -1,5 +1,6 @@
 // Checks linearizability from the `invoke` and `reply` lines of an event log.
-import type { EventLogLine, EventLogLineOfKind, Operation, ViolationReporter, OperationResult } from './event-file.ts';
+import type { Findings } from '../../../core/specification/findings.ts';
+import type { EventLogLine, EventLogLineOfKind, Operation, OperationResult } from '../../../core/specification/event-file.ts';
 import { checkPartition, partitionByKey } from '../linearizability/key-value-calls.ts';
 
 interface Call {
@@ -17,12 +18,12 @@ interface Call {
 
 export class LinearizabilityChecker {
   private readonly callsById = new Map<string, Call>();
-  private readonly report: ViolationReporter;
+  private readonly findings: Findings;
   /** Keys whose linearizability is unknown because the search reached its limit. */
   readonly undecided: string[] = [];
 
-  constructor(report: ViolationReporter) {
-    this.report = report;
+  constructor(findings: Findings) {
+    this.findings = findings;
   }
 
   take(line: EventLogLine): void {
@@ -64,7 +65,11 @@ export class LinearizabilityChecker {
       if (verdict.kind !== 'violation') continue;
       const { operation, session, invoked, answered } = verdict.call;
       const reply = `the reply to the ${operation.op} of session ${session}, which was invoked at event ${invoked}`;
-      this.report('linearizability', { event: answered }, `The operations on ${key} are not linearizable: no order explains ${reply}.`);
+      this.findings.report(
+        'linearizability',
+        { event: answered },
+        `The operations on ${key} are not linearizable: no order explains ${reply}.`,
+      );
     }
   }
 

@@ -1,14 +1,22 @@
 // Safety checker for event logs (docs/reference/event-lines.md). It shares no code with the engine, so tests can use it as an independent
 // oracle. Also backs `synod check`.
 import { AppliedLogChecker } from './applied-checker.ts';
-import { BallotChecker } from './paxos-ballot-checker.ts';
+import { Findings, type NumberedLine, type RuleViolation } from '../../../core/specification/findings.ts';
+import { PaxosValidator } from '../../../core/specification/paxos-validator.ts';
+import { RaftValidator } from '../../../core/specification/raft-validator.ts';
+import { RaftDurabilityChecker } from './raft-durability-checker.ts';
 import { LinearizabilityChecker } from './client-checker.ts';
 import { DurabilityChecker } from './paxos-durability-checker.ts';
-import { parseEventLogHeader, parseEventLogLine, type EventLogHeader, type RuleViolation, type ViolationReporter } from './event-file.ts';
-import { RaftChecker } from './raft-checker.ts';
-import { parseRaftEventHeader, parseRaftEventLine, type RaftEventHeader, type RaftEventLine } from './raft-event-file.ts';
+import { parseEventLogHeader, parseEventLogLine, type EventLogHeader, type EventLogLine } from '../../../core/specification/event-file.ts';
+import { RaftPropertyChecker } from './raft-checker.ts';
+import {
+  parseRaftEventHeader,
+  parseRaftEventLine,
+  type RaftEventHeader,
+  type RaftEventLine,
+} from '../../../core/specification/raft-event-file.ts';
 
-/** A one-sentence description of each safety rule, by rule name. */
+/** A one-sentence description of each safety rule, by rule name. A precondition that has no rule here is reported under its own name. */
 export const EVENT_LOG_RULES: Readonly<Record<string, string>> = {
   format: 'The first line is a header, every line is JSON, and event numbers increase.',
   'promise-order': 'A node never promises or votes in a ballot lower than its last promise.',
@@ -52,10 +60,7 @@ export function checkEventLog(lines: Iterable<string>): EventLogCheckResult {
 
 /** Checks an event log one line at a time. Use one instance per run. */
 export class EventLogChecker {
-  private readonly problems = new Map<string, RuleViolation>();
-  private readonly report: ViolationReporter = (rule, line, says) => {
-    if (!this.problems.has(rule)) this.problems.set(rule, { rule, event: line.event, says });
-  };
+  private readonly findings = new Findings();
   private rules: ProtocolRules | null = null;
   private lastEvent = 0;
   private count = 0;
@@ -70,7 +75,7 @@ export class EventLogChecker {
     const json: unknown = parseJsonOrUndefined(text);
     if (json === undefined) return this.stop('it is not valid JSON; expected one whole JSON object on each line');
     if (this.rules === null) {
-      const rules = isTraceHeader(json) ? TRACE_FILE_ERROR : makeRules(json, this.report);
+      const rules = isTraceHeader(json) ? TRACE_FILE_ERROR : makeRules(json, this.findings);
       if (typeof rules === 'string') return this.stop(rules);
       this.rules = rules;
       return true;
@@ -84,15 +89,15 @@ export class EventLogChecker {
   }
 
   private stop(reason: string): false {
-    this.report('format', { event: this.lastEvent }, `Line ${this.lineNumber}: ${reason}.`);
+    this.findings.report('format', { event: this.lastEvent }, `Line ${this.lineNumber}: ${reason}.`);
     return false;
   }
 
   /** Call after the last line. */
   finish(): EventLogCheckResult {
-    if (this.count === 0) this.report('format', { event: 0 }, 'The file is empty.');
+    if (this.count === 0) this.findings.report('format', { event: 0 }, 'The file is empty.');
     const undecided = this.rules?.finish() ?? [];
-    return { lines: this.count, problems: [...this.problems.values()].sort((a, b) => a.event - b.event), undecided };
+    return { lines: this.count, problems: [...this.findings.byRule.values()].sort((a, b) => a.event - b.event), undecided };
   }
 }
 
@@ -107,35 +112,45 @@ interface ProtocolRules {
 const hasField = <Name extends string>(json: unknown, name: Name): json is Readonly<Record<Name, unknown>> =>
   typeof json === 'object' && json !== null && name in json;
 
-function makeRules(json: unknown, report: ViolationReporter): ProtocolRules | string {
+function makeRules(json: unknown, findings: Findings): ProtocolRules | string {
   if (hasField(json, 'protocol') && json.protocol === 'raft') {
     const header = parseRaftEventHeader(json);
-    return typeof header === 'string' ? header : makeRaftRules(header, report);
+    return typeof header === 'string' ? header : makeRaftRules(header, findings);
   }
   const header = parseEventLogHeader(json);
-  return typeof header === 'string' ? header : makePaxosRules(header, report);
+  return typeof header === 'string' ? header : makePaxosRules(header, findings);
 }
 
-function makePaxosRules(header: EventLogHeader, report: ViolationReporter): ProtocolRules {
-  const ballots = new BallotChecker(header, report);
-  const disks = new DurabilityChecker(header, report, (node, record, line) => ballots.onDurable(node, record, line));
-  ballots.begin();
-  const { applied, clients, finish } = makeSharedCheckers(header, report);
+function makePaxosRules(header: EventLogHeader, findings: Findings): ProtocolRules {
+  const validator = new PaxosValidator(header, findings, false);
+  const disks = new DurabilityChecker(header, findings);
+  const { applied, clients, finish } = makeSharedCheckers(header, findings);
+  const check = (line: EventLogLine): void => {
+    if (line.kind === 'crash') checkLostRecords(line, validator);
+    disks.take(line, validator.take(line));
+    applied.take(line);
+    clients.take(line);
+  };
   return {
     finish,
     parse(json) {
       const line = parseEventLogLine(json);
       if (typeof line === 'string') return hasField(json, 'term') ? `${line}. For Raft, add "protocol":"raft" to the header` : line;
-      return { event: line.event, check: () => [disks, ballots, applied, clients].forEach((checker) => checker.take(line)) };
+      return { event: line.event, check: () => check(line) };
     },
   };
 }
 
-function makeRaftRules(header: RaftEventHeader, report: ViolationReporter): ProtocolRules {
-  const raft = new RaftChecker(header, report);
-  const { applied, clients, finish } = makeSharedCheckers(header, report);
+function makeRaftRules(header: RaftEventHeader, findings: Findings): ProtocolRules {
+  const validator = new RaftValidator(header, findings, false);
+  const disks = new RaftDurabilityChecker(header, validator);
+  const properties = new RaftPropertyChecker(validator);
+  const { applied, clients, finish } = makeSharedCheckers(header, findings);
   const check = (line: RaftEventLine): void => {
-    raft.take(line);
+    if (line.kind === 'crash') checkLostRecords(line, validator);
+    properties.before(line);
+    disks.take(line, validator.take(line));
+    properties.after(line);
     applied.take(line);
     if (line.kind === 'invoke' || line.kind === 'reply') clients.take(line);
     if (line.kind === 'send' && line.message.type === 'Reply') clients.take({ ...line, message: line.message });
@@ -149,15 +164,23 @@ function makeRaftRules(header: RaftEventHeader, report: ViolationReporter): Prot
   };
 }
 
+function checkLostRecords(
+  line: NumberedLine & { readonly node: string; readonly lost: readonly number[] },
+  { syncs, findings }: PaxosValidator | RaftValidator,
+): void {
+  const lsn = line.lost.find((lost) => lost <= syncs.lastSynced(line.node));
+  if (lsn !== undefined) findings.report('durability', line, `${line.node}’s record ${lsn} was synced, but is lost.`);
+}
+
 /** The checkers that apply to both protocols. */
 interface SharedCheckers extends Pick<ProtocolRules, 'finish'> {
   readonly applied: AppliedLogChecker;
   readonly clients: LinearizabilityChecker;
 }
 
-function makeSharedCheckers(header: EventLogHeader | RaftEventHeader, report: ViolationReporter): SharedCheckers {
-  const applied = new AppliedLogChecker(header, report);
-  const clients = new LinearizabilityChecker(report);
+function makeSharedCheckers(header: EventLogHeader | RaftEventHeader, findings: Findings): SharedCheckers {
+  const applied = new AppliedLogChecker(header, findings);
+  const clients = new LinearizabilityChecker(findings);
   const finish = (): readonly string[] => {
     if (!applied.startsFromDisks) clients.finish((session, sequence) => applied.mayHaveExecuted(session, sequence));
     return clients.undecided;

@@ -1,16 +1,9 @@
 // Tracks disk contents from the event log alone and checks durability. A Promise or Prepare needs its ballot synced before it is sent, and
-// an Accepted needs its vote synced. Synced records are never lost, and a restarted node remembers every ballot that it sent.
-import {
-  compareBallots,
-  higherBallot,
-  type Ballot,
-  type DiskRecord,
-  type EventLogHeader,
-  type EventLogLine,
-  type EventLogLineOfKind,
-  type ViolationReporter,
-} from './event-file.ts';
-import { SyncTracker, type DurableRecordListener } from './sync-tracker.ts';
+// an Accepted needs its vote synced. A restarted node remembers every ballot that it sent.
+import type { Findings } from '../../../core/specification/findings.ts';
+import { compareBallots, higherBallot, type Ballot } from '../../../core/specification/ballots.ts';
+import type { DiskRecord, EventLogHeader, EventLogLine, EventLogLineOfKind } from '../../../core/specification/event-file.ts';
+import { initialRows } from '../../../core/specification/sync-tracker.ts';
 
 interface Disk {
   promised: Ballot;
@@ -24,29 +17,22 @@ const emptyDisk = (): Disk => ({ promised: 'none', votes: new Set(), checkpoint:
 
 export class DurabilityChecker {
   private readonly disks = new Map<string, Disk>();
-  private readonly report: ViolationReporter;
-  private readonly syncs: SyncTracker<DiskRecord>;
+  private readonly findings: Findings;
 
-  constructor(header: EventLogHeader, report: ViolationReporter, onDurable: DurableRecordListener<DiskRecord>) {
-    this.report = report;
-    this.syncs = new SyncTracker(header, report, (node, record, line) => {
-      this.onDurable(node, record);
-      onDurable(node, record, line);
-    });
+  constructor(header: EventLogHeader, findings: Findings) {
+    this.findings = findings;
+    for (const { node, record } of initialRows(header)) this.onDurable(node, record);
   }
 
-  take(line: EventLogLine): void {
+  /** `durable` are the records that the line makes durable. */
+  take(line: EventLogLine, durable: readonly DiskRecord[]): void {
     const node = line.node ?? '';
-    if (line.kind === 'write') this.syncs.write(node, line.lsn, line.record);
-    else if (line.kind === 'sync') this.syncs.sync(line, line.lsn);
-    else if (line.kind === 'crash') this.syncs.crash(line, line.lost);
-    else if (line.kind === 'restart') this.restart(node, line);
+    for (const record of durable) this.onDurable(node, record);
+    if (line.kind === 'restart') this.restart(node, line);
     else if (line.kind === 'send') this.send(line);
     else if (line.kind === 'truncate') this.truncate(node, line);
-    else if (line.kind === 'fault' && line.what === 'disk-lost') {
-      this.syncs.loseDisk(node);
+    else if (line.kind === 'fault' && line.what === 'disk-lost')
       this.disks.set(node, { ...emptyDisk(), highestSent: this.diskOf(node).highestSent });
-    }
   }
 
   private diskOf(node: string): Disk {
@@ -65,7 +51,7 @@ export class DurabilityChecker {
   private restart(node: string, line: EventLogLineOfKind<'restart'>): void {
     const { highestSent } = this.diskOf(node);
     if (line.damage === null && compareBallots(line.promised, highestSent) < 0)
-      this.report(
+      this.findings.report(
         'durability',
         line,
         `${node} recovers with the promise ${line.promised}, but had already sent a message in ${highestSent}.`,
@@ -79,11 +65,16 @@ export class DurabilityChecker {
     disk.highestSent = higherBallot(disk.highestSent, m.ballot);
     const known = compareBallots(disk.promised, m.ballot) >= 0;
     const voted = m.type !== 'Accepted' || disk.votes.has(`${m.slot}@${m.ballot}`) || disk.checkpoint >= m.slot;
-    if (!known || !voted) this.report('sent-before-sync', line, `${from} sends ${m.type} in ${m.ballot} before its record is synced.`);
+    if (!known || !voted)
+      this.findings.report('sent-before-sync', line, `${from} sends ${m.type} in ${m.ballot} before its record is synced.`);
   }
 
   private truncate(node: string, line: EventLogLineOfKind<'truncate'>): void {
     if (this.diskOf(node).checkpoint < line.index)
-      this.report('cut-before-sync', line, `${node} truncates its log up to ${line.index} before a checkpoint of those slots is synced.`);
+      this.findings.report(
+        'cut-before-sync',
+        line,
+        `${node} truncates its log up to ${line.index} before a checkpoint of those slots is synced.`,
+      );
   }
 }

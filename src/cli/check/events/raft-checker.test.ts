@@ -215,7 +215,7 @@ describe('event lines from another Raft implementation', () => {
       [write('b', 1, entryRecord(1, 1)), { kind: 'truncate', node: 'b', index: 1 }],
     ],
   ])('violate %s: %s', (rule, says, lines) => {
-    expect(check(lines)).toEqual([{ rule, says, event: lines.length }]);
+    expect(check(lines)).toMatchObject([{ rule, says, event: lines.length }]);
     expect(EVENT_LOG_RULES).toHaveProperty([rule]);
   });
 

@@ -35,7 +35,7 @@ describe.each(protocolNames())('the guided search of %s', (protocol) => {
     const searches = SHORT_SEARCH_SEEDS.map((seed) => runGuidedSearch(seed, { ...options, switches: ['read-without-quorum'] }));
     const { header, journal, events, violation, digest } = mergeFuzzTotals(searches).worst!;
     expect(violation?.invariant).toBe('I10');
-    expect(replayRun(header, journal, events)).toEqual({ violation, digest });
+    expect(replayRun(header, journal, events)).toMatchObject({ violation, digest });
   });
 
   it('has options that name existing coverage points and options', () => {

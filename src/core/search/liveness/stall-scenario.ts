@@ -5,8 +5,8 @@ import { ScenarioTranscriber } from '../../scenario/scenario-transcriber.ts';
 import { tryParse } from '../../syntax/token-reader.ts';
 import type { FuzzSeedOutcome } from '../run-seed.ts';
 
-/** Writes a stalled run as a scenario that ends at the missed deadline and shows the nodes and clients. */
-export function stalledRunToScenario({ seed, header, journal, events, why }: FuzzSeedOutcome): Result<string> {
+/** Writes a stalled or illegal run as a scenario that ends where the run does, and shows the nodes and clients. */
+export function stalledRunToScenario({ seed, kind, header, journal, events, why }: FuzzSeedOutcome): Result<string> {
   return tryParse('The run', () => {
     const run = new ScenarioTranscriber(header);
     for (const entry of journal) {
@@ -15,8 +15,8 @@ export function stalledRunToScenario({ seed, header, journal, events, why }: Fuz
     }
     run.to(events);
     const lines = [
-      `title Seed ${seed} stalls`,
-      `about The cluster stalls: ${why}.`,
+      `title Seed ${seed} ${kind === 'illegal' ? 'has an illegal action' : 'stalls'}`,
+      `about ${kind === 'illegal' ? 'No invariant fails, but' : 'The cluster stalls:'} ${why}.`,
       '',
       ...printRunHeader(header),
       'trace none',

@@ -22,14 +22,14 @@ export interface ProtocolEventLines<P extends AnyProtocol> {
   /** Returns the protocol's additional header fields. */
   headerFields(config: WorldConfig): object;
   /** Converts a state change that node `by` reported. Returns no lines for a change that external tools do not need. */
-  noteToLines(note: P['note'], by: NodeId, executed: ExecutedEvent<P>): readonly EventLineData[];
+  noteToLines(note: P['note'], by: NodeId, executed: Pick<ExecutedEvent<P>, 'record' | 'world'>): readonly EventLineData[];
 }
 
 export const nameOrNull = (a: Address): string | null => (a === 0 ? null : formatAddress(a));
 
 /** Returns the event's JSON Lines records in order, except its trigger and messages. A disk-full crash follows the writes. */
 export function eventToExportLines(
-  executed: ExecutedEvent<AnyProtocol>,
+  executed: Pick<ExecutedEvent<AnyProtocol>, 'record' | 'world' | 'violation'>,
   protocol: ProtocolEventLines<AnyProtocol>,
 ): readonly EventLineData[] {
   const { record, world, violation } = executed;

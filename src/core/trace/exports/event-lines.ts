@@ -43,7 +43,7 @@ export class EventLinesWriter implements ExportWriter<ExecutedEvent<AnyProtocol>
   }
 }
 
-function headerLine({ config, disks }: RunHeader): object {
+export function headerLine({ config, disks }: RunHeader): object {
   const nodes = initialMembers(Math.max(config.nodes, disks?.length ?? 0)).map(formatAddress);
   const members = initialMembers(config.nodes).map(formatAddress);
   const rows = disks === undefined ? {} : { disks: disks.map((d) => d.map((row) => ({ ...row, record: toExternalJson(row.record) }))) };

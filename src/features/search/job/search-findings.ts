@@ -6,6 +6,7 @@ import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { minimizedRunTitle, violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
 import { replayRun, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
 import type { FailingRun } from '../../../core/search/shrink.ts';
+import { describeIllegalAction } from '../../../core/search/trace-validation.ts';
 import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import type { FailingSeedSummary, CounterexampleSize, ReplayableRun } from './search-types.ts';
@@ -17,10 +18,11 @@ export function summarizeFailingSeed(o: FuzzSeedOutcome): FailingSeedSummary {
   const { nodes, clients } = header.config;
   return {
     seed,
-    kind: o.kind === 'failed' ? 'failed' : 'stuck',
+    kind: o.kind === 'failed' || o.kind === 'illegal' ? o.kind : 'stuck',
     invariant: '',
     says: `${capitalize(o.why)}.`,
     facts: [],
+    illegalAction: describeIllegalAction(o.illegalAction),
     event: o.events,
     size: { events: o.events, inputs: journal.length, nodes, clients },
   };
@@ -28,7 +30,8 @@ export function summarizeFailingSeed(o: FuzzSeedOutcome): FailingSeedSummary {
 
 function toViolationFrame(found: FailingRun, seed: number): FailingSeedSummary {
   const { invariant, says, facts, event } = found.violation;
-  return { seed, kind: 'violation', invariant, says, facts, event, size: counterexampleSizeOf(found) };
+  const illegalAction = describeIllegalAction(replayRun(found.header, found.journal, event + 1).illegalAction);
+  return { seed, kind: 'violation', invariant, says, facts, illegalAction, event, size: counterexampleSizeOf(found) };
 }
 
 export function counterexampleSizeOf({ header, journal, violation }: FailingRun): CounterexampleSize {
@@ -69,5 +72,5 @@ function asTrace(o: FuzzSeedOutcome, title: string, whyNot: string): ReplayableR
     current: 0,
   };
   const digests = kind === 'failed' ? new Map() : new Map([[0, [{ event: events, digest: replayRun(header, journal, events).digest }]]]);
-  return { title, scenario: null, trace: writeTrace(run, digests), whyNot, at: null, stops: kind !== 'stuck' };
+  return { title, scenario: null, trace: writeTrace(run, digests), whyNot, at: null, stops: kind === 'violation' || kind === 'failed' };
 }

@@ -38,13 +38,15 @@ export interface FailingSeedSummary {
   readonly seed: number;
   /**
    * `violation`: an invariant check failed. `stuck`: the cluster stalls despite a healthy quorum. `failed`: the engine reached an impossible
-   * state.
+   * state. `illegal`: only the specification rejects the run.
    */
-  readonly kind: 'violation' | 'stuck' | 'failed';
+  readonly kind: 'violation' | 'stuck' | 'failed' | 'illegal';
   /** ID of the violated invariant, such as `I4`, or '' if there is none. */
   readonly invariant: string;
   readonly says: string;
   readonly facts: readonly string[];
+  /** Describes the first action that the specification rejects, or is '' if there is none. */
+  readonly illegalAction: string;
   readonly event: EventNumber;
   readonly size: CounterexampleSize;
 }

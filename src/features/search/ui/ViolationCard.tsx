@@ -43,6 +43,7 @@ export function ViolationCard({ result }: { readonly result: RandomSearchResult 
           ))}
         </ol>
       )}
+      {shown.illegalAction !== '' && <p>{shown.illegalAction}</p>}
       <SizeTable found={found} result={result} />
       {result.play !== null && <ViolationActions play={result.play} found={found} />}
     </section>
@@ -126,6 +127,7 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
 /** Returns a warning to show before the user opens the counterexample, or '' if none is needed. */
 function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: FailingSeedSummary): string {
   if (kind === 'stuck') return 'No invariant is violated, but the cluster stalls although a quorum is healthy.';
+  if (kind === 'illegal') return 'No invariant is violated, so the simulator does not stop at the illegal action.';
   if (kind === 'failed') return 'The simulator halts with an error at the end of this run.';
   if (scenario === null) return `The run cannot be written as a scenario${whyNot === '' ? '.' : `: ${whyNot}`} You can still open it.`;
   return stops

@@ -26,7 +26,16 @@ const progress: RandomSearchProgress = {
   ],
 };
 const size = { events: 497, inputs: 56, nodes: 3, clients: 3 };
-const found: FailingSeedSummary = { seed: 1234, kind: 'violation', invariant: 'I9', says: 'It is gone.', facts: [], event: 496, size };
+const found: FailingSeedSummary = {
+  seed: 1234,
+  kind: 'violation',
+  invariant: 'I9',
+  says: 'It is gone.',
+  facts: [],
+  illegalAction: '',
+  event: 496,
+  size,
+};
 
 describe('search descriptions', () => {
   it('reports how much was searched, and whether the search was stopped', () => {

@@ -18,6 +18,7 @@ export function describeRandomSearchStatus({ stage, found, result, error, stoppi
 
 export function describeFailingSeed({ kind, invariant, seed }: FailingSeedSummary): string {
   if (kind === 'violation') return `${invariantNameOf(invariant)} is violated in seed ${formatInteger(seed)}.`;
+  if (kind === 'illegal') return `Seed ${formatInteger(seed)} has an illegal action.`;
   return kind === 'stuck' ? `Seed ${formatInteger(seed)} gets stuck.` : `The simulator fails in seed ${formatInteger(seed)}.`;
 }
 

@@ -22,7 +22,11 @@ function headerFields(config: WorldConfig): object {
   };
 }
 
-function noteToLines(n: PaxosDecision, by: NodeId, { record, world }: ExecutedEvent<MultiPaxos>): readonly EventLineData[] {
+function noteToLines(
+  n: PaxosDecision,
+  by: NodeId,
+  { record, world }: Pick<ExecutedEvent<MultiPaxos>, 'record' | 'world'>,
+): readonly EventLineData[] {
   const node = formatAddress(by);
   const { checkpoint } = world.node(by).node;
   switch (n.kind) {

@@ -14,7 +14,11 @@ import type { Raft } from '../simulation/raft.ts';
 
 export const RAFT_EVENT_LINES: ProtocolEventLines<Raft> = { headerFields: () => ({ protocol: 'raft' }), noteToLines };
 
-function noteToLines(n: RaftDecision, by: NodeId, { record, world }: ExecutedEvent<Raft>): readonly EventLineData[] {
+function noteToLines(
+  n: RaftDecision,
+  by: NodeId,
+  { record, world }: Pick<ExecutedEvent<Raft>, 'record' | 'world'>,
+): readonly EventLineData[] {
   const node = formatAddress(by);
   const { term, votedFor, log, snapshot } = world.node(by).node;
   switch (n.kind) {

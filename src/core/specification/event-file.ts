@@ -4,6 +4,9 @@ import * as v from 'valibot';
 
 const integer = v.pipe(v.number(), v.safeInteger());
 const names = v.array(v.string());
+/** A field that only Synod is known to write. Another system may use its name for something else. */
+const ifValid = <S extends v.GenericSchema>(schema: S) => v.fallback(v.optional(schema), undefined);
+const options = ifValid(v.object({ alpha: integer, window: integer, engine: v.exactOptional(integer) }));
 /** A ballot such as `3.n2`, or just `3` in a system whose ballots have no owner. */
 const ballot = v.pipe(v.union([v.string(), v.number()]), v.transform(String), v.regex(/^(none|\d+(\.\S+)?)$/, 'a ballot, such as 3.n2'));
 
@@ -42,7 +45,7 @@ const entry = taggedUnion('type', {
   configuration: v.object({ type: v.literal('configuration'), members: names, after: integer }),
   commands: v.object({ type: v.literal('commands'), commands: v.array(command) }),
 });
-const configuration = v.object({ from: integer, members: names });
+const configuration = v.object({ slot: ifValid(integer), from: integer, members: names });
 const checkpoint = v.object({ index: integer, configurations: v.exactOptional(v.array(configuration)) });
 const record = taggedUnion(
   'type',
@@ -64,7 +67,13 @@ const message = taggedUnion(
   'type',
   {
     Prepare: v.object({ type: v.literal('Prepare'), ballot }),
-    Promise: v.object({ type: v.literal('Promise'), ballot, votes: v.array(v.object({ slot: integer, ballot, entry })) }),
+    Promise: v.object({
+      type: v.literal('Promise'),
+      ballot,
+      votes: v.array(v.object({ slot: integer, ballot, entry })),
+      firstSlot: ifValid(integer),
+      checkpointIndex: ifValid(integer),
+    }),
     Accepted: v.object({ type: v.literal('Accepted'), ballot, slot: integer }),
     Reply: replyMessage,
   },
@@ -114,6 +123,7 @@ const header = v.object({
   format: v.literal('synod-events'),
   version: v.literal(1),
   protocol: v.exactOptional(v.picklist(['multi-paxos', 'raft'])),
+  configuration: options,
   nodes: names,
   members: names,
   quorums: v.exactOptional(v.object({ phase1: v.pipe(integer, v.minValue(1)), phase2: v.pipe(integer, v.minValue(1)) })),
@@ -121,12 +131,10 @@ const header = v.object({
   disks: v.exactOptional(v.array(v.array(row))),
 });
 
-export type Ballot = string;
 export type Operation = v.InferOutput<typeof operation>;
 export type EventLogCommand = v.InferOutput<typeof command>;
 export type OperationResult = v.InferOutput<typeof result>;
 export type EventLogEntry = v.InferOutput<typeof entry>;
-export type EventLogMembership = v.InferOutput<typeof configuration>;
 export type DiskRecord = v.InferOutput<typeof record>;
 export type Message = v.InferOutput<typeof message>;
 export type AppliedCommandResult = v.InferOutput<typeof applied>;
@@ -138,8 +146,17 @@ export type EventLogLineOfKind<K extends EventLogLine['kind']> = Extract<EventLo
 export const parseEventLogLine = (input: unknown): EventLogLine | string => parseWithSchema(line, input);
 export const parseEventLogHeader = (input: unknown): EventLogHeader | string => parseWithSchema(header, input);
 
+const serialized = new WeakMap<object, string>();
+
+/** Returns the entry's JSON. The lines of a search share their entries, which are therefore serialized once. */
+export function serializeEntry(of: object): string {
+  let json = serialized.get(of);
+  if (json === undefined) serialized.set(of, (json = JSON.stringify(of)));
+  return json;
+}
+
 /** The schemas that the Raft lines share (`raft-event-file.ts`). */
-export const SHARED_SCHEMAS = { integer, names, command, applied, replyMessage, otherType, lines: LINE_SCHEMAS };
+export const SHARED_SCHEMAS = { integer, names, options, command, applied, replyMessage, otherType, lines: LINE_SCHEMAS };
 
 /** Returns the parsed input, or an error message that names the first invalid field. */
 export function parseWithSchema<T>(schema: v.GenericSchema<unknown, T>, input: unknown): T | string {
@@ -166,27 +183,3 @@ const TYPE_LABELS: Readonly<Record<string, string>> = {
   Array: 'a list',
   Object: 'an object',
 };
-
-export interface RuleViolation {
-  readonly rule: string;
-  readonly event: number;
-  readonly says: string;
-}
-
-export type ViolationReporter = (rule: string, line: Pick<EventLogLine, 'event'>, message: string) => void;
-
-/** Orders ballots by number, then by owner, so that `n10` is above `n9`. `none` is the lowest. */
-export function compareBallots(a: Ballot, b: Ballot): number {
-  if (a === b) return 0;
-  const [x, y] = [splitBallot(a), splitBallot(b)];
-  return x.number - y.number || x.owner - y.owner || (x.name < y.name ? -1 : x.name > y.name ? 1 : 0);
-}
-
-function splitBallot(text: Ballot): { readonly number: number; readonly name: string; readonly owner: number } {
-  const [, number = '0', name = '', owner = '0'] = /^(\d+)(?:\.(\S*?(\d*)))?$/.exec(text) ?? [];
-  return { number: Number(number), name, owner: Number(owner) };
-}
-
-export const higherBallot = (a: Ballot, b: Ballot): Ballot => (compareBallots(a, b) >= 0 ? a : b);
-
-export const serializeEntry = (of: EventLogEntry): string => JSON.stringify(of);

@@ -1,8 +1,8 @@
 // Schemas of Raft's event lines, written from docs/reference/event-lines.md alone. Only fields that a rule needs are required.
 import * as v from 'valibot';
-import { nodeLine, parseWithSchema, SHARED_SCHEMAS, taggedUnion } from './event-file.ts';
+import { nodeLine, parseWithSchema, serializeEntry, SHARED_SCHEMAS, taggedUnion } from './event-file.ts';
 
-const { names, command, applied, replyMessage, otherType, lines: shared } = SHARED_SCHEMAS;
+const { names, options, command, applied, replyMessage, otherType, lines: shared } = SHARED_SCHEMAS;
 const count = v.pipe(SHARED_SCHEMAS.integer, v.minValue(0));
 const index = v.pipe(SHARED_SCHEMAS.integer, v.minValue(1));
 const optionalName = v.optional(v.nullable(v.string()), null);
@@ -99,6 +99,7 @@ const header = v.object({
   format: v.literal('synod-events'),
   version: v.literal(1),
   protocol: v.literal('raft'),
+  configuration: options,
   nodes: names,
   members: names,
   disks: v.exactOptional(v.array(v.array(v.object({ lsn: count, record, flaw: v.exactOptional(v.string()) })))),
@@ -115,4 +116,4 @@ export type RaftEventLineOfKind<K extends RaftEventLine['kind']> = Extract<RaftE
 export const parseRaftEventLine = (json: unknown): RaftEventLine | string => parseWithSchema(line, json);
 export const parseRaftEventHeader = (json: unknown): RaftEventHeader | string => parseWithSchema(header, json);
 
-export const serializeRaftEntry = (e: RaftEventEntry): string => (e.type === 'other' ? e.json : JSON.stringify(e));
+export const serializeRaftEntry = (e: RaftEventEntry): string => (e.type === 'other' ? e.json : serializeEntry(e));

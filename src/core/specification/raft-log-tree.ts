@@ -7,16 +7,18 @@ export interface EntryId {
   readonly term: number;
 }
 
-/** Immutable. */
+/** Immutable, except that `forgetThrough` cuts the links to old entries. */
 export interface LogTreeEntry extends EntryId {
   /** Null if only the index and term are known, as for the last entry of a snapshot. */
   readonly value: string | null;
   /** The latest configuration at or before this entry. */
   readonly membership: RaftMembership;
+  /** The index of that configuration, or 0 if it is the initial one or in a snapshot. */
+  readonly membershipIndex: number;
   /** Null if the earlier entries are unknown. */
-  readonly previous: LogTreeEntry | null;
+  previous: LogTreeEntry | null;
   /** A skew-binary jump pointer to an earlier entry, which makes `entryAt` logarithmic. */
-  readonly jump: LogTreeEntry | null;
+  jump: LogTreeEntry | null;
 }
 
 /** Returns the log's entry at `index`, or null if the log is shorter or the entry is unknown. */
@@ -42,27 +44,44 @@ export class LogTree {
 
   /** Returns the log that ends with this entry. If no server has reported the entry, the log has unknown contents and `membership`. */
   logEndingAt({ index, term }: EntryId, membership: RaftMembership): LogTreeEntry {
-    return this.find({ index, term }) ?? { index, term, value: null, membership, previous: null, jump: null };
+    return this.find({ index, term }) ?? { index, term, value: null, membership, membershipIndex: 0, previous: null, jump: null };
   }
 
-  /** Returns the log that consists of `previous` and the entry. It is not the log that `find` returns if the entry violates Log Matching. */
-  extend(previous: LogTreeEntry, term: number, entry: RaftEventEntry | undefined): LogTreeEntry {
-    const id = { index: previous.index + 1, term };
-    const value = entry === undefined ? null : serializeRaftEntry(entry);
+  /** Whether the entry equals the first one with its index and term, as far as both are known. */
+  hasValue(id: EntryId, entry: RaftEventEntry | undefined): boolean {
+    const value = this.find(id)?.value ?? null;
+    return value === null || entry === undefined || value === serializeRaftEntry(entry);
+  }
+
+  /** Returns the log with the entry as its last one. It is not the log that `find` returns if the entry violates Log Matching. */
+  put(log: LogTreeEntry, { index, term }: EntryId, entry: RaftEventEntry | undefined): LogTreeEntry {
+    const id = { index, term };
+    const previous = entryAt(log, index - 1);
+    if (previous === null) return this.logEndingAt(id, log.membership);
     const known = this.find(id);
-    if (known?.previous?.term === previous.term && (known.value ?? value) === (value ?? known.value)) return known;
+    if (known !== undefined && (known.previous ?? previous).term === previous.term && this.hasValue(id, entry)) return known;
     const { jump } = previous;
     const isDoubled = jump !== null && jump.jump !== null && previous.index - jump.index === jump.index - jump.jump.index;
-    const membership = entry?.type === 'configuration' ? entry : previous.membership;
-    const created = { ...id, value, membership, previous, jump: isDoubled ? jump.jump : previous };
+    const { membership, membershipIndex } = entry?.type === 'configuration' ? { membership: entry, membershipIndex: index } : previous;
+    const value = entry === undefined ? null : serializeRaftEntry(entry);
+    const created = { index, term, value, membership, membershipIndex, previous, jump: isDoubled ? jump.jump : previous };
     if (known === undefined) this.entries.set(keyOf(id), created);
     return created;
+  }
+
+  forgetThrough(index: number): void {
+    for (const [key, entry] of this.entries) {
+      if (entry.index < index) this.entries.delete(key);
+      if (entry.index <= index) entry.previous = null;
+      if ((entry.jump?.index ?? 0) < index) entry.jump = null;
+    }
   }
 }
 
 /** The highest index of each term that each server has ever stored. By Log Matching, the server also stored that term's earlier entries. */
 export class StoredEntries {
-  private readonly highest = new Map<string, number>();
+  /** By term and server. */
+  readonly highest = new Map<string, number>();
 
   add(node: string, { index, term }: EntryId): void {
     if (!this.has(node, { index, term })) this.highest.set(`${term} ${node}`, index);
