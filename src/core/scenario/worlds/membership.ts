@@ -3,7 +3,7 @@ export const MEMBERSHIP_SCENARIOS = {
   'members-pause': `
 title Stop-the-world reconfiguration
 group Membership
-about n6 has joined as a learner and will replace n5. The leader stops accepting commands, finishes its open slots, and proposes the new membership, which takes effect in the next slot.
+about n6 has joined as a learner and will replace n5. The leader proposes the new membership, fills its window with no-ops, and holds back commands until the change is in effect.
 try Watch requests queue at the leader until it resumes, and measure the pause.
 try Compare “Reconfiguration with an α-window”, where requests do not wait.
 cluster 5 seed=8 clients=4 think=0

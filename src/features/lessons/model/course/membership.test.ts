@@ -51,18 +51,19 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       hasEventText(at, /^n1 sends n4 its checkpoint of slots 1–3 \(358 bytes\), because the entries that n4 needs are not in its log\.$/) &&
       jsonEqual(appliedIndexes(at.world, 4), [3]) &&
       at.eventTexts.at(-1)!.includes('It is behind, so it asks n1 for the chosen entries in slots 4–5'),
-    'Once n4 has caught up, n1 stops proposing new commands, waits until all open slots are chosen, and proposes the new configuration.':
-      'reasoning',
+    'Once n4 has caught up, n1 proposes the new configuration.': 'reasoning',
+    'A configuration chosen in slot i takes effect in slot i + α, and α is 4 here.': ({ world: w }) => w.config.alpha === 4,
+    'This change uses the stop-the-world method, so n1 holds back new commands until then.': 'reasoning',
     'You send f=6 now.': 'reasoning',
     'It will be proposed but not yet chosen when the change begins.': 'reasoning',
   },
   draining: {
     'n4 has told n1 that it has applied slot 3.': ({ world: w }) => w.node(1).node.leadership!.acks.get(4)?.appliedIndex === 3,
     'n1 now stops proposing new commands.': ({ world: w }) => w.node(1).node.leadership!.resumeSlot !== null,
-    'f=6 is still open in slot 6.': ({ world: w }) =>
-      nodeVoteText(w, 1, 6) === '1.n1 f=6' && !nodeKnowsSlotChosen(w, 1, 6) && w.node(1).node.leadership!.proposals.size === 1,
-    'n1 proposes no other entry until that slot is chosen.': 'reasoning',
-    'You send g=8 now.': 'reasoning',
+    'f=6 is still open in slot 6, and n1 has proposed the new configuration in slot 7.': ({ world: w }) =>
+      nodeVoteText(w, 1, 6) === '1.n1 f=6' && !nodeKnowsSlotChosen(w, 1, 6) && nodeVoteText(w, 1, 7) === '1.n1 {n1 n2 n3 n4}',
+    'The old members decide every slot up to 10.': (at) => hasEventText(at, /chosen in slot 7, it takes effect at slot 11/),
+    'You send g=11 now.': 'reasoning',
     'A command normally takes 41 ms here.': (at) => ['a=1', 'b=2', 'c=3', 'd=4', 'e=5'].every((c) => answeredAfter(at, c) === '41'),
   },
   resumed: {
@@ -70,38 +71,40 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       jsonEqual(voters(w, 6, '1.n1 f=6'), [1, 2, 3]) &&
       jsonEqual(voters(w, 7, '1.n1 {n1 n2 n3 n4}'), [1, 2, 3]) &&
       chosenEntryText(w, 1, 7) === '{n1 n2 n3 n4}',
-    'The new configuration applies from slot 8 on.': (at) =>
-      hasEventText(at, /change in slot 7 takes effect at slot 8, where the members are n1, n2, n3 and n4/) &&
-      jsonEqual(members(at.world, 1, 8), [1, 2, 3, 4]),
-    'n1 paused new commands for 34 ms.': (at) =>
-      Math.round(countersAtLessonStop(at).pauseMicros! / 1000) === 34 && Math.round(Number(answeredAfter(at, 'g=8'))) === 65, // The quiz feedback cites the same vote count.,
-    'Slot 8 needed three of four votes, so four members tolerate one failure, just as three do.': (at) => lastCount(at, 1, 8) === '3 of 3',
-    'Next, n1 will be removed with a different method.': ({ world: w }) => w.config.alpha === 4,
+    'n1 filled slots 8 to 10 with no-ops, so that the new configuration applies from slot 11 on.': (at) =>
+      hasEventText(at, /n1 proposes no-ops in slots 8–10/) &&
+      hasEventText(at, /change in slot 7 takes effect at slot 11, where the members are n1, n2, n3 and n4/) &&
+      jsonEqual(members(at.world, 1, 11), [1, 2, 3, 4]),
+    'n1 paused new commands for 43 ms.': (at) =>
+      Math.round(countersAtLessonStop(at).pauseMicros! / 1000) === 43 && Math.round(Number(answeredAfter(at, 'g=11'))) === 74, // The quiz feedback cites this latency.
+    'Slot 11 needed three of four votes, so four members tolerate one failure, just as three do.': (at) =>
+      lastCount(at, 1, 11) === '3 of 3',
+    'Next, n1 will be removed, and it will not hold back commands.': 'reasoning',
   },
   window: {
-    'The new configuration of n2, n3 and n4 is chosen in slot 9 and takes effect in slot 13.': ({ world: w }) =>
-      chosenEntryText(w, 1, 9) === '{n2 n3 n4}' && jsonEqual(members(w, 1, 13), [2, 3, 4]) && jsonEqual(members(w, 1, 12), [1, 2, 3, 4]),
-    'The old members still decide slots 10 to 12, where n1 has proposed h=10, i=11 and j=12.': ({ world: w }) =>
+    'The new configuration of n2, n3 and n4 is chosen in slot 12 and takes effect in slot 16.': ({ world: w }) =>
+      chosenEntryText(w, 1, 12) === '{n2 n3 n4}' && jsonEqual(members(w, 1, 16), [2, 3, 4]) && jsonEqual(members(w, 1, 15), [1, 2, 3, 4]),
+    'The old members still decide slots 13 to 15, where n1 has proposed h=13, i=14 and j=15 instead of no-ops.': ({ world: w }) =>
       jsonEqual(
-        [10, 11, 12].map((s) => nodeVoteText(w, 1, s)),
-        ['1.n1 h=10', '1.n1 i=11', '1.n1 j=12'],
+        [13, 14, 15].map((s) => nodeVoteText(w, 1, s)),
+        ['1.n1 h=13', '1.n1 i=14', '1.n1 j=15'],
       ) && w.node(1).node.queue.length === 0,
-    'Any leader that proposes in slot 13 therefore knows slot 9, and so knows which members vote.': ({ world: w }) =>
-      jsonEqual(appliedIndexes(w, 1), [9]),
-    'n1 is still the leader, and you send it k=13, which will go in slot 13.': ({ world: w }) =>
-      isLeaderWithBallot(w, 1, '1.n1') && nodeVoteText(w, 1, 13) === '',
+    'Any leader that proposes in slot 16 therefore knows slot 12, and so knows which members vote.': ({ world: w }) =>
+      jsonEqual(appliedIndexes(w, 1), [12]),
+    'n1 is still the leader, and you send it k=16, which will go in slot 16.': ({ world: w }) =>
+      isLeaderWithBallot(w, 1, '1.n1') && nodeVoteText(w, 1, 16) === '',
   },
   removed: {
     'n1 led until the new configuration took effect, and then stepped down.': (at) =>
       jsonEqual(
-        ['h=10', 'i=11', 'j=12', 'k=13'].map((c) => answeredAfter(at, c)), // Latency is unchanged.
+        ['h=13', 'i=14', 'j=15', 'k=16'].map((c) => answeredAfter(at, c)), // Latency is unchanged.
         ['41', '42', '42', '41'],
       ) &&
       countersAtLessonStop(at).pauseMicros === 0 &&
       hasEventText(at, /^n1 steps down, because a quorum of n2, n3 and n4 has applied the change that removes it\.$/) &&
       membershipStatusOf(at.world.node(1).node) === 'removed',
-    'Only the leader change cost time, with 330 ms without a leader until n2 was elected.': (at) =>
-      Math.round((at.world.now - timeOf(at, /^n1 steps down/)) / 1000) === 330 && isLeaderWithBallot(at.world, 2, '2.n2'),
+    'Only the leader change cost time, with 309 ms without a leader until n3 was elected.': (at) =>
+      Math.round((at.world.now - timeOf(at, /^n1 steps down/)) / 1000) === 309 && isLeaderWithBallot(at.world, 3, '2.n3'),
     'Suppose n1, n2 and n3 are replaced by n3, n4 and n5, and for a while a majority of either group can decide.': 'reasoning',
   },
   two: {
@@ -167,11 +170,11 @@ describe('Membership changes', () => {
     });
   });
 
-  it("does not count n1's own vote in slot 13, as the quiz feedback says", () => {
+  it("does not count n1's own vote in slot 16, as the quiz feedback says", () => {
     const at = simulateToLessonStop(membership, 5);
     const voteCounts = at.records
       .flatMap((r) => r.notes)
-      .flatMap((n) => (n.kind === 'count' && n.slot === 13 ? [`n${n.by} ${n.count} of ${n.needed}`] : []));
+      .flatMap((n) => (n.kind === 'count' && n.slot === 16 ? [`n${n.by} ${n.count} of ${n.needed}`] : []));
     expect(voteCounts).toEqual(['n1 0 of 2', 'n2 1 of 2', 'n3 2 of 2']);
     expect(at.world.nodes.filter((n) => isMember(n.node)).map((n) => n.id)).toEqual([2, 3, 4]);
   });
