@@ -13,7 +13,7 @@ const { at } = useTempFolder();
 const golden = (name: string): string => readFileSync(`src/core/scenario/testdata/broken-${name}.txt`, 'utf8');
 const upTo = (text: string, line: string): string => text.slice(0, text.lastIndexOf(line));
 const afterManyWrites = (text: string): string =>
-  text.replace(/command del x.*\n.*/, [65, 129].map((count) => `command x=2 to n2 64 times\nrun until acknowledged ${count}`).join('\n'));
+  text.replace(' exact', ' exact check-quorum=no').replace(/command del x.*\n.*/, [65, 129].map((count) => `command x=2 to n2 64 times\nrun until acknowledged ${count}`).join('\n'));
 
 const NO_FAULTS = ['--timeouts', '--crashes', '--commands', '--retries', '--copies', '--timers'].map((option) => `${option}=0`);
 const CONTINUES = 'Engine 5 does not stop at this violation';
@@ -27,8 +27,8 @@ const CASES = [
     invariant: 'I10',
     released: '66 events, digest 05689f4cdf8b04',
   },
-  { name: 'a read after 128 writes', text: afterManyWrites(golden('read-after-delete')), invariant: 'I10', released: '1215 events, digest 0b1bb1bdfad16f' },
-  { name: 'a Raft read after 128 writes', text: afterManyWrites(golden('raft-read-after-delete')), invariant: 'I10', released: '1155 events, digest 1ec7fc2168bf2c' },
+  { name: 'a read after 128 writes', text: afterManyWrites(golden('read-after-delete')), invariant: 'I10', released: '1203 events, digest 0569b3f0371fed' },
+  { name: 'a Raft read after 128 writes', text: afterManyWrites(golden('raft-read-after-delete')), invariant: 'I10', released: '1142 events, digest 06b71f6fc3404d' },
   { name: 'an entry chosen on disk', text: golden('chosen-on-disk'), invariant: 'I5', released: '44 events, digest 099bedebe64697' },
 ];
 
