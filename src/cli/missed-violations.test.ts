@@ -13,7 +13,9 @@ const { at } = useTempFolder();
 const golden = (name: string): string => readFileSync(`src/core/scenario/testdata/broken-${name}.txt`, 'utf8');
 const upTo = (text: string, line: string): string => text.slice(0, text.lastIndexOf(line));
 const afterManyWrites = (text: string): string =>
-  text.replace(' exact', ' exact check-quorum=no').replace(/command del x.*\n.*/, [65, 129].map((count) => `command x=2 to n2 64 times\nrun until acknowledged ${count}`).join('\n'));
+  text
+    .replace(' exact', ' exact check-quorum=no')
+    .replace(/command del x.*\n.*/, [65, 129].map((count) => `command x=2 to n2 64 times\nrun until acknowledged ${count}`).join('\n'));
 
 const NO_FAULTS = ['--timeouts', '--crashes', '--commands', '--retries', '--copies', '--timers'].map((option) => `${option}=0`);
 const CONTINUES = 'Engine 5 does not stop at this violation';
@@ -27,8 +29,18 @@ const CASES = [
     invariant: 'I10',
     released: '66 events, digest 05689f4cdf8b04',
   },
-  { name: 'a read after 128 writes', text: afterManyWrites(golden('read-after-delete')), invariant: 'I10', released: '1203 events, digest 0569b3f0371fed' },
-  { name: 'a Raft read after 128 writes', text: afterManyWrites(golden('raft-read-after-delete')), invariant: 'I10', released: '1142 events, digest 06b71f6fc3404d' },
+  {
+    name: 'a read after 128 writes',
+    text: afterManyWrites(golden('read-after-delete')),
+    invariant: 'I10',
+    released: '1203 events, digest 0569b3f0371fed',
+  },
+  {
+    name: 'a Raft read after 128 writes',
+    text: afterManyWrites(golden('raft-read-after-delete')),
+    invariant: 'I10',
+    released: '1142 events, digest 06b71f6fc3404d',
+  },
   { name: 'an entry chosen on disk', text: golden('chosen-on-disk'), invariant: 'I5', released: '44 events, digest 099bedebe64697' },
 ];
 
@@ -50,6 +62,22 @@ describe.each(CASES.filter(({ invariant }) => invariant === 'I10'))('explore bef
   it.each([5, 6])('finds the violation on engine %i', async (engine) => {
     const { code, out, err } = await runCli(['explore', '-', ...NO_FAULTS], `engine ${engine}\n${upTo(text, 'run until acknowledged x?')}`);
     expect([code, out, err.includes(CONTINUES)]).toEqual([1, expect.stringContaining('I10: A read returns stale data'), engine === 5]);
+  });
+});
+
+describe.each([5, 6])('explore on engine %i', (engine) => {
+  const explore = async (text: string): Promise<string> => (await runCli(['explore', '-', ...NO_FAULTS], `engine ${engine}\n${text}`)).out;
+  const start = 'cluster 3 exact\ntimeout n1\nrun until leader n1\nrun 30ms\ncommand x=1 to n1\nrun until in flight 1 Accept n1 -> n3';
+
+  it('says that a slot holds the entry that is chosen on disk', async () => {
+    expect(await explore(`${start}\ndrop Accept n1 -> n3\nrun until voted 1 on n2\ncrash n2 keeping 1`)).toContain(
+      'Slot 1 already holds x=1.',
+    );
+  });
+
+  it('does not call a chosen slot behind a gap open', async () => {
+    const gap = `${start}\ndrop Accept n1 -> n3\ndrop Accept n1 -> n2\ncommand y=2 to n1\nrun until chosen 2 on n1`;
+    expect(await explore(gap)).toContain('Slot 1 stays open.\n\nSlot 2 already holds y=2.');
   });
 });
 

@@ -37,6 +37,8 @@ export interface ExplorationResult {
   readonly cutBy: readonly ExplorationBoundName[];
   readonly limitations: readonly ExplorationLimitation[];
   readonly shown: readonly ExplorerFinding[];
+  /** The entries above every commit index that are chosen at the start. */
+  readonly alreadyChosen: readonly { readonly slot: Slot; readonly entry: string }[];
   /** The outcomes that the search reached but could not replay with this run's timeouts. */
   readonly unconfirmed: readonly ExplorerOutcome[];
 }
@@ -125,6 +127,7 @@ class Explorer {
       cutBy: EXPLORATION_BOUND_NAMES.filter((name) => this.cutBy.has(name)),
       limitations: this.limitations(),
       shown: this.findings.confirmed.slice(),
+      alreadyChosen: this.space.checkStates.at(this.space.startParts[this.checksPart]!).chosen.map(([slot, entry]) => ({ slot, entry })),
       unconfirmed: this.findings.unconfirmed(),
     };
   }

@@ -1,6 +1,7 @@
 // Replays a run up to a given event and starts an exploration from that state.
 import { errorResult, ok, type Result } from '../../../base/result.ts';
 import type { EventNumber, Slot } from '../../../base/units.ts';
+import { formatViolationLine } from '../../../core/checks/findings.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { parseCondition, printCondition } from '../../../core/scenario/condition.ts';
 import type { InvariantChecks } from '../../../core/sim/invariant-checks.ts';
@@ -11,7 +12,7 @@ import type { AnyWorld } from '../../../core/sim/world.ts';
 import { checkExplorationBounds, MODEL_CHECKER_FAULT_LABELS, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import { exploreStates, type ExplorationResult } from './explore.ts';
 import { ReachabilityQuery } from './reachability-query.ts';
-import { firstUnchosenSlot, hasLeases } from './state-space.ts';
+import { firstUnchosenSlot, firstUncommittedSlot, hasLeases } from './state-space.ts';
 import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
 
 export interface ExplorationSetup {
@@ -69,10 +70,11 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
   return ok({
     protocol: header.config.protocol,
     nodes: world.nodes.length,
-    firstSlot: firstUnchosenSlot(world, checks),
+    firstSlot: firstUncommittedSlot(world),
     bounds: checked.value,
     condition: parsedCondition === null ? null : printCondition(parsedCondition.value),
     warnings: [
+      ...(checks.missed ? [`${formatViolationLine(checks.missed)} The search looks only for further violations.`] : []),
       ...(withNodes?.ok === false ? [withNodes.error] : []),
       ...(parsedCondition === null ? [] : findConditionWarnings(parsedCondition.value, { header, journal })),
       ...(bounds.waits > 0 && !hasLeases(header.config)

@@ -104,7 +104,7 @@ export class ExplorerStateSpace {
     this.executor = new ExplorerActionExecutor(world, options.keepsLostMessages);
     this.groups = new IntTupleHashSet(this.size);
     this.group = new Int32Array(this.size);
-    this.openFrom = firstUnchosenSlot(world, checks);
+    this.openFrom = firstUncommittedSlot(world);
     this.startMessages = letters.map((l) => this.internMessage(l));
     this.startParts = Int32Array.from([
       ...world.nodes.map((n) => this.internNode(n)),
@@ -282,9 +282,12 @@ function findScope(
 
 export const hasLeases = (config: WorldConfig): boolean => config.leaseMicros > 0 || config.followerLeaseMicros > 0;
 
+/** Returns the first slot that is above every node's commit index. */
+export const firstUncommittedSlot = (world: AnyWorld): Slot => 1 + world.nodes.reduce((max, n) => Math.max(max, n.node.commitIndex), 0);
+
 /** Returns the first slot without a chosen entry. An entry counts as chosen even if no node has learned that. */
 export function firstUnchosenSlot(world: AnyWorld, checks: InvariantChecks): Slot {
-  let slot = 1 + world.nodes.reduce((max, n) => Math.max(max, n.node.commitIndex), 0);
+  let slot = firstUncommittedSlot(world);
   while (checks.chosen(slot) !== undefined) slot++;
   return slot;
 }

@@ -12,7 +12,7 @@ import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.t
 import type { ExplorationLimitation, ExplorationResult } from './explore.ts';
 import type { ExplorerOutcome } from './findings.ts';
 
-export interface SearchCoverage extends Pick<ExplorationResult, 'bounds' | 'cutBy' | 'limitations' | 'unconfirmed'> {
+export interface SearchCoverage extends Pick<ExplorationResult, 'bounds' | 'cutBy' | 'limitations' | 'alreadyChosen' | 'unconfirmed'> {
   /** Null while the search is running. */
   readonly end: ExplorationResult['end'] | null;
   /** The bounds that the user set. The others have default values. */
@@ -33,6 +33,8 @@ export function describeSearchEnd(coverage: SearchCoverage): string {
 
 /** `position` names the slot, such as `Slot 3`. */
 export function describeSlotWithoutEntry(coverage: SearchCoverage, position: string, slot: number): string {
+  const chosen = coverage.alreadyChosen.find((c) => c.slot === slot);
+  if (chosen !== undefined) return `${position} already holds ${chosen.entry}`;
   if (coverage.unconfirmed.some((o) => o.kind === 'chosen' && o.slot === slot)) return `${position} may still get an entry`;
   return isExhaustive(coverage) ? `${position} stays open` : `${position}: no entry found${suffix(coverage)}`;
 }
