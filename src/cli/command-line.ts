@@ -65,6 +65,7 @@ export interface CliOptions {
   readonly port: number | null;
   readonly browser: boolean;
   readonly can: string | null;
+  readonly scenario: string | null;
   /** Contains only the options of `synod grade` that were given. */
   readonly grading?: GradebookOptions;
   readonly protocol: ProtocolName | null;
@@ -165,6 +166,7 @@ const DEFAULT_OPTIONS: Omit<CliOptions, 'command' | 'files' | 'bounds'> = {
   port: null,
   browser: true,
   can: null,
+  scenario: null,
   protocol: null,
   initial: null,
   ignoreNilReads: false,
@@ -227,6 +229,8 @@ function readValue(option: ParsedOption<CliOptionName>, { command, bounds, gradi
       return { out: parseTextOption(option, 'file') };
     case '--branch':
       return { branch: parseTextOption(option, 'name') };
+    case '--scenario':
+      return { scenario: parseTextOption(option, 'file') };
     case '--can':
       return { can: parseTextOption(option, 'condition') };
     case '--initial':

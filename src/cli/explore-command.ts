@@ -1,6 +1,7 @@
 // `synod explore`: model-checks every ordering of events from a point in a scenario. Prints the result as text or JSON, and can write each
 // history as a branch of a trace.
 import { capitalize, pluralize } from '../base/format.ts';
+import { errorResult } from '../base/result.ts';
 import { makeRunAnnotations } from '../core/history/run-annotations.ts';
 import type { Run } from '../core/history/run.ts';
 import { drainGenerator } from '../core/history/searching.ts';
@@ -20,6 +21,7 @@ import {
   describeSearchEnd,
   describeSlotWithoutEntry,
   describeUnconfirmedOutcome,
+  describeUnexplored,
   describeUnreachedCondition,
   isExhaustive,
   LIMITATION_TEXTS,
@@ -55,14 +57,27 @@ export async function runExploreSubcommand(o: CliOptions): Promise<ExitCode> {
     for (const warning of search.warnings) printStderr(`warning: ${warning}`);
     const result = { ...(await runSearch(search, reporter)), chosenBounds: Object.keys(givenBounds(o)) as ExplorationBoundName[] };
     if (o.out !== null) await writeOutput(o.out, [writeTrace(toRunWithBranches(title, course, event, result), new Map())], reporter);
+    if (o.scenario !== null) await writeScenario(o.scenario, search, result, reporter);
     return { search, result };
   };
   const { search, result } = await withProgress('explore', o.progress, work, { unit: 'states' });
   if (o.json) printStdout(JSON.stringify(toJsonReport(search, result)));
-  else if (o.out !== '-') printStdout(formatReport(title, search, result, o.events));
+  else if (o.out !== '-' && o.scenario !== '-') printStdout(formatReport(title, search, result, o.events));
   const violation = result.shown.find(({ what }) => what.kind === 'violation');
   if (violation !== undefined) reportViolationCause(course, event, violation);
   return result.end === 'violation' ? EXIT_CODES.found : EXIT_CODES.done;
+}
+
+async function writeScenario(
+  file: string,
+  search: PreparedExploration,
+  { shown }: ExplorationResult,
+  reporter: ProgressReporter,
+): Promise<void> {
+  const violation = shown.find(({ what }) => what.kind === 'violation');
+  const written = violation === undefined ? errorResult('The search found no violation.') : search.toScenario(violation.replayed);
+  if (written.ok) await writeOutput(file, [written.value], reporter);
+  else printStderr(`warning: No scenario was written. ${written.error}`);
 }
 
 function reportViolationCause({ header, journal }: FlattenedRun, event: number, { replayed }: ExplorerFinding): void {
@@ -132,8 +147,9 @@ function formatGaps(coverage: SearchCoverage, t: ProtocolUiStrings): string[] {
       raised === null ? text : `${text} Try ${optionOf(name)} ${raised}.`,
     ),
     ...coverage.limitations.map((name) => LIMITATION_TEXTS[name]),
+    describeUnexplored(coverage),
   ];
-  return gaps.length === 0 ? [] : ['', 'Limits of the search', ...gaps.map((gap) => `  ${gap}`)];
+  return ['', 'Limits of the search', ...gaps.map((gap) => `  ${gap}`)];
 }
 
 function describeFaultBounds(bounds: ExplorationBounds): string {

@@ -30,7 +30,7 @@ describe('npm run synod -- explore', () => {
     expect(out).toContain('Election timeouts were not explored. Try --timeouts 1.');
     const chosen = [...args, ...['--timeouts', '--crashes', '--commands', '--retries', '--copies', '--timers'].map((o) => `${o}=0`)];
     expect((await runCli(chosen)).out).toMatch(
-      /Complete within your bounds\.[^]*No invariant can be violated\.\n\n“leader n2” cannot happen\.\n?$/,
+      /Complete within your bounds\.[^]*No invariant can be violated in executions without new reads or membership changes\.\n\n“leader n2” cannot happen in[^]*Not explored: election timeouts, crashes/,
     );
   });
 
@@ -43,6 +43,14 @@ describe('npm run synod -- explore', () => {
     const { code, out } = await runCli(['explore', DUEL, '--states', '5000', '--json', '--out', at('futures.synod')]);
     expect([code, JSON.parse(out)]).toEqual([0, expect.objectContaining({ end: 'states', states: 5000 })]);
     expect(await runCli(['verify', at('futures.synod')])).toMatchObject({ code: 0, out: expect.stringContaining('3 branches') });
+  });
+
+  it('writes a violation as a scenario, and says so if there is none', async () => {
+    const scenario =
+      'cluster 3 exact protocol=raft break=no-joint-consensus\ntimeout n1\nrun 100ms\npartition n1 | n2 n3\ntimeout n2\nrun 50ms';
+    const saved = await runCli(['explore', '-', '--changes', '1', '--reads', '1', '--scenario', '-'], scenario);
+    expect([saved.code, saved.out]).toEqual([1, expect.stringMatching(/^reconfigure n1 by[^]*^expect violation R5\n$/m)]);
+    expect((await runCli(['explore', '-', '--scenario', at('none.txt')], scenario)).err).toContain('The search found no violation.');
   });
 
   it('exits with 1 if a check can fail, and with 3 for invalid bounds or an invalid condition', async () => {

@@ -48,6 +48,8 @@ export const MODEL_CHECK_LIMIT_OPTIONS = {
   '--timeouts': 'candidacies',
   '--crashes': 'crashes',
   '--commands': 'commands',
+  '--reads': 'reads',
+  '--changes': 'changes',
   '--retries': 'retries',
   '--copies': 'copies',
   '--timers': 'timers',
@@ -106,6 +108,7 @@ export type CliOptionName =
   | '--json'
   | '--progress'
   | '--can'
+  | '--scenario'
   | '--protocol'
   | '--initial'
   | '--ignore-nil-reads'
@@ -178,7 +181,7 @@ export const CLI_COMMANDS = {
     usage: 'SCENARIO [--timeouts N] [--crashes N] … [--can CONDITION] [--events] [--out FILE]',
     description: 'model-check every order of events after the scenario, within bounds',
     files: [1, 1],
-    options: ['--event', ...BOUND_NAMES, '--can', '--events', '--json', '--out', '--progress'],
+    options: ['--event', ...BOUND_NAMES, '--can', '--events', '--json', '--out', '--scenario', '--progress'],
     words: ['SCENARIO'],
     found: 'an invariant can be violated',
   },
@@ -270,7 +273,7 @@ function boundHelp(): Readonly<Record<ModelCheckLimitOption, string>> {
   const describeBound = (name: ModelCheckLimitOption): string => {
     const bound = MODEL_CHECK_LIMIT_OPTIONS[name];
     if (bound === 'slots')
-      return 'end an execution when it uses a slot above N (default: the last slot in use, plus one per election in Raft, raised if it may hide an answer)';
+      return 'end an execution when it uses a slot above N (default: the last slot in use, plus the slots that elections and membership changes need, raised if it may hide an answer)';
     return bound === 'states'
       ? `stop after N states (default: ${DEFAULT_STATE_LIMIT})`
       : `up to N times: ${MODEL_CHECKER_FAULT_LABELS[bound].describe(protocolUiTextsOf())}`;
@@ -308,6 +311,7 @@ const OPTION_HELP: Readonly<Record<CliOptionName, string>> = {
   '--steps': '--steps       print the run’s steps, as the guided view explains them',
   ...boundHelp(),
   '--can': '--can C       check whether condition C is reachable (docs/reference/scenarios.md, Conditions)',
+  '--scenario': '--scenario FILE  write the execution that violates an invariant to FILE as a scenario',
   '--initial': '--initial V   the value of every key at the start of a client history, in EDN (default: absent)',
   '--ignore-nil-reads': '--ignore-nil-reads  accept a read of nil in any state, as Knossos does',
   '--regex': '--regex R     svg of a ShiViz log: the regular expression for one event, with the groups host, clock and event',

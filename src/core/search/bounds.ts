@@ -5,7 +5,17 @@ import type { Slot } from '../../base/units.ts';
 import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 
 /** The kinds of action that the model checker counts and limits along each execution path. */
-export const MODEL_CHECKER_FAULTS = ['candidacies', 'crashes', 'copies', 'commands', 'retries', 'timers', 'waits'] as const;
+export const MODEL_CHECKER_FAULTS = [
+  'candidacies',
+  'crashes',
+  'copies',
+  'commands',
+  'retries',
+  'timers',
+  'waits',
+  'reads',
+  'changes',
+] as const;
 export type ModelCheckerFault = (typeof MODEL_CHECKER_FAULTS)[number];
 
 export interface ExplorationBounds extends Readonly<Record<ModelCheckerFault, number>> {
@@ -28,6 +38,8 @@ export const MODEL_CHECKER_FAULT_LABELS: Readonly<
     describe: () => 'A node crashes, keeping or losing its latest writes. A crashed node can restart at any time.',
   },
   commands: { label: 'New commands', describe: () => 'A client sends a new command to any node.' },
+  reads: { label: 'New reads', describe: () => 'A client reads any key from any node, with a quorum or under a lease.' },
+  changes: { label: 'Membership changes', describe: () => 'A leader is asked to make any set of the existing nodes the members.' },
   retries: { label: 'Client retries', describe: () => 'A client retries its request on the next node.' },
   copies: { label: 'Duplicates', describe: () => 'The network delivers a message twice.' },
   waits: { label: 'Lease time steps', describe: () => 'Every clock advances by half the lease duration.' },
@@ -51,6 +63,8 @@ export const ZERO_FAULT_COUNTS: Readonly<Record<ModelCheckerFault, number>> = {
   retries: 0,
   timers: 0,
   waits: 0,
+  reads: 0,
+  changes: 0,
 };
 
 /** Validates the bounds. The error message gives the allowed range. */
@@ -65,13 +79,13 @@ export function checkExplorationBounds(b: ExplorationBounds): Result<Exploration
   return ok(b);
 }
 
-const BITS_PER_FAULT = 4;
-const FAULT_SHIFTS = Object.fromEntries(MODEL_CHECKER_FAULTS.map((f, i) => [f, i * BITS_PER_FAULT])) as Record<ModelCheckerFault, number>;
+/** The packed counters need more than 32 bits, so they are extracted by division instead of shifts. */
+const FAULT_WEIGHTS = Object.fromEntries(MODEL_CHECKER_FAULTS.map((f, i) => [f, 2 ** (4 * i)])) as Record<ModelCheckerFault, number>;
 
 /** Extracts the count of one fault kind from `used`, an integer that packs all fault counters into bit fields. */
-export const unpackFaultCount = (used: number, f: ModelCheckerFault): number => (used >> FAULT_SHIFTS[f]) & MAX_FAULT_COUNT;
+export const unpackFaultCount = (used: number, f: ModelCheckerFault): number => (used / FAULT_WEIGHTS[f]) & MAX_FAULT_COUNT;
 /** The value that increments one fault kind's bit field when added to the packed fault counters. */
-export const packedFaultIncrement = (f: ModelCheckerFault): number => 1 << FAULT_SHIFTS[f];
+export const packedFaultIncrement = (f: ModelCheckerFault): number => FAULT_WEIGHTS[f];
 
 /** The packed counters that affect more than the remaining budget: waits set the time, and commands are numbered. */
 export const ORDERED_FAULTS_MASK = MAX_FAULT_COUNT * (packedFaultIncrement('waits') + packedFaultIncrement('commands'));

@@ -5,15 +5,17 @@ import type { SimNode } from '../sim/sim-node.ts';
 import type { World } from '../sim/world.ts';
 import type { ModelCheckerFault } from './bounds.ts';
 
-/** The features that can occur in an exploration. The model checker never starts a read or a membership change itself. */
+/** The features that can occur in an exploration. */
 export interface ExplorationScope {
   readonly timers: boolean;
   readonly forcedElections: boolean;
   /** Whether a node can stop or restart, so that only its disk counts. */
   readonly restarts: boolean;
   readonly leases: boolean;
-  /** Whether a client's last request, or a request in flight, is a read that bypasses the log. Nodes may hold older reads. */
+  /** Whether a read that bypasses the log can be sent, is in flight, or is a client's last request. Nodes may hold older reads. */
   readonly reads: boolean;
+  /** Whether the model checker can request a membership change. An earlier change may be under way in either case. */
+  readonly changes: boolean;
 }
 
 /**
@@ -42,8 +44,8 @@ export interface ModelCheckerAdapter<P extends AnyProtocol = AnyProtocol> {
   mapTimestamps(node: P['node'], map: TimestampMapper): void;
   /** Whether the message is a heartbeat or a heartbeat reply. */
   keepsAlive(message: P['message']): boolean;
-  /** The number of log slots that elections consume in addition to the slots for client commands. */
-  slotsForElections?(world: World<P>, faults: Readonly<Record<ModelCheckerFault, number>>): number;
+  /** The number of log slots that elections and membership changes consume in addition to the slots for client commands. */
+  extraSlots(world: World<P>, faults: Readonly<Record<ModelCheckerFault, number>>): number;
 }
 
 /** The ages for a timestamp that is a deadline: just before it, and at it. */

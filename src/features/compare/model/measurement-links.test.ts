@@ -39,7 +39,7 @@ it('round-trips a sweep of any setting', () => {
 it('round-trips an exploration', () => {
   for (const request of [
     { faults: ZERO_FAULT_COUNTS, condition: '' },
-    { faults: { ...ZERO_FAULT_COUNTS, crashes: 2, timers: 1 }, condition: 'chosen 1 x=a&b+#' },
+    { faults: { ...ZERO_FAULT_COUNTS, crashes: 2, timers: 1, reads: 1, changes: 2 }, condition: 'chosen 1 x=a&b+#' },
   ])
     expect(parseExplorationFragment(parseFragment(explorationFragment('abc', 12, request)))).toEqual(ok(request));
 });

@@ -30,6 +30,8 @@ export interface ExploredPath {
   readonly journal: readonly InputJournalEntry[];
   readonly events: EventNumber;
   readonly at: Micros;
+  /** For a violation, the whole run as a scenario, if it can be written as one. */
+  readonly scenario: string | null;
 }
 
 export interface ExplorationReport extends SearchCoverage {

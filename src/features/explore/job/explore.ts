@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { Result } from '../../../base/result.ts';
 import { EXPLORATION_BOUND_NAMES, MODEL_CHECKER_FAULTS } from '../../../core/search/bounds.ts';
 import type { ExplorationResult } from '../model/explore.ts';
 import type { ExplorerFinding } from '../model/findings.ts';
@@ -27,9 +28,9 @@ export async function runModelCheckerJob(request: ExplorationRequest, context: J
   const { trace, branch, chosenBounds, ...start } = unwrapOrReject(validateWithSchema(requestSchema, 'The exploration', request));
   const { header, journal } = toFlattenedRun(unwrapOrReject(readTrace(trace)).run, branch);
   const prepared = await context.drive(prepareExploration({ header, journal, ...start }));
-  const { work, protocol, firstSlot, condition, warnings } = unwrapOrReject(prepared);
+  const { work, protocol, firstSlot, condition, warnings, toScenario } = unwrapOrReject(prepared);
   const toFrame = ({ shown, ...result }: ExplorationResult, end: ExplorationReport['end']): ExplorationReport => {
-    const histories = shown.map(historyFrame);
+    const histories = shown.map((finding) => historyFrame(finding, toScenario(finding.replayed)));
     const millis = context.elapsedMs();
     return { ...result, protocol, end, millis, firstSlot, chosenBounds, condition, warnings, histories };
   };
@@ -41,9 +42,11 @@ export async function runModelCheckerJob(request: ExplorationRequest, context: J
   }
 }
 
-function historyFrame({ what, acts, replayed }: ExplorerFinding): ExploredPath {
+function historyFrame({ what, acts, replayed }: ExplorerFinding, written: Result<string>): ExploredPath {
   const { journal, events, at } = replayed;
   const violation = what.kind === 'violation' ? what.violation : { says: '', invariant: '' };
   const { slot, entry: text } = what.kind === 'chosen' ? what : { slot: 0, entry: violation.says };
-  return { kind: what.kind, slot, text, invariant: violation.invariant, steps: acts.map(describeExplorerAction), journal, events, at };
+  const steps = acts.map(describeExplorerAction);
+  const scenario = what.kind === 'violation' && written.ok ? written.value : null;
+  return { kind: what.kind, slot, text, invariant: violation.invariant, steps, journal, events, at, scenario };
 }

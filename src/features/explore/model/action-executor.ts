@@ -9,7 +9,7 @@ import type { AnyEventRecord, AnyInFlightMessage } from '../../../core/sim/event
 import { cloneSimNode, type AnySimNode } from '../../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
-import type { ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './actions.ts';
+import { toReconfigureInput, type ExplorerClientAction, type ExplorerMessage, type ExplorerNodeAction } from './actions.ts';
 import type { TimestampMapper } from '../../../core/search/protocol-adapter.ts';
 import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 import { localTime } from '../../../core/sim/clock.ts';
@@ -76,7 +76,8 @@ export class ExplorerActionExecutor {
     const n = cloneSimNode(world.rules, before);
     modelCheckerAdapterFor(world).mapTimestamps(n.node, map);
     this.resetWorld(waits);
-    world.nodes = world.nodes.map((other) => (other.id === n.id ? n : other));
+    // The other nodes are paused, so that an input for the leader goes to this node.
+    world.nodes = world.nodes.map((other) => (other.id === n.id ? n : { ...other, status: 'paused' }));
     const seen: EventWithNodeState[] = [];
     const recordEvent = (record: AnyEventRecord | null): void => {
       assert(record !== null, 'every action produces an event', { action: action.kind });
@@ -87,7 +88,7 @@ export class ExplorerActionExecutor {
     else if (action.kind === 'sync') n.syncTag = this.schedule(EVENT_TIE_BREAK_ORDER.sync, { kind: 'sync', node: n.id });
     else if (action.kind === 'group') n.groupTag = this.schedule(EVENT_TIE_BREAK_ORDER.other, { kind: 'group', node: n.id });
     else if (action.kind === 'timer') this.fire(n, action.timer);
-    else recordEvent(world.apply(action, world.now));
+    else recordEvent(world.apply(action.kind === 'reconfigure' ? toReconfigureInput(action) : action, world.now));
     if (seen.length === 0) recordEvent(world.step());
     // Messages that a node sent to itself and that waited for the disk sync are delivered before any other event.
     while (hasPendingSelfMessage(world)) {
@@ -113,8 +114,7 @@ export class ExplorerActionExecutor {
 
   private applyClientAction(action: ExplorerClientAction): AnyEventRecord | null {
     const { world } = this;
-    if (action.kind === 'command')
-      return world.apply({ kind: 'command', operation: makeExplorerCommand(action.nth), to: action.to }, world.now);
+    if (action.kind === 'command') return world.apply(action, world.now);
     if (action.kind === 'deliver') this.arrive(action.letter);
     else
       world.session(action.session)!.timer = this.schedule(EVENT_TIE_BREAK_ORDER.other, {
@@ -172,9 +172,6 @@ export function hasPendingSelfMessage(world: AnyWorld): boolean {
   const next = world.agenda.peek();
   return next !== undefined && next.at === world.now && next.what.kind === 'deliver' && next.what.flight.from === next.what.flight.to;
 }
-
-/** The nth client command that the model checker submits. Each writes a distinct value. */
-export const makeExplorerCommand = (nth: number) => ({ op: 'put', key: 'x', value: `new${nth}` }) as const;
 
 /** Half of the longest lease duration, or 1 µs if leases are disabled. */
 export const halfLeaseMicros = (c: WorldConfig): Micros => Math.max(1, Math.ceil(Math.max(c.leaseMicros, c.followerLeaseMicros) / 2));

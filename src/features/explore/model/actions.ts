@@ -1,7 +1,11 @@
 // The transitions of the model checker: one action of a node, the clients or time. Each action has an integer label, and actions are tried
-// in label order throughout the exploration.
+// in one fixed order throughout the exploration.
 import type { Address, Micros, NodeId, SessionId } from '../../../base/units.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
+import type { SimulationInput } from '../../../core/sim/inputs.ts';
+import type { ReadMode } from '../../../protocols/common/client-messages.ts';
+import type { MembershipPolicy } from '../../../protocols/common/effects.ts';
+import type { Operation } from '../../../protocols/common/entry.ts';
 
 /** An in-flight message without timing information. */
 export interface ExplorerMessage {
@@ -13,6 +17,8 @@ export interface ExplorerMessage {
 export type ExplorerAction =
   /** If `again` is true, a duplicate of the message stays in flight. */
   | { readonly kind: 'deliver'; readonly letter: ExplorerMessage; readonly again: boolean }
+  /** The message is duplicated without a delivery. Only a condition on messages in flight can tell the difference. */
+  | { readonly kind: 'copy'; readonly letter: ExplorerMessage }
   /** The node's pending disk sync completes. */
   | { readonly kind: 'sync'; readonly node: NodeId }
   /** The node's group commit deadline passes, which starts a sync. */
@@ -23,7 +29,9 @@ export type ExplorerAction =
   /** `keeps` is the number of unsynced records that survive the crash. */
   | { readonly kind: 'crash'; readonly node: NodeId; readonly keeps: number }
   | { readonly kind: 'restart'; readonly node: NodeId }
-  | { readonly kind: 'command'; readonly nth: number; readonly to: NodeId }
+  | { readonly kind: 'command'; readonly operation: Operation; readonly to: NodeId; readonly mode?: ReadMode }
+  /** The leader `node` is asked to change the members. `policy` is null if the protocol has no policies. */
+  | { readonly kind: 'reconfigure'; readonly node: NodeId; readonly members: readonly NodeId[]; readonly policy: MembershipPolicy | null }
   /** A client's timer fires: its `timeout`, or the `retry` after a redirect that named no leader. */
   | { readonly kind: 'retry'; readonly session: SessionId; readonly timer: 'timeout' | 'retry' }
   /** Half of the lease duration passes. */
@@ -37,6 +45,13 @@ export type ExplorerStep = ExplorerAction & { readonly elapsed: ElapsedTimes };
 
 export type ExplorerNodeAction = Extract<
   ExplorerAction,
-  { kind: 'deliver' | 'sync' | 'group' | 'campaign' | 'timer' | 'crash' | 'restart' }
+  { kind: 'deliver' | 'sync' | 'group' | 'campaign' | 'timer' | 'crash' | 'restart' | 'reconfigure' }
 >;
 export type ExplorerClientAction = Extract<ExplorerAction, { kind: 'deliver' | 'command' | 'retry' }>;
+
+/** The input names no node: the simulator gives it to the leader with the highest ballot among the nodes that are up. */
+export const toReconfigureInput = ({ members, policy }: Extract<ExplorerAction, { kind: 'reconfigure' }>): SimulationInput => ({
+  kind: 'reconfigure',
+  members,
+  policy: policy ?? 'alpha-window',
+});

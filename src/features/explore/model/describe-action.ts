@@ -1,9 +1,9 @@
-import { pluralize } from '../../../base/format.ts';
+import { formatMembers, pluralize } from '../../../base/format.ts';
 import { formatAddress } from '../../../base/units.ts';
 import { formatOperation } from '../../../protocols/common/entry.ts';
 import { formatMessageWithSender } from '../../../core/narration/narration-helpers.ts';
 import type { ExplorerAction, ExplorerStep } from './actions.ts';
-import { makeExplorerCommand } from './action-executor.ts';
+import { READ_MODE_LABELS } from '../../../core/narration/read-modes.ts';
 
 export const describeExplorerAction = (step: ExplorerStep): string =>
   `${Object.keys(step.elapsed).length > 0 ? 'Time passes. ' : ''}${describeAction(step)}`;
@@ -14,6 +14,8 @@ function describeAction(action: ExplorerAction): string {
       const { from, to, message } = action.letter;
       return `${formatMessageWithSender(message, from)} reaches ${formatAddress(to)}${action.again ? ', and a duplicate stays in flight' : ''}.`;
     }
+    case 'copy':
+      return `${formatMessageWithSender(action.letter.message, action.letter.from)} is duplicated on its way to ${formatAddress(action.letter.to)}.`;
     case 'sync':
       return `n${action.node}’s fsync completes.`;
     case 'group':
@@ -29,7 +31,9 @@ function describeAction(action: ExplorerAction): string {
     case 'restart':
       return `n${action.node} restarts.`;
     case 'command':
-      return `You send ${formatOperation(makeExplorerCommand(action.nth))} to n${action.to}.`;
+      return `You send ${formatOperation(action.operation)} to n${action.to}${action.mode ? ` as a ${READ_MODE_LABELS[action.mode]}` : ''}.`;
+    case 'reconfigure':
+      return `You ask n${action.node} to change the members to ${formatMembers(action.members)}${action.policy === 'stop-the-world' ? ' (stop-the-world)' : ''}.`;
     case 'retry':
       return action.timer === 'timeout' ? 'A client times out and retries on the next node.' : 'A redirected client tries the next node.';
     case 'wait':

@@ -19,7 +19,7 @@ import { ExplorerStateSpace, firstUnchosenSlot, type ActionEffect } from './stat
 import { VisitedStates, type ExplorerState } from './visited-states.ts';
 
 /** A gap in the search that no bound can close. `verdict.ts` describes each. */
-export type ExplorationLimitation = 'lease-steps' | 'workload' | 'timings' | 'battery' | 'condition' | 'new-commands';
+export type ExplorationLimitation = 'lease-steps' | 'workload' | 'timings' | 'battery' | 'condition' | 'new-commands' | 'coincidence';
 
 export interface ExplorationResult {
   /**
@@ -193,7 +193,8 @@ class Explorer {
       timings: space.hasSkippedTimings,
       battery: bounds.crashes > 0 && world.nodes.some((n) => n.disk.batteryFailed),
       condition: this.query?.isUnmodeled === true,
-      'new-commands': bounds.commands > 0 && this.query?.needsOtherCommand(world) === true,
+      'new-commands': bounds.commands + bounds.reads > 0 && this.query?.needsOtherCommand(world) === true,
+      coincidence: this.query?.needsUnmodeledMoment(world, bounds) === true,
     };
     return (Object.keys(applies) as ExplorationLimitation[]).filter((name) => applies[name]);
   }
@@ -207,7 +208,7 @@ class Explorer {
     return (this.lastSlots[node] ??= this.space.nodes.at(node).node.log.last()) > this.bounds.slots;
   }
 
-  // Returns the labels of the actions that the current state enables, in ascending order.
+  // Returns the labels of the actions that the current state enables, in order of rank.
   private enabledActions(): number[] {
     const { space } = this;
     const { parts, inFlight, faults } = this.state;
@@ -224,10 +225,15 @@ class Explorer {
       if (i > 0 && id === inFlight[i - 1]) continue;
       enabled.push(space.delivery(id));
       if (mayDuplicate) enabled.push(space.duplicateDelivery(id));
+      if (mayDuplicate && this.query?.aboutMessages === true) enabled.push(space.copy(id));
     }
     if (this.isWithinBound('commands')) enabled.push(...space.commandActions(1 + unpackFaultCount(faults, 'commands')));
+    // A bound of 0 on reads or changes does not count as a cut. The verdict names it instead.
+    if (this.bounds.reads > 0 && this.isWithinBound('reads')) enabled.push(...space.readActions);
+    if (this.bounds.changes > 0 && this.isWithinBound('changes'))
+      for (let part = 0; part < space.size; part++) enabled.push(...space.changeActions(part, parts[part]!));
     if (space.scope.leases && this.isWithinBound('waits')) enabled.push(space.wait());
-    return enabled.sort((a, b) => a - b);
+    return enabled.sort((a, b) => space.rankOf(a) - space.rankOf(b));
   }
 
   // Whether the current state may take another action of this kind. If not, the bound has cut the search.
@@ -244,7 +250,7 @@ class Explorer {
     for (const fault of info.faults) faults += packedFaultIncrement(fault);
     if (info.part < 0) {
       successor.parts.set(state.parts);
-      successor.inFlight = state.inFlight;
+      successor.inFlight = info.message < 0 ? state.inFlight : [...state.inFlight, info.message].sort((a, b) => a - b);
       successor.faults = faults;
       return this.visit(label, null);
     }
@@ -276,11 +282,11 @@ class Explorer {
     successor.faults = faults;
   }
 
-  // Partial-order reduction: if two actions on different parts commute, try them only in label order.
+  // Partial-order reduction: if two actions on different parts commute, try them only in order of rank.
   private isRedundantOrder(label: number, effect: ActionEffect): boolean {
     const lastLabel = this.labels[this.current]!;
-    if (!this.reduces || lastLabel <= label || this.needsEveryEvent(effect)) return false;
     const { space, parent, state, checksPart } = this;
+    if (!this.reduces || lastLabel < 0 || space.rankOf(lastLabel) <= space.rankOf(label) || this.needsEveryEvent(effect)) return false;
     const action = space.acts.at(label);
     const last = space.acts.at(lastLabel);
     if (last.part < 0 || last.part === action.part || effect.isCrash || last.act.kind === 'crash') return false;

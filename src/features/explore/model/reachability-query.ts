@@ -1,13 +1,12 @@
 import { conditionHolds, type ScenarioCondition } from '../../../core/scenario/condition.ts';
-import { MAX_FAULT_COUNT, unpackFaultCount } from '../../../core/search/bounds.ts';
+import { MAX_FAULT_COUNT, unpackFaultCount, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { AnyInFlightMessage } from '../../../core/sim/events.ts';
 import type { ActionEffect, ExplorerStateSpace } from './state-space.ts';
 import type { ExplorerState } from './visited-states.ts';
 import { NO_OP_KEYWORD } from '../../../core/syntax/token-reader.ts';
-import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import { formatEntry, formatOperation, NOOP, type Operation } from '../../../protocols/common/entry.ts';
-import { makeExplorerCommand } from './action-executor.ts';
+import { formatEntry, formatOperation, NOOP } from '../../../protocols/common/entry.ts';
+import { listKnownOperations, makeExplorerCommand } from './requests.ts';
 
 /** Evaluates a scenario condition, such as "can n3 still become leader?", on explored states. */
 export class ReachabilityQuery {
@@ -18,6 +17,10 @@ export class ReachabilityQuery {
   readonly aboutDisks: boolean;
   /** True if the condition can become true through something that the model checker has no action for. */
   readonly isUnmodeled: boolean;
+  /** The terms that must hold together with another term. */
+  private readonly conjuncts: readonly ScenarioCondition[];
+  /** True once a conjunct has held between a sync and the node's own messages, but not after them. */
+  private hasTransientConjunct = false;
 
   constructor(condition: ScenarioCondition) {
     const terms = termsOf(condition);
@@ -26,18 +29,27 @@ export class ReachabilityQuery {
     this.aboutMessages = terms.some((c) => c.kind === 'in-flight' || (c.kind === 'moment' && c.moment.name === 'loss'));
     this.aboutDisks = terms.some((c) => c.kind === 'chosen-in-fact' || c.kind === 'torn' || (c.kind === 'voted' && c.synced));
     this.isUnmodeled = terms.some(isUnmodeled);
+    this.conjuncts = conjunctsOf(condition);
+  }
+
+  /**
+   * Whether the terms of the condition may hold together only inside what the model checker treats as one action, or as two:
+   * - The network can duplicate a message in the event that sends it.
+   * - A message can arrive at a busy or paused node, which handles it later.
+   * - A node's own messages wait while it is busy, and while other disks sync at the same instant.
+   */
+  needsUnmodeledMoment({ config, nodes }: AnyWorld, { copies }: ExplorationBounds): boolean {
+    const events = this.conjuncts.flatMap((c) => (c.kind === 'moment' ? c.moment.name : []));
+    const blocks = config.checkpointEvery > 0 || nodes.some((n) => n.status === 'paused' || n.node.log.floor > 0);
+    const mayWait = blocks || config.receiveMicros + config.sendMicros > 0;
+    if (copies > 0 && events.length > 0 && this.conjuncts.some((c) => c.kind === 'in-flight' && c.count > 1)) return true;
+    return (mayWait && events.includes('arrival')) || (this.hasTransientConjunct && (mayWait || this.conjuncts.some(isCausedBySync)));
   }
 
   /** Whether the condition names a read, or a command that is neither in the world nor one that the model checker sends. */
   needsOtherCommand(world: AnyWorld): boolean {
-    const reader = nodeStateReaderOf(world);
-    const operations: Operation[] = world.sessions.flatMap((s) => [s.operation ?? [], s.last?.operation ?? []].flat());
+    const operations = listKnownOperations(world);
     for (let nth = 1; nth <= MAX_FAULT_COUNT; nth++) operations.push(makeExplorerCommand(nth));
-    for (const { node } of world.nodes)
-      for (let slot = node.log.floor + 1; slot <= node.log.last(); slot++) {
-        const entry = reader.vote(node, slot)?.entry;
-        if (entry?.type === 'commands') operations.push(...entry.commands.map((c) => c.operation));
-      }
     const known = new Set([NO_OP_KEYWORD, formatEntry(NOOP), ...operations.map(formatOperation)]);
     return termsOf(this.condition).some(
       (c) => (c.kind === 'moment' && c.moment.name === 'read') || !known.has(contentOf(c) ?? NO_OP_KEYWORD),
@@ -54,8 +66,11 @@ export class ReachabilityQuery {
     if (this.aboutMessages) loadInFlightMessages(space, inFlight);
     const { violation, checks } = space.checkStates.at(parts[space.size + 1]!);
     if (effect === null) return conditionHolds(this.condition, null, world, violation, checks);
+    const holdsNow = (c: ScenarioCondition): boolean => conditionHolds(c, null, world, violation, checks);
+    const falseAtEnd = effect.seen.length > 1 ? this.conjuncts.filter((c) => !holdsNow(c)) : [];
     return effect.seen.some(({ record, after }) => {
       if (after !== null) nodes[after.id - 1] = after;
+      this.hasTransientConjunct ||= falseAtEnd.some(holdsNow);
       return conditionHolds(this.condition, record, world, violation, checks);
     });
   }
@@ -72,6 +87,14 @@ function loadInFlightMessages(space: ExplorerStateSpace, inFlight: readonly numb
 
 const termsOf = (c: ScenarioCondition): readonly ScenarioCondition[] =>
   c.kind === 'all' || c.kind === 'any' ? c.of.flatMap(termsOf) : [c];
+
+const conjunctsOf = (c: ScenarioCondition): readonly ScenarioCondition[] =>
+  c.kind === 'any' ? c.of.flatMap(conjunctsOf) : c.kind === 'all' ? termsOf(c) : [];
+
+function isCausedBySync(c: ScenarioCondition): boolean {
+  if (c.kind === 'moment') return c.moment.name === 'sync' || c.moment.name === 'sent';
+  return c.kind === 'all-synced' || c.kind === 'chosen-in-fact' || c.kind === 'in-flight' || (c.kind === 'voted' && c.synced);
+}
 
 function contentOf(c: ScenarioCondition): string | null {
   if (c.kind === 'acknowledged-operation') return c.operation;

@@ -16,6 +16,7 @@ const ONE_VOTE = DISABLED_RULE_TEST_CASES['own-value']!.scenario.replace('cluste
 const QUICK_CASES: readonly Case[] = [
   ['a leader and a command', `3 ${PAXOS_LEADER}; command x=1 to n1`, {}, 'acknowledged 1 and unsynced n2'],
   ['two candidates', '2 clients=0; timeout n1; timeout n2; command x=1 to n1', {}, 'leader n1 and candidate n2'],
+  ['a new read', `2 ${PAXOS_LEADER}; command x=1 to n1`, { reads: 1 }, 'read n1 and applied 1 on n1'],
   ['Raft: a command and a crash', `3 ${RAFT_LEADER}; command x=1 to n1`, { crashes: 1, slots: 3 }, 'applied 2 on n1 and unsynced n3'],
 ];
 
@@ -32,6 +33,12 @@ const SLOW_CASES: readonly Case[] = [
     { candidacies: 1, waits: 2 },
     'leader n2',
   ],
+  ['a new membership change', `2 ${PAXOS_LEADER}; command x=1 to n1`, { changes: 1, slots: 2 }, 'removed n1'],
+  ['a new change and a new read', `2 ${PAXOS_LEADER}`, { changes: 1, reads: 1, slots: 2 }, 'read n1 and removed n2'],
+  ['a new change and a candidate', `2 ${PAXOS_LEADER}; timeout n2`, { changes: 1, slots: 2 }, 'leader n2 and removed n1'],
+  ['duplicates in flight', `2 ${PAXOS_LEADER}; command x=1 to n1`, { copies: 2 }, 'in flight 3 Accepted'],
+  ['Raft: a new read and a candidate', `2 ${RAFT_LEADER}; timeout n2`, { reads: 1, slots: 2 }, 'read n2'],
+  ['Raft: a server is removed and added again', `2 ${RAFT_LEADER}`, { changes: 2, slots: 3 }, 'voted 3 on n2'],
   ['Raft: two candidates and a crash', '2 exact protocol=raft; timeout n1', { candidacies: 1, crashes: 1, slots: 3 }, 'applied 2 on n1'],
   ['Raft: a candidate and a duplicate', `2 ${RAFT_LEADER}; command x=1 to n1`, { candidacies: 1, copies: 1, slots: 3 }, 'no-op 2'],
   ['Raft: a read and timers', `2 ${RAFT_LEADER}; command x? quorum to n1`, { timers: 2, slots: 2 }, 'acknowledged 1 and no leader'],

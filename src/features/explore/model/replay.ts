@@ -10,11 +10,11 @@ import type { SimulationInput, InputJournalEntry } from '../../../core/sim/input
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { localTime, localToGlobalDuration } from '../../../core/sim/clock.ts';
 import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
-import type { ExplorerAction, ExplorerMessage, ExplorerStep } from './actions.ts';
+import { toReconfigureInput, type ExplorerAction, type ExplorerMessage, type ExplorerStep } from './actions.ts';
 import { isStructurallyEqual } from './structural.ts';
 import type { ExplorerOutcome } from './findings.ts';
 import type { ReachabilityQuery } from './reachability-query.ts';
-import { halfLeaseMicros, hasPendingSelfMessage, makeExplorerCommand } from './action-executor.ts';
+import { halfLeaseMicros, hasPendingSelfMessage } from './action-executor.ts';
 
 /** The state at which the exploration started, and its query. A replay does not modify them. */
 export interface ReplayStart {
@@ -161,6 +161,10 @@ class PathReplayer {
     switch (action.kind) {
       case 'deliver':
         return this.deliver(action.letter, action.again);
+      case 'copy':
+        return this.duplicate(this.findFlight(action.letter));
+      case 'reconfigure':
+        return this.reconfigure(action);
       case 'sync':
         return this.sync(action.node);
       case 'timer':
@@ -171,8 +175,10 @@ class PathReplayer {
         return this.advanceTo(this.now + halfLeaseMicros(this.world.header.config));
       case 'retry':
         return this.untilRetry(action.session);
-      case 'command':
-        return this.applyAfterGap({ kind: 'command', operation: makeExplorerCommand(action.nth), to: action.to });
+      case 'command': {
+        const { elapsed: _, ...input } = action;
+        return this.applyAfterGap(input);
+      }
       case 'crash':
         return this.applyAfterGap({ kind: 'crash', node: action.node, keeps: action.keeps });
       case 'restart':
@@ -187,6 +193,25 @@ class PathReplayer {
     return this.input(input) && this.deliverSelfMessages();
   }
 
+  // Leaders with higher ballots are paused for the request, because the simulator would give it to them.
+  private reconfigure(action: Extract<ExplorerAction, { kind: 'reconfigure' }>): boolean {
+    if (!this.advanceTo(this.now + this.gap())) return false;
+    this.wake(action.node);
+    const { nodes, rules } = this.world;
+    const rivals = nodes.filter((n) => n.status === 'up' && rules.reign(n.node) > rules.reign(this.world.node(action.node).node));
+    for (const { id } of rivals) this.input({ kind: 'pause', node: id });
+    const isAccepted = this.input(toReconfigureInput(action));
+    if (this.violation === null) for (const { id } of rivals) this.wake(id);
+    return isAccepted && this.deliverSelfMessages();
+  }
+
+  private duplicate(original: AnyInFlightMessage | undefined): boolean {
+    if (original === undefined || !this.input({ kind: 'duplicate', flight: original.id })) return false;
+    for (const f of this.world.flights()) if (f.copyOf === original.id) this.hold(f);
+    this.evaluateQuery(null);
+    return true;
+  }
+
   private gap(): Micros {
     return this.pace.gap === 'as messages travel' ? 1_000 : this.pace.gap;
   }
@@ -197,7 +222,7 @@ class PathReplayer {
     if (flight === undefined) return this.untilInboxIsEmpty(letter.to);
     const soon = this.now + this.gap();
     if (!this.advanceTo(this.pace.gap === 'as messages travel' ? Math.max(soon, flight.arrivesAt) : soon)) return false;
-    if (again) this.input({ kind: 'duplicate', flight: flight.id });
+    if (again) this.duplicate(flight);
     this.wake(letter.to);
     return this.arrive(flight.id);
   }
@@ -322,7 +347,7 @@ class PathReplayer {
 
   // Holding or delivering a message by hand lists it as sent again, which must not count as a `sent` event.
   private evaluateQuery(record: AnyEventRecord | null): void {
-    if (this.query !== null && record === this.last)
+    if (this.query !== null && (record === null || record === this.last))
       this.hasQueryHeld ||= conditionHolds(this.query.condition, record, this.world, this.violation, this.checks);
   }
 }

@@ -1,6 +1,6 @@
 // Replays a run up to a given event and starts an exploration from that state.
 import { errorResult, ok, type Result } from '../../../base/result.ts';
-import type { EventNumber, Slot } from '../../../base/units.ts';
+import { formatInteger, type EventNumber, type Slot } from '../../../base/units.ts';
 import { formatViolationLine } from '../../../core/checks/findings.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { parseCondition, printCondition } from '../../../core/scenario/condition.ts';
@@ -12,6 +12,9 @@ import type { AnyWorld } from '../../../core/sim/world.ts';
 import { checkExplorationBounds, MODEL_CHECKER_FAULT_LABELS, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import { exploreStates, type ExplorationResult } from './explore.ts';
 import { ReachabilityQuery } from './reachability-query.ts';
+import { violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
+import type { ReproducedFinding } from './replay.ts';
+import { MAX_NODES_FOR_CHANGES } from './requests.ts';
 import { firstUnchosenSlot, firstUncommittedSlot, hasLeases } from './state-space.ts';
 import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
 
@@ -21,8 +24,8 @@ export interface ExplorationSetup {
   /** The number of events to replay before exploring. */
   readonly event: EventNumber;
   /**
-   * A null `slots` bound means the higher of the last used slot and the first unchosen slot. Raft adds one slot per election.
-   * The search raises this default if it may hide an answer.
+   * A null `slots` bound means the higher of the last used slot and the first unchosen slot. Elections and membership
+   * changes add their own slots. The search raises this default if it may hide an answer.
    */
   readonly bounds: Omit<ExplorationBounds, 'slots'> & { readonly slots: Slot | null };
   /** An optional condition to search for, in the scenario language. */
@@ -33,6 +36,7 @@ export interface ExplorationSetup {
 export interface PreparedExploration {
   readonly protocol: ProtocolName;
   readonly nodes: number;
+  /** The first slot that no node has committed. */
   readonly firstSlot: Slot;
   readonly bounds: ExplorationBounds;
   /** The condition in canonical form. */
@@ -40,9 +44,13 @@ export interface PreparedExploration {
   /** Warnings about a condition that can never hold, and about bounds without effect. */
   readonly warnings: readonly string[];
   readonly work: Generator<ExplorationResult, ExplorationResult, boolean | undefined>;
+  /** Writes the run and its continuation to a violation as a scenario. */
+  readonly toScenario: (replayed: ReproducedFinding) => Result<string>;
 }
 
 const EVENTS_PER_YIELD = 1000;
+/** Writing a scenario replays the run twice without a pause. */
+const MAX_SCENARIO_EVENTS = 100_000;
 
 /**
  * Replays to the requested event, yielding progress, then returns the prepared exploration. Fails if the bounds or the condition are
@@ -63,7 +71,11 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
   const adapter = modelCheckerAdapterFor(world);
   const unsupported = adapter.explainUnexplorable?.(world) ?? null;
   if (unsupported !== null) return errorResult(unsupported);
-  const slots = bounds.slots ?? defaultSlotBound(world, checks) + (adapter.slotsForElections?.(world, bounds) ?? 0);
+  if (bounds.changes > 0 && world.nodes.length > MAX_NODES_FOR_CHANGES)
+    return errorResult(
+      `Membership changes can be explored with at most ${MAX_NODES_FOR_CHANGES} nodes; this run has ${world.nodes.length}.`,
+    );
+  const slots = bounds.slots ?? defaultSlotBound(world, checks) + adapter.extraSlots(world, bounds);
   const checked = checkExplorationBounds({ ...bounds, slots });
   if (!checked.ok) return checked;
   const withNodes = condition === null ? null : parseCondition(condition, world.nodes.length);
@@ -81,10 +93,17 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
         ? [`“${MODEL_CHECKER_FAULT_LABELS.waits.label}” has no effect: leases are off.`]
         : []),
     ],
+    toScenario: (replayed) => toScenario(setup, replayed),
     work: exploreStates(world, checks, checked.value, parsedCondition === null ? null : new ReachabilityQuery(parsedCondition.value), {
       raiseSlots: bounds.slots === null,
     }),
   });
+}
+
+function toScenario({ header, journal, event }: ExplorationSetup, { journal: inputs, violation }: ReproducedFinding): Result<string> {
+  if (violation === null) return errorResult('No invariant is violated.');
+  if (event > MAX_SCENARIO_EVENTS) return errorResult(`The run has more than ${formatInteger(MAX_SCENARIO_EVENTS)} events.`);
+  return violatingRunToScenario({ header, journal: [...journal.filter((e) => e.event < event), ...inputs], violation });
 }
 
 const defaultSlotBound = (world: AnyWorld, checks: InvariantChecks): Slot =>

@@ -14,13 +14,14 @@ import type { ExplorationBounds, ModelCheckerFault } from '../../../core/search/
 import { ValueInterner, MemoizedIntFunction } from './interner.ts';
 import { ExplorerActionExecutor, type EventWithNodeState, type ExplorerActionResult } from './action-executor.ts';
 import { CLIENT_TIMER_CODES, type StartingState } from './starting-state.ts';
+import { listMembershipChanges, listReads, makeExplorerCommand } from './requests.ts';
 import { StateKeys } from './state-keys.ts';
 import { IntTupleHashSet } from './state-table.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 
 export interface ExplorerActionInfo {
   readonly act: ExplorerAction;
-  /** The part of the state that the action affects: a zero-based node index, the node count for the clients, or -1 for all. */
+  /** The part of the state that the action affects: a zero-based node index, the node count for the clients, or -1 for time and the network. */
   readonly part: number;
   /** The ID of the in-flight message that the action applies to, or -1 if the action involves no message. */
   readonly message: number;
@@ -90,6 +91,9 @@ export class ExplorerStateSpace {
   private readonly deliveries: number[] = [];
   private readonly duplicateDeliveries: number[] = [];
   private readonly commands: (readonly number[])[] = [];
+  private readonly changes: (readonly number[])[] = [];
+  /** The labels of the actions that send a new read. */
+  readonly readActions: readonly number[];
 
   constructor({ world, flights }: StartingState, checks: InvariantChecks, bounds: ExplorationBounds, options: StateSpaceOptions) {
     this.size = world.nodes.length;
@@ -105,6 +109,7 @@ export class ExplorerStateSpace {
     this.groups = new IntTupleHashSet(this.size);
     this.group = new Int32Array(this.size);
     this.openFrom = firstUncommittedSlot(world);
+    this.readActions = bounds.reads === 0 ? [] : listReads(world).map((act) => this.label(act, this.size, ['reads']));
     this.startMessages = letters.map((l) => this.internMessage(l));
     this.startParts = Int32Array.from([
       ...world.nodes.map((n) => this.internNode(n)),
@@ -192,8 +197,21 @@ export class ExplorerStateSpace {
 
   /** Returns the labels of the actions that send the nth new command, one for each node. */
   commandActions(nth: number): readonly number[] {
-    const toLabel = (to: NodeId): number => this.label({ kind: 'command', nth, to }, this.size, ['commands']);
+    const toLabel = (to: NodeId): number =>
+      this.label({ kind: 'command', operation: makeExplorerCommand(nth), to }, this.size, ['commands']);
     return (this.commands[nth] ??= Array.from({ length: this.size }, (_, i) => toLabel(i + 1)));
+  }
+
+  /** Returns the labels of the actions that ask a node in this state for a membership change. Only a leader can be asked. */
+  changeActions(part: number, state: number): readonly number[] {
+    const { id, status, node } = this.nodes.at(state);
+    if (status !== 'up' || node.role !== 'leader') return [];
+    return (this.changes[part] ??= listMembershipChanges(this.executor.world, id).map((act) => this.label(act, part, ['changes'])));
+  }
+
+  /** Actions are tried in order of rank. Changes come last, so that the first path to a state seldom has a change that waits for time. */
+  rankOf(label: number): number {
+    return this.scope.changes && this.acts.at(label).act.kind === 'reconfigure' ? label + 2 ** 29 : label;
   }
 
   wait(): number {
@@ -207,6 +225,11 @@ export class ExplorerStateSpace {
   /** Returns the action that delivers the message and leaves a duplicate in flight. */
   duplicateDelivery(message: number): number {
     return (this.duplicateDeliveries[message] ??= this.deliveryLabel(message, true));
+  }
+
+  copy(message: number): number {
+    const act = { kind: 'copy', letter: this.messages.at(message) } as const;
+    return this.acts.intern([message], { act, part: -1, message, faults: ['copies'] });
   }
 
   private deliveryLabel(message: number, again: boolean): number {
@@ -276,7 +299,11 @@ function findScope(
     forcedElections: bounds.candidacies > 0,
     restarts: bounds.crashes > 0 || nodes.some((n) => n.status === 'crashed' || n.disk.full),
     leases: hasLeases(header.config),
-    reads: sessions.some((s) => s.mode !== 'log') || letters.some(({ message }) => message.type === 'Request' && message.mode !== 'log'),
+    changes: bounds.changes > 0,
+    reads:
+      bounds.reads > 0 ||
+      sessions.some((s) => s.mode !== 'log') ||
+      letters.some(({ message }) => message.type === 'Request' && message.mode !== 'log'),
   };
 }
 

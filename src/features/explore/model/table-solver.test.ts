@@ -6,7 +6,7 @@ import { entryOperation } from '../../../core/table/table-value.ts';
 import { formatEntry, formatOperation, NOOP } from '../../../protocols/common/entry.ts';
 import { randomPossibleTable } from '../../../protocols/paxos/table/testing.ts';
 import { tableSolverOf } from '../../../protocols/tables.ts';
-import { makeExplorerCommand } from './action-executor.ts';
+import { makeExplorerCommand } from './requests.ts';
 import { exploreScenario } from './testing.ts';
 
 describe('the Multi-Paxos table solver and the model checker', () => {

@@ -86,7 +86,7 @@ export const DISABLED_RULE_TEST_CASES: Readonly<Partial<Record<PaxosRuleSwitch, 
     bounds: { candidacies: 1, waits: 2 },
   },
   'two-memberships': {
-    scenario: `cluster 3 clients=0\n${ELECT_N1}\nreconfigure n1 by stop-the-world\nrun until voted 1 on n2\nrun until applied 1 on n1 within 50ms\ncommand x=1 to n1\nrun until chosen 2 in fact\ntimeout n3\ncommand x=2 to n3`,
+    scenario: `cluster 3 clients=0 window=1 alpha=1\n${ELECT_N1}\nreconfigure n1\ncut n1 -> n3\nrun until applied 1 on n1\ncut n1 -> n2\ncommand x=1 to n1\nrun until chosen 2 in fact\ntimeout n3\ncommand x=2 to n3`,
     bounds: { slots: 2 },
   },
   'lease-below-gap': {

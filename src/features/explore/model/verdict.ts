@@ -1,12 +1,15 @@
 // Decides how much a search has proved, and words the result for the page and the CLI. An outcome is called impossible only if every
 // bound that cut the search was chosen by the user.
+import { formatWordList } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
 import {
   MAX_EXPLORED_STATES,
   MAX_FAULT_COUNT,
   MODEL_CHECKER_FAULT_LABELS,
+  MODEL_CHECKER_FAULTS,
   type ExplorationBoundName,
   type ExplorationBounds,
+  type ModelCheckerFault,
 } from '../../../core/search/bounds.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import type { ExplorationLimitation, ExplorationResult } from './explore.ts';
@@ -31,22 +34,41 @@ export function describeSearchEnd(coverage: SearchCoverage): string {
   return coverage.unconfirmed.length > 0 ? 'Complete, but not every outcome could be replayed.' : 'Complete within your bounds.';
 }
 
-/** `position` names the slot, such as `Slot 3`. */
+/** Describes a slot for which the search found no new entry. `position` names the slot, such as `Slot 3`. */
 export function describeSlotWithoutEntry(coverage: SearchCoverage, position: string, slot: number): string {
   const chosen = coverage.alreadyChosen.find((c) => c.slot === slot);
   if (chosen !== undefined) return `${position} already holds ${chosen.entry}`;
   if (coverage.unconfirmed.some((o) => o.kind === 'chosen' && o.slot === slot)) return `${position} may still get an entry`;
-  return isExhaustive(coverage) ? `${position} stays open` : `${position}: no entry found${suffix(coverage)}`;
+  return isExhaustive(coverage) ? `${position} stays open${describeScope(coverage)}` : `${position}: no entry found${suffix(coverage)}`;
 }
 
 export function describeUnreachedCondition(coverage: SearchCoverage, condition: string): string {
   if (coverage.unconfirmed.some((o) => o.kind === 'condition')) return `“${condition}” may be possible`;
-  return isExhaustive(coverage) ? `“${condition}” cannot happen` : `“${condition}” was not reached${suffix(coverage)}`;
+  return isExhaustive(coverage)
+    ? `“${condition}” cannot happen${describeScope(coverage)}`
+    : `“${condition}” was not reached${suffix(coverage)}`;
 }
 
 export function describeNoViolation(coverage: SearchCoverage): string {
   if (coverage.unconfirmed.some((o) => o.kind === 'violation')) return 'An invariant may be violated';
-  return isExhaustive(coverage) ? 'No invariant can be violated' : `No violation found${suffix(coverage)}`;
+  return isExhaustive(coverage) ? `No invariant can be violated${describeScope(coverage)}` : `No violation found${suffix(coverage)}`;
+}
+
+const nameOf = (fault: ModelCheckerFault): string => MODEL_CHECKER_FAULT_LABELS[fault].label.toLowerCase();
+
+// A search without reads or membership changes counts as exhaustive, so its verdicts must name them.
+function describeScope({ bounds }: SearchCoverage): string {
+  const omitted = (['reads', 'changes'] as const).filter((fault) => bounds[fault] === 0);
+  return omitted.length === 0 ? '' : ` in executions without ${omitted.map(nameOf).join(' or ')}`;
+}
+
+/** Names the actions that no execution contains, except for those that `listBoundsToRaise` names. */
+export function describeUnexplored({ bounds, cutBy, chosenBounds }: SearchCoverage): string {
+  const omitted = MODEL_CHECKER_FAULTS.filter(
+    (f) => bounds[f] === 0 && (f === 'reads' || f === 'changes' || (cutBy.includes(f) && chosenBounds.includes(f))),
+  );
+  const never = ['link changes', 'disk faults', 'added nodes', 'setting changes', 'requests to transfer leadership or cancel a change'];
+  return `Not explored: ${formatWordList([...omitted.map(nameOf), ...never])}.`;
 }
 
 const suffix = ({ end }: SearchCoverage): string => (end === 'every' ? ' within these bounds' : ' so far');
@@ -93,5 +115,8 @@ export const LIMITATION_TEXTS: Readonly<Record<ExplorationLimitation, string>> =
   battery: 'A crash after a battery failure was explored with only one number of lost records.',
   condition:
     'The condition depends on something that the search does not model: event counts, explicit message loss, paused nodes or damaged disks.',
-  'new-commands': 'New commands only write x=new1, x=new2 and so on, but the condition depends on a read or on another new command.',
+  'new-commands':
+    'New commands only write x=new1, x=new2 and so on, and new reads use a quorum or a lease, but the condition may need another request.',
+  coincidence:
+    'The parts of the condition may hold together only while a message waits for its node, or at the instant when it is duplicated. The search skips those moments.',
 };

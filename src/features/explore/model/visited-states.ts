@@ -23,8 +23,8 @@ export class VisitedStates {
   private readonly groupKey: Int32Array;
   private readonly newestInGroup: number[] = [];
   /** An index for finding an equal state in a large group. */
-  private readonly hashes = new IntTupleHashSet(3);
-  private readonly hashKey = new Int32Array(3);
+  private readonly hashes = new IntTupleHashSet(4);
+  private readonly hashKey = new Int32Array(4);
   private readonly stateByHash: number[] = [];
   /** Indexed by state. A summary has one bit per message ID modulo 32, which rules out most candidates quickly. */
   private readonly groupOf: number[] = [];
@@ -65,7 +65,8 @@ export class VisitedStates {
         if (this.hasMessages(candidate, inFlight)) return false;
     hashKey[0] = group;
     hashKey[1] = faults;
-    hashKey[2] = hashIntegers(inFlight);
+    hashKey[2] = faults / 2 ** 32;
+    hashKey[3] = hashIntegers(inFlight);
     const hash = this.hashes.add(hashKey);
     if (hash >= 0) this.stateByHash.push(this.size);
     else if (this.hasMessages(this.stateByHash[-1 - hash]!, inFlight)) return false;

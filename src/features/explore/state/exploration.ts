@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import { pluralize } from '../../../base/format.ts';
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import { MODEL_CHECKER_FAULTS, type ExplorationBoundName, type ModelCheckerFault } from '../../../core/search/bounds.ts';
+import { MODEL_CHECKER_FAULTS, ZERO_FAULT_COUNTS, type ExplorationBoundName, type ModelCheckerFault } from '../../../core/search/bounds.ts';
 import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
 import { requestOrShowError, startPlayback } from '../../../ui/state/actions.ts';
 import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
@@ -48,7 +48,7 @@ const PAGE_STATE_LIMIT = 1_500_000;
 export const BASIC_FAULTS: readonly ModelCheckerFault[] = ['candidacies', 'crashes', 'commands'];
 
 const DEFAULT_OPTIONS: ExplorationOptions = {
-  faults: { candidacies: 1, crashes: 0, copies: 0, commands: 0, retries: 0, timers: 0, waits: 0 },
+  faults: { ...ZERO_FAULT_COUNTS, candidacies: 1 },
   condition: '',
 };
 const IDLE = { stage: 'idle', explored: null, from: null, frame: null, error: '', stopping: false } as const;

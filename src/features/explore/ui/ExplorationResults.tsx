@@ -1,10 +1,11 @@
 // Tree of exploration results: each open slot with the values that it can still hold. Each leaf has a shortest history, which can be played
 // as a branch.
-import { OctagonAlert, Play } from 'lucide-react';
+import { Download, OctagonAlert, Play } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { invariantNameOf } from '../../../protocols/help.ts';
 import { playExploredPath, raiseExplorationBound, type ExplorationStartPoint } from '../state/exploration.ts';
 import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
+import { downloadText } from '../../../ui/state/download.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
@@ -14,6 +15,7 @@ import {
   describeNoViolation,
   describeSearchEnd,
   describeUnconfirmedOutcome,
+  describeUnexplored,
   describeUnreachedCondition,
   isExhaustive,
   LIMITATION_TEXTS,
@@ -92,7 +94,6 @@ export function ExplorationResults({ from, frame }: ExplorationResultsProps) {
 
 function SearchGaps({ frame }: { readonly frame: ExplorationReport }) {
   const bounds = listBoundsToRaise(frame, protocolUiTextsOf(frame));
-  if (bounds.length + frame.limitations.length === 0) return null;
   return (
     <ul className="explore-gaps" aria-label="Limits of the search">
       {bounds.map(({ name, text, raised }) => (
@@ -112,6 +113,7 @@ function SearchGaps({ frame }: { readonly frame: ExplorationReport }) {
       {frame.limitations.map((name) => (
         <li key={name}>{LIMITATION_TEXTS[name]}</li>
       ))}
+      <li>{describeUnexplored(frame)}</li>
     </ul>
   );
 }
@@ -161,6 +163,11 @@ function ResultItem({ history, name, children }: ResultItemProps) {
           ))}
         </ol>
       </details>
+      {history.scenario !== null && (
+        <Button size="sm" icon={Download} onClick={() => downloadText(`${history.invariant}-is-violated.txt`, history.scenario!)}>
+          Save as a scenario
+        </Button>
+      )}
     </li>
   );
 }

@@ -24,7 +24,7 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import './explore.css';
 
-const ADVANCED_FAULTS: readonly ModelCheckerFault[] = ['copies', 'retries', 'timers', 'waits'];
+const ADVANCED_FAULTS: readonly ModelCheckerFault[] = ['reads', 'changes', 'copies', 'retries', 'timers', 'waits'];
 const BUDGET_OPTIONS = [0, 1, 2, 3];
 
 function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {

@@ -15,7 +15,7 @@ import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { paxosAlgorithmOf } from '../simulation/paxos-algorithm.ts';
 
 interface PaxosScope extends ExplorationScope {
-  /** Whether a membership change or a leadership transfer exists anywhere in the cluster. */
+  /** Whether a membership change or a leadership transfer can be requested or exists anywhere in the cluster. */
   readonly handovers: boolean;
   /** Whether a checkpoint exists or can be taken. */
   readonly checkpoints: boolean;
@@ -29,6 +29,7 @@ export const PAXOS_EXPLORER_ADAPTER: ModelCheckerAdapter<MultiPaxos> = {
   explainUnexplorable,
   mapTimestamps,
   keepsAlive: (m) => m.type === 'Heartbeat' || m.type === 'HeartbeatAck',
+  extraSlots: ({ config }, faults) => faults.changes * config.alpha, // Rule M3: a change takes effect α slots after its own.
   makeAbstraction(world, inFlight, general) {
     const scope = findScope(world, inFlight, general);
     return {
@@ -41,6 +42,7 @@ export const PAXOS_EXPLORER_ADAPTER: ModelCheckerAdapter<MultiPaxos> = {
 
 function findScope({ config, nodes }: World<MultiPaxos>, inFlight: readonly Message[], scope: ExplorationScope): PaxosScope {
   const handovers =
+    scope.changes ||
     config.preferredLeader !== 0 ||
     inFlight.some((m) => m.type === 'TakeOver' || (m.type === 'Accept' && m.entry.type === 'configuration')) ||
     nodes.some(hasHandover);
@@ -60,12 +62,14 @@ function hasHandover({ node, disk }: SimNode<MultiPaxos>): boolean {
 }
 
 function nodeKey(node: PaxosNode, scope: PaxosScope): object {
-  const { election } = node.settings;
+  const { election, engine } = node.settings;
   const key: Partial<Record<keyof PaxosNode | 'knownFaults', unknown>> = { ...node, settings: null, replayed: 0, knownFaults: null };
   // Only ballot leader election reads a follower's last ballot (rule E7).
   if (node.role === 'follower' && node.ble === null) key.ballot = NO_BALLOT;
-  // In eager mode, no request starts an election, so the backoff only sets the length of timers (rules E2, E3).
-  if (election === 'eager') key.attempts = key.expecting = null;
+  // In eager mode, no request starts an election, so the backoff only sets the length of timers (rules E2, E3). Since engine 6, it also
+  // makes a separate proposer, which is not a member, try again (rule E10).
+  const retries = engine >= 6 && node.attempts > 0 && !paxosAlgorithmOf(node.settings).isMember(node);
+  if (election === 'eager') [key.attempts, key.expecting] = [retries, null];
   if (!scope.elections) key.roundSeen = 0;
   // Rule R2: the catch-up state is read by the catch-up timer, by stale reads and after a checkpoint is installed.
   if (!scope.timers && !scope.reads && !scope.checkpoints) key.behind = null;

@@ -15,9 +15,11 @@ export const RAFT_EXPLORER_ADAPTER: ModelCheckerAdapter<Raft> = {
   mapTimestamps,
   keepsAlive: (m) => m.type === 'AppendReply' || (m.type === 'AppendEntries' && m.entries.length === 0),
 
-  // Rule RC2: each new leader appends a no-op.
-  slotsForElections: ({ nodes }, faults) =>
-    faults.candidacies + nodes.filter(({ node }) => node.candidacy !== null || (node.leadership?.transfer ?? null) !== null).length,
+  // Rule RC2: each new leader appends a no-op. Rule RM3: a joint change takes two entries.
+  extraSlots: ({ nodes }, faults) =>
+    faults.candidacies +
+    2 * faults.changes +
+    nodes.filter(({ node }) => node.candidacy !== null || (node.leadership?.transfer ?? null) !== null).length,
 
   makeAbstraction({ nodes }, _inFlight, general) {
     const scope = { ...general, reads: general.reads || nodes.some(({ node }) => (node.leadership?.reads.length ?? 0) > 0) };
@@ -48,7 +50,8 @@ function serverKey(server: RaftServer, { reads, leases, timers }: ExplorationSco
 // RC1).
 function staysIneffective({ status, disk, node }: SimNode<Raft>, m: RaftMessage, scope: ExplorationScope): boolean {
   if (status !== 'up' || (scope.restarts && (disk.durable < disk.rows.length || disk.batteryFailed))) return false;
-  if (node.leadership?.change) return false; // Rule RM6: a pending change can advance on any input once enough time has passed.
+  // Rule RM6: a pending change can advance on any input once enough time has passed, and resets the progress of the servers that it adds.
+  if (scope.changes || node.leadership?.change) return false;
   if (m.type === 'Vote') return m.election <= node.term && m.removed === undefined;
   if (m.type !== 'AppendReply') return false;
   return m.term < node.term || (m.refused === null && !scope.timers && !scope.leases && !scope.reads);
