@@ -14,6 +14,7 @@ const RULES: Partial<Record<RaftPrecondition, string>> = {
   'vote-majority': 'majority',
   'stored-majority': 'majority',
   'append-only': 'leader-append-only',
+  'leader-entry': 'log-matching',
   'previous-entry': 'log-matching',
   'has-entry': 'state-machine-safety',
   'committed-entry': 'state-machine-safety',
@@ -30,7 +31,7 @@ export class RaftValidator {
   /** The entry that the latest line has committed by making it durable on a majority. */
   committedBySync: LogTreeEntry | null = null;
   /** Whether the lines are known to include every kind. Otherwise a precondition applies only if they show what it needs. */
-  private readonly isComplete: boolean;
+  private readonly isComplete: boolean = false;
   private readonly isSynod: boolean;
   private readonly shown = new Set<'votes' | 'appends' | 'entry-writes' | 'commits'>();
   private readonly appended = new StoredEntries();
@@ -45,7 +46,6 @@ export class RaftValidator {
   constructor(header: RaftEventHeader, findings: Findings, isComplete: boolean) {
     this.specification = new RaftSpecification(header.members);
     this.findings = findings;
-    this.isComplete = isComplete;
     this.isSynod = header.configuration !== undefined;
     this.syncs = new SyncTracker(header);
     for (const { node, record } of initialRows(header)) this.onDurable(node, record);
@@ -56,6 +56,7 @@ export class RaftValidator {
       if (snapshot !== null) this.setLog(node, tree.logEndingAt(snapshot, snapshot.configuration ?? emptyLog.membership));
       for (const record of entries) this.append({ event: 0, node, ...record });
     }
+    this.isComplete = isComplete; // The initial entries have no history.
   }
 
   get showsAppends(): boolean {
@@ -160,7 +161,7 @@ export class RaftValidator {
       'one-change': showsCommits && (() => `${appends}, a configuration, before the one at index ${log.membershipIndex} is committed.`),
       'overlapping-majorities': () => `${appends}, a configuration that does not follow from the previous one in one step.`,
       'own-term-committed': showsCommits && (() => `${appends}, a configuration, before it has committed an entry of term ${term}.`),
-      'leader-entry': isComplete && (() => `${appends} (term ${term}), which no leader of term ${action.term} or later has.`),
+      'leader-entry': (isComplete || !specification.tree.hasValue(line, entry)) && (() => `${appends} (term ${term}), which no leader of term ${action.term} or later has.`),
       'previous-entry':
         gap ||
         (() =>
