@@ -146,7 +146,7 @@ function injectFaults(
   }
 }
 
-function applyAtRecordedTimes(run: CheckedRun, entries: readonly InputJournalEntry[]): void {
+export function applyAtRecordedTimes(run: CheckedRun, entries: readonly InputJournalEntry[]): void {
   for (const { at, input } of entries) {
     while (run.violation === null && (run.world.nextAt() ?? at) < at) run.step();
     run.apply(input, at);

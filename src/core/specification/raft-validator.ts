@@ -161,7 +161,9 @@ export class RaftValidator {
       'one-change': showsCommits && (() => `${appends}, a configuration, before the one at index ${log.membershipIndex} is committed.`),
       'overlapping-majorities': () => `${appends}, a configuration that does not follow from the previous one in one step.`,
       'own-term-committed': showsCommits && (() => `${appends}, a configuration, before it has committed an entry of term ${term}.`),
-      'leader-entry': (isComplete || !specification.tree.hasValue(line, entry)) && (() => `${appends} (term ${term}), which no leader of term ${action.term} or later has.`),
+      'leader-entry':
+        (isComplete || !specification.tree.hasValue(line, entry)) &&
+        (() => `${appends} (term ${term}), which no leader of term ${action.term} or later has.`),
       'previous-entry':
         gap ||
         (() =>

@@ -269,3 +269,54 @@ describe('malformed event logs', () => {
       expect(rules(lines)).toEqual(['format']);
   });
 });
+
+describe('the actions in another system’s event log', () => {
+  const header = { format: 'synod-events', version: 1, nodes: ['a', 'b', 'c'], members: ['a', 'b', 'c'] };
+  const check = (lines: readonly object[]): readonly string[] =>
+    checkEventLog([header, ...lines.map((line, i) => ({ event: i + 1, ...line }))].map((line) => JSON.stringify(line))).problems.map(
+      ({ rule, precondition }) => `${rule} ${precondition?.name}`,
+    );
+  const entry = (value: string) => ({
+    type: 'commands',
+    commands: [{ session: 1, sequence: 1, operation: { op: 'put', key: 'x', value } }],
+  });
+  const at = (ballot: number, value: string, slot = 1) => ({ ballot, slot, entry: entry(value) });
+  const store = (node: string, lsn: number, record: object) => [
+    { kind: 'write', node, lsn, record },
+    { kind: 'sync', node, lsn },
+  ];
+  const voted = [{ kind: 'vote', node: 'a', ...at(1, 'x') }, ...store('a', 1, { type: 'vote', ...at(1, 'x') })];
+  const promise = (node: string, message: object = {}) => [
+    ...store(node, 2, { type: 'promise', ballot: 2 }),
+    { kind: 'send', id: node.charCodeAt(0), from: node, to: 'b', message: { type: 'Promise', ballot: 2, votes: [], ...message } },
+    { kind: 'deliver', id: node.charCodeAt(0) },
+  ];
+  const reports = promise('a', { votes: [at(1, 'x')] });
+  const proposes = (value: string) => [
+    { kind: 'lead', node: 'b', ballot: 2 },
+    { kind: 'propose', node: 'b', ...at(2, value) },
+  ];
+
+  it.each<[string, readonly object[]]>([
+    ['a vote before its proposal', [...voted, { kind: 'propose', node: 'a', ...at(1, 'x') }]],
+    ['a distant slot without a Phase 1', [{ kind: 'propose', node: 'a', ...at(1, 'x', 9_000_000_000) }]],
+    ['a report that does not say which slots it covers', [...voted, ...promise('a')]],
+    ['a field of the same name with another meaning', [...voted, ...promise('a', { firstSlot: 'none' })]],
+    ['a report that a checkpoint has truncated', [...voted, ...promise('a', { firstSlot: 1, checkpointIndex: 1 })]],
+    ['a promise that is sent after a higher one', [{ kind: 'promise', node: 'a', ballot: 3 }, ...promise('a')]],
+    ['a leader that uses only a quorum of its promises', [...voted, ...reports, ...promise('b'), ...promise('c'), ...proposes('y')]],
+  ])('may include %s', (_, lines) => {
+    expect(check(lines)).toEqual([]);
+  });
+
+  it.each<[string, readonly object[]]>([
+    ['report-last-vote report-last-vote', [...voted, ...promise('a', { firstSlot: 1 })]],
+    ['adoption highest-vote', [...voted, ...reports, ...promise('b'), ...proposes('y')]],
+    ['quorum promise-quorum', [...promise('a', { firstSlot: 2 }), ...promise('b'), ...proposes('y')]],
+    ['one-proposal one-proposal', [...voted, { kind: 'vote', node: 'b', ...at(1, 'y') }]],
+    ['quorum vote-quorum', [...voted, { kind: 'chosen', node: 'a', ...at(1, 'x') }]],
+    ['promise-order promise-not-lower', [...promise('a'), { kind: 'promise', node: 'a', ballot: 1 }]],
+  ])('are reported with their rule and precondition: %s', (expected, lines) => {
+    expect(check(lines)).toEqual([expected]);
+  });
+});

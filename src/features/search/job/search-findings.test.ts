@@ -26,6 +26,18 @@ describe('a seed that gets stuck', () => {
   });
 });
 
+describe('a seed with an illegal action', () => {
+  it('names the precondition, and opens as a run that does not stop', () => {
+    const illegalAction = { event: 7, precondition: 'proposed', says: 'n1 votes.' };
+    const illegal: FuzzSeedOutcome = { ...outcome, kind: 'illegal', why: 'the specification does not allow this run', illegalAction };
+    expect(summarizeFailingSeed(illegal)).toMatchObject({
+      kind: 'illegal',
+      illegalAction: 'The first illegal action violates the precondition proposed at event 7: n1 votes.',
+    });
+    expect(toReplayableCounterexample(illegal, null).play.stops).toBe(false);
+  });
+});
+
 describe('a seed in which the engine fails', () => {
   it('is saved with one extra event, so that replaying it reproduces the failure', () => {
     const { play } = toReplayableCounterexample({ ...outcome, kind: 'failed', why: 'a promise is kept' }, null);
