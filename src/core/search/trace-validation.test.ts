@@ -116,9 +116,8 @@ describe.each(protocolNames())('the specification of %s', (protocol) => {
 
 describe('a stop-the-world change of engine 5', () => {
   it('may be discarded if a higher ballot has used its slot', () => {
-    expect(
-      validate(`engine 5\n${golden('adopt-stale-stop').replace(/^engine 5$|break=\S+|run until violation.*|expect .*/gm, '')}`),
-    ).toBeNull();
+    const [steps] = golden('adopt-stale-stop').replace(' break=adopt-stale-stop', '').split('partition n1 n4 | n2 | n3');
+    expect(validate(steps!)).toBeNull();
   });
 
   it('may not be discarded because of a void vote', () => {
@@ -176,7 +175,7 @@ function sizeOf(root: object): number {
 
 it.each(protocolNames())(
   'keeps a bounded state in a long run of %s, with elections and a node that lags',
-  { tags: ['slow'] },
+  { tags: ['soak'] },
   (protocol) => {
     const world = makeAnyWorld(load(`cluster 3 protocol=${protocol} clients=8 think=0ms checkpoint=0`).header);
     const validation = TraceValidation.start(world);
@@ -190,6 +189,5 @@ it.each(protocolNames())(
     });
     expect(validation.firstIllegalAction).toBeNull();
     expect(sizes[3]).toBeLessThan(1.5 * sizes[1]!);
-    console.log(sizes);
   },
 );
