@@ -23,7 +23,7 @@ test("dropping one Accept leaves a gap in one node's log, which is later filled"
     await expect(inspector.getByRole('heading', { name: 'Message' })).toBeVisible();
     await expect(inspector).toContainText('Accept');
     await expect(inspector).toContainText('x=2');
-    await inspector.getByRole('button', { name: 'Drop' }).click();
+    await inspector.getByRole('button', { name: /^Drop(?! every)/ }).click();
     await expect.poll(async () => (await lab.frame()).flights.some((f) => f.id === accept.id && f.lostAt === undefined)).toBe(false);
     await page.keyboard.press('Escape');
     await expect(lab.event(/n1’s Accept \(2, .*to n2 is dropped manually/).first()).toBeVisible();

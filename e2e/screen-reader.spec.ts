@@ -106,7 +106,7 @@ test('focus is not lost after closing a menu, dropping a message or leaving the 
   await test.step('when the Drop button disappears, focus moves to its group', async () => {
     await page.keyboard.press('.');
     const message = page.getByRole('region', { name: 'Message', exact: true });
-    await user.press(message.getByRole('button', { name: 'Drop' }));
+    await user.press(message.getByRole('button', { name: /^Drop(?! every)/ }));
     await expect(message.getByRole('group', { name: 'Actions on this message' })).toBeFocused();
   });
   await test.step('Tab leaves the log during playback, and focus does not jump back', async () => {

@@ -2,7 +2,7 @@
 import { capitalize, formatDuration } from '../../base/format.ts';
 import { formatAddress, isClient, USER_CLIENT_ID, type NodeId, type Slot } from '../../base/units.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import { sameBallot } from '../../protocols/common/ballot.ts';
+import { NO_BALLOT, sameBallot } from '../../protocols/common/ballot.ts';
 import { clientOfSession, type Entry } from '../../protocols/common/entry.ts';
 import { formatNodeNames, formatSlotRanges } from '../narration/narration-helpers.ts';
 import type { NodeEvent } from '../sim/node-event.ts';
@@ -111,12 +111,15 @@ export class ProposalFollower {
     const slots = proposal.entries.map((e) => e.slot);
     const steps: StepContent[] = [];
     const isVoter = actor !== proposal.leader || c.world.nodes.length === 1;
-    if (progress.stage === 'proposed' && isVoter && events.some((e) => e.kind === 'vote' && e.slot === slots[0])) {
+    const { node } = c.world.node(actor);
+    // The node may have voted for another leader's entry in the same slot.
+    const isForProposal = (slot: Slot): boolean =>
+      sameBallot(nodeStateReaderOf(c.world).vote(node, slot)?.ballot ?? NO_BALLOT, proposal.ballot);
+    if (progress.stage === 'proposed' && isVoter && events.some((e) => e.kind === 'vote' && e.slot === slots[0] && isForProposal(e.slot))) {
       progress.stage = 'written';
       if (c.record.written.length > 0) steps.push(this.describeFsync(c, actor, proposal));
     }
     if (actor !== proposal.leader) return steps;
-    const { node } = c.world.node(actor);
     const isChosen = (slot: Slot): boolean => slot <= node.commitIndex || nodeStateReaderOf(c.world).chosen(node, slot) !== undefined;
     if (progress.stage !== 'chosen' && slots.every(isChosen)) {
       progress.stage = 'chosen';

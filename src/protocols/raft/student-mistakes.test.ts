@@ -33,7 +33,7 @@ const MISTAKES = [
     name: 'trust-heartbeat-commit',
     headlines: ['n1 believes a heartbeat, and takes its own entry at index 2 as committed.'],
     sentence: 'takes its own entries up to index 2 as committed, although the heartbeat confirms none of them.',
-    untrue: /n1 learns from the leader/,
+    untrue: /n1 learns from the leader|n2 writes x=1/,
   },
 ] as const;
 

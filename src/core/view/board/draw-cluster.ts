@@ -39,8 +39,8 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea): BoardClust
   const named = namedMessages(scene);
   const active = step === null ? frame.clients.filter((c) => c.operation !== '').map((c) => c.id) : [];
   const clients = [...new Set([...clientsOfMessages(named), ...(scene.highlight?.clients ?? []), ...active])].slice(0, MAX_BOARD_CLIENTS);
-  const losses = wrapToWidth(describeStandingLosses(frame), area.text * 0.8, area.width, 2).filter((line) => line !== '');
-  const height = area.height - losses.length * area.text;
+  const losses = wrapToWidth(describeStandingLosses(frame), area.text, area.width, 2).filter((line) => line !== '');
+  const height = area.height - losses.length * area.text * 1.2;
   const layout = layOutCluster(
     { ...area, height },
     frame.nodes.map((n) => n.id),
@@ -79,7 +79,7 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea): BoardClust
   const shapes = [
     ...drawCuts(scene, layout),
     ...losses.map((line, row) =>
-      textShape(area.width / 2, height + (row + 0.8) * area.text, line, area.text * 0.8, scene.colors.bad, { anchor: 'middle' }),
+      textShape(area.width / 2, height + (row * 1.2 + 1) * area.text, line, area.text, scene.colors.bad, { anchor: 'middle' }),
     ),
     ...drawOtherMessages(scene, layout, new Set(step === null ? [] : messages.map((m) => m.id))),
     ...arrows,

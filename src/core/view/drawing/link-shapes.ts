@@ -8,7 +8,8 @@ import { clientBoxIndexes, findNodeOrClientBox } from '../stage-positions.ts';
 import { ballotColor } from './colors.ts';
 import { makeGroupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
 import type { ClusterDrawContext } from './stage-context.ts';
-import { lossAffectsLink } from '../../sim/standing-loss.ts';
+import { truncateToWidth } from './text-width.ts';
+import { describeStandingLosses } from '../describe-stage.ts';
 
 export interface NetworkLinkShapes {
   /** IDs of the two linked nodes, such as `1-2`. */
@@ -30,8 +31,7 @@ export function drawNetworkLinks(stage: ClusterDrawContext): NetworkLinkShapes[]
     const cut = there && back ? 'both' : there ? 'there' : back ? 'back' : 'none';
     const down = a.status === 'crashed' || b.status === 'crashed';
     const intact = down ? { stroke: c.lineSoft, dash: [3, 5] } : { stroke: c.line };
-    const hasLoss = frame.standingLosses?.some((loss) => lossAffectsLink(loss, a.id, b.id) || lossAffectsLink(loss, b.id, a.id)) === true;
-    const style = cut === 'none' && !hasLoss ? intact : { stroke: c.bad, strokeOpacity: 0.55, width: 1.5, dash: [1, 6], round: true };
+    const style = cut === 'none' ? intact : { stroke: c.bad, strokeOpacity: 0.55, width: 1.5, dash: [1, 6], round: true };
     const line = lineShape(from.x, from.y, to.x, to.y, { className: 'stage-link', ...style });
     const bar = cut === 'none' ? [] : drawCutBar(stage, there ? from : to, there ? to : from, cut !== 'both');
     return { name: `${a.id}-${b.id}`, cut, d: line.d, shapes: [line, ...bar] };
@@ -49,6 +49,14 @@ function drawCutBar({ layout, c }: ClusterDrawContext, from: CenteredBox, to: Ce
   const bar = pathShape(`M${point(0, -1)}L${point(0, 1)}`, { stroke: c.bad, width: 3, round: true });
   if (!oneWay) return [bar];
   return [bar, pathShape(`M${point(-1.5, -0.55)}L${point(-0.55, 0)}L${point(-1.5, 0.55)}`, { stroke: c.bad, width: 2, round: true })];
+}
+
+/** Names the standing losses along the bottom edge. Their links still work, so they are not marked. */
+export function drawStandingLosses({ frame, layout, c }: ClusterDrawContext, width: number, height: number): ImageShape[] {
+  const [text, size] = [describeStandingLosses(frame), messageSizeUnit(layout)];
+  return text === ''
+    ? []
+    : [textShape(width / 2, height - size / 2, truncateToWidth(text, size, width), size, c.bad, { anchor: 'middle' })];
 }
 
 /** Draws a thin line from each waiting client to the node it contacted, along the request's path. */

@@ -25,6 +25,15 @@ describe('exploring Raft', () => {
     expect([entries('synced 2 on n1'), entries('chosen 2 x=1 in fact')]).toEqual([['x=1', '∅'], []]);
   });
 
+  it('a standing loss continues, so only the other links can commit an entry', () => {
+    const findings = (loss: string): string[] => {
+      const explored = exploreScenario(raftScenario('3 exact', `${WITH_LEADER}; command x=1 to n1; drop every ${loss}`), {});
+      expect([explored.end, explored.unconfirmed]).toEqual(['every', []]);
+      return summarizeFindings(explored);
+    };
+    expect([findings('AppendEntries to n2').length, findings('AppendEntries').length]).toEqual([1, 0]);
+  });
+
   it('lost entries are sent again when a timer may fire', () => {
     const lost = raftScenario('2 exact', `${WITH_LEADER}; command x=1 to n1; run until synced 2 on n1; drop AppendEntries n1 -> n2`);
     expect([0, 1].map((timers) => summarizeFindings(exploreScenario(lost, { timers })))).toEqual([[], ['2 x=1 after 3']]);

@@ -223,7 +223,7 @@ function describeUncheckedCommit({ record, world }: Context, index: Slot, matche
   if (leaders === undefined || own === leaders) return null;
   return {
     kind: 'chosen',
-    label: 'Unchecked commit',
+    label: 'Unchecked',
     headline: `n${node} believes a heartbeat, and takes its own entry at index ${index} as committed.`,
     sentences: [
       `That entry is from term ${own}, but the leader’s entry there is from term ${leaders}.`,

@@ -10,7 +10,12 @@ import type { Frame, NodeViewModel, MessageViewModel } from '../../../core/view/
 import { layoutCluster, type ClusterDiagramSize } from '../../../core/view/stage-layout.ts';
 import { describeLeadership, describeNodeFrame, summarizeNode, describeClientFrame } from '../../../core/view/describe-stage.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
-import { drawAggregatedMessages, drawNetworkLinks, drawPendingRequests } from '../../../core/view/drawing/link-shapes.ts';
+import {
+  drawStandingLosses,
+  drawAggregatedMessages,
+  drawNetworkLinks,
+  drawPendingRequests,
+} from '../../../core/view/drawing/link-shapes.ts';
 import type { ImageShape } from '../../../core/view/drawing/shapes.ts';
 import type { ClusterDrawContext } from '../../../core/view/drawing/stage-context.ts';
 import { drawMessagesAwaitingSync, drawNodeStatusTags } from '../../../core/view/drawing/tag-shapes.ts';
@@ -152,7 +157,7 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
             <path className="stage-link-hit" data-link={name} d={d} />
           </g>
         ))}
-        <SvgShapes shapes={drawPendingRequests(stage)} />
+        <SvgShapes shapes={[...drawPendingRequests(stage), ...drawStandingLosses(stage, size.width, size.height)]} />
       </g>
       {flowShapes !== null && <FlowLayer shapes={flowShapes.lines} />}
       <g ref={messageLayerRef(scene, 'ways')} aria-hidden />

@@ -134,7 +134,7 @@ export const getMessageActions = ({ id, type, from, to, waits }: MessageViewMode
 ];
 
 const dropEvery = (loss: StandingLoss): ClusterAction => ({
-  label: `Drop every ${loss.type}`,
+  label: `Drop every ${loss.type} on this link`,
   icon: FunnelX,
   description: `Drops every ${formatStandingLoss(loss)} until you heal the links.`,
   run: () => actions.sendSimInput({ kind: 'drop-every', ...loss }),
