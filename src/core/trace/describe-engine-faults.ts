@@ -21,6 +21,7 @@ const LOG_FAULTS: readonly KnownFault[] = [
   'overwrite-chosen-vote',
   'discard-chosen-stop',
   'checkpoint-hides-change',
+  'propose-in-chosen-slot',
 ];
 /** The faults that can violate only the invariants about reads, by invariant. */
 const READ_FAULTS: Readonly<Record<string, readonly KnownFault[]>> = {

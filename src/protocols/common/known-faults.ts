@@ -25,6 +25,7 @@ export const KNOWN_FAULTS = {
   // Fixed in engine 6
   'discard-chosen-stop': 'A new leader replaces a stop-the-world entry with a no-op, although the entry may be chosen.',
   'checkpoint-hides-change': 'After installing a checkpoint, a leader counts the votes of new members for a proposal to the old members.',
+  'propose-in-chosen-slot': 'A leader proposes in a slot above a gap that it knows to be chosen, so a follower can apply the wrong entry.',
   'wait-for-checkpoint': 'A leader that is behind a checkpoint keeps asking one node for it, and proposes nothing while that node is down.',
   'learner-blocks-election': 'A new Raft server with uncommitted entries refuses its vote, although it cannot be elected itself.',
   'drain-while-waiting': 'A stop-the-world change holds back all commands while it waits for members that do not respond.',

@@ -2,7 +2,7 @@
 import type { Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
 import { configurationForSlot, nodeBit, type Configuration } from '../../common/members.ts';
-import { activeConfigurations, isLeaving, isQuorum, isRemoved, newestConfiguration } from './configuration.ts';
+import { activeConfigurations, announcesMembers, isQuorum, isRemoved, newestConfiguration } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import type { OutgoingMessage, Prepare } from './messages.ts';
 import type { LeaderState, PaxosNode } from './node.ts';
@@ -29,8 +29,8 @@ export function onConfigurationLearned(node: PaxosNode, previous: Configuration,
   const { members } = newestConfiguration(node);
   const wasMember = previous.members.includes(node.id);
   node.informedMembers = 0;
-  // A former learner may start elections (rule M5), and a removed node announces the new members (rule M6).
-  if ((!wasMember && members.includes(node.id)) || isLeaving(node)) resetElectionTimer(node, out);
+  // A former learner may start elections (rule M5), and some nodes announce the new members (rule M6).
+  if ((!wasMember && members.includes(node.id)) || announcesMembers(node)) resetElectionTimer(node, out);
   const l = node.leadership;
   if (l === null) return;
   // The confirmation of a waiting read counted only the previous members (rule Q2).
@@ -57,9 +57,12 @@ export function syncCommitIndex(node: PaxosNode, then: readonly OutgoingMessage[
   out.push({ kind: 'write', record: entry === undefined ? null : { type: 'learned', slot: commitIndex, entry, commitIndex }, then });
 }
 
-/** Sends Prepare with the leader's ballot to the members of each active configuration that lacks a quorum of promises (rules M4, L6). */
+/**
+ * Sends Prepare with the leader's ballot to the members of each active configuration that lacks a quorum of promises (rules M4, L6).
+ * These include the leader itself if it was elected as a separate proposer (rule E10).
+ */
 export function requestMissingPromises(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
   const members = new Set(activeConfigurations(node).flatMap((c) => (isQuorum(node, c, l.promised, 'phase1') ? [] : c.members)));
   const message: Prepare = { type: 'Prepare', ballot: l.ballot, firstSlot: node.commitIndex + 1 };
-  for (const to of members) if (to !== node.id && (l.promised & nodeBit(to)) === 0) out.push({ kind: 'send', to, message });
+  for (const to of members) if ((l.promised & nodeBit(to)) === 0) out.push({ kind: 'send', to, message });
 }

@@ -1,23 +1,24 @@
 // A node fetches the chosen entries that it has missed from a peer, or the peer's checkpoint if they are truncated (rules R2, R5, C6). A
 // new leader does the same for the slots that its promises report as chosen (rule L2).
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
+import { NO_BALLOT } from '../../common/ballot.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
 import type { Entry } from '../../common/entry.ts';
+import { configurationForSlot } from '../../common/members.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { onConfigurationInEffect, onConfigurationLearned } from './apply-configuration.ts';
 import { captureCheckpoint, installCheckpoint, offerCheckpoint } from './checkpoint.ts';
 import { activeReplicas, governingConfiguration, newestConfiguration } from './configuration.ts';
 import { type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
-import { isBoundByLease } from './extensions/leases.ts';
 import { advanceCommitIndex, markChosen } from './learner.ts';
 import type { CatchUpReply, CatchUpRequest, InstallCheckpoint } from './messages.ts';
 import type { LeaderState, PaxosNode } from './node.ts';
-import { stepDownIfSuperseded } from './role.ts';
+import { stepDown, stepDownIfSuperseded } from './role.ts';
 
 const MAX_CATCH_UP_ENTRIES = 64;
 /** The maximum backoff between requests, in resend intervals. */
 const MAX_BACKOFF_INTERVALS = 64;
-/** A leader that cannot fetch a checkpoint starts a new election after this many timeouts (rule L2). */
+/** A leader that cannot fetch a checkpoint steps down after this many timeouts (rule L2). */
 const MAX_LEARN_TRIES = 3;
 
 /** Requests chosen entries and schedules a retry. While the node is behind, the retry keeps the current backoff delay. */
@@ -55,15 +56,14 @@ export function learnChosenPrefix(node: PaxosNode, l: LeaderState, out: PaxosNod
 
 /**
  * After a timeout, the leader proposes the chosen entries again (rule L2). It cannot do so while it lacks slots of a reported checkpoint,
- * so it repeats its request and its timer. Returns whether the leader has run out of tries, and should start a new election.
+ * so it repeats its request. If that keeps failing, it steps down and backs off, so that a node that has the checkpoint can lead.
  */
-export function onLearnTimeout(node: PaxosNode, l: LeaderState, now: Micros, out: PaxosNodeEffect[]): boolean {
-  if (node.commitIndex >= l.chosenUpTo) return false;
+export function onLearnTimeout(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
+  if (node.commitIndex >= l.chosenUpTo) return;
   l.reproposes = true;
-  if (node.commitIndex >= l.checkpointed) return false;
-  if (++l.learnTries >= MAX_LEARN_TRIES && !isBoundByLease(node, node.id, now)) return true;
-  learnChosenPrefix(node, l, out);
-  return false;
+  if (node.commitIndex >= l.checkpointed) return;
+  if (++l.learnTries < MAX_LEARN_TRIES) return learnChosenPrefix(node, l, out);
+  stepDown(node, NO_BALLOT, 'cannot-learn', out);
 }
 
 /** Replies with chosen entries, which any node may share, or with the checkpoint if they are truncated. */
@@ -103,11 +103,15 @@ export function onCatchUpReply(node: PaxosNode, from: Address, m: CatchUpReply, 
 /** Installs the checkpoint and requests any later entries that are still missing (rules C6, R5). */
 export function onInstallCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: PaxosNodeEffect[]): void {
   stepDownIfSuperseded(node, m.checkpoint.index, () => undefined, out);
-  // A leader with open proposals in these slots could not tell from the checkpoint whether its own entries were chosen (rule L7).
-  if ([...(node.leadership?.proposals.keys() ?? [])].some((slot) => slot <= m.checkpoint.index))
-    return reportIgnoredMessage('InstallCheckpoint', 'proposing', out);
   const newest = newestConfiguration(node);
   const governing = governingConfiguration(node);
+  // A leader with open proposals in these slots could not tell from the checkpoint whether its own entries were chosen (rule L7). It waits
+  // for their votes, unless the members have changed and the voters may be gone.
+  if ([...(node.leadership?.proposals.keys() ?? [])].some((slot) => slot <= m.checkpoint.index)) {
+    if (configurationForSlot(m.checkpoint, m.checkpoint.index + 1).slot === governing.slot)
+      return reportIgnoredMessage('InstallCheckpoint', 'proposing', out);
+    stepDown(node, NO_BALLOT, 'cannot-learn', out);
+  }
   if (!installCheckpoint(node, from, m, out)) return;
   if (newestConfiguration(node).slot !== newest.slot) onConfigurationLearned(node, newest, out);
   if (governingConfiguration(node).slot !== governing.slot) onConfigurationInEffect(node, governing, out);

@@ -64,6 +64,9 @@ export const activeReplicas = (node: PaxosNode): readonly NodeId[] => activeMemb
 /** Whether the node is a former member that is in no active configuration. An unknown new node does not count as removed (rule A4). */
 export const isRemoved = (node: PaxosNode, id: NodeId): boolean => node.retired.includes(id) && !isActiveMember(node, id);
 
+/** A removed node announces the members, because they may not know of the change. So does a witness, which cannot lead them (rule M6). */
+export const announcesMembers = (node: PaxosNode): boolean =>
+  isLeaving(node) || (isWitness(node.settings, node.id) && newestConfiguration(node).slot > 0);
+
 /** Whether this node was a member and is not in the newest configuration, which may not be in effect yet. */
-export const isLeaving = (node: PaxosNode): boolean =>
-  node.retired.includes(node.id) && !newestConfiguration(node).members.includes(node.id);
+const isLeaving = (node: PaxosNode): boolean => node.retired.includes(node.id) && !newestConfiguration(node).members.includes(node.id);

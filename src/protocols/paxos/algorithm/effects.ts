@@ -67,15 +67,15 @@ export type PaxosDecision =
   | { readonly kind: 'promised'; readonly ballot: Ballot; readonly by: NodeId; readonly count: number; readonly needed: number }
   | { readonly kind: 'lead'; readonly ballot: Ballot; readonly quorum: readonly NodeId[] }
   /**
-   * Rule L7: the node stepped down. `seen` is the higher ballot, or `NO_BALLOT` if an entry that it did not propose was chosen or no quorum
-   * responds (rule E6).
+   * Rule L7: the node stepped down. `seen` is the higher ballot, or `NO_BALLOT` if an entry that it did not propose was chosen, no quorum
+   * responds (rule E6), or it cannot get the chosen entries as a leader (rules L2, C6).
    */
   | {
       readonly kind: 'step-down';
       readonly ballot: Ballot;
       readonly seen: Ballot;
       readonly was: 'leader' | 'candidate';
-      readonly why: 'higher-ballot' | 'overtaken' | 'no-quorum' | 'transfer';
+      readonly why: 'higher-ballot' | 'overtaken' | 'no-quorum' | 'cannot-learn' | 'transfer';
     }
   /** Rules E7, E8: the result of a ballot leader election round. `ballot` is the elected ballot, or otherwise the node's own. */
   | { readonly kind: 'ble'; readonly stage: 'connected' | 'disconnected' | 'raised' | 'elected'; readonly ballot: Ballot }

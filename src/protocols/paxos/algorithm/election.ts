@@ -4,7 +4,6 @@ import type { Address, Micros } from '../../../base/units.ts';
 import type { Ballot } from '../../common/ballot.ts';
 import { fixedTimerEffect } from '../../common/effects.ts';
 import { nodeBit, countMembersInMask } from '../../common/members.ts';
-import { isWitness } from '../../common/quorums.ts';
 import { startPhase1 } from './candidate.ts';
 import { activeMembers, governingConfiguration, isMember, isQuorumOfAllConfigs, mayLead, requiredVotes } from './configuration.ts';
 import { type PaxosNodeEffect, type CandidacyReason, type NodeInput, reportIgnoredMessage } from './effects.ts';
@@ -13,7 +12,7 @@ import { announceMembers } from './handover.ts';
 import type { Prepare, PreVote, PreVoteReply } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { redirectQueuedRequests } from './replies.ts';
-import { backoffFactor, becomeFollower, setElectionTimer, trackHighestRound } from './role.ts';
+import { backoffFactor, setElectionTimer, trackHighestRound } from './role.ts';
 
 /**
  * Rule E5: pre-vote replies are discarded after this many attempts. Until then, late replies count, because the timeout may be shorter than
@@ -30,7 +29,6 @@ export function campaign(
   options?: Pick<Prepare, 'resigned'>,
 ): void {
   if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
-  if (node.role === 'leader') becomeFollower(node, out);
   startPhase1(node, why, out, options);
 }
 
@@ -47,12 +45,13 @@ export function onElectionTimeout(node: PaxosNode, now: Micros, out: PaxosNodeEf
   if (node.role !== 'follower') return;
   // Only a failed candidacy makes a separate proposer back off, and it then tries again (rule E10).
   if (hasNeverBeenMember(node) && node.attempts > 0) return campaign(node, 'retry', now, out);
-  if (!isMember(node)) return announceMembers(node, out);
   node.expecting = false;
-  // Rules W1, E8: a timeout starts no election on a witness or under ballot leader election.
-  if (isWitness(node.settings, node.id) || node.ble !== null) {
+  // A timeout starts no election on a node that may not lead (rules M5, W1), or under ballot leader election (rule E8).
+  if (!mayLead(node) || node.ble !== null) {
     forgetLeader(node, out);
-    return redirectQueuedRequests(node, out);
+    redirectQueuedRequests(node, out);
+    if (!mayLead(node)) announceMembers(node, out);
+    return;
   }
   if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
   if (node.settings.election !== 'eager' && node.queue.length === 0) {

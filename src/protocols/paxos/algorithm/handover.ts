@@ -3,12 +3,13 @@
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { nodeBit, type Configuration } from '../../common/members.ts';
 import { isWitness } from '../../common/quorums.ts';
+import { sendRedirect } from '../../common/replies.ts';
 import { syncCommitIndex } from './apply-configuration.ts';
 import { requestChosenEntries } from './catch-up.ts';
-import { governingConfiguration, isLeaving, isMember, isQuorum, newestConfiguration } from './configuration.ts';
+import { announcesMembers, governingConfiguration, isQuorum, isRemoved, newestConfiguration } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import { sendHeartbeat } from './heartbeats.ts';
-import type { MembersMessage } from './messages.ts';
+import type { Heartbeat, MembersMessage } from './messages.ts';
 import type { LeaderState, PaxosNode } from './node.ts';
 import { redirectQueuedRequests } from './replies.ts';
 import { backoffFactor, becomeFollower, resetElectionTimer, setElectionTimer } from './role.ts';
@@ -31,7 +32,7 @@ export function isConfigurationAcknowledged(node: PaxosNode, l: LeaderState, c: 
 /** Whether the leader is removed, the new configuration is in effect, and its members can continue without the old members. */
 export function isReadyToHandOver(node: PaxosNode, l: LeaderState): boolean {
   const c = governingConfiguration(node);
-  return c.slot !== 0 && !isMember(node) && isConfigurationAcknowledged(node, l, c);
+  return c.slot !== 0 && isRemoved(node, node.id) && isConfigurationAcknowledged(node, l, c);
 }
 
 /** A removed leader steps down once it is ready to hand over and its open slots are chosen. */
@@ -41,6 +42,7 @@ export function stepDownIfRemoved(node: PaxosNode, l: LeaderState, now: Micros, 
   out.push({ kind: 'membership', stage: 'handed-over', members: governingConfiguration(node).members });
   becomeFollower(node, out);
   redirectQueuedRequests(node, out);
+  for (const read of l.reads) sendRedirect(node, read.client, read, out);
   resetElectionTimer(node, out);
 }
 
@@ -50,10 +52,10 @@ function makeMembersMessage(node: PaxosNode): MembersMessage {
   return { type: 'Members', slot: c.slot, members: c.members, ...(chosenUpTo > c.slot && { chosenUpTo }) };
 }
 
-/** On its election timeout, a removed node sends the configuration to each member that has not confirmed it. */
+/** On its election timeout, a removed node or a witness sends the configuration to each member that has not confirmed it. */
 export function announceMembers(node: PaxosNode, out: PaxosNodeEffect[]): void {
-  const uninformed = newestConfiguration(node).members.filter((m) => (node.informedMembers & nodeBit(m)) === 0);
-  if (!isLeaving(node) || uninformed.length === 0) return;
+  const uninformed = newestConfiguration(node).members.filter((m) => m !== node.id && (node.informedMembers & nodeBit(m)) === 0);
+  if (!announcesMembers(node) || uninformed.length === 0) return;
   node.attempts++;
   const message = makeMembersMessage(node);
   for (const to of uninformed) out.push({ kind: 'send', to, message });
@@ -66,6 +68,12 @@ export function replyToRemovedNode(node: PaxosNode, to: Address, what: 'Prepare'
   out.push({ kind: 'send', to, message: makeMembersMessage(node) });
 }
 
+/** A leader that does not know of its removal is told too. Its heartbeats would otherwise keep the members from electing a leader. */
+export function informRemovedLeader(node: PaxosNode, from: Address, m: Heartbeat, out: PaxosNodeEffect[]): void {
+  if (m.commitIndex < governingConfiguration(node).from - 1 && isRemoved(node, from))
+    out.push({ kind: 'send', to: from, message: makeMembersMessage(node) });
+}
+
 /** Whichever of the two nodes is behind fetches the other's entries. A node's membership changes only through its own log (rule A4). */
 export function onMembersMessage(node: PaxosNode, from: Address, m: MembersMessage, out: PaxosNodeEffect[]): void {
   const { slot, members } = newestConfiguration(node);
@@ -73,7 +81,7 @@ export function onMembersMessage(node: PaxosNode, from: Address, m: MembersMessa
   if (m.confirms === true) node.informedMembers |= m.slot === slot ? nodeBit(from) : 0;
   else if (chosenUpTo > node.commitIndex) requestChosenEntries(node, from, chosenUpTo, out);
   else if (m.slot < slot) out.push({ kind: 'send', to: from, message: makeMembersMessage(node) });
-  // The removed node stops announcing after the confirmation, so this member must still know the configuration after a crash.
-  else if (members.includes(node.id) && !members.includes(from))
+  // The sender stops announcing after the confirmation, so this member must still know the configuration after a crash.
+  else if (members.includes(node.id) && (!members.includes(from) || isWitness(node.settings, from)))
     syncCommitIndex(node, [{ to: from, message: { type: 'Members', slot, members, confirms: true } }], out);
 }

@@ -35,11 +35,15 @@ export function sendHeartbeat(node: PaxosNode, l: LeaderState, now: Micros, out:
   grantLease(node, node.id, now);
 }
 
+// Whether these nodes can give the leader its votes, and the promises that it still lacks (rule M4).
+const canChoose = (node: PaxosNode, l: LeaderState, nodes: number): boolean =>
+  isQuorumOfAllConfigs(node, nodes, 'phase2') && isQuorumOfAllConfigs(node, nodes | l.promised, 'phase1');
+
 export function onHeartbeatTimer(node: PaxosNode, l: LeaderState, now: Micros, out: PaxosNodeEffect[]): void {
-  if (node.settings.checkQuorum && !isQuorumOfAllConfigs(node, responsiveNodesMask(node, l, now), 'phase2')) {
+  if (node.settings.checkQuorum && !canChoose(node, l, responsiveNodesMask(node, l, now))) {
     // The members of a configuration that the leader has just learned have had no heartbeat yet, so their timeout starts now (rule E6).
     const newMembers = activeMembers(node).filter((m) => !l.heard.has(m));
-    if (!isQuorumOfAllConfigs(node, responsiveNodesMask(node, l, now) | nodeBitmask(newMembers), 'phase2'))
+    if (!canChoose(node, l, responsiveNodesMask(node, l, now) | nodeBitmask(newMembers)))
       return stepDown(node, NO_BALLOT, 'no-quorum', out);
     for (const m of newMembers) l.heard.set(m, now);
   }

@@ -1,4 +1,5 @@
 // The leader: takes over the entries that earlier ballots may have chosen, proposes entries and counts votes (rules L1, L3–L5, R1, M4).
+// `advance-node.ts` calls these functions when their conditions hold, and `requests.ts` calls `propose` for the clients' commands.
 import { assert } from '../../../base/assert.ts';
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, sameBallot } from '../../common/ballot.ts';
@@ -9,7 +10,7 @@ import { activeConfigurations, isQuorum, isQuorumOfAllConfigs, requiredVotes } f
 import { type PaxosDecisionOfKind, type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
 import { startHeartbeats } from './heartbeats.ts';
 import { acceptRecipients, confirmChoice } from './hooks.ts';
-import { advanceCommitIndex, markChosen } from './learner.ts';
+import { advanceCommitIndex, highestChosenSlot, markChosen } from './learner.ts';
 import type { Accept, Accepted, PromiseMessage, ReportedVote } from './messages.ts';
 import type { HighestReportedVote, LeaderState, PaxosNode, Proposal } from './node.ts';
 import { becomeLeader, stepDown } from './role.ts';
@@ -24,6 +25,8 @@ export function takeOver(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): 
   for (const [by, promise] of promises) mergePromise(node, l, by, promise);
   if (node.settings.broken.has('skip-phase-1')) l.promised = EVERYONE;
   l.nextSlot = l.chosenUpTo + 1;
+  // The node may know of a slot that a higher ballot has chosen, which no promise reports. New entries must go above it (rule L7).
+  l.recoverTo = Math.max(l.recoverTo, highestChosenSlot(node));
   startHeartbeats(node, l, now, out);
   return l;
 }
@@ -110,6 +113,7 @@ export function propose(
 ): void {
   const { ballot } = l;
   assert(!l.proposals.has(slot), 'L5: a leader proposes once in a slot', { slot, ballot });
+  assert(node.log.chosen(slot) === undefined, 'L7: a leader proposes in no slot that it knows to be chosen', { slot, ballot });
   l.proposals.set(slot, { entry, votes: 0, chosen: false, resends: 0, skipIntervals: 1 });
   out.push({ kind: 'propose', slot, ballot, entry, why, ...(adopted && { from: adopted.ballot, reporters: adopted.by }) });
   const accept = makeAccept(node, l, slot, entry);

@@ -42,7 +42,10 @@ export function highestChosenSlot(node: PaxosNode): Slot {
   return slot;
 }
 
-/** Handles a commit index from the leader of `ballot`. Only the node's votes in that ballot are known to be chosen (rule R2). */
+/**
+ * Handles a commit index from the leader of `ballot`. Only the node's votes in that ballot are known to be chosen (rule R2). This relies on
+ * the leader stepping down when another entry than its own is chosen (rule L7, `stepDownIfSuperseded` in `role.ts`).
+ */
 export function learnCommitIndex(node: PaxosNode, commitIndex: Slot, ballot: Ballot, from: Address, out: PaxosNodeEffect[]): void {
   if (commitIndex <= node.commitIndex) return;
   const trustsAnyVote = node.settings.broken.has('believe-commit-index');

@@ -31,7 +31,7 @@ export function onReconfigure(
   if ((l.change !== null || hasPendingConfiguration(node, l)) && !node.settings.broken.has('two-memberships'))
     return reportStage('refused', members, out);
   l.change = { members, policy, round: l.round + 1, goal: node.commitIndex, since: now, caughtUp: false };
-  l.learners = members.filter((m) => !newestConfiguration(node).members.includes(m));
+  l.learners = members.filter((m) => m !== node.id && !newestConfiguration(node).members.includes(m));
   reportStage('asked', members, out);
   sendHeartbeat(node, l, now, out);
 }
@@ -48,7 +48,7 @@ export function onCancelReconfigure(node: PaxosNode, out: PaxosNodeEffect[]): vo
 /** Proposes the requested change once the new members are ready (rule M5). */
 export function proposeConfiguration(node: PaxosNode, l: LeaderState, now: Micros, out: PaxosNodeEffect[]): void {
   const { change } = l;
-  if (change === null) return;
+  if (change === null || node.commitIndex < l.chosenUpTo) return;
   // Phase 1 can reveal an earlier leader's change after this one was requested (rule M7).
   if (hasPendingConfiguration(node, l) && !node.settings.broken.has('two-memberships')) return onCancelReconfigure(node, out);
   const { members } = change;
@@ -74,7 +74,8 @@ export const areNewMembersResponsive = (node: PaxosNode, l: LeaderState, change:
 // Returns whether the learners have caught up, which means that they are within α slots of the commit index (rule M5). Under load that
 // target keeps moving, so they catch up in rounds, each to the commit index at its start. A round shorter than T is the last.
 function checkCatchUpRound(node: PaxosNode, l: LeaderState, change: MembershipChange, now: Micros): boolean {
-  const applied = Math.min(Infinity, ...l.learners.map((m) => l.acks.get(m)?.appliedIndex ?? -1));
+  const acks = l.learners.map((m) => l.acks.get(m));
+  const applied = Math.min(Infinity, ...acks.map((ack) => (ack !== undefined && ack.round >= change.round ? ack.appliedIndex : -1)));
   if (applied >= Math.max(Math.min(1, node.commitIndex), node.commitIndex - node.settings.alpha)) return true;
   if (applied < change.goal) return false;
   const isLastRound = now - change.since < node.settings.electionTimeoutMicros;

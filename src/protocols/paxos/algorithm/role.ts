@@ -7,17 +7,17 @@ import type { CandidacyReason, PaxosNodeEffect, PaxosDecisionOfKind } from './ef
 import { sameEntry, type Entry } from '../../common/entry.ts';
 import { makeLeaderState, type Candidacy, type LeaderState, type PaxosNode } from './node.ts';
 import { redirectQueuedRequests } from './replies.ts';
-import { isLeaving } from './configuration.ts';
+import { announcesMembers } from './configuration.ts';
 
 /** Rule E2: maximum number of times that the backoff doubles. */
 const MAX_DOUBLINGS = 6;
 
 /**
- * Rules E1, E3: restarts the timeout after which a follower suspects its leader. Basic Paxos mode has no failure detector, but a removed
- * node needs the timer to announce the new members (rule M6).
+ * Rules E1, E3: restarts the timeout after which a follower suspects its leader. Basic Paxos mode has no failure detector, but the
+ * timer also triggers announcements of the members (rule M6).
  */
 export function resetElectionTimer(node: PaxosNode, out: PaxosNodeEffect[]): void {
-  if (node.role !== 'follower' || (node.settings.election === 'basic' && !isLeaving(node))) return;
+  if (node.role !== 'follower' || (node.settings.election === 'basic' && !announcesMembers(node))) return;
   setElectionTimer(node, 1, out);
 }
 
@@ -105,6 +105,8 @@ export function becomeLeader(node: PaxosNode, out: PaxosNodeEffect[]): LeaderSta
 
 export function becomeFollower(node: PaxosNode, out: PaxosNodeEffect[]): void {
   assert(node.role !== 'follower', 'only a leader or a candidate steps down');
+  const change = node.leadership?.change;
+  if (change) out.push({ kind: 'membership', stage: 'cancelled', members: change.members });
   node.role = 'follower';
   node.candidacy = null;
   node.leadership = null;
@@ -122,7 +124,8 @@ export function stepDown(node: PaxosNode, seen: Ballot, why: PaxosDecisionOfKind
   becomeFollower(node, out);
   if (was === 'candidate' || node.settings.election === 'basic') return backOff(node, out);
   redirectQueuedRequests(node, out);
-  resetElectionTimer(node, out);
+  if (why === 'cannot-learn') backOff(node, out);
+  else resetElectionTimer(node, out);
 }
 
 /**

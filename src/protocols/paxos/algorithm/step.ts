@@ -24,7 +24,7 @@ import {
 } from './checkpoint.ts';
 import { isRemoved } from './configuration.ts';
 import { type PaxosNodeEffect, type NodeInput, type TimerName, reportIgnoredMessage } from './effects.ts';
-import { campaign, onCampaignRequest, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
+import { onCampaignRequest, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
 import { onProbe, onProbeTimer, restAfterFailedPhase1, startBallotElection } from './extensions/ballot-election.ts';
 import { sendHeartbeatDuringChange } from './extensions/basic-mode.ts';
 import { blockPromisesOnRestart, isBoundByLease, rejectUnderLease, releaseLease } from './extensions/leases.ts';
@@ -36,7 +36,7 @@ import {
   probeIfPreferredLeader,
   transferToPreferredLeader,
 } from './extensions/transfer.ts';
-import { onMembersMessage, replyToRemovedNode } from './handover.ts';
+import { informRemovedLeader, onMembersMessage, replyToRemovedNode } from './handover.ts';
 import { acknowledgeHeartbeat, onHeartbeat, onHeartbeatAck, onHeartbeatTimer } from './heartbeats.ts';
 import { commit, onAccepted } from './leader.ts';
 import { advanceCommitIndex, applyChosenEntries } from './learner.ts';
@@ -124,6 +124,7 @@ function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out:
     case 'Reject':
       return onReject(node, m, out);
     case 'Heartbeat':
+      informRemovedLeader(node, from, m, out);
       return onHeartbeat(node, from, m, now, out);
     case 'HeartbeatAck':
       onHeartbeatAck(node, from, m, now, out);
@@ -189,7 +190,9 @@ function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: PaxosNodeE
     case 'catch-up':
       return onCatchUpTimer(node, out);
     case 'learn':
-      if (l !== null && onLearnTimeout(node, l, now, out)) campaign(node, 'retry', now, out);
+      if (l === null) return;
+      onLearnTimeout(node, l, out);
+      if (node.role !== 'leader' && node.ble !== null) restAfterFailedPhase1(node.ble);
       return;
     case 'batch':
       return onBatchTimer(node);

@@ -156,13 +156,14 @@ export function describeStepDown([n]: DecisionsOfKind<'step-down'>): EventDescri
     'higher-ballot': `it has seen a higher ballot (${formatBallot(n.seen)})`,
     overtaken: 'another leader has chosen an entry that it did not propose or learn of in Phase 1',
     'no-quorum': 'no quorum has responded for two election timeouts',
+    'cannot-learn': 'it lacks the chosen entries of a checkpoint, and cannot get them as the leader',
     transfer: 'its successor is ready',
   }[n.why];
   return {
     weight: leader ? 74 : 61,
     text: (s) =>
       `${s.start} ${leader ? 'steps down as the leader of' : 'abandons its election with'} ballot ${formatBallot(n.ballot)}, because ${why}.`,
-    rules: [n.why === 'no-quorum' ? 'E6' : n.why === 'transfer' ? 'H2' : 'L7'],
+    rules: [{ 'higher-ballot': 'L7', overtaken: 'L7', 'no-quorum': 'E6', 'cannot-learn': 'L2', transfer: 'H2' }[n.why]],
     topics: ['election'],
     interest: leader ? 'landmark' : 'notable',
   };

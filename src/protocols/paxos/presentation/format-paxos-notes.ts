@@ -89,6 +89,7 @@ const STEP_DOWN_REASONS: Partial<Record<PaxosDecisionOfKind<'step-down'>['why'],
   transfer: 'its successor is ready',
   overtaken: 'others have chosen',
   'no-quorum': 'no quorum answers',
+  'cannot-learn': 'lacks a checkpoint',
 };
 
 function formatPreVote(n: PaxosDecisionOfKind<'pre-vote'>): string {

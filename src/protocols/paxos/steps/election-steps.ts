@@ -165,7 +165,7 @@ function describeStepDown(c: Context, { ballot, seen, was, why }: PaxosDecisionO
   const node = record.actor;
   if (why === 'transfer' || (was === 'candidate' && !memory.wasExpected(`outcome ${node}`))) return null;
   const headline = was === 'leader' ? `n${node} steps down as leader.` : `n${node} abandons its election.`;
-  if (why === 'overtaken') return stepFromNarration(c, { kind: 'step-down', label: 'Step down', headline });
+  if (why === 'overtaken' || why === 'cannot-learn') return stepFromNarration(c, { kind: 'step-down', label: 'Step down', headline });
   const isOutranked = why === 'higher-ballot';
   const trigger = record.happening.kind === 'deliver' ? onePerLink([record.happening.flight]) : [];
   return {

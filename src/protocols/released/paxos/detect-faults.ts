@@ -52,6 +52,7 @@ function findFaultOfEffect(node: PaxosNode, l: LeaderState, effect: PaxosNodeEff
     const replied = nodeBitmask([node.id, ...l.acks.keys(), ...l.recentVotes.keys()]) | l.promised;
     return isQuorum(node, effect, responsiveNodesMask(node, l, now) & replied, 'both') ? null : 'trust-silent-members';
   }
+  if (effect.kind === 'propose' && node.log.chosen(effect.slot) !== undefined) return 'propose-in-chosen-slot';
   // The votes of engine 4 name no configuration, and it has other faults in their place.
   if (usesEngine4(node) || node.settings.broken.has('two-memberships')) return null;
   if (effect.kind === 'propose' && effect.from !== undefined) return findFaultOfRecovery(node, l, effect);

@@ -31,7 +31,7 @@ export function startBallotElection(node: PaxosNode, out: PaxosNodeEffect[]): vo
   startRound(node, out);
 }
 
-/** A node whose Phase 1 has timed out sits out some rounds, because probes do not show a stalled disk (rule E9). */
+/** A node that could not complete Phase 1 sits out some rounds, because probes do not show the reason (rule E9). */
 export function restAfterFailedPhase1(ble: BallotElection): void {
   ble.restRounds = 2 * backoffFactor({ attempts: ++ble.failures });
 }

@@ -14,6 +14,7 @@ import { becomeFollower, resetElectionTimer } from '../role.ts';
  */
 export function stepDownIfBasicPaxosDone(node: PaxosNode, l: LeaderState, now: Micros, out: PaxosNodeEffect[]): void {
   if (!l.served || node.commitIndex < l.nextSlot - 1 || hasPendingConfiguration(node, l)) return;
+  if (l.change !== null && node.queue.length === 0) return; // Stepping down would cancel the requested change.
   if (l.announces && !isConfigurationAcknowledged(node, l, newestConfiguration(node))) return;
   sendHeartbeat(node, l, now, out);
   out.push({ kind: 'abdicate', ballot: node.ballot });
