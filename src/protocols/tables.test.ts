@@ -15,8 +15,8 @@ const TABLES_PER_SIZE = 600;
 const findingsOf = (table: LogTable): TableFinding[] => answerTable(table, tableSolverOf(table)).flatMap((answer) => answer.findings);
 
 describe.each([
-  ['Multi-Paxos', inventedPaxosTable, [0, 2, 6]],
-  ['Raft', inventedRaftTable, [2, 4, 4]],
+  ['Multi-Paxos', inventedPaxosTable, [11, 15, 25]],
+  ['Raft', inventedRaftTable, [6, 7, 4]],
 ])('invented tables of %s', (_, invent, unsolvedBySize) => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 6, slow: 30, soak: 400 }))
     it(`have reasons without rule codes, and a run for each "yes", ${label}`, { tags }, () => {

@@ -20,15 +20,18 @@ export interface TableDecision {
   readonly reason: string;
   /** The nodes on which the verdict rests, such as the voters of an election. */
   readonly quorum: readonly NodeId[];
-  /** Set if the verdict is "undecided" because the answer depends on something that the table does not show. */
+  /** Set if the verdict is "undecided" because the solver has found two histories of the whole table with different answers. */
   readonly dependsOnHistory?: true;
   /** Set if the verdict is "undecided" because common variants of the protocol give different answers. */
   readonly dependsOnVariant?: true;
 }
 
 export interface TableSolver {
-  /** Every claim except `possible` assumes that the table is possible. */
-  decide(table: LogTable, claim: TableClaim): TableDecision;
+  /**
+   * Every claim except `possible` assumes that the table is possible. A quick decision is "undecided" wherever the solver would otherwise
+   * search for two histories. Released exams depend on these verdicts, so they must not change.
+   */
+  decide(table: LogTable, claim: TableClaim, isQuick?: boolean): TableDecision;
   /** Returns a scenario that shows the claim happening and ends with `expect` lines that check it, or null if the verdict is not "yes". */
   demonstrate(table: LogTable, claim: TableClaim): string | null;
   /** Fills in the unknown promises, ballot owners, terms and votes. Returns null if a run cannot start from the table; `possible` has the reason. */

@@ -14,11 +14,11 @@ export interface SolvedDraft {
 }
 
 const decideItem = (draft: QuestionDraft, { table = draft.table, claim }: Pick<DraftItem, 'table' | 'claim'>): TableDecision =>
-  tableSolverOf(table).decide(table, claim);
+  tableSolverOf(table).decide(table, claim, true);
 
 /**
  * Returns null unless the solver decides every claim and its answer differs from `mistake`. Discarding a draft changes all later draws, so
- * released seeds depend on each verdict of the solver, including `undecided`.
+ * released seeds depend on each quick verdict of the solver, including `undecided`.
  */
 export function solveDraft(template: QuestionTemplate, draft: QuestionDraft, mistake: ItemSet): SolvedDraft | null {
   const { form } = template;

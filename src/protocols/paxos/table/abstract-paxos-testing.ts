@@ -150,3 +150,81 @@ export function enumerateTables(cluster: AbstractCluster): AbstractNode[][] {
     table.length === cluster.nodes ? [table] : rows.slice(from).flatMap((row, i) => extend([...table, row], from + i));
   return extend([], 0);
 }
+
+/** A row of a table. An unknown promise is null. */
+export type AbstractRow = Omit<AbstractNode, 'promised'> & { readonly promised: number | null };
+
+/** What is true of one value in one slot at the end of a run. */
+export interface RunOutcome {
+  readonly isChosen: boolean;
+  /** The nodes that can still vote for another value, in a ballot that would then be the highest of some quorum. */
+  readonly receivers: readonly number[];
+}
+
+/**
+ * Returns the outcomes of all runs that end with one table. The ballots take turns, and each uses one set of promises for all slots.
+ * Following the table keeps the enumeration small enough for five nodes and several slots.
+ */
+export function enumerateRunsOfTable(cluster: AbstractCluster, rows: readonly AbstractRow[], slot: number, value: string): RunOutcome[] {
+  type Column = readonly (AbstractVote | null)[];
+  const sets = subsets(cluster.nodes);
+  const quorums = sets.filter((set) => set.length >= cluster.quorum1);
+  const finalBallot = (i: number, s: number): number => rows[i]!.votes[s]?.ballot ?? 0;
+  const lowestPromise = (i: number): number => rows[i]!.promised ?? highest(rows[i]!.votes)?.ballot ?? 0;
+  const reported = (column: Column, quorum: readonly number[]): string | undefined => highest(quorum.map((i) => column[i]!))?.value;
+
+  function columnsAfter(column: Column, s: number, ballot: number, quorum: readonly number[] | null): Column[] {
+    const visible = range(cluster.nodes).filter((i) => finalBallot(i, s) === ballot);
+    const voterSets = sets.filter(
+      (set) => set.length > 0 && set.every((i) => finalBallot(i, s) >= ballot) && visible.every((i) => set.includes(i)),
+    );
+    const proposals = quorum === null ? [] : [reported(column, quorum) ?? cluster.values].flat();
+    const voted = proposals
+      .filter((proposed) => visible.every((i) => rows[i]!.votes[s]!.value === proposed))
+      .flatMap((proposed) => voterSets.map((voters) => column.map((vote, i) => (voters.includes(i) ? { ballot, value: proposed } : vote))));
+    return visible.length === 0 ? [column, ...voted] : voted;
+  }
+
+  // Given the quorums, the slots are independent. A state therefore has a list of possibilities for each slot.
+  const outcomes = new Map<string, RunOutcome>();
+  const seen = new Set<string>();
+  const distinct = <T>(items: readonly T[]): T[] => [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
+  function visit(ballot: number, own: readonly (RunOutcome & { column: Column })[], others: readonly (readonly Column[])[]): void {
+    const key = JSON.stringify([ballot, own, others]);
+    if (seen.has(key) || own.length === 0 || others.some((columns) => columns.length === 0)) return;
+    seen.add(key);
+    if (ballot > cluster.ballots) {
+      for (const { isChosen, receivers } of own) outcomes.set(`${isChosen} ${receivers.join()}`, { isChosen, receivers });
+      return;
+    }
+    const lower = range(cluster.nodes).filter((i) => finalBallot(i, slot) <= ballot);
+    const open = lower.length < cluster.quorum1 ? [] : lower.filter((i) => lowestPromise(i) <= ballot);
+    // A ballot without a quorum so far can still get any quorum.
+    for (const quorum of [null, ...quorums.filter((q) => q.every((i) => (rows[i]!.promised ?? ballot) >= ballot))]) {
+      const nextOwn = own.flatMap(({ column, isChosen, receivers }) =>
+        columnsAfter(column, slot, ballot, quorum).map((next) => {
+          const votes = next.filter((vote) => vote?.ballot === ballot);
+          const proposesOther = (quorum === null ? quorums : [quorum]).some((q) => (votes[0]?.value ?? reported(column, q)) !== value);
+          const stillOpen = (i: number): boolean =>
+            (receivers.includes(i) && quorum?.includes(i) !== true) || (proposesOther && open.includes(i));
+          return {
+            column: next,
+            isChosen: isChosen || (votes.length >= cluster.quorum2 && votes[0]!.value === value),
+            receivers: range(cluster.nodes).filter((i) => stillOpen(i)),
+          };
+        }),
+      );
+      const nextOthers = others.map((columns, s) =>
+        s === slot ? columns : distinct(columns.flatMap((c) => columnsAfter(c, s, ballot, quorum))),
+      );
+      visit(ballot + 1, distinct(nextOwn), nextOthers);
+    }
+  }
+  const empty = rows.map(() => null);
+  visit(
+    1,
+    [{ column: empty, isChosen: false, receivers: [] }],
+    range(cluster.slots).map(() => [empty]),
+  );
+  return [...outcomes.values()];
+}

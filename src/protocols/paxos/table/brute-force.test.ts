@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import type { TableDecision } from '../../../core/table/table-solver.ts';
 import {
   enumerateInterleavedRuns,
+  enumerateRunsOfTable,
   enumerateSequentialRuns,
   enumerateTables,
   nodeKey,
@@ -11,6 +13,7 @@ import {
   type AbstractState,
 } from './abstract-paxos-testing.ts';
 import { PAXOS_TABLE_SOLVER as solver } from './paxos-table-solver.ts';
+import { paxosTable, randomPossibleTable } from './testing.ts';
 
 const THREE_NODES: AbstractCluster = { nodes: 3, slots: 1, ballots: 3, values: ['x', 'y'], quorum1: 2, quorum2: 2 };
 
@@ -105,5 +108,53 @@ describe('the table solver, compared with all runs of textbook Paxos', () => {
         }
       });
       expect(wrong.slice(0, 5)).toEqual([]);
+    });
+});
+
+describe('the table solver, compared with all runs that end with a table of several slots', () => {
+  /** Checks the verdicts about chosen and lost values of a table with plain ballots, and returns them. */
+  function compareWithRuns(table: LogTable, ballots: number): string[] {
+    const rows = table.rows.map(({ promised, entries }) => ({
+      promised: promised?.round ?? null,
+      votes: entries.map((entry) => entry && { ballot: entry.ballot.round, value: entry.value! }),
+    }));
+    const quorum = Math.floor(rows.length / 2) + 1;
+    const values = [...new Set(rows.flatMap(({ votes }) => votes.flatMap((vote) => vote?.value ?? [])))];
+    const cluster = { nodes: rows.length, slots: rows[0]!.votes.length, ballots, values, quorum1: quorum, quorum2: quorum };
+    return rows.flatMap(({ votes }, i) =>
+      votes.flatMap((vote, s) => {
+        if (vote === null || rows.findIndex((row) => row.votes[s]?.value === vote.value) < i) return [];
+        const [chosen, lost] = (['chosen', 'lost'] as const).map((kind) =>
+          outcomeOf(solver.decide(table, { kind, node: i + 1, slot: s + 1 })),
+        );
+        const isEasy = (kind: 'chosen' | 'lost'): boolean =>
+          solver.decide(table, { kind, node: i + 1, slot: s + 1 }, true).verdict !== 'undecided';
+        if (isEasy('chosen') && isEasy('lost')) return [];
+        const runs = enumerateRunsOfTable(cluster, rows, s, vote.value);
+        const label = `${JSON.stringify(rows)}, n${i + 1}, slot ${s + 1}`;
+        if (runs.length === 0) expect([chosen, lost], label).not.toContain('depends');
+        else expect(chosen, label).toBe(summarize(runs.map((run) => run.isChosen)));
+        if (runs.length > 0 && (lost === 'depends' || lost === 'no'))
+          expect(
+            runs.some((run) => run.receivers.length > 0),
+            label,
+          ).toBe(lost === 'depends');
+        return [`chosen ${chosen!}`, `lost ${lost!}`];
+      }),
+    );
+  }
+
+  it('finds a value that is chosen only because of another slot', { tags: ['slow'] }, () => {
+    const table = paxosTable('? | 4:z 4:y', '? | 3:x 3:y', '? | - 2:w', '? | - -', '? | 3:x 3:y');
+    expect(compareWithRuns(table, 4)).toEqual(['chosen yes', 'lost no']);
+  });
+
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 20, soak: 400 }))
+    it(`says that an answer depends on the history only if both histories exist, ${label}`, { tags }, () => {
+      const verdicts = seeds.flatMap((seed) => {
+        const shape = { nodes: tags.length > 0 && seed % 4 === 0 ? 5 : 3, slots: 2 + (seed % 2), ballots: 4, hasOwners: false };
+        return compareWithRuns(randomPossibleTable(seed, shape), shape.ballots);
+      });
+      expect(verdicts).toEqual(expect.arrayContaining(['chosen depends', 'lost depends']));
     });
 });

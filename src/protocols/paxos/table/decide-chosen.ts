@@ -4,7 +4,8 @@ import { dependsOnHistory, isUnsolved, no, undecided, yes } from '../../../core/
 import type { TableDecision } from '../../../core/table/table-solver.ts';
 import { countNodes, listNodes, nodesWhere, type NodeSet } from './node-sets.ts';
 import { describeBallot, describeOverwrittenVotes, describeQuorum, describeVotes, formatNodeSet } from './phrases.ts';
-import { decideSlotHistory, type SearchBudget, type SlotProposal } from './slot-history.ts';
+import { decideSlotHistory, type SearchBudget, type SlotConstraints, type SlotHistory, type SlotProposal } from './slot-history.ts';
+import { budgetForClaim, decideTableHistory } from './table-history.ts';
 import {
   isSearchable,
   NO_RANK,
@@ -18,13 +19,18 @@ import {
   type TableModel,
 } from './table-model.ts';
 
-const SEARCH_STEPS = 2000;
+/** A search of one slot is quicker and can rule a history out. Only a search of all slots shows that a history exists. */
+type SearchScope = 'slot' | 'table';
+type HistorySearch = (constraints: SlotConstraints) => SlotHistory | 'none' | 'unknown';
+
+const SLOT_SEARCH_STEPS = 2000;
 
 /** Returns a ballot in which the table shows a Phase 2 quorum for the value. */
 export const findVisibleChoice = (model: TableModel, votes: SlotVotes, value: string): Rank | undefined =>
   votedRanks(votes).find((rank) => valueAt(votes, rank) === value && countNodes(votersAt(votes, rank)) >= model.quorum2);
 
-export function decideChosen(model: TableModel, votes: SlotVotes, value: string): TableDecision {
+/** `searchesTable` allows a search of all slots, and requires that the table has a history. */
+export function decideChosen(model: TableModel, votes: SlotVotes, value: string, searchesTable: boolean): TableDecision {
   const visible = findVisibleChoice(model, votes, value);
   if (visible !== undefined) {
     const voters = votersAt(votes, visible);
@@ -33,21 +39,42 @@ export function decideChosen(model: TableModel, votes: SlotVotes, value: string)
       listNodes(voters),
     );
   }
-  const decision = searchForChoice(model, votes, value);
-  const refined = isUnsolved(decision) ? refinedModelOf(model) : null;
-  return refined === null ? decision : searchForChoice(refined, votesInSlot(refined, votes.slot), value);
+  const decideIn = (scope: SearchScope): TableDecision => {
+    const decision = searchForChoice(model, votes, value, scope);
+    const refined = isUnsolved(decision) ? refinedModelOf(model) : null;
+    return refined === null ? decision : searchForChoice(refined, votesInSlot(refined, votes.slot), value, scope);
+  };
+  const inSlot = decideIn('slot');
+  if (inSlot.dependsOnHistory !== true) return inSlot;
+  if (!searchesTable) return explainUnsolved(model, votes, value);
+  const decision = decideIn('table');
+  const otherSlots = 'This follows from the other slots, because a leader uses one set of promises for all slots.';
+  return decision.verdict === 'undecided' ? decision : { ...decision, reason: `${decision.reason} ${otherSlots}` };
 }
 
+const describeMissingQuorum = (model: TableModel, { slot }: SlotVotes, value: string): string =>
+  `A value is chosen when a ${describeQuorum(model, 2)} votes for it in one ballot. Slot ${slot} shows no such ballot for ${value}`;
+
+const explainUnsolved = (model: TableModel, votes: SlotVotes, value: string): TableDecision =>
+  undecided(
+    `${describeMissingQuorum(model, votes, value)}, and the solver could not decide whether a node has overwritten the missing votes.`,
+  );
+
 // Looks for a history in which overwritten votes chose the value, and for a history in which the value is not chosen.
-function searchForChoice(model: TableModel, votes: SlotVotes, value: string): TableDecision {
-  const notVisible = `A value is chosen when a ${describeQuorum(model, 2)} votes for it in one ballot. Slot ${votes.slot} shows no such ballot for ${value}`;
-  const unsolved = undecided(`${notVisible}, and the solver could not decide whether a node has overwritten the missing votes.`);
+function searchForChoice(model: TableModel, votes: SlotVotes, value: string, scope: SearchScope): TableDecision {
+  const notVisible = describeMissingQuorum(model, votes, value);
+  const unsolved = explainUnsolved(model, votes, value);
   if (!isSearchable(model)) return unsolved;
-  const budget: SearchBudget = { steps: SEARCH_STEPS };
-  const choice = findPossibleChoice(model, votes, value, budget);
+  const budget: SearchBudget = scope === 'slot' ? { steps: SLOT_SEARCH_STEPS } : budgetForClaim(model);
+  const search: HistorySearch = (constraints) => {
+    if (scope === 'slot') return decideSlotHistory(model, votes, constraints, budget);
+    const history = decideTableHistory(model, { focus: { votes, constraints } }, budget);
+    return typeof history === 'string' ? history : history.slots[votes.slot - 1]!;
+  };
+  const choice = findPossibleChoice(model, votes, value, search);
   if (choice === 'none') return explainNeverChosen(model, votes, value);
   if (choice === 'unknown') return unsolved;
-  const withoutChoice = decideSlotHistory(model, votes, { unchosenValue: value }, budget);
+  const withoutChoice = search({ unchosenValue: value });
   if (withoutChoice === 'unknown') return unsolved;
   const overwritten = `${describeOverwrittenVotes(model, votes, [choice])!} before voting in a higher ballot`;
   const voters = listNodes(choice.voters);
@@ -68,14 +95,14 @@ const highestOtherVote = (votes: SlotVotes, value: string): Rank | undefined =>
 
 // Once a value is chosen, every higher ballot proposes it. Further votes for the value in that ballot therefore rule out no history, and
 // it is enough to try each ballot with all its possible voters.
-function findPossibleChoice(model: TableModel, votes: SlotVotes, value: string, budget: SearchBudget): SlotProposal | 'none' | 'unknown' {
+function findPossibleChoice(model: TableModel, votes: SlotVotes, value: string, search: HistorySearch): SlotProposal | 'none' | 'unknown' {
   const lowest = (highestOtherVote(votes, value) ?? NO_RANK) + 1;
   const ranks = model.ballots.map((_, rank) => rank).filter((r) => r >= lowest && countNodes(possibleVoters(votes, r)) >= model.quorum2);
   // A ballot with visible votes makes the clearest example.
   const isVoted = (rank: Rank): number => Number(votes.ranks.includes(rank));
   let result: 'none' | 'unknown' = 'none';
   for (const rank of ranks.sort((a, b) => isVoted(b) - isVoted(a) || b - a)) {
-    const history = decideSlotHistory(model, votes, { requiredVotes: { rank, value, voters: possibleVoters(votes, rank) } }, budget);
+    const history = search({ requiredVotes: { rank, value, voters: possibleVoters(votes, rank) } });
     if (typeof history !== 'string') return history.find((p) => p.rank === rank)!;
     if (history === 'unknown') result = history;
   }

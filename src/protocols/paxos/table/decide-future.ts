@@ -1,16 +1,15 @@
 // Decides the claims about the next leader: who can be elected, what it can propose, and which votes it can overwrite.
 import type { NodeId } from '../../../base/units.ts';
-import { dependsOnHistory, dependsOnVariant, formatNodesWithVerb, no, yes } from '../../../core/table/table-decision.ts';
+import { dependsOnHistory, dependsOnVariant, formatNodesWithVerb, no, undecided, yes } from '../../../core/table/table-decision.ts';
 import type { TableDecision } from '../../../core/table/table-solver.ts';
 import { formatTableBallot, operationToValue } from '../../../core/table/table-value.ts';
-import { compareBallots, NO_BALLOT } from '../../common/ballot.ts';
+import { compareBallots, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
 import { decideChosen } from './decide-chosen.ts';
-import { countNodes, hasNode, listNodes, nodesWhere, type NodeSet } from './node-sets.ts';
+import { findDelayedAccept, listDelayedBallots } from './delayed-accept.ts';
+import { countNodes, hasNode, isSubset, listNodes, nodesWhere, type NodeSet } from './node-sets.ts';
 import { describeBallot, describeQuorum, describeVotes, formatNodeSet, HIGHEST_VOTE_RULE } from './phrases.ts';
-import { decideSlotHistory, type SearchBudget } from './slot-history.ts';
-import { highestRankAmong, isSearchable, NO_RANK, valueAt, votersAt, type Rank, type SlotVotes, type TableModel } from './table-model.ts';
-
-const SEARCH_STEPS = 1000;
+import { budgetForClaim, findTableHistory } from './table-history.ts';
+import { electingQuorums, highestRankAmong, NO_RANK, valueAt, votersAt, type SlotVotes, type TableModel } from './table-model.ts';
 
 /** Returns a round above every ballot of the table. */
 export const nextRound = ({ ballots }: TableModel): number => (ballots.at(-1)?.ballot.round ?? 0) + 1;
@@ -22,12 +21,9 @@ export const lastReportedSlot = ({ slots }: TableModel, quorum: NodeSet): number
 /** Returns the value that a leader with these promises must propose, or null if the slot is free. */
 export const reportedValue = (votes: SlotVotes, quorum: NodeSet): string | null => valueAt(votes, highestRankAmong(votes, quorum));
 
-// A candidate counts its own promise, so a quorum of witnesses elects no leader.
-const electingQuorums = ({ quorums, replicas }: TableModel): NodeSet[] => quorums.filter((quorum) => (quorum & replicas) !== 0);
-
-export function decideElected(model: TableModel, node: NodeId, round: number | undefined): TableDecision {
+export function decideElected(model: TableModel, node: NodeId, round: number | undefined, searchesTable: boolean): TableDecision {
   if (!hasNode(model.replicas, node)) return no(`n${node} is a witness, and a witness never starts an election.`);
-  if (round !== undefined) return decideElectedInRound(model, node, round);
+  if (round !== undefined) return decideElectedInRound(model, node, round, searchesTable);
   const quorum = model.quorums.find((q) => hasNode(q, node))!;
   const ballot = formatTableBallot({ round: nextRound(model), node: model.hasOwners ? node : 0 });
   return yes(
@@ -38,13 +34,14 @@ export function decideElected(model: TableModel, node: NodeId, round: number | u
 }
 
 // Rules A1, E1, L1.
-function decideElectedInRound(model: TableModel, node: NodeId, round: number): TableDecision {
+function decideElectedInRound(model: TableModel, node: NodeId, round: number, searchesTable: boolean): TableDecision {
   const ballot = { round, node: model.hasOwners ? node : 0 };
   const name = `ballot ${formatTableBallot(ballot)}`;
   const quorum = describeQuorum(model, 1);
   const have = (nodes: NodeSet): string => formatNodesWithVerb(listNodes(nodes), 'has', 'have');
   const promises = model.lowestPromises.map((rank) => model.ballots[rank]?.ballot ?? NO_BALLOT);
-  const willing = nodesWhere(promises, (b) => (b.node === 0 ? b.round < round : compareBallots(b, ballot) < 0));
+  const isLower = (b: Ballot): boolean => (b.node === 0 ? b.round < round : compareBallots(b, ballot) < 0);
+  const willing = nodesWhere(promises, isLower);
   const refusing = nodesWhere(promises, () => true) & ~willing;
   const unknown = willing & nodesWhere(model.promises, (promise) => promise === null);
   const ownPromise = `n${node} has already promised ballot ${formatTableBallot(promises[node - 1]!)}`;
@@ -60,9 +57,20 @@ function decideElectedInRound(model: TableModel, node: NodeId, round: number): T
       `Textbook Paxos allows ${name}. In Synod, ${ownPromise} and therefore starts its next election in a higher round.`,
     );
   const certain = willing & ~unknown;
-  if (hasNode(unknown, node) || countNodes(certain) < model.quorum1)
-    return dependsOnHistory(`The answer depends on whether ${have(unknown)} promised a ballot above ${name}.`, listNodes(unknown));
-  return yes(`${have(certain)} not promised ${name} or a higher ballot, so a ${quorum} can promise ${name}.`, listNodes(certain));
+  if (!hasNode(unknown, node) && countNodes(certain) >= model.quorum1)
+    return yes(`${have(certain)} not promised ${name} or a higher ballot, so a ${quorum} can promise ${name}.`, listNodes(certain));
+  // An unknown promise can always be too high. It can be low enough only if the table's higher ballots did not need it.
+  const budget = budgetForClaim(model);
+  const canStayLower = (nodes: NodeSet): boolean =>
+    findTableHistory(
+      model,
+      { allowsQuorum: (r, q) => isLower(model.ballots[r]!.ballot) || (q & nodes) === 0, accept: () => true },
+      budget,
+    ) !== null;
+  const question = `whether ${have(unknown)} promised a ballot above ${name}`;
+  return searchesTable && model.quorums.some((q) => hasNode(q, node) && isSubset(q, willing) && canStayLower(q))
+    ? dependsOnHistory(`The answer depends on ${question}.`, listNodes(unknown))
+    : undecided(`The solver could not decide ${question}.`, listNodes(unknown));
 }
 
 /** A null value stands for the claim that the next leader can find the slot free. The example quorum includes `holder` if possible. */
@@ -95,7 +103,7 @@ function describeReports(model: TableModel, votes: SlotVotes, quorum: NodeSet): 
   );
 }
 
-export function decideLost(model: TableModel, votes: SlotVotes, value: string): TableDecision {
+export function decideLost(model: TableModel, votes: SlotVotes, value: string, searchesTable: boolean): TableDecision {
   const { slot } = votes;
   const others = electingQuorums(model).filter((q) => reportedValue(votes, q) !== value);
   const refillsNoOp = (q: NodeSet): boolean =>
@@ -110,42 +118,24 @@ export function decideLost(model: TableModel, votes: SlotVotes, value: string): 
         'A leader that fills every gap with a no-op, as in Synod, proposes the no-op again.',
       listNodes(others[0]),
     );
-  const chosen = decideChosen(model, votes, value);
+  const chosen = decideChosen(model, votes, value, searchesTable);
   if (chosen.verdict === 'yes')
     return no(`${chosen.reason} So ${value} is chosen, and every later leader must propose ${value}.`, chosen.quorum);
   const holders = nodesWhere(votes.values, (v) => v === value);
   const reports = `In every ${describeQuorum(model, 1)}, the vote with the highest ballot in slot ${slot} is for ${value}`;
-  const delayed = findDelayedAccept(model, votes, value);
-  if (delayed === null)
+  const ranks = listDelayedBallots(model, votes, value);
+  if (ranks.length === 0)
     return no(
       `${reports}: ${describeVotes(model, votes, holders)}. Every later leader must therefore propose ${value}.`,
       listNodes(holders),
     );
+  const notChosen = `${reports}, so ${value} cannot be lost if no message is in flight. However, the table does not show that ${value} is chosen.`;
+  const delayed = searchesTable ? findDelayedAccept(model, votes, value, ranks) : null;
+  if (delayed === null)
+    return undecided(`${notChosen} The solver could not decide whether an Accept for another value can still arrive.`, listNodes(holders));
   return dependsOnHistory(
-    `${reports}, so ${value} cannot be lost if no message is in flight. However, the table does not show that ${value} is chosen. ` +
-      `A delayed Accept for another value in ${describeBallot(model, delayed.rank)} could still reach ${formatNodeSet(delayed.receivers)} and change ` +
+    `${notChosen} A delayed Accept for another value in ${describeBallot(model, delayed.rank)} could still reach n${delayed.receiver} and change ` +
       'the highest vote of a quorum.',
     listNodes(holders),
   );
-}
-
-// Looks for a ballot that can have proposed another value, in which a node can still vote, and whose vote would then be the highest in
-// some quorum. The test errs on the side of finding such a ballot, so null is conclusive.
-function findDelayedAccept(model: TableModel, votes: SlotVotes, value: string): { rank: Rank; receivers: NodeSet } | null {
-  const top = Math.max(...votes.ranks);
-  let highestOther = NO_RANK;
-  const budget: SearchBudget = { steps: SEARCH_STEPS };
-  for (let rank = 0; rank < top; rank++) {
-    // These nodes need not have reported `value` to the ballot's leader.
-    const compatible = nodesWhere(votes.ranks, (r) => r <= highestOther || r >= rank);
-    const visible = valueAt(votes, rank);
-    if (visible === value || (visible === null && countNodes(compatible) < model.quorum1)) continue;
-    highestOther = rank;
-    const receivers = nodesWhere(model.lowestPromises, (promise) => promise <= rank);
-    const lower = nodesWhere(votes.ranks, (r) => r <= rank);
-    if (receivers === 0 || countNodes(lower) < model.quorum1) continue;
-    if (!isSearchable(model) || decideSlotHistory(model, votes, { unchosenValue: value, excludedRank: rank }, budget) !== 'none')
-      return { rank, receivers };
-  }
-  return null;
 }

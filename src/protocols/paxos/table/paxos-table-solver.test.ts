@@ -3,6 +3,7 @@ import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
+import { replayDemonstration } from '../../../core/table/testing.ts';
 import { PAXOS_TABLE_SOLVER as solver } from './paxos-table-solver.ts';
 import { paxosTable, randomPossibleTable, tablesOfRandomRun } from './testing.ts';
 
@@ -205,6 +206,16 @@ describe('whether a value is chosen', () => {
     );
   });
 
+  it('uses the promises that another slot needs', () => {
+    const table = paxosTable('? | 4:z 4:y', '? | 3:x 3:y', '? | - 2:w', '? | - -', '? | 3:x 3:y');
+    expect(answer(table, { kind: 'chosen', node: 1, slot: 2 })).toMatchInlineSnapshot(
+      `"yes: A value is chosen when a majority votes for it in one ballot. Slot 2 shows no such ballot for y, but every run that reaches the table had one. For example, n1 voted for y in ballot 3 before voting in a higher ballot. This follows from the other slots, because a leader uses one set of promises for all slots."`,
+    );
+    replayDemonstration(solver, table, { kind: 'chosen', node: 1, slot: 2 });
+    // Released exams discard this table.
+    expect(solver.decide(table, { kind: 'chosen', node: 1, slot: 2 }, true).verdict).toBe('undecided');
+  });
+
   it('is undecided if the quorums do not intersect', () => {
     expect(chosen(withQuorums(paxosTable('? | 1:x', '? | -', '? | -'), 1, 1), 1)).toMatch(/^undecided: .*need not intersect/);
   });
@@ -233,6 +244,13 @@ describe('the next leader', () => {
         "depends: The answer depends on whether n3 has promised a ballot above ballot 4.",
       ]
     `);
+  });
+
+  it('does not assume that an unknown promise can be low', () => {
+    const elected = (last: string): string => answer(paxosTable('? | -', '? | -', last), { kind: 'elected', node: 1, round: 3 });
+    expect(elected('5 | -')).toMatch(/^depends/);
+    // Ballot 5 needed the promise of n1 or n2.
+    expect(elected('5 | 5:x')).toMatch(/^undecided/);
   });
 
   it('proposes the highest vote of its quorum, or any value in a free slot', () => {
@@ -269,7 +287,7 @@ describe('the next leader', () => {
         "yes: If n1 and n2 promise the next ballot, the reported vote with the highest ballot in slot 1 is x in ballot 1.n1 (n1), so the leader must propose x. That proposal can be chosen instead of y.",
         "no: A majority (n1 and n2) voted for x in slot 1, all in ballot 1. So x is chosen, and every later leader must propose x.",
         "no: In every majority, the vote with the highest ballot in slot 1 is for x: x in ballot 1 (n1) and x in ballot 2 (n2). Every later leader must therefore propose x.",
-        "depends: In every majority, the vote with the highest ballot in slot 1 is for x, so x cannot be lost if no message is in flight. However, the table does not show that x is chosen. A delayed Accept for another value in ballot 2 could still reach n1 and n3 and change the highest vote of a quorum.",
+        "depends: In every majority, the vote with the highest ballot in slot 1 is for x, so x cannot be lost if no message is in flight. However, the table does not show that x is chosen. A delayed Accept for another value in ballot 2 could still reach n1 and change the highest vote of a quorum.",
       ]
     `);
   });

@@ -30,20 +30,21 @@ const obstacleOf = memoizeByObject((table: LogTable): string | null => {
   return model.ambiguousBallot === null ? (checkWitnesses(model)?.reason ?? null) : possibilityOf(table).decision.reason;
 });
 
-function decide(table: LogTable, claim: TableClaim): TableDecision {
+function decide(table: LogTable, claim: TableClaim, isQuick = false): TableDecision {
   if (table.rows.length > MAX_TABLE_NODES)
     return undecided(`The table has ${table.rows.length} nodes, and the solver handles at most ${MAX_TABLE_NODES}.`);
   if (claim.kind === 'possible') return possibilityOf(table).decision;
   const obstacle = obstacleOf(table);
   if (obstacle !== null) return undecided(obstacle);
   const model = modelOf(table);
-  if (claim.kind === 'elected') return decideElected(model, claim.node, claim.round);
+  const searchesTable = !isQuick && possibilityOf(table).history !== null;
+  if (claim.kind === 'elected') return decideElected(model, claim.node, claim.round, searchesTable);
   const votes = votesInSlot(model, claim.slot);
   if (claim.node === null) return decideProposed(model, votes, null, null);
   const value = votes.values[claim.node - 1] ?? null;
   if (value === null) return no(`n${claim.node} has no vote in slot ${claim.slot}.`);
   if (claim.kind === 'proposed') return decideProposed(model, votes, value, claim.node);
-  return claim.kind === 'chosen' ? decideChosen(model, votes, value) : decideLost(model, votes, value);
+  return (claim.kind === 'chosen' ? decideChosen : decideLost)(model, votes, value, searchesTable);
 }
 
 function complete(table: LogTable): LogTable | null {

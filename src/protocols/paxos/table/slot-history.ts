@@ -28,14 +28,14 @@ export interface SearchBudget {
   steps: number;
 }
 
-interface SlotConstraints {
+export interface SlotConstraints {
   /** Returns the Phase 1 quorums that a ballot may use. By default, it may use any eligible nodes. */
   readonly quorumsAt?: (rank: Rank) => readonly NodeSet[];
   /** A value that must not get a Phase 2 quorum in any ballot. */
   readonly unchosenValue?: string;
   /** A ballot that must have no overwritten votes for `unchosenValue`. */
   readonly excludedRank?: Rank;
-  /** Overwritten votes that the history must contain. */
+  /** Overwritten votes that the history must contain. Without voters, it must contain only the proposal. */
   readonly requiredVotes?: PendingProposal;
   /** Lets a range of ballots have several values. The result may then be no real history, but a failure proves that none exists. */
   readonly widensRanges?: boolean;

@@ -96,6 +96,9 @@ export function buildTableModel(table: LogTable, unlistedPerGap = UNLISTED_BALLO
   };
 }
 
+/** A candidate counts its own promise, so a quorum of witnesses elects no leader. */
+export const electingQuorums = ({ quorums, replicas }: TableModel): NodeSet[] => quorums.filter((quorum) => (quorum & replicas) !== 0);
+
 export const isSearchable = (model: TableModel): boolean => model.ballots.length <= MAX_SEARCHED_BALLOTS;
 
 /** Returns a model with more unlisted ballots, or null if the given model omits none. */

@@ -130,3 +130,18 @@ export function enumerateLogSets(start: readonly Log[], terms: readonly number[]
       });
   return reached;
 }
+
+/** Like `enumerateLogSets` from empty logs, but returns for each set of logs the committed log of every run that reaches it (rule RC1). */
+export function enumerateCommittedLogs(size: number, terms: number, maxLength: number): { logs: readonly Log[]; committed: Log[] }[] {
+  const start = Array<Log>(size).fill([]);
+  const reached = new Map([[logSetKey(start), { logs: start as readonly Log[], committed: [[]] as Log[] }]]);
+  for (let term = 1; term <= terms; term++)
+    for (const before of Array.from(reached.values()))
+      for (const [key, logs] of enumerateLogSets(before.logs, [term], maxLength)) {
+        const inTerm = logs.filter((log) => log.at(-1) === term).toSorted((a, b) => b.length - a.length);
+        const onMajority = inTerm[Math.floor(size / 2)];
+        const all = [...(reached.get(key)?.committed ?? []), ...(onMajority === undefined ? before.committed : [onMajority])];
+        reached.set(key, { logs, committed: [...new Map(all.map((log) => [log.join(), log])).values()] });
+      }
+  return [...reached.values()];
+}

@@ -10,6 +10,7 @@ import { exploreScenario } from '../../../features/explore/model/testing.ts';
 import {
   type AbstractServer,
   canBeElected,
+  enumerateCommittedLogs,
   enumerateLogSets,
   enumerateStates,
   isCommitted,
@@ -20,6 +21,8 @@ import { RAFT_TABLE_SOLVER } from './raft-table-solver.ts';
 import { allClaims, makeTable, parseTable, printTable, randomLogs, tablesOfRandomRun } from './testing.ts';
 
 const verdictOf = (table: LogTable, claim: TableClaim = { kind: 'possible' }): string => RAFT_TABLE_SOLVER.decide(table, claim).verdict;
+const outcomeOf = (table: LogTable, claim: TableClaim): string =>
+  RAFT_TABLE_SOLVER.decide(table, claim).dependsOnHistory === true ? 'depends' : verdictOf(table, claim);
 const tableOfLogs = (logs: readonly (readonly number[])[]): LogTable => makeTable(logs.map((log) => ({ log })));
 const range = (first: number, count: number): number[] => Array.from({ length: count }, (_, i) => first + i);
 
@@ -56,13 +59,14 @@ describe('every interleaving of three servers', () => {
         const showsVotes = text.includes('v');
         const verdict = verdictOf(table);
         if (isImpossibleInTextbook(table) || (verdict === 'undecided' && !showsVotes)) wrong.push(text);
-        for (const claim of showsVotes ? [] : allClaims(table)) {
+        for (const claim of allClaims(table)) {
           if (claim.kind !== 'chosen') continue;
           const { log } = states[0]![claim.node - 1]!;
           const committed = states.map((state) => isCommitted(state, log, claim.slot));
           const isEverywhere = states[0]!.every((s) => s.log[claim.slot - 1] === log[claim.slot - 1]);
-          const expected = isEverywhere || !committed.includes(false) ? 'yes' : committed.includes(true) ? 'undecided' : 'no';
-          if (verdictOf(table, claim) !== expected) wrong.push(`${text}: ${JSON.stringify(claim)}`);
+          const expected = isEverywhere || !committed.includes(false) ? 'yes' : committed.includes(true) ? 'depends' : 'no';
+          const outcome = outcomeOf(table, claim);
+          if (outcome !== expected && !(showsVotes && outcome === 'undecided')) wrong.push(`${text}: ${JSON.stringify(claim)}`);
         }
       }
       const random = makeRandomStream(1, 'unreachable tables');
@@ -101,6 +105,31 @@ describe('every sequence of leaders', () => {
         verdictOf(table) === 'no' || (RAFT_TABLE_SOLVER.complete(table)?.rows.some((row) => row.promised!.round > terms) ?? false);
       expect(others.length).toBeGreaterThan(10);
       expect(others.filter((logs) => !isExplained(tableOfLogs(logs))).slice(0, 5)).toEqual([]);
+    });
+
+  for (const [size, terms, maxLength, tags] of [
+    [3, 4, 2, []],
+    [5, 4, 2, ['soak']],
+  ] as const)
+    it(`has both histories of each open commit of ${size} servers, up to term ${terms} and index ${maxLength}`, { tags: [...tags] }, () => {
+      const wrong: string[] = [];
+      const outcomes = new Set<string>();
+      // One more term lets a leader copy the entries of the last term.
+      for (const { logs, committed } of enumerateCommittedLogs(size, terms + 1, maxLength)) {
+        const table = tableOfLogs(logs);
+        for (const claim of logs.flat().includes(terms + 1) ? [] : allClaims(table)) {
+          if (claim.kind !== 'chosen') continue;
+          const answers = committed.map((log) => log[claim.slot - 1] === logs[claim.node - 1]![claim.slot - 1]);
+          const outcome = outcomeOf(table, claim);
+          outcomes.add(outcome);
+          // "Yes" assumes that no server has a higher term than the table needs, which the enumeration does not.
+          const expected = !answers.includes(true) ? 'no' : answers.includes(false) ? 'depends' : 'yes';
+          if (outcome !== expected && outcome !== 'yes')
+            wrong.push(`${printTable(table)}: ${JSON.stringify(claim)} is ${outcome}, not ${expected}`);
+        }
+      }
+      expect(wrong.slice(0, 5)).toEqual([]);
+      expect(outcomes).toEqual(new Set(['yes', 'no', 'depends']));
     });
 
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 4, slow: 40 }))

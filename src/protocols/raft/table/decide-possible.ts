@@ -4,8 +4,8 @@ import { majorityOf } from '../../../base/majority.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { dependsOnVariant, no, undecided, yes } from '../../../core/table/table-decision.ts';
 import type { TableDecision } from '../../../core/table/table-solver.ts';
-import { findHistory } from './history-search.ts';
-import { finalTermOf, type History, type RaftVariant, replicateEarly } from './history.ts';
+import { findHistory, findHistoryWithVotes } from './history-search.ts';
+import type { History } from './history.ts';
 import { describeLogEnd, VOTING_RULE } from './phrases.ts';
 import { type FailedElection, findFailedElection } from './refute-runs.ts';
 import { entryTermsOf, idsOf, lastTerm, mayHaveReached, type TableServer } from './table-logs.ts';
@@ -14,8 +14,6 @@ import { MAX_ENTRY_TERMS } from './undo-terms.ts';
 import { checkLeadersKeepOlderEntries, checkLeadersKeepOwnEntries, checkTermsHaveCandidates } from './vote-rules.ts';
 
 const MAX_LISTED_LEADERS = 8;
-/** The time to rearrange a run grows with the square of its length. */
-const MAX_REARRANGED_LEADERS = 16;
 
 export interface Possibility {
   readonly decision: TableDecision;
@@ -35,22 +33,6 @@ function checkElections(servers: readonly TableServer[]): TableDecision | null {
     return undecided(`The logs are consistent, but the solver checks the elections of at most ${MAX_ENTRY_TERMS} terms.`);
   const failed = findFailedElection(servers);
   return failed === null ? checkLeadersKeepOlderEntries(servers) : explainFailedElection(servers, failed);
-}
-
-function findNaturalHistory(servers: readonly TableServer[], variant: RaftVariant): History | null {
-  const history = findHistory(servers, variant);
-  const canRearrange = history !== null && variant === 'textbook' && history.leaderships.length <= MAX_REARRANGED_LEADERS;
-  return canRearrange ? replicateEarly(servers, history) : history;
-}
-
-// A vote without a current term is either the server's last vote in the run that was found, or belongs to one more election.
-function findHistoryWithVotes(servers: readonly TableServer[], variant: RaftVariant): History | null {
-  const history = findNaturalHistory(servers, variant);
-  if (history === null) return null;
-  if (servers.every((s, i) => s.votedFor === undefined || s.votedFor === history.states[i]!.votedFor)) return history;
-  const term = finalTermOf(history) + 1;
-  const inNextTerm = servers.map((s) => (s.term === null && s.votedFor !== undefined ? { ...s, term } : s));
-  return findNaturalHistory(inNextTerm, variant);
 }
 
 // The search found no run of textbook Raft, and the checks that hold in every variant found no contradiction.

@@ -1,6 +1,7 @@
 // Searches for a run that reaches a table. A search without a result proves nothing; see `refute-runs.ts`.
-import { executeHistory, type History, holdElection, type Leadership, type RaftVariant } from './history.ts';
+import { executeHistory, finalTermOf, type History, holdElection, type Leadership, type RaftVariant, replicateEarly } from './history.ts';
 import {
+  commitsInTerm,
   compareLogs,
   mayHaveVotedFor,
   mostUpToDate,
@@ -14,8 +15,27 @@ import { distinctByLog, markVisited, MAX_STATES, startSearch, undoTerm } from '.
 
 type LeaderChoice = Pick<Leadership, 'leader' | 'log' | 'logAfterCrash'>;
 
-/** Looks for a run that reaches the table. Prefers runs with few leaders and low terms. */
-export function findHistory(servers: readonly TableServer[], variant: RaftVariant): History | null {
+/** The time to rearrange a run grows with the square of its length. */
+const MAX_REARRANGED_LEADERS = 16;
+
+function findNaturalHistory(servers: readonly TableServer[], variant: RaftVariant, uncommitted?: TermLog): History | null {
+  const history = findHistory(servers, variant, uncommitted);
+  const canRearrange = history !== null && variant === 'textbook' && history.leaderships.length <= MAX_REARRANGED_LEADERS;
+  return canRearrange && uncommitted === undefined ? replicateEarly(servers, history) : history;
+}
+
+/** A vote without a current term is either the server's last vote in the run that was found, or belongs to one more election. */
+export function findHistoryWithVotes(servers: readonly TableServer[], variant: RaftVariant, uncommitted?: TermLog): History | null {
+  const history = findNaturalHistory(servers, variant, uncommitted);
+  if (history === null) return null;
+  if (servers.every((s, i) => s.votedFor === undefined || s.votedFor === history.states[i]!.votedFor)) return history;
+  const term = finalTermOf(history) + 1;
+  const inNextTerm = servers.map((s) => (s.term === null && s.votedFor !== undefined ? { ...s, term } : s));
+  return findNaturalHistory(inNextTerm, variant, uncommitted);
+}
+
+/** Looks for a run that reaches the table, and avoids committing the entry `uncommitted`. Prefers runs with few leaders and low terms. */
+export function findHistory(servers: readonly TableServer[], variant: RaftVariant, uncommitted?: TermLog): History | null {
   const search = startSearch(servers);
   const hasVotes = servers.some((s) => s.term !== null && s.votedFor !== undefined);
 
@@ -42,6 +62,7 @@ export function findHistory(servers: readonly TableServer[], variant: RaftVarian
     const term = search.terms[position];
     if (term === undefined) return executeHistory(servers, later, variant);
     if (search.visited.size > MAX_STATES || !markVisited(search, `${position}${refills}`, logs)) return null;
+    if (uncommitted !== undefined && commitsInTerm(logs, term, uncommitted, servers.length)) return null;
     const hasEntries = search.entryTerms.has(term);
     for (const choice of [...(hasEntries ? [] : [null]), ...leadersOf(term, logs)]) {
       const undone = choice && undoTerm(servers, logs, term, choice.leader, choice.log);

@@ -94,20 +94,20 @@ export function replicateEarly(servers: readonly TableServer[], history: History
         return { id, log: commonPrefix(log, next?.log ?? finalLog) };
       })
       .filter((copy) => copy.log.length > 0);
-    const tryCopies = (added: Leadership['copies']): History | null => {
-      const plan: readonly Leadership[] = best.leaderships;
-      const kept = plan[i]!.copies.filter(({ id }) => !added.some((copy) => copy.id === id));
-      return executeHistory(
-        servers,
-        plan.with(i, { term, leader, log, copies: [...kept, ...added].toSorted((a, b) => a.id - b.id) }),
-        'textbook',
-      );
-    };
-    const withAll = tryCopies(copies);
-    if (withAll !== null) best = withAll;
-    else for (const copy of copies) best = tryCopies([copy]) ?? best;
+    best = addCopies(servers, best, i, copies);
   }
   return best;
+}
+
+/** Adds as many of the copies to one leadership of a run as the rest of the run allows. */
+export function addCopies(servers: readonly TableServer[], history: History, index: number, copies: Leadership['copies']): History {
+  const tryCopies = ({ leaderships }: History, added: Leadership['copies']): History | null => {
+    const { term, leader, log, copies: present } = leaderships[index]!;
+    const all = [...present.filter(({ id }) => !added.some((copy) => copy.id === id)), ...added].toSorted((a, b) => a.id - b.id);
+    const plan: readonly Leadership[] = leaderships;
+    return executeHistory(servers, plan.with(index, { term, leader, log, copies: all }), 'textbook');
+  };
+  return tryCopies(history, copies) ?? copies.reduce((best, copy) => tryCopies(best, [copy]) ?? best, history);
 }
 
 /** The votes of one term by voter. Null is a server that is in the term without a vote. */

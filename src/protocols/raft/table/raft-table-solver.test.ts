@@ -169,6 +169,24 @@ it.each([
   expect(printTable(RAFT_TABLE_SOLVER.complete(parseTable(text))!)).toBe(completed);
 });
 
+it('calls an entry uncommitted if no run commits it, even if it cannot be lost', () => {
+  const table = parseTable(' | 2 | 1 3 | 1 3 | 1 4');
+  const claim = { kind: 'chosen', node: 3, slot: 1 } as const;
+  expect(RAFT_TABLE_SOLVER.decide(table, claim)).toMatchInlineSnapshot(`
+    {
+      "quorum": [
+        3,
+        4,
+        5,
+      ],
+      "reason": "n3, n4 and n5 have the entry of term 1 at index 1, and it can no longer be lost. But it is not committed. A leader commits only entries of its own term by counting copies, and earlier entries are committed along with them. The leader of term 2 lacked this entry, so no majority stored it in term 1. Each entry of a later term that follows it is on a minority, or was missing from the log of a later leader.",
+      "verdict": "no",
+    }
+  `);
+  // Released exams discard this table.
+  expect(RAFT_TABLE_SOLVER.decide(table, claim, true).verdict).toBe('undecided');
+});
+
 it('decides every claim about seven logs of up to 360 entries', () => {
   const rows = parseTable(FIGURE_7).rows.map(({ entries }) => ({ log: entries.flatMap((e) => Array<number>(30).fill(e!.ballot.round)) }));
   const table = makeTable(rows);

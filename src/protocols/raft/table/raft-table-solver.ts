@@ -16,7 +16,7 @@ export const RAFT_TABLE_SOLVER: TableSolver = { decide, demonstrate, complete };
 const serversOf = memoizeByObject(readServers);
 const possibilityOf = memoizeByObject((table: LogTable): Possibility => decidePossible(table, serversOf(table)));
 
-function decide(table: LogTable, claim: TableClaim): TableDecision {
+function decide(table: LogTable, claim: TableClaim, isQuick = false): TableDecision {
   if (claim.kind === 'possible') return possibilityOf(table).decision;
   const servers = serversOf(table);
   const logs = servers.map((s) => s.log);
@@ -26,7 +26,7 @@ function decide(table: LogTable, claim: TableClaim): TableDecision {
   const log = logs[claim.node - 1]!;
   if (claim.slot < 1 || claim.slot > log.length) return no(`n${claim.node} has no entry at index ${claim.slot}.`);
   const entry = prefixOf(log, claim.slot);
-  if (claim.kind === 'chosen') return decideCommitted(servers, entry, () => possibilityOf(table).history);
+  if (claim.kind === 'chosen') return decideCommitted(servers, entry, () => possibilityOf(table).history, isQuick);
   return claim.kind === 'lost' ? decideLost(logs, entry) : decideKept(logs, entry, claim.slot);
 }
 

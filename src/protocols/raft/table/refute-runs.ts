@@ -3,6 +3,7 @@
 import { maxOf } from '../../../base/arrays.ts';
 import type { NodeId } from '../../../base/units.ts';
 import {
+  commitsInTerm,
   compareLogs,
   idsOf,
   lastTerm,
@@ -139,7 +140,6 @@ export function findFailedElection(servers: readonly TableServer[]): FailedElect
 
 /** Rule RC1: whether in every run a majority stores `entry`, or a later entry of the same log, by the end of that entry's term. */
 export function isCommittedInEveryRun(servers: readonly TableServer[], entry: TermLog): boolean {
-  const isUncommitted = (term: number, logs: readonly TermLog[]): boolean =>
-    logs.filter((log) => lastTerm(log) === term && startsWith(log, entry)).length < majorityOf(servers.length);
+  const isUncommitted = (term: number, logs: readonly TermLog[]): boolean => !commitsInTerm(logs, term, entry, servers.length);
   return refuteRuns(servers, isUncommitted, () => null);
 }

@@ -1,5 +1,6 @@
 // The servers of a Raft table, and comparisons of their logs. All comparisons assume that the table satisfies Log Matching.
 import { maxOf } from '../../../base/arrays.ts';
+import { majorityOf } from '../../../base/majority.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 
@@ -51,6 +52,10 @@ export const logKey = (log: TermLog): string => `${log.length}.${lastTerm(log)}`
 /** Returns the servers that have an entry, which is given as the prefix of a log that ends with it. */
 export const holdersOf = (logs: readonly TermLog[], entry: TermLog): NodeId[] =>
   logs.flatMap((log, i) => (startsWith(log, entry) ? [i + 1] : []));
+
+/** Rule RC1: whether these logs, at the end of a term, commit the entry in a cluster of this size. */
+export const commitsInTerm = (logs: readonly TermLog[], term: number, entry: TermLog, size: number): boolean =>
+  logs.filter((log) => lastTerm(log) === term && startsWith(log, entry)).length >= majorityOf(size);
 
 export const otherServers = (logs: readonly TermLog[], excluded: readonly NodeId[]): NodeId[] =>
   logs.map((_, i) => i + 1).filter((id) => !excluded.includes(id));
