@@ -170,8 +170,9 @@ export class PaxosValidator {
     // The message waited for a sync, which may have covered later votes. These are in `ballot` or above, and the promise preceded them.
     const lastEarlierVote = (slot: number): Proposal | undefined =>
       highestOf(specification.votesIn(slot).filter((vote) => vote.node === node && compareBallots(vote.ballot, ballot) < 0));
-    const isWrong = (slot: number): boolean =>
-      action.votes.get(slot)?.ballot !== ballot && !isSameProposal(action.votes.get(slot), lastEarlierVote(slot));
+    const isInOwnBallot = (slot: number): boolean =>
+      specification.proposalsIn(slot).some((proposal) => proposal.ballot === ballot && isSameProposal(proposal, action.votes.get(slot)));
+    const isWrong = (slot: number): boolean => !isInOwnBallot(slot) && !isSameProposal(action.votes.get(slot), lastEarlierVote(slot));
     const slot = message.firstSlot === undefined ? undefined : specification.misreportedSlots(action).find(isWrong);
     if (slot !== undefined) {
       const [said, actual] = [action.votes.get(slot), lastEarlierVote(slot)].map((vote) => (vote ? `a vote in ${vote.ballot}` : 'no vote'));

@@ -32,6 +32,13 @@ export function entryAt(log: LogTreeEntry, index: number): LogTreeEntry | null {
 export const lacksEntry = (log: LogTreeEntry, { index, term }: EntryId): boolean =>
   log.index < index || (entryAt(log, index)?.term ?? term) !== term;
 
+/** Whether the log is known to contain no entry of the term. */
+export function lacksTerm(log: LogTreeEntry, term: number): boolean {
+  let entry: LogTreeEntry | null = log;
+  while (entry !== null && entry.term > term) entry = entry.jump !== null && entry.jump.term >= term ? entry.jump : entry.previous;
+  return entry !== null && entry.term < term;
+}
+
 const keyOf = ({ index, term }: EntryId): string => `${index} ${term}`;
 
 export class LogTree {

@@ -29,6 +29,15 @@ function election(node: string, term: number, ...voters: string[]): RaftAction[]
 const appended = [...election('a', 1, 'b'), append('a', 1, 1)];
 const copied = [...appended, copy('b', 1, 1), at('acknowledge', 'a', 1, 1)];
 const committed = [...copied, at('acknowledge', 'b', 1, 1), at('commit', 'a', 1, 1)];
+/** b deposes a without its knowledge, and commits an entry at `index`. */
+const committedByB = (index: number): RaftAction[] => [
+  ...election('b', 2, 'c'),
+  append('b', 2, index, y),
+  ...(index > 1 ? [copy('c', 2, 1, 1)] : []),
+  copy('c', 2, index, 2, y),
+  ...['b', 'c'].map((node) => at('acknowledge', node, 2, index)),
+  at('commit', 'b', 2, index),
+];
 const joint = members('ade', 'abc');
 const jointOn = (...nodes: string[]): RaftAction[] => [
   ...committed,
@@ -74,6 +83,8 @@ describe('the Raft specification', () => {
     ['overlapping-majorities', [...committed, append('a', 1, 2, members('abd'))]],
     ['overlapping-majorities', [...jointOn('b', 'd'), append('a', 1, 3, members('ad'))]],
     ['own-term-committed', [...committed, ...election('b', 2, 'c'), append('b', 2, 2, members('bc'))]],
+    ['own-term-committed', [...election('a', 1, 'b'), ...committedByB(1), append('a', 1, 1, members('ab'))]],
+    ['one-change', [...committed, ...committedByB(2), append('a', 1, 2, members('ab')), append('a', 1, 3, members('a'))]],
     ['leader-entry', [...appended, copy('b', 1, 1, 1, y)]],
     ['leader-entry', [...appended, ...election('b', 2, 'c'), copy('c', 2, 1, 1)]],
     ['previous-entry', [...appended, append('a', 1, 2), copy('b', 1, 2)]],

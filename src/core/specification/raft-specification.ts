@@ -1,7 +1,7 @@
 // The safety rules of Raft with membership changes: a state and eight actions (docs/reference/specifications.md). An action is legal at any
 // time if its preconditions hold. Messages, timers, disks and snapshots are left to the implementation.
 import type { RaftEventEntry, RaftMembership } from './raft-event-file.ts';
-import { entryAt, lacksEntry, LogTree, StoredEntries, type EntryId, type LogTreeEntry as Log } from './raft-log-tree.ts';
+import { entryAt, lacksEntry, lacksTerm, LogTree, StoredEntries, type EntryId, type LogTreeEntry as Log } from './raft-log-tree.ts';
 
 export const RAFT_PRECONDITIONS = {
   'term-not-lower': 'A server acts in no term below its own.',
@@ -125,10 +125,11 @@ export class RaftSpecification {
     const { members, old } = log.membership;
     const [isEntering, isLeaving] = [Boolean(next.old), Boolean(old)];
     const differences = countDifferences(members, next.old ?? next.members);
+    const previous = entryAt(log, log.membershipIndex);
     return {
-      'one-change': log.membershipIndex <= this.committed.index,
+      'one-change': previous === null ? log.membershipIndex <= this.committed.index : !lacksEntry(this.committed, previous),
       'overlapping-majorities': isEntering || isLeaving ? isEntering !== isLeaving && differences === 0 : differences <= 1,
-      'own-term-committed': isEntering || differences === 0 || this.committed.term >= term,
+      'own-term-committed': isEntering || differences === 0 || !lacksTerm(this.committed, term),
     };
   }
 

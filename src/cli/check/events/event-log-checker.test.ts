@@ -311,6 +311,7 @@ describe('the actions in another system’s event log', () => {
 
   it.each<[string, readonly object[]]>([
     ['report-last-vote report-last-vote', [...voted, ...promise('a', { firstSlot: 1 })]],
+    ['report-last-vote report-last-vote', [...voted, ...promise('a', { firstSlot: 1, votes: [at(2, 'y')] })]],
     ['adoption highest-vote', [...voted, ...reports, ...promise('b'), ...proposes('y')]],
     ['quorum promise-quorum', [...promise('a', { firstSlot: 2 }), ...promise('b'), ...proposes('y')]],
     ['one-proposal one-proposal', [...voted, { kind: 'vote', node: 'b', ...at(1, 'y') }]],
