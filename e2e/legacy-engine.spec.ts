@@ -63,9 +63,13 @@ test(
   { tag: '@shared' },
   async ({ lab, page }) => {
     const banners = page.getByRole('region', { name: 'Run status' });
+    const releasedFiles: string[] = [];
+    page.on('request', (request) => void (request.url().includes('worker-released-') && releasedFiles.push(request.url())));
     await lab.openPaused();
+    expect(releasedFiles, 'released algorithms loaded for the current engine').toEqual([]);
     await drop(lab, 'stale.txt', `engine 4\n${STALE_READ_SCENARIO}`);
     await expect(banners).toContainText('known fault of engine 4, “keep-read-confirmed”');
+    expect(releasedFiles).toHaveLength(1);
     await page.keyboard.press('Shift+V');
     await expect(page.getByRole('button', { name: 'Try every order' })).toBeVisible();
     await banners.getByRole('button', { name: /^Replay on engine \d+ as a new run$/ }).click();

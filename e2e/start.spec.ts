@@ -67,9 +67,11 @@ test('the initial load is at most 200 kB gzipped', { tag: '@smoke' }, () => {
   expect(bytes.reduce((sum, n) => sum + n, 0)).toBeLessThanOrEqual(200_000);
 });
 
-test('the worker scripts total at most 1.3 MB, without frozen engines, the video encoder and the PDF library', { tag: '@smoke' }, () => {
+test('the worker scripts total at most 1.3 MB, without earlier engines, the video encoder and the PDF library', { tag: '@smoke' }, () => {
   const assets = new URL('../dist/assets/', import.meta.url);
-  const scripts = readdirSync(assets).filter((name) => /^worker-.*\.js$/.test(name) && !/\.frozen-|video-encoder|pdf-library/.test(name));
+  const scripts = readdirSync(assets).filter(
+    (name) => /^worker-.*\.js$/.test(name) && !/\.frozen-|^worker-released-|video-encoder|pdf-library/.test(name),
+  );
   expect(
     scripts.filter((name) => name.startsWith('worker-main-')),
     'entry points',
