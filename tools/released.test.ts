@@ -97,7 +97,10 @@ describe('released runs', () => {
   });
 });
 
-describe.each(RELEASED)('released texts of engine %i', { tags: ['slow'] }, (engine) => {
+// The texts of the current engine are the built-in ones, which have their own tests.
+const EARLIER = RELEASED.filter((engine) => engine < ENGINE_VERSION);
+
+describe.each(EARLIER)('released texts of engine %i', { tags: ['slow'] }, (engine) => {
   it('scenarios run unchanged, and none violates an invariant with all rules on', async () => {
     for (const { name, text } of filesOf(engine, '.txt')) {
       const choice = await chooseEngine([text]);
@@ -149,7 +152,7 @@ describe.each(BUILT_IN_ENGINES.filter((engine) => RELEASED.includes(engine)))('r
 });
 
 it('released lessons run without errors', { tags: ['slow'] }, async () => {
-  const paths = RELEASED.flatMap((engine) => filesOf(engine, '.md', 'lessons/').map((file) => file.path));
+  const paths = EARLIER.flatMap((engine) => filesOf(engine, '.md', 'lessons/').map((file) => file.path));
   const { code, out } = await runCliWithLegacyFallback(['lesson', ...paths]);
   expect(code, out).toBe(0);
 });
