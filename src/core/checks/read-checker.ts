@@ -77,7 +77,7 @@ const MAX_REMEMBERED_BALLOTS = 4;
 
 /** Mutable; copy with `clone()`. */
 export class ReadChecker {
-  private versions = new Map<string, readonly KeyVersion[]>();
+  private versions = new Map<string, KeyVersion[]>();
   private asked = new Map<SessionId, OutstandingRequest>();
   private seen = new Map<string, SeenVersion>();
   private outlived = new Map<SessionId, ExpiredLeaseRead>();
@@ -197,7 +197,7 @@ export class ReadChecker {
 
   clone(): ReadChecker {
     const copy = new ReadChecker(this.asReleased);
-    copy.versions = new Map(this.versions);
+    for (const [key, list] of this.versions) copy.versions.set(key, list.slice());
     copy.asked = new Map(this.asked);
     copy.seen = new Map(this.seen);
     copy.outlived = new Map(this.outlived);
@@ -210,7 +210,9 @@ export class ReadChecker {
   }
 
   private addVersion(key: string, state: KeyVersion): void {
-    this.versions.set(key, [...this.versionsOf(key).slice(1 - MAX_VERSIONS), state]);
+    const list = this.versions.get(key);
+    if (list === undefined) this.versions.set(key, [state]);
+    else if (list.push(state) > MAX_VERSIONS) list.shift();
   }
 
   // A result has version 0 if the key is absent. Unless the operation deleted the key itself, it saw at least the next delete.

@@ -27,18 +27,6 @@ import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { Ballot, Vote } from '../../common/ballot.ts';
 import { nodeBitmask } from '../../common/members.ts';
 
-/** The kinds of node decisions that at least one invariant check uses. */
-const CHECKED_NOTE_KINDS: ReadonlySet<PaxosDecision['kind']> = new Set([
-  'apply',
-  'recover',
-  'lead',
-  'read',
-  'chosen',
-  'install',
-  'checkpoint',
-  'truncate',
-] as const);
-
 const IGNORED_COUNTS = emptyInvariantCounts();
 
 /** All Multi-Paxos invariant checks for one run. Create before the first event. Mutable; clone with the simulation state. */
@@ -130,15 +118,12 @@ export class PaxosChecks {
   private inspectEvent(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): void {
     const { number, actor, happening, written, notes, noteActors, sent } = record;
     if (happening.kind === 'input') this.onInput(record, world);
-    if (happening.kind === 'sync') this.onSynced(world.node(actor), happening.rows, number);
+    else if (happening.kind === 'sync') this.onSynced(world.node(actor), happening.rows, number);
     for (let i = 0; i < written.length; i++) {
       const r = written[i]!.record;
       if (r.type === 'vote') this.report(this.onProposal(actor, r, number));
     }
-    for (let i = 0; i < notes.length; i++) {
-      const note = notes[i]!;
-      if (CHECKED_NOTE_KINDS.has(note.kind)) this.onNote(noteActors?.[i] ?? actor, note, number, world);
-    }
+    for (let i = 0; i < notes.length; i++) this.onNote(noteActors?.[i] ?? actor, notes[i]!, number, world);
     for (let i = 0; i < record.worldNotes.length; i++) this.reads.onWorldNote(record.worldNotes[i]!, number);
     let last: Message | null = null; // A broadcast message is checked once.
     for (let i = 0; i < sent.length; i++) {
