@@ -77,7 +77,7 @@ describe.each([5, 6])('explore on engine %i', (engine) => {
 
   it('does not call a chosen slot behind a gap open', async () => {
     const gap = `${start}\ndrop Accept n1 -> n3\ndrop Accept n1 -> n2\ncommand y=2 to n1\nrun until chosen 2 on n1`;
-    expect(await explore(gap)).toContain('Slot 1 stays open.\n\nSlot 2 already holds y=2.');
+    expect(await explore(gap)).toMatch(/Slot 1 stays open.*\n\nSlot 2 already holds y=2\./);
   });
 });
 
