@@ -60,7 +60,7 @@ export class TraceValidation {
       validator.take({ event, kind: 'deliver', id: h.flight.id });
     if (h.kind === 'sync') validator.take({ event, kind: 'sync', node: formatAddress(h.node), lsn: h.upTo });
     const notes = record.noteActors === null ? record.notes.filter(({ kind }) => !STATE_MACHINE_NOTES.includes(kind)) : record.notes;
-    const worldNotes = record.worldNotes.filter((note) => 'node' in note);
+    const worldNotes = record.worldNotes.filter(({ kind }) => kind === 'crashed' || kind === 'disk-full');
     if (notes.length + worldNotes.length + record.written.length > 0)
       for (const line of eventToExportLines({ record: { ...record, notes, worldNotes }, world, violation: null }, this.eventLines))
         validator.take(Object.assign(line, { event }));

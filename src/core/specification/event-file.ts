@@ -146,15 +146,6 @@ export type EventLogLineOfKind<K extends EventLogLine['kind']> = Extract<EventLo
 export const parseEventLogLine = (input: unknown): EventLogLine | string => parseWithSchema(line, input);
 export const parseEventLogHeader = (input: unknown): EventLogHeader | string => parseWithSchema(header, input);
 
-const serialized = new WeakMap<object, string>();
-
-/** Returns the entry's JSON. The lines of a search share their entries, which are therefore serialized once. */
-export function serializeEntry(of: object): string {
-  let json = serialized.get(of);
-  if (json === undefined) serialized.set(of, (json = JSON.stringify(of)));
-  return json;
-}
-
 /** The schemas that the Raft lines share (`raft-event-file.ts`). */
 export const SHARED_SCHEMAS = { integer, names, options, command, applied, replyMessage, otherType, lines: LINE_SCHEMAS };
 

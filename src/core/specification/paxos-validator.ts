@@ -1,14 +1,7 @@
 // Translates the event lines of a Multi-Paxos run to actions of the specification, and reports the illegal ones. A promise or a vote is
 // checked when the node makes it. It counts only once it cannot be lost: a promise when it is sent, and a vote when it is durable.
 import { compareBallots, higherBallot, type Ballot } from './ballots.ts';
-import {
-  serializeEntry,
-  type EventLogEntry,
-  type EventLogHeader,
-  type EventLogLine,
-  type EventLogLineOfKind,
-  type Message,
-} from './event-file.ts';
+import type { EventLogEntry, EventLogHeader, EventLogLine, EventLogLineOfKind, Message } from './event-file.ts';
 import type { Findings, NumberedLine } from './findings.ts';
 import {
   highestOf,
@@ -36,7 +29,7 @@ const RULES: Partial<Record<PaxosPrecondition, string>> = {
   'highest-vote': 'adoption',
 };
 
-const toEntry = (entry: EventLogEntry): Entry => ({ value: serializeEntry(entry), ...(entry.type === 'configuration' && entry) });
+const toEntry = (entry: EventLogEntry): Entry => ({ value: JSON.stringify(entry), ...(entry.type === 'configuration' && entry) });
 const toProposal = ({ ballot, slot, entry }: VoteFields): Proposal => ({ ballot, slot, entry: toEntry(entry) });
 
 export class PaxosValidator {

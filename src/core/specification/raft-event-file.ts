@@ -1,6 +1,6 @@
 // Schemas of Raft's event lines, written from docs/reference/event-lines.md alone. Only fields that a rule needs are required.
 import * as v from 'valibot';
-import { nodeLine, parseWithSchema, serializeEntry, SHARED_SCHEMAS, taggedUnion } from './event-file.ts';
+import { nodeLine, parseWithSchema, SHARED_SCHEMAS, taggedUnion } from './event-file.ts';
 
 const { names, options, command, applied, replyMessage, otherType, lines: shared } = SHARED_SCHEMAS;
 const count = v.pipe(SHARED_SCHEMAS.integer, v.minValue(0));
@@ -116,4 +116,4 @@ export type RaftEventLineOfKind<K extends RaftEventLine['kind']> = Extract<RaftE
 export const parseRaftEventLine = (json: unknown): RaftEventLine | string => parseWithSchema(line, json);
 export const parseRaftEventHeader = (json: unknown): RaftEventHeader | string => parseWithSchema(header, json);
 
-export const serializeRaftEntry = (e: RaftEventEntry): string => (e.type === 'other' ? e.json : serializeEntry(e));
+export const serializeRaftEntry = (e: RaftEventEntry): string => (e.type === 'other' ? e.json : JSON.stringify(e));

@@ -33,16 +33,16 @@ export function eventToExportLines(
   protocol: ProtocolEventLines<AnyProtocol>,
 ): readonly EventLineData[] {
   const { record, world, violation } = executed;
-  const fullDisks = new Set(record.worldNotes.flatMap((n) => (n.kind === 'disk-full' ? [n.node] : [])));
-  const before = record.worldNotes.filter((n) => !('node' in n && fullDisks.has(n.node)));
-  const after = record.worldNotes.filter((n) => 'node' in n && fullDisks.has(n.node));
-  return [
-    ...before.flatMap((n) => simulatorNoteToLines(n, record)),
-    ...record.notes.flatMap((n, i) => protocol.noteToLines(n, record.noteActors?.[i] ?? record.actor, executed)),
-    ...record.written.map((row) => writeToLine(row, record, world)),
-    ...after.flatMap((n) => simulatorNoteToLines(n, record)),
-    ...(violation === null ? [] : [violationToLine(violation)]),
-  ];
+  const { worldNotes, notes, written } = record;
+  const isOfFullDisk = (n: SimulatorNote<AnyProtocol>): boolean =>
+    'node' in n && worldNotes.some((other) => other.kind === 'disk-full' && other.node === n.node);
+  const lines: EventLineData[] = [];
+  for (const n of worldNotes) if (!isOfFullDisk(n)) lines.push(...simulatorNoteToLines(n, record));
+  for (const [i, n] of notes.entries()) lines.push(...protocol.noteToLines(n, record.noteActors?.[i] ?? record.actor, executed));
+  for (const row of written) lines.push(writeToLine(row, record, world));
+  for (const n of worldNotes) if (isOfFullDisk(n)) lines.push(...simulatorNoteToLines(n, record));
+  if (violation !== null) lines.push(violationToLine(violation));
+  return lines;
 }
 
 function violationToLine(v: NonNullable<ExecutedEvent<AnyProtocol>['violation']>): EventLineData {

@@ -8,9 +8,6 @@ import { formatBallot, type Ballot } from '../../../protocols/common/ballot.ts';
 const ADDRESSES: ReadonlySet<string> = new Set(['node', 'members', 'old', 'retired', 'leader', 'votedFor']);
 const INPUT_ADDRESSES: ReadonlySet<string> = new Set([...ADDRESSES, 'from', 'to', 'groups']);
 
-/** An entry is immutable and appears in many lines, so it is converted once. */
-const entries = new WeakMap<object, object>();
-
 const isBallot = (o: object): o is Ballot => 'round' in o && 'node' in o && Object.keys(o).length === 2;
 
 /** Converts a message, disk record or entry to its external JSON form. */
@@ -27,7 +24,7 @@ function convert(value: unknown, field: string, addresses: ReadonlySet<string>):
   }
   if (typeof value !== 'object' || value === null) return value;
   if (isBallot(value)) return formatBallot(value);
-  const converted = entries.get(value) ?? Object.fromEntries(Object.entries(value).map(([k, v]) => [k, convert(v, k, addresses)]));
-  if ('type' in value && value.type === 'commands') entries.set(value, converted);
+  const converted: Record<string, unknown> = { ...value };
+  for (const key in converted) converted[key] = convert(converted[key], key, addresses);
   return converted;
 }
