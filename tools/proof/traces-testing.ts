@@ -55,7 +55,7 @@ export const proposal = (ballot: number, slot: number, entry: string): Vote => (
 export const elect = (ballot: number, nodes: readonly number[]): TraceAction[] => nodes.map((node) => promise(node, ballot));
 
 /** The nodes vote for a proposal, and its entry is chosen. */
-export const accept = (value: Vote, nodes: readonly number[]): TraceAction[] => [...nodes.map((node) => vote(node, value)), choose(value)];
+const accept = (value: Vote, nodes: readonly number[]): TraceAction[] => [...nodes.map((node) => vote(node, value)), choose(value)];
 
 /** A leader that has heard from the nodes proposes, and the same nodes choose its entry. */
 export const commit = (value: Vote, nodes: readonly number[]): TraceAction[] => [propose(value, nodes), ...accept(value, nodes)];
