@@ -39,7 +39,7 @@ export const MODEL_CHECKER_FAULT_LABELS: Readonly<
   },
   commands: { label: 'New commands', describe: () => 'A client sends a new command to any node.' },
   reads: { label: 'New reads', describe: () => 'A client reads any key from any node, with a quorum or under a lease.' },
-  changes: { label: 'Membership changes', describe: () => 'A leader is asked to make any set of the existing nodes the members.' },
+  changes: { label: 'Membership changes', describe: () => 'A leader is asked to change the members to any set of the existing nodes.' },
   retries: { label: 'Client retries', describe: () => 'A client retries its request on the next node.' },
   copies: { label: 'Duplicates', describe: () => 'The network delivers a message twice.' },
   waits: { label: 'Lease time steps', describe: () => 'Every clock advances by half the lease duration.' },

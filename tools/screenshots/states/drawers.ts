@@ -52,6 +52,17 @@ async function explore(t: PageDriver, scenario: string): Promise<Locator> {
   return drawer;
 }
 
+const RAFT_LEADER = 'title An idle leader\ncluster 3 exact protocol=raft\ntimeout n1\nrun 100ms';
+
+async function allowMembershipChange(t: PageDriver, scenario: string): Promise<Locator> {
+  await t.scenario(scenario);
+  await t.key('Shift+V');
+  const drawer = t.page.locator('#drawer');
+  await drawer.getByText('More bounds').click();
+  await drawer.getByRole('radiogroup', { name: 'Membership changes' }).getByRole('radio', { name: '1' }).click();
+  return drawer;
+}
+
 export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
   'drawer-lessons': drawerAt(1),
   'drawer-worlds': drawerAt(2),
@@ -175,6 +186,24 @@ export const DRAWER_SCREENSHOTS: ScreenshotSetups = {
     const drawer = await explore(t, TWO_CANDIDATES.replace('alpha=1', 'alpha=1 break=small-quorum'));
     await drawer.locator('.explore-leaf summary').last().click();
     await t.scrollToTop(drawer.locator('.explore-found'));
+  },
+  'drawer-explore-bounds': async (t) => {
+    const drawer = await allowMembershipChange(t, RAFT_LEADER);
+    await t.scrollToTop(drawer.locator('.explore-more'));
+  },
+  'drawer-explore-change': async (t) => {
+    const drawer = await allowMembershipChange(t, RAFT_LEADER.replace('exact', 'exact break=no-joint-consensus'));
+    await drawer.getByRole('button', { name: 'Try every order' }).click();
+    await drawer.locator('.explore-leaf', { hasText: 'R4' }).locator('summary').click();
+    await expect(drawer.getByRole('button', { name: 'Save as a scenario' })).toBeVisible();
+    await scrollToEnd(drawer);
+  },
+  'drawer-explore-complete': async (t) => {
+    const drawer = await allowMembershipChange(t, RAFT_LEADER.replace('cluster 3', 'cluster 2'));
+    await drawer.getByRole('radiogroup', { name: 'Election timeouts' }).getByRole('radio', { name: '0' }).click();
+    await drawer.getByRole('button', { name: 'Try every order' }).click();
+    await expect(drawer.getByText(/^Not explored/)).toBeVisible();
+    await scrollToEnd(drawer);
   },
   'drawer-explore-raft': async (t) => {
     const drawer = await explore(t, TWO_CANDIDATES.replace('alpha=1', 'protocol=raft break=vote-twice'));

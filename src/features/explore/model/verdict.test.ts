@@ -83,7 +83,7 @@ describe('verdicts', () => {
     const gap = `3 exact; ${LEADER}; command x=1 to n1; drop next Accept 1 n1 -> n2; drop Accept 1 n1 -> n3; command x=2 to n1; run until chosen 2`;
     const result = { ...exploreScenario(scenario(gap), {}), chosenBounds: MODEL_CHECKER_FAULTS };
     expect([1, 2].map((slot) => describeSlotWithoutEntry(result, `Slot ${slot}`, slot))).toEqual([
-      expect.stringMatching(/^Slot 1 stays open/),
+      'Slot 1 stays open',
       'Slot 2 already holds x=2',
     ]);
   });

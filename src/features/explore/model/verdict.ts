@@ -39,7 +39,7 @@ export function describeSlotWithoutEntry(coverage: SearchCoverage, position: str
   const chosen = coverage.alreadyChosen.find((c) => c.slot === slot);
   if (chosen !== undefined) return `${position} already holds ${chosen.entry}`;
   if (coverage.unconfirmed.some((o) => o.kind === 'chosen' && o.slot === slot)) return `${position} may still get an entry`;
-  return isExhaustive(coverage) ? `${position} stays open${describeScope(coverage)}` : `${position}: no entry found${suffix(coverage)}`;
+  return isExhaustive(coverage) ? `${position} stays open` : `${position}: no entry found${suffix(coverage)}`;
 }
 
 export function describeUnreachedCondition(coverage: SearchCoverage, condition: string): string {
