@@ -51,6 +51,8 @@ export interface ExplorationSettings {
 }
 
 const STATES_PER_YIELD = 500;
+/** With membership changes, one state of a large cluster can have thousands of successors. */
+const STATES_PER_YIELD_WITH_CHANGES = 10;
 
 /** Explores the state space, periodically yielding the results so far. Call `next(true)` to stop early. Does not modify its arguments. */
 export function* exploreStates(
@@ -61,9 +63,10 @@ export function* exploreStates(
   settings: ExplorationSettings = {},
 ): Generator<ExplorationResult, ExplorationResult, boolean | undefined> {
   const explorer = new Explorer(world, checks.current ?? checks, bounds, query, settings.unreduced !== true);
+  const statesPerYield = bounds.changes > 0 ? STATES_PER_YIELD_WITH_CHANGES : STATES_PER_YIELD;
   do {
     for (let n = 1; explorer.next(); n++)
-      if (n % STATES_PER_YIELD === 0 && (yield explorer.result('asked')) === true) return explorer.result('asked');
+      if (n % statesPerYield === 0 && (yield explorer.result('asked')) === true) return explorer.result('asked');
   } while (settings.raiseSlots === true && explorer.raiseSlotBoundIfNeeded());
   return explorer.result(explorer.end);
 }
