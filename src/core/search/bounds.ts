@@ -80,7 +80,10 @@ export function checkExplorationBounds(b: ExplorationBounds): Result<Exploration
 }
 
 /** The packed counters need more than 32 bits, so they are extracted by division instead of shifts. */
-const FAULT_WEIGHTS = Object.fromEntries(MODEL_CHECKER_FAULTS.map((f, i) => [f, 2 ** (4 * i)])) as Record<ModelCheckerFault, number>;
+const FAULT_WEIGHTS = Object.fromEntries(MODEL_CHECKER_FAULTS.map((f, i) => [f, Number(1n << BigInt(4 * i))])) as Record<
+  ModelCheckerFault,
+  number
+>;
 
 /** Extracts the count of one fault kind from `used`, an integer that packs all fault counters into bit fields. */
 export const unpackFaultCount = (used: number, f: ModelCheckerFault): number => (used / FAULT_WEIGHTS[f]) & MAX_FAULT_COUNT;

@@ -211,7 +211,7 @@ export class ExplorerStateSpace {
 
   /** Actions are tried in order of rank. Changes come last, so that the first path to a state seldom has a change that waits for time. */
   rankOf(label: number): number {
-    return this.scope.changes && this.acts.at(label).act.kind === 'reconfigure' ? label + 2 ** 29 : label;
+    return this.scope.changes && this.acts.at(label).act.kind === 'reconfigure' ? label + (1 << 29) : label;
   }
 
   wait(): number {

@@ -65,7 +65,7 @@ export class VisitedStates {
         if (this.hasMessages(candidate, inFlight)) return false;
     hashKey[0] = group;
     hashKey[1] = faults;
-    hashKey[2] = faults / 2 ** 32;
+    hashKey[2] = faults / 0x1_0000_0000; // The counters above 32 bits.
     hashKey[3] = hashIntegers(inFlight);
     const hash = this.hashes.add(hashKey);
     if (hash >= 0) this.stateByHash.push(this.size);
