@@ -32,6 +32,7 @@ import {
   UsageError,
 } from '../src/cli/arguments.ts';
 import { searchSeedWithExplorer } from '../src/features/search/model/search-with-explorer.ts';
+import { shrinkStalledRun } from './shrink-stall.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION, newestEngineWith } from '../src/core/sim/engines.ts';
 
 const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NAME] [--engine N] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
@@ -252,7 +253,10 @@ function finish(options: Options, t: FuzzTotals): void {
 
 // Formats a finding as a scenario, or as a comment that explains why it cannot be one.
 function asScenario(o: FuzzSeedOutcome, minimized: FailingRun | null): string {
-  const written = minimized === null ? stalledRunToScenario(o) : violatingRunToScenario(minimized, minimizedRunTitle(minimized, o.seed));
+  const written =
+    minimized === null
+      ? stalledRunToScenario(shrinkStalledRun(o))
+      : violatingRunToScenario(minimized, minimizedRunTitle(minimized, o.seed));
   return written.ok ? written.value : `# No scenario: ${written.error}\n`;
 }
 

@@ -7,6 +7,7 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
 import { findHistoryViolation } from './history-violation.ts';
+import { LeaderProgressCheck } from './liveness/leader-progress.ts';
 import type { CoverageCounter } from './protocol-search.ts';
 import { countSharedCoverage } from './shared-coverage.ts';
 import { TraceValidation } from './trace-validation.ts';
@@ -20,6 +21,7 @@ export class CheckedRun {
   violation: Violation | null = null;
   journal: InputJournalEntry[] = [];
   private history = new ClientHistory();
+  private leaderProgress = new LeaderProgressCheck();
   private readonly counter: CoverageCounter<AnyProtocol>;
   /** If set, only violations of these invariants stop the run. */
   private readonly only: readonly string[] | undefined;
@@ -47,8 +49,26 @@ export class CheckedRun {
     copy.violation = this.violation;
     copy.journal = this.journal.slice();
     copy.history = this.history.upTo(this.world.events);
+    copy.leaderProgress = this.leaderProgress.clone();
     Object.assign(copy.counter.counts, this.counter.counts);
     return copy;
+  }
+
+  /** A cluster with a disabled rule may stall, so only its violations are failures. */
+  get mustMakeProgress(): boolean {
+    return this.world.config.switches.length === 0;
+  }
+
+  /** Runs a progress check on a copy, so that this run keeps its course. A check that fails is repeated here, to become this run's end. */
+  checkOnCopy(check: (run: CheckedRun) => void): void {
+    if (!this.mustMakeProgress || this.violation !== null) return;
+    const copy = this.clone();
+    try {
+      check(copy);
+    } catch {
+      return check(this);
+    }
+    if (copy.violation !== null || copy.validation.firstIllegalAction !== null) check(this);
   }
 
   /** Executes the next event. Returns null if none is scheduled or an invariant has failed. */
@@ -58,11 +78,13 @@ export class CheckedRun {
     return record;
   }
 
-  /** Does nothing after an invariant has failed. */
-  apply(input: SimulationInput, at = this.world.now): void {
-    if (this.violation !== null) return;
+  /** Returns the input's event. Does nothing and returns null after an invariant has failed. */
+  apply(input: SimulationInput, at = this.world.now): AnyEventRecord | null {
+    if (this.violation !== null) return null;
     this.journal.push({ event: this.world.events, at, input });
-    this.observe(this.world.apply(input, at));
+    const record = this.world.apply(input, at);
+    this.observe(record);
+    return record;
   }
 
   /** Checks the complete client history for linearizability (invariant I10). */
@@ -79,5 +101,6 @@ export class CheckedRun {
     const violation = checks.observe(record, world);
     if (violation === null || only === undefined) this.violation = violation;
     else this.violation = checks.allFound(record.number).find((v) => only.includes(v.invariant)) ?? null;
+    if (this.mustMakeProgress) this.leaderProgress.observe(record, world);
   }
 }

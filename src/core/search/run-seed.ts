@@ -12,6 +12,7 @@ import { FaultInjector } from './fault-injector.ts';
 import { randomSearchConfig } from './random-config.ts';
 import { checkLiveness } from './liveness/check-liveness.ts';
 import { TraceValidation, type IllegalAction } from './trace-validation.ts';
+import { StallError } from './liveness/leader-progress.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
@@ -109,8 +110,8 @@ export function runToOutcome(run: CheckedRun, execute: () => string | null | voi
     const stall = execute();
     if (typeof stall === 'string') failure = { kind: 'stuck', why: stall };
   } catch (error) {
-    if (!(error instanceof AssertionFailure)) throw error;
-    failure = { kind: 'failed', why: error.message };
+    if (!(error instanceof AssertionFailure || error instanceof StallError)) throw error;
+    failure = { kind: error instanceof StallError ? 'stuck' : 'failed', why: error.message };
   }
   const { world, checks, violation, journal, coverage } = run;
   const illegalAction = run.validation.firstIllegalAction;

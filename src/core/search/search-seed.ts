@@ -1,10 +1,14 @@
 import { runGuidedSearch, type ExhaustiveExplorer } from './guided/guided-search.ts';
 import { runFuzzSeed, type FuzzOptions } from './run-seed.ts';
-import { addSeedOutcome, emptyFuzzTotals, mergeFuzzTotals, type FuzzTotals } from './search-totals.ts';
+import { addSeedOutcome, addTotals, emptyFuzzTotals, type FuzzTotals } from './search-totals.ts';
+import { runTriggeredFaults } from './triggered-faults.ts';
 
-/** Searches one seed: a random run of a busy cluster, then a guided search of a quiet cluster. Stops at the first failure. */
+/** Searches one seed: a random run of a busy cluster, a guided search of a quiet cluster, then triggered faults. Stops at the first failure. */
 export function searchSeed(seed: number, options: FuzzOptions, explore?: ExhaustiveExplorer): FuzzTotals {
   const totals = emptyFuzzTotals();
   addSeedOutcome(totals, runFuzzSeed(seed, options));
-  return totals.worst === null ? mergeFuzzTotals([totals, runGuidedSearch(seed, options, explore)]) : totals;
+  if (totals.worst === null) addTotals(totals, runGuidedSearch(seed, options, explore));
+  // Triggered faults look for stalls, which are no failures if a rule is disabled.
+  if (totals.worst === null && options.switches.length === 0) addTotals(totals, runTriggeredFaults(seed, options));
+  return totals;
 }

@@ -6,6 +6,7 @@ import { bugSearchAdapterOf } from '../../../protocols/search.ts';
 import type { SimulationInput } from '../../sim/inputs.ts';
 import { configuredQuorumSize } from '../../sim/quorums.ts';
 import type { AnyWorld } from '../../sim/world.ts';
+import { requireProgressBeforeRepair } from './before-repair.ts';
 import {
   existingCutInputs,
   hubCutInputs,
@@ -17,13 +18,11 @@ import {
 } from './environment.ts';
 import { isMembershipKnown, isViableCore, possibleConfigurations, repairableNodes, replicasOf, shrinkCore } from './healthy-core.ts';
 import { runBriefOutage, runUntilNextStage } from './outage.ts';
-import { awaitConvergence, awaitProgress, runFor, workingLeader } from './progress.ts';
+import { awaitConvergence, awaitProgress, RECOVERY_TIMEOUTS, runFor, workingLeader } from './progress.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import type { LivenessGuarantees } from './guarantees.ts';
 import { newestAppliedConfiguration } from '../configurations.ts';
 
-/** Deadline after a repair, in election timeouts. At the maximum backoff, a failed candidacy and the next wait take up to 193 (rule E2). */
-const RECOVERY_TIMEOUTS = 200;
 /** Deadline after a disturbance of a working cluster, in election timeouts. */
 const DISTURBANCE_TIMEOUTS = 50;
 /** Length of the required window, in election timeouts. Every election timer and quorum check fires within the shorter window. */
@@ -35,6 +34,7 @@ const MAX_NODES = 9;
 
 /** Continues a run after its fault phase. Returns a description of the stall, or null if the cluster made progress or has no quorum left. */
 export function checkLiveness(run: CheckedRun, thorough = false): string | null {
+  requireProgressBeforeRepair(run);
   return new LivenessCheck(run, thorough).findStall();
 }
 

@@ -14,7 +14,7 @@ const PERMANENT_STALL_MICROS: Micros = 600_000_000;
  * A round trip takes about T/10. Requests arrive more often than the heartbeat and resend timers fire, so that the load exposes a timer
  * that traffic keeps postponing.
  */
-const STABLE_SETTINGS: Partial<Pick<WorldConfig, ConfigFieldName>> = {
+export const STABLE_SETTINGS: Partial<Pick<WorldConfig, ConfigFieldName>> = {
   electionTimeoutMicros: TIMEOUT_MICROS,
   heartbeatMicros: 30_000,
   resendMicros: 40_000,
@@ -47,11 +47,17 @@ const CONTINUOUS_LOAD: typeof STABLE_SETTINGS = { clients: 4, thinkMicros: 0 };
 /** Returns the inputs that make the network and disks fast and the load steady. The read mode and protocol options stay unchanged. */
 export function stableSettingInputs({ config }: AnyWorld, s: RandomStream): readonly SimulationInput[] {
   const isContinuous = randomChance(makeRandomStream(config.seed, 'liveness load'), 200_000);
-  const settings = {
-    ...STABLE_SETTINGS,
-    ...(isContinuous && CONTINUOUS_LOAD),
-    readPercent: pickRandom(s, [config.readPercent, config.readPercent, 100]),
-  };
+  const readPercent = pickRandom(s, [config.readPercent, config.readPercent, 100]);
+  return settingInputs(config, { ...STABLE_SETTINGS, ...(isContinuous && CONTINUOUS_LOAD), readPercent });
+}
+
+/** Returns the inputs that make the network and every disk fast, and stop the load. */
+export const idleSettingInputs = ({ config }: AnyWorld): readonly SimulationInput[] => [
+  ...settingInputs(config, { ...STABLE_SETTINGS, clients: 0 }),
+  ...config.nodeSyncMicros.flatMap((micros, i) => (micros === null ? [] : ({ kind: 'set-node-sync', node: i + 1, micros: null } as const))),
+];
+
+function settingInputs(config: WorldConfig, settings: typeof STABLE_SETTINGS): readonly SimulationInput[] {
   return (Object.keys(settings) as ConfigFieldName[]).flatMap((field): SimulationInput[] =>
     config[field] === settings[field] ? [] : [{ kind: 'set', field, value: settings[field]! }],
   );

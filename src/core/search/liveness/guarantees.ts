@@ -18,5 +18,7 @@ export interface LivenessGuarantees<P extends AnyProtocol = AnyProtocol> {
    * the links within one quorum. `hub`: the links between one node and a quorum.
    */
   requiredLinks(config: WorldConfig): 'all' | 'quorum' | 'hub';
+  /** The members of each configuration of which the node, as a leader, needs a quorum. */
+  configurationsInForce(node: P['node']): readonly (readonly NodeId[])[];
   openOperation(node: P['node']): OpenOperation | null;
 }

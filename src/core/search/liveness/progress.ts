@@ -8,9 +8,12 @@ import type { AnySimNode } from '../../sim/sim-node.ts';
 import type { AnyWorld } from '../../sim/world.ts';
 import { TIMEOUT_MICROS } from './environment.ts';
 import { replicasOf } from './healthy-core.ts';
+import { findResponsiveQuorum, hasWaitingCommands, StallError } from './leader-progress.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { newestAppliedConfiguration } from '../configurations.ts';
 
+/** Deadline after a repair, in election timeouts. At the maximum backoff, a failed candidacy and the next wait take up to 193 (rule E2). */
+export const RECOVERY_TIMEOUTS = 200;
 /** Conditions are evaluated at this interval, which is much cheaper than after every event. */
 const POLL_MICROS: Micros = TIMEOUT_MICROS / 4;
 /** A follower has caught up if it has applied everything that was committed this many polls (2T) ago. */
@@ -28,7 +31,12 @@ export function workingLeader(world: AnyWorld): AnySimNode | undefined {
  * Runs until `findProblem` returns null. Returns the last problem if the deadline passes first. The deadline is `timeouts` election timeouts
  * after the delays that earlier faults left behind.
  */
-function waitUntilSolved(run: CheckedRun, core: readonly NodeId[], timeouts: number, findProblem: () => string | null): string | null {
+export function waitUntilSolved(
+  run: CheckedRun,
+  core: readonly NodeId[],
+  timeouts: number,
+  findProblem: () => string | null,
+): string | null {
   const { world } = run;
   const { leaseMicros, followerLeaseMicros } = world.config;
   const start = world.now;
@@ -134,19 +142,49 @@ class ProgressMonitor {
   }
 
   private findOpenOperation(nodes: readonly AnySimNode[]): string | null {
-    const { world } = this.run;
-    const { liveness } = bugSearchAdapterOf(world.config);
-    for (const { id, node } of nodes) {
-      const operation = liveness.openOperation(node);
-      if (operation === null) continue;
-      if (operation.kind === 'transfer') return `the leadership transfer from n${id} to n${operation.to} has not ended`;
-      // Rule M5: a change may wait for a faulty or unreachable new member until an operator cancels it.
-      if (operation.kind === 'requested' && !operation.members.every((m) => this.core.includes(m) && areConnected(world, m, id)))
-        this.run.apply({ kind: 'cancel-reconfigure' });
-      return `the membership change on n${id} has not ended`;
+    const { run, core } = this;
+    const [first] = openOperationsOf(run.world, core, nodes);
+    if (first?.mayWait === true) {
+      const { now } = run.world;
+      run.checkOnCopy((copy) => {
+        sendTestWrite(copy, core[0]!);
+        const problem = waitUntilSolved(copy, core, RECOVERY_TIMEOUTS, () => findUnansweredRequest(copy.world, now));
+        if (problem !== null) throw new StallError(`${problem} while a membership change waits`);
+      });
+      run.apply({ kind: 'cancel-reconfigure' });
     }
-    return null;
+    return first?.problem ?? null;
   }
+}
+
+/** Rule M5: a change may wait for a faulty or unreachable new member until an operator cancels it. */
+function openOperationsOf(world: AnyWorld, core: readonly NodeId[], nodes: readonly AnySimNode[]): { problem: string; mayWait: boolean }[] {
+  return nodes.flatMap(({ id, node }) => {
+    const operation = bugSearchAdapterOf(world.config).liveness.openOperation(node);
+    if (operation === null) return [];
+    const name = operation.kind === 'transfer' ? `leadership transfer from n${id} to n${operation.to}` : `membership change on n${id}`;
+    const mayWait = operation.kind === 'requested' && !operation.members.every((m) => core.includes(m) && areConnected(world, m, id));
+    return { problem: `the ${name} has not ended`, mayWait };
+  });
+}
+
+/** Describes a transfer or a membership change that must end without a command. In lazy and Basic mode, that needs a leader. */
+export function findIdleOperation(world: AnyWorld, core: readonly NodeId[]): string | null {
+  const awaitsElection = !['lazy', 'basic'].includes(world.config.election) && workingLeader(world) === undefined;
+  const nodes = awaitsElection ? memberReplicas(world, core) : world.nodes.filter((n) => core.includes(n.id) && n.node.role === 'leader');
+  const operation = openOperationsOf(world, core, nodes).find(({ mayWait }) => !mayWait);
+  return operation === undefined ? null : `${operation.problem} in an idle cluster`;
+}
+
+/** Sends a write to a leader with a responsive quorum, and runs for as long as `LeaderProgressCheck` holds that leader to its bound. */
+export function awaitLeaderCommit(run: CheckedRun): void {
+  const { world } = run;
+  const leader = workingLeader(world);
+  if (leader === undefined || findResponsiveQuorum(world, leader) === null) return;
+  sendTestWrite(run, leader.id);
+  runFor(run, POLL_MICROS);
+  const isWaiting = (): boolean => hasWaitingCommands(world, leader) && findResponsiveQuorum(world, leader) !== null;
+  waitUntilSolved(run, [leader.id], RECOVERY_TIMEOUTS, () => (isWaiting() ? 'the leader waits' : null));
 }
 
 /**
@@ -167,7 +205,7 @@ export function awaitConvergence(run: CheckedRun, core: readonly NodeId[], timeo
   );
 }
 
-const sendTestWrite = (run: CheckedRun, to: NodeId): void =>
+export const sendTestWrite = (run: CheckedRun, to: NodeId): unknown =>
   run.apply({ kind: 'command', operation: { op: 'put', key: 'z', value: String(run.journal.length) }, to });
 
 const areConnected = (world: AnyWorld, a: NodeId, b: NodeId): boolean => !world.isCut(a, b) && !world.isCut(b, a);
@@ -184,7 +222,7 @@ function findLaggingReplica(replicas: readonly AnySimNode[], committed: Slot): s
   return lagging === undefined ? null : `n${lagging.id} has applied only ${lagging.node.appliedIndex} of ${committed} committed entries`;
 }
 
-function findUnansweredRequest(world: AnyWorld, sentBy: Micros): string | null {
+export function findUnansweredRequest(world: AnyWorld, sentBy: Micros): string | null {
   const session = world.sessions.find((s) => s.operation !== null && s.since <= sentBy);
   return session === undefined
     ? null

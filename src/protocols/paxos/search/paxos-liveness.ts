@@ -12,6 +12,8 @@ export const PAXOS_LIVENESS: LivenessGuarantees<MultiPaxos> = {
     return election !== 'basic' && preVote && checkQuorum ? 'hub' : 'all';
   },
 
+  configurationsInForce: (node) => activeConfigurations(node).map((c) => c.members),
+
   openOperation(node) {
     const { transfer, change } = node.leadership ?? {};
     if (transfer) return { kind: 'transfer', to: transfer.to };

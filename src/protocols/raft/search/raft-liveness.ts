@@ -9,6 +9,8 @@ export const RAFT_LIVENESS: LivenessGuarantees<Raft> = {
   // Rule RE4: a single hub is not enough, because its log may be behind.
   requiredLinks: ({ preVote, checkQuorum }) => (preVote && checkQuorum ? 'quorum' : 'all'),
 
+  configurationsInForce: ({ log }) => [log.configuration().members, log.configuration().old].filter((members) => members !== null),
+
   openOperation(server) {
     const { leadership } = server;
     if (leadership === null) return null;
