@@ -4,8 +4,6 @@ import type { PaxosNode } from './node.ts';
 import { isWitness, quorumSize, type QuorumPhase } from '../../common/quorums.ts';
 import { configurationForSlot, countMembersInMask, type Configuration } from '../../common/members.ts';
 import { compareBallots, type Vote } from '../../common/ballot.ts';
-import type { PaxosSettings } from './settings.ts';
-import { usesEngine4 } from '../engine-4.ts';
 
 /** Returns the configurations for the next unchosen slot and all later slots. A leader needs a quorum of each (rule L1). */
 export function activeConfigurations(node: PaxosNode): readonly Configuration[] {
@@ -65,7 +63,4 @@ export const withConfiguration = <V extends Vote>(vote: V, configuration: Slot =
 /** Rule M8: orders the votes of one slot by configuration, and then by ballot. */
 export const compareVotes = (a: Vote, b: Vote): number =>
   (a.configuration ?? 0) - (b.configuration ?? 0) || compareBallots(a.ballot, b.ballot);
-
-/** Rule M8: whether the vote was proposed under members that were replaced before its slot. Such a vote chooses nothing. */
-export const isVoteOfOldMembers = (vote: Vote, slot: Slot, c: Configuration, settings: Pick<PaxosSettings, 'engine'>): boolean =>
-  (vote.configuration ?? 0) < c.slot && c.from <= slot && !usesEngine4({ settings });
+(vote.configuration ?? 0) < c.slot && c.from <= slot && !usesEngine4({ settings });
