@@ -63,4 +63,3 @@ export const withConfiguration = <V extends Vote>(vote: V, configuration: Slot =
 /** Rule M8: orders the votes of one slot by configuration, and then by ballot. */
 export const compareVotes = (a: Vote, b: Vote): number =>
   (a.configuration ?? 0) - (b.configuration ?? 0) || compareBallots(a.ballot, b.ballot);
-(vote.configuration ?? 0) < c.slot && c.from <= slot && !usesEngine4({ settings });
