@@ -30,7 +30,7 @@ export function ViolationCard({ result }: { readonly result: RandomSearchResult 
     card.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (
-    <section ref={card} className="search-found" aria-label={describeFailingSeed(found)}>
+    <section ref={card} className="kit-stack search-found" aria-label={describeFailingSeed(found)}>
       <h3>
         <OctagonAlert className="kit-icon" aria-hidden />
         {describeFailingSeed(found)}
@@ -144,7 +144,7 @@ export function NoViolationCard({ result, query }: { readonly result: RandomSear
     startRandomSearch();
   };
   return (
-    <section className="search-nothing" aria-label="No failure found">
+    <section className="kit-stack search-nothing" aria-label="No failure found">
       <h3>
         <CircleCheck className="kit-icon" aria-hidden />
         No failure found
