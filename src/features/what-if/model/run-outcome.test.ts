@@ -63,7 +63,7 @@ describe('repeating a comparison with other seeds', () => {
 
   it('measures every seed although one protocol cannot perform an action', () => {
     const scenario =
-      'cluster 3 clients=0 jitter=0\ntimeout n1\nrun 200ms\nrun until in flight 1 Heartbeat\nrun 5ms\ndrop Heartbeat\nrun 200ms';
+      'cluster 3 clients=0 jitter=0\ntimeout n1\nrun 200ms\nrun until in flight 1 HeartbeatAck\nrun 5ms\ndrop HeartbeatAck\nrun 200ms';
     const { verdict, repetitions } = compare(scenario, { protocol: 'raft' }, { repeat: true });
     expect(verdict).toContainEqual({ kind: 'skipped', acts: 1 });
     expect(repetitions).toMatchObject({ kind: 'measured', seeds: 10 });
