@@ -20,7 +20,8 @@ export const PAXOS_RULE_SWITCHES = {
   'read-without-quorum': 'A leader serves a read without confirming its leadership with a quorum (rule Q2 off).',
   'two-memberships':
     'A leader proposes under a new configuration without promises from that configuration’s quorum, and allows overlapping membership changes (rules M4 and M7 off).',
-  'adopt-stale-stop': 'A new leader recovers a stop-the-world entry although a higher ballot has used later slots (rule M2 off).',
+  'adopt-stale-stop':
+    'Up to engine 5, a new leader recovers a stop-the-world entry although a higher ballot has used later slots (rule M2 off).',
   'keep-read-confirmed': 'A read stays confirmed by the old members after the leader learns of new members (rule Q2 off).',
   'overwrite-lease': 'A heartbeat from another leader ends a lease that is still valid (rule Q3 off).',
   'apply-past-gap': 'A node applies chosen slots beyond a gap in its log (rule R3 off).',

@@ -29,7 +29,7 @@ export type TransferRejectionReason = 'no-leader' | 'leads' | 'no-member' | 'wit
 export type PaxosNodeEffect = HostEffect<Message, DiskRecord, TimerName> | PaxosDecision;
 
 /** Describes an in-memory state change of a node, for the event list, exports and invariant checks. */
-export type PaxosDecision =
+type PaxosDecision =
   | CommonNodeDecision
   | {
       readonly kind: 'recover';
@@ -184,7 +184,7 @@ export type PaxosDecision =
       readonly why: 'stale' | 'repeated' | 'proposing' | 'not-leading' | 'damaged' | 'removed' | 'witness' | 'old-members';
     };
 
-export type PaxosDecisionKind = PaxosDecision['kind'];
+type PaxosDecisionKind = PaxosDecision['kind'];
 
 export type PaxosDecisionOfKind<K extends PaxosDecisionKind> = Extract<PaxosDecision, { kind: K }>;
 

@@ -79,7 +79,7 @@ export interface DiskReplayState {
   replayed: number;
 }
 
-export const beginDiskReplay = (): DiskReplayState => ({
+const beginDiskReplay = (): DiskReplayState => ({
   identity: null,
   promised: NO_BALLOT,
   log: new SlotLog(),

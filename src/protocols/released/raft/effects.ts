@@ -34,7 +34,7 @@ export type RaftMembershipChangeStatus =
 export type RaftRefusalReason = 'not-leader' | 'transfer' | 'membership' | 'same-members' | 'no-members' | 'leads' | 'not-member';
 
 /** Describes an in-memory state change of a server, for event lists and invariant checks. */
-export type RaftDecision =
+type RaftDecision =
   | CommonNodeDecision
   | { readonly kind: 'restart'; readonly replayed: number; readonly term: number; readonly applied: Slot; readonly damage: string | null }
   /** Rule RE1: the server requested votes, or pre-votes if `pre` is set. */

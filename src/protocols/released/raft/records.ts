@@ -15,17 +15,3 @@ export type RaftRecord =
    * and vote, because it outlives their records.
    */
   | { readonly type: 'snapshot'; readonly snapshot: RaftSnapshot; readonly last: Slot; readonly term: number; readonly votedFor: NodeId };
-
-/** Returns an index that the records skip, in write order, or 0 if there is no gap. A server never writes a log with a gap (rule RL3). */
-export function findRaftLogGap(records: readonly RaftRecord[]): Slot {
-  const covered = records.reduce((max, r) => (r.type === 'snapshot' ? Math.max(max, r.snapshot.index) : max), 0);
-  let previous: Slot | null = null;
-  for (const r of records) {
-    if (r.type === 'snapshot') previous = Math.max(r.snapshot.index, Math.min(previous ?? 0, r.last));
-    if (r.type !== 'append') continue;
-    const last = previous ?? covered;
-    if (r.index > last + 1) return last + 1;
-    previous = r.index;
-  }
-  return 0;
-}

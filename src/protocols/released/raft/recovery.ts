@@ -21,7 +21,7 @@ interface RaftReplayState {
   replayed: number;
 }
 
-export const beginRaftReplay = (): RaftReplayState => ({
+const beginRaftReplay = (): RaftReplayState => ({
   identity: null,
   term: 0,
   votedFor: 0,
