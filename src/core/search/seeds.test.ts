@@ -48,7 +48,11 @@ describe('a seed outcome', () => {
     for (const seed of [3, 14, 159]) {
       const outcome = runFuzzSeed(seed);
       expect(runFuzzSeed(seed)).toEqual(outcome);
-      expect(replayRun(outcome.header, outcome.journal, outcome.events)).toEqual({ violation: null, illegalAction: null, digest: outcome.digest });
+      expect(replayRun(outcome.header, outcome.journal, outcome.events)).toEqual({
+        violation: null,
+        illegalAction: null,
+        digest: outcome.digest,
+      });
     }
   });
 

@@ -1,0 +1,31 @@
+// After a change to the triggered faults, `npm run fuzz -- --engine 5 --all` finds new seeds.
+import { describe, expect, it } from 'vitest';
+import type { ProtocolName } from '../../protocols/catalog.ts';
+import type { KnownFault } from '../../protocols/common/known-faults.ts';
+import { replayJournal } from '../history/replay-journal.ts';
+import { makeAnyWorld } from '../sim/world.ts';
+import { DEFAULT_FUZZ_OPTIONS } from './run-seed.ts';
+import { runTriggeredFaults } from './triggered-faults.ts';
+
+const STALLS: readonly (readonly [KnownFault, ProtocolName, seed: number, reason: RegExp])[] = [
+  ['wait-for-checkpoint', 'multi-paxos', 110, /^n\d leads a responsive quorum/],
+  ['drain-while-waiting', 'multi-paxos', 252, /^n\d leads a responsive quorum/],
+  ['learner-blocks-election', 'raft', 25, /has no reply .* without further repairs/],
+];
+
+describe.each(STALLS)('the stall %s of %s in seed %i', (fault, protocol, seed, reason) => {
+  const search = (engine: number) => runTriggeredFaults(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol, engine }).worst;
+
+  it('is found in engine 5, in a run that replays exactly', () => {
+    const stalled = search(5)!;
+    expect(stalled).toMatchObject({ kind: 'stuck', why: expect.stringMatching(reason) });
+    const world = makeAnyWorld(stalled.header);
+    Array.from(replayJournal(world, stalled.journal, stalled.events));
+    expect(world.digest()).toBe(stalled.digest);
+    expect(world.knownFaults.map((known) => known.fault)).toContain(fault);
+  });
+
+  it('is gone in engine 6', { tags: ['slow'] }, () => {
+    expect(search(6)).toBeNull();
+  });
+});
