@@ -137,6 +137,6 @@ describe('engines', () => {
   it('does not fall back from a named engine, after the runs have diverged, or into a violation', () => {
     expect(() => makeWorld(`engine 5\n${ENGINE_4_ONLY_SCENARIO}`)).toThrow('did not come');
     expect(() => makeWorld(`${START}transfer to n2\nrun 1ms`).do('run until candidacy n2 within 100ms')).toThrow('did not come');
-    expect(() => makeWorld(`${STALE_READ_SCENARIO}expect violation`)).toThrow('does not hold');
+    expect(() => makeWorld(`${STALE_READ_SCENARIO}expect violation`)).toThrow('did not come');
   });
 });

@@ -27,6 +27,7 @@ const FAULTS_BY_SWITCH: Partial<Record<AnyRuleSwitch, readonly FaultKind[]>> = {
   'two-memberships': ['reshape', 'add-node'],
   'forget-lease-holders': ['alone'],
   'follow-old-leader': ['rare-script'],
+  'count-old-promise': ['rare-script'],
 };
 const FAVORED_WEIGHT_FACTOR = 6;
 /** Number of events to wait for a lease to expire and a new election to finish. */

@@ -86,8 +86,12 @@ describe('members', () => {
     stepUntil(w, (_, f) => f.leader !== null && f.log.commitIndex > 2);
     applyInput(w, { kind: 'add-node' });
     applyInput(w, { kind: 'reconfigure', members: [1, 2, 3, 4], policy: 'alpha-window' });
+    // The window's no-ops reach no follower, so the change is chosen but does not take effect.
+    stepUntil(w, (r) => r.notes.some((n) => n.kind === 'configuration'));
+    applyInput(w, { kind: 'drop-every', type: 'Accept' });
     const soon = stepUntil(w, (_, f) => node(f, 4).membership === 'member' && f.members?.includes(4) === false);
     expect(node(soon, 4).unaware).toBeUndefined();
+    applyInput(w, { kind: 'heal' });
     stepUntil(w, (_, f) => f.members?.includes(4) === true);
   });
 
@@ -97,7 +101,7 @@ describe('members', () => {
     applyInput(w, { kind: 'add-node' });
     applyInput(w, { kind: 'reconfigure', members: [1, 2, 4], policy: 'stop-the-world' });
     stepUntil(w, (_, f) => anyWaitsFor(f, /catch up before changing the members to n1, n2 and n4\.$/));
-    stepUntil(w, (_, f) => anyWaitsFor(f, /^Holding back commands until all open slots are chosen/));
+    stepUntil(w, (_, f) => anyWaitsFor(f, /^Holding back commands until the membership change is in effect/));
   });
 });
 

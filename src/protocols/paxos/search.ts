@@ -1,7 +1,7 @@
 import { PAXOS_COVERAGE_POINTS, PaxosCoverage } from './search/paxos-coverage.ts';
 import { FaultInjector } from '../../core/search/fault-injector.ts';
 import type { ProtocolVerificationHooks } from '../../core/search/protocol-search.ts';
-import { lateHeartbeatFaultScript } from './search/late-heartbeat.ts';
+import { lateHeartbeatFaultScript, latePromiseFaultScript } from './search/late-messages.ts';
 import { PAXOS_EXPLORER_ADAPTER } from './search/paxos-adapter.ts';
 import { usesPaxosVariants, PaxosVariantFuzzer } from './search/variants.ts';
 import type { MultiPaxos } from './simulation/multi-paxos.ts';
@@ -14,8 +14,8 @@ export const PAXOS_BUG_SEARCH_ADAPTER: ProtocolVerificationHooks<MultiPaxos> = {
   makeCoverageCounter: () => new PaxosCoverage(),
   planSeed(config) {
     const { seed, switches } = config;
-    if (!usesPaxosVariants(config))
-      return { config: {}, faults: new FaultInjector(seed, { switches, rareScript: lateHeartbeatFaultScript }) };
+    const rareScript = switches.includes('count-old-promise') ? latePromiseFaultScript : lateHeartbeatFaultScript;
+    if (!usesPaxosVariants(config)) return { config: {}, faults: new FaultInjector(seed, { switches, rareScript }) };
     const variants = new PaxosVariantFuzzer(config);
     return { config: variants.config, faults: variants };
   },

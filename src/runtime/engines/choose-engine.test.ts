@@ -95,7 +95,7 @@ describe('the fallback', () => {
 
   it('skips engines 4 and 3 if the scenario finishes there only by violating an invariant', async () =>
     expect(await engineOrError(`${STALE_READ_SCENARIO}expect violation`)).toMatch(
-      /“violation” does not hold.* finishes on engine 4, but .*“keep-read-confirmed”/,
+      /did not come.* finishes on engine 4, but .*“keep-read-confirmed”/,
     ));
 
   it('reports the error of the current engine if no engine finishes', async () => {

@@ -124,15 +124,19 @@ run 60ms
 command x? leader-lease to n2
 `;
 
-/** These switches need a long guided search, so their golden scenarios are checked instead. */
-const MEMBERSHIP_VIOLATIONS = [
+/** These switches need a long search, so their golden scenarios are checked instead. */
+const SCRIPTED_VIOLATIONS = [
   ['adopt-stale-stop', 'agreement'],
   ['keep-read-confirmed', 'linearizability'],
   ['overwrite-lease', 'linearizability'],
+  ['adopt-any-vote', 'adoption'],
+  ['forget-vote-ballot', 'report-last-vote'],
+  ['vote-keeps-promise', 'promise-order'],
+  ['count-old-promise', 'quorum'],
 ] as const;
 
-describe('a membership change with a disabled rule', () => {
-  it.each(MEMBERSHIP_VIOLATIONS)('%s is caught by the %s check', (name, rule) => {
+describe('a scenario with a disabled rule', () => {
+  it.each(SCRIPTED_VIOLATIONS)('%s is caught by the %s check', (name, rule) => {
     const opened = loadAndSetUpScenario(
       readFileSync(new URL(`../../../core/scenario/testdata/broken-${name}.txt`, import.meta.url), 'utf8'),
     );
@@ -160,7 +164,7 @@ describe('a lease with a disabled rule', () => {
 
   it('this file covers every rule switch', () => {
     expect(
-      [...[...EXPECTED_VIOLATIONS, ...MEMBERSHIP_VIOLATIONS].map(([name]) => name), 'no-drift-bound', 'follow-old-leader'].sort(),
+      [...[...EXPECTED_VIOLATIONS, ...SCRIPTED_VIOLATIONS].map(([name]) => name), 'no-drift-bound', 'follow-old-leader'].sort(),
     ).toEqual([...PAXOS_RULE_SWITCH_NAMES].sort());
   });
 });

@@ -32,6 +32,7 @@ const BY_NOTE: ReadonlyMap<PaxosDecisionKind, readonly CoveragePoint<PaxosDecisi
       'M4: a value that a late promise reported is adopted',
       (n, _, r) => n.why === 'adopted' && r.notes.some((x) => x.kind === 'membership' && x.stage === 'promises'),
     ],
+    ['M3: a leader fills the window with no-ops', (n) => n.why === 'new' && n.entry.type === 'noop'],
     ['B1: a batch of several commands', (n) => n.entry.type === 'commands' && n.entry.commands.length > 1],
   ),
   note('count', [
@@ -115,25 +116,22 @@ const BY_NOTE: ReadonlyMap<PaxosDecisionKind, readonly CoveragePoint<PaxosDecisi
   ),
   note(
     'membership',
-    ['M2: stop-the-world is drained', (n, _, r) => n.stage === 'proposed' && wasDrained(r)],
+    ['M2: a leader holds back commands', (n) => n.stage === 'holding' || n.stage === 'draining'],
+    ['M3: a change is proposed without a pause', (n, at, r) => n.stage === 'proposed' && isWithoutPause(r, at?.node.settings.alpha)],
     ['M2: it goes on under the new members', (n) => n.stage === 'resumed'],
     ['M4: late promises are enough', (n) => n.stage === 'promises'],
     ['M5: a learner has caught up', (n) => n.stage === 'caught-up'],
     ['M6: a leader hands over', (n) => n.stage === 'handed-over'],
     ['M7: a change is refused', (n) => n.stage === 'refused'],
-    ['A4: a removed node is told', (n, _, r) => n.stage === 'removed' && isDeliveryOf(r, 'Members')],
   ),
-  note(
-    'configuration',
-    ['M2: a stop-the-world configuration is applied', (n) => n.from === n.slot + 1],
-    [
-      'M5: a learner becomes a member',
-      (n, at) => {
-        const before = at?.node.configurations.filter((c) => c.slot < n.slot).at(-1)?.members ?? [];
-        return at !== undefined && n.members.includes(at.id) && !before.includes(at.id);
-      },
-    ],
-  ),
+  note('ask', ['A4: a node is told of a change that it missed', (_, __, r) => isDeliveryOf(r, 'Members')]),
+  note('configuration', [
+    'M5: a learner becomes a member',
+    (n, at) => {
+      const before = at?.node.configurations.filter((c) => c.slot < n.slot).at(-1)?.members ?? [];
+      return at !== undefined && n.members.includes(at.id) && !before.includes(at.id);
+    },
+  ]),
   note('recover', ['D7: a node recovers records', (n) => n.replayed > 1], ['D8: a damaged disk is refused', (n) => n.damage !== null]),
   note(
     'ignore',
@@ -146,10 +144,9 @@ const BY_NOTE: ReadonlyMap<PaxosDecisionKind, readonly CoveragePoint<PaxosDecisi
 const isTimer = (r: EventRecord<MultiPaxos>, timer: string): boolean => r.happening.kind === 'timer' && r.happening.timer === timer;
 const isDeliveryOf = (r: EventRecord<MultiPaxos>, type: string): boolean =>
   r.happening.kind === 'deliver' && r.happening.flight.message.type === type;
-// True if a stop-the-world membership change had to wait for open proposals before it was proposed.
-const wasDrained = (r: EventRecord<MultiPaxos>): boolean =>
-  r.notes.some((n) => n.kind === 'propose' && n.entry.type === 'configuration' && n.entry.after === 1) &&
-  !r.notes.some((n) => n.kind === 'membership' && n.stage === 'draining');
+const isWithoutPause = ({ notes }: EventRecord<MultiPaxos>, alpha: number | undefined): boolean =>
+  notes.some((n) => n.kind === 'propose' && n.entry.type === 'configuration' && n.entry.after === alpha) &&
+  !notes.some((n) => n.kind === 'membership' && n.stage === 'holding');
 
 const BY_FLIGHT: readonly (readonly [
   mark: string,
