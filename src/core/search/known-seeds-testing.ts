@@ -22,7 +22,7 @@ export interface ViolatingSeeds {
 
 export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosRuleSwitch, ViolatingSeeds>> = {
   'adopt-stale-stop': { any: [10_060], byInvariant: { I5: 10_060 } },
-  'keep-read-confirmed': { any: [10_166], byInvariant: { I10: 10_166 } },
+  'keep-read-confirmed': { any: [140], byInvariant: { I10: 140 } },
   'overwrite-lease': { any: [10], byInvariant: { I10: 10 } },
   'promise-before-sync': { any: [5, 12], byInvariant: { I3: 5, I4: 39 } },
   'vote-before-sync': { any: [1, 4], byInvariant: { I3: 4, I4: 1, I1: 8, I9: 8 } },
@@ -36,7 +36,7 @@ export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosRuleSwitch, ViolatingSe
   'truncate-early': { any: [1, 2], byInvariant: { I4: 28, I12: 1 } },
   'forget-sessions': { any: [1, 3], byInvariant: { I8: 1 } },
   'no-drift-bound': { any: [30, 42], byInvariant: { I11: 30 } },
-  'lease-below-gap': { any: [642], byInvariant: { I10: 642 } },
+  'lease-below-gap': { any: [1376], byInvariant: { I10: 1376 } },
   'forget-lease-holders': { any: [12, 160], byInvariant: { I10: 12 } },
   'follow-old-leader': { any: [203], byInvariant: { I11: 203 } },
   'read-without-quorum': { any: [4], byInvariant: { I10: 4 } },

@@ -62,7 +62,7 @@ const EXPECTED_VIOLATIONS: readonly (readonly [name: PaxosRuleSwitch, rule: stri
   ['no-dedup', 'exactly-once'],
   ['amnesia', 'durability', 9],
   ['read-without-quorum', 'linearizability'],
-  ['lease-below-gap', 'linearizability', 642],
+  ['lease-below-gap', 'linearizability', 1376],
   ['forget-lease-holders', 'linearizability', 12],
   ['believe-commit-index', 'agreement', 40],
   ['two-memberships', 'quorum', 96],
