@@ -157,7 +157,7 @@ describe('replaying a script on the other protocol', () => {
 
   it('drops the equivalent message, and reports a skipped action if there is none', () => {
     const text =
-      'cluster 3 exact\ntimeout n1\nrun 200ms\ncommand x=1\nrun until proposal 1\ndrop Accept n1 -> n2\nrun until sent Heartbeat\ndrop Heartbeat';
+      'cluster 3 exact\ntimeout n1\nrun 200ms\ncommand x=1\nrun until proposal 1\ndrop Accept n1 -> n2\nrun until sent HeartbeatAck\ndrop HeartbeatAck';
     const { retold, sides, verdict } = compared(courseFrom(text), 'raft');
     const { event } = retold.journal.find((e) => e.input.kind === 'drop')!;
     const dropped = { flight: { to: 2, message: { type: 'AppendEntries', prevIndex: 1, entries: [{ term: 1 }] } } };

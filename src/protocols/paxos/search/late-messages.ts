@@ -43,7 +43,7 @@ export function* latePromiseFaultScript(world: AnyWorld): FaultScript {
   const last = leader.node.log.last();
   yield [{ kind: 'campaign', node: leader.id }, write(leader)];
   if (!(yield* until(() => leader.node.commitIndex > last))) return;
-  const round = nodeStateReaderOf(world).highestRound(leader.node) + 1;
+  const round = nodeStateReaderOf(world).ballot(leader.node).round + 1;
   const deliveries = held.map((flight): SimulationInput => ({ kind: 'deliver', flight }));
   yield [{ kind: 'campaign', node: candidate.id, round }, { kind: 'heal' }, ...deliveries, write(candidate)];
 }
