@@ -83,8 +83,8 @@ export class StepDetector {
     if (events.length > 0) {
       const followed = this.proposals.observe(c, events);
       // New members are a consequence of choosing their entry.
-      const isConsequence = steps.at(-1)?.kind === 'membership' && followed[0]?.kind === 'chosen';
-      steps.splice(isConsequence ? -1 : steps.length, 0, ...followed);
+      const position = followed[0]?.kind === 'chosen' ? steps.findLastIndex((s) => s.kind !== 'membership') + 1 : steps.length;
+      steps.splice(position, 0, ...followed);
     }
     for (const event of events) {
       const step = findStateMachineStep(c, this.protocol.rules, event);

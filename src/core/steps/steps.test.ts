@@ -70,6 +70,12 @@ describe('the topics', () => {
     expect(stepsOf(scenario).map((s) => s.kind)).toEqual(expect.arrayContaining(kinds));
   });
 
+  it('shows a change as chosen before its window is filled', () => {
+    const labels = stepsOf('members-pause').map((s) => s.label);
+    const filled = labels.indexOf('Fill the window');
+    expect(labels.slice(filled - 3, filled + 1)).toEqual(['Chosen', 'Apply', 'New members', 'Fill the window']);
+  });
+
   it('names both reports when the highest ballot wins', () => {
     const steps = stepsOf(`cluster 3 exact
 holds n1 promised 1.n1, voted 1 1.n1 x=1

@@ -5,7 +5,7 @@ title Stop-the-world reconfiguration
 group Membership
 about n6 has joined as a learner and will replace n5. The leader proposes the new membership, fills its window with no-ops, and holds back commands until the change is in effect.
 try Watch requests queue at the leader until it resumes, and measure the pause.
-try Compare “Reconfiguration with an α-window”, where requests do not wait.
+try Compare “Reconfiguration with an α-window”, where a request waits only if the window is full.
 cluster 5 seed=8 clients=4 think=0
 timeout n1
 run until leader n1
@@ -20,7 +20,7 @@ expect leader and learner n6
   'members-window': `
 title Reconfiguration with an α-window
 group Membership
-about n6 has joined as a learner and will replace n5. A membership change in slot i takes effect at slot i + α. Commands continue in the slots between.
+about n6 has joined as a learner and will replace n5. A membership change in slot i takes effect at slot i + α. Commands use the slots between, and no-ops fill the rest.
 try Find the slot at which the new membership takes effect, and compare the voters before and after it.
 try Request a second change before the first takes effect. The leader rejects it (rule M7).
 cluster 5 seed=8 clients=4 think=0 window=6 alpha=6

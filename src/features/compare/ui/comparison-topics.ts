@@ -89,7 +89,7 @@ export const PROTOCOL_DIFFERENCES = [
     name: 'members',
     title: 'Membership changes',
     paxos:
-      'A log entry lists the new members. They take effect at a later slot, either after a pause or, with the α-window, without one (M1–M3).',
+      'A log entry lists the new members. They take effect α slots later, and the leader fills those slots with commands or no-ops (M1–M3).',
     raft: 'Joint consensus: during the change, each decision needs a majority of the old members and a majority of the new members. (One server at a time: Ongaro’s dissertation, §4.)',
     source: '§6',
   },

@@ -35,10 +35,14 @@ const TRANSFER_STAGES: Readonly<Partial<Record<PaxosDecisionOfKind<'transfer'>['
   'given-up': 'abandoned',
 };
 
-function describeWindowStep(c: StepContext<MultiPaxos>): StepContent {
+const isWindowNoop = (n: PaxosDecision): n is PaxosDecisionOfKind<'propose'> =>
+  n.kind === 'propose' && n.why === 'new' && n.entry.type === 'noop';
+
+function findWindowStep(c: StepContext<MultiPaxos>): StepContent | null {
+  if (!c.record.notes.some(isWindowNoop) || !c.memory.isNewTopic(`members window ${c.record.actor}`)) return null;
   const { node } = c.world.node(c.record.actor);
   const { from, members } = newestConfiguration(node);
-  const slots = c.record.notes.flatMap((n) => (n.kind === 'propose' && n.why === 'new' && n.entry.type === 'noop' ? [n.slot] : []));
+  const slots = c.record.notes.filter(isWindowNoop).map((n) => n.slot);
   const headline = `n${node.id} fills ${formatSlotRanges(slots)} with ${slots.length === 1 ? 'a no-op' : 'no-ops'}.`;
   return {
     kind: 'membership',
@@ -62,8 +66,6 @@ function describeWindowStep(c: StepContext<MultiPaxos>): StepContent {
 function findReconfigurationStep(c: StepContext<MultiPaxos>, note: PaxosDecision): StepContent | null {
   if (note.kind === 'configuration')
     return c.memory.isNewTopic(`members ${note.slot}`) ? describeMembershipStep(c, 'decided', note.members) : null;
-  if (note.kind === 'propose' && note.why === 'new' && note.entry.type === 'noop')
-    return c.memory.isNewTopic(`members window ${c.record.actor}`) ? describeWindowStep(c) : null;
   if (note.kind === 'membership') {
     const stage = MEMBERSHIP_STAGES[note.stage];
     return stage !== undefined && c.memory.isNewTopic(`members ${stage} ${c.record.actor}`)
@@ -82,9 +84,11 @@ const NOTE_FINDERS = [findElectionStep, findRepairStep, findReconfigurationStep]
 function find(c: StepContext<MultiPaxos>): StepContent[] {
   const steps = findStepsInNotes(c, NOTE_FINDERS);
   const prepare = findPrepareStep(c);
-  const takeover = findTakeoverSteps(c);
-  if (steps.length === 0 && prepare === null) return takeover;
-  return [...steps.filter((s) => !isCatchUp(s)), ...(prepare === null ? [] : [prepare]), ...takeover, ...steps.filter(isCatchUp)];
+  const proposals = findTakeoverSteps(c);
+  const window = findWindowStep(c);
+  if (window !== null) proposals.push(window);
+  if (steps.length === 0 && prepare === null) return proposals;
+  return [...steps.filter((s) => !isCatchUp(s)), ...(prepare === null ? [] : [prepare]), ...proposals, ...steps.filter(isCatchUp)];
 }
 
 export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {

@@ -26,16 +26,16 @@ import { protocolHelpOf } from '../../../protocols/help.ts';
 /** The cluster size is limited because votes are counted in a bit mask (core/sim/apply-input.ts). */
 const MAX_NODES = 15;
 
-const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: string; readonly says: string }[] = [
+const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: string; readonly description: string }[] = [
   {
     value: 'alpha-window',
     label: 'α-window',
-    says: 'A membership change in slot i takes effect at slot i + α. Commands continue during the change.',
+    description: 'A membership change in slot i takes effect at slot i + α. Commands continue during the change.',
   },
   {
     value: 'stop-the-world',
     label: 'Stop the world',
-    says: 'The leader holds back new commands until the change is in effect.',
+    description: 'The leader holds back new commands until the change is in effect.',
   },
 ];
 
@@ -82,7 +82,7 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
           value={policy}
           options={POLICIES}
           disabled={disabled}
-          sentence={POLICIES.find((p) => p.value === policy)!.says}
+          sentence={POLICIES.find((p) => p.value === policy)!.description}
           onChange={setPolicy}
         />
       )}
