@@ -13,6 +13,10 @@ const STALLS: readonly (readonly [KnownFault, ProtocolName, seed: number, reason
   ['learner-blocks-election', 'raft', 25, /has no reply .* without further repairs/],
 ];
 
+it('expects no progress without a quorum of members that were committed before a power failure', () => {
+  expect(runTriggeredFaults(1212, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' }).worst).toBeNull();
+});
+
 describe.each(STALLS)('the stall %s of %s in seed %i', (fault, protocol, seed, reason) => {
   const search = (engine: number) => runTriggeredFaults(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol, engine }).worst;
 

@@ -73,6 +73,13 @@ function findCore(world: AnyWorld): readonly NodeId[] | null {
 function hasQuorums(world: AnyWorld, core: readonly NodeId[]): boolean {
   const { members } = newestAppliedConfiguration(world);
   const { liveness } = bugSearchAdapterOf(world.config);
-  const nodes = isMembershipKnown(world, core) ? core.filter((id) => members.includes(id)) : core;
-  return isViableCore(world, core, [members, ...nodes.flatMap((id) => liveness.configurationsInForce(world.node(id).node))]);
+  const nodes = new Set(isMembershipKnown(world, core) ? core.filter((id) => members.includes(id)) : core);
+  const configurations = [members];
+  // The members of these configurations count too. After a restart, no node may know that a later change is already committed.
+  for (const id of nodes)
+    for (const inForce of liveness.configurationsInForce(world.node(id).node)) {
+      configurations.push(inForce);
+      for (const member of inForce) if (core.includes(member)) nodes.add(member);
+    }
+  return isViableCore(world, core, configurations);
 }
