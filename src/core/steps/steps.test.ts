@@ -156,7 +156,10 @@ function findFalseFacts(step: Step, { world, record, checks, violation }: Moment
     'adopts values': kind !== 'adopt' || slots.every((slot) => proposed(slot)?.why === 'adopted'),
     'proposes in these slots': kind !== 'propose' || slots.every((slot) => proposed(slot) !== undefined),
     'names chosen slots':
-      (kind !== 'chosen' && kind !== 'routine') || violation !== null || slots.every((slot) => slot <= checks.lastChosen()),
+      (kind !== 'chosen' && kind !== 'routine') ||
+      headline.includes('may not be on disk') ||
+      violation !== null ||
+      slots.every((slot) => slot <= checks.lastChosen()),
     'names applied slots': kind !== 'apply' || slots.every((slot) => slot <= node!.node.appliedIndex),
     'has unsynced records':
       kind !== 'fsync' || step.label !== 'fsync' || node!.status !== 'up' || node!.disk.durable < node!.disk.rows.length,

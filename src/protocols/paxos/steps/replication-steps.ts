@@ -22,7 +22,7 @@ import { formatBallot, sameBallot } from '../../common/ballot.ts';
 import { configurationForSlot } from '../../common/members.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import { isUnsafeConfig } from '../../../core/sim/config.ts';
+import { isUnsafeConfig, repliesBeforeSync } from '../../../core/sim/config.ts';
 
 type Context = StepContext<MultiPaxos>;
 
@@ -77,10 +77,13 @@ export function describeChosen({ record, world, memory }: Context, { leader, bal
   const { from, members } = configurationForSlot(world.node(leader).node, last);
   const count = record.notes.filter((n) => n.kind === 'count').find((n) => n.slot === last);
   const name = formatBallot(ballot);
+  const countsUnsyncedVotes = repliesBeforeSync(world.config) || world.config.switches.includes('vote-before-sync');
   return {
     kind: 'chosen',
     label: 'Chosen',
-    headline: `n${leader} learns that ${where} ${agree(slots, 'is', 'are')} chosen.`,
+    headline: countsUnsyncedVotes
+      ? `n${leader} treats ${where} as chosen, although the votes may not be on disk.`
+      : `n${leader} learns that ${where} ${agree(slots, 'is', 'are')} chosen.`,
     sentences: [
       slots.length === 1 && voters.length === count?.count
         ? `${formatNodeNames(voters)} voted for ${describeEntry(entries[0]!.entry)} in ballot ${name}, which is a quorum.`
