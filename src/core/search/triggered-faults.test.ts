@@ -5,6 +5,7 @@ import type { KnownFault } from '../../protocols/common/known-faults.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { makeAnyWorld } from '../sim/world.ts';
 import { DEFAULT_FUZZ_OPTIONS } from './run-seed.ts';
+import { searchSeed } from './search-seed.ts';
 import { runTriggeredFaults } from './triggered-faults.ts';
 
 const STALLS: readonly (readonly [KnownFault, ProtocolName, seed: number, reason: RegExp])[] = [
@@ -15,6 +16,10 @@ const STALLS: readonly (readonly [KnownFault, ProtocolName, seed: number, reason
 
 it('expects no progress without a quorum of members that were committed before a power failure', () => {
   expect(runTriggeredFaults(1212, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' }).worst).toBeNull();
+});
+
+it('expects no progress from a leader that the clients cannot reach', { tags: ['slow'] }, () => {
+  expect(searchSeed(1378, { ...DEFAULT_FUZZ_OPTIONS, progress: true }).worst).toBeNull();
 });
 
 describe.each(STALLS)('the stall %s of %s in seed %i', (fault, protocol, seed, reason) => {

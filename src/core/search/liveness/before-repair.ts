@@ -61,9 +61,10 @@ function findCore(world: AnyWorld): readonly NodeId[] | null {
   const isIsolated = (id: NodeId): boolean => up.every((other) => other === id || (world.isCut(id, other) && world.isCut(other, id)));
   const isPartial = cuts.some((ends) => ends.every((id) => up.includes(id) && !isIsolated(id)));
   if (isPartial && bugSearchAdapterOf(world.config).liveness.requiredLinks(world.config) === 'all') return null;
-  const healthy = up.filter(
-    (id) => intact.includes(id) && !world.node(id).disk.full && !world.sessions.some((s) => world.isCut(id, s.client)),
-  );
+  const isCutFromClients = (id: NodeId): boolean => world.sessions.some((s) => world.isCut(id, s.client));
+  // Such a node may lead, and no client would reach it.
+  if (up.some((id) => isCutFromClients(id) && !isIsolated(id))) return null;
+  const healthy = up.filter((id) => intact.includes(id) && !world.node(id).disk.full && !isCutFromClients(id));
   const joinIfConnected = (core: readonly NodeId[], id: NodeId): readonly NodeId[] =>
     core.every((other) => other !== id && !world.isCut(id, other) && !world.isCut(other, id)) ? [...core, id] : core;
   return healthy.map((first) => healthy.reduce(joinIfConnected, [first])).find((core) => hasQuorums(world, core)) ?? null;
