@@ -2,7 +2,7 @@
 // inputs and then asks for progress again.
 import { CheckedRun } from '../src/core/search/checked-run.ts';
 import { requireProgressBeforeRepair } from '../src/core/search/liveness/before-repair.ts';
-import { applyAtRecordedTimes, runToOutcome, type FuzzSeedOutcome } from '../src/core/search/run-seed.ts';
+import { runToOutcome, type FuzzSeedOutcome } from '../src/core/search/run-seed.ts';
 import type { InputJournalEntry } from '../src/core/sim/inputs.ts';
 
 const MAX_ATTEMPTS = 600;
@@ -25,7 +25,11 @@ export function shrinkStalledRun(stalled: FuzzSeedOutcome): FuzzSeedOutcome {
 function replayThenRequireProgress({ header }: FuzzSeedOutcome, journal: readonly InputJournalEntry[]): FuzzSeedOutcome {
   const run = CheckedRun.start(header.config);
   return runToOutcome(run, () => {
-    applyAtRecordedTimes(run, journal);
+    for (const { at, input } of journal) {
+      // A scenario's `run` line includes the events of its last instant, so they must precede the input here too.
+      while (run.violation === null && (run.world.nextAt() ?? Infinity) <= at) run.step();
+      run.apply(input, at);
+    }
     requireProgressBeforeRepair(run);
   });
 }
