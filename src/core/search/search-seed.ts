@@ -8,7 +8,7 @@ export function searchSeed(seed: number, options: FuzzOptions, explore?: Exhaust
   const totals = emptyFuzzTotals();
   addSeedOutcome(totals, runFuzzSeed(seed, options));
   if (totals.worst === null) addTotals(totals, runGuidedSearch(seed, options, explore));
-  // Triggered faults look for stalls, which are no failures if a rule is disabled.
+  // Triggered faults only look for stalls. A run with a disabled rule is allowed to stall, so it skips them.
   if (totals.worst === null && options.switches.length === 0) addTotals(totals, runTriggeredFaults(seed, options));
   return totals;
 }

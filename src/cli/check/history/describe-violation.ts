@@ -4,6 +4,7 @@ import { checkPartition, isReadOnlyAction, type KeyPartition } from '../lineariz
 import { formatEncodedValue, formatValue } from './edn-values.ts';
 import { isRead, REGISTER_KEY, type HistoryCall } from './history-calls.ts';
 
+/** The maximum number of keys that a report names. */
 export const MAX_KEYS_SHOWN = 5;
 /** Limits of the searches for a cause. Beyond them, no cause is named. */
 const MAX_STATES = 50_000;
