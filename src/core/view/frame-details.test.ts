@@ -60,6 +60,18 @@ describe('checkpoints', () => {
 });
 
 describe('members', () => {
+  it('shows a node whose votes count as a member, even before it has heard of the change', () => {
+    const w = world({ nodes: 3, window: 2, alpha: 2 });
+    stepUntil(w, (_, f) => f.leader !== null);
+    applyInput(w, { kind: 'add-node' });
+    applyInput(w, { kind: 'reconfigure', members: [1, 2, 3, 4], policy: 'alpha-window' });
+    stepUntil(w, (r) => r.notes.some((n) => n.kind === 'propose' && n.entry.type === 'configuration'));
+    applyInput(w, { kind: 'isolate', node: 4 });
+    const changed = stepUntil(w, (_, f) => f.members.length === 4);
+    expect(w.node(4).node.configurations.map((c) => c.members)).toEqual([[1, 2, 3]]);
+    expect(node(changed, 4).membership).toBe('member');
+  });
+
   it('shows a new node as a learner, then as a member, and marks a removed node', { tags: ['slow'] }, () => {
     const w = world({ nodes: 3, window: 2, alpha: 2 });
     stepUntil(w, (_, f) => f.leader !== null && f.log.commitIndex > 3);

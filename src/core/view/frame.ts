@@ -97,7 +97,7 @@ export interface NodeViewModel {
   readonly queued: number;
   /** One sentence that describes why the node is waiting, or empty if it is not. */
   readonly waitsFor: string;
-  /** Rules M5, A4: membership according to the node itself. A learner is not yet a member. */
+  /** Rules M5, A4: a learner’s votes do not count yet. A node is `removed` once it knows of its removal. */
   readonly membership?: 'member' | 'learner' | 'removed';
   /** Rule W1: the node votes but has no state machine. */
   readonly witness?: true;

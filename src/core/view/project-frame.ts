@@ -6,7 +6,7 @@ import type { SimClientSession } from '../sim/clients.ts';
 import type { Violation } from '../sim/events.ts';
 import { estimatePowerFailureLoss } from '../metrics/crash-cost.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import type { InvariantCheckViewModel, ClientViewModel, CountersViewModel, Frame } from './frame.ts';
+import type { InvariantCheckViewModel, ClientViewModel, CountersViewModel, Frame, NodeViewModel } from './frame.ts';
 import { toMessageFrames } from './project-flight.ts';
 import { buildLogFrame, type LogViewport } from './project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from './project-node.ts';
@@ -43,6 +43,10 @@ export interface ViolationAndCounters {
   readonly counters?: Partial<CountersViewModel>;
 }
 
+/** A new member's votes count even before its own log tells it of the change. */
+const withActualMembership = (node: NodeViewModel, members: readonly NodeId[]): NodeViewModel =>
+  node.membership === 'learner' && members.includes(node.id) ? { ...node, membership: 'member' } : node;
+
 /** Builds the display data for the state after the last simulated event. `sentence` describes that event. */
 export function buildViewFrame(
   world: AnyWorld,
@@ -55,13 +59,14 @@ export function buildViewFrame(
   const cuts = world.network.cuts();
   const cutFrom = (node: NodeId): NodeId[] => cuts.filter(([from, to]) => from === node && !isClient(to)).map(([, to]) => to);
   const { log, strip } = buildLogFrame(world, view, checks);
+  const members = frameBuilderOf(world).members(world, log.commitIndex + 1);
   return {
     event: world.events,
     at: world.now,
     nextAt: world.nextAt(),
     config: world.config,
     ...(world.header.config.window !== world.config.window && { initialWindow: world.header.config.window }),
-    nodes: world.nodes.map((n) => buildNodeFrame(world, n, cutFrom(n.id))),
+    nodes: world.nodes.map((n) => withActualMembership(buildNodeFrame(world, n, cutFrom(n.id)), members)),
     clients: projectClients(world),
     flights: toMessageFrames(world, flights),
     flightCount: flights.length,
@@ -71,7 +76,7 @@ export function buildViewFrame(
     log,
     strip,
     leader: buildLeaderFrame(world),
-    members: frameBuilderOf(world).members(world, log.commitIndex + 1),
+    members,
     crashCost: estimatePowerFailureLoss(world),
     checks: checks === null ? [] : projectChecks(world, checks),
     violation: extras.violation ?? null,
