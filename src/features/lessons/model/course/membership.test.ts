@@ -108,6 +108,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
     'Suppose n1, n2 and n3 are replaced by n3, n4 and n5, and for a while a majority of either group can decide.': 'reasoning',
   },
   two: {
+    'In this new run, the rules that separate configurations are disabled, and α is 2.': ({ world: w }) => w.config.alpha === 2,
     'The original members were n1, n2 and n3, and the entry in slot 1 replaces them with n3, n4 and n5 from slot 3 on.': ({ world: w }) =>
       jsonEqual(members(w, 1, 2), [1, 2, 3]) && jsonEqual(members(w, 1, 3), [3, 4, 5]) && jsonEqual(w.config.switches, ['two-memberships']),
     'n4 and n5 chose b=3 in that slot, and you have a reply.': (at) =>
@@ -132,6 +133,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       nodeVoteText(w, 2, 3) === '2.n2 c=4' && runner.violation?.invariant === 'I5',
     'Its Phase 1 quorum of n2 and n3 does not overlap with n4 and n5, the quorum that chose b=3.': ({ world: w }) =>
       [4, 5].every((n) => nodeVoteText(w, n, 3) === '1.n1 b=3') && [2, 3].every((n) => !syncedVoteTexts(w, n, 3).includes('1.n1 b=3')),
+    'n1 also voted for b=3, but it is not a member in slot 3.': ({ world: w }) =>
+      nodeVoteText(w, 1, 3) === '1.n1 b=3' && jsonEqual(members(w, 2, 3), [3, 4, 5]),
     'So no promise told n2 about that entry.': ({ world: w }) => nodeVoteText(w, 3, 3) === '',
     'With every rule enabled, what must n2 do before it may propose in slot 3?': 'reasoning',
   },
