@@ -31,7 +31,7 @@ export const TOOL_COMMANDS = {
   },
   networkFaults: {
     label: 'Network faults',
-    tooltip: 'Partition the cluster, or cut one link.',
+    tooltip: 'Partition the cluster, cut one link, or drop every message of one type.',
     menu: { name: 'Faults', order: 21 },
     ...opensDrawer('network-faults'),
   },

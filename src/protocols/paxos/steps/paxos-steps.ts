@@ -41,7 +41,7 @@ const isWindowNoop = (n: PaxosDecision): n is PaxosDecisionOfKind<'propose'> =>
 function findWindowStep(c: StepContext<MultiPaxos>): StepContent | null {
   if (!c.record.notes.some(isWindowNoop) || !c.memory.isNewTopic(`members window ${c.record.actor}`)) return null;
   const { node } = c.world.node(c.record.actor);
-  const { from, members } = newestConfiguration(node);
+  const { slot, from, members } = newestConfiguration(node);
   const slots = c.record.notes.filter(isWindowNoop).map((n) => n.slot);
   const headline = `n${node.id} fills ${formatSlotRanges(slots)} with ${slots.length === 1 ? 'a no-op' : 'no-ops'}.`;
   return {
@@ -49,7 +49,7 @@ function findWindowStep(c: StepContext<MultiPaxos>): StepContent | null {
     label: 'Fill the window',
     headline,
     sentences: [
-      `The old members still govern the slots before slot ${from}, so they are needed until those slots are chosen.`,
+      `The change in slot ${slot} takes effect α = ${from - slot} slots later, so the old members still decide the slots before ${from}.`,
       'The no-ops end the change without waiting for more commands.',
     ],
     nodes: [node.id],
