@@ -44,8 +44,8 @@ export interface ViolationAndCounters {
 }
 
 /** A new member's votes count even before its own log tells it of the change. */
-const withActualMembership = (node: NodeViewModel, members: readonly NodeId[]): NodeViewModel =>
-  node.membership === 'learner' && members.includes(node.id) ? { ...node, membership: 'member' } : node;
+const withActualMembership = (node: NodeViewModel, voters: readonly NodeId[]): NodeViewModel =>
+  node.membership === 'learner' && voters.includes(node.id) ? { ...node, membership: 'member' } : node;
 
 /** Builds the display data for the state after the last simulated event. `sentence` describes that event. */
 export function buildViewFrame(
@@ -60,13 +60,14 @@ export function buildViewFrame(
   const cutFrom = (node: NodeId): NodeId[] => cuts.filter(([from, to]) => from === node && !isClient(to)).map(([, to]) => to);
   const { log, strip } = buildLogFrame(world, view, checks);
   const members = frameBuilderOf(world).members(world, log.commitIndex + 1);
+  const voters = [...members, ...frameBuilderOf(world).members(world, log.last)];
   return {
     event: world.events,
     at: world.now,
     nextAt: world.nextAt(),
     config: world.config,
     ...(world.header.config.window !== world.config.window && { initialWindow: world.header.config.window }),
-    nodes: world.nodes.map((n) => withActualMembership(buildNodeFrame(world, n, cutFrom(n.id)), members)),
+    nodes: world.nodes.map((n) => withActualMembership(buildNodeFrame(world, n, cutFrom(n.id)), voters)),
     clients: projectClients(world),
     flights: toMessageFrames(world, flights),
     flightCount: flights.length,

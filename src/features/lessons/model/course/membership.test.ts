@@ -5,6 +5,7 @@ import { isMember, activeMembers } from '../../../../protocols/paxos/algorithm/c
 import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import { membershipStatusOf } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
+import { buildViewFrame } from '../../../../core/view/project-frame.ts';
 import { getCourseLesson } from '../index.ts';
 import {
   appliedIndexes,
@@ -185,5 +186,10 @@ describe('Membership changes', () => {
   it('the new members alone choose b=3 in slot 3 before n2 leads', () => {
     const { world } = simulateToLessonStop(membership, 6);
     expect([voters(world, 3, '1.n1 b=3'), findChosenOnDisks(world, 3) !== null]).toEqual([[1, 4, 5], true]);
+  });
+
+  it.each([3, 6, 7])('labels no node whose vote has counted as a learner, at step %i', (step) => {
+    const { nodes } = buildViewFrame(simulateToLessonStop(membership, step).world, { firstSlot: 1, slots: 4 }, null, '');
+    expect(nodes.slice(3).map((n) => n.membership)).toEqual(step === 3 ? ['member'] : ['member', 'member']);
   });
 });
