@@ -67,7 +67,7 @@ describe('members', () => {
     applyInput(w, { kind: 'reconfigure', members: [1, 2, 3, 4], policy: 'alpha-window' });
     stepUntil(w, (r) => r.notes.some((n) => n.kind === 'propose' && n.entry.type === 'configuration'));
     applyInput(w, { kind: 'isolate', node: 4 });
-    const changed = stepUntil(w, (_, f) => f.members.length === 4);
+    const changed = stepUntil(w, (_, f) => f.members?.length === 4);
     expect(w.node(4).node.configurations.map((c) => c.members)).toEqual([[1, 2, 3]]);
     expect(node(changed, 4).membership).toBe('member');
   });
