@@ -43,7 +43,7 @@ export interface ViolationAndCounters {
   readonly counters?: Partial<CountersViewModel>;
 }
 
-/** A new member's votes count even before its own log tells it of the change. */
+/** Shows a node as a member once its votes count, even if it has not yet learned of the membership change. */
 const withActualMembership = (node: NodeViewModel, voters: readonly NodeId[]): NodeViewModel =>
   node.membership === 'learner' && voters.includes(node.id) ? { ...node, membership: 'member' } : node;
 

@@ -62,7 +62,7 @@ function findCore(world: AnyWorld): readonly NodeId[] | null {
   const isPartial = cuts.some((ends) => ends.every((id) => up.includes(id) && !isIsolated(id)));
   if (isPartial && bugSearchAdapterOf(world.config).liveness.requiredLinks(world.config) === 'all') return null;
   const isCutFromClients = (id: NodeId): boolean => world.sessions.some((s) => world.isCut(id, s.client));
-  // Such a node may lead, and no client would reach it.
+  // A node that reaches other nodes but no client can become the leader, and then no command completes.
   if (up.some((id) => isCutFromClients(id) && !isIsolated(id))) return null;
   const healthy = up.filter((id) => intact.includes(id) && !world.node(id).disk.full && !isCutFromClients(id));
   const joinIfConnected = (core: readonly NodeId[], id: NodeId): readonly NodeId[] =>
@@ -76,7 +76,8 @@ function hasQuorums(world: AnyWorld, core: readonly NodeId[]): boolean {
   const { liveness } = bugSearchAdapterOf(world.config);
   const nodes = new Set(isMembershipKnown(world, core) ? core.filter((id) => members.includes(id)) : core);
   const configurations = [members];
-  // The members of these configurations count too. After a restart, no node may know that a later change is already committed.
+  // Also require a quorum of each configuration that these nodes still use. After a restart, a change can be committed although no node
+  // knows it.
   for (const id of nodes)
     for (const inForce of liveness.configurationsInForce(world.node(id).node)) {
       configurations.push(inForce);
