@@ -10,7 +10,6 @@ import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments
 import { insertEngineDirective } from '../src/core/scenario/engine-line.ts';
 import { DEFAULT_CONFIG, isUnsafeConfig } from '../src/core/sim/config.ts';
 import { EXPORT_FORMATS } from '../src/core/trace/exports/exports.ts';
-import { unwrapOrReject } from '../src/runtime/host/handler-context.ts';
 import { importWithMockNextEngine } from '../src/runtime/host/future-engine-testing.ts';
 import { loadTraceOperations } from '../src/runtime/traces/load-trace-ops.ts';
 import { generateCorpusFiles } from './corpus.ts';
@@ -20,6 +19,7 @@ import { loadAndSetUpScenario, type LoadedScenario } from '../src/core/scenario/
 import { builtInScenarioText } from '../src/core/scenario/built-in-scenarios.ts';
 import { readTraceOrThrow } from '../src/runtime/traces/open-source.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../src/core/sim/engines.ts';
+import { unwrapOrReject } from '../src/runtime/host/rejected-error.ts';
 
 const FOLDER = new URL('released/', import.meta.url);
 

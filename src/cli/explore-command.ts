@@ -15,8 +15,7 @@ import { prepareExploration, type PreparedExploration } from '../features/explor
 import { describeExplorerAction } from '../features/explore/model/describe-action.ts';
 import type { FlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { writeTrace } from '../core/trace/trace-file.ts';
-import { unwrapOrReject } from '../runtime/host/handler-context.ts';
-import { UserFacingError } from '../runtime/host/rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { openTraceOrScenario, type OpenedTraceOrScenario } from '../runtime/traces/open-source.ts';
 import { protocolUiTextsOf } from '../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../core/narration/protocol-texts.ts';

@@ -18,7 +18,6 @@ import { describeGradeNotes, feedbackOf, maxPointsOf, NO_MARK, scoreClass } from
 import type { Score, ScoreInput } from '../features/homework/gradebook/scores.ts';
 import { summarizeSubmission } from '../features/homework/job/grading.ts';
 import { toBaseAssignment } from '../features/homework/job/variants.ts';
-import { unwrapOrReject } from '../runtime/host/handler-context.ts';
 import { printStderr } from './output.ts';
 import { withProgress, runEngineTask } from './progress-reporter.ts';
 import { findChallengeWarnings } from '../runtime/traces/challenge-warnings.ts';
@@ -27,7 +26,7 @@ import { open } from 'node:fs/promises';
 import { makeUnusableSubmission } from '../features/homework/submissions/submission-content.ts';
 import { UNKNOWN_SUBMISSION_OWNER } from '../features/homework/submissions/submission-owners.ts';
 import type { ByteSource } from '../features/homework/submissions/zip-reader.ts';
-import { isUserFacingError } from '../runtime/host/rejected-error.ts';
+import { isUserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 
 type ScoreFields = Pick<Score, 'idCheck' | 'goalPoints' | 'answerPoints' | 'points' | 'maxPoints' | 'comment'>;
 

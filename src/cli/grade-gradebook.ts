@@ -18,8 +18,7 @@ import type { Gradebook, GradebookStudent } from '../features/homework/gradebook
 import { readGradebook } from '../features/homework/gradebook/read-gradebook.ts';
 import type { Score } from '../features/homework/gradebook/scores.ts';
 import { studentIdKey } from '../features/homework/model/student-id.ts';
-import { unwrapOrReject } from '../runtime/host/handler-context.ts';
-import { UserFacingError } from '../runtime/host/rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { FILL_OPTIONS, type CommandOptions } from './commands.ts';
 import { readInputBytes } from './files.ts';

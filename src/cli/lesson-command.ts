@@ -15,8 +15,7 @@ import { lastLessonStopPerRun } from '../features/lessons/model/stop-scenario.ts
 import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import type { Frame } from '../core/view/frame.ts';
-import { unwrapOrReject } from '../runtime/host/handler-context.ts';
-import { isUserFacingError } from '../runtime/host/rejected-error.ts';
+import { isUserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { ENGINE_VERSION } from '../core/sim/engines.ts';
 

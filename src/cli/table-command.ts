@@ -17,8 +17,7 @@ import { notationForProtocol, DEFAULT_PROTOCOL, protocolUiTextsOf } from '../pro
 import { tableSolverOf } from '../protocols/tables.ts';
 import type { TraceOperationInput } from '../runtime/engines/engine.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
-import { unwrapOrReject } from '../runtime/host/handler-context.ts';
-import { UserFacingError } from '../runtime/host/rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { openTraceOrScenario } from '../runtime/traces/open-source.ts';
 import { decodeTextFile } from '../ui/state/file-text.ts';
 import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';

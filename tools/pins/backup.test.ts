@@ -3,13 +3,13 @@ import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { afterEach, expect, it, vi } from 'vitest';
 import { readBackup } from '../../src/features/runs/state/backup-file.ts';
-import { unwrapOrReject } from '../../src/runtime/host/handler-context.ts';
 import { makeEngineRouter } from '../../src/runtime/host/router.ts';
 import { FakeBrowserStorage, HostTestPage } from '../../src/runtime/host/testing.ts';
 import { openBrowserRunLibrary } from '../../src/runtime/storage/browser.ts';
 import { exportRuns, importRuns } from '../../src/runtime/storage/run-backup.ts';
 import type { StorageCommitPoint } from '../../src/runtime/storage/run-database.ts';
 import { readRecords } from './releases.ts';
+import { unwrapOrReject } from '../../src/runtime/host/rejected-error.ts';
 
 interface BackupJson {
   readonly preferences: object;

@@ -10,12 +10,12 @@ import { readTrace, writeTrace } from '../../src/core/trace/trace-file.ts';
 import { TRACE_FILE_VERSION } from '../../src/core/trace/version.ts';
 import { parseComparisonFragment } from '../../src/features/compare/model/comparison.ts';
 import { parseSweepUrlHash } from '../../src/features/sweep/model/sweep-options.ts';
-import { unwrapOrReject } from '../../src/runtime/host/handler-context.ts';
 import { storedHeaderSchema, toRunHeader } from '../../src/runtime/storage/store-layout.ts';
 import { validateWithSchema } from '../../src/core/trace/schema.ts';
 import { loadTraceOperations } from '../../src/runtime/traces/load-trace-ops.ts';
 import { recordPath } from './releases.ts';
 import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE } from '../../src/core/sim/engines.ts';
+import { unwrapOrReject } from '../../src/runtime/host/rejected-error.ts';
 
 const releasedTrace = (engine: number): string => readFileSync(`tools/released/engine-${engine}/world-calm.synod`, 'utf8');
 

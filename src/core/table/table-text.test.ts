@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NO_BALLOT } from '../../protocols/common/ballot.ts';
-import { unwrapOrReject } from '../../runtime/host/handler-context.ts';
 import { tableToScenario, type LogTable } from './log-table.ts';
 import { normalizeValue } from './table-value.ts';
 import { scenarioToTable } from '../scenario/run-table.ts';
@@ -9,6 +8,7 @@ import { tableStyles, writeTable } from './styles-testing.ts';
 import { gridToTable, tableToGrid } from './table-grid.ts';
 import { describeReading, printMarkdownTable, readTableText, type TableReading } from './table-text.ts';
 import { tableFromText } from './testing.ts';
+import { unwrapOrReject } from '../../runtime/host/rejected-error.ts';
 
 /** The protocol, then each row's cells. */
 function cellsOf(text: string): string[] {

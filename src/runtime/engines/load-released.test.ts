@@ -7,13 +7,13 @@ import { defaultConfigOf } from '../../core/sim/config.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { makeAnyWorld } from '../../core/sim/world.ts';
 import { releasedAlgorithms, setReleasedAlgorithms } from '../../protocols/released-algorithms.ts';
-import { unwrapOrReject } from '../host/handler-context.ts';
 import { makeEngineRouter } from '../host/router.ts';
 import { sleep } from '../host/sleep.ts';
 import { FakeBrowserStorage, HostTestPage, TEST_SCENARIO } from '../host/testing.ts';
 import { makeJobServer } from '../jobs/serve-jobs.ts';
 import { loadReleasedAlgorithms } from './load-released.ts';
 import { ENGINE_4_ONLY_SCENARIO } from './testing.ts';
+import { unwrapOrReject } from '../host/rejected-error.ts';
 
 const TRACE = readFileSync('tools/released/engine-5/world-calm.synod', 'utf8');
 const NOT_LOADED = 'The released algorithms are loaded before';

@@ -5,11 +5,11 @@ import { describeInput } from '../../core/narration/describe-input.ts';
 import { describeNodeRefusal } from '../../core/narration/describe.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { beginBranchComparison } from './compare-branches.ts';
-import { queueMutation, queueQuery, requireOpenRun, unwrapOrReject } from './handler-context.ts';
+import { queueMutation, queueQuery, requireOpenRun } from './handler-context.ts';
 import type { HandlerContext, RequestHandlerMap } from './host.ts';
 import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { updateRunListEntry } from './open-run.ts';
-import { UserFacingError } from './rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 
 export const actionHandlers = {
   input: (context, { input: requested, joined = false }) =>

@@ -1,10 +1,10 @@
 // Handlers for the board: its view, moving by steps, and the guided view's two experiments.
 import { measureCommitLatency } from '../../core/metrics/commit-latency.ts';
 import { planCrashMidWrite } from '../../core/steps/crash-mid-write.ts';
-import { queueMutation, queueQuery, unwrapOrReject } from './handler-context.ts';
+import { queueMutation, queueQuery } from './handler-context.ts';
 import type { RequestHandlerMap } from './host.ts';
 import { assertRunWritable } from './live-run.ts';
-import { UserFacingError } from './rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 
 /** A step's event lies at most this far beyond the end of the branch. */
 const MAX_EVENTS_AHEAD = 100_000;

@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { recoverRunAsTrace } from '../../features/runs/job/rescue-run.ts';
 import { ENGINE_4_ONLY_SCENARIO, STALE_READ_SCENARIO } from '../engines/testing.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
-import { unwrapOrReject } from './handler-context.ts';
 import { makeEngineRouter } from './router.ts';
 import { FakeBrowserStorage, HostTestPage } from './testing.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
+import { unwrapOrReject } from './rejected-error.ts';
 
 const TRACE = readFileSync('tools/released/engine-4/world-leader-dies.synod', 'utf8');
 

@@ -1,4 +1,3 @@
-import type { Result } from '../../base/result.ts';
 import type { HandlerContext } from './host.ts';
 import { UserFacingError } from './rejected-error.ts';
 import type { LiveRun } from './live-run.ts';
@@ -23,9 +22,3 @@ export function queueMutation<T>(context: HandlerContext, task: (run: LiveRun) =
 /** Queues a read-only task on the open run. */
 export const queueQuery = <T>(context: HandlerContext, task: (run: LiveRun) => Promise<T> | T): Promise<T> =>
   context.queue.run(() => task(requireOpenRun(context)));
-
-/** Returns the result's value, or throws its error as a `UserFacingError`, which the page receives as the reply. */
-export function unwrapOrReject<T>(result: Result<T>, prefix = ''): T {
-  if (!result.ok) throw new UserFacingError(prefix + result.error);
-  return result.value;
-}

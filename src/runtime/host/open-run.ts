@@ -10,10 +10,10 @@ import { loadCodeForRun } from '../engines/load-protocols.ts';
 import { loadAlgorithmsOf } from '../engines/load-released.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions } from '../storage/store.ts';
-import { unwrapOrReject } from './handler-context.ts';
 import type { HandlerContext } from './host.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
 import { RunPersister } from './recorder.ts';
+import { unwrapOrReject } from './rejected-error.ts';
 
 /** A newly created timeline, positioned at the first state to display. */
 export interface TimelineToOpen extends TimelineWithObserver {

@@ -8,9 +8,8 @@ import { isChallengeFileText, parseChallenge, withChallengeLineNumbers, type Par
 import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { isScenarioFile } from '../../core/syntax/detect-format.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
-import { unwrapOrReject } from './handler-context.ts';
 import type { Notice, EngineReplies, EngineRequest } from './protocol.ts';
-import { UserFacingError } from './rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import { openTraceOrScenario } from '../traces/open-source.ts';
 import { findChallengeWarnings } from '../traces/challenge-warnings.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../../core/sim/engines.ts';

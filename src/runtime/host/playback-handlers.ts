@@ -4,10 +4,10 @@ import { findStepBackTarget, findStepForwardTarget, type EventPredicate } from '
 import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart } from '../../core/steps/step-units.ts';
 import { conditionHolds, parseCondition, type ScenarioCondition } from '../../core/scenario/condition.ts';
 import { describeEvent } from '../../core/narration/describe.ts';
-import { queueMutation, queueQuery, unwrapOrReject } from './handler-context.ts';
+import { queueMutation, queueQuery } from './handler-context.ts';
 import type { HandlerContext, RequestHandlerMap } from './host.ts';
 import type { LiveRun } from './live-run.ts';
-import { UserFacingError } from './rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import type { EngineReplies, StepGranularity } from './protocol.ts';
 import { MAX_RUN_UNTIL_EVENTS, type PlaybackStopCondition } from './playback-loop.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';

@@ -28,11 +28,11 @@ import { encodeStoredRow } from '../storage/row-codec.ts';
 import type { StoredRow } from '../storage/run-database.ts';
 import type { RunStore } from '../storage/store.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
-import { queueQuery, unwrapOrReject } from './handler-context.ts';
+import { queueQuery } from './handler-context.ts';
 import type { RequestHandler, RequestHandlerMap } from './host.ts';
 import type { LiveRun } from './live-run.ts';
 import type { EventFilter, HistoryOperation, NonlinearizableWindow } from './protocol.ts';
-import { UserFacingError } from './rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 
 /** Real-time budget for one search request, after which it returns partial results. */
 const SEARCH_BUDGET_MS = 120;

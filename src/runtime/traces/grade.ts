@@ -10,8 +10,7 @@ import { loadAndSetUpScenario, type LoadedScenario } from '../../core/scenario/o
 import { findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
 import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import { describeEngineMismatch } from '../../core/trace/version.ts';
-import { unwrapOrReject } from '../host/handler-context.ts';
-import { isUserFacingError, UserFacingError } from '../host/rejected-error.ts';
+import { isUserFacingError, UserFacingError, unwrapOrReject } from '../host/rejected-error.ts';
 import { hasDigestMismatch, executeBranchOrThrow, openTraceOrScenario, type OpenedTraceOrScenario } from './open-source.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
 import { toStoredConfig } from '../../core/sim/config.ts';

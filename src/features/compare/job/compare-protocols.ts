@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { simConfigSchema, validateWithSchema } from '../../../core/trace/schema.ts';
-import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { measureComparison } from '../model/compare.ts';
 import { COMPARISON_TOPIC_IDS, MAX_COMPARISON_SEEDS, type ComparisonReport, type ProtocolComparison } from '../model/comparison.ts';
+import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 
 /** The request is validated because it can come from a URL. */
 const comparisonSchema = v.object({

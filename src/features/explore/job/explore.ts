@@ -9,8 +9,8 @@ import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { validateWithSchema } from '../../../core/trace/schema.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import type { ExplorationReport, ExplorationRequest, ExploredPath } from './explore-types.ts';
-import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
+import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /** The request is validated because its bounds and condition can come from a URL. */

@@ -9,8 +9,7 @@ import { appendEngineDirective, declaredEngineVersion } from '../../../core/scen
 import { builtInScenarioText } from '../../../core/scenario/built-in-scenarios.ts';
 import { truncateRun } from '../../../core/trace/truncate-run.ts';
 import { readTrace, writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
-import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
-import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 
 export interface GradableAssignment extends GradingChallenge, HomeworkAssignment {
   readonly title: string;

@@ -3,7 +3,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import { HostTestPage } from '../../../runtime/host/testing.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
@@ -12,6 +11,7 @@ import type { GradedSubmission, GradingUpdate } from './grading-types.ts';
 import { gradeClass } from './grading.ts';
 import { readGradingAssignment } from './load-assignment.ts';
 import { makeTestSubmission } from './submission-testing.ts';
+import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 
 const START = 'cluster 3 seed=5 clients=0\nrun until leader\ncommand x=1\nrun until applied 1 everywhere\n';
 const TEXT = 'With f=1, write x=4 after x=1.\n\ngoal chosen 2 x=4 in fact\npoints 2.5\nhint Send x=4.\nvariants on';

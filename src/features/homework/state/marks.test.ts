@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import { applyContentImport } from '../../../ui/state/content/content-items.ts';
 import { readBackup, writeBackup } from '../../runs/state/backup-file.ts';
 import { NO_MARK } from '../gradebook/scores.ts';
 import { assignmentKeyOf, markKeyOf, readMark } from './marks.ts';
+import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 
 it('restores marks from a backup, and keeps the points and comments that the browser already has', async () => {
   const assignment = { title: 'Homework 1', question: '', goals: ['leader'], by: null };

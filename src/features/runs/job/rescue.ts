@@ -1,10 +1,10 @@
 // Jobs that read and write stored runs without executing them, for backups and for runs that fail to open.
 import { errorResult } from '../../../base/index.ts';
-import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import { openBrowserRunLibrary, makeBrowserPlatform } from '../../../runtime/storage/browser.ts';
 import { toStorageFailure } from '../../../runtime/storage/failure.ts';
 import { exportRuns, importRuns, type ExportedRuns, type ImportedRuns } from '../../../runtime/storage/run-backup.ts';
 import { recoverRunAsTrace, type RecoveredTraceFile } from './rescue-run.ts';
+import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 
 interface StorageRequest {
   /** URL path of the app's directory. Each path has its own set of stored runs. */

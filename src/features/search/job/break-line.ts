@@ -10,9 +10,9 @@ import { sequentialStepSource, StepIndex } from '../../../core/steps/step-index.
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
-import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { writeLinearTrace } from './search-findings.ts';
+import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 
 const SEARCH_MILLIS = 2_000;
 const SHRINK_MILLIS = 1_000;

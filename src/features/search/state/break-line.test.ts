@@ -8,11 +8,11 @@ import { readTrace } from '../../../core/trace/trace-file.ts';
 import type { Step } from '../../../core/view/board/step.ts';
 import { protocolNames } from '../../../protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
-import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { ruleExampleOf } from './rule-examples.ts';
 import { breakLine, runRuleExample, type BrokenRun } from '../job/break-line.ts';
 import { writeLinearTrace } from '../job/search-findings.ts';
+import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 
 function stepsOfTrace({ trace }: BrokenRun): Step[] {
   const { header, journal, events } = toFlattenedRun(unwrapOrReject(readTrace(trace)).run, 0);

@@ -4,8 +4,7 @@ import { configWithSetting, measureSweepPoint, effectiveWarmUpMicros } from '../
 import type { SettingValue, ParameterSweep, SweepPoint } from '../model/sweep.ts';
 import { checkSweepValues, SWEEP_DURATION_BOUNDS, SWEEP_SEED_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS } from '../model/sweep-options.ts';
 import { validateWithSchema, simConfigSchema } from '../../../core/trace/schema.ts';
-import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
-import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 
 export type SweepUpdate =
