@@ -11,7 +11,7 @@ import { describeEvent } from '../core/narration/describe.ts';
 import { writeTrace } from '../core/trace/trace-file.ts';
 import type { Event, State, Violation, World, LogSlot, NodeState } from './index.ts';
 import type { ScenarioRunner } from '../core/scenario/runner.ts';
-import { printMessage } from '../core/sim/messages/table.ts';
+import { BUILT_IN_ENGINES, describeRetiredSwitch, printMessage, unsupportedSwitchError } from '../core/sim/index.ts';
 import type { LogCellViewModel, LogViewModel } from '../core/view/frame.ts';
 import { MAX_VISIBLE_SLOTS, buildLogFrame } from '../core/view/project-log.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../core/view/project-node.ts';
@@ -19,8 +19,6 @@ import { frameBuilderOf } from '../core/view/protocol-view.ts';
 import { describeEngineFaults, describeMissedViolation } from '../core/trace/describe-engine-faults.ts';
 import { EngineFallback, positionOf, type CallResult, type RunPosition, type WorldCall } from './engine-fallback.ts';
 import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
-import { unsupportedSwitchError, describeRetiredSwitch } from '../core/sim/switches.ts';
-import { BUILT_IN_ENGINES } from '../core/sim/engines.ts';
 
 /** Converts a running simulation to the public `State` type, using the same view models as the web app. */
 function buildApiClusterState(runner: ScenarioRunner): State {

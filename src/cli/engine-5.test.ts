@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { makeWorld } from '../api/index.ts';
 import { parseFragment } from '../base/url-fragment.ts';
-import { findRunHeaderError } from '../core/sim/check-run-header.ts';
+import { findRunHeaderError } from '../core/sim/validate-input.ts';
 import { defaultConfigOf, parseWorldConfig } from '../core/sim/config.ts';
 import type { RunHeader } from '../core/sim/inputs.ts';
 import { ruleSwitchesOf } from '../core/sim/switches.ts';

@@ -1,5 +1,5 @@
 // Registry of each protocol's implementation, checks, messages and disk records.
-import type { ProtocolSimulation } from '../core/sim/protocol-simulation.ts';
+import type { ProtocolSimulation } from '../core/sim/protocol.ts';
 import type { AnyProtocol } from '../core/sim/types.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName, type HasProtocolName } from './catalog.ts';
 import { PAXOS_SIMULATION } from './paxos/simulation.ts';

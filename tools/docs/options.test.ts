@@ -29,7 +29,7 @@ function formatRange(name: ConfigFieldName): string {
 }
 
 function optionRow(name: ConfigFieldName): string[] {
-  const { option, initial, live, does } = CONFIG_FIELDS[name];
+  const { option, initial, live, description } = CONFIG_FIELDS[name];
   const protocols = protocolNames().filter((protocol) => protocolUsesSetting({ protocol }, name));
   return [
     option === undefined ? '' : code(option),
@@ -37,7 +37,7 @@ function optionRow(name: ConfigFieldName): string[] {
     code(printOptionValue(name, initial)),
     formatRange(name),
     live ? 'Yes' : 'No',
-    protocols.length === protocolNames().length ? does : `${does} Only for ${protocols.map(code).join(' and ')}.`,
+    protocols.length === protocolNames().length ? description : `${description} Only for ${protocols.map(code).join(' and ')}.`,
   ];
 }
 

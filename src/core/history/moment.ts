@@ -1,8 +1,6 @@
 import type { EventNumber, Micros } from '../../base/index.ts';
-import { makeInvariantChecks, type InvariantChecks } from '../sim/invariant-checks.ts';
-import type { Violation, AnyEventRecord, InputJournalEntry, RunHeader } from '../sim/types.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
-import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
+import { makeAnyWorld, makeInvariantChecks, nodeStateReaderOf } from '../sim/index.ts';
+import type { AnyEventRecord, AnyWorld, InputJournalEntry, InvariantChecks, RunHeader, Violation } from '../sim/index.ts';
 import { cloneCounters, updateRunCounters, makeRunCounters, type RunCounters } from '../metrics/counters.ts';
 
 /**

@@ -6,11 +6,9 @@ import { Heap } from '../../base/heap.ts';
 import { StateMachine } from '../../protocols/common/state-machine.ts';
 import { EventQueue } from '../sim/event-queue.ts';
 import { ReadChecker } from '../checks/read-checker.ts';
-import { ReleasedEngineChecks } from '../sim/released-engine-checks.ts';
+import { CONFIG_FIELD_NAMES, ReleasedEngineChecks, World } from '../sim/index.ts';
 import { EventRecorder } from '../sim/event-recorder.ts';
-import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import { Network } from '../sim/network.ts';
-import { World } from '../sim/world.ts';
 import { Moment } from './moment.ts';
 import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 

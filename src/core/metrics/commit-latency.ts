@@ -1,8 +1,6 @@
 // Measures how long a healthy, idle cluster takes to get one command chosen. The guided view shows the result next to the fsync slider.
 import type { Micros } from '../../base/index.ts';
-import type { WorldConfig, NodeEvent } from '../sim/types.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
-import { makeAnyWorld } from '../sim/world.ts';
+import { makeAnyWorld, nodeStateReaderOf, type NodeEvent, type WorldConfig } from '../sim/index.ts';
 
 const COMMANDS = 9;
 const MAX_EVENTS = 20_000;

@@ -3,8 +3,7 @@
 // not counted.
 import type { Slot } from '../../base/index.ts';
 import type { Command, Entry } from '../../protocols/common/index.ts';
-import type { AnyProtocol, AnySimNode, AnyWorld } from '../sim/types.ts';
-import { nodeStateReaderOf, type NodeStateReader } from '../sim/reader.ts';
+import { nodeStateReaderOf, type AnyProtocol, type AnySimNode, type AnyWorld, type NodeStateReader } from '../sim/index.ts';
 
 /** Numbers of client commands that a cluster-wide power failure would lose. */
 export interface PowerFailureLoss {

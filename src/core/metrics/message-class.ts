@@ -1,7 +1,5 @@
 // The part of the protocol that a message is counted under.
-import type { AnyInFlightMessage, AnyEventRecord } from '../sim/types.ts';
-import type { MessageKind } from '../sim/messages/spec.ts';
-import { messageKindOf } from '../sim/messages/table.ts';
+import { messageKindOf, type AnyEventRecord, type AnyInFlightMessage, type MessageKind } from '../sim/index.ts';
 
 export type MessageMetricsCategory = 'phase1' | 'phase2' | 'client' | 'learning' | 'heartbeat';
 

@@ -2,9 +2,7 @@
 import type { Micros, NodeId, Slot } from '../../base/index.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot, type ReadMode } from '../../protocols/common/index.ts';
 import { bytesWithEnvelope } from '../sim/sizes.ts';
-import type { AnyMessage, NormalizedEventRecord, NodeEvent } from '../sim/types.ts';
-import type { VoteReport } from '../sim/messages/spec.ts';
-import { messageSpecOf } from '../sim/messages/table.ts';
+import { messageSpecOf, type AnyMessage, type NodeEvent, type NormalizedEventRecord, type VoteReport } from '../sim/index.ts';
 
 /** Statistics of the most recent successful election. */
 export interface LastElectionStats {

@@ -1,8 +1,7 @@
 // Time series of a run's replies, latencies, messages and leader queue length, binned by virtual time. Memory is bounded: adjacent bins are
 // merged when there are too many, and latency samples are halved when a bin is full.
 import type { Micros } from '../../base/index.ts';
-import type { AnyEventRecord, AnyWorld } from '../sim/types.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../sim/index.ts';
 import { latencyPercentiles, type LatencyPercentiles } from './recent-metrics.ts';
 import { addEventToTotals, makeEventTotals } from './totals.ts';
 

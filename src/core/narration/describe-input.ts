@@ -1,13 +1,11 @@
 import { assertNever, formatTime, formatAddress, capitalize, formatExactDuration, type NodeId } from '../../base/index.ts';
 import { formatShortOperation, type ReadMode } from '../../protocols/common/index.ts';
-import type { ConfigFieldName, InFlightMessageAction, SimulationInput, AnyProtocol, AnyWorld } from '../sim/types.ts';
-import { CONFIG_FIELDS } from '../sim/fields.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { CONFIG_FIELDS, formatStandingLoss, nodeStateReaderOf } from '../sim/index.ts';
+import type { AnyProtocol, AnyWorld, ConfigFieldName, InFlightMessageAction, SimulationInput } from '../sim/index.ts';
 import { READ_MODE_LABELS } from './read-modes.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from './protocol-texts.ts';
 import { formatNodeNames, formatMessageWithSender, type NarrationContext, type EventDescriptionPart } from './narration-helpers.ts';
-import { formatStandingLoss } from '../sim/standing-loss.ts';
 import { INPUT_KINDS } from './input-kinds.ts';
 
 /** Returns an imperative label for an input, such as "Crash n1". Used for undo and branch names. */

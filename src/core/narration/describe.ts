@@ -3,9 +3,8 @@
 import { formatAddress, formatPossessive, groupBy, isClient, USER_CLIENT_ID } from '../../base/index.ts';
 import { clientOfSession, formatCommandId, type ClientRequest } from '../../protocols/common/index.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
-import type { AnyEventRecord, AnyInFlightMessage, AnyProtocolDecision, EventTrigger, AnyProtocol, AnyWorld } from '../sim/types.ts';
-import { isConfiguredWitness } from '../sim/quorums.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { isConfiguredWitness, nodeStateReaderOf } from '../sim/index.ts';
+import type { AnyEventRecord, AnyInFlightMessage, AnyProtocol, AnyProtocolDecision, AnyWorld, EventTrigger } from '../sim/index.ts';
 import { causingEventOf, describeEventCause } from './cause.ts';
 import { describeInputEvent } from './describe-input.ts';
 import { describeWorldNote } from './describe-world-notes.ts';

@@ -2,10 +2,9 @@
 import { toRanges, formatWordList, formatPossessive, formatAddress, USER_CLIENT_ID } from '../../base/index.ts';
 import type { Address, ClientId, Slot } from '../../base/index.ts';
 import { formatCommandId, formatShortEntry, type Entry } from '../../protocols/common/index.ts';
-import type { EventRecord, Flight, EventTrigger, AnyMessage, World, AnyProtocol } from '../sim/types.ts';
+import { logEntryInMessage, messageKindOf, messageSlotOf, messageSpecOf } from '../sim/index.ts';
+import type { AnyMessage, AnyMessageType, AnyProtocol, EventRecord, EventTrigger, Flight, MessageKind, World } from '../sim/index.ts';
 import type { DescribedEvent, EventFilterCategory } from './described-event.ts';
-import type { MessageKind } from '../sim/messages/spec.ts';
-import { logEntryInMessage, messageKindOf, messageSlotOf, messageSpecOf, type AnyMessageType } from '../sim/messages/table.ts';
 
 export interface NarrationContext<P extends AnyProtocol> {
   readonly record: EventRecord<P>;

@@ -1,9 +1,8 @@
 // Timeline markers for significant events. Violation markers are added by the code that runs the invariant checks.
 import { formatWordList, formatAddress } from '../../base/index.ts';
 import { formatBallot } from '../../protocols/common/index.ts';
-import type { SimulatorNote, AnyEventRecord, AnyProtocol, AnyWorld, NodeEvent, NormalizedEventRecord } from '../sim/types.ts';
-import { isHeartbeat } from '../sim/messages/table.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { isHeartbeat, nodeStateReaderOf } from '../sim/index.ts';
+import type { AnyEventRecord, AnyProtocol, AnyWorld, NodeEvent, NormalizedEventRecord, SimulatorNote } from '../sim/index.ts';
 import type { TimelineMarker } from './described-event.ts';
 import { describeInput } from './describe-input.ts';
 import { recoveredNodes } from './recovery.ts';

@@ -8,8 +8,7 @@ import { ruleCatalogOf } from '../../protocols/rules.ts';
 import type { Claim, ClaimKind } from '../claims/claim.ts';
 import { nameEntries, nameEntry, nameOperation, nameSlots, slotsOf, type Tally } from '../claims/parts.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
-import { repliesBeforeSync, type WorldConfig } from '../sim/config.ts';
-import { lastEngineOf } from '../sim/engines.ts';
+import { lastEngineOf, repliesBeforeSync, type WorldConfig } from '../sim/index.ts';
 import type { RuleCatalog, RuleName } from './rule.ts';
 
 interface RuleLine {

@@ -5,9 +5,8 @@ import { assertNever, type Address, type EventNumber, type NodeId, type Slot } f
 import { formatOperation, sameBallot, type Entry, type Vote, type Ballot } from '../../protocols/common/index.ts';
 import type { Violation, AnyEventRecord, AnyProtocol, AnySimNode, AnyWorld } from '../sim/types.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
-import { nodeStateReaderOf, type MembershipStatus, type NodeStateReader } from '../sim/reader.ts';
+import { holdsLease, nodeStateReaderOf, type MembershipStatus, type NodeStateReader } from '../sim/reader.ts';
 import { syncedVotes } from '../sim/disk.ts';
-import { holdsLease } from '../sim/ground-truth.ts';
 import { matchesEventCondition, type EventCondition } from './occurrences.ts';
 import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { NO_OP_KEYWORD } from '../syntax/token-reader.ts';

@@ -2,9 +2,8 @@
 import { nodeNameIn, nodeNamesToField, parseNodeName, parseNotation, printNotation } from '../../base/index.ts';
 import type { Micros, NodeId, Result } from '../../base/index.ts';
 import type { ReadMode } from '../../protocols/common/index.ts';
-import { validateConfigConsistency, DEFAULT_CONFIG } from '../sim/config.ts';
-import { CONFIG_FIELDS } from '../sim/fields.ts';
-import type { InFlightMessageAction, SimulationInput } from '../sim/types.ts';
+import { CONFIG_FIELDS, DEFAULT_CONFIG, makeStandingLoss, newestEngineWith, validateConfigConsistency } from '../sim/index.ts';
+import type { InFlightMessageAction, SimulationInput, StandingLoss } from '../sim/index.ts';
 import { printCondition, consumeCondition } from './condition-syntax.ts';
 import type { ScenarioCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
@@ -21,8 +20,6 @@ import {
   throwUnexpectedToken,
   TokenReader,
 } from '../syntax/token-reader.ts';
-import { makeStandingLoss, type StandingLoss } from '../sim/standing-loss.ts';
-import { newestEngineWith } from '../sim/engines.ts';
 
 export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'engine' | 'notation';
 export type TraceLevel = 'none' | 'protocol' | 'all';

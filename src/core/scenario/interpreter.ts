@@ -1,5 +1,6 @@
 import { formatWordList, pluralize, assertNever } from '../../base/index.ts';
-import type { Violation, AnyEventRecord, SimulationInput, RunHeader, AnyWorld } from '../sim/types.ts';
+import { BUILT_IN_ENGINES, findChosenByQuorum } from '../sim/index.ts';
+import type { AnyEventRecord, AnyWorld, RunHeader, SimulationInput, Violation } from '../sim/index.ts';
 import { describeEvent, describeNodeRefusal } from '../narration/describe.ts';
 import { describeMissedViolation } from '../trace/describe-engine-faults.ts';
 import { printCondition, type ScenarioCondition } from './condition.ts';
@@ -9,9 +10,7 @@ import { MAX_EVENTS_PER_WAIT, ScenarioRunner, type RunnerStopReason } from './ru
 import { formatWorldState, type ShowDirectiveTarget } from './show.ts';
 import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
 import { printMicros } from '../syntax/token-reader.ts';
-import { findChosenByQuorum } from '../sim/ground-truth.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import { BUILT_IN_ENGINES } from '../sim/engines.ts';
 
 /** Thrown when a scenario cannot continue. The message is shown to the user. */
 export class ScenarioStuckError extends Error {

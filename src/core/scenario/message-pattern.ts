@@ -2,9 +2,8 @@
 // anything.
 import { formatAddress, type Address, type Slot } from '../../base/index.ts';
 import { formatBallot, sameBallot, formatEntry, formatOperation, type Ballot } from '../../protocols/common/index.ts';
-import type { AnyInFlightMessage, AnyMessage } from '../sim/types.ts';
-import { messageBallotOf, logEntryInMessage, MESSAGE_TYPES, messageHasType, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
-import type { AnyMessageType } from '../sim/messages/table.ts';
+import { logEntryInMessage, MESSAGE_TYPES, messageBallotOf, messageHasType, messageSlotOf, messageSpecOf } from '../sim/index.ts';
+import type { AnyInFlightMessage, AnyMessage, AnyMessageType } from '../sim/index.ts';
 import {
   DuplicateSettingGuard,
   NO_OP_KEYWORD,

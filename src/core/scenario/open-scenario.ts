@@ -1,12 +1,11 @@
 // Executes a scenario's directives and returns an ordinary run (header, journal and starting event) that the user can continue. The caller
 // replays the events up to the starting event.
 import { ok, errorResult, type Result, type EventNumber, type Micros, type Notation } from '../../base/index.ts';
-import type { Violation, InputJournalEntry, RunHeader } from '../sim/types.ts';
+import { unsupportedSwitchError, type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
 import type { Scenario } from './parse-scenario.ts';
 import { hasShowEventsDirective, scenarioToRunHeader, runScenarioBlock } from './run-scenario.ts';
 import { readScenario } from './scenario-json.ts';
 import { ScenarioInterpreter } from './interpreter.ts';
-import { unsupportedSwitchError } from '../sim/switches.ts';
 
 export interface LoadedScenario {
   readonly title: string;

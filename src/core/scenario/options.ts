@@ -3,7 +3,7 @@
 import { parseNodeName, type Micros, type NodeId, type Notation } from '../../base/index.ts';
 import { DEFAULT_CONFIG, defaultConfigOf, validateConfigField, type WorldConfig, type ConfigFieldName } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
-import { parseRoundTrip } from '../sim/region-fields.ts';
+import { parseRoundTrip } from '../sim/regions.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { ALL_RULE_SWITCHES } from '../sim/switches.ts';
 import {

@@ -1,8 +1,7 @@
 // Parses scenario text into blocks of lines, each with its expected output (docs/reference/scenarios.md, Syntax). The text is untrusted, so
 // its size is limited.
 import { MAX_SCENARIO_CHARACTERS, ok, errorResult, notationOf, type Result, type Notation } from '../../base/index.ts';
-import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import type { RunHeader } from '../sim/types.ts';
+import { DEFAULT_CONFIG, newestEngineWith, type RunHeader, type WorldConfig } from '../sim/index.ts';
 import { isDirective, parseDirective, type ScenarioDirective } from './directive.ts';
 import { tryParse, TokenReader, isPlainValue } from '../syntax/token-reader.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
@@ -11,7 +10,6 @@ import { holdsLinesToDisks } from './initial-disks.ts';
 import { hasTerms } from '../table/log-table.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { scenarioDefaultsOf } from './options.ts';
-import { newestEngineWith } from '../sim/engines.ts';
 
 interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */

@@ -1,9 +1,8 @@
 // Prints directives as scenario lines; the inverse of directive.ts. Throws a `ParseError` for anything that the language cannot express.
 import { assertNever, formatAddress } from '../../base/index.ts';
 import type { Operation } from '../../protocols/common/index.ts';
-import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
-import type { SimulationInput, RunHeader } from '../sim/types.ts';
+import { CONFIG_FIELD_NAMES, DEFAULT_CONFIG, formatStandingLoss } from '../sim/index.ts';
+import type { RunHeader, SimulationInput, WorldConfig } from '../sim/index.ts';
 import type { ScenarioDirective } from './directive.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue, scenarioDefaultsOf } from './options.ts';
 import { printMessagePattern } from './message-pattern.ts';
@@ -12,7 +11,6 @@ import { disksToHoldsLines } from './initial-disks.ts';
 import { printMicros, throwUnexpectedToken } from '../syntax/token-reader.ts';
 import { hasTerms } from '../table/log-table.ts';
 import type { HasProtocolName } from '../../protocols/catalog.ts';
-import { formatStandingLoss } from '../sim/standing-loss.ts';
 
 export function printDirective(d: ScenarioDirective): string {
   switch (d.kind) {

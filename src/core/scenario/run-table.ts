@@ -2,9 +2,7 @@
 import { errorResult, ok, type Result } from '../../base/index.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { replayJournal } from '../history/replay-journal.ts';
-import type { DiskRow, SimulationInput } from '../sim/types.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
-import { makeAnyWorld } from '../sim/world.ts';
+import { makeAnyWorld, nodeStateReaderOf, type DiskRow, type SimulationInput } from '../sim/index.ts';
 import { MAX_TABLE_SLOTS, type LogTable, holdsLinesToTable } from '../table/log-table.ts';
 import type { FlattenedRun } from '../trace/exports/replay-events.ts';
 import type { ScenarioDirective } from './directive.ts';

@@ -1,9 +1,8 @@
 // Replays a run and transcribes it into scenario lines that reproduce the same events. Each input follows a line that determines its timing
 // ("run until election n2"), and messages are identified by pattern.
 import { formatAddress, type EventNumber, type Micros } from '../../base/index.ts';
-import type { AnyEventRecord, SimulationInput, InputJournalEntry, RunHeader, NormalizedEventRecord } from '../sim/types.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
-import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
+import { makeAnyWorld, nodeStateReaderOf } from '../sim/index.ts';
+import type { AnyEventRecord, AnyWorld, InputJournalEntry, NormalizedEventRecord, RunHeader, SimulationInput } from '../sim/index.ts';
 import { inputToDirective } from './input-to-directive.ts';
 import { printDirective, printInputDirective } from './print-directive.ts';
 import { printCondition, type ScenarioCondition } from './condition.ts';

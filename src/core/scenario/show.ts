@@ -1,13 +1,9 @@
 // Implements the `show` scenario directive: formats the current simulation state as text, without modifying it.
 import { maxOf, assertNever, formatAddress, type NodeId } from '../../base/index.ts';
 import { formatBallot, formatEntry, formatOperation, formatSession } from '../../protocols/common/index.ts';
-import { localTime } from '../sim/clock.ts';
+import { findChosenByQuorum, isConfiguredWitness, localTime, nodeStateReaderOf, printMessage } from '../sim/index.ts';
+import type { AnyInFlightMessage, AnyProtocol, AnySimNode, AnyWorld, ChosenValueLookup, NodeStateReader } from '../sim/index.ts';
 import { printOperationResult } from '../sim/messages/client.ts';
-import { printMessage } from '../sim/messages/table.ts';
-import type { AnyInFlightMessage, AnyProtocol, AnySimNode, AnyWorld, ChosenValueLookup } from '../sim/types.ts';
-import { isConfiguredWitness } from '../sim/quorums.ts';
-import { nodeStateReaderOf, type NodeStateReader } from '../sim/reader.ts';
-import { findChosenByQuorum } from '../sim/ground-truth.ts';
 import { formatDiskRecord } from '../trace/schema.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { printTimeInMillis } from './format-event-line.ts';

@@ -1,8 +1,7 @@
 // Writes a violating run as a readable scenario that reproduces the violation: the non-default cluster options, then the inputs. Fails if
 // the scenario language cannot express the run.
 import { errorResult, type Result } from '../../base/index.ts';
-import { makeInvariantChecks } from '../sim/invariant-checks.ts';
-import type { Violation, InputJournalEntry, RunHeader } from '../sim/types.ts';
+import { makeInvariantChecks, type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
 import { insertEngineDirective } from './engine-line.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
 import { printRunHeader } from './print-directive.ts';

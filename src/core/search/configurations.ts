@@ -1,8 +1,7 @@
 // Compares the nodes' views of the membership.
 import type { NodeId, Slot } from '../../base/index.ts';
 import { nodeBitmask } from '../../protocols/common/index.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
-import type { AnySimNode, AnyWorld } from '../sim/types.ts';
+import { nodeStateReaderOf, type AnySimNode, type AnyWorld } from '../sim/index.ts';
 
 export interface AppliedConfiguration {
   readonly members: readonly NodeId[];

@@ -3,11 +3,10 @@
 // testing), so that no kind masks the others.
 import { randomBelow, randomChance, cloneRandomStream, makeRandomStream, pickRandom } from '../../base/index.ts';
 import type { RandomStream, NodeId } from '../../base/index.ts';
-import type { AnyEventRecord, AnyInFlightMessage, SimulationInput, AnySimNode, AnyWorld } from '../sim/types.ts';
+import { messageKindOf, messageSlotOf, messageSpecOf, nodeStateReaderOf } from '../sim/index.ts';
+import type { AnyEventRecord, AnyInFlightMessage, AnySimNode, AnyWorld, SimulationInput } from '../sim/index.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { FAULT_WEIGHTS, OPT_IN_FAULT_KINDS, type FaultKind } from './fault-kinds.ts';
-import { messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
 import { newestAppliedConfiguration } from './configurations.ts';
 
 /** A multi-step fault. Yields the inputs to apply after each event. */

@@ -3,8 +3,7 @@ import type { CheckedRun } from './checked-run.ts';
 import { SHARED_COVERAGE } from './shared-coverage.ts';
 import type { FuzzSeedOutcome } from './run-seed.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
-import type { WorldConfig } from '../sim/types.ts';
-import { hasRegions } from '../sim/regions.ts';
+import { hasRegions, type WorldConfig } from '../sim/index.ts';
 import type { SearchOption } from './protocol-search.ts';
 
 // Pairwise coverage of options. An option counts only if the run used it: a lease must confirm a read, and a witness must vote.

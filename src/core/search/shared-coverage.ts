@@ -1,7 +1,6 @@
 // Coverage points that apply to every protocol.
 import type { ReadMode } from '../../protocols/common/index.ts';
-import type { AnyEventRecord, AnyWorld } from '../sim/types.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../sim/index.ts';
 import { excludesInitialMembers, hasOutdatedConfiguration, newestAppliedConfiguration } from './configurations.ts';
 
 export const SHARED_COVERAGE = {

@@ -1,8 +1,7 @@
 // Short runs in which each fault directly follows a protocol event, such as an election or a checkpoint, and hits the node that
 // caused the event or its peers. After each fault, a copy of the cluster must make progress with as few repairs as possible.
 import { makeRandomStream, pickRandom, randomBetween, randomChance, type RandomStream, type NodeId } from '../../base/index.ts';
-import type { AnyEventRecord, SimulationInput, NodeEvent } from '../sim/types.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf, type AnyEventRecord, type NodeEvent, type SimulationInput } from '../sim/index.ts';
 import { CheckedRun } from './checked-run.ts';
 import { newestAppliedConfiguration } from './configurations.ts';
 import { MAX_SEARCH_NODES } from './fault-injector.ts';

@@ -1,23 +1,28 @@
 // The disk section of the configuration field table in `fields.ts`.
-import { enumFieldSpec, countFieldSpec, booleanFieldSpec, microsFieldSpec, percentFieldSpec, ppmFieldSpec } from './field-spec.ts';
-import type { ConfigFieldSpec } from './field-spec.ts';
+import {
+  enumFieldSpec,
+  countFieldSpec,
+  booleanFieldSpec,
+  microsFieldSpec,
+  percentFieldSpec,
+  ppmFieldSpec,
+  fieldGroup,
+} from './field-spec.ts';
 
-export const DISK_FIELDS = {
+export const DISK_FIELDS = fieldGroup('disks', {
   syncMicros: {
     ...microsFieldSpec(1, 5_000_000, 1_000),
     option: 'sync',
     label: 'fsync latency, all nodes',
-    does: 'The time to flush writes to disk, excluding transfer time. Typical: 0.1 ms for NVMe with power-loss protection, 1 ms or more for other SSDs, 5–10 ms for a spinning disk.',
-    live: true,
-    group: 'disks',
+    description:
+      'The time to flush writes to disk, excluding transfer time. Typical: 0.1 ms for NVMe with power-loss protection, 1 ms or more for other SSDs, 5–10 ms for a spinning disk.',
   },
   diskKibPerSecond: {
     ...countFieldSpec(0, 10_000_000, 500_000),
     option: 'disk-throughput',
     label: 'Disk throughput (KiB/s)',
-    does: 'The disk’s read and write rate (0: no limit). A large checkpoint delays votes. Spinning disk about 250,000, SATA SSD 500,000, NVMe 2,000,000.',
-    live: true,
-    group: 'disks',
+    description:
+      'The disk’s read and write rate (0: no limit). A large checkpoint delays votes. Spinning disk about 250,000, SATA SSD 500,000, NVMe 2,000,000.',
     part: 'Throughput and recovery',
     zero: 'no limit',
     added: { version: 4, before: 0 },
@@ -26,9 +31,7 @@ export const DISK_FIELDS = {
     ...microsFieldSpec(0, 100_000, 4),
     option: 'replay',
     label: 'Replay time per record',
-    does: 'CPU time to replay one log record after a restart. A node receives no messages until it has replayed its whole log.',
-    live: true,
-    group: 'disks',
+    description: 'CPU time to replay one log record after a restart. A node receives no messages until it has replayed its whole log.',
     part: 'Throughput and recovery',
     added: { version: 4, before: 0 },
   },
@@ -36,59 +39,46 @@ export const DISK_FIELDS = {
     ...percentFieldSpec(95, 10),
     option: 'sync-jitter',
     label: 'fsync jitter',
-    does: 'The maximum random variation in fsync latency, in either direction.',
-    live: true,
-    group: 'disks',
+    description: 'The maximum random variation in fsync latency, in either direction.',
     part: 'Jitter and stalls',
   },
   groupSize: {
     ...countFieldSpec(1, 256, 1),
     option: 'group',
     label: 'Group commit size',
-    does: 'An fsync starts when this many records are pending (1: as soon as the disk is idle).',
-    live: true,
-    group: 'disks',
+    description: 'An fsync starts when this many records are pending (1: as soon as the disk is idle).',
   },
   groupMicros: {
     ...microsFieldSpec(0, 1_000_000, 2_000),
     option: 'group-time',
     label: 'Group commit delay',
-    does: 'The maximum delay between writing the first record of a group and starting its fsync.',
-    live: true,
-    group: 'disks',
+    description: 'The maximum delay between writing the first record of a group and starting its fsync.',
   },
   syncPolicy: {
     ...enumFieldSpec(['group', 'each', 'early', 'background'], 'group'),
     option: 'sync-policy',
     label: 'fsync policy',
-    does: 'Group: one fsync for all pending records. Each: one fsync per record. Early: reply before fsync (unsafe). Background: reply immediately and fsync periodically (unsafe).',
-    live: true,
-    group: 'disks',
+    description:
+      'Group: one fsync for all pending records. Each: one fsync per record. Early: reply before fsync (unsafe). Background: reply immediately and fsync periodically (unsafe).',
   },
   battery: {
     ...booleanFieldSpec(false),
     option: 'battery',
     label: 'Battery-backed cache',
-    does: 'An fsync takes 0.05 ms. Synced records are durable unless the battery fails.',
-    live: true,
-    group: 'disks',
+    description: 'An fsync takes 0.05 ms. Synced records are durable unless the battery fails.',
   },
   stallPpm: {
     ...ppmFieldSpec(0),
     option: 'stalls',
     label: 'Stall rate',
-    does: 'The percentage of fsyncs that stall.',
-    live: true,
-    group: 'disks',
+    description: 'The percentage of fsyncs that stall.',
     part: 'Jitter and stalls',
   },
   stallMicros: {
     ...microsFieldSpec(0, 10_000_000, 100_000),
     option: 'stall-time',
     label: 'Stall time',
-    does: 'The extra time that a stalled fsync takes.',
-    live: true,
-    group: 'disks',
+    description: 'The extra time that a stalled fsync takes.',
     part: 'Jitter and stalls',
   },
-} as const satisfies Readonly<Record<string, ConfigFieldSpec>>;
+});

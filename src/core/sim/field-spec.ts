@@ -25,15 +25,14 @@ interface TextField {
   /** Description of the valid values, for error messages. */
   readonly expected: string;
 }
-export type ConfigFieldSpec = (NumberFieldSpec | ChoiceField | FlagField | TextField) & {
+export type FieldDefinition = (NumberFieldSpec | ChoiceField | FlagField | TextField) & {
   /** The option name in scenarios, as in `sync=3ms`. */
   readonly option?: string;
   readonly label: string;
   /** A one-sentence description of the field's effect. */
-  readonly does: string;
-  /** Whether the field can change while the simulation runs. Otherwise a change requires a new simulation. */
-  readonly live: boolean;
-  readonly group: 'cluster' | 'network' | 'disks' | 'clients';
+  readonly description: string;
+  /** False if a change requires a new simulation. By default, a field can change while the simulation runs. */
+  readonly live?: boolean;
   /** Label for the value 0 if it has a special meaning. */
   readonly zero?: string;
   /** `version` is the trace file version that added this field. `before` keeps the earlier behavior, if the default does not. */
@@ -41,6 +40,14 @@ export type ConfigFieldSpec = (NumberFieldSpec | ChoiceField | FlagField | TextF
   /** Subheading within the settings group. Fields without a subheading come first. */
   readonly part?: string;
 };
+
+export type ConfigFieldSpec = FieldDefinition & { readonly live: boolean; readonly group: 'cluster' | 'network' | 'disks' | 'clients' };
+
+/** Completes the definitions of one group of settings. */
+export function fieldGroup<const Fields extends Record<string, FieldDefinition>>(group: ConfigFieldSpec['group'], fields: Fields) {
+  const specs = Object.entries(fields).map(([name, field]) => [name, { live: true, group, ...field }]);
+  return Object.fromEntries(specs) as { readonly [Name in keyof Fields]: Fields[Name] & Pick<ConfigFieldSpec, 'live' | 'group'> };
+}
 
 export type FieldValueOf<Spec> = Spec extends { readonly type: 'flag' }
   ? boolean

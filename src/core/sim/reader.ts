@@ -1,15 +1,17 @@
-// Protocol-independent, read-only view of a node, used by counters, scenario conditions, timeline markers and diagrams. Raft maps to Paxos
-// terms: a term is a ballot without an owner, a log entry is a vote, and committed means chosen.
+// Protocol-independent, read-only views of a node and of the whole cluster, used by counters, scenario conditions, timeline markers and
+// diagrams. Raft maps to Paxos terms: a term is a ballot without an owner, a log entry is a vote, and committed means chosen.
 import type { Micros, NodeId, Slot } from '../../base/index.ts';
-import type { Entry, Vote, Ballot } from '../../protocols/common/index.ts';
+import { compareBallots, type Ballot, type Entry, type Vote } from '../../protocols/common/index.ts';
 import type { StateMachineDump } from '../../protocols/common/state-machine.ts';
+import { protocolSimulationOf } from '../../protocols/simulation.ts';
+import { localTime } from './clock.ts';
 import type { WorldConfig } from './config.ts';
 import type { EventRecord } from './events.ts';
-import type { AnyProtocol } from './protocol.ts';
-import type { NormalizedEventRecord } from './node-event.ts';
-import { protocolSimulationOf } from '../../protocols/simulation.ts';
-import type { World } from './world.ts';
 import type { ChosenValueLookup } from './invariant-checks.ts';
+import type { NormalizedEventRecord } from './node-event.ts';
+import type { AnyProtocol } from './protocol.ts';
+import type { AnySimNode, SimNode } from './sim-node.ts';
+import type { AnyWorld, World } from './world.ts';
 
 export type MembershipStatus = 'member' | 'learner' | 'removed';
 
@@ -69,3 +71,26 @@ export interface NodeStateReader<P extends AnyProtocol> {
 /** Returns the node state reader for the protocol of a world or run header. */
 export const nodeStateReaderOf = ({ config }: { readonly config: WorldConfig }): NodeStateReader<AnyProtocol> =>
   protocolSimulationOf(config).reader;
+
+/** Returns the leader with the highest ballot, or null. */
+export function findCurrentLeader<P extends AnyProtocol>(world: World<P>): SimNode<P> | null {
+  const reader = nodeStateReaderOf(world);
+  let best: SimNode<P> | null = null;
+  for (const n of world.nodes) {
+    if (n.status === 'crashed' || n.node.role !== 'leader') continue;
+    if (best === null || compareBallots(reader.ballot(n.node), reader.ballot(best.node)) > 0) best = n;
+  }
+  return best;
+}
+
+export const highestLogSlot = (world: AnyWorld): Slot => Math.max(...world.nodes.map((n) => n.node.log.last()));
+
+/** Returns the entry that a quorum has chosen in the slot, whether or not any running node knows it, or null. */
+export const findChosenByQuorum = (world: AnyWorld, slot: Slot, checks: ChosenValueLookup | null): Vote | null =>
+  nodeStateReaderOf(world).findChosen(world, slot, checks);
+
+/** Whether the node may serve reads locally, according to its own clock. */
+export function holdsLease(world: AnyWorld, n: AnySimNode): boolean {
+  const now = localTime(n.clock, world.now);
+  return now < nodeStateReaderOf(world).leaseUntil(n.node, now);
+}

@@ -1,11 +1,12 @@
-// Checks whether an input can be applied to a world in its current state.
+// Checks whether a run can start from a header, and whether an input can be applied to a world in its current state.
 import { formatAddress, isClient, type Micros, type NodeId } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { validateConfigField } from './config.ts';
 import { CONFIG_FIELDS } from './fields.ts';
-import type { SimulationInput } from './inputs.ts';
+import type { RunHeader, SimulationInput } from './inputs.ts';
 import { nodeStateReaderOf } from './reader.ts';
-import { validateNewSwitch } from './switches.ts';
+import { unsupportedSwitchError, validateNewSwitch } from './switches.ts';
 import type { AnyWorld } from './world.ts';
 
 /** Maximum manual message delay or disk stall: ten minutes. */
@@ -96,4 +97,18 @@ function validateCampaignTerm(world: AnyWorld, { node, round, proposer }: Extrac
     return `${protocolUiTextsOf(world.config).title} has no ballots and no proposers; expected a plain timeout.`;
   const term = nodeStateReaderOf(world).promised(world.node(node).node).round;
   return round > term ? null : `n${node} is in term ${term}; expected a higher term.`;
+}
+
+/** Explains why the header's engine cannot start a run with its rule switches and disks, or returns null. */
+export function findRunHeaderError({ config, disks = [] }: RunHeader): string | null {
+  const { records } = protocolSimulationOf(config);
+  for (const [i, rows] of disks.entries()) {
+    const error =
+      records.findDiskError?.(
+        rows.map((row) => row.record),
+        config,
+      ) ?? null;
+    if (error !== null) return `The disk of n${i + 1}: ${error}.`;
+  }
+  return unsupportedSwitchError(config);
 }

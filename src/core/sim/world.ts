@@ -38,8 +38,7 @@ import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNode
 import { bootNode, cloneSimNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import type { AnyProtocol, Protocol } from './protocol.ts';
-import { addKnownFaults, type KnownFaultOccurrence } from './known-fault-log.ts';
-import { ENGINE_VERSION } from './engines.ts';
+import { addKnownFaults, ENGINE_VERSION, type KnownFaultOccurrence } from './engines.ts';
 
 /** One simulated cluster with its network and clients. Mutable; `clone()` returns an independent copy that shares immutable data. */
 export class World<P extends AnyProtocol> {

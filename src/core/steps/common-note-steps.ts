@@ -2,9 +2,7 @@
 import type { NodeId, Slot } from '../../base/index.ts';
 import type { CommonNodeDecision } from '../../protocols/common/index.ts';
 import type { ClaimFields } from '../claims/claim.ts';
-import { isUnsafeConfig } from '../sim/config.ts';
-import type { AnyInFlightMessage, AnySimNode } from '../sim/types.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { isUnsafeConfig, nodeStateReaderOf, type AnyInFlightMessage, type AnySimNode } from '../sim/index.ts';
 import { explainRequestNote } from './client-steps.ts';
 import { explainLag } from './connectivity.ts';
 import { explainApplied } from './proposal-steps.ts';

@@ -3,8 +3,7 @@ import type { NodeId } from '../../base/index.ts';
 import { compareBallots, type QuorumPhase } from '../../protocols/common/index.ts';
 import type { Goal } from '../claims/fault-claims.ts';
 import { isQuorum, makeTally, membersOf, type Tally } from '../claims/parts.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
-import type { AnyWorld } from '../sim/types.ts';
+import { nodeStateReaderOf, type AnyWorld } from '../sim/index.ts';
 import { claim, type Claims, type StepContext } from './step-context.ts';
 import { dropsEvery, messageTypesOf } from './waits.ts';
 

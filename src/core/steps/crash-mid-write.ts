@@ -1,9 +1,8 @@
 // Plans the inputs that crash the leader with a gap in its log. A plain crash rarely leaves one, because all nodes usually get the same
 // proposals.
 import { errorResult, ok, type Result, type NodeId, type Slot } from '../../base/index.ts';
-import type { InputJournalEntry, SimulationInput, AnyWorld } from '../sim/types.ts';
-import { messageKindOf, messageSlotOf } from '../sim/messages/table.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { messageKindOf, messageSlotOf, nodeStateReaderOf } from '../sim/index.ts';
+import type { AnyWorld, InputJournalEntry, SimulationInput } from '../sim/index.ts';
 import { runningLeaders } from './connectivity.ts';
 
 /** The longest wait for one proposal. */

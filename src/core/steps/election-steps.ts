@@ -4,9 +4,7 @@ import { formatBallot, sameBallot, type Ballot } from '../../protocols/common/in
 import type { ClaimFields } from '../claims/claim.ts';
 import type { ElectionTrigger, Occasion, VoteRefusal } from '../claims/election-claims.ts';
 import { isQuorum, makeTally, membersOf, type Round } from '../claims/parts.ts';
-import { isUnsafeConfig } from '../sim/config.ts';
-import { isConfiguredWitness } from '../sim/quorums.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { isConfiguredWitness, isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';
 import { claimRetryBehind } from './client-steps.ts';
 import { claimFenced, claimReach, claimUnawareOfRemoval, reachOf, runningLeaders } from './connectivity.ts';
 import { claim, deliveredMessages, idea, onePerLink, sentMessages, toMessageRef, type Claims, type StepContext } from './step-context.ts';

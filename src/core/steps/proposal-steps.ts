@@ -5,11 +5,7 @@ import { formatBallot, sameBallot, clientOfSession, sameEntry } from '../../prot
 import type { Ballot, Command, Entry } from '../../protocols/common/index.ts';
 import type { Claim } from '../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, slotsOf, type MessageRef, type Round, type SlotEntry, type SlotVote } from '../claims/parts.ts';
-import { isUnsafeConfig } from '../sim/config.ts';
-import { syncedVotes } from '../sim/disk.ts';
-import type { AnyInFlightMessage } from '../sim/types.ts';
-import { findChosenByQuorum } from '../sim/ground-truth.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { findChosenByQuorum, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage } from '../sim/index.ts';
 import { claimOutranked, reaches } from './connectivity.ts';
 import { claim, deliveredMessages, idea, isApplyNote, onePerLink, sentMessages, toMessageRef } from './step-context.ts';
 import type { Claims, StepContext } from './step-context.ts';

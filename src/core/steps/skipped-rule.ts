@@ -4,8 +4,7 @@ import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { MessageRef } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
-import type { AnyEventRecord, InputJournalEntry, AnyWorld } from '../sim/types.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type InputJournalEntry } from '../sim/index.ts';
 import { deliveredMessages, onePerLink, toMessageRef } from './step-context.ts';
 
 /** A replay continues this many events past the violation, so that a mere delay of the violation does not count as preventing it. */

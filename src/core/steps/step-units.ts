@@ -1,8 +1,7 @@
 // Predicates for stepping by event, delivery, newly chosen slot or phase start. Stepping to the next major event depends on event
 // descriptions (`src/core/narration`), so the caller supplies that predicate.
-import type { AnyEventRecord, AnyInFlightMessage, AnyMessage, AnyWorld } from '../sim/types.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
-import { messageHasType, messageSpecOf } from '../sim/messages/table.ts';
+import { messageHasType, messageSpecOf, nodeStateReaderOf } from '../sim/index.ts';
+import type { AnyEventRecord, AnyInFlightMessage, AnyMessage, AnyWorld } from '../sim/index.ts';
 import { frameBuilderOf } from '../view/protocol-view.ts';
 import { protocolInfoOf } from '../../protocols/catalog.ts';
 import { sameBallot } from '../../protocols/common/index.ts';

@@ -4,9 +4,8 @@ import { protocolInfoOf } from '../../protocols/catalog.ts';
 import type { Claim } from '../claims/claim.ts';
 import { isOnItsWay, makeTally, membersOf } from '../claims/parts.ts';
 import type { Electorate, MessageRef, MissingReply, Round, Tally } from '../claims/parts.ts';
-import type { AnyInFlightMessage, AnyMessage, AnyProtocol, AnyWorld } from '../sim/types.ts';
-import type { AnyMessageType } from '../sim/messages/table.ts';
-import { lossAffectsLink } from '../sim/standing-loss.ts';
+import { lossAffectsLink } from '../sim/index.ts';
+import type { AnyInFlightMessage, AnyMessage, AnyMessageType, AnyProtocol, AnyWorld } from '../sim/index.ts';
 import { claim, onePerLink, toMessageRef, type Claims, type StepContext } from './step-context.ts';
 import type { FinishedMessage } from './step-memory.ts';
 

@@ -2,10 +2,8 @@
 import { formatInteger } from '../../base/index.ts';
 import { KNOWN_FAULTS, type KnownFault } from '../../protocols/common/known-faults.ts';
 import { isUnexpectedViolation } from './unexpected-violation.ts';
-import type { Violation } from '../sim/types.ts';
-import type { KnownFaultOccurrence } from '../sim/known-fault-log.ts';
+import { ENGINE_VERSION, type KnownFaultOccurrence, type Violation } from '../sim/index.ts';
 import { replayFlattenedRun, type FlattenedRun } from './exports/replay-events.ts';
-import { ENGINE_VERSION } from '../sim/engines.ts';
 
 export interface EngineFaultReport {
   /** Blames the engine for a violation with all rules on. Null for any other violation, and on the current engine. */

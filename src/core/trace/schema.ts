@@ -6,13 +6,10 @@ import type { ReadMode } from '../../protocols/common/index.ts';
 import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 import { BOARD_VIEWS, ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
-import { parseWorldConfig, toStoredConfig, type StoredConfig, type WorldConfig } from '../sim/config.ts';
+import { ALL_RULE_SWITCHES, CONFIG_FIELD_NAMES, MESSAGE_TYPES, parseWorldConfig, toStoredConfig } from '../sim/index.ts';
+import type { AnyProtocol, DiskRow, InputJournalEntry, RunHeader, SimulationInput, StoredConfig, WorldConfig } from '../sim/index.ts';
 import { MAX_TEXT_FIELD_LENGTH } from '../sim/field-spec.ts';
-import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
-import type { DiskRow, SimulationInput, InputJournalEntry, RunHeader, AnyProtocol } from '../sim/types.ts';
-import { MESSAGE_TYPES } from '../sim/messages/table.ts';
 import type { ProtocolDiskRecord, DiskRecordFormat } from '../sim/record-format.ts';
-import { ALL_RULE_SWITCHES } from '../sim/switches.ts';
 import { isJsonObject } from './read-lines.ts';
 import {
   boundedArraySchema as boundedArray,

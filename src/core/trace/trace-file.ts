@@ -4,12 +4,11 @@
 import { formatDigest, type Result } from '../../base/index.ts';
 import { pickBookmarkFields, pickAnnotations } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
-import { settingsAddedAfter, toStoredConfig } from '../sim/config.ts';
+import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, settingsAddedAfter, toStoredConfig } from '../sim/index.ts';
 import { parseJsonLines, type JsonObject } from './read-lines.ts';
 import { TraceReader } from './trace-reader.ts';
 import { upgradeTraceLine } from './upgrade.ts';
 import { TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
-import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE } from '../sim/engines.ts';
 
 export { TRACE_FILE_VERSION, type TraceDigest, type TraceFile } from './version.ts';
 

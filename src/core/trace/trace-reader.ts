@@ -5,8 +5,8 @@ import { ok, errorResult, formatInteger, type Result } from '../../base/index.ts
 import { ANNOTATION_LIMITS, pickAnnotations, type Bookmark } from '../history/run-annotations.ts';
 import { MAX_BRANCHES } from '../history/branches.ts';
 import type { Run, RunBranch } from '../history/run.ts';
-import { maxSessionsPerClient } from '../sim/disk.ts';
-import type { DiskRow, InputJournalEntry, WorldConfig } from '../sim/types.ts';
+import { ENGINE_VERSION, maxSessionsPerClient, unsupportedSwitchError } from '../sim/index.ts';
+import type { DiskRow, InputJournalEntry, WorldConfig } from '../sim/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { quoteForError, type JsonObject, isJsonObject } from './read-lines.ts';
 import { RUN_DATA_LIMITS, eventNumberSchema as count, nodeIdSchema } from './value-schemas.ts';
@@ -14,9 +14,7 @@ import * as runSchemas from './schema.ts';
 import { upgradeTraceLine } from './upgrade.ts';
 import { TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
-import { unsupportedSwitchError } from '../sim/switches.ts';
-import { ENGINE_VERSION } from '../sim/engines.ts';
-import { findRunHeaderError } from '../sim/check-run-header.ts';
+import { findRunHeaderError } from '../sim/validate-input.ts';
 
 // Schemas for the lines of the current trace file version. The header is validated in parts so that errors name the exact field.
 

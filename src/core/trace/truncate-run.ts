@@ -3,8 +3,7 @@ import type { EventNumber } from '../../base/index.ts';
 import { makeRunAnnotations, type Bookmark } from '../history/run-annotations.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import type { Run } from '../history/run.ts';
-import type { InputJournalEntry, RunHeader } from '../sim/types.ts';
-import { makeAnyWorld } from '../sim/world.ts';
+import { makeAnyWorld, type InputJournalEntry, type RunHeader } from '../sim/index.ts';
 import { toFlattenedRun } from './exports/replay-events.ts';
 import type { TraceFile } from './version.ts';
 

@@ -1,9 +1,7 @@
 // Converts an in-flight message to display data: shape, direction, color, label and formatted fields.
 import { NO_BALLOT, formatCommandId } from '../../protocols/common/index.ts';
-import type { AnyInFlightMessage, AnyMessage, OutgoingMessage, AnyProtocol, AnyWorld } from '../sim/types.ts';
-import type { MessageKind } from '../sim/messages/spec.ts';
-import { messageBallotOf, logEntryInMessage, messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { logEntryInMessage, messageBallotOf, messageKindOf, messageSlotOf, messageSpecOf, nodeStateReaderOf } from '../sim/index.ts';
+import type { AnyInFlightMessage, AnyMessage, AnyProtocol, AnyWorld, MessageKind, OutgoingMessage } from '../sim/index.ts';
 import type { MessageViewModel, MessageShape, HeldMessageViewModel } from './frame.ts';
 import { toBallotViewModel, entryCommandName } from './labels.ts';
 import { frameBuilderOf } from './protocol-view.ts';

@@ -3,7 +3,7 @@
 import { isClient, USER_CLIENT_ID, type ClientId, type Micros, type NodeId } from '../../base/index.ts';
 import { formatOperation, formatSession, type Operation, type OperationResult } from '../../protocols/common/index.ts';
 import { MAX_KEPT_ANSWERS, type ClientAnswer, type SimClientSession } from '../sim/clients.ts';
-import type { Violation, AnyWorld, ChosenValueLookup } from '../sim/types.ts';
+import { networkMessageTypesOf, type AnyWorld, type ChosenValueLookup, type Violation } from '../sim/index.ts';
 import { estimatePowerFailureLoss } from '../metrics/crash-cost.ts';
 import type { AnswerViewModel, InvariantCheckViewModel, ClientViewModel, CountersViewModel, Frame, NodeViewModel } from './frame.ts';
 import { toMessageFrames } from './project-flight.ts';
@@ -13,7 +13,6 @@ import { markConfigurations, projectSides } from './project-quorums.ts';
 import { describeOperationResult } from '../sim/messages/client.ts';
 import { frameBuilderOf } from './protocol-view.ts';
 import { protocolHelpOf } from '../../protocols/help.ts';
-import { networkMessageTypesOf } from '../sim/messages/table.ts';
 
 /** Describes an operation's result for the user, such as `x=4: done, version 3`. */
 function describeKvResultForUser(o: Operation, r: OperationResult): string {

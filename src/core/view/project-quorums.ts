@@ -2,10 +2,8 @@
 import { majorityOf, type NodeId } from '../../base/index.ts';
 import { compareBallots, sameEntry, type Vote } from '../../protocols/common/index.ts';
 import { isQuorum, makeTally, type Electorate } from '../claims/parts.ts';
-import { syncedVotes } from '../sim/disk.ts';
-import { findChosenByQuorum } from '../sim/ground-truth.ts';
-import type { ChosenValueLookup, AnySimNode, AnyWorld } from '../sim/types.ts';
-import { nodeStateReaderOf } from '../sim/reader.ts';
+import { findChosenByQuorum, nodeStateReaderOf, syncedVotes } from '../sim/index.ts';
+import type { AnySimNode, AnyWorld, ChosenValueLookup } from '../sim/index.ts';
 import type { EarlierQuorum } from './board/board-frame.ts';
 import type { LogViewModel, NodeViewModel, SideViewModel } from './frame.ts';
 import { toBallotViewModel } from './labels.ts';

@@ -1,4 +1,4 @@
-import type { ProtocolSimulation } from '../../core/sim/protocol-simulation.ts';
+import type { ProtocolSimulation } from '../../core/sim/protocol.ts';
 import { RaftLog } from './algorithm/log.ts';
 import { RaftChecks } from './checks/raft-checks.ts';
 import { RAFT_MESSAGE_METADATA } from './simulation/messages.ts';

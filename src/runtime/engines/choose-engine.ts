@@ -4,7 +4,7 @@ import { appendEngineDirective, declaredEngineVersion } from '../../core/scenari
 import { executeScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
 import { scenarioOnEngine, type Scenario } from '../../core/scenario/parse-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
-import type { Violation } from '../../core/sim/types.ts';
+import { describeRetiredSwitch, ENGINE_VERSION, isFrozenEngine, newestEngineWith, type Violation } from '../../core/sim/index.ts';
 import { hasUnexpectedViolation, isUnexpectedViolation, type CheckedEvent } from '../../core/trace/unexpected-violation.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import { rewriteForLegacyEngine, findEngine3PatternError } from './legacy-scenario.ts';
@@ -12,9 +12,7 @@ import type { RunCursor } from './engine.ts';
 import { AVAILABLE_ENGINES, loadEngine } from './load.ts';
 import { findScenarioWarnings } from '../../core/scenario/warnings.ts';
 import { describeViolationCause, findViolationCause } from '../../core/trace/describe-engine-faults.ts';
-import { ENGINE_VERSION, isFrozenEngine, newestEngineWith } from '../../core/sim/engines.ts';
 import { loadAlgorithmsOf } from './load-released.ts';
-import { describeRetiredSwitch } from '../../core/sim/switches.ts';
 
 export interface EngineChoice {
   readonly engine: number;

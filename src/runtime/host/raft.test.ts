@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { Result } from '../../base/result.ts';
 import { deserializeSimState, serializeSimState } from '../../core/history/snapshot.ts';
 import { Timeline } from '../../core/history/timeline.ts';
-import { findCurrentLeader } from '../../core/sim/ground-truth.ts';
+import { findCurrentLeader } from '../../core/sim/reader.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
 import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from '../../core/search/run-seed.ts';
 import { decodeStoredRow, encodeStoredRow } from '../storage/row-codec.ts';

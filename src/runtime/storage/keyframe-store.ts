@@ -9,10 +9,9 @@ import type { Moment } from '../../core/history/moment.ts';
 import { collectBranchInputs, type Run } from '../../core/history/run.ts';
 import { deserializeSimState, SNAPSHOT_FORMAT_ID, serializeSimState } from '../../core/history/snapshot.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
-import type { InputJournalEntry } from '../../core/sim/types.ts';
+import { ENGINE_VERSION, type InputJournalEntry } from '../../core/sim/index.ts';
 import { toStorageFailure } from './failure.ts';
 import type { KeyframeTableChange, KeyframeTable, KeyframeKey, PersistedBranchSummary, PersistedKeyframe } from './keyframe-table.ts';
-import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 /** Maximum persisted keyframes per run, excluding the latest of each branch. */
 const MAX_KEYFRAMES = 256;

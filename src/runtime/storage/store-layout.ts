@@ -3,14 +3,13 @@
 import * as v from 'valibot';
 import { pickAnnotations, makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
 import type { Result } from '../../base/index.ts';
-import type { DiskRow, InputJournalEntry, RunHeader } from '../../core/sim/types.ts';
+import { defaultConfigOf, isFrozenEngine, toStoredConfig } from '../../core/sim/index.ts';
+import type { DiskRow, InputJournalEntry, RunHeader } from '../../core/sim/index.ts';
 import { eventNumberSchema, RUN_DATA_LIMITS, microsSchema } from '../../core/trace/value-schemas.ts';
 import * as runSchemas from '../../core/trace/schema.ts';
 import type { StoredRunHeader } from '../../core/trace/schema.ts';
 import type { StorageCommitPoint, RunLoadResult, StorageCommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
-import { defaultConfigOf, toStoredConfig } from '../../core/sim/config.ts';
-import { isFrozenEngine } from '../../core/sim/engines.ts';
 
 export interface StoredMetaRecord {
   readonly key: 'header' | 'branches' | 'about' | 'cut';

@@ -4,7 +4,7 @@ import type { ShowTraceOptions, ShowTraceResult, TraceOperationInput, ChunkedTas
 import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
 import { formatWorldState } from '../../core/scenario/show.ts';
 import { printTimeInMillis } from '../../core/scenario/format-event-line.ts';
-import type { Violation, AnyWorld } from '../../core/sim/types.ts';
+import { ENGINE_VERSION, type AnyWorld, type Violation } from '../../core/sim/index.ts';
 import { describeEvent } from '../../core/narration/describe.ts';
 import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { describeEngineMismatch } from '../../core/trace/version.ts';
@@ -15,7 +15,6 @@ import { formatViolationLine } from '../../core/checks/findings.ts';
 import { Moment } from '../../core/history/moment.ts';
 import { sequentialStepSource, StepIndex } from '../../core/steps/step-index.ts';
 import type { Step } from '../../core/view/board/step.ts';
-import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 export const formatViolationCause = (cause: string): string => `${cause} \`synod move\` replays a trace on engine ${ENGINE_VERSION}.`;
 

@@ -13,8 +13,7 @@ import { describeEngineMismatch } from '../../core/trace/version.ts';
 import { isUserFacingError, UserFacingError, unwrapOrReject } from '../host/rejected-error.ts';
 import { hasDigestMismatch, executeBranchOrThrow, openTraceOrScenario, type OpenedTraceOrScenario } from './open-source.ts';
 import type { ExportChunk } from '../../core/trace/exports/exports.ts';
-import { toStoredConfig } from '../../core/sim/config.ts';
-import { ENGINE_VERSION } from '../../core/sim/engines.ts';
+import { ENGINE_VERSION, toStoredConfig } from '../../core/sim/index.ts';
 
 interface ParsedChallenge {
   readonly from: ChallengeStart;

@@ -5,11 +5,10 @@ import type { TraceOperationInput, TraceOperations, RunCursor, ChunkedTask } fro
 import { pickAnnotations, appendBookmarksToRunNotes, type Bookmark } from '../../core/history/run-annotations.ts';
 import { Moment } from '../../core/history/moment.ts';
 import type { Run, RunBranch } from '../../core/history/run.ts';
-import type { AnyEventRecord, InputJournalEntry } from '../../core/sim/types.ts';
+import { ENGINE_VERSION, type AnyEventRecord, type InputJournalEntry } from '../../core/sim/index.ts';
 import { writeTrace, type TraceDigest } from '../../core/trace/trace-file.ts';
 import { readTraceOrThrow } from './open-source.ts';
-import { ENGINE_VERSION } from '../../core/sim/engines.ts';
-import { findRunHeaderError } from '../../core/sim/check-run-header.ts';
+import { findRunHeaderError } from '../../core/sim/validate-input.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 
 export interface MigrationResult {

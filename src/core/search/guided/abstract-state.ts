@@ -2,9 +2,7 @@
 // Hazards ignore node IDs, values and times, so that similar clusters have the same abstract state.
 import { nextUint32, majorityOf, type NodeId, type Slot, type RandomStream } from '../../../base/index.ts';
 import { sameEntry, compareBallots, sameBallot, type Entry } from '../../../protocols/common/index.ts';
-import type { InvariantChecks, AnySimNode, AnyWorld } from '../../sim/types.ts';
-import { localTime } from '../../sim/clock.ts';
-import { nodeStateReaderOf } from '../../sim/reader.ts';
+import { localTime, nodeStateReaderOf, type AnySimNode, type AnyWorld, type InvariantChecks } from '../../sim/index.ts';
 import { excludesInitialMembers, hasOutdatedConfiguration, newestAppliedConfiguration } from '../configurations.ts';
 import type { AppliedConfiguration } from '../configurations.ts';
 

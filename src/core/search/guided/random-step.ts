@@ -2,9 +2,8 @@
 // event can end the step, so the next partition falls between two parts of an election, a commit or a membership change.
 import { pickRandom, randomBelow, randomChance, type RandomStream, type Micros, type NodeId } from '../../../base/index.ts';
 import { compareBallots, type ReadMode } from '../../../protocols/common/index.ts';
-import type { AnyEventRecord, SimulationInput, NodeEvent, AnyWorld } from '../../sim/types.ts';
-import { configuredQuorumSize, isConfiguredWitness } from '../../sim/quorums.ts';
-import { nodeStateReaderOf } from '../../sim/reader.ts';
+import { configuredQuorumSize, isConfiguredWitness, nodeStateReaderOf } from '../../sim/index.ts';
+import type { AnyEventRecord, AnyWorld, NodeEvent, SimulationInput } from '../../sim/index.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { MAX_SEARCH_NODES } from '../fault-injector.ts';
 import { ROUND_TRIP_MICROS } from './quiet-config.ts';

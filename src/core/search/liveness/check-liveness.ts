@@ -3,8 +3,7 @@
 import { makeRandomStream, pickRandom, randomBelow, randomChance, randomBetween, formatAddress } from '../../../base/index.ts';
 import type { RandomStream, NodeId } from '../../../base/index.ts';
 import { bugSearchAdapterOf } from '../../../protocols/search.ts';
-import type { WorldConfig, SimulationInput, AnyProtocol, AnyWorld } from '../../sim/types.ts';
-import { configuredQuorumSize } from '../../sim/quorums.ts';
+import { configuredQuorumSize, type AnyProtocol, type AnyWorld, type SimulationInput, type WorldConfig } from '../../sim/index.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { newestAppliedConfiguration } from '../configurations.ts';
 import { existingCutInputs, hubCutInputs, permanentFaultInputs, repairInputs, stableSettingInputs, TIMEOUT_MICROS } from './environment.ts';

@@ -2,8 +2,7 @@
 import { makeRandomStream, randomBelow, formatAddress, USER_CLIENT_ID, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
 import { formatBallot, formatOperation } from '../../../protocols/common/index.ts';
 import { bugSearchAdapterOf } from '../../../protocols/search.ts';
-import { nodeStateReaderOf } from '../../sim/reader.ts';
-import type { AnySimNode, AnyWorld } from '../../sim/types.ts';
+import { nodeStateReaderOf, type AnySimNode, type AnyWorld } from '../../sim/index.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { newestAppliedConfiguration } from '../configurations.ts';
 import { idleSettingInputs, repairInputs, TIMEOUT_MICROS } from './environment.ts';

@@ -2,8 +2,7 @@
 // and requests are spans, messages are flow arrows, and notable events are instant events. Times are virtual microseconds.
 import { isClient, formatAddress, type Address, type Micros, type NodeId, type SessionId } from '../../../base/index.ts';
 import { formatOperation, formatSession } from '../../../protocols/common/index.ts';
-import type { AnyInFlightMessage, AnyEventRecord } from '../../sim/types.ts';
-import { isHeartbeat } from '../../sim/messages/table.ts';
+import { isHeartbeat, type AnyEventRecord, type AnyInFlightMessage } from '../../sim/index.ts';
 import { isEventDeferred, type ExportEvent, type ExportWriter } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
 

@@ -1,8 +1,7 @@
 // Exports a run as JSON lines for external tools (docs/reference/event-lines.md): a header, then one object per state change or message.
 // Output is streamed while the run executes.
 import { type EventNumber, formatAddress } from '../../../base/index.ts';
-import { initialMembers } from '../../sim/config.ts';
-import type { EventTrigger, Flight, RunHeader, AnyProtocol } from '../../sim/types.ts';
+import { initialMembers, type AnyProtocol, type EventTrigger, type Flight, type RunHeader } from '../../sim/index.ts';
 import { protocolPresentationOf } from '../../../protocols/presentation.ts';
 import { causingEventOf } from '../../narration/cause.ts';
 import { eventToExportLines, inputToExportLines, timeoutToExportLines } from './event-line-data.ts';

@@ -1,7 +1,6 @@
 // Entry point for all text exports. Output is generated lazily in chunks, so the caller can pause, report progress or cancel.
 import type { EventNumber, Micros } from '../../../base/index.ts';
-import type { RunHeader, AnyProtocol } from '../../sim/types.ts';
-import { nodeStateReaderOf } from '../../sim/reader.ts';
+import { nodeStateReaderOf, type AnyProtocol, type RunHeader } from '../../sim/index.ts';
 import { ChromeTraceWriter } from './chrome.ts';
 import { ClientHistoryWriter } from './client-history.ts';
 import { EdnHistoryFormatter } from './edn.ts';

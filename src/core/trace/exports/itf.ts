@@ -1,8 +1,7 @@
 // Exports a run in the Informal Trace Format for TLA+ tools, with one state per change of a variable. The protocol's `ItfModel` defines the
 // variables.
 import { protocolPresentationOf } from '../../../protocols/presentation.ts';
-import type { AnyEventRecord, RunHeader, AnyProtocol } from '../../sim/types.ts';
-import { makeAnyWorld, type AnyWorld } from '../../sim/world.ts';
+import { makeAnyWorld, type AnyEventRecord, type AnyProtocol, type AnyWorld, type RunHeader } from '../../sim/index.ts';
 import { isRunning, itfNode, itfSet, type ItfModel } from './itf-values.ts';
 import type { ExecutedEvent, ExportWriter } from './replay-events.ts';
 

@@ -1,7 +1,5 @@
 import { formatEntry, formatBallot } from '../../../protocols/common/index.ts';
-import type { AnyMessage } from '../../sim/types.ts';
-import { messageSpecOf } from '../../sim/messages/table.ts';
-import type { VoteReport } from '../../sim/messages/spec.ts';
+import { messageSpecOf, type AnyMessage, type VoteReport } from '../../sim/index.ts';
 
 /** Returns a short message label for exported diagrams: `Accept 3.n2 slot 14 x=4`. */
 export function exportedMessageLabel(m: AnyMessage): string {

@@ -2,10 +2,8 @@
 // Heartbeats and self-messages are omitted, and output stops at Mermaid's size limit.
 import { formatAddress, notate, type EventNumber } from '../../../base/index.ts';
 import { formatBallot, formatEntry } from '../../../protocols/common/index.ts';
-import { initialMembers, type WorldConfig } from '../../sim/config.ts';
-import type { AnyInFlightMessage, RunHeader, NormalizedEventRecord } from '../../sim/types.ts';
-import { isHeartbeat } from '../../sim/messages/table.ts';
-import { nodeStateReaderOf } from '../../sim/reader.ts';
+import { initialMembers, isHeartbeat, nodeStateReaderOf } from '../../sim/index.ts';
+import type { AnyInFlightMessage, NormalizedEventRecord, RunHeader, WorldConfig } from '../../sim/index.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
 import { isEventDeferred, type ExportEvent, type ExportWriter } from './replay-events.ts';

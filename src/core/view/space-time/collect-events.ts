@@ -3,9 +3,7 @@
 import { appendAt, type EventNumber } from '../../../base/index.ts';
 import { formatCommandId, type Ballot } from '../../../protocols/common/index.ts';
 import type { Moment } from '../../history/moment.ts';
-import type { AnyEventRecord, NodeEvent } from '../../sim/types.ts';
-import { messageKindOf } from '../../sim/messages/table.ts';
-import { nodeStateReaderOf } from '../../sim/reader.ts';
+import { messageKindOf, nodeStateReaderOf, type AnyEventRecord, type NodeEvent } from '../../sim/index.ts';
 import { causingEventOf } from '../../narration/cause.ts';
 import { timelineMarkersOf } from '../../narration/timeline-markers.ts';
 import type { LearnedSlot, DiagramEvent } from './model.ts';

@@ -3,8 +3,7 @@
 import type { ClientId, EventNumber, Micros, NodeId } from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
 import { formatCommandId, formatOperation, type Operation } from '../../../protocols/common/index.ts';
-import type { AnyInFlightMessage, AnyEventRecord, AnySimNode, AnyWorld } from '../../sim/types.ts';
-import { nodeStateReaderOf } from '../../sim/reader.ts';
+import { nodeStateReaderOf, type AnyEventRecord, type AnyInFlightMessage, type AnySimNode, type AnyWorld } from '../../sim/index.ts';
 import { toMessageAppearance } from '../project-flight.ts';
 import { toBallotViewModel } from '../labels.ts';
 import { DiskSyncCollector } from './collect-disks.ts';

@@ -1,7 +1,6 @@
 // Measures commit latency with the leader in each region, to show whether a central leader is faster.
 import { formatDuration, formatWordList } from '../../../base/index.ts';
-import { CLOUD_LATENCY_SOURCE, isCloudRegion } from '../../../core/sim/cloud-regions.ts';
-import { initialMembers } from '../../../core/sim/config.ts';
+import { CLOUD_LATENCY_SOURCE, initialMembers, isCloudRegion } from '../../../core/sim/index.ts';
 import * as geography from '../../../core/sim/regions.ts';
 import { COMPARED_PROTOCOLS, type ReportCell, type ProtocolComparison, type MeasuredRun, type ComparisonReport } from './comparison.ts';
 import { BLE_FOOTNOTE_TEXT, latencyColumnHeader, describeComparisonCluster, describeSeeds, sampleCell } from './report-parts.ts';

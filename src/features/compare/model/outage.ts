@@ -1,7 +1,6 @@
 // The three partial-connectivity scenarios of the Omni-Paxos paper. In each, at least one node still reaches a majority.
 import type { NodeId } from '../../../base/index.ts';
-import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
-import type { SimulationInput } from '../../../core/sim/types.ts';
+import { initialMembers, type SimulationInput, type WorldConfig } from '../../../core/sim/index.ts';
 import type { MeasuredRun } from './comparison.ts';
 import { MeasurementTrial } from './trial.ts';
 

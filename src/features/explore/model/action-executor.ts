@@ -3,13 +3,12 @@
 import { assert, type EventNumber, type Micros } from '../../../base/index.ts';
 import { EventQueue, EVENT_TIE_BREAK_ORDER, type ScheduledEvent } from '../../../core/sim/event-queue.ts';
 import { cloneSession, type SimClientSession } from '../../../core/sim/clients.ts';
-import type { WorldConfig, AnyEventRecord, AnyInFlightMessage, AnyWorld, AnyProtocol, AnySimNode } from '../../../core/sim/types.ts';
-import { cloneSimNode } from '../../../core/sim/sim-node.ts';
+import { cloneSimNode, localTime } from '../../../core/sim/index.ts';
+import type { AnyEventRecord, AnyInFlightMessage, AnyProtocol, AnySimNode, AnyWorld, WorldConfig } from '../../../core/sim/index.ts';
 import { toReconfigureInput } from './actions.ts';
 import type { ExplorerClientAction, ExplorerMessage, ExplorerNodeAction, ElapsedTimes } from './actions.ts';
 import type { TimestampMapper } from '../../../core/search/protocol-adapter.ts';
 import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
-import { localTime } from '../../../core/sim/clock.ts';
 
 // Covers every timing of a node's timeouts without storing time in the state. Before an action, each timestamp is replaced by an object
 // that picks an age when the node first reads it. The action is repeated until every combination of the ages that were read is tried.

@@ -1,7 +1,6 @@
 // The commands, reads and membership changes that the model checker requests itself.
 import type { NodeId } from '../../../base/index.ts';
-import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
-import type { AnyWorld } from '../../../core/sim/types.ts';
+import { nodeStateReaderOf, type AnyWorld } from '../../../core/sim/index.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { ReadMode, Operation } from '../../../protocols/common/index.ts';
 import type { ExplorerAction } from './actions.ts';

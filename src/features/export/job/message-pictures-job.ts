@@ -2,8 +2,7 @@
 // oversized export is rejected before drawing.
 import { strToU8 } from 'fflate';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
-import type { AnyInFlightMessage, AnyEventRecord } from '../../../core/sim/types.ts';
-import { isHeartbeat } from '../../../core/sim/messages/table.ts';
+import { isHeartbeat, type AnyEventRecord, type AnyInFlightMessage } from '../../../core/sim/index.ts';
 import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import { drawPicture } from '../../../core/view/board/draw-picture.ts';
 import { formatInteger } from '../../../base/index.ts';

@@ -1,7 +1,6 @@
 // Background jobs for one assignment: creating a student's variant, and the blind check of the assignment editor.
-import { makeInvariantChecks } from '../../../core/sim/invariant-checks.ts';
+import { makeAnyWorld, makeInvariantChecks } from '../../../core/sim/index.ts';
 import { parseCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
-import { makeAnyWorld } from '../../../core/sim/world.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { readChallengeStartState, unwrapChallengeResult } from '../../../runtime/traces/grade.ts';
 import { executeBranchOrThrow } from '../../../runtime/traces/open-source.ts';

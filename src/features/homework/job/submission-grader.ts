@@ -14,9 +14,8 @@ import { openTraceOrScenario, readTraceOrThrow } from '../../../runtime/traces/o
 import { loadTraceOperations } from '../../../runtime/traces/load-trace-ops.ts';
 import type { ExportChunk } from '../../../core/trace/exports/exports.ts';
 import { allowWordOf, describeAllowWord, isInputAllowed, LIVE_SETTINGS } from '../../../core/scenario/allowed-actions.ts';
-import type { InputJournalEntry } from '../../../core/sim/types.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION, isFrozenEngine, type InputJournalEntry } from '../../../core/sim/index.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
-import { BUILT_IN_ENGINES, ENGINE_VERSION, isFrozenEngine } from '../../../core/sim/engines.ts';
 
 export function makeRejectedGrade({ goals }: GradingChallenge, why: string, author = ''): TraceGrade {
   return { author, verdict: 'refused', acts: 0, goals: goals.map((goal) => ({ goal, event: null, at: null })), why };

@@ -15,14 +15,11 @@ import { resumeLesson } from '../../lessons/state/player.ts';
 import { GLOSSARY_PAGE_ID, GUIDE_PAGES } from '../../user-guide/model/guide-pages.ts';
 import { openUserGuide } from '../../user-guide/state/guide-location.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
-import type { ConfigFieldName } from '../../../core/sim/types.ts';
-import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { REGION_SETTINGS_HEADING } from '../../../core/sim/region-fields.ts';
-import { describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/switches.ts';
+import { CONFIG_FIELDS, describeRuleSwitch, ENGINE_VERSION, REGION_SETTINGS_HEADING, ruleSwitchesOf } from '../../../core/sim/index.ts';
+import type { ConfigFieldName } from '../../../core/sim/index.ts';
 import { DEFAULT_PROTOCOL, protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 import { describeSetting, formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import { revealSetting } from './reveal-setting.ts';
-import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 import type { Searchable } from '../../../core/text-search/rank-matches.ts';
 
 export interface PaletteEntry extends Searchable {

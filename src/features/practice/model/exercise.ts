@@ -3,8 +3,7 @@
 import { makeRandomStream, pickRandom, isClient, type EventNumber, type NodeId } from '../../../base/index.ts';
 import type { NodeInput } from '../../../protocols/paxos/algorithm/effects.ts';
 import { beginDiskReplay } from '../../../protocols/paxos/algorithm/recovery.ts';
-import type { EventRecord, World } from '../../../core/sim/types.ts';
-import { cloneSimNode, type SimNode } from '../../../core/sim/sim-node.ts';
+import { cloneSimNode, type EventRecord, type SimNode, type World } from '../../../core/sim/index.ts';
 import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
 import { ACCEPT_QUESTIONS, HEARTBEAT_QUESTIONS, PREPARE_QUESTIONS } from './acceptor.ts';

@@ -5,8 +5,7 @@ import type { RandomStream, Micros, NodeId } from '../../../base/index.ts';
 import { printClusterDirective, printInputDirective } from '../../../core/scenario/print-directive.ts';
 import { ScenarioRunner, type EventRecordListener } from '../../../core/scenario/runner.ts';
 import { printMicros } from '../../../core/syntax/token-reader.ts';
-import { defaultConfigOf, type WorldConfig } from '../../../core/sim/config.ts';
-import type { SimulationInput } from '../../../core/sim/types.ts';
+import { defaultConfigOf, type SimulationInput, type WorldConfig } from '../../../core/sim/index.ts';
 import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 
 /**

@@ -1,6 +1,5 @@
 // Runs the search of "Break this line" on the open run, and opens its result.
-import { isFrozenEngine } from '../../../core/sim/engines.ts';
-import { unsupportedSwitchError } from '../../../core/sim/switches.ts';
+import { isFrozenEngine, unsupportedSwitchError } from '../../../core/sim/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { protocolHelpOf, type AnyRuleSwitch } from '../../../protocols/help.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';

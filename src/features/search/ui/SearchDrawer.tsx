@@ -21,13 +21,12 @@ import { protocolUiTextsOf, protocolNames } from '../../../protocols/catalog.ts'
 import { TextList } from '../../../ui/kit/TextList.tsx';
 import { Hammer, Search, Square } from 'lucide-react';
 import { protocolHelpOf, type AnyRuleSwitch } from '../../../protocols/help.ts';
-import { describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/switches.ts';
+import { describeRuleSwitch, newestEngineWith, ruleSwitchesOf } from '../../../core/sim/index.ts';
 import { formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { validateIntegerInput, TextField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { newestEngineWith } from '../../../core/sim/engines.ts';
 import './search.css';
 
 export function SearchDrawer() {

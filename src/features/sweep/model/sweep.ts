@@ -1,9 +1,7 @@
 // Parameter sweep: measures configurations that differ in one setting. Each runs in a fresh cluster, with a warm-up before the measured
 // period. Only virtual time is used, so results are identical on every machine. Existing runs are not affected.
 import type { Micros } from '../../../base/index.ts';
-import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
-import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
-import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
+import { makeAnyWorld, nodeStateReaderOf, type AnyWorld, type ConfigFieldName, type WorldConfig } from '../../../core/sim/index.ts';
 import { estimatePowerFailureLoss } from '../../../core/metrics/crash-cost.ts';
 import { RunMetricsCollector } from '../../../core/metrics/meter.ts';
 import { predictSteadyLoad, type SteadyLoadPrediction } from '../../../core/metrics/performance-model.ts';

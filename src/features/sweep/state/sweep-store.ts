@@ -1,7 +1,7 @@
 // State of a parameter sweep. Each sweep runs in its own worker and continues when the dialog is closed. Loaded with the dialog.
 import { create } from 'zustand';
 import type { Micros } from '../../../base/index.ts';
-import { type WorldConfig, type ConfigFieldName, DEFAULT_CONFIG } from '../../../core/sim/config.ts';
+import { DEFAULT_CONFIG, ENGINE_VERSION, isFrozenEngine, type ConfigFieldName, type WorldConfig } from '../../../core/sim/index.ts';
 import { configWithSetting, type SettingValue, type ParameterSweep, type SweepPoint } from '../model/sweep.ts';
 import { SATURATING_WORKLOAD, defaultSweepValues, parseSweepUrlHash, type SweepPreset } from '../model/sweep-options.ts';
 import type { SweepUpdate } from '../job/sweep.ts';
@@ -12,7 +12,6 @@ import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { MIN_SEEDS } from '../../../core/metrics/seed-statistics.ts';
 import { scopeToRun } from '../../../ui/state/run-scope.ts';
-import { ENGINE_VERSION, isFrozenEngine } from '../../../core/sim/engines.ts';
 import { changedConfigFields } from '../../../core/scenario/config-change.ts';
 import { makeMeasurementLinkHandler } from './measurement-links.ts';
 

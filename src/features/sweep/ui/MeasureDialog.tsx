@@ -2,8 +2,7 @@
 import { formatDuration } from '../../../base/index.ts';
 import { useRef, useState } from 'react';
 import { ChartSpline, Square } from 'lucide-react';
-import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
-import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
+import { CONFIG_FIELDS, type ConfigFieldName, type WorldConfig } from '../../../core/sim/index.ts';
 import type { SettingValue } from '../model/sweep.ts';
 import { SWEEP_PRESETS, type SweepPreset } from '../model/sweep-options.ts';
 import * as sweepStore from '../state/sweep-store.ts';

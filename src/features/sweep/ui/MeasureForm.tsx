@@ -1,8 +1,7 @@
 // Sweep form: one-click preset questions, or a setting with its values, client load and durations.
 import { useState } from 'react';
 import { X } from 'lucide-react';
-import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
-import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
+import { CONFIG_FIELDS, type ConfigFieldName, type WorldConfig } from '../../../core/sim/index.ts';
 import type { SettingValue, ParameterSweep } from '../model/sweep.ts';
 import { SWEEP_PRESETS, SWEEP_DURATION_BOUNDS, SWEEP_SEED_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS } from '../model/sweep-options.ts';
 import type { SweepPreset } from '../model/sweep-options.ts';

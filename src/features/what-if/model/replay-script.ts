@@ -3,7 +3,7 @@
 import { formatExactDuration, isClient, type EventNumber, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { conditionHolds, printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
-import { highestLogSlot, findCurrentLeader } from '../../../core/sim/ground-truth.ts';
+import { findCurrentLeader, highestLogSlot } from '../../../core/sim/reader.ts';
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader, AnyWorld } from '../../../core/sim/types.ts';
 import type { WhatIfStep } from './what-if-script.ts';

@@ -5,9 +5,8 @@ import type { Moment } from '../../../core/history/moment.ts';
 import { clientOfSession, formatCommandId, formatEntry } from '../../../protocols/common/index.ts';
 import type { Command, Entry, Operation } from '../../../protocols/common/index.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
-import type { AnyEventRecord, NodeEvent } from '../../../core/sim/types.ts';
+import { nodeStateReaderOf, type AnyEventRecord, type NodeEvent } from '../../../core/sim/index.ts';
 import { RunMetricsCollector } from '../../../core/metrics/meter.ts';
-import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
 
 interface ElectionRecord {
   readonly event: EventNumber;

@@ -8,8 +8,7 @@ import { printCondition, type ScenarioCondition } from '../../../core/scenario/c
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import { formatOrdinal, printDirective, printRunHeader } from '../../../core/scenario/print-directive.ts';
-import type { SimulationInput } from '../../../core/sim/types.ts';
-import { protocolOfMessage } from '../../../core/sim/messages/table.ts';
+import { protocolOfMessage, type SimulationInput } from '../../../core/sim/index.ts';
 import { messageTypesWithRole, protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { tryParse, printMicros } from '../../../core/syntax/token-reader.ts';

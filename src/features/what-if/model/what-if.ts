@@ -4,8 +4,7 @@ import { ok, errorResult, type Result, type EventNumber, type Micros } from '../
 import type { Moment } from '../../../core/history/moment.ts';
 import { Timeline, type TimelineObserver } from '../../../core/history/timeline.ts';
 import type { ScenarioCondition } from '../../../core/scenario/condition.ts';
-import type { WorldConfig, InputJournalEntry, RunHeader } from '../../../core/sim/types.ts';
-import { maxLinkDelay } from '../../../core/sim/regions.ts';
+import { maxLinkDelay, type InputJournalEntry, type RunHeader, type WorldConfig } from '../../../core/sim/index.ts';
 import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import {
   canApplyWithoutRestart,
@@ -21,7 +20,7 @@ import { adaptStepToOtherProtocol, type WhatIfScript, type WhatIfStep } from './
 import { replayWhatIfScript, type ReplayForkPoint, type ScriptReplayResult } from './replay-script.ts';
 import { repeatWithOtherSeeds, type SeedRepetitions } from './seed-repetitions.ts';
 import { describeImplementationDifferences } from '../../../protocols/differences.ts';
-import { findRunHeaderError } from '../../../core/sim/check-run-header.ts';
+import { findRunHeaderError } from '../../../core/sim/validate-input.ts';
 import { RunOutcomeTracker } from './run-outcome.ts';
 
 const EVENTS_PER_YIELD = 500;

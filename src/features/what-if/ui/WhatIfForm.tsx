@@ -3,10 +3,9 @@
 import { useState } from 'react';
 import { ChevronRight, Pencil, Undo2 } from 'lucide-react';
 import { formatTime, currentNotation, notateSyntax } from '../../../base/index.ts';
-import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
-import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
+import { CONFIG_FIELDS, DEFAULT_CONFIG, describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/index.ts';
+import type { ConfigFieldName, WorldConfig } from '../../../core/sim/index.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
-import { describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
 import { canApplyWithoutRestart, type ConfigChange } from '../../../core/scenario/config-change.ts';

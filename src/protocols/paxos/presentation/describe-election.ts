@@ -9,8 +9,7 @@ import {
   formatSlotRanges,
   type EventDescriptionPart,
 } from '../../../core/narration/narration-helpers.ts';
-import { localTime } from '../../../core/sim/clock.ts';
-import { repliesBeforeSync } from '../../../core/sim/config.ts';
+import { localTime, repliesBeforeSync } from '../../../core/sim/index.ts';
 import { formatBallot, formatShortEntry } from '../../common/index.ts';
 import type { CandidacyReason, PaxosDecisionOfKind, TransferRejectionReason } from '../algorithm/effects.ts';
 import { hasDecision, isOwnVoteCounted, type DecisionsOfKind, type NoteDescribers, type PaxosEventContext } from './narration.ts';

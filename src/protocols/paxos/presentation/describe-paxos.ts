@@ -2,8 +2,7 @@
 import { formatWordList, pluralize, formatAddress, type Address } from '../../../base/index.ts';
 import type { Message, CatchUpRequest } from '../algorithm/messages.ts';
 import { formatBallot } from '../../common/index.ts';
-import type { EventRecord, Flight, EventTrigger } from '../../../core/sim/types.ts';
-import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
+import { isConfiguredWitness, type EventRecord, type EventTrigger, type Flight } from '../../../core/sim/index.ts';
 import { ACCEPTOR_DESCRIBERS } from './describe-acceptor.ts';
 import { type NoteDescribers, isOwnVoteCounted, type PaxosEventContext } from './narration.ts';
 import { describeLeaderTransfer, ELECTION_DESCRIBERS } from './describe-election.ts';

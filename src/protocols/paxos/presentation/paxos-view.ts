@@ -2,16 +2,13 @@
 // proportional to the visible slots, not to the log length.
 import { configurationForSlot, sameEntry, isWitness, formatBallot, sameBallot, type Entry } from '../../common/index.ts';
 import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
-import { hasOnlyDisk, type SimNode } from '../../../core/sim/sim-node.ts';
-import type { World, ChosenValueLookup, Flight } from '../../../core/sim/types.ts';
+import { findChosenByQuorum, hasOnlyDisk, isConfiguredWitness, localTime, localToGlobalDuration } from '../../../core/sim/index.ts';
+import type { ChosenValueLookup, Flight, SimNode, World } from '../../../core/sim/index.ts';
 import { makeLogCell, toEntryRecord, EMPTY_CELL, CHECKPOINTED_CELL, LOG_GAP_CELL } from '../../../core/view/log-cells.ts';
 import { clusterLastSlot, collectConfigurations, findLeaderOrMostCaughtUp, membersAtSlot, nodeLastSlot } from './paxos-extent.ts';
-import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import { membershipStatusOf } from '../simulation/paxos-reader.ts';
-import { localTime, localToGlobalDuration } from '../../../core/sim/clock.ts';
 import { readRecoverableState, lastSlotOnDisk, readStoredVotes, type StoredVote, type StoredVotes } from './stored-votes.ts';
 import type { ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
-import { findChosenByQuorum } from '../../../core/sim/ground-truth.ts';
 import { findChangeWait, findPaxosWait } from './paxos-waits.ts';
 import { wordWait } from '../../../core/claims/wait-claims.ts';
 import { protocolUiTextsOf } from '../../catalog.ts';

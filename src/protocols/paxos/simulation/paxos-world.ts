@@ -1,7 +1,6 @@
 // Typed access to a Multi-Paxos simulation, for code that reads Paxos-specific state.
 import { assert } from '../../../base/index.ts';
-import type { RunHeader } from '../../../core/sim/types.ts';
-import { makeAnyWorld, type AnyWorld, type World } from '../../../core/sim/world.ts';
+import { makeAnyWorld, type AnyWorld, type RunHeader, type World } from '../../../core/sim/index.ts';
 import { MULTI_PAXOS, type MultiPaxos } from './multi-paxos.ts';
 
 const isPaxosWorld = (world: AnyWorld): world is World<MultiPaxos> => world.rules.name === MULTI_PAXOS.name;

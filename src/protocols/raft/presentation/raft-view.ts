@@ -5,7 +5,7 @@ import { protocolUiTextsOf } from '../../catalog.ts';
 import { raftTermToBallot, type Configuration } from '../../common/index.ts';
 import { countVotes, votersOf } from '../algorithm/configuration.ts';
 import type { RaftServer } from '../algorithm/server.ts';
-import { findChosenByQuorum, findCurrentLeader } from '../../../core/sim/ground-truth.ts';
+import { findChosenByQuorum, findCurrentLeader } from '../../../core/sim/reader.ts';
 import { localTime, localToGlobalDuration } from '../../../core/sim/clock.ts';
 import { diskRecords } from '../../../core/sim/disk.ts';
 import { raftAlgorithmOf, type Raft } from '../simulation/raft.ts';

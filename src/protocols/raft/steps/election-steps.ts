@@ -2,9 +2,7 @@
 import type { NodeId } from '../../../base/index.ts';
 import type { LogEnd, VoteRefusal } from '../../../core/claims/election-claims.ts';
 import { isQuorum, makeTally, membersOf } from '../../../core/claims/parts.ts';
-import { localTime } from '../../../core/sim/clock.ts';
-import { isUnsafeConfig } from '../../../core/sim/config.ts';
-import type { Flight } from '../../../core/sim/types.ts';
+import { isUnsafeConfig, localTime, type Flight } from '../../../core/sim/index.ts';
 import { explainConnectivity, findNodeWithQuorum } from '../../../core/steps/connectivity.ts';
 import { explainElectionRequest, explainRefusal } from '../../../core/steps/election-steps.ts';
 import { claim, idea, type Claims, type NoteOfKind, type StepContext } from '../../../core/steps/step-context.ts';

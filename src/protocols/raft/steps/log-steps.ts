@@ -1,8 +1,7 @@
 // Steps of Raft's log replication: appending, committing, and repairing a follower's log.
 import type { NodeId, Slot } from '../../../base/index.ts';
 import type { SlotEntry } from '../../../core/claims/parts.ts';
-import { isUnsafeConfig } from '../../../core/sim/config.ts';
-import type { Flight } from '../../../core/sim/types.ts';
+import { isUnsafeConfig, type Flight } from '../../../core/sim/index.ts';
 import { reaches, runningLeaders } from '../../../core/steps/connectivity.ts';
 import * as proposalSteps from '../../../core/steps/proposal-steps.ts';
 import { claim, deliveredMessages, idea, toMessageRef } from '../../../core/steps/step-context.ts';

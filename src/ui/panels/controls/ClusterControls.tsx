@@ -2,9 +2,9 @@
 // disabled safety rules). All but membership are generated from `CONFIG_FIELDS`.
 import { Hammer, Search, Play } from 'lucide-react';
 import { useState } from 'react';
-import { repliesBeforeSync, isUnsafeConfig, type ConfigFieldName, type WorldConfig } from '../../../core/sim/config.ts';
+import { describeRuleSwitch, describeUnsafeQuorums, isUnsafeConfig, repliesBeforeSync, ruleSwitchesOf } from '../../../core/sim/index.ts';
+import type { ConfigFieldName, WorldConfig } from '../../../core/sim/index.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { ToggleSwitch } from '../../kit/ChoiceControls.tsx';
@@ -22,7 +22,6 @@ import { CommandButton } from '../../kit/CommandButton.tsx';
 import { getCommand, isRunEditable, runCommand } from '../../state/commands.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import './node-faults.css';
-import { describeUnsafeQuorums } from '../../../core/sim/quorums.ts';
 import { openNewCluster } from '../../state/actions.ts';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { ErrorMessage } from '../../kit/ErrorMessage.tsx';

@@ -3,7 +3,7 @@ import { useRef, useState } from 'react';
 import { Hammer } from 'lucide-react';
 import { repliesBeforeSync, BATTERY_CACHE_SYNC_MICROS, DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
-import { findDiskPresetId, DISK_PRESET_FIELDS, DISK_PRESETS, type DiskPreset } from '../../../core/sim/disk-presets.ts';
+import { DISK_PRESET_FIELDS, DISK_PRESETS, findDiskPresetId, type DiskPreset } from '../../../core/sim/deployments.ts';
 import { sendSimInputs, setNodeSyncLatency } from '../../state/actions.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { useRunState } from '../../state/run-state.ts';

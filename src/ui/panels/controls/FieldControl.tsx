@@ -1,8 +1,7 @@
 // Renders a config field as the control that `CONFIG_FIELDS` specifies. `LiveConfigField` also sends each change to the simulation.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { Dices, RotateCcw } from 'lucide-react';
-import { validateConfigField, DEFAULT_CONFIG, type ConfigFieldName } from '../../../core/sim/config.ts';
-import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
+import { CONFIG_FIELDS, DEFAULT_CONFIG, validateConfigField, type ConfigFieldName } from '../../../core/sim/index.ts';
 import { setConfigField } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { IconButton } from '../../kit/Button.tsx';
@@ -94,7 +93,7 @@ function FieldInput({ name, value, note, warning, disabled = false, protocol: pr
 /** Text setting, committed on Enter or blur. An empty value means the default. */
 function TextSetting({ name, value, disabled, onCommit }: FieldControlProps) {
   const [error, setError] = useState('');
-  const { label, does, initial } = CONFIG_FIELDS[name];
+  const { label, description, initial } = CONFIG_FIELDS[name];
   const commit = (text: string): void => {
     const checked = validateConfigField(name, text.replace(/\s/g, '').toLowerCase() || initial);
     setError(checked.ok ? '' : checked.error);
@@ -110,7 +109,7 @@ function TextSetting({ name, value, disabled, onCommit }: FieldControlProps) {
         onBlur={(e) => commit(e.currentTarget.value)}
         onKeyDown={(e) => e.key === 'Enter' && commit(e.currentTarget.value)}
       />
-      <p className="kit-sentence">{does}</p>
+      <p className="kit-sentence">{description}</p>
     </div>
   );
 }

@@ -3,8 +3,7 @@
 import { useState, type ReactNode } from 'react';
 import { ChevronRight } from 'lucide-react';
 import { capitalize } from '../../../base/index.ts';
-import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
-import { REGION_SETTINGS_HEADING } from '../../../core/sim/region-fields.ts';
+import { DEFAULT_CONFIG, REGION_SETTINGS_HEADING, type ConfigFieldName, type WorldConfig } from '../../../core/sim/index.ts';
 import { type ProtocolName, protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { useRunState } from '../../state/run-state.ts';

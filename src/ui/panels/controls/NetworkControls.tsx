@@ -2,10 +2,9 @@
 import { useState } from 'react';
 import { ArrowRight, Link2, Scissors } from 'lucide-react';
 import { formatAddress, type NodeId } from '../../../base/index.ts';
-import type { WorldConfig, ConfigFieldName, SimulationInput } from '../../../core/sim/types.ts';
+import { formatStandingLoss, hasRegions, makeStandingLoss } from '../../../core/sim/index.ts';
+import type { ConfigFieldName, SimulationInput, StandingLoss, WorldConfig } from '../../../core/sim/index.ts';
 import { suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
-import { hasRegions } from '../../../core/sim/regions.ts';
-import { formatStandingLoss, makeStandingLoss, type StandingLoss } from '../../../core/sim/standing-loss.ts';
 import { describeStandingLosses } from '../../../core/view/describe-cluster.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';

@@ -106,7 +106,7 @@ export const isConfigOptionAvailable = (choice: string, current: string, protoco
   choice === current || choice !== 'follower-lease' || protocolUsesSetting({ protocol }, 'followerLeaseMicros');
 
 export const describeSetting = (name: ConfigFieldName, protocol: ProtocolName): string =>
-  protocolHelpOf({ protocol }).settings[name] ?? CONFIG_FIELDS[name].does;
+  protocolHelpOf({ protocol }).settings[name] ?? CONFIG_FIELDS[name].description;
 
 export interface FieldSliderRange {
   readonly min: number;

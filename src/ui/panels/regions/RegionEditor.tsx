@@ -3,11 +3,21 @@ import { useState } from 'react';
 import { formatAddress, formatWordList, notate } from '../../../base/index.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { DEPLOYMENT_PRESETS } from '../../../core/sim/deployments.ts';
-import { hasRegions, regionLabel, regionOfAddress, distinctRegionsOf, roundTripBetween } from '../../../core/sim/regions.ts';
+import {
+  CLOUD_LATENCY_SOURCE,
+  CLOUD_REGIONS,
+  distinctRegionsOf,
+  hasRegions,
+  isCloudRegion,
+  parseRoundTrip,
+  regionLabel,
+  regionOfAddress,
+  ROUND_TRIP_BOUNDS_MS,
+  roundTripBetween,
+  type CloudRegion,
+} from '../../../core/sim/regions.ts';
 import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { listNodeAndClientAddresses, moveToRegion, unorderedPairs, setRegionRoundTrip } from './edits.ts';
-import { CLOUD_REGIONS, CLOUD_LATENCY_SOURCE, isCloudRegion, type CloudRegion } from '../../../core/sim/cloud-regions.ts';
-import { parseRoundTrip, ROUND_TRIP_BOUNDS_MS } from '../../../core/sim/region-fields.ts';
 import { TextField } from '../../kit/Field.tsx';
 import './regions.css';
 

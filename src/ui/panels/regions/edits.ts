@@ -2,8 +2,7 @@
 import { isClient, USER_CLIENT_ID, type Address } from '../../../base/index.ts';
 import { DEFAULT_CONFIG, initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { settingsForRegions, suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
-import type { RoundTrip } from '../../../core/sim/region-fields.ts';
-import { isRoundTripBetween, regionPlacementOf, regionOfAddress } from '../../../core/sim/regions.ts';
+import { isRoundTripBetween, regionOfAddress, regionPlacementOf, type RoundTrip } from '../../../core/sim/regions.ts';
 
 /** Addresses of all nodes, then all clients. With no simulated clients, the user's own client is listed. */
 export const listNodeAndClientAddresses = ({ nodes, clients }: WorldConfig): readonly Address[] => [

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { leaderLeaseExpiry } from '../../../../protocols/paxos/algorithm/extensions/leases.ts';
 import type { ReadMode } from '../../../../protocols/common/client-messages.ts';
-import { holdsLease } from '../../../../core/sim/ground-truth.ts';
+import { holdsLease } from '../../../../core/sim/reader.ts';
 import type { SimulatorNote } from '../../../../core/sim/events.ts';
 import { localTime } from '../../../../core/sim/clock.ts';
 import type { World } from '../../../../core/sim/world.ts';

@@ -1,7 +1,7 @@
 // Checks every statement in the lesson "Raft and Paxos, side by side" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { formatEntry } from '../../../../protocols/common/entry.ts';
-import { findCurrentLeader } from '../../../../core/sim/ground-truth.ts';
+import { findCurrentLeader } from '../../../../core/sim/reader.ts';
 import { getCourseLesson } from '../course-testing.ts';
 import { chosenEntryText, isLeaderWithBallot, hasEventText } from '../world-queries-testing.ts';
 import { simulateToLessonStop, findLessonClaimFailures, type LessonStopState, type LessonClaimCheck } from '../testing.ts';

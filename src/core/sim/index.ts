@@ -1,0 +1,20 @@
+// The simulator's most used parts. Importing this file loads the protocols, so the page's first load imports `types.ts` and single files.
+export type * from './events.ts';
+export type * from './inputs.ts';
+export type * from './node-event.ts';
+export type * from './protocol.ts';
+export * from './clock.ts';
+export * from './config.ts';
+export * from './disk.ts';
+export * from './engines.ts';
+export * from './fields.ts';
+export * from './invariant-checks.ts';
+export * from './messages/spec.ts';
+export * from './messages/table.ts';
+export * from './quorums.ts';
+export * from './reader.ts';
+export * from './regions.ts';
+export * from './sim-node.ts';
+export * from './standing-loss.ts';
+export * from './switches.ts';
+export * from './world.ts';
