@@ -19,6 +19,7 @@ import { frameBuilderOf } from '../core/view/protocol-view.ts';
 import { describeEngineFaults, describeMissedViolation } from '../core/trace/describe-engine-faults.ts';
 import { EngineFallback, positionOf, type CallResult, type RunPosition, type WorldCall } from './engine-fallback.ts';
 import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
+import { makeLinearRun } from '../core/history/run.ts';
 
 /** Converts a running simulation to the public `State` type, using the same view models as the web app. */
 function buildApiClusterState(runner: ScenarioRunner): State {
@@ -136,8 +137,7 @@ export class ScriptedSimulation implements World {
 
   trace(): string {
     const { header, journal, events: tip, world } = this.script.runner;
-    const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip }];
-    const run = { ...makeRunAnnotations(this.title), header, branches, journal: new Map([[0, journal]]), current: 0 };
+    const run = makeLinearRun(makeRunAnnotations(this.title), header, journal, tip);
     return writeTrace(run, new Map([[0, tip === 0 ? [] : [{ event: tip, digest: world.digest() }]]]));
   }
 

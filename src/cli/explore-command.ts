@@ -2,7 +2,7 @@
 // history as a branch of a trace.
 import { capitalize, pluralize, errorResult } from '../base/index.ts';
 import { makeRunAnnotations } from '../core/history/run-annotations.ts';
-import type { Run } from '../core/history/run.ts';
+import { makeLinearRun, type Run } from '../core/history/run.ts';
 import { drainGenerator } from '../core/history/searching.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
 import { DEFAULT_STATE_LIMIT, MODEL_CHECKER_FAULT_LABELS, MODEL_CHECKER_FAULTS, ZERO_FAULT_COUNTS } from '../core/search/bounds.ts';
@@ -155,7 +155,7 @@ const toJsonReport = ({ condition }: PreparedExploration, result: ResultWithCove
 // Builds a run with one branch, forking at `event`, for each event sequence that the model checker found.
 function toRunWithBranches(title: string, { header, journal }: FlattenedRun, event: number, { shown }: ExplorationResult): Run {
   const prefix = journal.filter((e) => e.event < event);
-  const first = { id: 0, name: 'main', parent: null, forkEvent: 0, tip: event };
+  const start = makeLinearRun(makeRunAnnotations(title), { ...header, scripted: prefix.length }, prefix, event);
   const branches = shown.map(({ what, replayed }, i) => ({
     id: i + 1,
     name: branchNameOf(what, protocolUiTextsOf(header.config)),
@@ -163,14 +163,8 @@ function toRunWithBranches(title: string, { header, journal }: FlattenedRun, eve
     forkEvent: event,
     tip: replayed.events,
   }));
-  const journals = new Map([[0, prefix], ...shown.map(({ replayed }, i) => [i + 1, replayed.journal] as const)]);
-  return {
-    ...makeRunAnnotations(title),
-    header: { ...header, scripted: prefix.length },
-    branches: [first, ...branches],
-    journal: journals,
-    current: 0,
-  };
+  const journals = shown.map(({ replayed }, i) => [i + 1, replayed.journal] as const);
+  return { ...start, branches: [...start.branches, ...branches], journal: new Map([...start.journal, ...journals]) };
 }
 
 function branchNameOf(what: ExplorerOutcome, t: ProtocolUiStrings): string {

@@ -23,6 +23,7 @@ import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { isUnexpectedViolation } from '../core/trace/unexpected-violation.ts';
 import { describeEngineFaults, describeMissedViolation, type EngineFaultReport } from '../core/trace/describe-engine-faults.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../core/sim/engines.ts';
+import { makeLinearRun } from '../core/history/run.ts';
 
 /** Number of events between digests in a trace. */
 const DIGEST_INTERVAL = 500;
@@ -100,15 +101,9 @@ export async function recordScenarioTrace(
       `Engine ${engine} cannot be the fallback: it violates an invariant with all rules on. ${formatViolationLine(violation!)}`,
     );
   if (world !== null && digests.at(-1)?.event !== tip) digests.push({ event: tip, digest: world.digest() });
-  const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip }];
   const appliedInputs = journal.filter((e) => e.event < tip);
-  const run = {
-    ...makeRunAnnotations(title, isFrozenEngine(engine) ? '' : printRunNotation(text)),
-    header: { ...header, scripted: appliedInputs.length },
-    branches,
-    journal: new Map([[0, appliedInputs]]),
-    current: 0,
-  };
+  const about = makeRunAnnotations(title, isFrozenEngine(engine) ? '' : printRunNotation(text));
+  const run = makeLinearRun(about, { ...header, scripted: appliedInputs.length }, appliedInputs, tip);
   const faults = describeEngineFaults(engine, course, violation, world?.knownFaults);
   return { title, trace: writeTrace(run, new Map([[0, digests]]), engine), last: digests.at(-1), violation, missed, faults };
 }

@@ -6,7 +6,7 @@ import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import { writeScenarioJson } from '../core/scenario/scenario-json.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/built-in-scenarios.ts';
 import { runFuzzSeed } from '../core/search/run-seed.ts';
-import { EventLinesWriter } from '../core/trace/exports/event-lines.ts';
+import { makeEventLinesWriter } from '../core/trace/exports/event-lines.ts';
 import { replayFlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../core/trace/exports/testing.ts';
 
@@ -83,7 +83,7 @@ describe('public/synod-events.schema.json', () => {
       runFuzzSeed(21),
       runFuzzSeed(3, { switches: ['own-value'], maxEvents: 1500 }),
     ])
-      for (const text of writeExportLines(new EventLinesWriter(run.header), replayFlattenedRun(run))) {
+      for (const text of writeExportLines(makeEventLinesWriter(run.header), replayFlattenedRun(run))) {
         const line = JSON.parse(text) as Record<string, unknown>;
         if (!matchesSchema(schema, schema, line)) throw new Error(`No form fits ${text}`);
         if (line['event'] === 50) expect(matchesSchema(schema, schema, { ...line, event: '50' })).toBe(false);

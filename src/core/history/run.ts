@@ -41,3 +41,12 @@ export interface Run extends RunAnnotations {
   /** ID of the current branch. */
   readonly current: number;
 }
+
+/** Returns a run with one branch, which ends after `tip` events. */
+export const makeLinearRun = (about: RunAnnotations, header: RunHeader, journal: readonly InputJournalEntry[], tip: EventNumber): Run => ({
+  ...about,
+  header,
+  branches: [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip }],
+  journal: new Map([[0, journal]]),
+  current: 0,
+});

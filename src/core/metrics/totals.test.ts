@@ -4,7 +4,7 @@ import { Moment } from '../history/moment.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { InputJournalEntry } from '../sim/inputs.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
-import { MetricsCsvWriter } from '../trace/exports/metrics.ts';
+import { makeMetricsWriter } from '../trace/exports/metrics.ts';
 import { describeEvent } from '../narration/describe.ts';
 import { RunMetricsCollector } from './meter.ts';
 import { TrendCollector } from './trend.ts';
@@ -15,8 +15,8 @@ it.each(['multi-paxos', 'raft'] as const)('the counters, the meter, the trend an
   const moment = Moment.first({ config: { ...DEFAULT_CONFIG, protocol, lossPpm: 50_000, duplicatePpm: 50_000 } });
   const { world, counters } = moment;
   const reader = nodeStateReaderOf(world);
-  const [meter, trend, csv] = [new RunMetricsCollector(), new TrendCollector(), new MetricsCsvWriter(100_000, reader)];
-  const lines = [...csv.begin()];
+  const [meter, trend, csv] = [new RunMetricsCollector(), new TrendCollector(), makeMetricsWriter(100_000, reader)];
+  const lines = [...csv.begin!()];
   const journal: InputJournalEntry[] = [];
   const latencies: number[] = [];
   while (moment.event < 2000) {
@@ -29,7 +29,7 @@ it.each(['multi-paxos', 'raft'] as const)('the counters, the meter, the trend an
     if (moment.event > 500 && journal.length === 0 && flight !== undefined)
       journal.push({ event: moment.event, at: moment.at, input: { kind: 'delay', flight: flight.id, byMicros: 1000 } });
   }
-  const rows = csvParse([...lines, ...csv.end()].join('\n'));
+  const rows = csvParse([...lines, ...csv.end!()].join('\n'));
   const column = (name: string): number[] => rows.map((row) => Number(row[name]));
   const { bins } = trend.series();
 

@@ -1,5 +1,5 @@
 // Parses untrusted JSON lines, with limits on total size, line length, nesting depth and field names. Errors name the offending line.
-import { MAX_TRACE_CHARACTERS, ok, errorResult, formatInteger, truncateText, type Result } from '../../base/index.ts';
+import { MAX_TRACE_CHARACTERS, formatInteger, truncateText } from '../../base/index.ts';
 
 const MAX_TRACE_LINE_LENGTH = 4_000_000;
 const MAX_DEPTH = 12;
@@ -8,46 +8,44 @@ export type JsonObject = Readonly<Record<string, unknown>>;
 
 export const isJsonObject = (found: unknown): found is JsonObject => typeof found === 'object' && found !== null && !Array.isArray(found);
 
-/** Passes each parsed line and its 1-based number to `onLine`, stopping at the first error. Returns the line count. */
-export function parseJsonLines(text: string, onLine: (line: JsonObject, number: number) => Result<null>): Result<number> {
-  if (text.length > MAX_TRACE_CHARACTERS)
-    return errorResult(`The file has ${formatInteger(text.length)} characters; expected at most ${formatInteger(MAX_TRACE_CHARACTERS)}.`);
-  let start = text.charCodeAt(0) === 0xfeff ? 1 : 0; // Skip the byte order mark that some editors add.
-  let number = 0;
-  while (start < text.length) {
-    const newline = text.indexOf('\n', start);
-    const end = newline < 0 ? text.length : newline;
-    number++;
-    const object = parseJsonLine(text.slice(start, end), number);
-    if (!object.ok) return object;
-    const handled = onLine(object.value, number);
-    if (!handled.ok) return handled;
-    start = end + 1;
-  }
-  return ok(number);
+/** Ends the reading of an invalid trace file. `readTrace` returns the message as its error. */
+export class TraceFormatError extends Error {}
+
+export function rejectTrace(message: string): never {
+  throw new TraceFormatError(message);
 }
 
-function parseJsonLine(line: string, number: number): Result<JsonObject> {
+/** Parses lazily, so that the caller can reject an earlier line first. @throws TraceFormatError */
+export function* parseJsonLines(text: string): Generator<JsonObject> {
+  if (text.length > MAX_TRACE_CHARACTERS)
+    rejectTrace(`The file has ${formatInteger(text.length)} characters; expected at most ${formatInteger(MAX_TRACE_CHARACTERS)}.`);
+  let start = text.charCodeAt(0) === 0xfeff ? 1 : 0; // Skip the byte order mark that some editors add.
+  for (let number = 1; start < text.length; number++) {
+    const newline = text.indexOf('\n', start);
+    const end = newline < 0 ? text.length : newline;
+    yield parseJsonLine(text.slice(start, end), `Line ${number}`);
+    start = end + 1;
+  }
+}
+
+function parseJsonLine(line: string, where: string): JsonObject {
   if (line.length > MAX_TRACE_LINE_LENGTH)
-    return errorResult(
-      `Line ${number} has ${formatInteger(line.length)} characters; expected at most ${formatInteger(MAX_TRACE_LINE_LENGTH)}.`,
-    );
-  if (isTooDeep(line)) return errorResult(`Line ${number} is nested too deeply; expected at most ${MAX_DEPTH} levels.`);
+    rejectTrace(`${where} has ${formatInteger(line.length)} characters; expected at most ${formatInteger(MAX_TRACE_LINE_LENGTH)}.`);
+  if (isTooDeep(line)) rejectTrace(`${where} is nested too deeply; expected at most ${MAX_DEPTH} levels.`);
   let parsed: unknown;
   try {
     parsed = JSON.parse(line);
   } catch {
     const broken = line.startsWith('{"') && !line.trimEnd().endsWith('}');
-    if (broken) return errorResult(`Line ${number} is incomplete: the file is truncated, or an email program has wrapped the line.`);
-    return errorResult(`Line ${number}: found ${quoteForError(line)}; expected a JSON object.`);
+    if (broken) rejectTrace(`${where} is incomplete: the file is truncated, or an email program has wrapped the line.`);
   }
-  if (!isJsonObject(parsed)) return errorResult(`Line ${number}: found ${quoteForError(line)}; expected a JSON object.`);
+  if (!isJsonObject(parsed)) rejectTrace(`${where}: found ${quoteForError(line)}; expected a JSON object.`);
   const unsafe = findUnsafeContent(parsed);
-  if (unsafe !== null) return errorResult(`Line ${number}: found ${unsafe}.`);
+  if (unsafe !== null) rejectTrace(`${where}: found ${unsafe}.`);
   // A decoder inserts U+FFFD for invalid UTF-8. A U+FFFD typed by a user is always written as an escape.
   const mark = line.indexOf('\ufffd');
-  if (mark >= 0) return errorResult(`Line ${number}: found invalid bytes at character ${mark + 1}; expected UTF-8.`);
-  return ok(parsed);
+  if (mark >= 0) rejectTrace(`${where}: found invalid bytes at character ${mark + 1}; expected UTF-8.`);
+  return parsed;
 }
 
 /** Quotes untrusted text for an error message, truncated and without control characters. */

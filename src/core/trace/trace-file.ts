@@ -1,13 +1,13 @@
 // Reads and writes trace files (docs/reference/trace-format.md): JSON lines with a header, disks, branches, bookmarks, inputs, digests and
 // an end line. Replay and digest verification happen elsewhere. The reader never repairs input: it returns a complete run, or an error with
 // the line number and the found and expected values.
-import { formatDigest, type Result } from '../../base/index.ts';
+import { formatDigest, ok, errorResult, type Result } from '../../base/index.ts';
 import { pickBookmarkFields, pickAnnotations } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
 import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, settingsAddedAfter, toStoredConfig } from '../sim/index.ts';
-import { parseJsonLines, type JsonObject } from './read-lines.ts';
+import { parseJsonLines, TraceFormatError, type JsonObject } from './read-lines.ts';
 import { TraceReader } from './trace-reader.ts';
-import { upgradeTraceLine } from './upgrade.ts';
+import { findLaterSyntax } from './upgrade.ts';
 import { TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
 
 export { TRACE_FILE_VERSION, type TraceDigest, type TraceFile } from './version.ts';
@@ -40,18 +40,15 @@ export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly Trace
 
 /** A run gets the oldest file version that has its engine and its syntax, so that earlier releases can still read it. */
 function toReleasedHeader(engine: number, config: JsonObject, [header, ...body]: readonly JsonObject[]): JsonObject {
-  for (
-    let version = FILE_VERSION_BY_ENGINE[engine] ?? TRACE_FILE_VERSION;
-    version < TRACE_FILE_VERSION && engine !== ENGINE_VERSION;
-    version++
-  ) {
+  if (engine === ENGINE_VERSION) return header!;
+  for (let version = FILE_VERSION_BY_ENGINE[engine] ?? TRACE_FILE_VERSION; version < TRACE_FILE_VERSION; version++) {
     const implied: JsonObject = settingsAddedAfter(version);
     const released = {
       ...header,
       version,
       config: Object.fromEntries(Object.entries(config).filter(([name, value]) => value !== implied[name])),
     };
-    if ([released, ...body].every((line, i) => upgradeTraceLine(version, line, i + 1).ok)) return released;
+    if ([released, ...body].every((line) => findLaterSyntax(version, line) === null)) return released;
   }
   return header!;
 }
@@ -68,6 +65,11 @@ const escapeReplacementChar = (json: string): string => json.replaceAll('\ufffd'
 /** Parses a trace file. The limits on the text bound the time and memory used. */
 export function readTrace(text: string): Result<TraceFile> {
   const reader = new TraceReader();
-  const read = parseJsonLines(text, (line, number) => reader.readLine(line, number));
-  return read.ok ? reader.finish(read.value) : read;
+  try {
+    for (const line of parseJsonLines(text)) reader.readLine(line);
+    return ok(reader.finish());
+  } catch (error) {
+    if (!(error instanceof TraceFormatError)) throw error;
+    return errorResult(error.message);
+  }
 }

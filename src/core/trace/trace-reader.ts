@@ -1,17 +1,17 @@
 // Assembles a run from trace file lines (docs/reference/trace-format.md). Each line must match its schema and the preceding lines: branches
 // follow their parents, inputs and digests are ordered and within their branch, and the end line is last with a correct count.
 import * as v from 'valibot';
-import { ok, errorResult, formatInteger, type Result } from '../../base/index.ts';
+import { formatInteger } from '../../base/index.ts';
 import { ANNOTATION_LIMITS, pickAnnotations, type Bookmark } from '../history/run-annotations.ts';
 import { MAX_BRANCHES } from '../history/branches.ts';
 import type { Run, RunBranch } from '../history/run.ts';
 import { ENGINE_VERSION, maxSessionsPerClient, unsupportedSwitchError } from '../sim/index.ts';
 import type { DiskRow, InputJournalEntry, WorldConfig } from '../sim/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import { quoteForError, type JsonObject, isJsonObject } from './read-lines.ts';
+import { quoteForError, isJsonObject, rejectTrace, type JsonObject } from './read-lines.ts';
 import { RUN_DATA_LIMITS, eventNumberSchema as count, nodeIdSchema } from './value-schemas.ts';
 import * as runSchemas from './schema.ts';
-import { upgradeTraceLine } from './upgrade.ts';
+import { findLaterSyntax, upgradeTraceHeader } from './upgrade.ts';
 import { TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { findRunHeaderError } from '../sim/validate-input.ts';
@@ -45,16 +45,6 @@ interface TraceHeader extends Omit<v.InferOutput<typeof traceHeaderLineSchema>, 
   readonly config: WorldConfig;
 }
 
-/** Validates the header line and moves the seed and the engine version into the configuration. */
-function parseTraceHeader(line: JsonObject, location: string): Result<TraceHeader> {
-  const header = runSchemas.validateWithSchema(traceHeaderLineSchema, location, line);
-  if (!header.ok) return header;
-  const { seed, engine, config: found, ...rest } = header.value;
-  const config = isJsonObject(found) ? { ...found, seed: Object.hasOwn(found, 'seed') ? 'a second time' : seed } : found;
-  const checked = runSchemas.validateWithSchema(v.object({ config: runSchemas.storedConfigSchema }), location, { config });
-  return checked.ok ? ok({ ...rest, config: { ...checked.value.config, engine } }) : checked;
-}
-
 interface PartialBranch {
   readonly branch: RunBranch;
   readonly journal: InputJournalEntry[];
@@ -62,61 +52,58 @@ interface PartialBranch {
   readonly bookmarks: Bookmark[];
 }
 
-/** Parses one file. Call `readLine` for each line, then `finish`. */
+/** Parses one file. Call `readLine` for each line, then `finish`. Both throw `TraceFormatError`. */
 export class TraceReader {
   private header: TraceHeader | null = null;
   private version = TRACE_FILE_VERSION;
   private readonly disks: DiskRow[][] = [];
   private readonly branches = new Map<number, PartialBranch>();
+  private lines = 0;
   private inputs = 0;
   private bookmarks = 0;
   private current: number | null = null;
 
-  readLine(found: JsonObject, number: number): Result<null> {
-    const where = `Line ${number}`;
-    if (this.header === null) return this.readHeader(found, where);
-    if (this.current !== null) return errorResult(`${where}: found data after the end line; expected the end of the file.`);
-    const line = upgradeTraceLine(this.version, found, number);
-    return line.ok ? this.readBodyLine(line.value, where, number) : line;
-  }
-
-  private readBodyLine(line: JsonObject, where: string, number: number): Result<null> {
+  readLine(line: JsonObject): void {
+    this.lines++;
+    if (this.header === null) return this.readHeader(line);
+    if (this.current !== null) this.reject('found data after the end line; expected the end of the file.');
+    this.rejectIf(findLaterSyntax(this.version, line));
     switch (line['type']) {
       case 'disk':
-        return this.readDisk(line, where);
+        return this.readDisk(line);
       case 'row':
-        return this.readRow(line, where);
+        return this.readRow(line);
       case 'branch':
-        return this.readBranch(line, where);
+        return this.readBranch(line);
       case 'bookmark':
-        return this.readBookmark(line, where);
+        return this.readBookmark(line);
       case 'input':
-        return this.readInput(line, where);
+        return this.readInput(line);
       case 'digest':
-        return this.readDigest(line, where);
+        return this.readDigest(line);
       case 'end':
-        return this.readEnd(line, where, number);
+        return this.readEnd(line);
       default:
-        return errorResult(`${where}: found type ${quoteJson(line['type'])}; expected disk, row, branch, bookmark, input, digest or end.`);
+        this.reject(`found type ${quoteJson(line['type'])}; expected disk, row, branch, bookmark, input, digest or end.`);
     }
   }
 
-  /** Runs the checks that need all lines of the trace file, and returns the parsed trace or an error. */
-  finish(lines: number): Result<TraceFile> {
-    if (this.header === null) return errorResult('The file is empty; expected a Synod trace.');
-    if (this.current === null) return errorResult(`The file is truncated after line ${lines}; expected a line of type end.`);
+  /** Runs the checks that need all lines of the trace file. */
+  finish(): TraceFile {
+    if (this.header === null) rejectTrace('The file is empty; expected a Synod trace.');
+    if (this.current === null) rejectTrace(`The file is truncated after line ${this.lines}; expected a line of type end.`);
     const { config, scripted, student } = this.header;
     const error = findRunHeaderError({ config, disks: this.disks });
-    if (error !== null) return errorResult(error);
+    if (error !== null) rejectTrace(error);
     const used = maxSessionsPerClient(protocolSimulationOf(config).rules, this.disks);
     if (used > RUN_DATA_LIMITS.sessionsUsed)
-      return errorResult(
+      rejectTrace(
         `The disks: found session number ${formatInteger(used)} of a client; expected at most ${formatInteger(RUN_DATA_LIMITS.sessionsUsed)}, to leave numbers for new sessions.`,
       );
     const open = [...this.branches.values()];
     const inputs = open[0]?.journal.length ?? 0;
     if (scripted !== undefined && scripted > inputs)
-      return errorResult(
+      rejectTrace(
         `Line 1: found ${formatInteger(scripted)} scripted inputs; expected at most ${formatInteger(inputs)}, the number of inputs in the first branch.`,
       );
     const run: Run = {
@@ -131,168 +118,137 @@ export class TraceReader {
       journal: new Map(open.map((b) => [b.branch.id, b.journal])),
       current: this.current,
     };
-    return ok({ run, digests: new Map(open.filter((b) => b.digests.length > 0).map((b) => [b.branch.id, b.digests])) });
+    return { run, digests: new Map(open.filter((b) => b.digests.length > 0).map((b) => [b.branch.id, b.digests])) };
   }
 
-  private readHeader(line: JsonObject, where: string): Result<null> {
+  private reject(reason: string): never {
+    rejectTrace(`Line ${this.lines}: ${reason}`);
+  }
+
+  private rejectIf(reason: string | null): void {
+    if (reason !== null) this.reject(reason);
+  }
+
+  private parse<T>(schema: v.GenericSchema<unknown, T>, found: unknown): T {
+    const parsed = runSchemas.validateWithSchema(schema, `Line ${this.lines}`, found);
+    return parsed.ok ? parsed.value : rejectTrace(parsed.error);
+  }
+
+  private readHeader(line: JsonObject): void {
     const { format, version } = line;
     if (format !== TRACE_FORMAT)
-      return errorResult(
-        `${where}: found format ${typeof format === 'string' ? quoteForError(format) : quoteJson(format)}; expected “${TRACE_FORMAT}”. This file is not a Synod trace.`,
+      this.reject(
+        `found format ${typeof format === 'string' ? quoteForError(format) : quoteJson(format)}; expected “${TRACE_FORMAT}”. This file is not a Synod trace.`,
       );
     if (typeof version === 'number' && version > TRACE_FILE_VERSION)
-      return errorResult(`${where}: found file version ${version}; expected at most ${TRACE_FILE_VERSION}. A newer Synod wrote this file.`);
+      this.reject(`found file version ${version}; expected at most ${TRACE_FILE_VERSION}. A newer Synod wrote this file.`);
     if (typeof version !== 'number' || !Number.isInteger(version) || version < 1)
-      return errorResult(`${where}: found file version ${quoteJson(version)}; expected 1 to ${TRACE_FILE_VERSION}.`);
-    const currentLine = upgradeTraceLine(version, line, 1);
-    if (!currentLine.ok) return currentLine;
-    const header = parseTraceHeader(currentLine.value, where);
-    if (!header.ok) return header;
-    const { engine } = header.value.config;
+      this.reject(`found file version ${quoteJson(version)}; expected 1 to ${TRACE_FILE_VERSION}.`);
+    this.rejectIf(findLaterSyntax(version, line));
+    // The seed and the engine version move into the configuration.
+    const { seed, engine, config: found, ...header } = this.parse(traceHeaderLineSchema, upgradeTraceHeader(version, line));
+    const seeded = isJsonObject(found) ? { ...found, seed: Object.hasOwn(found, 'seed') ? 'a second time' : seed } : found;
+    const config = { ...this.parse(v.object({ config: runSchemas.storedConfigSchema }), { config: seeded }).config, engine };
     if (engine > ENGINE_VERSION)
-      return errorResult(`${where}: found a run of engine ${engine}; expected at most ${ENGINE_VERSION}. A newer Synod made this run.`);
-    const unsupported = unsupportedSwitchError(header.value.config);
-    if (unsupported !== null) return errorResult(`${where}: ${unsupported}`);
+      this.reject(`found a run of engine ${engine}; expected at most ${ENGINE_VERSION}. A newer Synod made this run.`);
+    this.rejectIf(unsupportedSwitchError(config));
     this.version = version;
-    this.header = header.value;
-    return ok(null);
+    this.header = { ...header, config };
   }
 
-  private readDisk(line: JsonObject, where: string): Result<null> {
-    const disk = runSchemas.validateWithSchema(traceDiskLineSchema, where, line);
-    if (!disk.ok) return disk;
+  private readDisk(line: JsonObject): void {
+    const disk = this.parse(traceDiskLineSchema, line);
     const next = this.disks.length + 1;
-    if (next > RUN_DATA_LIMITS.nodes || disk.value.node !== next)
-      return errorResult(
-        `${where}: found the disk of n${disk.value.node}; expected ${next > RUN_DATA_LIMITS.nodes ? 'no further disk' : `that of n${next}`}.`,
-      );
+    if (next > RUN_DATA_LIMITS.nodes || disk.node !== next)
+      this.reject(`found the disk of n${disk.node}; expected ${next > RUN_DATA_LIMITS.nodes ? 'no further disk' : `that of n${next}`}.`);
     this.disks.push([]);
-    return ok(null);
   }
 
-  private readRow({ type: _type, ...rest }: JsonObject, where: string): Result<null> {
-    const rows = this.disks.at(-1);
-    if (rows === undefined) return errorResult(`${where}: found a row; expected a line of type disk before it.`);
-    const row = runSchemas.validateWithSchema(runSchemas.diskRowSchema, where, rest);
-    if (!row.ok) return row;
+  private readRow({ type: _type, ...rest }: JsonObject): void {
+    const rows = this.disks.at(-1) ?? this.reject('found a row; expected a line of type disk before it.');
+    const row = this.parse(runSchemas.diskRowSchema, rest);
     const last = rows.at(-1)?.lsn ?? 0;
-    if (row.value.lsn <= last)
-      return errorResult(`${where}: found record ${row.value.lsn} after record ${last}; expected a higher number.`);
+    if (row.lsn <= last) this.reject(`found record ${row.lsn} after record ${last}; expected a higher number.`);
     const { protocol } = this.header!.config;
-    const { record } = row.value;
+    const { record } = row;
     if (record.type !== 'identity' && runSchemas.diskRecordFormatOf(record) !== protocolSimulationOf({ protocol }).records)
-      return errorResult(
-        `${where}: found a record of type ${record.type}; expected one that ${protocolUiTextsOf({ protocol }).title} writes.`,
-      );
-    rows.push(row.value);
-    return ok(null);
+      this.reject(`found a record of type ${record.type}; expected one that ${protocolUiTextsOf({ protocol }).title} writes.`);
+    rows.push(row);
   }
 
-  private readBranch({ type: _type, ...rest }: JsonObject, where: string): Result<null> {
-    const read = runSchemas.validateWithSchema(runSchemas.branchSchema, where, rest);
-    if (!read.ok) return read;
-    const b = read.value;
-    if (this.branches.size >= MAX_BRANCHES) return errorResult(`${where}: found too many branches; expected at most ${MAX_BRANCHES}.`);
-    if (this.branches.has(b.id)) return errorResult(`${where}: found branch ${b.id} a second time; expected it once.`);
-    const placementError = this.findPlacementError(b);
-    if (placementError !== null) return errorResult(`${where}: ${placementError}`);
+  private readBranch({ type: _type, ...rest }: JsonObject): void {
+    const b = this.parse(runSchemas.branchSchema, rest);
+    if (this.branches.size >= MAX_BRANCHES) this.reject(`found too many branches; expected at most ${MAX_BRANCHES}.`);
+    if (this.branches.has(b.id)) this.reject(`found branch ${b.id} a second time; expected it once.`);
+    this.checkPlacement(b);
     this.branches.set(b.id, { branch: b, journal: [], digests: [], bookmarks: [] });
-    return ok(null);
   }
 
-  private findPlacementError(b: RunBranch): string | null {
-    if (b.tip < b.forkEvent) return `found tip ${b.tip} below fork event ${b.forkEvent}; expected at least ${b.forkEvent}.`;
-    if (b.parent === null)
-      return this.branches.size === 0 && b.forkEvent === 0
-        ? null
-        : 'found a branch without a parent; expected a parent for every branch but the first, which begins at event 0.';
-    const parent = this.branches.get(b.parent);
-    if (parent === undefined) return `found parent ${b.parent}; expected a branch that an earlier line defines.`;
+  private checkPlacement(b: RunBranch): void {
+    if (b.tip < b.forkEvent) this.reject(`found tip ${b.tip} below fork event ${b.forkEvent}; expected at least ${b.forkEvent}.`);
+    if (b.parent === null) {
+      if (this.branches.size === 0 && b.forkEvent === 0) return;
+      this.reject('found a branch without a parent; expected a parent for every branch but the first, which begins at event 0.');
+    }
+    const parent = this.branches.get(b.parent) ?? this.reject(`found parent ${b.parent}; expected a branch that an earlier line defines.`);
     if (b.forkEvent > parent.branch.tip)
-      return `found a fork at event ${b.forkEvent}; expected one up to ${parent.branch.tip}, the tip of branch ${b.parent}.`;
-    return null;
+      this.reject(`found a fork at event ${b.forkEvent}; expected one up to ${parent.branch.tip}, the tip of branch ${b.parent}.`);
   }
 
-  private readBookmark(line: JsonObject, where: string): Result<null> {
-    const read = runSchemas.validateWithSchema(traceBookmarkLineSchema, where, line);
-    if (!read.ok) return read;
-    const { type: _type, ...bookmark } = read.value;
-    const b = this.findBranch(bookmark.branch, where);
-    if (!b.ok) return b;
+  private readBookmark(line: JsonObject): void {
+    const { type: _type, ...bookmark } = this.parse(traceBookmarkLineSchema, line);
+    const { branch, bookmarks } = this.findBranch(bookmark.branch);
     if (++this.bookmarks > ANNOTATION_LIMITS.bookmarks)
-      return errorResult(`${where}: found too many bookmarks; expected at most ${ANNOTATION_LIMITS.bookmarks}.`);
-    const { branch, bookmarks } = b.value;
+      this.reject(`found too many bookmarks; expected at most ${ANNOTATION_LIMITS.bookmarks}.`);
     const first = branch.parent === null ? 0 : branch.forkEvent + 1; // A bookmark at the event where a branch forks belongs to the parent branch.
     if (bookmark.event < first || bookmark.event > branch.tip)
-      return errorResult(
-        `${where}: found a bookmark at event ${bookmark.event}; expected one from ${first} to ${branch.tip}, of branch ${branch.id}.`,
-      );
+      this.reject(`found a bookmark at event ${bookmark.event}; expected one from ${first} to ${branch.tip}, of branch ${branch.id}.`);
     const last = bookmarks.at(-1)?.event ?? -1;
-    if (bookmark.event <= last)
-      return errorResult(`${where}: found a bookmark at event ${bookmark.event} after one at ${last}; expected a later one.`);
+    if (bookmark.event <= last) this.reject(`found a bookmark at event ${bookmark.event} after one at ${last}; expected a later one.`);
     bookmarks.push(bookmark);
-    return ok(null);
   }
 
-  private readInput({ type: _type, branch: id, ...rest }: JsonObject, where: string): Result<null> {
-    const b = this.findBranch(id, where);
-    if (!b.ok) return b;
+  private readInput({ type: _type, branch: id, ...rest }: JsonObject): void {
+    const { branch, journal } = this.findBranch(id);
     if (++this.inputs > RUN_DATA_LIMITS.inputs)
-      return errorResult(`${where}: found too many inputs; expected at most ${formatInteger(RUN_DATA_LIMITS.inputs)}.`);
-    const read = runSchemas.validateWithSchema(runSchemas.traceJournalEntrySchema, where, rest);
-    if (!read.ok) return read;
-    const { event, at } = read.value;
-    const { branch, journal } = b.value;
+      this.reject(`found too many inputs; expected at most ${formatInteger(RUN_DATA_LIMITS.inputs)}.`);
+    const entry = this.parse(runSchemas.traceJournalEntrySchema, rest);
+    const { event, at } = entry;
     if (event < branch.forkEvent || event >= branch.tip)
-      return errorResult(
-        `${where}: found an input at event ${event}; expected one from ${branch.forkEvent} to ${branch.tip - 1}, the events of branch ${branch.id}.`,
+      this.reject(
+        `found an input at event ${event}; expected one from ${branch.forkEvent} to ${branch.tip - 1}, the events of branch ${branch.id}.`,
       );
     const last = journal.at(-1);
-    if (last !== undefined && event <= last.event)
-      return errorResult(`${where}: found event ${event} after event ${last.event}; expected a later one.`);
-    if (last !== undefined && at < last.at) return errorResult(`${where}: found time ${at} after time ${last.at}; expected a later one.`);
-    journal.push(read.value);
-    return ok(null);
+    if (last !== undefined && event <= last.event) this.reject(`found event ${event} after event ${last.event}; expected a later one.`);
+    if (last !== undefined && at < last.at) this.reject(`found time ${at} after time ${last.at}; expected a later one.`);
+    journal.push(entry);
   }
 
-  private readDigest(line: JsonObject, where: string): Result<null> {
-    const read = runSchemas.validateWithSchema(traceDigestLineSchema, where, line);
-    if (!read.ok) return read;
-    const b = this.findBranch(read.value.branch, where);
-    if (!b.ok) return b;
-    const { event } = read.value;
-    const { branch, digests } = b.value;
+  private readDigest(line: JsonObject): void {
+    const { branch: id, event, digest } = this.parse(traceDigestLineSchema, line);
+    const b = this.findBranch(id);
+    const { branch, digests } = b;
     const last = digests.at(-1)?.event ?? -1;
-    if (event <= last) return errorResult(`${where}: found the digest of event ${event} after that of ${last}; expected a later one.`);
+    if (event <= last) this.reject(`found the digest of event ${event} after that of ${last}; expected a later one.`);
     if (event > branch.tip)
-      return errorResult(`${where}: found the digest of event ${event}; expected one up to ${branch.tip}, the tip of branch ${branch.id}.`);
-    const gap = findDigestGap(b.value, event);
-    if (gap !== null) return errorResult(`${where}: ${gap}`);
-    digests.push({ event, digest: parseInt(read.value.digest, 16) });
-    return ok(null);
+      this.reject(`found the digest of event ${event}; expected one up to ${branch.tip}, the tip of branch ${branch.id}.`);
+    this.rejectIf(findDigestGap(b, event));
+    digests.push({ event, digest: parseInt(digest, 16) });
   }
 
-  private findBranch(id: unknown, where: string): Result<PartialBranch> {
-    const b = typeof id === 'number' ? this.branches.get(id) : undefined;
-    return b === undefined
-      ? errorResult(`${where}: found branch ${quoteJson(id)}; expected a branch that an earlier line defines.`)
-      : ok(b);
+  private findBranch(id: unknown): PartialBranch {
+    const found = typeof id === 'number' ? this.branches.get(id) : undefined;
+    return found ?? this.reject(`found branch ${quoteJson(id)}; expected a branch that an earlier line defines.`);
   }
 
-  private readEnd(line: JsonObject, where: string, number: number): Result<null> {
-    const read = runSchemas.validateWithSchema(traceEndLineSchema, where, line);
-    if (!read.ok) return read;
-    const { current, lines } = read.value;
-    if (lines !== number - 1)
-      return errorResult(`${where}: found ${number - 1} lines before the end line; expected ${lines}. Part of the file is missing.`);
+  private readEnd(line: JsonObject): void {
+    const { current, lines } = this.parse(traceEndLineSchema, line);
+    if (lines !== this.lines - 1)
+      this.reject(`found ${this.lines - 1} lines before the end line; expected ${lines}. Part of the file is missing.`);
     if (!this.branches.has(current))
-      return errorResult(`${where}: found branch ${current} as the current one; expected a branch that an earlier line defines.`);
-    for (const b of this.branches.values()) {
-      const gap = findDigestGap(b, b.branch.tip);
-      if (gap !== null) return errorResult(`${where}: ${gap}`);
-    }
+      this.reject(`found branch ${current} as the current one; expected a branch that an earlier line defines.`);
+    for (const b of this.branches.values()) this.rejectIf(findDigestGap(b, b.branch.tip));
     this.current = current;
-    return ok(null);
   }
 }
 

@@ -7,7 +7,7 @@ import { PAXOS_RULE_SWITCH_NAMES, type PaxosRuleSwitch } from '../../../protocol
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { runFuzzSeed } from '../../../core/search/run-seed.ts';
-import { EventLinesWriter } from '../../../core/trace/exports/event-lines.ts';
+import { makeEventLinesWriter } from '../../../core/trace/exports/event-lines.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../../../core/trace/exports/testing.ts';
 import { EVENT_LOG_RULES, type EventLogCheckResult } from './event-log-checker.ts';
@@ -15,7 +15,7 @@ import { checkEventLog } from './testing.ts';
 import { searchSeed } from '../../../core/search/search-seed.ts';
 
 const checkRun = (course: FlattenedRun): EventLogCheckResult =>
-  checkEventLog(writeExportLines(new EventLinesWriter(course.header), replayFlattenedRun(course)));
+  checkEventLog(writeExportLines(makeEventLinesWriter(course.header), replayFlattenedRun(course)));
 
 describe('runs with all rules on', () => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 2, slow: 6, soak: 40 }))
@@ -267,7 +267,7 @@ describe('event logs from a system without versions', () => {
 describe('malformed event logs', () => {
   it('are rejected', () => {
     const run = runFuzzSeed(1, { switches: [], maxEvents: 100 });
-    const [header, first, second] = writeExportLines(new EventLinesWriter(run.header), replayFlattenedRun(run));
+    const [header, first, second] = writeExportLines(makeEventLinesWriter(run.header), replayFlattenedRun(run));
     const rules = (lines: readonly string[]): readonly string[] => checkEventLog(lines).problems.map((p) => p.rule);
     expect(rules([header!, first!, second!])).toEqual([]);
     for (const lines of [[], ['x'], [first!], [header!, second!, first!], [header!, '{"event":1'], [header!, 'null']])

@@ -7,7 +7,7 @@ import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { failingRunOf, RAFT_VIOLATION_SEEDS } from '../../../core/search/known-seeds-testing.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../../../core/search/run-seed.ts';
-import { EventLinesWriter } from '../../../core/trace/exports/event-lines.ts';
+import { makeEventLinesWriter } from '../../../core/trace/exports/event-lines.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../../../core/trace/exports/testing.ts';
 import type { RaftRuleSwitch } from '../../../protocols/raft/algorithm/settings.ts';
@@ -17,7 +17,7 @@ import { checkEventLog } from './testing.ts';
 
 /** Returns the run's lines without Synod's own verdict. */
 const linesOf = (run: FlattenedRun): string[] =>
-  [...writeExportLines(new EventLinesWriter(run.header), replayFlattenedRun(run))].filter((line) => !line.includes('"kind":"violation"'));
+  [...writeExportLines(makeEventLinesWriter(run.header), replayFlattenedRun(run))].filter((line) => !line.includes('"kind":"violation"'));
 
 const violatedRules = (run: FlattenedRun): string[] => checkEventLog(linesOf(run)).problems.map((p) => p.rule);
 

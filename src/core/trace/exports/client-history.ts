@@ -3,7 +3,7 @@
 // sent the incorrect reply.
 import type { EventNumber, Micros } from '../../../base/index.ts';
 import type { Operation, OperationResult, ReadMode, ClientReply } from '../../../protocols/common/index.ts';
-import type { ExportEvent, ExportWriter } from './replay-events.ts';
+import type { ExportWriter } from './replay-events.ts';
 
 /** One Jepsen history operation. `process` is the session, which has one outstanding operation at a time. */
 export interface JepsenOperation {
@@ -33,47 +33,49 @@ interface PendingRequest {
 }
 
 /** Writes the client history. `print` formats each operation and defaults to JSON. */
-export class ClientHistoryWriter implements ExportWriter {
-  private index = 0;
-  private last: { readonly at: Micros; readonly number: EventNumber } = { at: 0, number: 0 };
-  private readonly open = new Map<number, PendingRequest>();
-  private readonly print: (line: JepsenOperation) => Iterable<string>;
+export function makeHistoryWriter(print = (line: JepsenOperation): Iterable<string> => [JSON.stringify(line)]): ExportWriter {
+  let index = 0;
+  let last: { readonly at: Micros; readonly number: EventNumber } = { at: 0, number: 0 };
+  const open = new Map<number, PendingRequest>();
 
-  constructor(print: (line: JepsenOperation) => Iterable<string> = (line) => [JSON.stringify(line)]) {
-    this.print = print;
-  }
-
-  begin(): readonly string[] {
-    return [];
-  }
-
-  *take({ record }: ExportEvent): Generator<string> {
-    this.last = record;
-    for (const n of record.worldNotes) {
-      if (n.kind === 'invoke' && n.attempt === 1 && !this.open.has(n.session)) {
-        this.open.set(n.session, { sequence: n.sequence, operation: n.operation, reply: null });
-        yield* this.line(n.session, 'invoke', n.operation);
-      } else if (n.kind === 'answered' && this.open.delete(n.session))
-        yield* this.line(n.session, 'ok', n.operation, replyFields(n.result, n.mode));
-    }
-    for (const { message: m } of record.sent) {
-      const pending = m.type === 'Reply' ? this.open.get(m.session) : undefined;
-      if (m.type === 'Reply' && pending?.sequence === m.sequence) pending.reply ??= m;
-    }
-  }
-
-  *end(): Generator<string> {
-    for (const [session, { operation, reply }] of this.open)
-      if (reply === null) yield* this.line(session, 'info', operation);
-      else yield* this.line(session, 'ok', operation, { ...replyFields(reply.result, reply.mode), received: false });
-  }
-
-  private line(process: number, type: JepsenOperation['type'], o: Operation, more: Partial<JepsenOperation> = {}): Iterable<string> {
-    const { at, number: event } = this.last;
+  function line(process: number, type: JepsenOperation['type'], o: Operation, more: Partial<JepsenOperation> = {}): Iterable<string> {
     const value = o.op === 'put' || o.op === 'cas' ? o.value : null;
     const expect = o.op === 'cas' ? { expect: o.expect } : {};
-    return this.print({ index: this.index++, process, type, f: o.op, key: o.key, value, ...expect, ...more, time: at * 1000, event });
+    return print({
+      index: index++,
+      process,
+      type,
+      f: o.op,
+      key: o.key,
+      value,
+      ...expect,
+      ...more,
+      time: last.at * 1000,
+      event: last.number,
+    });
   }
+
+  return {
+    *take({ record }) {
+      last = record;
+      for (const n of record.worldNotes) {
+        if (n.kind === 'invoke' && n.attempt === 1 && !open.has(n.session)) {
+          open.set(n.session, { sequence: n.sequence, operation: n.operation, reply: null });
+          yield* line(n.session, 'invoke', n.operation);
+        } else if (n.kind === 'answered' && open.delete(n.session))
+          yield* line(n.session, 'ok', n.operation, replyFields(n.result, n.mode));
+      }
+      for (const { message: m } of record.sent) {
+        const pending = m.type === 'Reply' ? open.get(m.session) : undefined;
+        if (m.type === 'Reply' && pending?.sequence === m.sequence) pending.reply ??= m;
+      }
+    },
+    *end() {
+      for (const [session, { operation, reply }] of open)
+        if (reply === null) yield* line(session, 'info', operation);
+        else yield* line(session, 'ok', operation, { ...replyFields(reply.result, reply.mode), received: false });
+    },
+  };
 }
 
 const replyFields = (result: OperationResult, mode: ReadMode): Partial<JepsenOperation> => ({

@@ -2,45 +2,34 @@
 // one read or write. The model has values but no versions.
 import type { JepsenOperation } from './client-history.ts';
 
-/** An EDN keyword, printed as `:name`. */
-class Keyword {
-  readonly name: string;
-  constructor(name: string) {
-    this.name = name;
-  }
-}
-
-const TXN = new Keyword('txn');
-const READ = new Keyword('read');
-const WRITE = new Keyword('write');
+// A symbol stands for an EDN keyword, which is printed as `:name`.
+const TXN = Symbol('txn');
+const READ = Symbol('read');
+const WRITE = Symbol('write');
 /** The value of an absent key. The model treats a read of nil as matching any value, so nil cannot be used. */
-const ABSENT = new Keyword('absent');
+const ABSENT = Symbol('absent');
 
 /** Pseudo process that initializes each key to absent. No session has this ID. */
 const INIT_PROCESS = 0;
 
-/** Formats history operations as EDN lines. Stateful; use one instance per run. */
-export class EdnHistoryFormatter {
-  private readonly keys = new Set<string>();
-  private index = 0;
-
-  *format(line: JepsenOperation): Generator<string> {
+/** Returns a function that formats the operations of one history as EDN lines. */
+export function makeEdnFormatter(): (line: JepsenOperation) => Generator<string> {
+  const keys = new Set<string>();
+  let index = 0;
+  const print = (fields: object): string => edn({ ...fields, index: index++ });
+  return function* (line) {
     const { process, type, f: op, key, expect, version, ok, mode, received, time, event } = line;
-    if (!this.keys.has(key)) {
-      this.keys.add(key);
+    if (!keys.has(key)) {
+      keys.add(key);
       const first = { f: TXN, value: [[WRITE, key, ABSENT]], key, time, event };
-      yield this.print({ process: INIT_PROCESS, type: new Keyword('invoke'), ...first });
-      yield this.print({ process: INIT_PROCESS, type: new Keyword('ok'), ...first });
+      yield print({ process: INIT_PROCESS, type: Symbol('invoke'), ...first });
+      yield print({ process: INIT_PROCESS, type: Symbol('ok'), ...first });
     }
     // Jepsen uses `:fail` for an operation that had no effect, such as a failed compare-and-set.
-    const ended = new Keyword(op === 'cas' && ok === false ? 'fail' : type);
-    const more = { op: new Keyword(op), key, expect, version, ok, mode: mode && new Keyword(mode), received };
-    yield this.print({ process, type: ended, f: TXN, value: [transaction(line)], ...more, time, event });
-  }
-
-  private print(fields: object): string {
-    return edn({ ...fields, index: this.index++ });
-  }
+    const ended = Symbol(op === 'cas' && ok === false ? 'fail' : type);
+    const more = { op: Symbol(op), key, expect, version, ok, mode: mode && Symbol(mode), received };
+    yield print({ process, type: ended, f: TXN, value: [transaction(line)], ...more, time, event });
+  };
 }
 
 function transaction({ type, f, key, value, ok, mode }: JepsenOperation): readonly unknown[] {
@@ -52,7 +41,7 @@ function transaction({ type, f, key, value, ok, mode }: JepsenOperation): readon
 
 function edn(v: unknown): string {
   if (v === null) return 'nil';
-  if (v instanceof Keyword) return `:${v.name}`;
+  if (typeof v === 'symbol') return `:${v.description}`;
   if (Array.isArray(v)) return `[${v.map(edn).join(' ')}]`;
   if (typeof v === 'object')
     return `{${Object.entries(v)

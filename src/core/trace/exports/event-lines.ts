@@ -6,32 +6,18 @@ import { protocolPresentationOf } from '../../../protocols/presentation.ts';
 import { causingEventOf } from '../../narration/cause.ts';
 import { eventToExportLines, inputToExportLines, timeoutToExportLines } from './event-line-data.ts';
 import type { EventLineData, ProtocolEventLines } from './event-line-data.ts';
-import type { ExecutedEvent, ExportWriter } from './replay-events.ts';
+import { isEventDeferred, type ExecutedEvent, type ExportWriter } from './replay-events.ts';
 import { toExternalJson } from './external-json.ts';
 
 const EVENTS_FORMAT = 'synod-events';
 const EVENTS_VERSION = 1;
 
-export class EventLinesWriter implements ExportWriter<ExecutedEvent<AnyProtocol>> {
-  private readonly header: RunHeader;
-  private readonly numbering: FactNumbering;
-
-  constructor(header: RunHeader) {
-    this.header = header;
-    this.numbering = new FactNumbering(protocolPresentationOf(header.config).eventLines);
-  }
-
-  begin(): readonly string[] {
-    return [JSON.stringify(headerLine(this.header))];
-  }
-
-  take(executed: ExecutedEvent<AnyProtocol>): readonly string[] {
-    return this.numbering.take(executed).map((line) => JSON.stringify(line));
-  }
-
-  end(): readonly string[] {
-    return [];
-  }
+export function makeEventLinesWriter(header: RunHeader): ExportWriter<ExecutedEvent<AnyProtocol>> {
+  const numbering = new FactNumbering(protocolPresentationOf(header.config).eventLines);
+  return {
+    begin: () => [JSON.stringify(headerLine(header))],
+    take: (executed) => numbering.take(executed).map((line) => JSON.stringify(line)),
+  };
 }
 
 export function headerLine({ config, disks }: RunHeader): object {
@@ -62,19 +48,13 @@ class FactNumbering {
     const cause = this.causeLine(executed);
     const first = this.next;
     const lines: object[] = [];
-    const put = (fact: EventLineData, by: number | null): void => {
-      const { kind, node, ...fields } = fact;
+    const put = ({ kind, node, ...fields }: EventLineData): void => {
       const event = this.next++;
-      lines.push({ event, step: record.number, at: record.at, node, kind, cause: lines.length === 0 ? cause : by, ...fields });
+      lines.push({ event, step: record.number, at: record.at, node, kind, cause: lines.length === 0 ? cause : first, ...fields });
     };
-    const [head, ...more] = [
-      ...this.triggerFacts(executed),
-      ...this.lostMessageFacts(executed),
-      ...eventToExportLines(executed, this.protocol),
-    ];
-    if (head !== undefined) put(head, cause);
-    for (const fact of more) put(fact, first);
-    for (const flight of record.sent) this.launch(flight, record.happening, (fact) => put(fact, first));
+    const facts = [...this.triggerFacts(executed), ...this.lostMessageFacts(executed), ...eventToExportLines(executed, this.protocol)];
+    for (const fact of facts) put(fact);
+    for (const flight of record.sent) this.launch(flight, record.happening, put);
     this.lineOf.push(lines.length > 0 ? first : cause);
     return lines;
   }
@@ -113,7 +93,7 @@ class FactNumbering {
     const { id, to } = flight;
     const waits = this.waiting.get(to) ?? new Set();
     this.waiting.set(to, waits);
-    if (record.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy')) {
+    if (isEventDeferred(record)) {
       waits.add(id);
       return [];
     }

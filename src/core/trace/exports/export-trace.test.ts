@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SAMPLE_TRACE } from '../testing.ts';
-import { EventLinesWriter } from './event-lines.ts';
+import { makeEventLinesWriter } from './event-lines.ts';
 import { toFlattenedRun, replayFlattenedRun } from './replay-events.ts';
 import { EXPORT_FORMATS, findExportFormat, exportFlattenedRun } from './exports.ts';
 import { writeExportLines } from './testing.ts';
@@ -16,7 +16,7 @@ describe('an export', () => {
       expect(findExportFormat(id)?.extension).toBe(extension);
     }
     const fullText = [
-      ...writeExportLines(new EventLinesWriter(SAMPLE_TRACE.run.header), replayFlattenedRun(toFlattenedRun(SAMPLE_TRACE.run))),
+      ...writeExportLines(makeEventLinesWriter(SAMPLE_TRACE.run.header), replayFlattenedRun(toFlattenedRun(SAMPLE_TRACE.run))),
     ]
       .map((l) => `${l}\n`)
       .join('');

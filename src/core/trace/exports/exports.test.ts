@@ -7,12 +7,12 @@ import { parseEDNString } from 'edn-data';
 import { describe, expect, it } from 'vitest';
 import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
 import { runFuzzSeed } from '../../search/run-seed.ts';
-import { ClientHistoryWriter } from './client-history.ts';
-import { EdnHistoryFormatter } from './edn.ts';
+import { makeHistoryWriter } from './client-history.ts';
+import { makeEdnFormatter } from './edn.ts';
 import { replayFlattenedRun, type FlattenedRun, type ExportWriter } from './replay-events.ts';
-import { MermaidWriter } from './mermaid.ts';
-import { MetricsCsvWriter } from './metrics.ts';
-import { ShivizLogWriter } from './shiviz.ts';
+import { makeMermaidWriter } from './mermaid.ts';
+import { makeMetricsWriter } from './metrics.ts';
+import { makeShivizWriter } from './shiviz.ts';
 import { writeExportLines } from './testing.ts';
 
 const RUNS = [1, 3, 8, 13, 21].map((seed) => runFuzzSeed(seed));
@@ -32,7 +32,7 @@ describe('ShiViz', () => {
   // host's own clock counts up from 1 without gaps, and no clock refers to a future event.
   it("matches every event with the file's regex, and all vector clocks are valid", { tags: ['slow'] }, () => {
     for (const run of RUNS) {
-      const [expression, delimiter, ...lines] = textOf(new ShivizLogWriter(), run).trimEnd().split('\n');
+      const [expression, delimiter, ...lines] = textOf(makeShivizWriter(), run).trimEnd().split('\n');
       expect(delimiter).toBe('');
       const counted = new Map<string, number>();
       let events = 0;
@@ -55,7 +55,7 @@ describe('Mermaid', () => {
   it('parses every exported diagram within the size limit, and rejects an invalid diagram', { tags: ['slow'] }, async () => {
     const { parse } = mermaid();
     for (const run of RUNS.slice(0, 2)) {
-      const diagram = textOf(new MermaidWriter(run.header), run);
+      const diagram = textOf(makeMermaidWriter(run.header), run);
       expect(await parse(diagram)).toMatchObject({ diagramType: 'sequence' });
       expect(diagram.length).toBeLessThan(50_000);
       expect(diagram.split('->>').length).toBeGreaterThan(20);
@@ -68,7 +68,7 @@ describe('client history', () => {
   it('each process has at most one pending operation, and every operation completes once', () => {
     for (const run of RUNS) {
       const open = new Set<number>();
-      [...writeExportLines(new ClientHistoryWriter(), replayFlattenedRun(run))].forEach((text, i) => {
+      [...writeExportLines(makeHistoryWriter(), replayFlattenedRun(run))].forEach((text, i) => {
         const { index, process, type } = JSON.parse(text) as { index: number; process: number; type: string };
         expect(index).toBe(i);
         if (type === 'invoke') expect(open.has(process)).toBe(false);
@@ -90,8 +90,8 @@ interface Op {
 }
 
 const ednOf = (run: FlattenedRun): readonly Op[] => {
-  const edn = new EdnHistoryFormatter();
-  const lines = [...writeExportLines(new ClientHistoryWriter((line) => edn.format(line)), replayFlattenedRun(run))];
+  const edn = makeEdnFormatter();
+  const lines = [...writeExportLines(makeHistoryWriter(edn), replayFlattenedRun(run))];
   return lines.map((l) => parseEDNString(l, { mapAs: 'object', keywordAs: 'string' }) as unknown as Op);
 };
 
@@ -120,7 +120,7 @@ describe('client history in EDN', () => {
 
   it('preserves every character of a value', () => {
     const value = '"q\\" \b\f\n\t é ∅ ; #{}';
-    const lines = [...new EdnHistoryFormatter().format({ index: 0, process: 1, type: 'ok', f: 'get', key: 'x', value, time: 0, event: 0 })];
+    const lines = [...makeEdnFormatter()({ index: 0, process: 1, type: 'ok', f: 'get', key: 'x', value, time: 0, event: 0 })];
     expect(lines.at(-1)).toMatch(/^\{:process 1, :type :ok, :f :txn, :value \[\[:read "x" "/);
     const op = parseEDNString(lines.at(-1)!, { mapAs: 'object', keywordAs: 'string' });
     expect(op).toMatchObject({ value: [['read', 'x', value]], index: 2 });
@@ -130,7 +130,7 @@ describe('client history in EDN', () => {
 describe('metrics', () => {
   it('parse as CSV with integer columns whose sums match the run', () => {
     for (const run of RUNS) {
-      const rows = csvParse(textOf(new MetricsCsvWriter(100_000, PAXOS_STATE_READER), run));
+      const rows = csvParse(textOf(makeMetricsWriter(100_000, PAXOS_STATE_READER), run));
       const sum = (column: string): number => rows.reduce((n, r) => n + Number(r[column]), 0);
       rows.forEach((r, i) => {
         for (const column of rows.columns) expect(r[column]).toMatch(/^\d+$/);

@@ -2,15 +2,15 @@
 import type { EventNumber, Micros } from '../../../base/index.ts';
 import { nodeStateReaderOf, type AnyProtocol, type RunHeader } from '../../sim/index.ts';
 import { ChromeTraceWriter } from './chrome.ts';
-import { ClientHistoryWriter } from './client-history.ts';
-import { EdnHistoryFormatter } from './edn.ts';
+import { makeHistoryWriter } from './client-history.ts';
+import { makeEdnFormatter } from './edn.ts';
 import { replayFlattenedRun, type FlattenedRun, type ExecutedEvent, type ExportEvent, type ExportWriter } from './replay-events.ts';
 import { EXPORT_FORMATS, type ExportFormat, type ExportId } from './formats.ts';
-import { MermaidWriter } from './mermaid.ts';
-import { MetricsCsvWriter } from './metrics.ts';
-import { ShivizLogWriter } from './shiviz.ts';
-import { EventLinesWriter } from './event-lines.ts';
-import { ItfTraceWriter } from './itf.ts';
+import { makeMermaidWriter } from './mermaid.ts';
+import { makeMetricsWriter } from './metrics.ts';
+import { makeShivizWriter } from './shiviz.ts';
+import { makeEventLinesWriter } from './event-lines.ts';
+import { makeItfWriter } from './itf.ts';
 
 export { EXPORT_FORMATS, type ExportFormat, type ExportId } from './formats.ts';
 
@@ -34,31 +34,24 @@ const DEFAULT_INTERVAL_MICROS: Micros = 100_000;
 const CHUNK_EVENTS = 200;
 const CHUNK_CHARACTERS = 32_768;
 
-type WriterFactory<E extends ExportEvent> = (header: RunHeader, every: Micros, from: EventNumber) => ExportWriter<E>;
+type WriterFactory<E extends ExportEvent> = (header: RunHeader, options: ExportOptions) => ExportWriter<E>;
 
 /** Export writers that need only event records, not simulation state, and so work with every engine version. */
 const RECORD_WRITERS = {
-  shiviz: () => new ShivizLogWriter(),
+  shiviz: makeShivizWriter,
   chrome: () => new ChromeTraceWriter(),
-  mermaid: (header, _, from) => new MermaidWriter(header, from),
-  history: () => new ClientHistoryWriter(),
-  edn: () => {
-    const edn = new EdnHistoryFormatter();
-    return new ClientHistoryWriter((line) => edn.format(line));
-  },
-  csv: (header, every) => new MetricsCsvWriter(every, nodeStateReaderOf(header)),
+  mermaid: (header, { from }) => makeMermaidWriter(header, from),
+  history: () => makeHistoryWriter(),
+  edn: () => makeHistoryWriter(makeEdnFormatter()),
+  csv: (header, { every = DEFAULT_INTERVAL_MICROS }) => makeMetricsWriter(every, nodeStateReaderOf(header)),
 } satisfies Readonly<Record<string, WriterFactory<ExportEvent>>>;
 
-/** Export writers that also read node and disk state. */
-const STATE_WRITERS = {
-  events: (header: RunHeader) => new EventLinesWriter(header),
-  itf: (header: RunHeader) => new ItfTraceWriter(header),
+/** The other writers also read node and disk state. */
+const WRITERS: Readonly<Record<ExportId, WriterFactory<ExecutedEvent<AnyProtocol>>>> = {
+  ...RECORD_WRITERS,
+  events: makeEventLinesWriter,
+  itf: makeItfWriter,
 };
-
-function makeWriter(id: ExportId, header: RunHeader, every: Micros, from: EventNumber): ExportWriter<ExecutedEvent<AnyProtocol>> {
-  if (isRecordOnlyExportFormat(id)) return RECORD_WRITERS[id](header, every, from);
-  return STATE_WRITERS[id](header);
-}
 
 /** True if the format needs only event records, so that legacy engines can export it too. */
 export const isRecordOnlyExportFormat = (id: string): id is keyof typeof RECORD_WRITERS => Object.hasOwn(RECORD_WRITERS, id);
@@ -70,11 +63,8 @@ export const findExportFormat = (id: string): (ExportFormat & { readonly id: Exp
  * Exports a flattened branch in the given format, in chunks that each take a few milliseconds.
  * @throws AssertionFailure if the journal is inconsistent.
  */
-export const exportFlattenedRun = (
-  linearRun: FlattenedRun,
-  id: ExportId,
-  { every = DEFAULT_INTERVAL_MICROS, from = 0 }: ExportOptions = {},
-): Generator<ExportChunk> => writeInChunks(makeWriter(id, linearRun.header, every, from), replayFlattenedRun(linearRun), linearRun.events);
+export const exportFlattenedRun = (run: FlattenedRun, id: ExportId, options: ExportOptions = {}): Generator<ExportChunk> =>
+  writeInChunks(WRITERS[id](run.header, options), replayFlattenedRun(run), run.events);
 
 /** Like `exportFlattenedRun`, but for `total` events supplied by another engine. */
 export const exportFromEvents = (
@@ -82,11 +72,11 @@ export const exportFromEvents = (
   sourceEvents: Iterable<ExportEvent>,
   total: EventNumber,
   id: keyof typeof RECORD_WRITERS,
-  { every = DEFAULT_INTERVAL_MICROS, from = 0 }: ExportOptions = {},
-): Generator<ExportChunk> => writeInChunks((RECORD_WRITERS[id] as WriterFactory<ExportEvent>)(header, every, from), sourceEvents, total);
+  options: ExportOptions,
+): Generator<ExportChunk> => writeInChunks(RECORD_WRITERS[id](header, options), sourceEvents, total);
 
 function* writeInChunks<E extends ExportEvent>(writer: ExportWriter<E>, events: Iterable<E>, total: EventNumber): Generator<ExportChunk> {
-  let text = joinLines(writer.begin());
+  let text = joinLines(writer.begin?.());
   let done = 0;
   let lastYielded = 0;
   for (const event of events) {
@@ -98,10 +88,10 @@ function* writeInChunks<E extends ExportEvent>(writer: ExportWriter<E>, events: 
     text = '';
     lastYielded = done;
   }
-  yield { text: text + joinLines(writer.end()), done: total, total };
+  yield { text: text + joinLines(writer.end?.()), done: total, total };
 }
 
-function joinLines(lines: Iterable<string>): string {
+function joinLines(lines: Iterable<string> = []): string {
   let text = '';
   for (const line of lines) text += `${line}\n`;
   return text;

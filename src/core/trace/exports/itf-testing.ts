@@ -1,5 +1,5 @@
 // Test support for ITF traces: readers for their values, and a validator for Apalache ADR-015 and the declared types.
-import { ItfTraceWriter } from './itf.ts';
+import { makeItfWriter } from './itf.ts';
 import { replayFlattenedRun, type FlattenedRun } from './replay-events.ts';
 import { writeExportLines } from './testing.ts';
 
@@ -12,7 +12,7 @@ export interface ItfTrace {
 }
 
 export const itfTraceOf = (run: FlattenedRun): ItfTrace =>
-  JSON.parse([...writeExportLines(new ItfTraceWriter(run.header), replayFlattenedRun(run))].join('\n')) as ItfTrace;
+  JSON.parse([...writeExportLines(makeItfWriter(run.header), replayFlattenedRun(run))].join('\n')) as ItfTrace;
 
 // Throws directly, because calling `expect` for thousands of values would dominate the test time.
 function assertValue(holds: boolean, v: ItfValue, what: string): void {

@@ -2,7 +2,7 @@
 // variables.
 import { protocolPresentationOf } from '../../../protocols/presentation.ts';
 import { makeAnyWorld, type AnyEventRecord, type AnyProtocol, type AnyWorld, type RunHeader } from '../../sim/index.ts';
-import { isRunning, itfNode, itfSet, type ItfModel } from './itf-values.ts';
+import { isRunning, itfNode, itfSet } from './itf-values.ts';
 import type { ExecutedEvent, ExportWriter } from './replay-events.ts';
 
 /** Each state contains every node's log, so size grows quadratically. The export stops at the state or character limit. */
@@ -11,66 +11,53 @@ const MAX_CHARACTERS = 8_000_000;
 const ADR = 'https://apalache-mc.org/docs/adr/015adr-trace.html';
 
 /** Writes an ITF trace as one JSON object, with one state per line. */
-export class ItfTraceWriter implements ExportWriter<ExecutedEvent<AnyProtocol>> {
-  private readonly header: RunHeader;
-  private readonly model: ItfModel<AnyProtocol>;
-  private readonly types: Readonly<Record<string, string>>;
+export function makeItfWriter(header: RunHeader): ExportWriter<ExecutedEvent<AnyProtocol>> {
+  const model = protocolPresentationOf(header.config).makeItfModel();
+  const types = { ...model.types, up: 'Set(Str)' };
   /** The encoded variables of the last state written. */
-  private lastVariables: string | null = null;
-  private states = 0;
-  private characters = 0;
-  private full = false;
+  let lastVariables: string | null = null;
+  let states = 0;
+  let characters = 0;
+  let isFull = false;
 
-  constructor(header: RunHeader) {
-    this.header = header;
-    this.model = protocolPresentationOf(header.config).makeItfModel();
-    this.types = { ...this.model.types, up: 'Set(Str)' };
-  }
-
-  begin(): readonly string[] {
-    const initial = this.writeState(this.encodeVariables(makeAnyWorld(this.header), null), { index: 0 });
-    return [`{"vars":${JSON.stringify(Object.keys(this.types))},`, '"states":[', ...initial];
-  }
-
-  take({ record, getDescription, world }: ExecutedEvent<AnyProtocol>): readonly string[] {
-    const variables = this.encodeVariables(world, record);
-    if (variables === this.lastVariables) return [];
-    return this.writeState(variables, { index: this.states, event: record.number, at: record.at, says: getDescription().text });
-  }
-
-  end(): readonly string[] {
-    const description = this.full
-      ? `The first ${this.states} states of a run of Synod; a trace has at most ${MAX_STATES} states and ${MAX_CHARACTERS} characters.`
-      : 'A run of Synod, a state wherever a variable changes.';
-    const meta = { format: 'ITF', 'format-description': ADR, varTypes: this.types, description, source: 'Synod', complete: !this.full };
-    return ['],', `"#meta":${JSON.stringify(meta)}}`];
-  }
-
-  isFull(): boolean {
-    return this.full;
-  }
-
-  private writeState(variables: string, meta: object): readonly string[] {
-    const text = `${this.lastVariables === null ? '' : ','}{"#meta":${JSON.stringify(meta)},${variables}}`;
-    if (this.states >= MAX_STATES || this.characters + text.length > MAX_CHARACTERS) {
-      this.full = true;
-      return [];
-    }
-    this.lastVariables = variables;
-    this.states++;
-    this.characters += text.length;
+  function writeState(variables: string, meta: object): readonly string[] {
+    const text = `${lastVariables === null ? '' : ','}{"#meta":${JSON.stringify({ index: states, ...meta })},${variables}}`;
+    isFull ||= states >= MAX_STATES || characters + text.length > MAX_CHARACTERS;
+    if (isFull) return [];
+    lastVariables = variables;
+    states++;
+    characters += text.length;
     return [text];
   }
 
-  private encodeVariables(world: AnyWorld, record: AnyEventRecord | null): string {
-    const messages = world.flights().flatMap((f) => (f.from === f.to ? [] : (this.model.encodeMessage(f) ?? [])));
+  function encodeVariables(world: AnyWorld, record: AnyEventRecord | null): string {
+    const messages = world.flights().flatMap((f) => (f.from === f.to ? [] : (model.encodeMessage(f) ?? [])));
     const values: Readonly<Record<string, string>> = {
-      ...this.model.variables(world, record),
+      ...model.variables(world, record),
       messages: itfSet(messages.sort()),
       up: itfSet(world.nodes.filter(isRunning).map((n) => itfNode(n.id))),
     };
-    return Object.keys(this.types)
+    return Object.keys(types)
       .map((name) => `"${name}":${values[name]!}`)
       .join();
   }
+
+  return {
+    begin() {
+      const initial = writeState(encodeVariables(makeAnyWorld(header), null), {});
+      return [`{"vars":${JSON.stringify(Object.keys(types))},`, '"states":[', ...initial];
+    },
+    take({ record, getDescription, world }) {
+      const variables = encodeVariables(world, record);
+      return variables === lastVariables ? [] : writeState(variables, { event: record.number, at: record.at, says: getDescription().text });
+    },
+    end() {
+      const description = isFull
+        ? `The first ${states} states of a run of Synod; a trace has at most ${MAX_STATES} states and ${MAX_CHARACTERS} characters.`
+        : 'A run of Synod, a state wherever a variable changes.';
+      const meta = { format: 'ITF', 'format-description': ADR, varTypes: types, description, source: 'Synod', complete: !isFull };
+      return ['],', `"#meta":${JSON.stringify(meta)}}`];
+    },
+    isFull: () => isFull,
+  };
 }

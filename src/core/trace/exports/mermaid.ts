@@ -3,47 +3,32 @@
 import { formatAddress, notate, type EventNumber } from '../../../base/index.ts';
 import { formatBallot, formatEntry } from '../../../protocols/common/index.ts';
 import { initialMembers, isHeartbeat, nodeStateReaderOf } from '../../sim/index.ts';
-import type { AnyInFlightMessage, NormalizedEventRecord, RunHeader, WorldConfig } from '../../sim/index.ts';
+import type { AnyInFlightMessage, NormalizedEventRecord, RunHeader } from '../../sim/index.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
-import { isEventDeferred, type ExportEvent, type ExportWriter } from './replay-events.ts';
+import { isEventDeferred, type ExportWriter } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
 
 /** Mermaid's default limit is 50,000 characters. */
 const MAX_CHARACTERS = 48_000;
 
 /** Writes a sequence diagram of the events starting at `from`. */
-export class MermaidWriter implements ExportWriter {
-  private readonly config: WorldConfig;
-  private readonly from: EventNumber;
-  private size = 0;
-
-  constructor({ config }: RunHeader, from: EventNumber = 0) {
-    this.config = config;
-    this.from = from;
-  }
-
-  begin(): readonly string[] {
-    const before = this.from === 0 ? [] : [`  Note over n1: ${this.from} events of the run lie before.`];
-    return ['sequenceDiagram', ...initialMembers(this.config.nodes).map(participant), ...before];
-  }
-
-  *take({ record }: ExportEvent): Generator<string> {
-    if (record.number < this.from) return;
-    for (const line of linesOf(nodeStateReaderOf({ config: this.config }).common(record), protocolUiTextsOf(this.config))) {
-      this.size += line.length + 3;
-      if (this.isFull()) return yield `  Note over n1: The run goes on after event ${record.number}.`;
-      yield `  ${line}`;
-    }
-  }
-
-  end(): readonly string[] {
-    return [];
-  }
-
-  isFull(): boolean {
-    return this.size > MAX_CHARACTERS;
-  }
+export function makeMermaidWriter({ config }: RunHeader, from: EventNumber = 0): ExportWriter {
+  const before = from === 0 ? [] : [`  Note over n1: ${from} events of the run lie before.`];
+  let size = 0;
+  const isFull = (): boolean => size > MAX_CHARACTERS;
+  return {
+    begin: () => ['sequenceDiagram', ...initialMembers(config.nodes).map(participant), ...before],
+    *take({ record }) {
+      if (record.number < from) return;
+      for (const line of linesOf(nodeStateReaderOf({ config }).common(record), protocolUiTextsOf(config))) {
+        size += line.length + 3;
+        if (isFull()) return yield `  Note over n1: The run goes on after event ${record.number}.`;
+        yield `  ${line}`;
+      }
+    },
+    isFull,
+  };
 }
 
 /** A node's ID in the diagram is its default name, because a course's name can be a keyword of Mermaid. */

@@ -2,7 +2,7 @@
 import type { Micros } from '../../../base/index.ts';
 import type { AnyProtocol, NormalizedEventRecord, NodeStateReader } from '../../sim/types.ts';
 import { addEventToTotals, makeEventTotals, type EventTotals } from '../../metrics/totals.ts';
-import { isEventDeferred, type ExportEvent, type ExportWriter } from './replay-events.ts';
+import { isEventDeferred, type ExportWriter } from './replay-events.ts';
 
 /** Creates the CSV row for one time interval. `totals` holds the shared counters; the other fields are specific to this export. */
 const emptyRow = (from: Micros, previous?: EventTotals) => ({
@@ -45,32 +45,20 @@ const COLUMNS: Readonly<Record<string, (row: Row) => number>> = {
 };
 
 /** Writes one CSV row per interval of virtual time, including intervals without events. */
-export class MetricsCsvWriter implements ExportWriter {
-  private readonly every: Micros;
-  private readonly read: NodeStateReader<AnyProtocol>;
-  private row = emptyRow(0);
-  private readonly chosen = new Set<number>();
-
-  constructor(every: Micros, read: NodeStateReader<AnyProtocol>) {
-    this.read = read;
-    this.every = every;
-  }
-
-  begin(): readonly string[] {
-    return [Object.keys(COLUMNS).join(',')];
-  }
-
-  *take({ record }: ExportEvent): Generator<string> {
-    while (record.at >= this.row.from + this.every) {
-      yield print(this.row);
-      this.row = emptyRow(this.row.from + this.every, this.row.totals);
-    }
-    count(this.row, this.read.common(record), this.chosen);
-  }
-
-  end(): readonly string[] {
-    return this.row.events > 0 ? [print(this.row)] : [];
-  }
+export function makeMetricsWriter(every: Micros, read: NodeStateReader<AnyProtocol>): ExportWriter {
+  let row = emptyRow(0);
+  const chosen = new Set<number>();
+  return {
+    begin: () => [Object.keys(COLUMNS).join(',')],
+    *take({ record }) {
+      while (record.at >= row.from + every) {
+        yield print(row);
+        row = emptyRow(row.from + every, row.totals);
+      }
+      count(row, read.common(record), chosen);
+    },
+    end: () => (row.events > 0 ? [print(row)] : []),
+  };
 }
 
 const print = (row: Row): string =>

@@ -1,7 +1,7 @@
 // Replays a run for export, one event at a time with invariant checks. The simulation state yielded with an event changes at the next
 // event. A writer holds only in-flight state, so memory is bounded and the caller can stop between events.
 import type { EventNumber } from '../../../base/index.ts';
-import type { Run } from '../../history/run.ts';
+import { collectBranchInputs, type Run } from '../../history/run.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../../sim/invariant-checks.ts';
 import type { EventRecord, Violation, AnyEventRecord, InputJournalEntry, RunHeader, AnyProtocol } from '../../sim/types.ts';
 import { makeAnyWorld, type World } from '../../sim/world.ts';
@@ -37,26 +37,18 @@ export interface FlattenedRun {
 
 /** Flattens a branch: its ancestors' inputs before each fork, then its own. */
 export function toFlattenedRun(run: Run, branch = run.current): FlattenedRun {
-  const last = run.branches.find((b) => b.id === branch);
-  const parts: (readonly InputJournalEntry[])[] = [];
-  let below = Infinity;
-  for (let b = last; b !== undefined; b = run.branches.find((other) => other.id === b!.parent)) {
-    const end = below;
-    parts.unshift((run.journal.get(b.id) ?? []).filter((e) => e.event < end));
-    below = Math.min(below, b.forkEvent);
-  }
-  return { header: run.header, journal: parts.flat(), events: last?.tip ?? 0 };
+  return { header: run.header, journal: collectBranchInputs(run, branch), events: run.branches.find((b) => b.id === branch)!.tip };
 }
 
 /**
  * Replays a run to its end, or until nothing is scheduled.
  * @throws AssertionFailure if the journal is inconsistent.
  */
-export function* replayFlattenedRun(linearRun: FlattenedRun): Generator<ExecutedEvent<AnyProtocol>> {
-  const world = makeAnyWorld(linearRun.header);
+export function* replayFlattenedRun(run: FlattenedRun): Generator<ExecutedEvent<AnyProtocol>> {
+  const world = makeAnyWorld(run.header);
   const checks = makeInvariantChecks(world);
   let found = false;
-  for (const record of replayJournal(world, linearRun.journal, linearRun.events)) {
+  for (const record of replayJournal(world, run.journal, run.events)) {
     // The checks keep running after a violation, because they also track the chosen entries.
     const observed = checks.observe(record, world);
     const violation: Violation | null = found ? null : observed;
@@ -67,9 +59,9 @@ export function* replayFlattenedRun(linearRun: FlattenedRun): Generator<Executed
 
 /** Produces the lines of one export, without line endings. Use one instance per run. `E` is the event data that it needs. */
 export interface ExportWriter<E extends ExportEvent = ExportEvent> {
-  readonly begin: () => Iterable<string>;
+  readonly begin?: () => Iterable<string>;
   take(event: E): Iterable<string>;
-  readonly end: () => Iterable<string>;
+  readonly end?: () => Iterable<string>;
   /** True once the output has reached the target tool's size limit. */
   readonly isFull?: () => boolean;
 }

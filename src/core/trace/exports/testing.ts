@@ -7,10 +7,10 @@ export function* writeExportLines(
   writer: ExportWriter<ExecutedEvent<AnyProtocol>>,
   run: Iterable<ExecutedEvent<AnyProtocol>>,
 ): Generator<string> {
-  yield* writer.begin();
+  yield* writer.begin?.() ?? [];
   for (const executed of run) {
     yield* writer.take(executed);
     if (writer.isFull?.() === true) break;
   }
-  yield* writer.end();
+  yield* writer.end?.() ?? [];
 }

@@ -1,7 +1,7 @@
 // Checks the event-lines format against docs/reference/event-lines.md.
 import { describe, expect, it } from 'vitest';
 import { runFuzzSeed } from '../../../core/search/run-seed.ts';
-import { EventLinesWriter } from '../../../core/trace/exports/event-lines.ts';
+import { makeEventLinesWriter } from '../../../core/trace/exports/event-lines.ts';
 import { replayFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../../../core/trace/exports/testing.ts';
 
@@ -45,13 +45,13 @@ interface Line {
 
 const linesOf = (seed: number): readonly Line[] => {
   const run = runFuzzSeed(seed);
-  return [...writeExportLines(new EventLinesWriter(run.header), replayFlattenedRun(run))].map((l) => JSON.parse(l) as Line);
+  return [...writeExportLines(makeEventLinesWriter(run.header), replayFlattenedRun(run))].map((l) => JSON.parse(l) as Line);
 };
 
 describe('event lines', () => {
   it('begin with a header', () => {
     const run = runFuzzSeed(2);
-    const [header] = [...writeExportLines(new EventLinesWriter(run.header), replayFlattenedRun({ ...run, events: 0 }))];
+    const [header] = [...writeExportLines(makeEventLinesWriter(run.header), replayFlattenedRun({ ...run, events: 0 }))];
     expect(JSON.parse(header!)).toMatchObject({ format: 'synod-events', version: 1, seed: 2, configuration: run.header.config });
     expect(header).toContain('"members":["n1"');
   });
