@@ -1,5 +1,5 @@
 import { ok, errorResult, type Result, type EventNumber, type Micros } from '../../base/index.ts';
-import { ANNOTATION_LIMITS, pickBookmarkFields, appendBookmarksToRunNotes, pickAnnotations } from './run-annotations.ts';
+import { ANNOTATION_LIMITS, pickBookmarkFields, pickAnnotations, appendBookmarksToNotes } from './run-annotations.ts';
 import type { RunAnnotations, Bookmark } from './run-annotations.ts';
 
 /** A bookmark with its virtual time, which is known once its event has been executed. */
@@ -82,12 +82,10 @@ export class AnnotationStore {
     this.pending.delete(branch);
   }
 
-  /** Call after restoring a run. Moves bookmarks whose event was never executed into the run's notes, and returns their count. */
-  settle(): number {
-    const orphaned = allValues(this.pending).sort(compareBookmarks);
-    this.notes = appendBookmarksToRunNotes(this.about(), orphaned).about.notes;
+  /** Call after restoring a run. Moves bookmarks whose event was never executed into the run's notes. */
+  settle(): void {
+    this.notes = appendBookmarksToNotes(this.notes, allValues(this.pending).sort(compareBookmarks));
     this.pending.clear();
-    return orphaned.length;
   }
 }
 

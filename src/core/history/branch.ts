@@ -5,8 +5,8 @@ import type { Moment } from './moment.ts';
 import type { RunBranch } from './run.ts';
 import type { Timeline } from './timeline.ts';
 
-/** The run's digest after `event` events. */
-interface EventDigest {
+/** The digest of a branch after `event` events, used to verify a replay. */
+export interface TraceDigest {
   readonly event: EventNumber;
   readonly digest: number;
 }
@@ -37,7 +37,7 @@ export interface Branch {
   violated: boolean;
   /** State snapshots from the fork onward, in event order. Earlier snapshots belong to the parent branch. */
   keyframes: Keyframe[];
-  digests: EventDigest[];
+  digests: TraceDigest[];
 }
 
 export const uninheritedInputs = (b: Branch): readonly InputJournalEntry[] => b.journal.slice(b.inherited);
@@ -106,24 +106,16 @@ export function recordDigestIfDue(branch: Branch, moment: Moment): void {
     branch.digests = digests.filter(({ event }) => event % (2 * distance) === 0);
 }
 
-/** Branch metadata that is stored together with a snapshot of the simulation state. */
-export interface BranchMetadata {
+/** Branch metadata that is stored with a keyframe, so that a run can resume there instead of replaying from the start. */
+export interface BranchMetadata extends Readonly<Pick<Branch, 'forkAt' | 'halt' | 'violated' | 'digests'>> {
   readonly event: EventNumber;
   readonly at: Micros;
-  readonly forkAt: Micros;
-  readonly halt: EngineAssertionHalt | null;
-  readonly violated: boolean;
-  readonly digests: readonly EventDigest[];
   /** Event number and virtual time of each bookmark. */
   readonly bookmarks: readonly (readonly [EventNumber, Micros])[];
   /** Opaque data that the `TimelineObserver` saved for this branch. */
   readonly seen: unknown;
 }
 
-/**
- * Persisted branch state, which lets a run resume from its last saved keyframe instead of replaying from the start. Captures the current
- * metadata of a branch. `seen` is opaque data that the `TimelineObserver` saves with the branch.
- */
 export function captureBranchMetadata(t: Timeline, branch: Branch, seen: unknown): BranchMetadata {
   const { tipEvent: event, tipAt: at, forkAt, halt, violated, digests, id } = branch;
   const bookmarks = t.annotations.bookmarks().flatMap((b) => (b.branch === id ? [[b.event, b.at] as const] : []));

@@ -133,9 +133,9 @@ describe('branches', () => {
 
   it('are renamed to unique names, and deleted with their descendants', () => {
     const t = makeTwiceForkedTimeline();
-    expect(t.rename(3, '  First run ').ok).toBe(true);
+    expect(t.branches.rename(3, '  First run ').ok).toBe(true);
     expect(t.current.name).toBe('First run (2)');
-    expect(t.rename(9, 'x').ok || t.rename(1, '  ').ok).toBe(false);
+    expect(t.branches.rename(9, 'x').ok || t.branches.rename(1, '  ').ok).toBe(false);
     expect(t.prune(1)).toMatchObject({ ok: false, error: '“First run” is the first branch: all others leave from it, so it stays.' });
     expect(t.prune(9).ok).toBe(false);
     expect(t.prune(2).ok).toBe(true);

@@ -1,15 +1,11 @@
-import { errorResult, ok, type Result, type EventNumber, type Micros } from '../../base/index.ts';
+import { errorResult, ok, type Result, type EventNumber } from '../../base/index.ts';
 import type { InputJournalEntry } from '../sim/types.ts';
 import type { Branch } from './branch.ts';
+import type { Moment } from './moment.ts';
 
 /** Maximum number of branches per run. */
 export const MAX_BRANCHES = 100;
 const MAX_BRANCH_NAME_LENGTH = 80;
-
-export interface ForkPoint {
-  readonly event: EventNumber;
-  readonly at: Micros;
-}
 
 export interface BranchIdAndName {
   readonly id?: number;
@@ -43,7 +39,12 @@ export class RunBranches {
   }
 
   /** Adds a branch. Pass `identity.id` to restore a branch with its original ID. */
-  add(identity: BranchIdAndName, parent: Branch | null, fork: ForkPoint, own: readonly InputJournalEntry[] = []): Branch {
+  add(
+    identity: BranchIdAndName,
+    parent: Branch | null,
+    fork: Pick<Moment, 'event' | 'at'>,
+    own: readonly InputJournalEntry[] = [],
+  ): Branch {
     const id = identity.id ?? this.nextId;
     this.nextId = Math.max(this.nextId, id + 1);
     const inherited = parent === null ? [] : parent.journal.filter((e) => e.event < fork.event);
@@ -67,11 +68,6 @@ export class RunBranches {
     return branch;
   }
 
-  hasChildren(branch: Branch): boolean {
-    for (const b of this.byId.values()) if (b.parent === branch) return true;
-    return false;
-  }
-
   drop(branch: Branch): void {
     this.byId.delete(branch.id);
   }
@@ -88,15 +84,6 @@ export class RunBranches {
     if (trimmed === '') return errorResult('The name is empty; expected at least one character.');
     branch.name = this.uniqueName(trimmed, branch);
     return ok(null);
-  }
-
-  /** Returns the branch if it can be deleted with its descendants, otherwise an error. */
-  prunable(id: number): Result<Branch> {
-    const branch = this.byId.get(id);
-    if (branch === undefined) return errorResult(`There is no branch ${id}.`);
-    return branch.parent === null
-      ? errorResult(`“${branch.name}” is the first branch: all others leave from it, so it stays.`)
-      : ok(branch);
   }
 
   /** Returns the branch and all its descendants, parents first. */

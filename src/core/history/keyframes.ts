@@ -4,6 +4,7 @@
 import { partitionPoint, type EventNumber, type Micros } from '../../base/index.ts';
 import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
+import { findForkParent } from './branches.ts';
 
 /** This many state snapshots take about 140 MB in a run of a million events. Replay costs about 1.6 µs per event. */
 const MAX_KEYFRAMES = 1000;
@@ -31,7 +32,7 @@ function keyframeOf(moment: Moment): Keyframe {
 
 /** Maintains the keyframes of all branches. Owned by the timeline. */
 export class KeyframeIndex {
-  private distance = INITIAL_INTERVAL;
+  interval = INITIAL_INTERVAL;
   private total = 0;
   private readonly max: number;
 
@@ -39,21 +40,11 @@ export class KeyframeIndex {
     this.max = max;
   }
 
-  get interval(): number {
-    return this.distance;
-  }
-
-  /** Adds a state snapshot if the snapshot interval has elapsed. Call after every event that extends a branch. */
+  /** Call after every executed or replayed event. Replay adds keyframes too, because a run that was just opened has only a few. */
   addIfDue(branch: Branch, moment: Moment, branches: Iterable<Branch>): void {
-    if (moment.event % this.distance !== 0) return;
-    branch.keyframes.push(keyframeOf(moment));
-    if (++this.total > this.max) this.thin(branches);
-  }
-
-  /** Adds a missing state snapshot during replay. A run that was just opened has only a few, widely spaced snapshots. */
-  fill(branch: Branch, moment: Moment, branches: Iterable<Branch>): void {
     const { event } = moment;
-    const { keyframes } = branch;
+    if (event % this.interval !== 0) return;
+    const { keyframes } = findForkParent(branch, event);
     const before = lastAtOrBefore(keyframes, event);
     if (before >= 0 && keyframes[before]!.event === event) return;
     keyframes.splice(before + 1, 0, keyframeOf(moment));
@@ -101,10 +92,10 @@ export class KeyframeIndex {
   }
 
   private thin(branches: Iterable<Branch>): void {
-    this.distance *= 2;
+    this.interval *= 2;
     this.total = 0;
     for (const b of branches) {
-      b.keyframes = b.keyframes.filter((k) => k.event % this.distance === 0);
+      b.keyframes = b.keyframes.filter((k) => k.event % this.interval === 0);
       this.total += b.keyframes.length;
     }
   }

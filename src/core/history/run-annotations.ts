@@ -90,18 +90,13 @@ export function formatBookmarkQuestion({ question }: Bookmark): string {
   return [question.ask, answers, question.why].filter(Boolean).join(' — ');
 }
 
-/** Appends bookmarks whose event no longer exists to the run's notes, to keep their text. `left` counts those that did not fit. */
-export function appendBookmarksToRunNotes(
-  about: RunAnnotations,
-  orphaned: readonly Bookmark[],
-): { readonly about: RunAnnotations; readonly left: number } {
-  let { notes } = about;
-  let left = 0;
+/** Returns the notes with the text of bookmarks whose event no longer exists, as far as it fits. */
+export function appendBookmarksToNotes(notes: string, orphaned: readonly Bookmark[]): string {
+  let extended = notes;
   for (const b of orphaned) {
     const body = [b.text, formatBookmarkQuestion(b)].filter(Boolean).join('\n');
-    const paragraph = `${notes === '' ? '' : '\n\n'}Bookmark at event ${b.event}, “${b.title}”${body === '' ? '.' : `: ${body}`}`;
-    if (notes.length + paragraph.length > ANNOTATION_LIMITS.notes) left++;
-    else notes += paragraph;
+    const paragraph = `${extended === '' ? '' : '\n\n'}Bookmark at event ${b.event}, “${b.title}”${body === '' ? '.' : `: ${body}`}`;
+    if (extended.length + paragraph.length <= ANNOTATION_LIMITS.notes) extended += paragraph;
   }
-  return { about: { ...about, notes, bookmarks: about.bookmarks.filter((b) => !orphaned.includes(b)) }, left };
+  return extended;
 }

@@ -179,8 +179,7 @@ export class Timeline {
   private runTo(moment: Moment, branch: Branch, event: EventNumber): Moment {
     while (moment.event < event) {
       assert(moment.step(branch.journal) !== null, 'what happened once happens again', { event, at: moment.event });
-      if (moment.event % this.keyframes.interval === 0)
-        this.keyframes.fill(findForkParent(branch, moment.event), moment, this.branches.all());
+      this.keyframes.addIfDue(branch, moment, this.branches.all());
     }
     return moment;
   }
@@ -252,22 +251,19 @@ export class Timeline {
     return ok(null);
   }
 
-  rename(id: number, name: string): Result<null> {
-    return this.branches.rename(id, name);
-  }
-
   /** Deletes a branch and its descendants, and returns their data for undo. Switches to the parent if the current branch is deleted. */
   prune(id: number): Result<DeletedBranches> {
-    const found = this.branches.prunable(id);
-    if (!found.ok) return found;
-    const deleted = this.branches.subtree(found.value);
+    const found = this.branches.get(id);
+    if (found === undefined) return errorResult(`There is no branch ${id}.`);
+    if (found.parent === null) return errorResult(`“${found.name}” is the first branch: all others leave from it, so it stays.`);
+    const deleted = this.branches.subtree(found);
     const bookmarks = this.annotations.bookmarks().filter((m) => deleted.some((b) => b.id === m.branch));
     const pruned = {
       branches: deleted.map(branching.toReplayableBranch),
       journal: new Map(deleted.map((b) => [b.id, branching.uninheritedInputs(b)])),
       bookmarks,
     };
-    if (deleted.includes(this.current)) this.switchTo(found.value.parent!.id);
+    if (deleted.includes(this.current)) this.switchTo(found.parent.id);
     for (const b of deleted.reverse()) if (this.branches.get(b.id) === b) this.drop(b);
     return ok(pruned);
   }
@@ -359,7 +355,7 @@ export class Timeline {
     const left = this.current;
     left.end = this.live;
     if (this.restoring) return;
-    if (branching.isEmptyBranch(left) && !this.branches.hasChildren(left)) this.drop(left);
+    if (branching.isEmptyBranch(left) && this.branches.subtree(left).length === 1) this.drop(left);
     else this.options.persist?.(this);
   }
 

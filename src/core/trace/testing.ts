@@ -6,8 +6,8 @@ import type { EventRecord, Flight } from '../sim/events.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../sim/world.ts';
-import type { TraceDigest } from './trace-file.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
+import type { TraceDigest } from '../history/branch.ts';
 
 /** An input, or a function that builds an input from the in-flight messages. */
 type ScriptedInput = SimulationInput | ((flights: readonly Flight<MultiPaxos>[]) => SimulationInput);

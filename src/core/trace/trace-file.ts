@@ -8,9 +8,11 @@ import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, settingsAddedAfter, toStoredCon
 import { parseJsonLines, TraceFormatError, type JsonObject } from './read-lines.ts';
 import { TraceReader } from './trace-reader.ts';
 import { findLaterSyntax } from './upgrade.ts';
-import { TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
+import { TRACE_FILE_VERSION, TRACE_FORMAT, type TraceFile } from './version.ts';
+import type { TraceDigest } from '../history/branch.ts';
 
-export { TRACE_FILE_VERSION, type TraceDigest, type TraceFile } from './version.ts';
+export { TRACE_FILE_VERSION, type TraceFile } from './version.ts';
+export type { TraceDigest };
 
 /**
  * Serializes a run. The end line holds the line count, so that readers detect missing lines. Pass `engine` for a run of a frozen engine,

@@ -12,9 +12,10 @@ import { quoteForError, isJsonObject, rejectTrace, type JsonObject } from './rea
 import { RUN_DATA_LIMITS, eventNumberSchema as count, nodeIdSchema } from './value-schemas.ts';
 import * as runSchemas from './schema.ts';
 import { findLaterSyntax, upgradeTraceHeader } from './upgrade.ts';
-import { TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
+import { TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceFile } from './version.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { findRunHeaderError } from '../sim/validate-input.ts';
+import type { TraceDigest } from '../history/branch.ts';
 
 // Schemas for the lines of the current trace file version. The header is validated in parts so that errors name the exact field.
 

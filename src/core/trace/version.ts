@@ -1,6 +1,6 @@
-import type { EventNumber } from '../../base/index.ts';
 import type { Run } from '../history/run.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../sim/engines.ts';
+import type { TraceDigest } from '../history/branch.ts';
 
 export const TRACE_FORMAT = 'synod-trace';
 /** Version of the trace file syntax. The reader supports all earlier versions. */
@@ -13,12 +13,6 @@ export const MAX_EVENTS_BETWEEN_DIGESTS = 10_000;
  * larger than an overnight run.
  */
 export const MAX_UNVERIFIED_EVENTS = 100_000_000;
-
-/** Hash of the first `event` events of a branch, used to verify a replay. */
-export interface TraceDigest {
-  readonly event: EventNumber;
-  readonly digest: number;
-}
 
 export interface TraceFile {
   readonly run: Run;

@@ -8,12 +8,12 @@ import { PAXOS_NARRATION } from '../../protocols/paxos/narration.ts';
 import { PAXOS_PRESENTATION } from '../../protocols/paxos/presentation.ts';
 import { protocolStepsOf } from '../../protocols/steps.ts';
 import { DEFERRED_HANDLERS } from '../host/deferred-handlers.ts';
-import { requestHandlers } from '../host/handlers.ts';
 import { makeEngineRouter } from '../host/router.ts';
 import { sleep } from '../host/sleep.ts';
 import { FakeBrowserStorage, HostTestPage, TEST_SCENARIO } from '../host/testing.ts';
 import { makeJobServer } from '../jobs/serve-jobs.ts';
 import { loadProtocols } from './load-protocols.ts';
+import { requestHandlers } from '../host/host.ts';
 
 const RAFT = 'cluster 3 protocol=raft\nrun until leader';
 const TABLE = 'cluster 3\nholds n1 promised 1.n1, voted 1 1.n1 x=1';

@@ -5,11 +5,13 @@ import { describeInput } from '../../core/narration/describe-input.ts';
 import { describeNodeRefusal } from '../../core/narration/describe.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { beginBranchComparison } from './compare-branches.ts';
-import { queueMutation, queueQuery, requireOpenRun } from './handler-context.ts';
-import type { HandlerContext, RequestHandlerMap } from './host.ts';
+import { queueMutation, queueQuery, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
 import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { updateRunListEntry } from './open-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
+import type { RunAnnotations } from '../../core/history/run-annotations.ts';
+
+const PROGRESS_INTERVAL_MS = 150;
 
 export const actionHandlers = {
   input: (context, { input: requested, joined = false }) =>
@@ -35,24 +37,12 @@ export const actionHandlers = {
     }),
 
   'switch-branch': (context, { branch }) =>
-    queueMutation(context, async (run) => {
-      await context.pump.pause();
+    queuePausedMutation(context, async (run) => {
       unwrapOrReject(run.timeline.switchTo(branch));
       context.playhead.set(run.timeline.shown.at);
       await persistBranchChange(run);
-      return null;
     }),
-} satisfies Partial<RequestHandlerMap>;
 
-// Saves a branch change and the current branch's last event, so that the run reopens on that branch.
-async function persistBranchChange({ recorder, timeline }: LiveRun): Promise<void> {
-  recorder.markBranchesChanged();
-  await recorder.commitAtTip(timeline);
-}
-
-const PROGRESS_INTERVAL_MS = 150;
-
-export const branchHandlers = {
   /**
    * Adds an externally computed history as a new branch, executes it up to event `tip` and shows its fork point. Other branches are
    * unchanged.
@@ -85,9 +75,8 @@ export const branchHandlers = {
   'rename-branch': (context, { branch, name }) =>
     queueMutation(context, async (run) => {
       assertRunWritable(run);
-      unwrapOrReject(run.timeline.rename(branch, name));
+      unwrapOrReject(run.timeline.branches.rename(branch, name));
       await persistBranchChange(run);
-      return null;
     }),
 
   'remove-branch': (context, { branch }) =>
@@ -115,7 +104,6 @@ export const branchHandlers = {
       unwrapOrReject(await context.queue.drive(restoreDeletedBranches(run.timeline, pruned)));
       run.pruned = null;
       run.recorder.recordRestoredBranches(pruned);
-      return null;
     }),
 
   /** Compares copies of the branches outside the task queue, so the run can continue during the comparison. */
@@ -127,37 +115,20 @@ export const branchHandlers = {
       if (a === b) throw new UserFacingError(`“${a.name}” cannot be compared with itself. Choose two different branches.`);
       return beginBranchComparison(timeline, a, b);
     });
-    const slice = context.queue.slice();
     let lastReportAt = context.deps.now();
-    for (;;) {
-      const step = work.next();
-      if (step.done === true) return step.value;
-      if (slice.over()) await slice.pause();
+    return context.queue.drive(work, (progress) => {
       if (context.compareGeneration !== generation) throw new UserFacingError('The comparison was stopped.');
-      if (context.deps.now() - lastReportAt < PROGRESS_INTERVAL_MS) continue;
+      if (context.deps.now() - lastReportAt < PROGRESS_INTERVAL_MS) return;
       lastReportAt = context.deps.now();
-      context.deps.post({ type: 'comparing', ...step.value });
-    }
+      context.deps.post({ type: 'comparing', ...progress });
+    });
   },
 
-  'stop-comparing': (context) => {
-    context.compareGeneration++;
-    return Promise.resolve(null);
-  },
-} satisfies Partial<RequestHandlerMap>;
+  'stop-comparing': (context) => void context.compareGeneration++,
 
-export const metadataHandlers = {
-  notation: (context, { notation }) =>
-    updateMetadata(context, ({ timeline }) => {
-      timeline.annotations.notation = notation;
-      return null;
-    }),
+  notation: (context, { notation }) => annotate(context, { notation }),
 
-  about: (context, { title, author, notes }) =>
-    updateMetadata(context, ({ timeline }) => {
-      Object.assign(timeline.annotations, { title, author, notes });
-      return null;
-    }),
+  about: (context, { title, author, notes }) => annotate(context, { title, author, notes }),
 
   'put-bookmark': (context, { bookmark }) => updateMetadata(context, ({ timeline }) => unwrapOrReject(timeline.putBookmark(bookmark))),
 
@@ -165,9 +136,17 @@ export const metadataHandlers = {
     updateMetadata(context, ({ timeline }) => unwrapOrReject(timeline.annotations.remove(branch, event))),
 } satisfies Partial<RequestHandlerMap>;
 
+// Saves a branch change and the current branch's last event, so that the run reopens on that branch.
+async function persistBranchChange({ recorder, timeline }: LiveRun): Promise<void> {
+  recorder.markBranchesChanged();
+  await recorder.commitAtTip(timeline);
+}
+
+const annotate = (context: HandlerContext, fields: Partial<Omit<RunAnnotations, 'bookmarks'>>): Promise<void> =>
+  updateMetadata(context, ({ timeline }) => void Object.assign(timeline.annotations, fields));
+
 function updateMetadata<T>(context: HandlerContext, change: (run: LiveRun) => T): Promise<T> {
-  return context.queue.run(async () => {
-    const run = requireOpenRun(context);
+  return queueQuery(context, async (run) => {
     assertRunWritable(run);
     const { title } = run.timeline.annotations;
     const done = change(run);

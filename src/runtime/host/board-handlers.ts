@@ -1,8 +1,7 @@
 // Handlers for the board: its view, moving by steps, and the guided view's two experiments.
 import { measureCommitLatency } from '../../core/metrics/commit-latency.ts';
 import { planCrashMidWrite } from '../../core/steps/crash-mid-write.ts';
-import { queueMutation, queueQuery } from './handler-context.ts';
-import type { RequestHandlerMap } from './host.ts';
+import { queueQuery, queuePausedMutation, type RequestHandlerMap } from './handler-context.ts';
 import { assertRunWritable } from './live-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 
@@ -13,7 +12,6 @@ export const boardHandlers = {
   board: (context, { view, steps, slots = [] }) => {
     context.sender.board = view === null ? null : { view, steps, slots };
     context.sender.changed(false);
-    return Promise.resolve(null);
   },
 
   'frame-at': (context, { event, view, stepIndex, log }) =>
@@ -22,8 +20,7 @@ export const boardHandlers = {
   'steps-between': (context, { from, to }) => queueQuery(context, ({ steps }) => steps.between(from, to)),
 
   'show-step': (context, { to }) =>
-    queueMutation(context, async (run) => {
-      await context.pump.pause();
+    queuePausedMutation(context, async (run) => {
       const { timeline, steps } = run;
       const target = to === 'next' ? steps.next() : to === 'previous' ? steps.previous() : to;
       if (target === undefined) return { moved: false };
@@ -39,8 +36,7 @@ export const boardHandlers = {
     }),
 
   'crash-mid-write': (context) =>
-    queueMutation(context, async (run) => {
-      await context.pump.pause();
+    queuePausedMutation(context, async (run) => {
       const { timeline } = run;
       let forked: number | null = null;
       const plan = unwrapOrReject(planCrashMidWrite(timeline.shown.world));

@@ -2,8 +2,7 @@
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { Moment } from '../../core/history/moment.ts';
 import type { AnyEventRecord, InputJournalEntry } from '../../core/sim/types.ts';
-import { queueQuery } from './handler-context.ts';
-import type { HandlerContext } from './host.ts';
+import { queueQuery, type HandlerContext } from './handler-context.ts';
 import type { LiveRun } from './live-run.ts';
 
 export interface ReplayObserver {

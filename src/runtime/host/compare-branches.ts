@@ -14,6 +14,7 @@ import { formatEntryPhrase } from '../../core/narration/narration-helpers.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../../core/view/project-node.ts';
 import type { ComparedBranch, BranchComparison, RunOutcomeSummary, NodeOutcomeSummary } from './protocol.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
+import type { RestoreProgress } from '../../core/history/restore.ts';
 
 function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment): RunOutcomeSummary {
   const leader = buildLeaderFrame(world);
@@ -59,11 +60,6 @@ const MAX_EVENTS_SHOWN = 12;
 /** Number of events replayed per branch before the comparison generator yields. */
 const EVENTS_PER_YIELD = 100;
 
-export interface CompareProgress {
-  readonly done: number;
-  readonly total: number;
-}
-
 interface BranchCursor {
   readonly branch: Branch;
   readonly journal: readonly InputJournalEntry[];
@@ -77,7 +73,7 @@ interface BranchCursor {
 }
 
 /** Copies the required state from the timeline, so the returned generator is independent of it. */
-export function beginBranchComparison(t: Timeline, a: Branch, b: Branch): Generator<CompareProgress, BranchComparison> {
+export function beginBranchComparison(t: Timeline, a: Branch, b: Branch): Generator<RestoreProgress, BranchComparison> {
   const divergence = findDivergenceEvent(a, b);
   const until = Math.min(a.tipAt, b.tipAt);
   const makeCursor = (branch: Branch): BranchCursor => ({
@@ -90,15 +86,10 @@ export function beginBranchComparison(t: Timeline, a: Branch, b: Branch): Genera
     end: t.momentOf(branch, branch.tipEvent),
     meanwhile: t.momentOfTime(branch, until),
   });
-  return compare([makeCursor(a), makeCursor(b)], divergence, until);
+  return compare(makeCursor(a), makeCursor(b), divergence, until);
 }
 
-function* compare(
-  sides: readonly [BranchCursor, BranchCursor],
-  divergence: EventNumber,
-  until: Micros,
-): Generator<CompareProgress, BranchComparison> {
-  const [a, b] = sides;
+function* compare(a: BranchCursor, b: BranchCursor, divergence: EventNumber, until: Micros): Generator<RestoreProgress, BranchComparison> {
   const common = stepTo(a, divergence);
   stepTo(b, divergence);
   const digest = a.moment.world.digest();
@@ -106,12 +97,10 @@ function* compare(
   if (digest !== b.moment.world.digest())
     throw new Error(`the branches differ before event ${divergence}, where neither has an input of its own`);
   const ends = divergence >= Math.min(a.tip, b.tip);
-  const divergesAt = Math.min(...sides.map((s) => s.moment.nextAt(s.journal) ?? s.moment.at));
   const found = yield* findFirstDifference(a, b, divergence);
-  for (const s of sides) recordNextEvents(s, CONTEXT_EVENTS);
+  for (const s of [a, b]) for (const event of stepTo(s, Math.min(s.tip, s.moment.event + CONTEXT_EVENTS))) recordEvent(s, event);
   return {
     parts: ends ? null : divergence,
-    partsAt: ends ? until : divergesAt,
     common: { events: divergence, digest: formatDigest(digest), last: common },
     sides: [sideOf(a, divergence, found?.[0] ?? null), sideOf(b, divergence, found?.[1] ?? null)],
     slot: findFirstDifferingSlot(a.end, b.end),
@@ -140,7 +129,7 @@ function* findFirstDifference(
   a: BranchCursor,
   b: BranchCursor,
   divergence: EventNumber,
-): Generator<CompareProgress, [EventNumber, EventNumber] | null> {
+): Generator<RestoreProgress, [EventNumber, EventNumber] | null> {
   const total = Math.min(a.tip, b.tip) - divergence;
   for (let n = 1; ; n++) {
     const left = nextSimulatedEvent(a);
@@ -180,14 +169,6 @@ function recordCommonEvent(s: BranchCursor, event: DescribedEvent, divergence: E
 function recordEvent(s: BranchCursor, event: DescribedEvent): void {
   s.events.push(...s.recent, event);
   s.recent = [];
-}
-
-function recordNextEvents(s: BranchCursor, count: number): void {
-  for (let n = 0; n < count && s.moment.event < s.tip; n++) {
-    const event = step(s);
-    if (event === null) return;
-    recordEvent(s, event);
-  }
 }
 
 function stepTo(s: BranchCursor, event: EventNumber): DescribedEvent[] {

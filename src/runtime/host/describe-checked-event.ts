@@ -17,3 +17,7 @@ export function describeEventWithViolation(record: AnyEventRecord, moment: Momen
     topics: ['violation', ...described.topics],
   };
 }
+
+/** The sentence that a frame shows for the state's latest event. */
+export const describeLatestEvent = (moment: Moment): string =>
+  moment.record === null ? 'Nothing has happened yet.' : describeEventWithViolation(moment.record, moment).text;

@@ -1,7 +1,6 @@
 // The current implementation of `SimulatorEngine`. `npm run freeze` bundles it with its dependencies to preserve this version.
 import type { SimulatorEngine } from '../engines/engine.ts';
-import { requestHandlers } from './handlers.ts';
-import { makeHost as makeTodaysHost } from './host.ts';
+import { makeHost as makeTodaysHost, requestHandlers } from './host.ts';
 import { currentTraceOperations as todaysTraces } from '../traces/current-traces.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 

@@ -1,6 +1,54 @@
-import type { HandlerContext } from './host.ts';
+// The state that request handlers share, and the ways in which they queue their work.
 import { UserFacingError } from './rejected-error.ts';
 import type { LiveRun } from './live-run.ts';
+import type { EngineDeps } from '../engines/engine.ts';
+import type { EngineWorkerMessage, EngineReplies } from './protocol.ts';
+import type { SerialQueue } from './serial-queue.ts';
+import type { Playhead } from './playhead.ts';
+import type { PageUpdateSender } from './update-sender.ts';
+import type { PlaybackLoop } from './playback-loop.ts';
+import type { RunLibrary } from '../storage/library.ts';
+import type { BranchReplay } from './branch-replay.ts';
+import type { TrendCollector } from '../../core/metrics/trend.ts';
+import type { GoalTracker } from '../../core/scenario/goal-tracker.ts';
+import type { EngineRequest } from './check-request.ts';
+
+export interface EngineHostDeps extends Omit<EngineDeps, 'post'> {
+  readonly post: (message: EngineWorkerMessage) => void;
+}
+
+/** State shared by all request handlers. */
+export interface HandlerContext {
+  readonly deps: EngineHostDeps;
+  readonly queue: SerialQueue;
+  readonly playhead: Playhead;
+  readonly sender: PageUpdateSender;
+  readonly pump: PlaybackLoop;
+  /** The stored runs. Null until the page's first request. */
+  library: RunLibrary | null;
+  run: LiveRun | null;
+  readonly trend: BranchReplay<TrendCollector>;
+  readonly goals: BranchReplay<GoalTracker>;
+  /** Incremented to cancel the current branch comparison, on each compare or stop request. */
+  compareGeneration: number;
+  /** Incremented to cancel opening a file. */
+  openGeneration: number;
+  /** Incremented on each space-time diagram request, which cancels the previous one. */
+  spaceTimeGeneration: number;
+  /** Incremented on each request that cancels a long-running operation. */
+  cancelGeneration: number;
+  /** Incremented on each user-initiated request, so that a long-running task can detect the request and yield. */
+  interactiveRequests: number;
+}
+
+/** A handler whose reply is null returns nothing. */
+type HandlerResult<K extends EngineRequest['type']> = EngineReplies[K] extends null ? void : EngineReplies[K];
+
+export type RequestHandler<K extends EngineRequest['type']> = (
+  context: HandlerContext,
+  request: Extract<EngineRequest, { type: K }>,
+) => HandlerResult<K> | Promise<HandlerResult<K>>;
+export type RequestHandlerMap = { readonly [K in EngineRequest['type']]: RequestHandler<K> };
 
 export function requireOpenRun(context: HandlerContext): LiveRun {
   if (context.run === null) throw new UserFacingError('No run is open yet.');
@@ -18,6 +66,13 @@ export function queueMutation<T>(context: HandlerContext, task: (run: LiveRun) =
     }
   });
 }
+
+/** Like `queueMutation`, but pauses playback first. */
+export const queuePausedMutation = <T>(context: HandlerContext, task: (run: LiveRun) => Promise<T> | T): Promise<T> =>
+  queueMutation(context, async (run) => {
+    await context.pump.pause();
+    return task(run);
+  });
 
 /** Queues a read-only task on the open run. */
 export const queueQuery = <T>(context: HandlerContext, task: (run: LiveRun) => Promise<T> | T): Promise<T> =>

@@ -2,8 +2,9 @@
 // the requested run replaces it.
 import { openInMemoryRunLibrary } from '../storage/ephemeral-library.ts';
 import type { RunLibrary } from '../storage/library.ts';
-import type { OpenedStore, OpenStoreOptions, RunStore } from '../storage/store.ts';
+import type { OpenedStore, OpenStoreOptions } from '../storage/store.ts';
 import { isFrozenEngine } from '../../core/sim/engines.ts';
+import type { RunStore } from '../storage/persistent-store.ts';
 
 export class EngineHostRunLibrary {
   /** Called when the requested run replaces the initial placeholder run, before it is displayed. */

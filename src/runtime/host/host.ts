@@ -1,55 +1,34 @@
 // The engine side of the page protocol. Every request gets exactly one reply, a value or an error, after its changes have been sent. The
 // host only dispatches to handlers. It runs in the worker, and in tests with a fake clock.
+import { DEFERRED_HANDLERS } from '#on-demand/runtime/host/deferred-handlers.ts';
 import { AssertionFailure } from '../../base/assert.ts';
 import { errorMessageOf } from '../../base/index.ts';
-import type { TrendCollector } from '../../core/metrics/trend.ts';
-import type { GoalTracker } from '../../core/scenario/goal-tracker.ts';
-import type { EngineDeps, EngineHost } from '../engines/engine.ts';
-import type { RunLibrary } from '../storage/library.ts';
+import type { EngineHost } from '../engines/engine.ts';
 import { validateEngineRequest } from './check-request.ts';
-import { requestHandlers } from './handlers.ts';
 import { SerialQueue } from './serial-queue.ts';
-import type { LiveRun } from './live-run.ts';
 import { BranchReplay } from './branch-replay.ts';
 import { Playhead } from './playhead.ts';
-import type { EngineWorkerMessage, EngineReplies, EngineRequest } from './protocol.ts';
+import type { EngineRequest } from './protocol.ts';
 import { PlaybackLoop } from './playback-loop.ts';
 import { UserFacingError } from './rejected-error.ts';
 import { PageUpdateSender } from './update-sender.ts';
+import type { RequestHandlerMap, EngineHostDeps, HandlerContext, RequestHandler } from './handler-context.ts';
+import { boardHandlers } from './board-handlers.ts';
+import { handleEngineStart } from './start-handler.ts';
 
-export interface EngineHostDeps extends Omit<EngineDeps, 'post'> {
-  readonly post: (message: EngineWorkerMessage) => void;
-}
+export const requestHandlers: RequestHandlerMap = {
+  ...DEFERRED_HANDLERS,
+  ...boardHandlers,
+  start: handleEngineStart,
+  'choose-engine': () => Promise.reject(new UserFacingError('Only the router can choose an engine.')),
+  painted: (context) => context.sender.painted(),
+};
 
-/** State shared by all request handlers. */
-export interface HandlerContext {
-  readonly deps: EngineHostDeps;
-  readonly queue: SerialQueue;
-  readonly playhead: Playhead;
-  readonly sender: PageUpdateSender;
-  readonly pump: PlaybackLoop;
-  /** The stored runs. Null until the page's first request. */
-  library: RunLibrary | null;
-  run: LiveRun | null;
-  readonly trend: BranchReplay<TrendCollector>;
-  readonly goals: BranchReplay<GoalTracker>;
-  /** Incremented to cancel the current branch comparison, on each compare or stop request. */
-  compareGeneration: number;
-  /** Incremented to cancel opening a file. */
-  openGeneration: number;
-  /** Incremented on each space-time diagram request, which cancels the previous one. */
-  spaceTimeGeneration: number;
-  /** Incremented on each request that cancels a long-running operation. */
-  cancelGeneration: number;
-  /** Incremented on each user-initiated request, so that a long-running task can detect the request and yield. */
-  interactiveRequests: number;
-}
+/** The requests that lead to the first step. All others may need the deferred code. */
+const STARTUP_REQUESTS: readonly EngineRequest['type'][] = ['start', 'board', 'painted'];
 
-export type RequestHandler<K extends EngineRequest['type']> = (
-  context: HandlerContext,
-  request: Extract<EngineRequest, { type: K }>,
-) => Promise<EngineReplies[K]>;
-export type RequestHandlerMap = { readonly [K in EngineRequest['type']]: RequestHandler<K> };
+export const mustWaitForDeferredCode = ({ type }: EngineRequest): boolean =>
+  !STARTUP_REQUESTS.includes(type) && !('play' in requestHandlers);
 
 /** Requests that cancel a long step or a run-until in progress. */
 const CANCELING_REQUESTS: readonly EngineRequest['type'][] = [
@@ -74,8 +53,7 @@ export function makeHost(deps: EngineHostDeps): EngineHost {
   const context = makeContext(deps);
   return {
     receive: (message) => {
-      const id = idOf(message);
-      if (id !== null) void respond(context, id, message);
+      if (hasRequestId(message)) void respond(context, message.id, message);
     },
   };
 }
@@ -114,7 +92,8 @@ async function respond(context: HandlerContext, id: number, message: unknown): P
     const quiet = PLAYBACK_REQUESTS.includes(request.value.type);
     if (!quiet) context.interactiveRequests++;
     if (CANCELING_REQUESTS.includes(request.value.type)) context.cancelGeneration++;
-    const value = await handle(context, request.value);
+    const handler = requestHandlers[request.value.type] as RequestHandler<EngineRequest['type']>;
+    const value = (await handler(context, request.value)) ?? null;
     if (!painted) await context.run?.recorder.commit(context.run.timeline);
     if (!quiet) await context.sender.catchUp();
     post({ type: 'reply', id, ok: true, value });
@@ -126,21 +105,11 @@ async function respond(context: HandlerContext, id: number, message: unknown): P
   context.sender.flush(!(painted && playing && speed > 1));
 }
 
-function handle<K extends EngineRequest['type']>(
-  context: HandlerContext,
-  request: Extract<EngineRequest, { type: K }>,
-): Promise<EngineReplies[K]> {
-  const handler = requestHandlers[request.type as K] as unknown as RequestHandler<K>;
-  return handler(context, request);
-}
-
 function toErrorMessage(error: unknown): string {
   if (error instanceof UserFacingError) return error.message;
   const detail = errorMessageOf(error);
   return error instanceof AssertionFailure ? `The simulator reached an invalid state: ${detail}.` : `The simulator failed: ${detail}.`;
 }
 
-function idOf(message: unknown): number | null {
-  if (typeof message !== 'object' || message === null || !('id' in message)) return null;
-  return typeof message.id === 'number' ? message.id : null;
-}
+export const hasRequestId = (message: unknown): message is { readonly id: number } =>
+  typeof message === 'object' && message !== null && 'id' in message && typeof message.id === 'number';

@@ -13,32 +13,22 @@ import type { KeyframeStore } from '../storage/keyframe-store.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
 import type { RunPersister } from './recorder.ts';
 import { UserFacingError } from './rejected-error.ts';
-import { TimelineMarkerCollector, type BranchTimelineMarkers } from './time-track.ts';
+import { TimelineMarkerCollector } from './time-track.ts';
 import { StepCursor } from './step-cursor.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
 
-/** Forwards simulation events to `TimelineMarkerCollector` and, once one is attached, to `RunPersister`. */
-export class RunObserver implements TimelineObserver {
-  readonly track = new TimelineMarkerCollector();
+/** Collects timeline markers, and forwards simulation events to `RunPersister` once one is attached. */
+export class RunObserver extends TimelineMarkerCollector {
   recorder: RunPersister | null = null;
   past: KeyframeStore | null = null;
   /** Optional listener for newly executed events at the end of a branch. */
   extraListener: TimelineObserver['onEvent'] | null = null;
 
-  onEvent(branch: Branch, record: AnyEventRecord, moment: Moment): void {
-    this.track.onEvent(branch, record, moment);
+  override onEvent(branch: Branch, record: AnyEventRecord, moment: Moment): void {
+    super.onEvent(branch, record, moment);
     this.recorder?.observe(record);
     this.extraListener?.(branch, record, moment);
-  }
-  onFork(...fork: Parameters<TimelineObserver['onFork']>): void {
-    this.track.onFork(...fork);
-  }
-  onBranchRestored(branch: Branch, seen: unknown): void {
-    this.track.restore(branch, seen as BranchTimelineMarkers);
-  }
-  onBranchDeleted(...branch: Parameters<TimelineObserver['onBranchDeleted']>): void {
-    this.track.onGone(...branch);
   }
 }
 
@@ -50,7 +40,7 @@ export interface TimelineWithObserver {
 export const makeTimelineOptions = (runObserver: RunObserver): TimelineOptions => ({
   observer: runObserver,
   describeAction: describeInput,
-  persist: (t) => void runObserver.past?.keep(t, t.current, runObserver.track.of(t.current)),
+  persist: (t) => void runObserver.past?.keep(t, t.current, runObserver.of(t.current)),
 });
 
 export function assertRunWritable({ recorder }: LiveRun): void {

@@ -1,17 +1,16 @@
 // Handlers that open a scenario, configuration or trace, and save the open run. The new run replaces the old one only once it is ready, so
 // a failed open changes nothing.
 import { printNotation, notationOf } from '../../base/index.ts';
-import { ok, type Result } from '../../base/result.ts';
+import { ok, errorResult, type Result } from '../../base/result.ts';
 import { ANNOTATION_LIMITS, makeRunAnnotations } from '../../core/history/run-annotations.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
 import { isChallengeFileText, parseChallenge } from '../../core/scenario/challenge.ts';
 import { isScenarioFile } from '../../core/syntax/detect-format.ts';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
-import { queueQuery, requireOpenRun } from './handler-context.ts';
+import { queueQuery, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
 import { titleToFileName } from '../../base/slug.ts';
-import { replayTraceFile, prepareTraceExport } from './replay-trace.ts';
-import type { HandlerContext, RequestHandlerMap } from './host.ts';
+import { replayTraceFile, prepareTraceExport, type ReplayedTrace } from './replay-trace.ts';
 import { storeAndActivateRun, timelineFromHeader, timelineFromScenario, type TimelineToOpen } from './open-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import { loadChallengeStart } from './plan-opening.ts';
@@ -22,39 +21,28 @@ import { loadAlgorithmsOf } from '../engines/load-released.ts';
 const MAX_LINK_DIGESTS = 8;
 
 export const openHandlers = {
-  'open-scenario': (context, { title, scenario }) =>
-    queueReplacement(context, async () => {
-      await storeAndActivateRun(context, await timelineFromScenario(context, title, scenario));
-      return null;
-    }),
+  'open-scenario': (context, { title, scenario }) => replaceRun(context, () => timelineFromScenario(context, title, scenario)),
 
   'open-config': (context, { title, config, at = 0 }) =>
-    queueReplacement(context, async () => {
+    replaceRun(context, () => {
       const about = makeRunAnnotations(title, context.run?.timeline.annotations.notation);
-      await storeAndActivateRun(
-        context,
-        await timelineFromHeader(context, about, { config }, [], (t) => (t.nextAt() ?? Infinity) > at, at),
-      );
-      return null;
+      return timelineFromHeader(context, about, { config }, [], (t) => (t.nextAt() ?? Infinity) > at, at);
     }),
 
   /** Opens a file that contains a trace, a scenario or a challenge. A challenge opens as an assignment. */
-  'open-trace': (context, { name, text }) =>
-    queueReplacement(context, async () => {
-      if (isChallengeFileText(text) || isScenarioFile(text)) {
-        const opening = isChallengeFileText(text) ? timelineFromChallenge(context, name, text) : timelineFromScenario(context, '', text);
-        await storeAndActivateRun(context, await opening);
-        return { note: null };
-      }
-      const { created, note } = unwrapOrReject(await timelineFromTrace(context, name, text));
-      await storeAndActivateRun(context, created);
-      return { note };
-    }),
-
-  'stop-opening': (context) => {
-    context.openGeneration++;
-    return Promise.resolve(null);
+  'open-trace': async (context, { name, text }) => {
+    let note: string | null = null;
+    await replaceRun(context, async () => {
+      if (isChallengeFileText(text)) return timelineFromChallenge(context, name, text);
+      if (isScenarioFile(text)) return timelineFromScenario(context, '', text);
+      const opened = unwrapOrReject(await timelineFromTrace(context, name, text));
+      note = opened.note;
+      return opened;
+    });
+    return { note };
   },
+
+  'stop-opening': (context) => void context.openGeneration++,
 
   save: (context) => queueQuery(context, ({ timeline }) => timelineToTraceFile(timeline)),
 
@@ -75,18 +63,14 @@ export async function timelineFromTrace(
   context: HandlerContext,
   name: string,
   text: string,
-): Promise<Result<{ readonly created: TimelineToOpen; readonly note: string | null }>> {
+): Promise<Result<TimelineToOpen & ReplayedTrace>> {
   await loadProtocols();
   const file = readTrace(text);
   if (!file.ok) return file;
   await loadAlgorithmsOf(file.value.run.header.config.engine);
-  const generation = context.openGeneration;
-  const stopped = (): boolean => context.openGeneration !== generation;
-  const replayed = await replayTraceFile(context.queue, file.value, name, (progress) => context.sender.opening(progress), stopped);
+  const replayed = await replayTraceFile(context, file.value);
   context.sender.opened();
-  if (!replayed.ok) return replayed;
-  const { timeline, watch, note } = replayed.value;
-  return ok({ created: { timeline, watch, at: timeline.shown.at }, note });
+  return replayed.ok ? ok({ ...replayed.value, at: replayed.value.timeline.shown.at }) : errorResult(`${name}: ${replayed.error}`);
 }
 
 /** Opens a homework challenge at its start, with its question and goals in a bookmark. Errors name the invalid line. */
@@ -101,7 +85,7 @@ async function timelineFromChallenge(context: HandlerContext, name: string, text
     throw new UserFacingError(`${name}: found world:${from.kind === 'world' ? from.id : ''}; expected the ID of a built-in scenario.`);
   const created = isScenarioFile(start)
     ? await timelineFromScenario(context, title, start)
-    : unwrapOrReject(await timelineFromTrace(context, name, start)).created;
+    : unwrapOrReject(await timelineFromTrace(context, name, start));
   const { timeline } = created;
   timeline.annotations.title = title || timeline.annotations.title;
   timeline.annotations.notation = printNotation({ ...notationOf(timeline.annotations.notation), ...notationOf(notation) });
@@ -110,11 +94,9 @@ async function timelineFromChallenge(context: HandlerContext, name: string, text
   return created;
 }
 
-// Queues a task that replaces the open run, pausing playback first.
-function queueReplacement<T>(context: HandlerContext, task: () => Promise<T>): Promise<T> {
-  return context.queue.run(async () => {
-    requireOpenRun(context);
+function replaceRun(context: HandlerContext, open: () => Promise<TimelineToOpen>): Promise<void> {
+  return queueQuery(context, async () => {
     await context.pump.pause();
-    return task();
+    await storeAndActivateRun(context, await open());
   });
 }

@@ -10,10 +10,10 @@ import { loadCodeForRun } from '../engines/load-protocols.ts';
 import { loadAlgorithmsOf } from '../engines/load-released.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions } from '../storage/store.ts';
-import type { HandlerContext } from './host.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
 import { RunPersister } from './recorder.ts';
 import { unwrapOrReject } from './rejected-error.ts';
+import type { HandlerContext } from './handler-context.ts';
 
 /** A newly created timeline, positioned at the first state to display. */
 export interface TimelineToOpen extends TimelineWithObserver {
@@ -66,7 +66,7 @@ export async function storeAndActivateRun(
   const recorder = new RunPersister(store, (notice) => context.sender.notice(notice), id);
   await recorder.begin(timeline);
   setActiveRun(context, new LiveRun(timeline, watch, recorder), at);
-  void store.past.keepWhole(timeline, (branch) => watch.track.of(branch));
+  void store.past.keepWhole(timeline, (branch) => watch.of(branch));
   await before?.recorder.store.close();
   await updateRunListEntry(context);
   await library.tidy(id);

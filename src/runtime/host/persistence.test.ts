@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { makeRandomStream, randomBelow } from '../../base/prng.ts';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
 import type { RunDatabase } from '../storage/run-database.ts';
-import { makeStorageFailure } from '../storage/failure.ts';
+import { StorageFailure } from '../storage/failure.ts';
 import { testConfig, FakeBrowserStorage, HostTestPage, PAINT_WAIT_MS } from './testing.ts';
 
 const LOADED = `title Loaded
@@ -221,7 +221,7 @@ describe('a store that fails', () => {
     async (reason) => {
       const device = new FakeBrowserStorage();
       let left = 20;
-      device.wrap = (d) => ({ ...d, commit: (c, p) => (left-- > 0 ? d.commit(c, p) : Promise.reject(makeStorageFailure(reason))) });
+      device.wrap = (d) => ({ ...d, commit: (c, p) => (left-- > 0 ? d.commit(c, p) : Promise.reject(new StorageFailure(reason))) });
       const page = await HostTestPage.open(device, loaded);
       await page.request('play', { speed: 1 });
       await page.advance(1500);
@@ -243,7 +243,7 @@ describe('a store that fails', () => {
   it('reopens a lost connection without a notice', async () => {
     const device = new FakeBrowserStorage();
     let left = 20;
-    device.wrap = (d) => ({ ...d, commit: (c, p) => (left-- === 0 ? Promise.reject(makeStorageFailure('closed')) : d.commit(c, p)) });
+    device.wrap = (d) => ({ ...d, commit: (c, p) => (left-- === 0 ? Promise.reject(new StorageFailure('closed')) : d.commit(c, p)) });
     const page = await HostTestPage.open(device, loaded);
     await page.request('play', { speed: 1 });
     await page.advance(1500);

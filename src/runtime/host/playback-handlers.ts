@@ -4,65 +4,47 @@ import { findStepBackTarget, findStepForwardTarget, type EventPredicate } from '
 import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart } from '../../core/steps/step-units.ts';
 import { conditionHolds, parseCondition, type ScenarioCondition } from '../../core/scenario/condition.ts';
 import { describeEvent } from '../../core/narration/describe.ts';
-import { queueMutation, queueQuery } from './handler-context.ts';
-import type { HandlerContext, RequestHandlerMap } from './host.ts';
+import { queueMutation, queueQuery, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
 import type { LiveRun } from './live-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import type { EngineReplies, StepGranularity } from './protocol.ts';
-import { MAX_RUN_UNTIL_EVENTS, type PlaybackStopCondition } from './playback-loop.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
 import { findConditionWarnings } from '../../core/scenario/warnings.ts';
 
 /** Maximum number of events that one `step` request scans for its target event. */
 const MAX_STEP_EVENTS = 20_000;
+const MAX_RUN_UNTIL_EVENTS = 100_000;
 
-const STEP_PREDICATES: Readonly<Record<StepGranularity, EventPredicate>> = {
-  event: isAnyEvent,
-  message: isDelivery,
-  commit: isSlotNewlyChosen,
-  phase: isPhaseStart,
-  landmark: (record, world) => describeEvent(record, world).interest === 'landmark',
-};
-
-const NOT_FOUND_MESSAGES: Readonly<Record<StepGranularity, string>> = {
-  event: 'No event',
-  message: 'No message delivery',
-  commit: 'No new commit',
-  phase: 'No phase change',
-  landmark: 'No key event',
+const STEP_TARGETS: Readonly<Record<StepGranularity, { readonly name: string; readonly matches: EventPredicate }>> = {
+  event: { name: 'event', matches: isAnyEvent },
+  message: { name: 'message delivery', matches: isDelivery },
+  commit: { name: 'new commit', matches: isSlotNewlyChosen },
+  phase: { name: 'phase change', matches: isPhaseStart },
+  landmark: { name: 'key event', matches: (record, world) => describeEvent(record, world).interest === 'landmark' },
 };
 
 export const playbackHandlers = {
   play: (context, { speed: at, toTip = false, until, mayStand = false }) =>
     queueMutation(context, (run) => {
       const stuck = run.blockedReason();
-      if (stuck !== null && mayStand) return null;
+      if (stuck !== null && mayStand) return;
       if (stuck !== null) throw new UserFacingError(stuck);
       const { atTip, shown } = run.timeline;
-      const atUntil = until !== undefined && until > shown.event ? stopWhen((r) => r.timeline.shown.event >= until) : null;
-      context.pump.play(at, atUntil ?? (toTip && !atTip ? stopWhen((r) => r.timeline.atTip) : null));
-      return null;
+      if (until !== undefined && until > shown.event) context.pump.play(at, { holds: () => run.timeline.shown.event >= until });
+      else context.pump.play(at, toTip && !atTip ? { holds: () => run.timeline.atTip } : null);
     }),
 
-  pause: (context) =>
-    queueMutation(context, async () => {
-      await context.pump.pause();
-      return null;
-    }),
+  pause: (context) => queueMutation(context, () => context.pump.pause()),
 
-  speed: (context, { speed: at }) => {
-    context.pump.setSpeed(at);
-    return Promise.resolve(null);
-  },
+  speed: (context, { speed }) => context.pump.setSpeed(speed),
 
   step: (context, { unit, direction }) => {
     const generation = context.cancelGeneration;
-    return queueMutation(context, async (run) => {
-      await context.pump.pause();
+    return queuePausedMutation(context, async (run) => {
       const { timeline } = run;
       const from = { event: timeline.shown.event, at: Math.floor(context.playhead.at()) };
       if (direction === 1) await stepToNextTarget(context, run, unit, generation);
-      else timeline.seek(await context.queue.drive(findStepBackTarget(timeline, STEP_PREDICATES[unit])));
+      else timeline.seek(await context.queue.drive(findStepBackTarget(timeline, STEP_TARGETS[unit].matches)));
       context.playhead.set(timeline.shown.at);
       await run.recorder.commitAtTip(timeline);
       return from;
@@ -87,15 +69,14 @@ export const playbackHandlers = {
       const condition = parseRunCondition(run, text);
       await context.pump.pause();
       const ended = (reached: boolean): EngineReplies['run-until'] => ({ reached, event: run.timeline.shown.event });
-      if (from === undefined ? holdsInState(condition, run) : await heldSince(context, run, condition, from, generation))
+      if (from === undefined ? holdsNow(condition, run, null) : await heldSince(context, run, condition, from, generation))
         return { reply: ended(true) };
       if (at === null) return { reply: ended(await runUntilUnpaced(context, run, condition, generation)) };
       const reply = new Promise<EngineReplies['run-until']>((resolve) =>
         context.pump.play(at, {
-          holds: (_record, r) => holdsNow(condition, r),
+          holds: () => holdsNow(condition, run),
           done: (reached) => resolve(ended(reached)),
           maxEvents: MAX_RUN_UNTIL_EVENTS,
-          events: 0,
         }),
       );
       return { reply };
@@ -106,23 +87,14 @@ export const playbackHandlers = {
   },
 } satisfies Partial<RequestHandlerMap>;
 
-/** Builds a playback stop condition with no event limit, for a target that is already in the recorded history. */
-const stopWhen = (isTarget: (run: LiveRun) => boolean): PlaybackStopCondition => ({
-  holds: (_record, run) => isTarget(run),
-  done: () => undefined,
-  maxEvents: Infinity,
-  events: 0,
-});
-
 // Finds the target before advancing, so that a failed search leaves the run unchanged.
 async function stepToNextTarget(context: HandlerContext, run: LiveRun, unit: StepGranularity, generation: number): Promise<void> {
   const stuck = run.blockedReason();
   if (stuck !== null) throw new UserFacingError(stuck);
-  const to = await context.queue.drive(findStepForwardTarget(run.timeline, STEP_PREDICATES[unit], MAX_STEP_EVENTS));
+  const { name, matches } = STEP_TARGETS[unit];
+  const to = await context.queue.drive(findStepForwardTarget(run.timeline, matches, MAX_STEP_EVENTS));
   if (to === null)
-    throw new UserFacingError(
-      `${NOT_FOUND_MESSAGES[unit]} within the next ${formatInteger(MAX_STEP_EVENTS)} events. The run has not advanced.`,
-    );
+    throw new UserFacingError(`No ${name} within the next ${formatInteger(MAX_STEP_EVENTS)} events. The run has not advanced.`);
   await advanceUntil(context, run, () => run.timeline.shown.event >= to, generation, MAX_STEP_EVENTS);
 }
 
@@ -144,22 +116,14 @@ async function advanceUntil(
 }
 
 // A seek request is skipped if a newer request has superseded it.
-function seekBy(context: HandlerContext, go: (run: LiveRun) => void, at: number | null): Promise<null> {
+function seekBy(context: HandlerContext, go: (run: LiveRun) => void, at: number | null): Promise<void> {
   const generation = context.cancelGeneration;
-  return queueMutation(context, async (run) => {
-    await context.pump.pause();
-    if (context.cancelGeneration !== generation) return null;
+  return queuePausedMutation(context, (run) => {
+    if (context.cancelGeneration !== generation) return;
     go(run);
     const { shown } = run.timeline;
     context.playhead.set(at === null ? shown.at : Math.max(shown.at, Math.min(at, run.timeline.nextAt() ?? at)));
-    return null;
   });
-}
-
-/** Checks the condition against the displayed state only. A condition that refers to an event needs a later event to match. */
-function holdsInState(condition: ScenarioCondition, { timeline }: LiveRun): boolean {
-  const { world, violation, checks } = timeline.shown;
-  return conditionHolds(condition, null, world, violation, checks);
 }
 
 // Replays the events after `from` and stops at the first event that meets the condition. Returns whether any event did.
@@ -172,9 +136,10 @@ async function heldSince(
 ): Promise<boolean> {
   const { timeline } = run;
   const seen = timeline.shown.event;
-  if (seen === from) return holdsInState(condition, run);
+  if (seen === from) return holdsNow(condition, run, null);
   timeline.seek(from);
-  const held = holdsInState(condition, run) || (await advanceUntil(context, run, () => holdsNow(condition, run), generation, seen - from));
+  const held =
+    holdsNow(condition, run, null) || (await advanceUntil(context, run, () => holdsNow(condition, run), generation, seen - from));
   if (held || seen < from) context.playhead.set(timeline.shown.at);
   return held;
 }
@@ -189,7 +154,8 @@ async function runUntilUnpaced(context: HandlerContext, run: LiveRun, condition:
 const parseRunCondition = (run: LiveRun, text: string): ScenarioCondition =>
   unwrapOrReject(parseCondition(text, run.timeline.shown.world.nodes.length));
 
-function holdsNow(condition: ScenarioCondition, { timeline }: LiveRun): boolean {
-  const { record, world, violation, checks } = timeline.shown;
+/** A null `record` checks only the displayed state. A condition that refers to an event then needs a later event to match. */
+function holdsNow(condition: ScenarioCondition, { timeline }: LiveRun, record = timeline.shown.record): boolean {
+  const { world, violation, checks } = timeline.shown;
   return conditionHolds(condition, record, world, violation, checks);
 }

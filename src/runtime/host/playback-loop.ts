@@ -2,11 +2,10 @@
 // event is due. The wall clock affects how many events a slice runs, never which ones (rule T4). Playback slows down if the speed cannot be
 // sustained, and waits if browser storage lags too far behind.
 import type { Micros } from '../../base/units.ts';
-import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { LiveRun } from './live-run.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
-import type { HandlerContext, EngineHostDeps } from './host.ts';
 import { LAST_STEP_INDEX } from '../../core/view/board/step.ts';
+import type { HandlerContext, EngineHostDeps } from './handler-context.ts';
 
 /** Maximum time that the playback loop sleeps. A speed change or a user action wakes it earlier. */
 const MAX_SLEEP_MS = 500;
@@ -16,14 +15,12 @@ const COMMIT_INTERVAL_MS = 100;
 const MAX_COMMIT_LAG_MS = 300;
 /** Maximum real time by which event execution may lag behind the playback position. */
 const MAX_LAG_MS = 500;
-export const MAX_RUN_UNTIL_EVENTS = 100_000;
 
 /** A condition that stops playback when the `holds` callback returns true. `done` is called exactly once, even if interrupted. */
-export interface PlaybackStopCondition {
-  readonly holds: (record: AnyEventRecord, run: LiveRun) => boolean;
-  readonly done: (reached: boolean) => void;
-  readonly maxEvents: number;
-  events: number;
+interface PlaybackStopCondition {
+  readonly holds: () => boolean;
+  readonly done?: (reached: boolean) => void;
+  readonly maxEvents?: number;
 }
 
 interface PlaybackLoopDeps extends Pick<HandlerContext, 'queue' | 'playhead' | 'sender'>, Pick<EngineHostDeps, 'sleep' | 'now' | 'failed'> {
@@ -33,6 +30,7 @@ interface PlaybackLoopDeps extends Pick<HandlerContext, 'queue' | 'playhead' | '
 export class PlaybackLoop {
   private readonly parts: PlaybackLoopDeps;
   private until: PlaybackStopCondition | null = null;
+  private eventsLeft = Infinity;
   private running = false;
   private committedAt = Number.NEGATIVE_INFINITY;
   private wake: () => void = () => undefined;
@@ -45,6 +43,7 @@ export class PlaybackLoop {
   play(speed: number, until: PlaybackStopCondition | null = null): void {
     this.endUntil(false);
     this.until = until;
+    this.eventsLeft = until?.maxEvents ?? Infinity;
     this.parts.playhead.play(speed);
     this.parts.sender.changed(true);
     this.nudge();
@@ -83,7 +82,7 @@ export class PlaybackLoop {
   private endUntil(reached: boolean): void {
     const { until } = this;
     this.until = null;
-    until?.done(reached);
+    until?.done?.(reached);
   }
 
   private async loop(): Promise<void> {
@@ -117,8 +116,8 @@ export class PlaybackLoop {
         if (violation?.event === event - 1) run.steps.select({ event, index: LAST_STEP_INDEX });
         if (record === null) await this.pause();
         else if (this.until !== null) {
-          const reached = this.until.holds(record, run);
-          if (reached || ++this.until.events >= this.until.maxEvents) await this.finishUntil(run, reached);
+          const reached = this.until.holds();
+          if (reached || --this.eventsLeft <= 0) await this.finishUntil(run, reached);
         }
         behind = n % EVENTS_PER_CLOCK_READ === 0 && clock.over();
       }

@@ -12,6 +12,11 @@ import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 import type { EngineRequest } from './check-request.ts';
 import type { StepMarker } from '../../core/view/board/board-frame.ts';
 import type { Motion } from '../../core/view/board/motion.ts';
+import type { CheckedClientHistory } from '../../core/history/client-log.ts';
+import type { NonLinearizableWindow } from '../../core/checks/linearizability/counterexample.ts';
+import type { ClientOperation } from '../../core/checks/linearizability/client-history.ts';
+import type { BookmarkWithTime } from '../../core/history/annotation-store.ts';
+import type { RestoreProgress } from '../../core/history/restore.ts';
 
 export type { EngineRequest };
 type RequestFields<Type extends EngineRequest['type']> = Omit<Extract<EngineRequest, { type: Type }>, 'type'>;
@@ -23,45 +28,33 @@ export type FallbackRun = RequestFields<'start'>['fallback'];
 export type RunStartOptions = Omit<RequestFields<'start'>, 'fallback' | 'powerFailure'>;
 export type LastViewedPosition = NonNullable<RunStartOptions['shown']>;
 
-/** Reply value for each request type. */
-export interface EngineReplies {
-  start: null;
-  'open-scenario': null;
-  'open-config': null;
+/** Reply value for each request type. It is null unless `ReplyValues` lists the request. */
+export type EngineReplies = { [Type in EngineRequest['type']]: Type extends keyof ReplyValues ? ReplyValues[Type] : null };
+
+interface ReplyValues {
   /** `note` is a message explaining why the trace was only partly replayed or verified; otherwise null. */
   'open-trace': { readonly note: string | null };
   /** `says` is a message describing how the run differs after migration to the current engine. */
   'move-run': { readonly says: string };
   /** `notice` is a message for the user if an older engine version was chosen. `events` is each scenario's event count. */
   'choose-engine': { readonly engine: number; readonly notice: Notice | null; readonly events: readonly number[] };
-  'stop-opening': null;
   runs: readonly StoredRunSummary[];
-  'open-run': null;
-  'rename-run': null;
-  'remove-run': null;
-  'save-run': { readonly name: string; readonly text: string };
+  'save-run': ReplyValues['save'];
   save: { readonly name: string; readonly text: string };
   link: { readonly text: string; readonly event: EventNumber };
-  play: null;
-  pause: null;
-  speed: null;
   /** The timeline position before a `step` request, so that a seek can return to it. Earlier engine versions reply null. */
   step: { readonly event: EventNumber; readonly at: Micros } | null;
-  board: null;
   'frame-at': Frame;
   'steps-between': readonly StepMarker[];
   /** `moved` is false if there is no such step. */
   'show-step': { readonly moved: boolean };
   'crash-mid-write': { readonly forked: number | null };
   'commit-latency': { readonly micros: Micros | null };
-  seek: null;
-  'seek-time': null;
   'run-until': { readonly reached: boolean; readonly event: EventNumber };
   /** `warnings` names the parts of the condition that can never hold in this run. Engine 3 omits it. */
   holds: { readonly holds: boolean; readonly warnings?: readonly string[] };
   /** `forked` is the ID of the new branch, if the action forked. */
   input: { readonly forked: number | null };
-  view: null;
   events: readonly DescribedEvent[];
   'find-events': { readonly events: readonly DescribedEvent[]; readonly searchedBackTo: EventNumber; readonly done: boolean };
   why: WhyAnswer;
@@ -78,17 +71,11 @@ export interface EngineReplies {
     /** When the message was delivered or lost. Null if it is still in flight. */
     readonly ended: { readonly event: EventNumber; readonly at: Micros; readonly lost: boolean } | null;
   };
-  'switch-branch': null;
-  'rename-branch': null;
   'remove-branch': { readonly removed: number };
-  'restore-branches': null;
   'compare-branches': BranchComparison;
-  'stop-comparing': null;
   'add-branch': { readonly branch: number };
   /** Description of the undone action, or null if there was nothing to undo. */
   undo: { readonly undone: string | null };
-  about: null;
-  notation: null;
   /** The bookmark as stored, attached to the oldest branch that contains the event. */
   'put-bookmark': Bookmark;
   /** The removed bookmark, so that it can be restored. */
@@ -98,7 +85,6 @@ export interface EngineReplies {
   assignment: { readonly name: string; readonly text: string; readonly event: EventNumber };
   goals: { readonly branch: number; readonly goals: readonly GoalProgress[] };
   digest: { readonly digest: string; readonly event: EventNumber; readonly disksMatchStore: boolean };
-  painted: null;
 }
 
 /** Summary of a stored run, available without opening it. The run list stores these fields. */
@@ -119,39 +105,18 @@ export interface StoredRunSummary {
   readonly custom?: boolean;
 }
 
-/** Number of events replayed so far while opening a run, and the total. */
-export interface RunLoadProgress {
-  readonly done: EventNumber;
-  readonly total: EventNumber;
-}
-
-/** Result of checking the client history for linearizability, key by key. */
-export interface LinearizabilityReport {
-  /** Number of the last event that the linearizability report covers. */
+/** Result of checking the client history up to `event`. It is linearizable if `window` is null and `undecided` is empty. */
+export interface LinearizabilityReport extends Omit<CheckedClientHistory, 'window'> {
   readonly event: EventNumber;
-  /** Total operations. `unknown` counts those without a reply, and `stale` those with a stale reply, which are not checked (rule Q5). */
-  readonly operations: number;
-  readonly unknown: number;
-  readonly stale: number;
-  readonly keys: number;
-  /** Number of old operations that were discarded. Only later operations are checked. */
-  readonly forgotten: number;
-  /** Keys whose history is too complex to check. */
-  readonly undecided: readonly string[];
-  /** The counterexample. Null means linearizable, provided that `undecided` is empty. */
   readonly window: NonlinearizableWindow | null;
 }
 
 /** The smallest part of one key's history that cannot be linearized. */
-export interface NonlinearizableWindow {
-  readonly key: string;
-  readonly says: string;
-  readonly facts: readonly [string, string];
+export interface NonlinearizableWindow extends Pick<NonLinearizableWindow, 'key' | 'says' | 'facts'> {
   readonly operations: readonly HistoryOperation[];
 }
 
-export interface HistoryOperation {
-  readonly client: number;
+export interface HistoryOperation extends Pick<ClientOperation, 'client' | 'invoked' | 'invokedAt' | 'answered' | 'answeredAt'> {
   /** Command name, such as `c1#7`. */
   readonly command: string;
   /** Description, such as `c1 sent x=4 at 1.200 and was answered version 3 at 31.004.` */
@@ -159,11 +124,6 @@ export interface HistoryOperation {
   readonly operation: string;
   /** The result that the client received, such as `1 (version 1)`, or '' if there was none. */
   readonly told: string;
-  readonly invoked: EventNumber;
-  readonly invokedAt: Micros;
-  /** Null if the outcome is unknown. */
-  readonly answered: EventNumber | null;
-  readonly answeredAt: Micros | null;
   /** True if no linearization explains this operation's result. */
   readonly wrong: boolean;
 }
@@ -198,7 +158,6 @@ export interface BranchViewModel {
 export interface BranchComparison {
   /** The first event that differs, or null if the branches are identical up to the end of the shorter one. */
   readonly parts: EventNumber | null;
-  readonly partsAt: Micros;
   /** The events that both branches have in common. Both branches are replayed to verify the state digest. */
   readonly common: { readonly events: EventNumber; readonly digest: string; readonly last: readonly DescribedEvent[] };
   readonly sides: readonly [ComparedBranch, ComparedBranch];
@@ -247,10 +206,8 @@ export interface NodeOutcomeSummary {
   readonly digest: string;
 }
 
-/** A bookmark with the virtual time of its event. */
-export interface BookmarkViewModel extends Bookmark {
-  readonly at: Micros;
-}
+export type BookmarkViewModel = BookmarkWithTime;
+export type RunLoadProgress = RestoreProgress;
 
 /** A time range during which one node is leader. */
 export interface LeaderSpan {

@@ -25,13 +25,12 @@ import { clientOfSession, formatCommandId, formatOperation } from '../../protoco
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import { encodeStoredRow } from '../storage/row-codec.ts';
 import type { StoredRow } from '../storage/run-database.ts';
-import type { RunStore } from '../storage/store.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
-import { queueQuery } from './handler-context.ts';
-import type { RequestHandler, RequestHandlerMap } from './host.ts';
+import { queueQuery, type RequestHandlerMap } from './handler-context.ts';
 import type { LiveRun } from './live-run.ts';
 import type { EventFilter, HistoryOperation, NonlinearizableWindow } from './protocol.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
+import type { RunStore } from '../storage/persistent-store.ts';
 
 /** Real-time budget for one search request, after which it returns partial results. */
 const SEARCH_BUDGET_MS = 120;
@@ -44,7 +43,6 @@ export const queryHandlers = {
   view: (context, { firstSlot, slots }) => {
     context.sender.view = { firstSlot, slots };
     context.sender.changed(false);
-    return Promise.resolve(null);
   },
 
   why: (context, { question }) =>
@@ -75,7 +73,7 @@ export const queryHandlers = {
       if (filter.text !== '' && t.annotations.notation !== '') await loadProtocols();
       const match = makeEventMatcher(filter, notationForProtocol(notationOf(t.annotations.notation), t.header.config.protocol));
       const until = context.deps.now() + SEARCH_BUDGET_MS;
-      const { interactiveRequests: requestsAtStart } = context;
+      const requestsAtStart = context.interactiveRequests;
       const found: DescribedEvent[] = [];
       const top = Math.min(before ?? t.shown.event, t.tipEvent);
       let end = top;
@@ -145,6 +143,34 @@ export const queryHandlers = {
       const steps = protocolPresentationOf(before.config).describeRecovery(diskRowsAtRecovery(before, record, node), after, record);
       return { at: record.at, total: steps.length, steps: steps.slice(from, from + count) };
     }),
+
+  'check-history': (context) =>
+    queueQuery(context, async ({ timeline }) => {
+      const { event } = timeline.shown;
+      const verdict = await context.queue.drive(checkTimelineLinearizable(timeline));
+      return { ...verdict, event, window: verdict.window && describeWindow(verdict.window) };
+    }),
+
+  assignment: (context, { title, text }) =>
+    queueQuery(context, ({ timeline }) => {
+      const { shown, current } = timeline;
+      const run = truncateRun(timeline.run(), current.id, shown.event, { title, text });
+      // An assignment made from a student's variant must not carry that student's ID, which is part of the digest.
+      const { student, ...header } = run.header;
+      const digest = student === undefined ? shown.world.digest() : digestAfterReplay(header, run.journal.get(run.current)!, shown.event);
+      return {
+        name: `${titleToFileName(title)}.synod.json`,
+        text: writeTrace({ ...run, header }, truncatedRunDigests(digest, shown.event)),
+        event: shown.event,
+      };
+    }),
+
+  goals: async (context, { goals, from, by }) => {
+    const parseGoal = (text: string): TrackedGoal => ({ text, condition: unwrapOrReject(parseCondition(text)) });
+    const makeTracker = (): GoalTracker => new GoalTracker(goals.map(parseGoal), from, by);
+    const { branch, observer } = await context.goals.toTip(context, makeTracker, JSON.stringify([goals, from, by]));
+    return { branch, goals: observer.state };
+  },
 } satisfies Partial<RequestHandlerMap>;
 
 // Returns a function that describes an event if it matches the filter. The actor is checked first because describing an event is expensive.
@@ -186,14 +212,6 @@ async function disksMatch(world: AnyWorld, store: RunStore): Promise<boolean> {
   return true;
 }
 
-export const handleCheckHistory: RequestHandler<'check-history'> = (context) =>
-  queueQuery(context, async ({ timeline }) => {
-    const { event } = timeline.shown;
-    const verdict = await context.queue.drive(checkTimelineLinearizable(timeline));
-    const { operations, unknown, stale, keys, forgotten, undecided, window } = verdict;
-    return { event, operations, unknown, stale, keys, forgotten, undecided, window: window === null ? null : describeWindow(window) };
-  });
-
 const describeWindow = ({ key, says, facts, operations, last }: NonLinearizableWindow): NonlinearizableWindow => ({
   key,
   says,
@@ -213,26 +231,3 @@ const toHistoryOperation = (o: ClientOperation, wrong: boolean): HistoryOperatio
   answeredAt: o.answeredAt,
   wrong,
 });
-
-export const assignmentHandlers = {
-  assignment: (context, { title, text }) =>
-    queueQuery(context, ({ timeline }) => {
-      const { shown, current } = timeline;
-      const run = truncateRun(timeline.run(), current.id, shown.event, { title, text });
-      // An assignment made from a student's variant must not carry that student's ID, which is part of the digest.
-      const { student, ...header } = run.header;
-      const digest = student === undefined ? shown.world.digest() : digestAfterReplay(header, run.journal.get(run.current)!, shown.event);
-      return {
-        name: `${titleToFileName(title)}.synod.json`,
-        text: writeTrace({ ...run, header }, truncatedRunDigests(digest, shown.event)),
-        event: shown.event,
-      };
-    }),
-
-  goals: async (context, { goals, from, by }) => {
-    const parseGoal = (text: string): TrackedGoal => ({ text, condition: unwrapOrReject(parseCondition(text)) });
-    const makeTracker = (): GoalTracker => new GoalTracker(goals.map(parseGoal), from, by);
-    const { branch, observer } = await context.goals.toTip(context, makeTracker, JSON.stringify([goals, from, by]));
-    return { branch, goals: observer.state };
-  },
-} satisfies Partial<RequestHandlerMap>;

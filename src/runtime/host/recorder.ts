@@ -3,17 +3,20 @@
 // replaying the inputs reproduces it. If the store fails, the full run continues in memory.
 import { pickAnnotations } from '../../core/history/run-annotations.ts';
 import { toStoredBranch } from '../../core/history/branch.ts';
-import type { Moment } from '../../core/history/moment.ts';
 import type { DeletedBranches } from '../../core/history/run.ts';
 import type { JournaledAction, Timeline } from '../../core/history/timeline.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { StorageCommit, StorageCommitPoint } from '../storage/run-database.ts';
 import { toStorageFailure } from '../storage/failure.ts';
-import type { NewStoredRun, RunStore } from '../storage/store.ts';
+import type { NewStoredRun } from '../storage/store.ts';
 import { PersistedDiskTracker } from './disk-mirror.ts';
 import type { Notice, StorageState } from './protocol.ts';
+import type { SimulationInput } from '../../core/sim/inputs.ts';
+import type { RunStore } from '../storage/persistent-store.ts';
+import { STORAGE_NOTICES } from '../storage/notices.ts';
 
 const NO_CUT: StorageCommitPoint = { branch: -1, event: -1, at: 0 };
+const DISK_REWRITING_INPUTS: readonly SimulationInput['kind'][] = ['crash', 'restart', 'lose-disk', 'damage', 'free-disk'];
 
 export class RunPersister {
   readonly store: RunStore;
@@ -71,14 +74,7 @@ export class RunPersister {
     this.rowsChanged = true;
     const { input } = happening;
     if (input.kind === 'power-failure') this.mirror.invalidate();
-    else if (
-      input.kind === 'crash' ||
-      input.kind === 'restart' ||
-      input.kind === 'lose-disk' ||
-      input.kind === 'damage' ||
-      input.kind === 'free-disk'
-    )
-      this.mirror.invalidate(input.node);
+    else if ('node' in input && DISK_REWRITING_INPUTS.includes(input.kind)) this.mirror.invalidate(input.node);
   }
 
   recordAction({ entry, branch, forked }: JournaledAction): void {
@@ -153,7 +149,7 @@ export class RunPersister {
 
   private capture(t: Timeline): void {
     this.mirror.reset(t.live.world);
-    this.settle(cutOf(t, t.live));
+    this.settle({ branch: t.current.id, event: t.live.event, at: t.live.at });
   }
 
   private settle(cut: StorageCommitPoint): void {
@@ -180,12 +176,7 @@ export class RunPersister {
   private async fallBackToMemory(t: Timeline, thrown: unknown): Promise<void> {
     const why = toStorageFailure(thrown).message;
     await this.store.retreat(this.snapshotRun(t), why);
-    this.notify({
-      id: 'storage-memory',
-      tone: 'warning',
-      title: 'The run continues in memory only',
-      text: `${why} The run will be lost when this tab closes. Save it as a file to keep it.`,
-    });
+    this.notify({ ...STORAGE_NOTICES.inMemory(why), title: 'The run continues in memory only' });
   }
 
   private snapshotRun(t: Timeline): NewStoredRun {
@@ -196,5 +187,3 @@ export class RunPersister {
 }
 
 const branchesOf = (t: Timeline): ReturnType<typeof toStoredBranch>[] => [...t.branches.all()].map(toStoredBranch);
-
-const cutOf = (t: Timeline, { event, at }: Moment): StorageCommitPoint => ({ branch: t.current.id, event, at });

@@ -1,97 +1,65 @@
 // Opens a trace by replaying it and verifying its digests. On a mismatch, the run is truncated at the last matching digest. The user is
 // notified of truncation and of long ranges without digests. Also collects a timeline's digests for writing a trace.
 import { ok, errorResult, type Result } from '../../base/result.ts';
-import type { Branch } from '../../core/history/branch.ts';
+import { toReplayableBranch, type Branch, type TraceDigest } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
-import { restoreTimeline, type RestoreProgress } from '../../core/history/restore.ts';
+import { restoreTimeline } from '../../core/history/restore.ts';
 import type { Run, RunBranch } from '../../core/history/run.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
-import { describeEngineMismatch, MAX_EVENTS_BETWEEN_DIGESTS, type TraceDigest, type TraceFile } from '../../core/trace/version.ts';
-import type { SerialQueue } from './serial-queue.ts';
+import { describeEngineMismatch, MAX_EVENTS_BETWEEN_DIGESTS, type TraceFile } from '../../core/trace/version.ts';
 import { makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
+import type { HandlerContext } from './handler-context.ts';
 
 export interface ReplayedTrace extends TimelineWithObserver {
   /** Explains which part of the run could not be replayed or verified, or null. */
   readonly note: string | null;
 }
 
-type ProgressCallback = (progress: RestoreProgress) => void;
+/** Replays a trace file. Fails if its first digest differs, or if the user cancels. */
+export async function replayTraceFile(context: HandlerContext, file: TraceFile): Promise<Result<ReplayedTrace>> {
+  const generation = context.openGeneration;
+  const isCanceled = (): boolean => context.openGeneration !== generation;
 
-/** Replays a trace file. Fails if its first digest differs. `stopped` returns true once the user has canceled. */
-export async function replayTraceFile(
-  queue: SerialQueue,
-  file: TraceFile,
-  name: string,
-  onProgress: ProgressCallback,
-  stopped: () => boolean,
-): Promise<Result<ReplayedTrace>> {
-  const full = await replayAndVerify(queue, file, file.run, onProgress, stopped);
-  if (!full.ok) return errorResult(`${name}: ${full.error}`);
-  const { timeline, watch, comparison: verifier } = full.value;
-  const reached = verifier.reached();
-  if (reached.size === 0) return ok({ timeline, watch, note: describeEarlyEnd(file, timeline) ?? describeMissingDigests(file) });
-  const root = file.run.branches[0]!;
-  if (reached.get(root.id) === 0) return errorResult(`${name}: ${describeNoMatch(file, root)}`);
-  const run = truncateRun(file.run, reached);
-  const part = await replayAndVerify(queue, file, run, onProgress, stopped);
-  return part.ok
-    ? ok({ ...part.value, note: describeTruncation(file, run, part.value.timeline, reached) })
-    : errorResult(`${name}: ${part.error}`);
-}
+  async function replay(run: Run, verifier: DigestVerifier): Promise<Result<TimelineWithObserver>> {
+    const watch = new RunObserver();
+    watch.extraListener = (branch, _record, moment) => verifier.verify(branch, moment);
+    const work = restoreTimeline(run, makeTimelineOptions(watch), () => verifier.hasMismatch || isCanceled());
+    const restored = await context.queue.drive(work, (progress) => context.sender.opening(progress));
+    if (isCanceled()) return errorResult('opening was canceled.');
+    return restored.ok ? ok({ timeline: restored.value, watch }) : restored;
+  }
 
-async function replayAndVerify(
-  queue: SerialQueue,
-  file: TraceFile,
-  run: Run,
-  onProgress: ProgressCallback,
-  stopped: () => boolean,
-): Promise<Result<TimelineWithObserver & { comparison: DigestVerifier }>> {
-  const watch = new RunObserver();
   const verifier = new DigestVerifier(file);
-  watch.extraListener = (branch, _record, moment) => verifier.verify(branch, moment);
-  const restored = await queue.drive(
-    restoreTimeline(run, makeTimelineOptions(watch), () => verifier.hasMismatch || stopped()),
-    onProgress,
-  );
-  if (stopped()) return errorResult('opening was canceled.');
-  return restored.ok ? ok({ timeline: restored.value, watch, comparison: verifier }) : restored;
+  const full = await replay(file.run, verifier);
+  if (!full.ok) return full;
+  const { reached } = verifier;
+  if (reached.size === 0) return ok({ ...full.value, note: describeEarlyEnd(file, full.value.timeline) ?? describeMissingDigests(file) });
+  const root = file.run.branches[0]!;
+  if (reached.get(root.id) === 0) return errorResult(describeNoMatch(file, root));
+  const run = truncateRun(file.run, reached);
+  const part = await replay(run, new DigestVerifier(file));
+  return part.ok ? ok({ ...part.value, note: describeTruncation(file, run, part.value.timeline, reached) }) : part;
 }
 
 /** Compares replayed states with the digests in the file. */
 class DigestVerifier {
-  /** True once the branch being replayed has a mismatch, so its replay can stop. */
+  /** True if the latest event has a mismatch, so the replay of its branch must stop. */
   hasMismatch = false;
-  private readonly file: TraceFile;
+  /** The last verified event of each branch that has a mismatch, by branch ID. */
+  readonly reached = new Map<number, number>();
   private readonly expected: ReadonlyMap<number, ReadonlyMap<number, number>>;
   /** Last event with a matching digest, by branch ID. */
   private readonly equal = new Map<number, number>();
-  private readonly different = new Set<number>();
-  private branch = -1;
 
   constructor(file: TraceFile) {
-    this.file = file;
     this.expected = new Map([...file.digests].map(([id, list]) => [id, new Map(list.map((d) => [d.event, d.digest]))]));
   }
 
-  verify({ id }: Branch, moment: Moment): void {
-    if (id !== this.branch) {
-      this.branch = id;
-      this.hasMismatch = false;
-    }
+  verify({ id, forkEvent }: Branch, moment: Moment): void {
     const digest = this.expected.get(id)?.get(moment.event);
-    if (digest === undefined) return;
-    if (digest === moment.world.digest()) this.equal.set(id, moment.event);
-    else {
-      this.different.add(id);
-      this.hasMismatch = true;
-    }
-  }
-
-  /** Returns the last verified event of each branch that has a mismatch. */
-  reached(): ReadonlyMap<number, number> {
-    const reached = new Map<number, number>();
-    for (const b of this.file.run.branches) if (this.different.has(b.id)) reached.set(b.id, this.equal.get(b.id) ?? b.forkEvent);
-    return reached;
+    this.hasMismatch = digest !== undefined && digest !== moment.world.digest();
+    if (this.hasMismatch) this.reached.set(id, this.equal.get(id) ?? forkEvent);
+    else if (digest !== undefined) this.equal.set(id, moment.event);
   }
 }
 
@@ -150,15 +118,10 @@ function describeEarlyEnd(file: TraceFile, t: Timeline): string | null {
  * Returns the run and state digests for a trace file: periodic digests, thinned toward `maxDigests` per branch, and one per tip. A branch
  * halted by an engine bug gets one extra event, so replay halts too.
  */
-export function prepareTraceExport(
-  t: Timeline,
-  maxDigests = Infinity,
-): { readonly run: Run; readonly digests: ReadonlyMap<number, readonly TraceDigest[]> } {
-  const run = t.run();
-  const branchOf = ({ id }: RunBranch): Branch => t.branches.get(id)!;
-  const branches = run.branches.map((b) => ({ ...b, tip: branchOf(b).halt === null ? b.tip : b.tip + 1 }));
-  const digests = new Map(branches.map((b) => [b.id, digestsOf(branchOf(b), t.endOf(branchOf(b)), maxDigests)]));
-  return { run: withBranches(run, branches), digests };
+export function prepareTraceExport(t: Timeline, maxDigests = Infinity): TraceFile {
+  const branches = [...t.branches.all()];
+  const digests = new Map(branches.map((b) => [b.id, digestsOf(b, t.endOf(b), maxDigests)]));
+  return { run: withBranches(t.run(), branches.map(toReplayableBranch)), digests };
 }
 
 /** Replaces the run's branches, and truncates each branch's input journal at that branch's tip. */

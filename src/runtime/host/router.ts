@@ -10,23 +10,16 @@ import { describeEngineLoadFailure } from '../engines/load-released.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import { validateEngineRequest } from './check-request.ts';
 import { upgradeLegacyMessage } from './legacy-messages.ts';
-import { mustWaitForDeferredCode, requestHandlers } from './handlers.ts';
-import { makeHost, PLAYBACK_REQUESTS, type EngineHostDeps } from './host.ts';
+import { makeHost, PLAYBACK_REQUESTS, mustWaitForDeferredCode, requestHandlers, hasRequestId } from './host.ts';
 import type { OpenRunPlan } from './plan-opening.ts';
-import type {
-  EngineWorkerMessage,
-  EngineReplies,
-  EngineRequest,
-  EngineRequestMessage as Message,
-  EngineRequestMessage,
-} from './protocol.ts';
+import type { EngineWorkerMessage, EngineReplies, EngineRequest, EngineRequestMessage as Message } from './protocol.ts';
 import { EngineHostRunLibrary } from './host-library.ts';
 import type { MigrationResult } from '../traces/migrate.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../../core/sim/engines.ts';
+import type { EngineHostDeps } from './handler-context.ts';
+import { SerialQueue } from './serial-queue.ts';
 
-// Engine version 3 replies to a request before sending the resulting UI update. The page needs the update first.
-
-/** Wraps an engine host so that each reply is delayed until the latest UI update has been sent. */
+/** Delays each reply until the latest UI update has been sent. Engine 3 replies first, but the page needs the update first. */
 function withDeferredReplies(engine: Pick<SimulatorEngine, 'makeHost'>, deps: EngineDeps): EngineHost {
   const pending = new Set<number>();
   const held = new Map<number, EngineWorkerMessage>();
@@ -45,7 +38,7 @@ function withDeferredReplies(engine: Pick<SimulatorEngine, 'makeHost'>, deps: En
   const host = engine.makeHost({ ...deps, post: (message) => post(message as EngineWorkerMessage) });
   return {
     receive: (message) => {
-      const { type, id } = (message ?? {}) as Partial<EngineRequestMessage>;
+      const { type, id } = (message ?? {}) as Partial<Message>;
       if (type !== undefined && id !== undefined && !PLAYBACK_REQUESTS.includes(type)) pending.add(id);
       host.receive(message);
     },
@@ -67,10 +60,7 @@ const PROGRESS_INTERVAL_MS = 100;
 /** Placeholder run for an engine host that is about to open another run. It is never displayed. */
 const BLANK = { title: 'Blank', scenario: 'title Blank\ncluster n1 n2 n3 clients=0\n' };
 
-export function makeEngineRouter(deps: EngineHostDeps): EngineHost {
-  const router = new EngineRouter(deps);
-  return { receive: (message) => router.receive(message) };
-}
+export const makeEngineRouter = (deps: EngineHostDeps): EngineHost => new EngineRouter(deps);
 
 class EngineRouter {
   private readonly deps: EngineHostDeps;
@@ -243,16 +233,14 @@ class EngineRouter {
     );
   }
 
-  private async runWithProgress(work: ChunkedTask<MigrationResult>): Promise<MigrationResult> {
-    const { now, sleep, post } = this.deps;
-    for (let until = now() + PROGRESS_INTERVAL_MS; ;) {
-      const step = work.next();
-      if (step.done === true) return step.value;
-      if (now() < until) continue;
-      post({ type: 'opening', progress: { done: step.value.done, total: step.value.total } });
-      await sleep(0);
-      until = now() + PROGRESS_INTERVAL_MS;
-    }
+  private runWithProgress(work: ChunkedTask<MigrationResult>): Promise<MigrationResult> {
+    const { now, post } = this.deps;
+    let reportedAt = now();
+    return new SerialQueue(this.deps).drive(work, ({ done, total }) => {
+      if (now() - reportedAt < PROGRESS_INTERVAL_MS) return;
+      reportedAt = now();
+      post({ type: 'opening', progress: { done, total } });
+    });
   }
 
   private async connect(version: number, startsBlank: boolean): Promise<HostConnection> {
@@ -335,5 +323,4 @@ function valueOf<T>(reply: Reply): T {
   return reply.value as T;
 }
 
-const isMessage = (found: unknown): found is Message =>
-  typeof found === 'object' && found !== null && 'type' in found && 'id' in found && typeof found.id === 'number';
+const isMessage = (found: unknown): found is Message => hasRequestId(found) && 'type' in found;

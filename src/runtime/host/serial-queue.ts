@@ -1,6 +1,6 @@
 // Serializes tasks that change the run or need a consistent view of it. Also splits long work into time slices so that messages are still
 // received. Requests may be queued, but paint acknowledgments never are.
-import type { EngineHostDeps } from './host.ts';
+import type { EngineHostDeps } from './handler-context.ts';
 
 /** Maximum time to block the thread before yielding to the event loop. */
 const TIME_SLICE_MS = 6;
@@ -40,14 +40,14 @@ export class SerialQueue {
     };
   }
 
-  /** Runs a generator to completion in time slices, passing each yielded value to `onYield`. */
+  /** Runs a generator to completion in time slices, passing each yielded value to `onYield`, which can throw to cancel the work. */
   async drive<Y, T>(work: Generator<Y, T>, onYield: (step: Y) => void = () => undefined): Promise<T> {
     const slice = this.slice();
     for (;;) {
       const step = work.next();
       if (step.done === true) return step.value;
-      onYield(step.value);
       if (slice.over()) await slice.pause();
+      onYield(step.value);
     }
   }
 }

@@ -1,23 +1,17 @@
 // Read-only handlers for the space-time diagram: a time range of the run, and the details of one message. Both replay on copies. A new
 // range request cancels the previous one.
-import type { EventNumber, Micros } from '../../base/units.ts';
+import type { EventNumber } from '../../base/units.ts';
 import { toMessageFrame } from '../../core/view/project-flight.ts';
-import { queueQuery } from './handler-context.ts';
-import type { RequestHandlerMap } from './host.ts';
+import { queueQuery, type RequestHandlerMap } from './handler-context.ts';
 import { UserFacingError } from './rejected-error.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { InputJournalEntry } from '../../core/sim/inputs.ts';
 import { SpaceTimeCollector } from '../../core/view/space-time/collect.ts';
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
+import type { EngineRequest } from './check-request.ts';
 
-interface SpaceTimeQuery {
-  readonly from: Micros;
-  readonly to: Micros;
-  /** If the range has too many events, keep those nearest to this time. */
-  readonly about: Micros;
-  readonly heartbeats: boolean;
-}
+type SpaceTimeQuery = Extract<EngineRequest, { type: 'space-time' }>;
 
 /** Maximum events replayed for one diagram. At most `MAX_EVENTS_BEFORE` of them precede the query's focus time. */
 const MAX_SPACE_TIME_EVENTS = 8000;
@@ -90,13 +84,12 @@ export const spaceTimeHandlers = {
       const found = moment.step(journal)!.sent.find((f) => f.id === flight);
       if (found === undefined) throw new UserFacingError(`Event ${sentBy} does not send message ${flight}.`);
       const sent = toMessageFrame(moment.world, found);
-      let ended: { readonly event: EventNumber; readonly at: number; readonly lost: boolean } | null = null;
-      for (let n = 0; n < MAX_DELIVERY_SEARCH && ended === null && moment.event < t.tipEvent; n++) {
+      for (let n = 0; n < MAX_DELIVERY_SEARCH && moment.event < t.tipEvent; n++) {
         const { happening: h, worldNotes, number, at } = moment.step(journal)!;
         const endsHere = (h.kind === 'deliver' || h.kind === 'lose') && h.flight.id === flight;
         const dropped = worldNotes.some((w) => w.kind === 'dropped' && w.flight.id === flight);
-        if (endsHere || dropped) ended = { event: number, at, lost: dropped || h.kind === 'lose' };
+        if (endsHere || dropped) return { flight: sent, ended: { event: number, at, lost: dropped || h.kind === 'lose' } };
       }
-      return { flight: sent, ended };
+      return { flight: sent, ended: null };
     }),
 } satisfies Partial<RequestHandlerMap>;

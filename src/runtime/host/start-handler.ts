@@ -4,36 +4,28 @@
 import { KEYFRAME_SAVE_INTERVAL } from '../../core/history/keyframes.ts';
 import { restoreTimeline } from '../../core/history/restore.ts';
 import type { Run } from '../../core/history/run.ts';
-import type { Timeline } from '../../core/history/timeline.ts';
 import { findStory } from '../../core/steps/story.ts';
 import type { KeyframeStore } from '../storage/keyframe-store.ts';
-import type { OpenedStore, OpenStoreOptions, StoreReplayFunction, StoreReplayResult } from '../storage/store.ts';
-import type { HandlerContext, RequestHandler } from './host.ts';
+import type { OpenedStore, OpenStoreOptions, StoreReplayFunction } from '../storage/store.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
 import { durableDiskRows } from './disk-mirror.ts';
 import { timelineFromScenario, storeAndActivateRun, setActiveRun, commonRunStoreOptions, type TimelineToOpen } from './open-run.ts';
 import type { FallbackRun, LastViewedPosition } from './protocol.ts';
 import { RunPersister } from './recorder.ts';
 import { loadCodeForRun, loadDeferredCode } from '../engines/load-protocols.ts';
+import type { HandlerContext, RequestHandler } from './handler-context.ts';
+import { ok, type Result } from '../../base/index.ts';
 
-export const handleEngineStart: RequestHandler<'start'> = (
-  context,
-  { fallback, powerFailure, home = '', wanted = null, fresh = false, left, take, look, shown = null },
-) =>
+export const handleEngineStart: RequestHandler<'start'> = (context, request) =>
   context.queue.run(async () => {
+    const { fallback, powerFailure, home = '', wanted = null, fresh = false, left, take, look, shown = null } = request;
     const library = (context.library = context.deps.openLibrary(home));
-    const tabOptions = {
-      ...(left === undefined ? {} : { left }),
-      ...(take === undefined ? {} : { take }),
-      ...(look === undefined ? {} : { look }),
-    };
     const { opened, executed } = await openAndReplay(context, (options) =>
-      fresh ? library.create(options) : library.open(wanted, { ...options, ...tabOptions }),
+      fresh ? library.create(options) : library.open(wanted, { ...options, left, take, look }),
     );
     if (opened.found.kind === 'run' && executed !== null) resumeStoredRun(context, executed, opened, powerFailure, shown);
     else await storeAndActivateRun(context, await openFallback(context, fallback), opened);
     for (const notice of opened.found.notices) context.sender.notice(notice);
-    return null;
   });
 
 /** Opens a store and replays the run found in it, if any. */
@@ -44,10 +36,15 @@ export async function openAndReplay<T extends OpenedStore>(
   let executed: TimelineWithObserver | null = null;
   const replay: StoreReplayFunction = async (run, branch, event, past) => {
     await Promise.all([loadDeferredCode(), loadCodeForRun(run.header)]);
-    const restored = await restoreFromKeyframes(context, run, branch, event, past);
-    if ('why' in restored) return { ok: false, why: restored.why };
-    executed = restored;
-    return disksOf(restored.timeline);
+    const branches = run.branches.map((b) => (b.id === branch ? { ...b, tip: event } : b));
+    const restored = await restoreFromKeyframes(context, { ...run, branches, current: branch }, past);
+    if (!restored.ok) return { ok: false, why: restored.error };
+    const { current, live } = restored.value.timeline;
+    if (current.id !== branch) return { ok: false, why: `Branch ${branch} no longer exists.` };
+    const endsEarly = `The replay ends at event ${live.event}, but the disks were stored at event ${event}.`;
+    if (live.event < event) return { ok: false, why: restored.value.timeline.stopped() ?? endsEarly };
+    executed = restored.value;
+    return { ok: true, cut: { branch, event: live.event, at: live.at }, disks: durableDiskRows(live.world) };
   };
   const opened = await open({ ...commonRunStoreOptions(context), replay });
   return { opened, executed };
@@ -66,55 +63,32 @@ async function openFallback(context: HandlerContext, { title, scenario, trace }:
     context.sender.notice({ id: 'open', tone: 'error', title: `${name} was not opened`, text: error });
     return timelineFromScenario(context, title, scenario);
   }
-  const { created, note } = opened.value;
+  const { timeline, note } = opened.value;
   if (note !== null) context.sender.notice({ id: 'opened', tone: 'warning', title: `${name} was only partly opened`, text: note });
-  if (event === null) return created;
-  created.timeline.seek(event);
-  return { ...created, at: created.timeline.shown.at };
+  if (event !== null) timeline.seek(event);
+  return { ...opened.value, at: timeline.shown.at };
 }
 
 // Falls back to a full replay if the persisted keyframes are unusable.
-async function restoreFromKeyframes(...[context, run, branch, event, past]: Parameters<typeof restoreRun>): ReturnType<typeof restoreRun> {
+async function restoreFromKeyframes(context: HandlerContext, run: Run, past: KeyframeStore): ReturnType<typeof restoreRun> {
   try {
-    return await restoreRun(context, run, branch, event, past);
+    return await restoreRun(context, run, past);
   } catch (error) {
     if (!past.isUsed) throw error;
     console.warn('The stored keyframes cannot be used:', error);
     past.doubt();
-    return restoreRun(context, run, branch, event, past);
+    return restoreRun(context, run, past);
   }
 }
 
-// Restores the run with all its branches, making `branch` current with its tip at `event`.
-async function restoreRun(
-  context: HandlerContext,
-  run: Run,
-  branch: number,
-  event: number,
-  past: KeyframeStore,
-): Promise<TimelineWithObserver | { readonly why: string }> {
+async function restoreRun(context: HandlerContext, run: Run, past: KeyframeStore): Promise<Result<TimelineWithObserver>> {
   const watch = new RunObserver();
   watch.past = past;
-  const branches = run.branches.map((b) => (b.id === branch ? { ...b, tip: event } : b));
-  const fullRun = { ...run, branches, current: branch };
-  const restored = await context.queue.drive(
-    restoreTimeline(fullRun, makeTimelineOptions(watch), undefined, past.known(fullRun)),
-    (progress) => context.sender.opening(progress),
-  );
+  const work = restoreTimeline(run, makeTimelineOptions(watch), undefined, past.known(run));
+  const restored = await context.queue.drive(work, (progress) => context.sender.opening(progress));
   context.sender.opened();
-  if (!restored.ok) return { why: restored.error };
-  const timeline = restored.value;
-  if (timeline.current.id !== branch) return { why: `Branch ${branch} no longer exists.` };
-  if (timeline.tipEvent < event)
-    return { why: timeline.stopped() ?? `The replay ends at event ${timeline.tipEvent}, but the disks were stored at event ${event}.` };
-  return { timeline, watch };
+  return restored.ok ? ok({ timeline: restored.value, watch }) : restored;
 }
-
-const disksOf = (t: Timeline): StoreReplayResult => ({
-  ok: true,
-  cut: { branch: t.current.id, event: t.live.event, at: t.live.at },
-  disks: durableDiskRows(t.live.world),
-});
 
 /** Continues a stored run. `shown` is the position that the page displayed when it was closed. */
 export function resumeStoredRun(

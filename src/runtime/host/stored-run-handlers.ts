@@ -1,14 +1,11 @@
 // Handlers that list, open, rename, remove and export the runs stored in this browser.
 import { pickAnnotations } from '../../core/history/run-annotations.ts';
-import type { Timeline } from '../../core/history/timeline.ts';
-import type { StoredRun } from '../storage/run-database.ts';
 import type { RunLibrary } from '../storage/library.ts';
-import type { OpenedStore } from '../storage/store.ts';
-import type { HandlerContext, RequestHandlerMap } from './host.ts';
 import { openAndReplay, resumeStoredRun } from './start-handler.ts';
 import { timelineToTraceFile } from './open-handlers.ts';
 import { updateRunListEntry } from './open-run.ts';
 import { UserFacingError } from './rejected-error.ts';
+import type { HandlerContext, RequestHandlerMap } from './handler-context.ts';
 
 const libraryOf = (context: HandlerContext): RunLibrary => {
   if (context.library === null) throw new UserFacingError('No run is open yet.');
@@ -24,18 +21,13 @@ export const storedRunHandlers = {
   'open-run': (context, { run: runId }) =>
     context.queue.run(async () => {
       const before = context.run;
-      if (before?.recorder.id === runId) return null;
+      if (before?.recorder.id === runId) return;
       await context.pump.pause();
-      const { opened, executed } = await openAndReplay(context, (options) => libraryOf(context).open(runId, options));
-      if (opened.id !== runId || opened.found.kind !== 'run' || executed === null) {
-        await opened.store.close();
-        throw new UserFacingError('That run no longer exists.');
-      }
+      const { opened, executed } = await openStoredRun(context, runId);
       await updateRunListEntry(context);
       resumeStoredRun(context, executed, opened, false, null);
       await before?.recorder.store.close();
       for (const notice of opened.found.notices) context.sender.notice(notice);
-      return null;
     }),
 
   /** Always rejects: the router migrates runs of earlier engines before the request reaches this host. */
@@ -55,7 +47,6 @@ export const storedRunHandlers = {
           opened.store.commit({ ...EMPTY_COMMIT, cut: found.cut, about: { ...pickAnnotations(found), title } }),
         );
       await libraryOf(context).rename(id, title);
-      return null;
     }),
 
   'remove-run': (context, { run: id }) =>
@@ -65,7 +56,6 @@ export const storedRunHandlers = {
       const inUse = libraryOf(context).isInUse(id);
       if (await inUse.catch(() => false)) throw new UserFacingError('That run is open in another tab.');
       await libraryOf(context).remove(id);
-      return null;
     }),
 
   /** Returns the trace of a stored run, whether or not it is open. */
@@ -73,24 +63,28 @@ export const storedRunHandlers = {
     context.queue.run(() =>
       context.run?.recorder.id === id
         ? timelineToTraceFile(context.run.timeline)
-        : withStoredRun(context, id, ({ timeline }) => timelineToTraceFile(timeline)),
+        : withStoredRun(context, id, ({ executed }) => timelineToTraceFile(executed.timeline)),
     ),
 } satisfies Partial<RequestHandlerMap>;
 
 const EMPTY_COMMIT = { rows: [], journal: [], branches: [] } as const;
 
-/** Opens a stored run that is not displayed, runs `task` on it and closes the store. */
-async function withStoredRun<T>(
-  context: HandlerContext,
-  id: string,
-  task: (found: { opened: OpenedStore; run: StoredRun; timeline: Timeline }) => Promise<T> | T,
-): Promise<T> {
+type OpenedStoredRun = Awaited<ReturnType<typeof openStoredRun>>;
+
+async function openStoredRun(context: HandlerContext, id: string) {
   const { opened, executed } = await openAndReplay(context, (options) => libraryOf(context).open(id, options));
+  if (opened.id === id && opened.found.kind === 'run' && executed !== null) return { opened, executed, run: opened.found.run };
+  await opened.store.close();
+  throw new UserFacingError('That run no longer exists.');
+}
+
+/** Opens a stored run that is not displayed, runs `task` on it and closes the store. */
+async function withStoredRun<T>(context: HandlerContext, id: string, task: (found: OpenedStoredRun) => Promise<T> | T): Promise<T> {
+  const found = await openStoredRun(context, id);
   try {
-    if (opened.id !== id || opened.found.kind !== 'run' || executed === null) throw new UserFacingError('That run no longer exists.');
-    if (opened.store.readOnly) throw new UserFacingError('That run is open in another tab.');
-    return await task({ opened, run: opened.found.run, timeline: executed.timeline });
+    if (found.opened.store.readOnly) throw new UserFacingError('That run is open in another tab.');
+    return await task(found);
   } finally {
-    await opened.store.close();
+    await found.opened.store.close();
   }
 }

@@ -8,8 +8,9 @@ import { makeMemoryDatabase, makeMemoryTables } from '../storage/memory-database
 import { makeMemoryKeyframeTable, makeFakePresenceMarker } from '../storage/testing/memory-fakes.ts';
 import { openRunStore, type StoragePlatform } from '../storage/open-store.ts';
 import { readRunWithoutDisks } from '../storage/run-content.ts';
-import { makeHost, type EngineHostDeps } from './host.ts';
+import { makeHost } from './host.ts';
 import type { EngineWorkerMessage, EngineReplies, EngineRequest } from './protocol.ts';
+import type { EngineHostDeps } from './handler-context.ts';
 
 type Kind = EngineRequest['type'];
 type Body<K extends Kind> = Omit<Extract<EngineRequest, { type: K }>, 'type'>;

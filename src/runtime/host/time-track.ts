@@ -9,6 +9,7 @@ import { nodeStateReaderOf, type AnyEventRecord, type NodeEvent, type Normalized
 import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { timelineMarkersOf } from '../../core/narration/timeline-markers.ts';
 import type { LeaderSpan, RunViewModel } from './protocol.ts';
+import type { TimelineObserver } from '../../core/history/timeline-options.ts';
 
 const MAX_MARKS = 600;
 const MAX_LEADER_SPANS = 400;
@@ -35,13 +36,13 @@ interface OpenLeaderSpan extends LeaderSpan {
   readonly toEvent: EventNumber | null;
 }
 
-export interface BranchTimelineMarkers {
+interface BranchTimelineMarkers {
   marks: TimelineMarker[];
   omitted: number;
   leaderSpans: OpenLeaderSpan[];
 }
 
-export class TimelineMarkerCollector {
+export class TimelineMarkerCollector implements TimelineObserver {
   private readonly branches = new Map<number, BranchTimelineMarkers>();
 
   onEvent(branch: Branch, event: AnyEventRecord, moment: Moment): void {
@@ -67,19 +68,19 @@ export class TimelineMarkerCollector {
     });
   }
 
-  onGone(branch: Branch): void {
+  onBranchDeleted(branch: Branch): void {
     this.branches.delete(branch.id);
   }
 
-  /** Returns a branch's timeline markers and leadership periods, which can be persisted and passed to `restore`. */
+  /** Returns a branch's timeline markers and leadership periods, which can be persisted and passed to `onBranchRestored`. */
   of(branch: Branch): BranchTimelineMarkers {
     let track = this.branches.get(branch.id);
     if (track === undefined) this.branches.set(branch.id, (track = { marks: [], omitted: 0, leaderSpans: [] }));
     return track;
   }
 
-  restore(branch: Branch, track: BranchTimelineMarkers): void {
-    this.branches.set(branch.id, track);
+  onBranchRestored(branch: Branch, saved: unknown): void {
+    this.branches.set(branch.id, saved as BranchTimelineMarkers);
   }
 
   frameOf(branch: Branch): Pick<RunViewModel, 'marks' | 'marksOmitted' | 'leaderSpans'> {

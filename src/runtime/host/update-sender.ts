@@ -12,13 +12,13 @@ import type { ProtocolUiStrings } from '../../core/narration/protocol-texts.ts';
 import type { LiveRun } from './live-run.ts';
 import type { Playhead } from './playhead.ts';
 import type { EngineWorkerMessage, Notice, RunLoadProgress, RunViewModel, BranchViewModel } from './protocol.ts';
-import { describeEventWithViolation } from './describe-checked-event.ts';
-import type { EngineHostDeps } from './host.ts';
+import { describeLatestEvent } from './describe-checked-event.ts';
 import { formatViolationLine } from '../../core/checks/findings.ts';
 import { describeEngineFaults, describeMissedViolation, type EngineFaultReport } from '../../core/trace/describe-engine-faults.ts';
 import type { KnownFault } from '../../protocols/common/known-faults.ts';
 import type { BoardOptions } from './step-cursor.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
+import type { EngineHostDeps } from './handler-context.ts';
 
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
 const summarizeBranchForUi = (t: Timeline, b: Branch): BranchViewModel => ({
@@ -44,7 +44,6 @@ function describeDivergence(b: Branch, texts: ProtocolUiStrings): string {
 
 /** Minimum interval between run updates during playback. */
 const RUN_UPDATE_INTERVAL_MS = 200;
-const INITIAL_DESCRIPTION = 'Nothing has happened yet.';
 
 export class PageUpdateSender {
   view: LogViewport = { firstSlot: null, slots: 16 };
@@ -186,7 +185,7 @@ const knownFaultNotice = (notices: readonly string[]): Notice => ({
 
 export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
   const { shown } = t;
-  const { world, record, violation } = shown;
+  const { world, violation } = shown;
   const { answers, before, changedAt, ...counted } = shown.counters;
   const counters = {
     ...counted,
@@ -194,7 +193,7 @@ export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
     recent: computeRecentMetrics({ answers }, world.now),
     before: computeRecentMetrics({ answers: before }, changedAt),
   };
-  const sentence = record === null ? INITIAL_DESCRIPTION : describeEventWithViolation(record, shown).text;
+  const sentence = describeLatestEvent(shown);
   return { ...buildViewFrame(world, view, shown.checks, sentence, { violation, counters }), nextAt: t.nextAt(), wentOn: shown.wentOn };
 }
 
@@ -214,7 +213,7 @@ function runFrame({ timeline: t, watch, recorder }: LiveRun): RunViewModel {
     tipEvent: t.tipEvent,
     tipAt: t.live.at,
     branches: [...t.branches.all()].map((b) => summarizeBranchForUi(t, b)),
-    ...watch.track.frameOf(t.current),
+    ...watch.frameOf(t.current),
     storage: recorder.state(),
     readOnly: recorder.readOnly,
     canUndo: t.lastAction().length > 0,

@@ -6,7 +6,7 @@ import { pickAnnotations, makeRunAnnotations, type RunAnnotations } from '../../
 import type { InputJournalEntry } from '../../core/sim/types.ts';
 import { RUN_DATA_LIMITS } from '../../core/trace/value-schemas.ts';
 import { annotationsSchema, parseJsonWithSchema, journalEntrySchema } from '../../core/trace/schema.ts';
-import type { StorageCommit, StorageCommitPoint, StorageCommitCounts, StoredBranch, StoredRun } from './run-database.ts';
+import { NO_COMMITS, type StorageCommit, type StorageCommitPoint, type StorageCommitCounts, type StoredRun } from './run-database.ts';
 import { storageChecksum } from './row-codec.ts';
 import {
   branchesSchema,
@@ -17,11 +17,12 @@ import {
   storedHeaderSchema,
   type StoredHeader,
 } from './store-layout.ts';
+import type { RunBranch } from '../../core/history/run.ts';
 
 /** The contents of the backup journal: the whole run except its disks, which replay can rebuild. Mutable; do not share. */
 export interface BackupJournalContents {
   readonly head: StoredHeader;
-  branches: readonly StoredBranch[];
+  branches: readonly RunBranch[];
   about: RunAnnotations;
   readonly journal: Map<number, InputJournalEntry[]>;
   /** Storage commit counts and commit point recorded by the last line of the backup journal. */
@@ -51,7 +52,7 @@ const readySchema = v.strictObject({ ready: v.literal(true), progress: commitCou
 const changeSchema: v.GenericSchema<unknown, BackupJournalChange> = v.strictObject({
   drop: v.array(v.strictObject({ branch: branchId, from: v.pipe(v.number(), v.safeInteger()) })),
   journal: v.array(v.strictObject({ branch: branchId, entry: journalEntrySchema })),
-  branches: v.union([v.pipe(v.array(v.never()), v.length(0)), branchesSchema]) as v.GenericSchema<unknown, StoredBranch[]>,
+  branches: v.union([v.pipe(v.array(v.never()), v.length(0)), branchesSchema]) as v.GenericSchema<unknown, RunBranch[]>,
   cut: commitPointSchema,
   progress: commitCountsSchema,
   about: v.exactOptional(annotationsSchema),
@@ -125,7 +126,7 @@ export function parseBackupFile(text: string): ParsedBackupFile | null {
     branches,
     about,
     journal: new Map(),
-    progress: { commits: 0, changes: 0 },
+    progress: NO_COMMITS,
     cut: { branch: 0, event: 0, at: 0 },
   };
   let ready = false;
@@ -161,17 +162,9 @@ function readLine<T>(rawLine: string, position: string, schema: v.GenericSchema<
   return checked.ok ? checked.value : null;
 }
 
+const commitRecordSchema = v.strictObject({ session: storageSessionIdSchema, progress: commitCountsSchema, cut: commitPointSchema });
 /** Records the last acknowledged storage transaction. Written to two file slots alternately, so one copy is always intact. */
-export interface CommitRecord {
-  readonly session: string;
-  readonly progress: StorageCommitCounts;
-  readonly cut: StorageCommitPoint;
-}
-const commitRecordSchema: v.GenericSchema<unknown, CommitRecord> = v.strictObject({
-  session: storageSessionIdSchema,
-  progress: commitCountsSchema,
-  cut: commitPointSchema,
-});
+export type CommitRecord = v.InferOutput<typeof commitRecordSchema>;
 
 export const COMMIT_RECORD_BYTES = 256;
 

@@ -18,22 +18,6 @@ export interface LoadedBackupJournal {
   readonly damage: readonly string[];
 }
 
-export interface BackupJournal {
-  /** Contents of the files when they were opened. */
-  readonly found: LoadedBackupJournal | null;
-  /** Replaces the backup journal's contents with this run. */
-  begin(run: StoredRun, progress: StorageCommitCounts): void;
-  /** Appends a change to the backup journal and flushes it. Call before the change takes effect. */
-  append(commit: StorageCommit, progress: StorageCommitCounts): void;
-  /** Undoes the last `append` after the corresponding database transaction failed. */
-  retract(): void;
-  /** Records an acknowledged storage transaction. The record survives a browser crash at once, but is flushed only periodically. */
-  mark(cut: StorageCommitPoint, progress: StorageCommitCounts): void;
-  /** Empties and closes the files so that a stale backup is never used. Never throws. */
-  abandon(): void;
-  close(): void;
-}
-
 /** The two journal files, used alternately. */
 export const BACKUP_JOURNAL_FILES = ['journal-a', 'journal-b'] as const;
 export const ALL_BACKUP_FILES = [...BACKUP_JOURNAL_FILES, 'mark'] as const;
@@ -41,22 +25,6 @@ export const ALL_BACKUP_FILES = [...BACKUP_JOURNAL_FILES, 'mark'] as const;
 const COMPACTION_SLACK_BYTES = 1_000_000;
 /** Maximum number of storage transactions recorded as acknowledged between flushes to disk. */
 const COMMITS_PER_FLUSH = 256;
-
-interface BackupWriterState {
-  readonly journals: readonly [SyncFileHandle, SyncFileHandle];
-  readonly mark: SyncFileHandle;
-  /** Index of the current journal file. */
-  turn: 0 | 1;
-  generation: number;
-  lines: number;
-  size: number;
-  baseSize: number;
-  /** The backup's current contents, from which the next base snapshot is written. */
-  copy: BackupJournalContents | null;
-  unflushedMarks: number;
-  /** Backup journal state before the last append, kept until that storage transaction is acknowledged. */
-  before: { readonly size: number; readonly copy: BackupJournalContents } | null;
-}
 
 /** Opens and reads the backup files. Platform errors propagate. */
 export async function openBackupJournal(files: FileDirectory): Promise<BackupJournal> {
@@ -67,36 +35,95 @@ export async function openBackupJournal(files: FileDirectory): Promise<BackupJou
     for (const file of opened) file.close();
     throw thrown;
   }
-  const [a, b, mark] = opened as [SyncFileHandle, SyncFileHandle, SyncFileHandle];
-  const read = [backupFormat.parseBackupFile(textOf(a)), backupFormat.parseBackupFile(textOf(b))] as const;
-  const newest = (read[1]?.generation ?? 0) > (read[0]?.generation ?? 0) ? 1 : 0;
-  const newestRead = read[newest];
-  const state: BackupWriterState = {
-    journals: [a, b],
-    mark,
-    turn: newest,
-    generation: newestRead?.generation ?? 0,
-    lines: 0,
-    size: 0,
-    baseSize: 0,
-    copy: null,
-    unflushedMarks: 0,
-    before: null,
-  };
-  const found = newestRead === null ? null : checkCompleteness(newestRead, backupFormat.readLatestCommitRecord(slotsOf(mark)));
-  return {
-    found,
-    begin: (run, progress) => {
-      writeBase(state, backupFormat.toBackupContents(run, progress));
-      writeCommitRecord(state, run.cut, progress);
-      state.mark.flush();
-    },
-    append: (commit, progress) => append(state, commit, progress),
-    retract: () => retract(state),
-    mark: (cut, progress) => acknowledge(state, cut, progress),
-    abandon: () => opened.forEach(truncateAndClose),
-    close: () => opened.forEach((file) => file.close()),
-  };
+  return new BackupJournal(opened as [SyncFileHandle, SyncFileHandle, SyncFileHandle]);
+}
+
+export class BackupJournal {
+  /** Contents of the files when they were opened. */
+  readonly found: LoadedBackupJournal | null;
+  /** The journal file in use, and the empty one that receives the next snapshot. */
+  private current: SyncFileHandle;
+  private spare: SyncFileHandle;
+  private readonly markFile: SyncFileHandle;
+  private generation: number;
+  private lines = 0;
+  private size = 0;
+  private baseSize = 0;
+  /** The backup's current contents, from which the next base snapshot is written. */
+  private copy: BackupJournalContents | null = null;
+  private marks = 0;
+  /** The state before the last append, kept until that storage transaction is acknowledged. */
+  private before: { readonly size: number; readonly copy: BackupJournalContents } | null = null;
+
+  constructor([a, b, markFile]: readonly [SyncFileHandle, SyncFileHandle, SyncFileHandle]) {
+    const [inA, inB] = [backupFormat.parseBackupFile(textOf(a)), backupFormat.parseBackupFile(textOf(b))];
+    const isBNewer = (inB?.generation ?? 0) > (inA?.generation ?? 0);
+    const newest = isBNewer ? inB : inA;
+    [this.current, this.spare] = isBNewer ? [b, a] : [a, b];
+    this.markFile = markFile;
+    this.generation = newest?.generation ?? 0;
+    this.found = newest === null ? null : checkCompleteness(newest, backupFormat.readLatestCommitRecord(slotsOf(markFile)));
+  }
+
+  /** Replaces the backup journal's contents with this run. */
+  begin(run: StoredRun, progress: StorageCommitCounts): void {
+    this.writeBase(backupFormat.toBackupContents(run, progress));
+    this.mark(run.cut, progress);
+    this.markFile.flush();
+  }
+
+  /** Appends a change to the backup journal and flushes it. Call before the change takes effect. */
+  append({ dropJournal: drop = [], journal, branches, cut, about }: StorageCommit, progress: StorageCommitCounts): void {
+    assert(this.copy !== null, 'a run has been begun before it is changed');
+    const change = { drop, journal, branches, cut, progress, ...(about === undefined ? {} : { about }) };
+    const bytes = new TextEncoder().encode(backupFormat.encodeBackupChange(this.generation, this.lines, change));
+    this.before = { size: this.size, copy: snapshot(this.copy, change) };
+    this.current.write(bytes, this.size);
+    this.current.flush();
+    this.lines++;
+    this.size += bytes.length;
+    backupFormat.applyBackupChange(this.copy, change);
+  }
+
+  /** Undoes the last `append` after the corresponding database transaction failed. */
+  retract(): void {
+    const { before } = this;
+    if (before === null) return;
+    this.current.truncate(before.size);
+    this.current.flush();
+    Object.assign(this, { size: before.size, lines: this.lines - 1, copy: before.copy, before: null });
+  }
+
+  /** Records an acknowledged storage transaction. The record survives a browser crash at once, but is flushed only periodically. */
+  mark(cut: StorageCommitPoint, progress: StorageCommitCounts): void {
+    assert(this.copy !== null, 'a run has been begun before it is marked');
+    this.before = null;
+    const record = backupFormat.encodeCommitRecord({ session: this.copy.head.session, progress, cut });
+    this.markFile.write(new TextEncoder().encode(record), (progress.commits % 2) * backupFormat.COMMIT_RECORD_BYTES);
+    if (++this.marks % COMMITS_PER_FLUSH === 0) this.markFile.flush();
+    if (this.size > this.baseSize * 2 + COMPACTION_SLACK_BYTES) this.writeBase(this.copy);
+  }
+
+  /** Empties and closes the files so that a stale backup is never used. Never throws. */
+  abandon(): void {
+    [this.spare, this.current, this.markFile].forEach(truncateAndClose);
+  }
+
+  close(): void {
+    for (const file of [this.current, this.spare, this.markFile]) file.close();
+  }
+
+  private writeBase(copy: BackupJournalContents): void {
+    const { current: old, spare: file } = this;
+    const generation = this.generation + 1;
+    const { text, lines } = backupFormat.encodeBackupSnapshot(generation, copy);
+    const bytes = new TextEncoder().encode(text);
+    file.truncate(0);
+    file.write(bytes, 0);
+    file.flush();
+    Object.assign(this, { current: file, spare: old, generation, lines, size: bytes.length, baseSize: bytes.length, copy, before: null });
+    old.truncate(0);
+  }
 }
 
 function checkCompleteness(read: ParsedBackupFile, mark: CommitRecord | null): LoadedBackupJournal {
@@ -113,73 +140,11 @@ function checkCompleteness(read: ParsedBackupFile, mark: CommitRecord | null): L
   return { copy, acknowledged, whole, cut, damage: messages };
 }
 
-function writeBase(state: BackupWriterState, copy: BackupJournalContents): void {
-  const next = state.turn === 0 ? 1 : 0;
-  const file = state.journals[next];
-  const generation = state.generation + 1;
-  const { text, lines } = backupFormat.encodeBackupSnapshot(generation, copy);
-  const bytes = new TextEncoder().encode(text);
-  file.truncate(0);
-  file.write(bytes, 0);
-  file.flush();
-  const old = state.journals[state.turn];
-  Object.assign(state, { turn: next, generation, lines, size: bytes.length, baseSize: bytes.length, copy, before: null });
-  old.truncate(0);
-}
-
-function append(state: BackupWriterState, commit: StorageCommit, progress: StorageCommitCounts): void {
-  const { copy } = state;
-  assert(copy !== null, 'a run has been begun before it is changed');
-  const change = {
-    drop: commit.dropJournal ?? [],
-    journal: commit.journal,
-    branches: commit.branches,
-    cut: commit.cut,
-    progress,
-    ...(commit.about === undefined ? {} : { about: commit.about }),
-  };
-  const bytes = new TextEncoder().encode(backupFormat.encodeBackupChange(state.generation, state.lines, change));
-  const file = state.journals[state.turn];
-  state.before = { size: state.size, copy: snapshot(copy, change) };
-  file.write(bytes, state.size);
-  file.flush();
-  state.lines++;
-  state.size += bytes.length;
-  backupFormat.applyBackupChange(copy, change);
-}
-
 // Copies only the entry lists that the change affects. The entries themselves are shared.
 function snapshot(copy: BackupJournalContents, change: BackupJournalChange): BackupJournalContents {
   const touched = new Set(change.drop.length + change.branches.length > 0 ? copy.journal.keys() : change.journal.map((j) => j.branch));
   const journal = new Map([...copy.journal].map(([branch, own]) => [branch, touched.has(branch) ? own.slice() : own]));
   return { ...copy, journal };
-}
-
-function retract(state: BackupWriterState): void {
-  const { before } = state;
-  if (before === null) return;
-  const file = state.journals[state.turn];
-  file.truncate(before.size);
-  file.flush();
-  Object.assign(state, { size: before.size, lines: state.lines - 1, copy: before.copy, before: null });
-}
-
-function acknowledge(state: BackupWriterState, cut: StorageCommitPoint, progress: StorageCommitCounts): void {
-  assert(state.copy !== null, 'a run has been begun before it is marked');
-  state.before = null;
-  writeCommitRecord(state, cut, progress);
-  if (state.size > state.baseSize * 2 + COMPACTION_SLACK_BYTES) writeBase(state, state.copy);
-}
-
-function writeCommitRecord(state: BackupWriterState, cut: StorageCommitPoint, progress: StorageCommitCounts): void {
-  const { session } = state.copy!.head;
-  state.mark.write(
-    new TextEncoder().encode(backupFormat.encodeCommitRecord({ session, progress, cut })),
-    (progress.commits % 2) * backupFormat.COMMIT_RECORD_BYTES,
-  );
-  if (++state.unflushedMarks < COMMITS_PER_FLUSH) return;
-  state.mark.flush();
-  state.unflushedMarks = 0;
 }
 
 // Errors are ignored because the file may already be gone.

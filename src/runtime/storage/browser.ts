@@ -1,7 +1,7 @@
 // Browser storage backends: databases, files and Cache API records. Runs are namespaced by the path that Synod is served from, so two
 // deployments on one host do not overwrite each other.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
-import type { RunDatabase, StorageCommitCounts, StoredRun } from './run-database.ts';
+import { NO_COMMITS, type RunDatabase, type StoredRun } from './run-database.ts';
 import { toStorageFailure } from './failure.ts';
 import { openIndexedDb } from './indexeddb.ts';
 import { RunLibrary, makeMemoryRunList, type StoredRunEntry, type RunList } from './library.ts';
@@ -17,7 +17,6 @@ import { BACKUP_JOURNAL_FILES, ALL_BACKUP_FILES, openBackupJournal } from './bac
 const LEGACY_STORE_NAME = 'synod';
 const KEYFRAME_DB_SUFFIX = ' moments';
 const MARKER_SUFFIX = '-marker';
-const NO_COMMITS: StorageCommitCounts = { commits: 0, changes: 0 };
 
 /** `home` is the URL path that the app is served from. */
 export const makeBrowserPlatform = (name: string, home: string): StoragePlatform => ({
@@ -161,11 +160,7 @@ async function writeBackupJournal(name: string, run: StoredRun): Promise<void> {
 async function ownsLegacyStore(home: string): Promise<boolean> {
   if (!(await databases(LEGACY_STORE_NAME)).includes(LEGACY_STORE_NAME)) return true;
   const durable = await openIndexedDb({ name: LEGACY_STORE_NAME, home });
-  try {
-    return (await durable.home()) === null || (await durable.home()) === home;
-  } finally {
-    durable.close();
-  }
+  return ((await durable.home().finally(durable.close)) ?? home) === home;
 }
 
 // Reads the engine version from the database, or else from the header line of the backup journal.

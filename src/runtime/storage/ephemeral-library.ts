@@ -1,11 +1,12 @@
 // Non-persistent storage for the standalone page. Uses no browser storage and shows no storage notices.
-import { makeStorageFailure } from './failure.ts';
-import { PersistentStore } from './persistent-store.ts';
+import { StorageFailure } from './failure.ts';
+import { RunStore } from './persistent-store.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
 import { RunLibrary, makeMemoryRunList } from './library.ts';
 import { makeRandomToken, NOOP_TAB_COORDINATOR } from './tab-ownership.ts';
 import { KeyframeStore } from './keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions } from './store.ts';
+import { NO_COMMITS } from './run-database.ts';
 
 export const openInMemoryRunLibrary = (): RunLibrary =>
   new RunLibrary({
@@ -14,7 +15,7 @@ export const openInMemoryRunLibrary = (): RunLibrary =>
     open: (_id, options) => openInMemory(options),
     engineOf: () => Promise.resolve(null),
     read: () => Promise.resolve(null),
-    write: () => Promise.reject(makeStorageFailure('unavailable')),
+    write: () => Promise.reject(new StorageFailure('unavailable')),
     isInUse: () => Promise.resolve(false),
     acceptsId: () => false,
     drop: () => Promise.resolve(),
@@ -23,20 +24,20 @@ export const openInMemoryRunLibrary = (): RunLibrary =>
   });
 
 function openInMemory({ notice = () => undefined, frozenEngine }: OpenStoreOptions): Promise<OpenedStore> {
-  const store = new PersistentStore({
-    durable: makeMemoryDatabase(),
+  const store = new RunStore({
+    database: makeMemoryDatabase(),
     why: 'A standalone page does not store runs. Save the run as a file to keep it.',
     frozenEngine,
     token: 'alone',
     tabs: NOOP_TAB_COORDINATOR,
     lost: () => undefined,
-    second: null,
+    backup: null,
     marker: null,
     past: new KeyframeStore(null),
     reopen: () => Promise.resolve(makeMemoryDatabase()),
     notice,
     session: '00000000-0000000000000000',
-    progress: { commits: 0, changes: 0 },
+    progress: NO_COMMITS,
   });
   return Promise.resolve({ store, found: { kind: 'nothing', notices: [] } });
 }

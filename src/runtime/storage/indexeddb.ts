@@ -3,10 +3,10 @@
 // throughput (2,500-3,500 versus 4,300-4,700 commits per second). The backup journal is flushed, so it covers power failures.
 import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
 import type { RunDatabase, RunLoadResult, StoredRow } from './run-database.ts';
-import { makeStorageFailure, toStorageFailure } from './failure.ts';
-import { makeRunStoreIndex, planCommit, planRunRewrite, rebuildJournalIndex } from './store-index.ts';
+import { StorageFailure, toStorageFailure, retryOn } from './failure.ts';
+import { makeRunStoreIndex, planCommit, planRunRewrite, finishLoading } from './store-index.ts';
 import type { RunStoreIndex, TransactionPlan } from './store-index.ts';
-import { StoredRunAssembler, isNodeIndex, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
+import { StoredRunAssembler, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
 
 /** Record in the `meta` object store that identifies the tab allowed to write. */
 interface OwnerRecord {
@@ -29,19 +29,15 @@ const STORES = ['meta', 'journal', 'rows'] as const;
 const ROWS_PER_PAGE = 5_000;
 /** A database that takes longer to open is treated as blocked. Some browsers never respond. */
 const OPEN_TIMEOUT_MS = 5_000;
+/** After a browser crash, the files may be damaged or still locked. Opening then fails with UnknownError, but can succeed on retry. */
+const MAX_OPEN_ATTEMPTS = 6;
+const RETRY_DELAY_MS = 400;
 
-export interface IndexedDbOptions {
-  readonly name: string;
-  /** Folder path of the deployment that owns the run. */
-  readonly home?: string;
-}
+type IndexedRunDatabase = RunDatabase & { home(): Promise<string | null>; engine(): Promise<number | null> };
 
-/** @throws StorageFailure if IndexedDB is unavailable or blocked by another tab. */
-export async function openIndexedDb(
-  options: IndexedDbOptions,
-): Promise<RunDatabase & { home(): Promise<string | null>; engine(): Promise<number | null> }> {
-  const { home = '' } = options;
-  const connection = await connect(options.name);
+/** `home` is the folder path of the deployment that owns the run. @throws StorageFailure if IndexedDB is unavailable or blocked. */
+export async function openIndexedDb({ name, home = '' }: { readonly name: string; readonly home?: string }): Promise<IndexedRunDatabase> {
+  const connection = await connect(name);
   const ledger = makeRunStoreIndex();
   let token = '';
   const write = async (plan: TransactionPlan, fresh: boolean): Promise<void> => {
@@ -50,7 +46,7 @@ export async function openIndexedDb(
   };
   return {
     kind: 'indexeddb',
-    owner: () => withStorageErrors(async () => ownerIn(await readWithTimeout(connection.use().get('meta', 'owner')))),
+    owner: () => withStorageErrors(async () => ownerIn(await withTimeout(connection.use().get('meta', 'owner')))),
     home: () =>
       withStorageErrors(async () => {
         const found = await connection.use().get('meta', 'owner');
@@ -92,7 +88,7 @@ interface Connection {
 }
 
 async function connect(name: string): Promise<Connection> {
-  if (typeof indexedDB === 'undefined') throw makeStorageFailure('unavailable');
+  if (typeof indexedDB === 'undefined') throw new StorageFailure('unavailable');
   let closed = false;
   const open = (): Promise<Database> =>
     openDB<Tables>(name, VERSION, {
@@ -108,9 +104,14 @@ async function connect(name: string): Promise<Connection> {
       },
       terminated: () => (closed = true),
     });
-  const db = await openWithTimeout(openWithRetry(open));
+  const opening = retryOn('UnknownError', MAX_OPEN_ATTEMPTS, RETRY_DELAY_MS, open);
+  const db = await withTimeout(opening).catch((thrown: unknown) => {
+    void opening.then((late) => late.close()).catch(toStorageFailure);
+    const failed = toStorageFailure(thrown);
+    throw failed.reason === 'closed' || failed.reason === 'unknown' ? new StorageFailure('unavailable') : failed;
+  });
   const use = (): Database => {
-    if (closed) throw makeStorageFailure('closed');
+    if (closed) throw new StorageFailure('closed');
     return db;
   };
   const close = (): void => {
@@ -120,44 +121,11 @@ async function connect(name: string): Promise<Connection> {
   return { use, close };
 }
 
-/**
- * After a browser crash, the database files may be damaged or still locked. Opening then fails with UnknownError but can succeed on retry.
- */
-const MAX_OPEN_ATTEMPTS = 6;
-const RETRY_DELAY_MS = 400;
-
-async function openWithRetry(open: () => Promise<Database>): Promise<Database> {
-  for (let tries = 1; ; tries++) {
-    try {
-      return await open();
-    } catch (thrown) {
-      if (tries >= MAX_OPEN_ATTEMPTS || !(thrown instanceof Error) || thrown.name !== 'UnknownError') throw thrown;
-      await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
-    }
-  }
-}
-
-/** Adds a timeout to the first transaction, which can hang while a suspended tab holds the database. */
-function readWithTimeout<T>(reading: Promise<T>): Promise<T> {
+/** Opening and the first transaction can hang while a suspended tab holds the database. */
+function withTimeout<T>(operation: Promise<T>): Promise<T> {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const timeout = new Promise<never>((_, reject) => (timer = setTimeout(() => reject(makeStorageFailure('blocked')), OPEN_TIMEOUT_MS)));
-  return Promise.race([reading, timeout]).finally(() => clearTimeout(timer));
-}
-
-async function openWithTimeout(opening: Promise<Database>): Promise<Database> {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const timeout = new Promise<'late'>((resolve) => (timer = setTimeout(() => resolve('late'), OPEN_TIMEOUT_MS)));
-  try {
-    const first = await Promise.race([opening, timeout]);
-    if (first !== 'late') return first;
-    void opening.then((db) => db.close()).catch(toStorageFailure);
-    throw makeStorageFailure('blocked');
-  } catch (thrown) {
-    const failed = toStorageFailure(thrown);
-    throw failed.reason === 'closed' || failed.reason === 'unknown' ? makeStorageFailure('unavailable') : failed;
-  } finally {
-    clearTimeout(timer);
-  }
+  const timeout = new Promise<never>((_, reject) => (timer = setTimeout(() => reject(new StorageFailure('blocked')), OPEN_TIMEOUT_MS)));
+  return Promise.race([operation, timeout]).finally(() => clearTimeout(timer));
 }
 
 // Uses raw requests because a promise per put would double the cost. A failed request aborts the transaction.
@@ -183,7 +151,7 @@ async function executePlan(db: Database, plan: TransactionPlan, fresh: boolean, 
     for (const row of plan.rows) rows.put(row);
     if (fresh) meta.put(thisOwner);
     await done.catch((thrown: unknown) => {
-      throw taken ? makeStorageFailure('taken') : thrown;
+      throw taken ? new StorageFailure('taken') : thrown;
     });
   } catch (thrown) {
     // Abort so that no part of the transaction is stored.
@@ -201,20 +169,13 @@ async function load(db: Database, ledger: RunStoreIndex, withRows: boolean): Pro
   const texts = (await tx.objectStore('meta').getAll()).filter((t): t is StoredMetaRecord => t.key !== 'owner');
   const entries = await tx.objectStore('journal').getAll();
   const assembly = new StoredRunAssembler(texts, entries);
-  const lsns: number[][] = [];
   for (let range: IDBKeyRange | null = null; withRows;) {
     const page: StoredRow[] = await tx.objectStore('rows').getAll(range, ROWS_PER_PAGE);
     assembly.addRows(page);
-    for (const row of page) if (isNodeIndex(row.node)) (lsns[row.node] ??= []).push(row.lsn);
     if (page.length < ROWS_PER_PAGE) break;
     range = IDBKeyRange.lowerBound([page.at(-1)!.node, page.at(-1)!.lsn], true);
   }
-  const found = assembly.finish();
-  if (found === null || 'unreadable' in found) return found;
-  ledger.lsns = Array.from(lsns, (l) => l ?? []);
-  ledger.about = texts.find((t) => t.key === 'about')?.sum ?? null;
-  rebuildJournalIndex(ledger, found.run.journal);
-  return found;
+  return finishLoading(ledger, assembly);
 }
 
 function readRows(db: Database, ledger: RunStoreIndex, node: number, from: number, count: number): Promise<readonly StoredRow[]> {

@@ -19,6 +19,7 @@ const BYTES_PER_KEYFRAME = 100_000;
 
 export class KeyframeStore {
   private readonly table: KeyframeTable | null;
+  private readonly mayWrite: boolean;
   private readonly maxKeyframes: number;
   private stamp = '';
   private latest: readonly PersistedKeyframe[] = [];
@@ -33,13 +34,11 @@ export class KeyframeStore {
   /** Resolves when the run is stored up to its tip. A keyframe ahead of the stored run would be useless. */
   stored: () => Promise<void> = () => Promise.resolve();
 
-  private readonly mayWrite: boolean;
-
   /** With a null `table`, nothing is persisted. */
-  constructor(table: KeyframeTable | null, mayWrite = true, limit = MAX_KEYFRAMES) {
+  constructor(table: KeyframeTable | null, mayWrite = true, maxKeyframes = MAX_KEYFRAMES) {
     this.table = table;
     this.mayWrite = mayWrite;
-    this.maxKeyframes = limit;
+    this.maxKeyframes = maxKeyframes;
   }
 
   /** Approximate size of the persisted keyframes. */

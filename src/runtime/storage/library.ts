@@ -8,6 +8,7 @@ import { Timeline } from '../../core/history/timeline.ts';
 import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
+import { tryOrWarn } from './failure.ts';
 
 export type StoredRunEntry = StoredRunSummary;
 
@@ -165,14 +166,7 @@ const summaryOf = (run: RunWithoutDisks): Pick<StoredRunEntry, 'title' | 'events
 const unknownRun = (id: string): StoredRunEntry => ({ id, title: '', begun: 0, used: 0, events: 0, at: 0, bytes: 0, touched: true });
 
 // Errors are logged and ignored, because runs can be opened without the list.
-async function tryOrDefault<T>(operation: () => Promise<T>, fallback: T): Promise<T> {
-  try {
-    return await operation();
-  } catch (thrown) {
-    console.warn('The list of runs:', thrown);
-    return fallback;
-  }
-}
+const tryOrDefault = <T>(operation: () => Promise<T>, fallback: T): Promise<T> => tryOrWarn('The list of runs', operation, fallback);
 
 /** Returns an in-memory run list, for tests and for browsers without IndexedDB. */
 export function makeMemoryRunList(): RunList {

@@ -4,18 +4,14 @@ import * as v from 'valibot';
 import { parseJsonWithSchema, titleSchema } from '../../core/trace/schema.ts';
 import { storageSessionIdSchema } from './store-layout.ts';
 
-export interface RunPresenceData {
-  readonly session: string;
-  readonly title: string;
-}
+const schema = v.strictObject({ session: storageSessionIdSchema, title: titleSchema });
+export type RunPresenceData = v.InferOutput<typeof schema>;
 
 export interface RunPresenceMarker {
   /** Returns null if the stored data is missing or invalid. */
   read(): Promise<RunPresenceData | null>;
   write(marked: RunPresenceData): Promise<void>;
 }
-
-const schema: v.GenericSchema<unknown, RunPresenceData> = v.strictObject({ session: storageSessionIdSchema, title: titleSchema });
 
 /** Returns null if the Cache API is unavailable, as in an insecure context. */
 export function openRunPresenceMarker(name: string): RunPresenceMarker | null {

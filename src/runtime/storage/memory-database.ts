@@ -1,8 +1,8 @@
 // In-memory run database, used when IndexedDB is unavailable. Its data is lost when the tab closes.
 import { appendAt } from '../../base/index.ts';
-import type { StorageCommit, RunDatabase, RunLoadResult, StorageCommitCounts, StoredRow, StoredRun } from './run-database.ts';
-import { makeStorageFailure } from './failure.ts';
-import { makeRunStoreIndex, planCommit, planRunRewrite, rebuildJournalIndex } from './store-index.ts';
+import type { RunDatabase, RunLoadResult, StoredRow } from './run-database.ts';
+import { StorageFailure } from './failure.ts';
+import { makeRunStoreIndex, planCommit, planRunRewrite, finishLoading } from './store-index.ts';
 import type { TransactionPlan, RunStoreIndex } from './store-index.ts';
 import { StoredRunAssembler, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
 
@@ -23,18 +23,18 @@ export function makeMemoryDatabase(tables: MemoryTables = makeMemoryTables()): R
   const ledger = makeRunStoreIndex();
   let token = '';
   const assertOwner = (): void => {
-    if (tables.owner !== token) throw makeStorageFailure('taken');
+    if (tables.owner !== token) throw new StorageFailure('taken');
   };
   return {
     kind: 'memory',
     owner: () => Promise.resolve(tables.owner),
     claim: async (newToken) => void (tables.owner = token = newToken),
     load: () => Promise.resolve(load(tables, ledger)),
-    commit: async (commit: StorageCommit, progress: StorageCommitCounts) => {
+    commit: async (commit, progress) => {
       assertOwner();
       executePlan(tables, planCommit(ledger, commit, progress));
     },
-    reset: async (run: StoredRun, progress: StorageCommitCounts) => {
+    reset: async (run, progress) => {
       assertOwner();
       const plan = planRunRewrite(ledger, run, progress);
       tables.meta.clear();
@@ -49,15 +49,9 @@ export function makeMemoryDatabase(tables: MemoryTables = makeMemoryTables()): R
 }
 
 function load(tables: MemoryTables, ledger: RunStoreIndex): RunLoadResult {
-  const entries = [...tables.journal.values()].flat();
-  const assembly = new StoredRunAssembler([...tables.meta.values()], entries);
+  const assembly = new StoredRunAssembler([...tables.meta.values()], [...tables.journal.values()].flat());
   for (const rows of tables.rows) assembly.addRows(rows);
-  const found = assembly.finish();
-  if (found === null || 'unreadable' in found) return found;
-  ledger.lsns = tables.rows.map((rows) => rows.map((r) => r.lsn));
-  ledger.about = tables.meta.get('about')?.sum ?? null;
-  rebuildJournalIndex(ledger, found.run.journal);
-  return found;
+  return finishLoading(ledger, assembly);
 }
 
 function executePlan(tables: MemoryTables, plan: TransactionPlan): void {

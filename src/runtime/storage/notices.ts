@@ -2,9 +2,12 @@
 import { formatAddress, type NodeId } from '../../base/index.ts';
 import type { Notice } from '../host/protocol.ts';
 
-const notice = (tone: Notice['tone'], id: string, title: string, text: string): Notice => ({ id: `storage-${id}`, tone, title, text });
-const rebuilt = (text: string): Notice => notice('warning', 'rebuilt', 'The run was rebuilt', text);
-const restarted = (text: string): Notice => notice('error', 'restarted', 'The nodes were restarted from their disks', text);
+const withTone =
+  (tone: Notice['tone']) =>
+  (id: string, title: string, text: string): Notice => ({ id: `storage-${id}`, tone, title, text });
+const [info, warning, error] = [withTone('info'), withTone('warning'), withTone('error')];
+const rebuilt = (text: string): Notice => warning('rebuilt', 'The run was rebuilt', text);
+const restarted = (text: string): Notice => error('restarted', 'The nodes were restarted from their disks', text);
 
 const formatNodes = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(', ');
 const joinDamage = (messages: readonly string[]): string => messages.slice(0, 4).join(' ');
@@ -16,50 +19,43 @@ export const STORAGE_NOTICES = {
   rebuiltFromUnreadable: (title: string, why: string) =>
     rebuilt(`The IndexedDB data of “${title}” could not be read. ${why} ${REBUILT_TEXT}`),
   rebuiltInMemory: (title: string, why: string) =>
-    notice(
-      'warning',
+    warning(
       'rebuilt',
       'The run was rebuilt in memory',
       `${why} “${title}” was replayed from its backup journal. Its disks are in memory only.`,
     ),
   rowsRebuilt: (nodes: readonly NodeId[]) =>
-    notice(
-      'warning',
+    warning(
       'rows-rebuilt',
       `${formatNodes(nodes)}: stored records rebuilt`,
       `Stored records of ${formatNodes(nodes)} were missing or damaged. The journal is intact, so Synod replayed the run and restored them exactly. The other disks were not affected.`,
     ),
   journalRepaired: (damage: readonly string[]) =>
-    notice(
-      'warning',
+    warning(
       'journal-mended',
       'The journal was repaired',
       `${joinDamage(damage)} Synod restored the journal from the backup journal. The disks were not affected.`,
     ),
   metadataRepaired: (backupIntact: boolean) =>
-    notice(
-      'warning',
+    warning(
       'about-mended',
       'Notes and bookmarks were restored',
       `The notes and bookmarks could not be read from IndexedDB, so Synod restored them from the backup journal. ${backupIntact ? 'Nothing was lost.' : 'The backup journal is also damaged, so the latest changes may be missing.'}`,
     ),
   metadataLost: () =>
-    notice(
-      'error',
+    error(
       'about-gone',
       'Notes and bookmarks are lost',
       'The notes and bookmarks could not be read from IndexedDB, and there is no backup journal. The run itself is intact.',
     ),
   journalTruncated: (damage: readonly string[]) =>
-    notice(
-      'error',
+    error(
       'journal-short',
       'The end of the run is lost',
       `${joinDamage(damage)} IndexedDB does not have the missing part, so the run continues from the last intact event.`,
     ),
   commitsLost: (commits: number) =>
-    notice(
-      'error',
+    error(
       'commits-lost',
       'The end of the run is lost',
       `The ${commits === 1 ? 'last commit was' : `last ${commits} commits were`} acknowledged, but neither IndexedDB nor the backup journal has ${commits === 1 ? 'it' : 'them'}. All nodes continue from the last intact event.`,
@@ -75,70 +71,57 @@ export const STORAGE_NOTICES = {
       `The replay does not match the stored records of ${formatNodes(nodes)}. This can happen if another version of Synod wrote them. Synod started a new run in which every node recovers from its stored disk.`,
     ),
   diskLost: (nodes: readonly NodeId[]) =>
-    notice(
-      'error',
+    error(
       'disk-lost',
       `${formatNodes(nodes)}: disk lost`,
       `Stored records of ${formatNodes(nodes)} are missing or damaged and cannot be rebuilt. A node that has lost its promises must never vote again under its old identity (rule D8).`,
     ),
   notRebuilt: (title: string, why: string) =>
-    notice('error', 'not-rebuilt', 'The run could not be rebuilt', `The backup journal of “${title}” could not be replayed: ${why}`),
+    error('not-rebuilt', 'The run could not be rebuilt', `The backup journal of “${title}” could not be replayed: ${why}`),
   backupMissing: () =>
-    notice(
-      'info',
+    info(
       'second-missing',
       'The backup journal was rebuilt',
       'The backup journal was missing. Synod rebuilt the backup journal from IndexedDB, which is intact.',
     ),
   backupDamaged: (damage: readonly string[]) =>
-    notice(
-      'info',
+    info(
       'second-damaged',
       'The backup journal was rebuilt',
       `${joinDamage(damage)} Synod rebuilt the backup journal from IndexedDB, which is intact.`,
     ),
   bothGone: (title: string) =>
-    notice(
-      'error',
+    error(
       'both-gone',
       'The stored run is gone',
       `“${title}” was stored in this browser, but both IndexedDB and the backup journal are empty. The site’s data was cleared or lost. Synod started a new run.`,
     ),
   outOfReach: (title: string, why: string) =>
-    notice(
-      'error',
+    error(
       'out-of-reach',
       'The stored run is not accessible',
       `“${title}” was stored in this browser. ${why} Synod started a new run in memory.`,
     ),
   unreadable: (why: string) =>
-    notice(
-      'error',
+    error(
       'unreadable',
       'The stored run cannot be read',
       `${why} There is no backup journal to rebuild the run from, so Synod started a new run.`,
     ),
   laterGone: (title: string) =>
-    notice(
-      'error',
-      'later-gone',
-      'A later run is gone',
-      `“${title}” was started after the run that is now open, but all of its data is lost.`,
-    ),
+    error('later-gone', 'A later run is gone', `“${title}” was started after the run that is now open, but all of its data is lost.`),
   noBackup: (why: string) =>
-    notice('info', 'no-second', 'No backup journal', `${why} If the browser loses its IndexedDB data, the run cannot be recovered.`),
+    info('no-second', 'No backup journal', `${why} If the browser loses its IndexedDB data, the run cannot be recovered.`),
   inMemory: (why: string) =>
-    notice('warning', 'memory', 'Stored in memory only', `${why} The run will be lost when this tab closes. Save it as a file to keep it.`),
+    warning('memory', 'Stored in memory only', `${why} The run will be lost when this tab closes. Save it as a file to keep it.`),
   readOnly: () =>
-    notice(
-      'info',
+    info(
       'read-only',
       'Open in another tab',
       'The run is open in another tab. This tab is read-only, and shows the run as it was when this tab was opened.',
     ),
   backupLost: (why: string) =>
-    notice(
-      'warning',
+    warning(
       'second-lost',
       'The backup journal has stopped',
       `The backup journal could not be written: ${why} The run is stored only in IndexedDB until you reopen it.`,

@@ -1,9 +1,9 @@
 // Opens a run's store: claims ownership, reads the database, backup journal and Cache API record, and executes the recovery plan from
 // recover.ts. Damaged copies are rewritten, and every recovery step notifies the user.
-import type { RunDatabase, StoredRun } from './run-database.ts';
-import { toStorageFailure } from './failure.ts';
+import { NO_COMMITS, type RunDatabase, type StoredRun } from './run-database.ts';
+import { toStorageFailure, tryOrWarn } from './failure.ts';
 import type { FileDirectory } from './files.ts';
-import { PersistentStore, nextStorageSessionId, type PersistentStoreDeps } from './persistent-store.ts';
+import { RunStore, nextStorageSessionId, type RunStoreDeps } from './persistent-store.ts';
 import type { RunPresenceData, RunPresenceMarker } from './marker.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
 import type { KeyframeTable } from './keyframe-table.ts';
@@ -46,7 +46,7 @@ export async function openRunStore(platform: StoragePlatform, options: OpenStore
   if (backends.token === null) return openReadOnly(platform, backends, options);
   const planned = planRecovery({ first: backends.first, second: backends.secondState, marker: backends.marked });
   const outcome = await executeRecovery(planned, options.replay, backends);
-  const store = new PersistentStore({
+  const store = new RunStore({
     ...partsOf(platform, backends, options),
     ...(outcome.act === 'resume' ? { session: outcome.run.session, progress: outcome.progress } : {}),
   });
@@ -93,16 +93,17 @@ async function restart(
   const notices = lostDisks.length === 0 ? planned.notices : [...planned.notices, STORAGE_NOTICES.diskLost(lostDisks)];
   if (!replayed.ok) return { act: 'nothing', notices: [...notices, STORAGE_NOTICES.notReplayed(replayed.why)] };
   const restarted: StoredRun = { ...run, session, disks: replayed.disks, cut: replayed.cut };
-  return { act: 'resume', run: restarted, progress: { commits: 0, changes: 0 }, write: true, notices, lostDisks };
+  return { act: 'resume', run: restarted, progress: NO_COMMITS, write: true, notices, lostDisks };
 }
 
 async function openBackends(platform: StoragePlatform, options: OpenStoreOptions): Promise<OpenedBackends> {
   const opened = await openPrimary(platform, options);
   const isOwner = opened.token !== null;
   const { second, secondState } = isOwner ? await openBackup(platform) : unavailableBackup('');
-  const marked = await readMarker(platform.marker);
+  const marked = await tryOrWarn('The marker of the run could not be read', () => platform.marker?.read() ?? null, null);
   const { pastOf = () => new KeyframeStore(null) } = options;
-  const past = pastOf(opened.durable.kind === 'memory' ? null : await tryOpenKeyframeTable(platform), isOwner);
+  const table = opened.durable.kind === 'memory' ? null : await tryOrWarn('Keyframes are not stored', platform.moments, null);
+  const past = pastOf(table, isOwner);
   const session = opened.first.kind === 'run' ? opened.first.loaded.run.session : second?.found?.copy.head.session;
   if (session !== undefined) await past.open(session);
   return { ...opened, second, secondState, marked, past };
@@ -170,24 +171,6 @@ async function openBackup(platform: StoragePlatform): Promise<OpenedBackup> {
   }
 }
 
-async function tryOpenKeyframeTable(platform: StoragePlatform): Promise<KeyframeTable | null> {
-  try {
-    return await platform.moments();
-  } catch (thrown) {
-    console.warn(`Keyframes are not stored: ${toStorageFailure(thrown).message}`);
-    return null;
-  }
-}
-
-async function readMarker(marker: RunPresenceMarker | null): Promise<RunPresenceData | null> {
-  try {
-    return (await marker?.read()) ?? null;
-  } catch (thrown) {
-    console.warn(`The marker of the run could not be read: ${toStorageFailure(thrown).message}`);
-    return null;
-  }
-}
-
 const sessionsOf = ({ first, secondState, marked }: OpenedBackends): readonly (string | undefined)[] => [
   first.kind === 'run' ? first.loaded.run.session : undefined,
   secondState.kind === 'run' ? secondState.found.copy.head.session : undefined,
@@ -198,15 +181,15 @@ function partsOf(
   platform: StoragePlatform,
   backends: OpenedBackends,
   { notice = () => undefined, lost = () => undefined, frozenEngine }: OpenStoreOptions,
-): PersistentStoreDeps {
+): RunStoreDeps {
   const { durable, token, why, second, first } = backends;
   const newest = sessionsOf(backends).reduce<string>((best, s) => (s !== undefined && s > best ? s : best), '');
   return {
-    durable,
+    database: durable,
     why,
     token,
     frozenEngine,
-    second,
+    backup: second,
     marker: platform.marker,
     past: backends.past,
     reopen: platform.durable,
@@ -214,7 +197,7 @@ function partsOf(
     notice,
     tabs: platform.tabs,
     session: newest === '' ? '00000000-0000000000000000' : newest,
-    progress: first.kind === 'run' ? first.loaded.progress : { commits: 0, changes: 0 },
+    progress: first.kind === 'run' ? first.loaded.progress : NO_COMMITS,
   };
 }
 
@@ -225,7 +208,7 @@ function persistentNotices({ why, secondState }: OpenedBackends): Notice[] {
 }
 
 // Writes the rebuilt run to IndexedDB. On failure, falls back to memory and adds a notice.
-async function writeRecoveredRun(store: PersistentStore, run: StoredRun, notices: Notice[]): Promise<void> {
+async function writeRecoveredRun(store: RunStore, run: StoredRun, notices: Notice[]): Promise<void> {
   try {
     await store.place(run);
   } catch (thrown) {
@@ -236,7 +219,7 @@ async function writeRecoveredRun(store: PersistentStore, run: StoredRun, notices
 }
 
 async function openReadOnly(platform: StoragePlatform, backends: OpenedBackends, options: OpenStoreOptions): Promise<OpenedStore> {
-  const store = new PersistentStore(partsOf(platform, backends, options));
+  const store = new RunStore(partsOf(platform, backends, options));
   const { first } = backends;
   const nothing: StoreRecoveryResult = { kind: 'nothing', notices: [STORAGE_NOTICES.readOnly()] };
   if (first.kind !== 'run') return { store, found: nothing };

@@ -1,6 +1,7 @@
 // Backup journal files in the origin private file system (OPFS). Synchronous access handles hand each write to the operating system before
 // returning. They exist only in workers in a secure context.
 import { makeMemoryFiles, type SyncFileHandle, type FileDirectory } from './files.ts';
+import { retryOn } from './failure.ts';
 
 /** `FileSystemSyncAccessHandle`, which TypeScript's DOM library omits. */
 interface AccessHandle {
@@ -25,7 +26,12 @@ export async function openOpfs(folder: string): Promise<FileDirectory | null> {
   const root = await navigator.storage.getDirectory().catch(() => null);
   if (root === null) return null;
   const directory = await root.getDirectoryHandle(folder, { create: true });
-  return { open: async (name) => fileOf(await accessHandle((await directory.getFileHandle(name, { create: true })) as Handle)) };
+  return {
+    open: async (name) => {
+      const handle = (await directory.getFileHandle(name, { create: true })) as Handle;
+      return fileOf(await retryOn('NoModificationAllowedError', MAX_OPEN_ATTEMPTS, RETRY_DELAY_MS, () => handle.createSyncAccessHandle()));
+    },
+  };
 }
 
 /** An in-memory copy of the files, read without locking them. Null if they are missing or unreadable. */
@@ -40,18 +46,6 @@ export async function snapshotOpfs(folder: string, names: readonly string[]): Pr
     return files;
   } catch {
     return null;
-  }
-}
-
-async function accessHandle(handle: Handle): Promise<AccessHandle> {
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return await handle.createSyncAccessHandle();
-    } catch (thrown) {
-      const isLocked = thrown instanceof DOMException && thrown.name === 'NoModificationAllowedError';
-      if (!isLocked || attempt === MAX_OPEN_ATTEMPTS) throw thrown;
-      await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
-    }
   }
 }
 

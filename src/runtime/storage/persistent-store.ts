@@ -1,7 +1,8 @@
 // An open run store. Writes inputs to the backup journal, then to IndexedDB, then records the stored position in the run. Inputs take
 // effect only after that. open-store.ts handles data loss found at startup.
 import { assert, type NodeId } from '../../base/index.ts';
-import { makeStorageFailure, toStorageFailure } from './failure.ts';
+import { StorageFailure, toStorageFailure, tryOrWarn } from './failure.ts';
+import { NO_COMMITS } from './run-database.ts';
 import type { StorageCommit, RunDatabase, StorageCommitCounts, StoredRow, StoredRun } from './run-database.ts';
 import type { RunPresenceMarker } from './marker.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
@@ -9,17 +10,17 @@ import { STORAGE_NOTICES } from './notices.ts';
 import type { KeyframeStore } from './keyframe-store.ts';
 import { type TabCoordinator, makeRandomToken } from './tab-ownership.ts';
 import type { BackupJournal } from './backup-journal.ts';
-import type { NewStoredRun, RunStore } from './store.ts';
+import type { NewStoredRun } from './store.ts';
 import type { Notice } from '../host/protocol.ts';
 
-export interface PersistentStoreDeps {
-  durable: RunDatabase;
+export interface RunStoreDeps {
+  database: RunDatabase;
   /** Reason why the run is stored only in memory, or null. */
   why: string | null;
   /** This tab's ownership token, or null if another tab owns the run. */
   token: string | null;
   readonly tabs: TabCoordinator;
-  second: BackupJournal | null;
+  backup: BackupJournal | null;
   readonly marker: RunPresenceMarker | null;
   readonly past: KeyframeStore;
   /** Reopens the database after the connection is lost. */
@@ -42,23 +43,25 @@ export function nextStorageSessionId(known: readonly (string | undefined)[]): st
   return `${String(epoch).padStart(8, '0')}-${makeRandomToken()}`;
 }
 
-export class PersistentStore implements RunStore {
-  private readonly parts: PersistentStoreDeps;
-  /** True while a storage transaction is in progress. Callers must await each `commit` call. */
+/** Frozen engines also use this class, so its public members may only be extended. Methods that write throw `StorageFailure`. */
+export class RunStore {
+  private readonly parts: RunStoreDeps;
+  /** True while a storage transaction is in progress. */
   private busy = false;
-  private settled: Promise<void> = Promise.resolve();
+  private settled: Promise<unknown> = Promise.resolve();
 
-  constructor(parts: PersistentStoreDeps) {
+  constructor(parts: RunStoreDeps) {
     this.parts = parts;
     if (parts.token !== null) parts.tabs.hold(parts.token, () => this.handOver());
   }
 
   get kind(): 'memory' | 'indexeddb' {
-    return this.parts.durable.kind;
+    return this.parts.database.kind;
   }
   get why(): string | null {
     return this.parts.why;
   }
+  /** True if another tab owns the run. Writes then fail. */
   get readOnly(): boolean {
     return this.parts.token === null;
   }
@@ -69,64 +72,68 @@ export class PersistentStore implements RunStore {
     return this.parts.past;
   }
   get hasBackup(): boolean {
-    return this.parts.second !== null;
+    return this.parts.backup !== null;
   }
 
+  /** Replaces the store's contents with this run. Resolves to its session ID once it is durable. */
   begin(run: NewStoredRun): Promise<string> {
     return this.runExclusive(async () => {
       const session = nextStorageSessionId([this.parts.session]);
-      await this.writeEntireRun({ ...run, session, damage: [] }, { commits: 0, changes: 0 });
+      await this.writeEntireRun({ ...run, session, damage: [] }, NO_COMMITS);
       return session;
     });
   }
 
+  /** Resolves once the commit is durable. Await each call before making the next. */
   commit(commit: StorageCommit): Promise<void> {
     return this.runExclusive(async () => {
       const { parts } = this;
       const changes = commit.journal.length + commit.branches.length + (commit.dropJournal?.length ?? 0) > 0 || commit.about !== undefined;
       const next = { commits: parts.progress.commits + 1, changes: parts.progress.changes + (changes ? 1 : 0) };
-      if (changes) this.withBackup((second) => second.append(commit, next));
+      if (changes) this.withBackup((backup) => backup.append(commit, next));
       try {
-        await parts.durable.commit(commit, next);
+        await parts.database.commit(commit, next);
       } catch (thrown) {
-        if (changes) this.withBackup((second) => second.retract());
+        if (changes) this.withBackup((backup) => backup.retract());
         throw thrown;
       }
       parts.progress = next;
-      this.withBackup((second) => second.mark(commit.cut, next));
+      this.withBackup((backup) => backup.mark(commit.cut, next));
       if (commit.about !== undefined) await this.mark({ session: parts.session, title: commit.about.title });
     });
   }
 
+  /** Reconnects and rewrites the whole run after a failure. */
   rewrite(run: NewStoredRun): Promise<void> {
     return this.runExclusive(async () => {
       const { parts } = this;
-      if (parts.durable.kind === 'indexeddb') {
-        parts.durable.close();
-        parts.durable = await parts.reopen();
-        await parts.durable.claim(parts.token!);
+      if (parts.database.kind === 'indexeddb') {
+        parts.database.close();
+        parts.database = await parts.reopen();
+        await parts.database.claim(parts.token!);
       }
       await this.writeEntireRun({ ...run, session: parts.session, damage: [] }, { ...parts.progress, commits: parts.progress.commits + 1 });
     });
   }
 
+  /** Switches to in-memory storage after a failure. */
   retreat(run: NewStoredRun, why: string): Promise<void> {
     return this.runExclusive(async () => {
       const { parts } = this;
-      parts.durable.close();
-      parts.durable = makeMemoryDatabase();
-      await parts.durable.claim(parts.token!);
+      parts.database.close();
+      parts.database = makeMemoryDatabase();
+      await parts.database.claim(parts.token!);
       parts.why = why;
       await this.writeEntireRun({ ...run, session: parts.session, damage: [] }, { ...parts.progress, commits: parts.progress.commits + 1 });
     });
   }
 
   rows(node: NodeId, from: number, count: number): Promise<readonly StoredRow[]> {
-    return this.parts.durable.rows(node - 1, from, count);
+    return this.parts.database.rows(node - 1, from, count);
   }
 
   counts(): { readonly commits: number; readonly rows: number; readonly rowsOf: readonly number[] } {
-    const rowsOf = this.parts.durable.counts();
+    const rowsOf = this.parts.database.counts();
     return { commits: this.parts.progress.commits, rows: rowsOf.reduce((sum, n) => sum + n, 0), rowsOf };
   }
 
@@ -140,15 +147,15 @@ export class PersistentStore implements RunStore {
 
   /** Releases ownership so that any tab can take over the run. */
   async close(): Promise<void> {
-    const { durable, second, past, token } = this.parts;
+    const { database, backup, past, token } = this.parts;
     this.parts.token = null;
-    this.parts.second = null;
-    second?.close();
+    this.parts.backup = null;
+    backup?.close();
     past.close();
     try {
-      if (token !== null) await durable.claim('');
+      if (token !== null) await database.claim('');
     } finally {
-      durable.close();
+      database.close();
     }
   }
 
@@ -161,7 +168,7 @@ export class PersistentStore implements RunStore {
 
   /** Writes the backup journal for a run that is already in IndexedDB. Used while opening. */
   writeBackup(run: StoredRun): Promise<void> {
-    this.withBackup((second) => second.begin(this.withEngine(run), this.parts.progress));
+    this.withBackup((backup) => backup.begin(this.withEngine(run), this.parts.progress));
     return this.mark(run);
   }
 
@@ -173,7 +180,7 @@ export class PersistentStore implements RunStore {
   private async writeEntireRun(found: StoredRun, progress: StorageCommitCounts): Promise<void> {
     const run = this.withEngine(found);
     if (run.session !== this.parts.session) this.parts.past.begin(run.session);
-    await this.parts.durable.reset(run, progress);
+    await this.parts.database.reset(run, progress);
     this.parts.session = run.session;
     this.parts.progress = progress;
     await this.writeBackup(run);
@@ -184,37 +191,30 @@ export class PersistentStore implements RunStore {
   }
 
   // The run presence marker only helps detect data loss, so a failure to write it is ignored.
-  private async mark({ session, title }: Pick<StoredRun, 'session' | 'title'>): Promise<void> {
-    try {
-      await this.parts.marker?.write({ session, title });
-    } catch (thrown) {
-      console.warn(`The marker of the run could not be written: ${toStorageFailure(thrown).message}`);
-    }
+  private mark({ session, title }: Pick<StoredRun, 'session' | 'title'>): Promise<void> {
+    return tryOrWarn('The marker of the run could not be written', () => this.parts.marker?.write({ session, title }), undefined);
   }
 
-  private withBackup(operation: (second: BackupJournal) => void): void {
+  private withBackup(operation: (backup: BackupJournal) => void): void {
     const { parts } = this;
-    if (parts.second === null) return;
+    if (parts.backup === null) return;
     try {
-      operation(parts.second);
+      operation(parts.backup);
     } catch (thrown) {
       if (thrown instanceof Error && thrown.name === 'AssertionFailure') throw thrown;
       const why = toStorageFailure(thrown).message;
-      parts.second.abandon();
-      parts.second = null;
+      parts.backup.abandon();
+      parts.backup = null;
       parts.notice(STORAGE_NOTICES.backupLost(why));
     }
   }
 
   private async runExclusive<T>(operation: () => Promise<T>): Promise<T> {
-    if (this.parts.token === null) throw makeStorageFailure('read-only');
+    if (this.parts.token === null) throw new StorageFailure('read-only');
     assert(!this.busy, 'one commit at a time: each is awaited');
     this.busy = true;
     const done = operation();
-    this.settled = done.then(
-      () => undefined,
-      () => undefined,
-    );
+    this.settled = Promise.allSettled([done]);
     try {
       return await done;
     } finally {

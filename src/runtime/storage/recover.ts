@@ -1,7 +1,7 @@
 // Pure recovery logic for the data found at startup in IndexedDB, the backup journal and the Cache API. A plan chooses what to replay, and
 // the replay's result is then checked. An emptied disk is never treated as a new node (rule D8), and unrecoverable loss is always reported.
 import type { NodeId } from '../../base/index.ts';
-import { pickAnnotations, appendBookmarksToRunNotes } from '../../core/history/run-annotations.ts';
+import { pickAnnotations, appendBookmarksToNotes } from '../../core/history/run-annotations.ts';
 import type { Run } from '../../core/history/run.ts';
 import type { DiskRow } from '../../core/sim/types.ts';
 import type { StorageCommitPoint, LoadedRun, StorageCommitCounts, StoredRun } from './run-database.ts';
@@ -202,7 +202,7 @@ export function restartFromDisks(planned: Extract<RecoveryPlan, { act: 'restart'
   const { from, damaged } = planned;
   const disks = from.disks.map((rows, node) => (damaged.includes(node) ? [] : withoutTornTail(rows)));
   const run = {
-    ...appendBookmarksToRunNotes(pickAnnotations(from), from.bookmarks).about,
+    ...pickAnnotations({ ...from, notes: appendBookmarksToNotes(from.notes, from.bookmarks), bookmarks: [] }),
     header: { config: from.header.config, disks },
     branches: [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }],
     journal: new Map([[0, []]]),

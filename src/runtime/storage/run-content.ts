@@ -19,14 +19,8 @@ export async function readRunWithoutDisks(durable: RunDatabase | null, files: Fi
   backupJournal?.close();
   const backup = backupJournal?.found ?? null;
   if (loaded === null && backup === null) return null;
-  if (
-    loaded !== null &&
-    'run' in loaded &&
-    loaded.journalWhole &&
-    loaded.aboutWhole &&
-    (backup === null || !isDatabaseBehindBackup(loaded, backup))
-  )
-    return loaded.run;
+  const isIntact = loaded !== null && 'run' in loaded && loaded.journalWhole && loaded.aboutWhole;
+  if (isIntact && (backup === null || !isDatabaseBehindBackup(loaded, backup))) return loaded.run;
   if (backup?.whole !== true) throw new Error('The stored run is damaged.');
   const { copy, cut } = backup;
   const { session, engine } = copy.head;

@@ -5,8 +5,6 @@ import type { RunAnnotations } from '../../core/history/run-annotations.ts';
 import type { RunBranch } from '../../core/history/run.ts';
 import type { DiskRow, InputJournalEntry, RunHeader } from '../../core/sim/types.ts';
 
-export type StoredBranch = RunBranch;
-
 /**
  * The point in the run that the stored disks reflect: on `branch`, after exactly `event` events, at virtual time `at`. The stored rows are
  * all the rows that were durable at that point.
@@ -24,7 +22,7 @@ export interface StoredRun extends RunAnnotations {
   /** Engine version that executes the run. Defaults to `header.config.engine`, which runs of frozen engines lack. */
   readonly engine?: number;
   readonly header: RunHeader;
-  readonly branches: readonly StoredBranch[];
+  readonly branches: readonly RunBranch[];
   /** Each branch's own journal entries in order, keyed by branch ID. */
   readonly journal: ReadonlyMap<number, readonly InputJournalEntry[]>;
   readonly cut: StorageCommitPoint;
@@ -58,7 +56,7 @@ export interface StorageCommit {
   /** Input journal entries to append. */
   readonly journal: readonly { readonly branch: number; readonly entry: InputJournalEntry }[];
   /** All branches if any branch changed, otherwise empty. Branches missing from a nonempty list are deleted with their inputs. */
-  readonly branches: readonly StoredBranch[];
+  readonly branches: readonly RunBranch[];
   readonly cut: StorageCommitPoint;
   /** The run's metadata, if it changed. */
   readonly about?: RunAnnotations;
@@ -69,6 +67,8 @@ export interface StorageCommitCounts {
   readonly commits: number;
   readonly changes: number;
 }
+
+export const NO_COMMITS: StorageCommitCounts = { commits: 0, changes: 0 };
 
 export interface LoadedRun {
   readonly run: StoredRun;
@@ -111,16 +111,4 @@ export interface StoredRow {
   readonly after: Lsn;
   readonly text: string;
   readonly sum: string;
-}
-
-export type StorageFailureReason = 'newer' | 'quota' | 'blocked' | 'closed' | 'aborted' | 'unavailable' | 'read-only' | 'taken' | 'unknown';
-
-/** A storage error with a user-facing message. */
-export class StorageFailure extends Error {
-  override readonly name = 'StorageFailure';
-  readonly reason: StorageFailureReason;
-  constructor(reason: StorageFailureReason, message: string) {
-    super(message);
-    this.reason = reason;
-  }
 }

@@ -1,27 +1,29 @@
 // An in-memory index of a store: row LSNs per node and input event numbers per branch. It lets a transaction be planned as puts and deletes
 // without reading the store, and is updated only after it completes.
-import { appendAll, assert, partitionPoint, type EventNumber, type Lsn } from '../../base/index.ts';
+import { assert, partitionPoint, type EventNumber, type Lsn } from '../../base/index.ts';
 import { pickAnnotations } from '../../core/history/run-annotations.ts';
-import type { StorageCommit, DiskChange, StorageCommitCounts, StoredRow, StoredRun } from './run-database.ts';
-import * as storeLayout from './store-layout.ts';
-import type { StoredJournalEntry, StoredMetaRecord } from './store-layout.ts';
+import type { StorageCommit, DiskChange, StorageCommitCounts, StoredRow, StoredRun, RunLoadResult } from './run-database.ts';
+import { encodeStoredEntry, encodeMetaRecord, toStoredHeader } from './store-layout.ts';
+import type { StoredJournalEntry, StoredMetaRecord, StoredRunAssembler, StoredCut } from './store-layout.ts';
 import { encodeStoredRow } from './row-codec.ts';
 
 export interface RunStoreIndex {
   lsns: Lsn[][];
-  readonly journal: Map<number, EventNumber[]>;
+  journal: Map<number, EventNumber[]>;
   /** Checksum of the stored run metadata, or null if there is none. */
   about: string | null;
 }
 
 export const makeRunStoreIndex = (): RunStoreIndex => ({ lsns: [], journal: new Map(), about: null });
 
-export function rebuildJournalIndex(storeIndex: RunStoreIndex, journal: StoredRun['journal']): void {
-  storeIndex.journal.clear();
-  for (const [branch, entries] of journal) {
-    const events = entries.map((e) => e.event);
-    storeIndex.journal.set(branch, events);
-  }
+/** Returns the assembled run, and sets the index to the store's contents. */
+export function finishLoading(storeIndex: RunStoreIndex, assembly: StoredRunAssembler): RunLoadResult {
+  const found = assembly.finish();
+  if (found === null || 'unreadable' in found) return found;
+  storeIndex.lsns = assembly.disks.map((rows) => rows.map((row) => row.lsn));
+  storeIndex.journal = new Map([...found.run.journal].map(([branch, entries]) => [branch, entries.map((e) => e.event)]));
+  storeIndex.about = assembly.texts.find((t) => t.key === 'about')?.sum ?? null;
+  return found;
 }
 
 /** The deletes and puts of one transaction. Deletes are applied first. */
@@ -38,7 +40,7 @@ export interface TransactionPlan {
 }
 
 interface PlanDraft {
-  readonly deleteRows: TransactionPlan['deleteRows'][number][];
+  readonly deleteRows: { node: number; from: Lsn; to: Lsn }[];
   readonly deleteJournal: { branch: number; from: number }[];
   readonly rows: StoredRow[];
   readonly journal: StoredJournalEntry[];
@@ -60,17 +62,20 @@ export function planCommit(storeIndex: RunStoreIndex, commit: StorageCommit, pro
       if (!commit.branches.some((b) => b.id === branch)) removeBranch(storeIndex, branch, draft);
   for (const { branch, entry } of commit.journal) {
     const n = draft.entries.get(branch) ?? 0;
-    draft.journal.push(storeLayout.encodeStoredEntry(branch, n, entry));
+    draft.journal.push(encodeStoredEntry(branch, n, entry));
     draft.entries.set(branch, n + 1);
     draft.settle.push(() => eventsOf(storeIndex, branch).push(entry.event));
   }
-  const about = commit.about === undefined ? null : storeLayout.encodeMetadataRecord(commit.about);
-  const meta = [storeLayout.encodeCommitPointRecord(commit.cut, progress, draft.nodes, draft.entries, about?.sum ?? storeIndex.about)];
+  const about = commit.about === undefined ? null : encodeMetaRecord('about', pickAnnotations(commit.about));
+  const aboutSum = about?.sum ?? storeIndex.about;
+  const journal = [...draft.entries].map(([branch, count]) => ({ branch, count }));
+  const cut: StoredCut = { cut: commit.cut, progress, nodes: draft.nodes, journal, ...(aboutSum !== null && { about: aboutSum }) };
+  const meta = [encodeMetaRecord('cut', cut)];
   if (about !== null) {
     meta.push(about);
     draft.settle.push(() => (storeIndex.about = about.sum));
   }
-  if (commit.branches.length > 0) meta.push(storeLayout.encodeBranchesRecord(commit.branches));
+  if (commit.branches.length > 0) meta.push(encodeMetaRecord('branches', commit.branches));
   return { ...draft, meta, settle: () => draft.settle.forEach((settle) => settle()) };
 }
 
@@ -80,12 +85,10 @@ export function planRunRewrite(storeIndex: RunStoreIndex, run: StoredRun, progre
   const plan = planCommit(fresh, toFullCommit(run), progress);
   const settle = (): void => {
     plan.settle();
-    storeIndex.lsns = fresh.lsns;
-    storeIndex.about = fresh.about;
-    storeIndex.journal.clear();
-    for (const [branch, events] of fresh.journal) storeIndex.journal.set(branch, events);
+    Object.assign(storeIndex, fresh);
   };
-  return { ...plan, meta: [storeLayout.encodeHeaderRecord(run), ...plan.meta], settle };
+  const header = encodeMetaRecord('header', { ...toStoredHeader(run), needsReplay: run.needsReplay });
+  return { ...plan, meta: [header, ...plan.meta], settle };
 }
 
 function toFullCommit(run: StoredRun): StorageCommit {
@@ -140,32 +143,17 @@ function planRewrite(storeIndex: RunStoreIndex, change: DiskChange, draft: PlanD
     const before = after[i - 1] ?? 0;
     const row = added.get(lsn);
     if (row !== undefined) draft.rows.push(encodeStoredRow(node, before, row));
-    else
-      assert((lsns[lowerBound(lsns, lsn) - 1] ?? 0) === before, 'a row comes anew where the one before it is another', {
-        node,
-        lsn,
-        before,
-      });
+    else assert((lsns[lowerBound(lsns, lsn) - 1] ?? 0) === before, 'a row with a new predecessor is rewritten', { node, lsn, before });
   });
-  appendAll(
-    draft.deleteRows,
-    rangesOf(node, lsns, (lsn) => !isRetained(lsn) && !added.has(lsn)),
-  );
+  // Adjacent deleted rows form one range.
+  let range: PlanDraft['deleteRows'][number] | null = null;
+  for (const lsn of lsns) {
+    if (isRetained(lsn) || added.has(lsn)) range = null;
+    else if (range !== null) range.to = lsn;
+    else draft.deleteRows.push((range = { node, from: lsn, to: lsn }));
+  }
   draft.nodes[node] = { count: after.length, last: after.at(-1) ?? 0 };
   draft.settle.push(() => (storeIndex.lsns[node] = after));
-}
-
-// Merges adjacent deleted rows into ranges.
-function rangesOf(node: number, lsns: readonly Lsn[], shouldDelete: (lsn: Lsn) => boolean): TransactionPlan['deleteRows'][number][] {
-  const ranges: { node: number; from: Lsn; to: Lsn }[] = [];
-  let open = false;
-  for (const lsn of lsns) {
-    const isDeleted = shouldDelete(lsn);
-    if (isDeleted && open) ranges[ranges.length - 1]!.to = lsn;
-    else if (isDeleted) ranges.push({ node, from: lsn, to: lsn });
-    open = isDeleted;
-  }
-  return ranges;
 }
 
 /** Binary search for the first index whose value is at least `lsn`. */

@@ -1,15 +1,15 @@
 // Storage layout of a run: four records (header, branches, metadata, stored position), one row per input and one per disk record. Each has
 // a checksum, and counts kept with the stored position reveal missing rows.
 import * as v from 'valibot';
-import { pickAnnotations, makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
-import type { Result } from '../../base/index.ts';
+import { makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
+import { errorResult, type Result } from '../../base/index.ts';
 import { defaultConfigOf, isFrozenEngine, toStoredConfig } from '../../core/sim/index.ts';
 import type { DiskRow, InputJournalEntry, RunHeader } from '../../core/sim/index.ts';
 import { eventNumberSchema, RUN_DATA_LIMITS, microsSchema } from '../../core/trace/value-schemas.ts';
 import * as runSchemas from '../../core/trace/schema.ts';
-import type { StoredRunHeader } from '../../core/trace/schema.ts';
-import type { StorageCommitPoint, RunLoadResult, StorageCommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
+import type { StorageCommitPoint, RunLoadResult, StorageCommitCounts, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
+import type { RunBranch } from '../../core/history/run.ts';
 
 export interface StoredMetaRecord {
   readonly key: 'header' | 'branches' | 'about' | 'cut';
@@ -30,7 +30,7 @@ const LAYOUT_VERSION = 1;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(RUN_DATA_LIMITS.events));
 export const storageSessionIdSchema = v.pipe(v.string(), v.regex(/^\d{8}-[0-9a-f]{16}$/));
-export const branchesSchema: v.GenericSchema<unknown, StoredBranch[]> = v.pipe(
+export const branchesSchema: v.GenericSchema<unknown, RunBranch[]> = v.pipe(
   v.array(runSchemas.branchSchema),
   v.minLength(1),
   v.maxLength(RUN_DATA_LIMITS.branches),
@@ -42,45 +42,32 @@ export const commitPointSchema: v.GenericSchema<unknown, StorageCommitPoint> = v
 });
 export const commitCountsSchema: v.GenericSchema<unknown, StorageCommitCounts> = v.strictObject({ commits: count, changes: count });
 
-export interface StoredHeader {
-  readonly layout: number;
-  /** Version of the engine that executed the run. */
-  readonly engine: number;
-  readonly session: string;
-  /** The run's title when it was created. */
-  readonly title: string;
-  readonly header: StoredRunHeader;
-  /** See `StoredRun.needsReplay`. */
-  readonly needsReplay?: true;
-}
-export const storedHeaderSchema: v.GenericSchema<unknown, StoredHeader> = v.strictObject({
+export const storedHeaderSchema = v.strictObject({
   layout: v.literal(LAYOUT_VERSION),
+  /** Version of the engine that executed the run. */
   engine: count,
   session: storageSessionIdSchema,
+  /** The run's title when it was created. */
   title: runSchemas.titleSchema,
   header: runSchemas.runHeaderSchema,
+  /** See `StoredRun.needsReplay`. */
   needsReplay: v.exactOptional(v.literal(true)),
 });
+export type StoredHeader = v.InferOutput<typeof storedHeaderSchema>;
 
-interface StoredCut {
-  readonly cut: StorageCommitPoint;
-  readonly progress: StorageCommitCounts;
-  /** Row count and last LSN per node, indexed by node ID - 1. */
-  readonly nodes: readonly { readonly count: number; readonly last: number }[];
-  /** Number of entries in each branch's own journal. */
-  readonly journal: readonly { readonly branch: number; readonly count: number }[];
-  /** Checksum of the run metadata. Absent in older stores, which have only a title. */
-  readonly about?: string;
-}
-const storedCutSchema: v.GenericSchema<unknown, StoredCut> = v.strictObject({
+const storedCutSchema = v.strictObject({
   cut: commitPointSchema,
   progress: commitCountsSchema,
+  /** Row count and last LSN per node, indexed by node ID - 1. */
   nodes: v.pipe(v.array(v.strictObject({ count, last: count })), v.maxLength(RUN_DATA_LIMITS.nodes)),
+  /** Number of entries in each branch's own journal. */
   journal: v.pipe(v.array(v.strictObject({ branch: count, count })), v.maxLength(RUN_DATA_LIMITS.branches)),
+  /** Checksum of the run metadata. Absent in older stores, which have only a title. */
   about: v.exactOptional(v.pipe(v.string(), v.maxLength(14))),
 });
+export type StoredCut = v.InferOutput<typeof storedCutSchema>;
 
-const encodeMetaRecord = (key: StoredMetaRecord['key'], value: unknown): StoredMetaRecord => {
+export const encodeMetaRecord = (key: StoredMetaRecord['key'], value: unknown): StoredMetaRecord => {
   const text = JSON.stringify(value);
   return { key, text, sum: storageChecksum(key, text) };
 };
@@ -97,26 +84,6 @@ export const toStoredHeader = (run: Pick<StoredRun, 'session' | 'title' | 'heade
 export const toRunHeader = ({ engine, header }: StoredHeader): RunHeader =>
   isFrozenEngine(engine) ? (header as RunHeader) : { ...header, config: { ...defaultConfigOf(engine), ...header.config } };
 
-export const encodeHeaderRecord = (run: StoredRun): StoredMetaRecord =>
-  encodeMetaRecord('header', { ...toStoredHeader(run), needsReplay: run.needsReplay });
-export const encodeMetadataRecord = (annotations: RunAnnotations): StoredMetaRecord =>
-  encodeMetaRecord('about', pickAnnotations(annotations));
-export const encodeBranchesRecord = (branches: readonly StoredBranch[]): StoredMetaRecord => encodeMetaRecord('branches', branches);
-export const encodeCommitPointRecord = (
-  cut: StorageCommitPoint,
-  progress: StorageCommitCounts,
-  nodes: StoredCut['nodes'],
-  journal: ReadonlyMap<number, number>,
-  annotations: string | null,
-): StoredMetaRecord =>
-  encodeMetaRecord('cut', {
-    cut,
-    progress,
-    nodes,
-    journal: [...journal].map(([branch, n]) => ({ branch, count: n })),
-    ...(annotations === null ? {} : { about: annotations }),
-  });
-
 export function encodeStoredEntry(branch: number, n: number, entry: InputJournalEntry): StoredJournalEntry {
   const text = JSON.stringify(entry);
   return { branch, n, text, sum: storageChecksum(`journal ${branch} ${n}`, text) };
@@ -126,11 +93,10 @@ export function encodeStoredEntry(branch: number, n: number, entry: InputJournal
 export class StoredRunAssembler {
   private readonly damage: string[] = [];
   private readonly damaged = new Set<number>();
-  private readonly disks: DiskRow[][] = [];
-  private readonly last: number[] = [];
+  readonly disks: DiskRow[][] = [];
   private journalWhole = true;
   private aboutWhole = true;
-  private readonly texts: readonly StoredMetaRecord[];
+  readonly texts: readonly StoredMetaRecord[];
   private readonly entries: readonly StoredJournalEntry[];
 
   constructor(texts: readonly StoredMetaRecord[], entries: readonly StoredJournalEntry[]) {
@@ -147,13 +113,12 @@ export class StoredRunAssembler {
         continue;
       }
       while (this.disks.length <= node) this.disks.push([]);
-      const before = this.last[node] ?? 0;
+      const before = this.disks[node]!.at(-1)?.lsn ?? 0;
       const read = decodeStoredRow(row);
       if (read.why !== null) this.damageNode(node, read.why);
       else if (after !== before)
         this.damageNode(node, `n${node + 1}’s record ${lsn} follows record ${before || 'none'}; it should follow ${after || 'none'}.`);
       this.disks[node]!.push(read.row);
-      this.last[node] = lsn;
     }
   }
 
@@ -197,8 +162,8 @@ export class StoredRunAssembler {
 
   private read<T>(key: StoredMetaRecord['key'], schema: v.GenericSchema<unknown, T>, label: string): Result<T> {
     const found = this.texts.find((t) => t.key === key);
-    if (found === undefined) return { ok: false, error: `${label} is missing.` };
-    if (found.sum !== storageChecksum(key, String(found.text))) return { ok: false, error: `${label} has a wrong checksum.` };
+    if (found === undefined) return errorResult(`${label} is missing.`);
+    if (found.sum !== storageChecksum(key, String(found.text))) return errorResult(`${label} has a wrong checksum.`);
     return runSchemas.parseJsonWithSchema(schema, label, found.text);
   }
 
@@ -212,15 +177,13 @@ export class StoredRunAssembler {
     return null;
   }
 
-  private countRows(node: number, expected: StoredCut['nodes'][number] | undefined): void {
-    while (this.disks.length <= node) this.disks.push([]);
-    const found = this.disks[node]!.length;
-    const required = expected ?? { count: 0, last: 0 };
-    if (found !== required.count) this.damageNode(node, `n${node + 1} has ${found} of its ${required.count} records.`);
-    else if ((this.last[node] ?? 0) !== required.last) this.damageNode(node, `n${node + 1}’s last record is not record ${required.last}.`);
+  private countRows(node: number, required = { count: 0, last: 0 }): void {
+    const rows = (this.disks[node] ??= []);
+    if (rows.length !== required.count) this.damageNode(node, `n${node + 1} has ${rows.length} of its ${required.count} records.`);
+    else if ((rows.at(-1)?.lsn ?? 0) !== required.last) this.damageNode(node, `n${node + 1}’s last record is not record ${required.last}.`);
   }
 
-  private readJournal(cut: StoredCut, branches: readonly StoredBranch[]): Map<number, readonly InputJournalEntry[]> {
+  private readJournal(cut: StoredCut, branches: readonly RunBranch[]): Map<number, readonly InputJournalEntry[]> {
     const journal = new Map<number, InputJournalEntry[]>(branches.map((b) => [b.id, []]));
     for (const entry of this.entries) {
       const branchEntries = journal.get(entry.branch);
@@ -259,16 +222,16 @@ export class StoredRunAssembler {
 const MAX_DAMAGE_MESSAGES = 20;
 
 /** Whether the value is a valid zero-based node index. */
-export const isNodeIndex = (node: unknown): node is number =>
+const isNodeIndex = (node: unknown): node is number =>
   Number.isInteger(node) && (node as number) >= 0 && (node as number) < RUN_DATA_LIMITS.nodes;
 
 function readEntry(entry: StoredJournalEntry): Result<InputJournalEntry> {
   const label = `Entry ${entry.n + 1} of the journal of branch ${entry.branch}`;
   if (entry.sum !== storageChecksum(`journal ${entry.branch} ${entry.n}`, String(entry.text)))
-    return { ok: false, error: `${label} has a wrong checksum.` };
+    return errorResult(`${label} has a wrong checksum.`);
   return runSchemas.parseJsonWithSchema(runSchemas.journalEntrySchema, label, entry.text);
 }
 
 /** Advances the tip of the branch that `cut` names to at least `cut.event`, the last stored position in the run. */
-export const extendBranchToCommitPoint = (branches: readonly StoredBranch[], cut: StorageCommitPoint): StoredBranch[] =>
+export const extendBranchToCommitPoint = (branches: readonly RunBranch[], cut: StorageCommitPoint): RunBranch[] =>
   branches.map((b) => (b.id === cut.branch && b.tip < cut.event ? { ...b, tip: cut.event } : b));

@@ -6,7 +6,7 @@ import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
 import type { RunDatabase } from './run-database.ts';
-import { makeStorageFailure } from './failure.ts';
+import { StorageFailure } from './failure.ts';
 import { makeMemoryFiles, type MemoryFiles } from './files.ts';
 import { openIndexedDb } from './indexeddb.ts';
 import { durableRowsByNode, replayJournalToEvent, StoreHarness, replayStoredRun } from './testing/store-harness.ts';
@@ -242,9 +242,9 @@ describe('[D8] unrecoverable loss', () => {
 
 describe('platform failures', () => {
   it('falls back to memory without IndexedDB, with a notice, and recovers from the backup journal', async () => {
-    machine.change = (p) => ({ ...p, durable: () => Promise.reject(makeStorageFailure('unavailable')) });
+    machine.change = (p) => ({ ...p, durable: () => Promise.reject(new StorageFailure('unavailable')) });
     const lab = await machine.start();
-    expect([lab.store.kind, lab.store.why]).toEqual(['memory', makeStorageFailure('unavailable').message]);
+    expect([lab.store.kind, lab.store.why]).toEqual(['memory', new StorageFailure('unavailable').message]);
     expect(ids(lab)).toEqual(['storage-memory']);
     const before = await runAndClose();
     const after = await machine.start();
@@ -396,7 +396,7 @@ const platformOf = (m: Machine): StoragePlatform => ({
 
 const failingWhen = (durable: RunDatabase, full: () => boolean): RunDatabase => ({
   ...durable,
-  commit: (commit, progress) => (full() ? Promise.reject(makeStorageFailure('quota')) : durable.commit(commit, progress)),
+  commit: (commit, progress) => (full() ? Promise.reject(new StorageFailure('quota')) : durable.commit(commit, progress)),
 });
 
 async function dump() {

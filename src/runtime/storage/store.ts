@@ -1,20 +1,16 @@
-// The worker's interface to one run's storage. The page never imports this module. Recovery decisions are in recover.ts, and the caller
-// supplies the replay.
+// The options and results of opening a run's store. Recovery decisions are in recover.ts, and the caller supplies the replay.
 import type { EventNumber, NodeId } from '../../base/index.ts';
 import type { Run } from '../../core/history/run.ts';
-import type { DiskRow } from '../../core/sim/types.ts';
-import type { StorageCommit, StorageCommitPoint, StoredRow, StoredRun } from './run-database.ts';
+import type { StorageCommitPoint, StoredRun } from './run-database.ts';
 import type { KeyframeTable } from './keyframe-table.ts';
 import type { KeyframeStore } from './keyframe-store.ts';
 import type { RunStartOptions, Notice } from '../host/protocol.ts';
+import type { RunStore } from './persistent-store.ts';
 
+/** `disks` has each node's durable rows after the replay. `why` says why the run could not be replayed to the requested event. */
 export type StoreReplayResult =
-  | {
-      readonly ok: true;
-      readonly cut: StorageCommitPoint;
-      /** Each node's durable disk rows after the replay. */ readonly disks: readonly (readonly DiskRow[])[];
-    }
-  | { readonly ok: false; /** Reason why the run could not be replayed to the requested event. */ readonly why: string };
+  | { readonly ok: true; readonly cut: StorageCommitPoint; readonly disks: StoredRun['disks'] }
+  | { readonly ok: false; readonly why: string };
 
 /**
  * Replays `branch` up to `event` events, from the start or from a persisted keyframe. May be called more than once while the store opens.
@@ -41,39 +37,6 @@ export type StoreRecoveryResult =
 
 /** A run to be stored. The store assigns its session ID. */
 export type NewStoredRun = Omit<StoredRun, 'session' | 'damage' | 'engine'>;
-
-export interface RunStore {
-  readonly kind: 'memory' | 'indexeddb';
-  /** Reason why the run is stored only in memory, or null with IndexedDB. */
-  readonly why: string | null;
-  /** True if another tab owns the run. `begin` and `commit` then fail. */
-  readonly readOnly: boolean;
-  /** Token that identifies this tab when it claims write access to the run. */
-  readonly token: string;
-  /** The run's persisted keyframes. */
-  readonly past: KeyframeStore;
-  /** Whether the backup journal is active. */
-  readonly hasBackup: boolean;
-  /** Replaces the store's contents with this run. Resolves to its session ID once it is durable. @throws StorageFailure */
-  begin(run: NewStoredRun): Promise<string>;
-  /**
-   * Writes inputs and branches to the backup journal, then everything to IndexedDB. Resolves once durable. Await each call before making
-   * the next. @throws StorageFailure
-   */
-  commit(commit: StorageCommit): Promise<void>;
-  /** Reconnects and rewrites the whole run after a failure. @throws StorageFailure */
-  rewrite(run: NewStoredRun): Promise<void>;
-  /** Switches to in-memory storage when the user chooses to continue after a failure. */
-  retreat(run: NewStoredRun, why: string): Promise<void>;
-  /** Returns up to `count` raw rows of a node, starting at zero-based index `from`. */
-  rows(node: NodeId, from: number, count: number): Promise<readonly StoredRow[]>;
-  counts(): { readonly commits: number; readonly rows: number; readonly rowsOf: readonly number[] };
-  /** Returns the approximate size of the store. */
-  bytes(): number;
-  /** Calls the `lost` callback given at opening, to report that another tab has taken over the run. */
-  lost(): void;
-  close(): Promise<void>;
-}
 
 export interface OpenedStore {
   readonly store: RunStore;

@@ -2,7 +2,7 @@
 // number. After they diverge, it keeps its virtual time.
 import type { EventNumber } from '../../base/index.ts';
 import type { TraceOperationInput, TraceOperations, RunCursor, ChunkedTask } from '../engines/engine.ts';
-import { pickAnnotations, appendBookmarksToRunNotes, type Bookmark } from '../../core/history/run-annotations.ts';
+import { appendBookmarksToNotes, type Bookmark } from '../../core/history/run-annotations.ts';
 import { Moment } from '../../core/history/moment.ts';
 import type { Run, RunBranch } from '../../core/history/run.ts';
 import { ENGINE_VERSION, type AnyEventRecord, type InputJournalEntry } from '../../core/sim/index.ts';
@@ -10,6 +10,7 @@ import { writeTrace, type TraceDigest } from '../../core/trace/trace-file.ts';
 import { readTraceOrThrow } from './open-source.ts';
 import { findRunHeaderError } from '../../core/sim/validate-input.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
+import type { TraceDigest } from '../../core/history/branch.ts';
 
 export interface MigrationResult {
   /** Text of the migrated trace. */
@@ -194,26 +195,20 @@ function containsDeep(actual: unknown, part: unknown): boolean {
 }
 
 function buildResult(run: Run, branches: readonly BranchMigration[]): MigrationResult {
-  const first = branches.reduce<BranchMigration | null>(
-    (earliest, b) => ((b.parts ?? Infinity) < (earliest?.parts ?? Infinity) ? b : earliest),
-    null,
-  );
+  const [first] = branches.filter((b) => b.parts !== null).sort((a, b) => a.parts! - b.parts!);
   const leftOut = branches.reduce((sum, b) => sum + b.skippedInputs, 0);
   const header = { ...run.header, scripted: branches[0]!.scripted };
-  const bookmarks = branches.flatMap((b) => b.bookmarks);
-  const { about } = appendBookmarksToRunNotes(
-    { ...pickAnnotations(run), bookmarks },
-    branches.flatMap((b) => b.orphanedBookmarks),
-  );
+  const orphaned = branches.flatMap((b) => b.orphanedBookmarks);
   const migrated: Run = {
     ...run,
-    ...about,
+    notes: appendBookmarksToNotes(run.notes, orphaned),
+    bookmarks: branches.flatMap((b) => b.bookmarks),
     header,
     branches: branches.map(({ old, forkEvent, tip }) => ({ ...old, forkEvent, tip })),
     journal: new Map(branches.map((b) => [b.old.id, b.own])),
   };
   const summary =
-    first === null
+    first === undefined
       ? `On engine ${ENGINE_VERSION} every event is the same.`
       : `On engine ${ENGINE_VERSION} “${first.old.name}” diverges at event ${first.parts}.`;
   const actions =

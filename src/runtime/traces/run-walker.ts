@@ -9,7 +9,7 @@ import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { buildViewFrame } from '../../core/view/project-frame.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
-import { describeEventWithViolation } from '../host/describe-checked-event.ts';
+import { describeEventWithViolation, describeLatestEvent } from '../host/describe-checked-event.ts';
 import { openTraceOrScenario } from './open-source.ts';
 import type { Step } from '../../core/view/board/step.ts';
 import type { BoardView } from '../../core/history/run-annotations.ts';
@@ -23,7 +23,6 @@ import { sequentialStepSource, StepIndex, type StepSource } from '../../core/ste
 
 const MAX_LOG_SLOTS = 16;
 const EVENTS_PER_REPORT = 500;
-const INITIAL_DESCRIPTION = 'Nothing has happened yet.';
 
 export function makeRunCursor(source: TraceOperationInput): RunCursor {
   const { title, course } = openTraceOrScenario(source);
@@ -77,7 +76,7 @@ class RunWalker implements RunCursor {
 
   frame(): Frame {
     const { world, checks, violation } = this.moment;
-    const sentence = this.said()?.text ?? INITIAL_DESCRIPTION;
+    const sentence = describeLatestEvent(this.moment);
     return { ...buildViewFrame(world, { firstSlot: null, slots: MAX_LOG_SLOTS }, checks, sentence, { violation }), nextAt: this.nextAt() };
   }
 

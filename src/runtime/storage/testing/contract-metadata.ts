@@ -10,7 +10,7 @@ import {
   makeVoteDiskRow,
   type StorageContractCase,
 } from './contract-fixtures.ts';
-import { encodeMetadataRecord, encodeCommitPointRecord } from '../store-layout.ts';
+import { encodeMetaRecord } from '../store-layout.ts';
 
 export const METADATA_CONTRACT_CASES: readonly StorageContractCase[] = [
   {
@@ -38,8 +38,8 @@ export const METADATA_CONTRACT_CASES: readonly StorageContractCase[] = [
     run: async (subject) => {
       const texts = [
         undefined,
-        encodeMetadataRecord({ ...makeRunAnnotations('Other') }),
-        { ...encodeMetadataRecord(sampleRun()), sum: '00000000000000' },
+        encodeMetaRecord('about', makeRunAnnotations('Other')),
+        { ...encodeMetaRecord('about', pickAnnotations(sampleRun())), sum: '00000000000000' },
       ];
       for (const text of texts) {
         await openSeededDatabase(subject);
@@ -57,11 +57,8 @@ export const METADATA_CONTRACT_CASES: readonly StorageContractCase[] = [
       const { cut, disks, journal } = sampleRun();
       const nodes = disks.map((d) => ({ count: d.length, last: d.at(-1)!.lsn }));
       await subject.tamper('meta', 'about', undefined);
-      await subject.tamper(
-        'meta',
-        'cut',
-        encodeCommitPointRecord(cut, makeCommitCounts(0), nodes, new Map([...journal].map(([b, own]) => [b, own.length])), null),
-      );
+      const counts = [...journal].map(([branch, own]) => ({ branch, count: own.length }));
+      await subject.tamper('meta', 'cut', encodeMetaRecord('cut', { cut, progress: makeCommitCounts(0), nodes, journal: counts }));
       const found = await reopenAndLoad(subject);
       assertJsonEqual(
         [pickAnnotations(found.run), found.aboutWhole, found.run.damage],

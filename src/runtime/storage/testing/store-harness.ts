@@ -7,10 +7,11 @@ import { collectBranchInputs, type Run } from '../../../core/history/run.ts';
 import type { DiskRow, SimulationInput, InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import type { StorageCommit, DiskChange } from '../run-database.ts';
-import type { StoreRecoveryResult, OpenedStore, OpenStoreOptions, StoreReplayResult, RunStore } from '../store.ts';
+import type { StoreRecoveryResult, OpenedStore, OpenStoreOptions, StoreReplayResult } from '../store.ts';
 import { replayJournal } from '../../../core/history/replay-journal.ts';
 import { openRunStore } from '../open-store.ts';
 import { makeBrowserPlatform } from '../browser.ts';
+import type { RunStore } from '../persistent-store.ts';
 
 export const durableRowsByNode = (world: AnyWorld): DiskRow[][] =>
   world.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
