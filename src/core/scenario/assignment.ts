@@ -1,10 +1,10 @@
 // An assignment is a question and goals attached to a point in a run. It is stored as bookmark text (the question, then `goal` lines and
 // options), so it travels with the run in files, links and browser storage.
-import type { TraceFile } from '../trace/version.ts';
 import { currentNotation, parseNodeName, type Micros } from '../../base/index.ts';
+import { printMicros, readMicros } from '../syntax/token-reader.ts';
+import type { TraceFile } from '../trace/version.ts';
 import { ALLOW_WORDS } from './allowed-actions.ts';
 import { parseCondition } from './condition.ts';
-import { printMicros, readMicros } from '../syntax/token-reader.ts';
 
 /** The tools that can find a solution for the student, with their names in a sentence. */
 export const SOLVER_NAMES = {
@@ -120,29 +120,17 @@ export const isUnstartedHomework = ({ run }: TraceFile): boolean =>
   run.bookmarks.some((b) => b.event === run.branches[0]!.tip && parseAssignment(b.text) !== null);
 
 export function printAssignment(assignment: HomeworkAssignment): string {
-  const {
-    question,
-    goals,
-    by,
-    answerPoints = 0,
-    hints = [],
-    allowed,
-    solversOff,
-    variants,
-    studentIdKind,
-    warmUp,
-    solversUsed = [],
-  } = assignment;
+  const { question, goals, by, answerPoints = 0, hints = [], allowed, variants, studentIdKind, solversUsed = [] } = assignment;
   const lines = [
     ...goals.flatMap((goal, i) => [`goal ${goal}`, pointsOfGoal(assignment, i) !== 1 && `points ${pointsOfGoal(assignment, i)}`]),
     by !== null && `by ${printMicros(by)}`,
     answerPoints > 0 && `answer-points ${answerPoints}`,
     ...hints.map((hint) => `hint ${hint}`),
     allowed !== undefined && `allow ${allowed.join(' ') || 'nothing'}`,
-    solversOff === true && 'solvers off',
+    assignment.solversOff === true && 'solvers off',
     variants !== undefined && `variants ${variants}`,
     studentIdKind !== undefined && `student-id ${studentIdKind}`,
-    warmUp === true && 'warm-up',
+    assignment.warmUp === true && 'warm-up',
     ...solversUsed.map((solver) => `used ${solver}`),
   ];
   return `${question.trim()}\n\n${lines.filter((line) => line !== false).join('\n')}`.trim();

@@ -80,29 +80,16 @@ export function parseChallenge(text: string, name: string): Result<ParsedChallen
       goals.push(goal.value);
     } else if (word === 'by' && readMicros(rest) !== null) by = readMicros(rest);
     else {
-      const withOption = applyAssignmentOption(
-        options,
-        goals.length,
-        word,
-        word === 'hint' ? withDefaultNodeNames(rest, notationOf(notation)) : rest,
-      );
+      const value = word === 'hint' ? withDefaultNodeNames(rest, notationOf(notation)) : rest;
+      const withOption = applyAssignmentOption(options, goals.length, word, value);
       if (withOption === null)
         return errorResult(`${location}: found ${word} ${rest}; expected ${word === 'allow' ? EXPECTED_ALLOW_WORDS : EXPECTED_LINES}.`);
       options = withOption;
     }
   }
   if (from === null || goals.length === 0) return errorResult(`${name} has no ${from === null ? 'from' : 'goal'} line; expected one.`);
-  return ok({
-    title,
-    engine,
-    question: question.join('\n'),
-    goals,
-    by,
-    from,
-    fromLine,
-    ...(notation !== undefined && { notation }),
-    ...options,
-  });
+  const assignment: HomeworkAssignment = { question: question.join('\n'), goals, by, ...options };
+  return ok({ ...assignment, title, engine, from, fromLine, ...(notation !== undefined && { notation }) });
 }
 
 function parseStart(reference: string, lines: readonly string[], fromLine: number): ChallengeStartingPoint {

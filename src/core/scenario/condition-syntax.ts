@@ -4,7 +4,7 @@ import type { Result, Address, Slot, Notation } from '../../base/index.ts';
 import { nearestWord } from '../../base/nearest-word.ts';
 import { formatBallot, formatOperation } from '../../protocols/common/index.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
-import { EVENT_CONDITION_ARGS, type EventCondition, type EventConditionName } from './occurrences.ts';
+import { EVENT_CONDITIONS, type EventCondition, type EventConditionName } from './occurrences.ts';
 import { printMessagePattern, parseMessagePattern } from './message-pattern.ts';
 import {
   tryParse,
@@ -56,9 +56,9 @@ const STATE_KEYWORDS =
 
 /** Returns the "expected" part of an error message: the closest keyword, or the full list. */
 function describeExpected(found: string): string {
-  const near = nearestWord(found, [...STATE_KEYWORDS.split(/, | or /), ...Object.keys(EVENT_CONDITION_ARGS)]);
+  const near = nearestWord(found, [...STATE_KEYWORDS.split(/, | or /), ...Object.keys(EVENT_CONDITIONS)]);
   return near === null
-    ? `a condition: ${STATE_KEYWORDS}, or an event: ${Object.keys(EVENT_CONDITION_ARGS).join(', ')}`
+    ? `a condition: ${STATE_KEYWORDS}, or an event: ${Object.keys(EVENT_CONDITIONS).join(', ')}`
     : `a condition, perhaps “${near}”`;
 }
 
@@ -72,7 +72,7 @@ const RAFT_ALIASES: ReadonlyMap<string, string> = new Map([
 function consumeSimpleCondition(words: TokenReader): ScenarioCondition {
   const written = words.take(describeExpected(''));
   const word = RAFT_ALIASES.get(written) ?? written;
-  if (Object.hasOwn(EVENT_CONDITION_ARGS, word) && word !== 'configuration')
+  if (Object.hasOwn(EVENT_CONDITIONS, word) && word !== 'configuration')
     return { kind: 'moment', moment: consumeOccurrence(words, word as EventConditionName) };
   switch (word) {
     case 'leader':
@@ -215,7 +215,7 @@ function consumeAcknowledged(words: TokenReader): ScenarioCondition {
 }
 
 function consumeOccurrence(words: TokenReader, name: EventConditionName): EventCondition {
-  const takes = EVENT_CONDITION_ARGS[name];
+  const takes = EVENT_CONDITIONS[name].args;
   if (takes === 'pattern') return { name, who: null, slot: null, pattern: parseMessagePattern(words) };
   const slot = takes === 'slot' ? words.slotIf() : null;
   const who = /^(c\d+|you)$/.test(words.peek() ?? '') ? words.address() : words.nodeIf();

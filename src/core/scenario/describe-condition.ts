@@ -4,7 +4,7 @@ import type { Address } from '../../base/index.ts';
 import { formatBallot } from '../../protocols/common/index.ts';
 import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
-import type { EventCondition } from './occurrences.ts';
+import { CLIENT_EVENTS, type EventCondition } from './occurrences.ts';
 import { printMessagePattern } from './message-pattern.ts';
 
 /** Returns one sentence without a final period, such as `n2 has applied slot 9`. `reword` changes the text before it is capitalized. */
@@ -146,11 +146,10 @@ const occurrencePhrases = (t: ProtocolUiStrings): Readonly<Record<EventCondition
   arrival: 'arrives',
   loss: 'is lost',
 });
-const CLIENT_OCCURRENCES: readonly EventCondition['name'][] = ['retry', 'redirect', 'answer'];
 
 function describeOccurrence({ name, who: by, slot, pattern }: EventCondition, t: ProtocolUiStrings): string {
   const template = occurrencePhrases(t)[name];
   if (pattern !== null) return `a message “${printMessagePattern(pattern)}” ${template}`;
   const phrase = template.replace(' #', slot === null ? '' : ` ${t.inSlot} ${slot}`);
-  return `${describeActor(by, CLIENT_OCCURRENCES.includes(name) ? 'a client' : 'a node')} ${phrase}`;
+  return `${describeActor(by, CLIENT_EVENTS.includes(name) ? 'a client' : 'a node')} ${phrase}`;
 }

@@ -20,7 +20,7 @@ export class GoalTracker {
   private readonly goals: readonly TrackedGoal[];
   private readonly from: EventNumber;
   private readonly by: Micros | null;
-  private reached: readonly GoalProgress[];
+  state: readonly GoalProgress[];
   private violated = false;
   /** True once later events cannot change the results. */
   finished = false;
@@ -30,11 +30,7 @@ export class GoalTracker {
     this.goals = goals;
     this.from = from;
     this.by = by;
-    this.reached = goals.map((g) => ({ goal: g.text, event: null, at: null }));
-  }
-
-  get state(): readonly GoalProgress[] {
-    return this.reached;
+    this.state = goals.map((g) => ({ goal: g.text, event: null, at: null }));
   }
 
   /** Call after every event, in order. `violation` is the run's first invariant violation, if any. */
@@ -45,11 +41,11 @@ export class GoalTracker {
     const newViolation = this.violated ? null : violation;
     this.violated ||= violation !== null;
     if (this.finished || world.events < this.from) return;
-    this.reached = this.reached.map((r, i) =>
+    this.state = this.state.map((r, i) =>
       r.event === null && conditionHolds(this.goals[i]!.condition, record, world, newViolation, checks)
         ? { ...r, event: record.number, at: record.at }
         : r,
     );
-    this.finished = this.reached.every((r) => r.event !== null);
+    this.finished = this.state.every((r) => r.event !== null);
   }
 }

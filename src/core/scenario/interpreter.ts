@@ -1,8 +1,9 @@
+// Executes the directives of a parsed scenario, and collects what they print.
 import { formatWordList, pluralize, assertNever } from '../../base/index.ts';
 import { BUILT_IN_ENGINES, findChosenByQuorum } from '../sim/index.ts';
 import type { AnyEventRecord, AnyWorld, RunHeader, SimulationInput, Violation } from '../sim/index.ts';
 import { describeEvent, describeNodeRefusal } from '../narration/describe.ts';
-import { describeMissedViolation } from '../trace/describe-engine-faults.ts';
+import { describeMissedViolation, describeEngineFaults } from '../trace/describe-engine-faults.ts';
 import { printCondition, type ScenarioCondition } from './condition.ts';
 import type { ScenarioDirective, TraceLevel } from './directive.ts';
 import { matchesMessagePattern, printMessagePattern } from './message-pattern.ts';
@@ -11,9 +12,11 @@ import { formatWorldState, type ShowDirectiveTarget } from './show.ts';
 import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
 import { printMicros } from '../syntax/token-reader.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { formatViolationLine } from '../checks/findings.ts';
+import type { Scenario, ScenarioBlock } from './parse-scenario.ts';
 
 /** Thrown when a scenario cannot continue. The message is shown to the user. */
-export class ScenarioStuckError extends Error {
+class ScenarioStuckError extends Error {
   override readonly name = 'Stuck';
 }
 
@@ -31,7 +34,7 @@ export class ScenarioInterpreter {
   /** One warning for each line whose input a node refused. Such a line does not end the scenario. */
   readonly warnings: string[] = [];
   private readonly verbosity: ScenarioVerbosity;
-  private lines: string[] = [];
+  private readonly lines: string[] = [];
   private level: TraceLevel;
   /** Event descriptions since the last `show events`. Null if the scenario does not use that directive. */
   private eventDescriptions: string[] | null;
@@ -51,9 +54,7 @@ export class ScenarioInterpreter {
 
   /** Returns and clears the pending output lines. */
   take(): string[] {
-    const { lines } = this;
-    this.lines = [];
-    return lines;
+    return this.lines.splice(0);
   }
 
   /**
@@ -83,9 +84,9 @@ export class ScenarioInterpreter {
         );
         return this.input({ kind: 'crash', node: d.node });
       case 'run':
-        return this.checkStopReason(this.runner.runFor(d.micros), '');
+        return this.checkStopReason(this.runner.runFor(d.micros));
       case 'step':
-        for (let n = 0; n < d.events; n++) this.checkStopReason(this.runner.step(), '');
+        for (let n = 0; n < d.events; n++) this.checkStopReason(this.runner.step());
         return;
       case 'run-until':
         return this.checkStopReason(this.runner.runUntil(d.condition, d.within), `“${d.text}” did not come`, d.within);
@@ -144,30 +145,29 @@ export class ScenarioInterpreter {
   }
 
   private next(d: MessageDirective): { readonly id: number } {
-    const sent = this.runner.runUntilSent(d.pattern);
-    if (typeof sent !== 'string') return sent;
-    this.checkStopReason(sent, `No message “${printMessagePattern(d.pattern)}” was sent`);
-    throw new ScenarioStuckError(`No message “${printMessagePattern(d.pattern)}” was sent.`);
+    const findSent = ({ sent }: AnyEventRecord) => sent.find((f) => f.from !== f.to && matchesMessagePattern(d.pattern, f));
+    const stop = this.runner.runUntilRecord((record) => findSent(record) !== undefined);
+    if (stop === null) return findSent(this.runner.last!)!;
+    const subject = `No message “${printMessagePattern(d.pattern)}” was sent`;
+    this.checkStopReason(stop, subject);
+    throw new ScenarioStuckError(`${subject}.`);
   }
 
   // Throws if the scenario runner stopped early. An invariant violation is not an error, so the scenario can inspect the result.
-  private checkStopReason(stop: RunnerStopReason | null, subject: string, within: number | null = null): void {
+  private checkStopReason(stop: RunnerStopReason | null, subject = 'The run ended', within: number | null = null): void {
     if (stop === null || stop === 'violation') return;
     const time = `${printTimeInMillis(this.runner.clock)} ms`;
     if (stop === 'time') throw new ScenarioStuckError(`${subject} within ${printMicros(within!)}, up to ${time}.`);
-    if (stop === 'nothing')
-      throw new ScenarioStuckError(`${subject === '' ? 'The run ended' : subject}: nothing is scheduled any more after ${time}.`);
+    if (stop === 'nothing') throw new ScenarioStuckError(`${subject}: nothing is scheduled any more after ${time}.`);
     const { events, maxEvents } = this.runner;
     const bound = events >= maxEvents ? `the ${maxEvents} events that a scenario may have` : `${MAX_EVENTS_PER_WAIT} events`;
-    throw new ScenarioStuckError(`${subject === '' ? 'The run ended' : subject} within ${bound}, up to ${time}.`);
+    throw new ScenarioStuckError(`${subject} within ${bound}, up to ${time}.`);
   }
 
   private show(show: ShowDirectiveTarget, nodes: readonly number[]): void {
     if (this.verbosity === 'nothing') return;
-    if (show === 'events') {
-      this.print(this.eventDescriptions ?? []);
-      if (this.eventDescriptions !== null) this.eventDescriptions = [];
-    } else if (show === 'checks') this.print(this.showChecks());
+    if (show === 'events') this.print(this.eventDescriptions?.splice(0) ?? []);
+    else if (show === 'checks') this.print(this.showChecks());
     else this.print(formatWorldState(show, this.runner.world, nodes, this.runner.checks));
   }
 
@@ -208,3 +208,25 @@ export class ScenarioInterpreter {
 }
 
 const printViolationLines = (v: Violation): string[] => [`violation of ${v.invariant}: ${v.says}`, `  ${v.facts[0]}`, `  ${v.facts[1]}`];
+
+export const scenarioToRunHeader = ({ config, disks }: Scenario): RunHeader => ({ config, ...(disks === undefined ? {} : { disks }) });
+
+export const hasShowEventsDirective = ({ blocks }: Pick<Scenario, 'blocks'>): boolean =>
+  blocks.some((b) => b.steps.some(({ directive: d }) => d.kind === 'show' && d.show === 'events'));
+
+/** Executes one block of scenario directives. If it ends early, returns the error, with any violation and known faults so far. */
+export function runScenarioBlock(script: ScenarioInterpreter, block: ScenarioBlock): string | null {
+  for (const { where, directive } of block.steps)
+    try {
+      script.do(directive, where);
+    } catch (error) {
+      if (!(error instanceof ScenarioStuckError)) throw error;
+      const { runner } = script;
+      const { violation, checks, header, world } = runner;
+      const { notices } = describeEngineFaults(header.config.engine, runner, null, world.knownFaults);
+      const missed = checks.missed ? [formatViolationLine(checks.missed), describeMissedViolation(header.config.engine)] : [];
+      const stop = runner.isStopped ? ['The run has stopped at a violation.', formatViolationLine(violation!)] : [];
+      return [`${where}: ${error.message}`, ...missed, ...stop, ...notices].join(' ');
+    }
+  return null;
+}

@@ -26,6 +26,10 @@ export interface MessagePattern {
   readonly to: Address | null;
 }
 
+export function makeMessagePattern(type: MessagePattern['type'], from: Address | null = null, to: Address | null = null): MessagePattern {
+  return { type, slot: null, ballot: null, content: null, from, to };
+}
+
 type Fields = Partial<Omit<MessagePattern, 'type'>>;
 
 /** Words that belong to the directive or condition around a pattern. */
@@ -45,7 +49,7 @@ export function parseMessagePattern(words: TokenReader): MessagePattern {
   const first = words.take(expected);
   const type =
     first === 'any' ? 'any' : (MESSAGE_TYPES.find((t) => t.toLowerCase() === first.toLowerCase()) ?? throwUnexpectedToken(first, expected));
-  let pattern: MessagePattern = { type, slot: null, ballot: null, content: null, from: null, to: null };
+  let pattern = makeMessagePattern(type);
   const settings = new DuplicateSettingGuard();
   for (let word = words.peek(); word !== undefined && !END_WORDS.includes(word); word = words.peek()) {
     const fields = takeFields(words);

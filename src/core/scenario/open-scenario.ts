@@ -3,9 +3,8 @@
 import { ok, errorResult, type Result, type EventNumber, type Micros, type Notation } from '../../base/index.ts';
 import { unsupportedSwitchError, type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
 import type { Scenario } from './parse-scenario.ts';
-import { hasShowEventsDirective, scenarioToRunHeader, runScenarioBlock } from './run-scenario.ts';
 import { readScenario } from './scenario-json.ts';
-import { ScenarioInterpreter } from './interpreter.ts';
+import { ScenarioInterpreter, hasShowEventsDirective, runScenarioBlock, scenarioToRunHeader } from './interpreter.ts';
 
 export interface LoadedScenario {
   readonly title: string;

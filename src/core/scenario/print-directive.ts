@@ -5,12 +5,14 @@ import { CONFIG_FIELD_NAMES, DEFAULT_CONFIG, formatStandingLoss } from '../sim/i
 import type { RunHeader, SimulationInput, WorldConfig } from '../sim/index.ts';
 import type { ScenarioDirective } from './directive.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue, scenarioDefaultsOf } from './options.ts';
-import { printMessagePattern } from './message-pattern.ts';
+import { printMessagePattern, makeMessagePattern, matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { printHoldsLine } from '../table/holds-line.ts';
 import { disksToHoldsLines } from './initial-disks.ts';
 import { printMicros, throwUnexpectedToken } from '../syntax/token-reader.ts';
 import { hasTerms } from '../table/log-table.ts';
 import type { HasProtocolName } from '../../protocols/catalog.ts';
+import { messageBallotOf, messageSlotOf } from '../sim/messages/table.ts';
+import type { AnyWorld } from '../sim/types.ts';
 
 export function printDirective(d: ScenarioDirective): string {
   switch (d.kind) {
@@ -132,4 +134,24 @@ function printOperation(o: Operation): string {
   if (o.op === 'get' || o.op === 'delete') return `${o.op} ${o.key}`;
   if (o.op === 'put') return `${o.key}=${o.value}`;
   return `${o.key}=${o.value} if ${o.expect === 0 ? 'absent' : `v${o.expect}`}`;
+}
+
+/** A directive that applies an input or acts on in-flight messages. */
+export type ActionDirective = Extract<ScenarioDirective, { readonly kind: 'input' | 'message' }>;
+
+/** Names a message by a pattern instead of its ID. `world` is the state before the input. Returns null if the message is not in flight. */
+export function inputToDirective(input: SimulationInput, world: AnyWorld): ActionDirective | null {
+  if (!('flight' in input)) return { kind: 'input', input };
+  const flights = world.flights();
+  const flight = flights.find((f) => f.id === input.flight);
+  if (flight === undefined) return null;
+  const { message, from, to } = flight;
+  const short = { ...makeMessagePattern(message.type, from, to), slot: messageSlotOf(message) || null };
+  const ballot = messageBallotOf(message);
+  const placeIn = (p: MessagePattern): number => flights.filter((f) => matchesMessagePattern(p, f)).indexOf(flight);
+  // The ballot is named only if an older message matches the short pattern.
+  const pattern = placeIn(short) !== 0 && ballot !== null && ballot.round > 0 ? { ...short, ballot } : short;
+  const place = placeIn(pattern);
+  const byMicros = input.kind === 'delay' ? input.byMicros : 0;
+  return { kind: 'message', act: input.kind, which: place === 0 ? 'oldest' : place + 1, pattern, byMicros };
 }

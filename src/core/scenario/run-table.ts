@@ -52,12 +52,8 @@ export function* runToTable({ header, journal, events }: FlattenedRun): Generato
   }
   for (const { id } of world.nodes) dropUnsynced(id);
   const states = protocolSimulationOf(config).tableDisks!.fromDisks(histories);
-  return ok(
-    holdsLinesToTable(
-      states.map((state) => storedStateToHoldsLine(state, config)),
-      config,
-    ),
-  );
+  const lines = states.map((state) => storedStateToHoldsLine(state, config));
+  return ok(holdsLinesToTable(lines, config));
 }
 
 const PASSIVE_DIRECTIVES: readonly ScenarioDirective['kind'][] = ['head', 'cluster', 'holds', 'show', 'expect', 'trace'];

@@ -2,10 +2,9 @@
 // them. Prints nothing; an optional listener gets each event. Stops at a violation.
 import type { EventNumber, Micros } from '../../base/index.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../sim/invariant-checks.ts';
-import type { Violation, AnyInFlightMessage, AnyEventRecord, SimulationInput, InputJournalEntry, RunHeader } from '../sim/types.ts';
+import type { Violation, AnyEventRecord, SimulationInput, InputJournalEntry, RunHeader } from '../sim/types.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { conditionHolds, type ScenarioCondition } from './condition.ts';
-import { matchesMessagePattern, type MessagePattern } from './message-pattern.ts';
 
 /** Default event limit for a whole scenario. `MAX_EVENTS_PER_WAIT` limits a single waiting directive, such as `run until`. */
 const MAX_EVENTS = 1_000_000;
@@ -54,8 +53,7 @@ export class ScenarioRunner {
     const record = this.world.apply(input, at);
     this.observe(record);
     this.continuedPastViolation ||= input.kind === 'go-on' && this.violation !== null;
-    const refused = record.worldNotes.find((n) => n.kind === 'refused');
-    return refused?.kind === 'refused' ? refused.why : null;
+    return record.worldNotes.find((n) => n.kind === 'refused')?.why ?? null;
   }
 
   /** Executes all events in the next `micros` microseconds. */
@@ -75,20 +73,7 @@ export class ScenarioRunner {
   /** Executes events until the condition holds. Executes none if it already holds. */
   runUntil(condition: ScenarioCondition, within: Micros | null): RunnerStopReason | null {
     if (this.holds(condition, null)) return null;
-    return this.until(within, () => this.holds(condition));
-  }
-
-  runUntilRecord(predicate: (record: AnyEventRecord) => boolean): RunnerStopReason | null {
-    return this.until(null, () => predicate(this.last!));
-  }
-
-  /** Executes events until a matching message is sent, and returns that message. */
-  runUntilSent(pattern: MessagePattern): AnyInFlightMessage | RunnerStopReason {
-    let found: AnyInFlightMessage | undefined;
-    const stop = this.runUntilRecord(
-      (r) => (found = r.sent.find((f) => f.from !== f.to && matchesMessagePattern(pattern, f))) !== undefined,
-    );
-    return stop ?? found!;
+    return this.runUntilRecord(() => this.holds(condition), within);
   }
 
   step(): RunnerStopReason | null {
@@ -101,13 +86,13 @@ export class ScenarioRunner {
     return null;
   }
 
-  private until(within: Micros | null, predicate: () => boolean): RunnerStopReason | null {
+  runUntilRecord(predicate: (record: AnyEventRecord) => boolean, within: Micros | null = null): RunnerStopReason | null {
     const end = within === null ? Infinity : this.clock + within;
     for (let n = 0; n < MAX_EVENTS_PER_WAIT; n++) {
       if ((this.world.nextAt() ?? 0) > end) return 'time';
       const stop = this.step();
       if (stop !== null) return stop;
-      if (predicate()) return null;
+      if (predicate(this.last!)) return null;
     }
     return 'bound';
   }

@@ -3,49 +3,28 @@
 import { formatAddress, type EventNumber, type Micros } from '../../base/index.ts';
 import { makeAnyWorld, nodeStateReaderOf } from '../sim/index.ts';
 import type { AnyEventRecord, AnyWorld, InputJournalEntry, NormalizedEventRecord, RunHeader, SimulationInput } from '../sim/index.ts';
-import { inputToDirective } from './input-to-directive.ts';
-import { printDirective, printInputDirective } from './print-directive.ts';
-import { printCondition, type ScenarioCondition } from './condition.ts';
+import { printDirective, printInputDirective, inputToDirective } from './print-directive.ts';
+import { printCondition } from './condition.ts';
 import { matchesEventCondition, type EventCondition, type EventConditionName } from './occurrences.ts';
 import { throwUnexpectedToken, printMicros } from '../syntax/token-reader.ts';
+import { makeMessagePattern } from './message-pattern.ts';
 
 /** Above this number of events, the generated scenario line uses a duration instead of a `run until` condition. */
 const MAX_EVENTS_FOR_CONDITION = 20_000;
 
 /**
- * Collects the events between two inputs and writes the scenario line that runs exactly those events. Prefers a stop condition, then a
- * duration, then an event count.
+ * Returns the lines that start at the time `from`, run exactly `records`, and reach the time `at`. `world` is the state then, or one input
+ * later. Prefers a stop condition, then a duration, then an event count.
  */
-class EventsBetweenInputs {
-  private readonly from: Micros;
-  readonly records: NormalizedEventRecord[] = [];
-
-  /** `from` is the virtual time at which the interval between two inputs begins. */
-  constructor(from: Micros) {
-    this.from = from;
-  }
-
-  /** Returns scenario lines that run all recorded events and reach time `at`. `world` is the state then, or one input later. */
-  lines(at: Micros, world: AnyWorld): readonly string[] {
-    const { records } = this;
-    const last = records.at(-1);
-    if (last === undefined) return at > this.from ? [`run ${printMicros(at - this.from)}`] : [];
-    const moment = at === last.at && records.length <= MAX_EVENTS_FOR_CONDITION ? this.moment(last) : null;
-    if (moment !== null) return [`run until ${printCondition(moment)}`];
-    const next = world.nextAt();
-    const isExact = at > this.from && (next === null || next > at);
-    if (isExact) return [`run ${printMicros(at - this.from)}`];
-    const steps = records.length === 1 ? 'step' : `step ${records.length}`;
-    return at > last.at ? [steps, `run ${printMicros(at - last.at)}`] : [steps];
-  }
-
-  // Returns a condition that matches the last event and no earlier event in the interval, or null.
-  private moment(last: NormalizedEventRecord): ScenarioCondition | null {
-    for (const moment of candidateOccurrences(last))
-      if (matchesEventCondition(moment, last) && !this.records.some((r) => r !== last && matchesEventCondition(moment, r)))
-        return { kind: 'moment', moment };
-    return null;
-  }
+function printWait(from: Micros, records: readonly NormalizedEventRecord[], at: Micros, world: AnyWorld): readonly string[] {
+  const last = records.at(-1);
+  if (last === undefined) return at > from ? [`run ${printMicros(at - from)}`] : [];
+  const candidates = at === last.at && records.length <= MAX_EVENTS_FOR_CONDITION ? candidateOccurrences(last) : [];
+  const moment = candidates.find((m) => matchesEventCondition(m, last) && records.find((r) => matchesEventCondition(m, r)) === last);
+  if (moment !== undefined) return [`run until ${printCondition({ kind: 'moment', moment })}`];
+  if (at > from && (world.nextAt() ?? Infinity) > at) return [`run ${printMicros(at - from)}`];
+  const steps = printDirective({ kind: 'step', events: records.length });
+  return at > last.at ? [steps, `run ${printMicros(at - last.at)}`] : [steps];
 }
 
 const PREFERRED_OCCURRENCES: readonly EventConditionName[] = [
@@ -74,7 +53,7 @@ function candidateOccurrences(r: NormalizedEventRecord): EventCondition[] {
   for (const name of ['promise', 'write', 'sync'] as const) candidates.push({ ...blank, name, who });
   if (r.happening.kind === 'deliver') {
     const { from, to, message } = r.happening.flight;
-    candidates.push({ ...blank, name: 'arrival', pattern: { type: message.type, slot: null, ballot: null, content: null, from, to } });
+    candidates.push({ ...blank, name: 'arrival', pattern: makeMessagePattern(message.type, from, to) });
   }
   return candidates.filter((m) => m.who === null || formatAddress(m.who).startsWith('n'));
 }
@@ -83,8 +62,10 @@ function candidateOccurrences(r: NormalizedEventRecord): EventCondition[] {
 export class ScenarioTranscriber {
   readonly world: AnyWorld;
   private readonly onEvent: (record: AnyEventRecord, world: AnyWorld) => void;
-  private written: string[] = [];
-  private interval = new EventsBetweenInputs(0);
+  private readonly written: string[] = [];
+  /** The events since the time `waitStart`, which no line has run yet. */
+  private waited: NormalizedEventRecord[] = [];
+  private waitStart: Micros = 0;
 
   constructor(header: RunHeader, onEvent: (record: AnyEventRecord, world: AnyWorld) => void = () => undefined) {
     this.world = makeAnyWorld(header);
@@ -95,7 +76,7 @@ export class ScenarioTranscriber {
   step(): boolean {
     const record = this.world.step();
     if (record === null) return false;
-    this.interval.records.push(nodeStateReaderOf(this.world).common(record));
+    this.waited.push(nodeStateReaderOf(this.world).common(record));
     this.onEvent(record, this.world);
     return true;
   }
@@ -113,25 +94,24 @@ export class ScenarioTranscriber {
     const record = world.apply(input, at);
     this.onEvent(record, world);
     if (record.worldNotes.some((n) => n.kind === 'refused') || isSelfLinkInput(input)) return;
-    this.written.push(
-      ...this.interval.lines(at, world),
-      line ?? throwUnexpectedToken(`the input “${input.kind}”`, 'an input that the scenario language supports'),
-    );
-    this.interval = new EventsBetweenInputs(at);
+    this.endWait(at);
+    this.written.push(line ?? throwUnexpectedToken(`the input “${input.kind}”`, 'an input that the scenario language supports'));
+  }
+
+  private endWait(at: Micros): void {
+    this.written.push(...printWait(this.waitStart, this.waited, at, this.world));
+    [this.waitStart, this.waited] = [at, []];
   }
 
   /** Returns the scenario lines transcribed since the previous call, up to the current state, and clears the buffer. */
   take(): readonly string[] {
-    const lines = [...this.takeInputs(), ...this.interval.lines(this.world.now, this.world)];
-    this.interval = new EventsBetweenInputs(this.world.now);
-    return lines;
+    this.endWait(this.world.now);
+    return this.takeInputs();
   }
 
   /** Returns the buffered scenario lines up to the last input, and clears the buffer. */
   takeInputs(): readonly string[] {
-    const lines = this.written;
-    this.written = [];
-    return lines;
+    return this.written.splice(0);
   }
 }
 

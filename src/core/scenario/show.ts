@@ -106,21 +106,15 @@ function showCell(world: AnyWorld, n: AnySimNode, slot: number): string {
   return `${formatEntry(vote.entry)} ${formatBallot(vote.ballot)} ${isSynced(reader, n, slot) ? protocolUiTextsOf(world.config).voted : 'written'}`;
 }
 
-function isSynced(reader: NodeStateReader<AnyProtocol>, n: AnySimNode, slot: number): boolean {
-  for (let i = n.disk.durable; i < n.disk.rows.length; i++) {
-    const { record } = n.disk.rows.get(i)!;
-    if (reader.voteIn(record)?.slot === slot) return false;
-  }
-  return true;
-}
+const rowsOf = ({ disk: { rows } }: AnySimNode, first = 0) => Array.from({ length: rows.length - first }, (_, i) => rows.get(first + i)!);
+
+const isSynced = (reader: NodeStateReader<AnyProtocol>, n: AnySimNode, slot: number): boolean =>
+  rowsOf(n, n.disk.durable).every(({ record }) => reader.voteIn(record)?.slot !== slot);
 
 function showDisk(n: AnySimNode): string[] {
-  const lines: string[] = [];
-  for (let i = 0; i < n.disk.rows.length; i++) {
-    const row = n.disk.rows.get(i)!;
-    const state = row.flaw ?? (i < n.disk.durable ? 'synced' : 'unsynced');
-    lines.push(`n${n.id} #${row.lsn} ${formatDiskRecord(row.record)} (${state})`);
-  }
+  const lines = rowsOf(n).map(
+    ({ lsn, record, flaw }, i) => `n${n.id} #${lsn} ${formatDiskRecord(record)} (${flaw ?? (i < n.disk.durable ? 'synced' : 'unsynced')})`,
+  );
   return lines.length === 0 ? [`n${n.id} empty`] : lines;
 }
 

@@ -3,12 +3,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseChallenge } from './challenge.ts';
 import { parseDirective, type ScenarioDirective } from './directive.ts';
-import { findDuplicateKey } from './duplicate-key.ts';
-import { EVENT_CONDITION_ARGS } from './occurrences.ts';
+import { findDuplicateKey, readScenario } from './scenario-json.ts';
+import { EVENT_CONDITIONS } from './occurrences.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
 import { printDirective } from './print-directive.ts';
-import { readScenario } from './scenario-json.ts';
 import { tryParse, TokenReader } from '../syntax/token-reader.ts';
 
 function parse(line: string): ScenarioDirective | null {
@@ -149,7 +148,7 @@ const LINES = [
     election-timer n1; lose-disk n1; damage n1 3; run 1s; step; run until sent Accept 2 within 1s; show log n1; show checks; trace all
     drop every Accepted n2 -> n1; stop dropping Heartbeat`),
   ...CONDITIONS.map((condition) => `expect ${condition}`),
-  ...Object.entries(EVENT_CONDITION_ARGS).map(([name, takes]) => `expect ${name}${takes === 'pattern' ? ' Accept' : ''}`),
+  ...Object.entries(EVENT_CONDITIONS).map(([name, { args: takes }]) => `expect ${name}${takes === 'pattern' ? ' Accept' : ''}`),
 ].map((line) => line.split(' '));
 
 /** Optional keywords that only label the next token, so removing them does not change the parsed line. */

@@ -6,8 +6,7 @@ import type { EventNumber } from '../../base/units.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { readScenario } from './scenario-json.ts';
 import type { Scenario } from './parse-scenario.ts';
-import { ScenarioInterpreter } from './interpreter.ts';
-import { scenarioToRunHeader, hasShowEventsDirective, runScenarioBlock } from './run-scenario.ts';
+import { hasShowEventsDirective, runScenarioBlock, ScenarioInterpreter, scenarioToRunHeader } from './interpreter.ts';
 import { appendAll } from '../../base/arrays.ts';
 
 interface ScenarioRun {

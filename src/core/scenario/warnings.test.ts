@@ -9,7 +9,7 @@ import { MESSAGE_TYPES } from '../sim/messages/table.ts';
 import { findSettingLimitation } from '../sim/setting-limitations.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { conditionHolds } from './condition.ts';
-import { EVENT_CONDITION_ARGS } from './occurrences.ts';
+import { EVENT_CONDITIONS } from './occurrences.ts';
 import { executeScenario } from './open-scenario.ts';
 import { parseScenario, type Scenario } from './parse-scenario.ts';
 import { printClusterDirective } from './print-directive.ts';
@@ -123,8 +123,8 @@ function runWithFailover(config: WorldConfig, observe?: (record: AnyEventRecord,
 }
 
 const ALL_CONDITIONS = [
-  ...Object.entries(EVENT_CONDITION_ARGS).flatMap(([name, args]) => (args === 'pattern' ? MESSAGE_TYPES.map((t) => `${name} ${t}`) : name)),
-  ...Object.entries(EVENT_CONDITION_ARGS).flatMap(([name, args]) => (args === 'who' ? [`${name} n1`, `${name} c1`] : [])),
+  ...Object.entries(EVENT_CONDITIONS).flatMap(([name, { args }]) => (args === 'pattern' ? MESSAGE_TYPES.map((t) => `${name} ${t}`) : name)),
+  ...Object.entries(EVENT_CONDITIONS).flatMap(([name, { args }]) => (args === 'who' ? [`${name} n1`, `${name} c1`] : [])),
   ...['Request', 'Reply', 'Redirect'].flatMap((type) => [`sent ${type} from n1`, `sent ${type} to n1`]),
   ...['gap', 'lease', 'checkpoint 1', 'truncated 1'],
 ];

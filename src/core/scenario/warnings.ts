@@ -14,8 +14,8 @@ import { messageSpecOf, protocolSendsMessage } from '../sim/messages/table.ts';
 import { describeLimitation, findReadModeLimitation, findSettingLimitation } from '../sim/setting-limitations.ts';
 import { parseCondition, printCondition, type ScenarioCondition } from './condition.ts';
 import type { ScenarioDirective } from './directive.ts';
-import { printMessagePattern, type MessagePattern } from './message-pattern.ts';
-import type { EventCondition } from './occurrences.ts';
+import { printMessagePattern, makeMessagePattern, type MessagePattern } from './message-pattern.ts';
+import { CLIENT_EVENTS, type EventCondition } from './occurrences.ts';
 import { CONFIG_OPTION_NAMES, EXACT_TIMING_CONFIG, printOptionValue } from './options.ts';
 import type { Scenario, ScenarioBlock } from './parse-scenario.ts';
 import { readBallot } from '../syntax/token-reader.ts';
@@ -114,11 +114,7 @@ function checkInput(input: SimulationInput, configs: Configs): readonly string[]
   const config = configs[0]!;
   if (input.kind === 'set') return checkSetting(input.field, input.value, configs);
   if (input.kind === 'set-node-sync') return checkNodeSync(input.node, configs);
-  if (input.kind === 'drop-every')
-    return checkPattern(
-      { type: input.type, slot: null, ballot: null, content: null, from: input.from ?? null, to: input.to ?? null },
-      configs,
-    );
+  if (input.kind === 'drop-every') return checkPattern(makeMessagePattern(input.type, input.from, input.to), configs);
   if (input.kind === 'command' && input.mode !== undefined)
     return limited(input.mode, findReadModeLimitation({ ...config, readMode: input.mode }));
   // The default policy is not reported, because a line without `by` has it too.
@@ -169,8 +165,6 @@ function checkCondition(c: ScenarioCondition, configs: Configs): readonly string
   const found = findInAll(configs, (config) => findWrongSubject(c, config)) ?? findInAll(configs, conditionRule(c, configs[0]!));
   return impossible(printCondition(c), 'hold', found);
 }
-
-const CLIENT_EVENTS: readonly EventCondition['name'][] = ['retry', 'redirect', 'answer'];
 
 /** Checks that the node or client that the condition names can do what the condition asks. */
 function findWrongSubject(c: ScenarioCondition, config: WorldConfig): Limitation | null {

@@ -39,16 +39,13 @@ const isSameViolation = (a: Violation, b: Violation): boolean =>
 function write(found: ViolatingRun, title: string): string {
   const { header, violation } = found;
   const headerLines = printRunHeader(header);
-  const { lines, stopped } = transcribe(found);
-  const last = stopped
-    ? ['run until violation', `expect violation ${violation.invariant}`]
-    : ['# No invariant stops this run, but its client history is not linearizable.'];
+  const lines = transcribe(found);
   const facts = [`# ${violation.facts[0]}`, `# ${violation.facts[1]}`];
-  return [`title ${title}`, `about ${violation.says}`, '', ...facts, ...headerLines, '', ...lines, ...last, ''].join('\n');
+  return [`title ${title}`, `about ${violation.says}`, '', ...facts, ...headerLines, '', ...lines, ''].join('\n');
 }
 
-/** Converts the run to scenario lines, up to its violation. `stopped` is true if an invariant check stops the run there. */
-function transcribe({ header, journal, violation }: ViolatingRun): { readonly lines: readonly string[]; readonly stopped: boolean } {
+/** Converts the run to scenario lines, up to its violation. */
+function transcribe({ header, journal, violation }: ViolatingRun): readonly string[] {
   const found: { first: Violation | null } = { first: null };
   const run = new ScenarioTranscriber(header, (record, world) => {
     found.first ??= checks.observe(record, world);
@@ -61,5 +58,6 @@ function transcribe({ header, journal, violation }: ViolatingRun): { readonly li
     run.input(entry);
   }
   while (found.first === null && world.events <= violation.event && world.nextAt() !== null) run.step();
-  return found.first === null ? { lines: run.take(), stopped: false } : { lines: run.takeInputs(), stopped: true };
+  if (found.first === null) return [...run.take(), '# No invariant stops this run, but its client history is not linearizable.'];
+  return [...run.takeInputs(), 'run until violation', `expect violation ${violation.invariant}`];
 }

@@ -1,8 +1,7 @@
 // Tests the log grid's view data: which cells count as checkpointed, and where the grid starts.
 import { describe, expect, it } from 'vitest';
-import { ScenarioInterpreter } from '../scenario/interpreter.ts';
+import { runScenarioBlock, ScenarioInterpreter, scenarioToRunHeader } from '../scenario/interpreter.ts';
 import { readScenario } from '../scenario/scenario-json.ts';
-import { runScenarioBlock, scenarioToRunHeader } from '../scenario/run-scenario.ts';
 import { findBuiltInScenario } from '../scenario/built-in-scenarios.ts';
 import { explainEntryText } from './describe-log.ts';
 import type { LogViewModel } from './frame.ts';

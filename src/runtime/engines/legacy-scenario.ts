@@ -7,7 +7,7 @@ import { looksLikeJsonObject, removeEngineDirective } from '../../core/scenario/
 import type { Scenario } from '../../core/scenario/parse-scenario.ts';
 import { printMessagePattern, type MessagePattern } from '../../core/scenario/message-pattern.ts';
 import { printDirective } from '../../core/scenario/print-directive.ts';
-import { directiveToJsonStep } from '../../core/scenario/scenario-steps.ts';
+import { directiveToJsonStep } from '../../core/scenario/scenario-json.ts';
 
 /** `scenario` is the parsed form of `text`. `seed`, if given, replaces the scenario's own seed. */
 export function rewriteForLegacyEngine(text: string, scenario: Scenario, seed?: number): string {

@@ -6,7 +6,6 @@ import { makeRandomStream, pickRandom, randomBelow, type RandomStream } from '..
 import type { Moment } from '../../../core/history/moment.ts';
 import { conditionHolds, parseCondition, printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { highestLogSlot, nodeStateReaderOf } from '../../../core/sim/reader.ts';
-import { EVENT_CONDITION_ARGS } from '../../../core/scenario/occurrences.ts';
 import { ZERO_FAULT_COUNTS, type ModelCheckerFault } from '../../../core/search/bounds.ts';
 import type { AnyEventRecord, AnyInFlightMessage } from '../../../core/sim/events.ts';
 import type { SimulationInput } from '../../../core/sim/inputs.ts';
@@ -17,6 +16,7 @@ import { formatBallot } from '../../../protocols/common/ballot.ts';
 import { exploreStates } from './explore.ts';
 import { ReachabilityQuery } from './reachability-query.ts';
 import { momentOf } from './testing.ts';
+import { EVENT_CONDITIONS } from '../../../core/scenario/occurrences.ts';
 
 const SHARED_OPTIONS = [
   '',
@@ -158,7 +158,7 @@ function eventCandidates({ actor, happening, sent }: AnyEventRecord): string[] {
     ...(happening.kind === 'deliver' ? [['arrival', happening.flight] as const] : []),
   ];
   return [
-    ...Object.entries(EVENT_CONDITION_ARGS).map(([name, args]) => `${name} ${args === 'slot' ? 'on ' : ''}${formatAddress(actor)}`),
+    ...Object.entries(EVENT_CONDITIONS).map(([name, { args }]) => `${name} ${args === 'slot' ? 'on ' : ''}${formatAddress(actor)}`),
     ...flights.map(([name, f]) => `${name} ${patternOf(f)}`),
   ];
 }

@@ -4,8 +4,7 @@ import { printDirective } from '../../../core/scenario/print-directive.ts';
 import type { Lesson, LessonStop } from './lesson.ts';
 import { assert } from '../../../base/index.ts';
 import { parseScenario, type Scenario } from '../../../core/scenario/parse-scenario.ts';
-import { scenarioToRunHeader, runScenarioBlock } from '../../../core/scenario/run-scenario.ts';
-import { ScenarioInterpreter } from '../../../core/scenario/interpreter.ts';
+import { runScenarioBlock, ScenarioInterpreter, scenarioToRunHeader } from '../../../core/scenario/interpreter.ts';
 
 /** Returns the scenario text that leads from the start of the run to the given lesson stop. */
 export function scenarioUpToLessonStop(lesson: Lesson, stop: number): string {

@@ -4,7 +4,7 @@
 import { maxOf, type EventNumber, type Micros, type Slot } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { conditionHolds, type ScenarioCondition } from '../../../core/scenario/condition.ts';
-import { inputToDirective, type ActionDirective } from '../../../core/scenario/input-to-directive.ts';
+import { inputToDirective, type ActionDirective } from '../../../core/scenario/print-directive.ts';
 import { matchesMessagePattern, type MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import { findCurrentLeader, highestLogSlot, isHeartbeat, maxLinkDelay, messageSlotOf } from '../../../core/sim/index.ts';
 import type { AnyWorld, InputJournalEntry, SimulationInput } from '../../../core/sim/index.ts';

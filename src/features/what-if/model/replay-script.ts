@@ -4,11 +4,11 @@ import { formatExactDuration, isClient, type EventNumber, type Micros, type Node
 import { Moment } from '../../../core/history/moment.ts';
 import { conditionHolds, printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { findCurrentLeader, highestLogSlot } from '../../../core/sim/reader.ts';
-import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader, AnyWorld } from '../../../core/sim/types.ts';
 import type { WhatIfStep } from './what-if-script.ts';
 import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
 import { matchesMessagePattern, printMessagePattern, type MessagePattern } from '../../../core/scenario/message-pattern.ts';
+import type { ActionDirective } from '../../../core/scenario/print-directive.ts';
 
 /** An action that was performed in the alternative run. */
 interface PerformedAction {

@@ -5,9 +5,8 @@ import type { EventNumber, Micros, NodeId, Slot, Result } from '../../../base/in
 import { describeInput } from '../../../core/narration/describe-input.ts';
 import { MESSAGE_ROLES } from '../../../core/narration/protocol-info.ts';
 import { printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
-import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
-import { formatOrdinal, printDirective, printRunHeader } from '../../../core/scenario/print-directive.ts';
+import { formatOrdinal, printDirective, printRunHeader, type ActionDirective } from '../../../core/scenario/print-directive.ts';
 import { protocolOfMessage, type SimulationInput } from '../../../core/sim/index.ts';
 import { messageTypesWithRole, protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
