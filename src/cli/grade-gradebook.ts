@@ -14,8 +14,7 @@ import {
   planFill,
 } from '../features/homework/gradebook/fill-gradebook.ts';
 import type { FillReport, FillPlan } from '../features/homework/gradebook/fill-gradebook.ts';
-import type { Gradebook, GradebookStudent } from '../features/homework/gradebook/gradebook-types.ts';
-import { readGradebook } from '../features/homework/gradebook/read-gradebook.ts';
+import { readGradebook, type Gradebook, type GradebookStudent } from '../features/homework/gradebook/read-gradebook.ts';
 import type { Score } from '../features/homework/gradebook/scores.ts';
 import { studentIdKey } from '../features/homework/model/student-id.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';

@@ -4,7 +4,7 @@ import { errorResult, ok, formatInteger, type Result } from '../../../base/index
 import { detectBinaryFormat } from '../../../ui/state/binary-formats.ts';
 import { detectEncoding } from '../../../ui/state/file-text.ts';
 import { isWorkbook, readWorkbook, sheetToCsv } from '../../../ui/state/workbook.ts';
-import { guessLegacyEncoding, type LegacyEncoding } from './legacy-encodings.ts';
+import { guessLegacyEncoding, decodeStrictly, type LegacyEncoding } from './legacy-encodings.ts';
 import { studentIdKey } from '../model/student-id.ts';
 
 export const MAX_CSV_BYTES = 10_000_000;
@@ -65,16 +65,7 @@ export async function loadCsvFile(bytes: Uint8Array, name: string): Promise<Resu
   if (bytes.length === 0) return errorResult(`${name} is empty.`);
   const unicode = detectEncoding(bytes);
   const text = unicode === 'utf-8' ? bytes : encode(`\uFEFF${new TextDecoder(unicode).decode(bytes)}`);
-  return ok({ name, sheets: [{ name: '', bytes: text }], encoding: isUtf8(text) ? 'utf-8' : 'windows-1252' });
-}
-
-function isUtf8(bytes: Uint8Array): boolean {
-  try {
-    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
+  return ok({ name, sheets: [{ name: '', bytes: text }], encoding: decodeStrictly(text, 'utf-8') === null ? 'windows-1252' : 'utf-8' });
 }
 
 /** Sets the encoding of a file that is not UTF-8. Unless one is `chosen`, it is inferred from the students' `names`. */
@@ -184,7 +175,6 @@ export function applyCsvEdits({ bytes, separator }: CsvDocument, edits: readonly
   return result;
 }
 
-// Reads the numbers, IDs and headers in the cells of a gradebook.
 export type DecimalSign = '.' | ',';
 
 /**

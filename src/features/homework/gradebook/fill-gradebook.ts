@@ -1,11 +1,11 @@
 // Writes the scores into one column of a gradebook, and their feedback into its feedback column. No other cell changes, so the platform's own
 // check for grades that were modified after the export keeps working.
 import { applyCsvEdits, cellAt, parseGrade, splitHeader, type CsvEdit, type CsvRow, type DecimalSign } from './csv-document.ts';
-import type { Gradebook, GradebookStudent, GradeColumn } from './gradebook-types.ts';
+import type { Gradebook, GradebookStudent, GradeColumn } from './read-gradebook.ts';
 import { BREAKDOWN_PREFIX, feedbackOf, roundPoints, type Score } from './scores.ts';
-import { indexBy, pluralize } from '../../../base/index.ts';
+import { indexBy, pluralize, groupBy } from '../../../base/index.ts';
 
-// Decides how a gradebook is filled in, from the file and from the teacher's corrections. The page and the CLI show the result.
+/** How a gradebook is filled in, as decided from the file and from the teacher's corrections. */
 interface FillSettings {
   readonly column: GradeColumn;
   readonly feedbackIndex: number | null;
@@ -192,8 +192,7 @@ export function fillGradebook(
   const { column, feedbackIndex, maxGrade, decimalSign, lockedValue, replace } = settings;
   const isUtf8 = document.encoding === 'utf-8';
   const formatGrade = (grade: number): string => grade.toFixed(2).replace('.', decimalSign);
-  const scoresByStudent = new Map(students.map((student): [GradebookStudent, Score[]] => [student, []]));
-  for (const score of scores) if (score.gradebookStudent !== null) scoresByStudent.get(score.gradebookStudent)!.push(score);
+  const scoresByStudent = groupBy(scores, ({ gradebookStudent }) => gradebookStudent);
   const gradeCells = new Map<CsvRow, string>(isNewColumn(gradebook, column) ? document.rows.map((row) => [row, ''] as const) : []);
   if (isNewColumn(gradebook, column)) {
     gradeCells.set(gradebook.header, isUtf8 ? column.header : column.header.replace(/\P{ASCII}/gu, '_'));
@@ -204,10 +203,9 @@ export function fillGradebook(
   const skipped: Omission[] = [];
   const unmarked: string[] = [];
   const counted = new Map<GradebookStudent | null, Score>();
-  for (const [student, own] of scoresByStudent) {
-    if (own.length === 0) continue;
+  for (const student of students.filter((each) => scoresByStudent.has(each))) {
     const { row } = student;
-    const score = chooseScore(own, lockedValue !== '' && cellAt(row, lockIndex) === lockedValue);
+    const score = chooseScore(scoresByStudent.get(student)!, lockedValue !== '' && cellAt(row, lockIndex) === lockedValue);
     const grade = typeof score === 'string' ? 0 : scaleScore(score, maxGrade);
     const cell = cellAt(row, column.index);
     const problem = typeof score === 'string' ? score : findConflict(cell, grade, replace || parseGrade(cell, groupSign) === grade);
@@ -223,17 +221,14 @@ export function fillGradebook(
       edits.push({ row, column: feedbackIndex, text: toFeedbackHtml(feedbackOf(score), isUtf8) });
   }
   for (const [row, text] of gradeCells) edits.push({ row, column: column.index, text });
-  const commentsNotWritten = [...indexBy(scores, ({ name, comment }) => (comment.trim() === '' ? [] : [`${name}\n${comment}`])).values()]
-    .map(([score]) => ({
-      student: score!.name,
-      why: findCommentProblem(gradebook, settings, score!, counted.get(score!.gradebookStudent)),
-    }))
-    .filter(({ why }) => why !== '');
-  const notInGradebook = [...new Set(scores.filter(({ gradebookStudent }) => gradebookStudent === null).map(({ name }) => name))];
+  const commented = indexBy(scores, ({ name, comment }) => (comment.trim() === '' ? [] : [`${name}\n${comment}`]));
+  const commentsNotWritten = [...commented.values()].flatMap(([score]) => {
+    const why = findCommentProblem(gradebook, settings, score!, counted.get(score!.gradebookStudent));
+    return why === '' ? [] : [{ student: score!.name, why }];
+  });
+  const notInGradebook = [...new Set(scoresByStudent.get(null)?.map(({ name }) => name))];
   const suggested = new Set(scores.map(({ suggestedStudent }) => suggestedStudent));
-  const withoutSubmission = students
-    .filter((student) => scoresByStudent.get(student)!.length === 0 && !suggested.has(student))
-    .map(labelOf);
+  const withoutSubmission = students.filter((student) => !scoresByStudent.has(student) && !suggested.has(student)).map(labelOf);
   return {
     bytes: applyCsvEdits(document, edits),
     report: { maxGrade, filled, skipped, commentsNotWritten, notInGradebook, withoutSubmission, unmarked },

@@ -1,8 +1,7 @@
 import { loadCsvFile, withEncoding, type CsvFile } from './csv-document.ts';
 import { fillGradebook, findGradeColumn, listGradeColumns, planFill } from './fill-gradebook.ts';
 import type { FillReport, FillChoices, FillPlan } from './fill-gradebook.ts';
-import type { Gradebook } from './gradebook-types.ts';
-import { readGradebook } from './read-gradebook.ts';
+import { readGradebook, type Gradebook } from './read-gradebook.ts';
 import { maxPointsOf, NO_MARK, scoreClass, type ScoreInput } from './scores.ts';
 import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 

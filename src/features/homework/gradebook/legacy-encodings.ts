@@ -21,6 +21,15 @@ export const LEGACY_ENCODINGS = {
 export type LegacyEncoding = keyof typeof LEGACY_ENCODINGS;
 export const LEGACY_ENCODING_NAMES = Object.keys(LEGACY_ENCODINGS) as readonly LegacyEncoding[];
 
+/** Returns null if the bytes are not valid in the encoding. */
+export function decodeStrictly(bytes: Uint8Array, encoding: string): string | null {
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    return null;
+  }
+}
+
 const SAMPLE_BYTES = 1_000_000;
 
 /** Chinese and Korean names are written without spaces, but a gradebook has the family name in a cell of its own. */

@@ -1,8 +1,8 @@
 // Finds each submission's row in the gradebook, and checks that the student ID in a run belongs to the student who uploaded the run.
 import { indexBy } from '../../../base/index.ts';
-import { nameLettersKey, studentIdKey } from '../model/student-id.ts';
+import { nameLettersKey, studentIdKey, nameWordsOf } from '../model/student-id.ts';
 import type { SubmissionOwner } from '../submissions/submission-owners.ts';
-import type { Gradebook, GradebookStudent } from './gradebook-types.ts';
+import type { Gradebook, GradebookStudent } from './read-gradebook.ts';
 
 export interface SubmissionIdentity extends Omit<SubmissionOwner, 'late'> {
   /** The name to show in messages. */
@@ -24,12 +24,6 @@ export const ownerKeyOf = ({ studentKey, author, name }: SubmissionIdentity): st
   studentKey || `author ${nameLettersKey(author || name)}`;
 
 const onlyItem = <T>(items: readonly T[] | undefined): T | undefined => (items?.length === 1 ? items[0] : undefined);
-const wordsWithoutAccents = (name: string): readonly string[] =>
-  name
-    .toLowerCase()
-    .normalize('NFKD')
-    .replace(/\p{M}/gu, '')
-    .match(/[\p{L}\p{N}]+/gu) ?? [];
 
 /** A name as Moodle writes it in a folder name (`clean_filename`). Case, spacing and the comma in `Lovelace, Ada` do not matter. */
 const folderNameKey = (name: string): string =>
@@ -83,7 +77,7 @@ export function matchStudents(submissions: readonly SubmissionIdentity[], gradeb
   // Under anonymous marking, all folders have the same name, which groups never have.
   const isOwnNumber = ({ name, identifier }: GradebookStudent, { student: uploader, studentId }: SubmissionIdentity): boolean =>
     format === 'canvas' ||
-    wordsWithoutAccents(uploader).some((word) => wordsWithoutAccents(name).includes(word)) ||
+    nameWordsOf(uploader).some((word) => nameWordsOf(name).includes(word)) ||
     joinedNameKey(identifier).startsWith(joinedNameKey(uploader).slice(0, WORD_STEM_LENGTH)) ||
     byUploader.get(uploader)?.some((other) => other.studentId !== studentId) === true;
   const numbered = submissions.map((submission) => {

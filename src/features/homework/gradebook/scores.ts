@@ -5,10 +5,10 @@ import { pointsOfGoal, SOLVER_NAMES, type SolverId } from '../../../core/scenari
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { notationForProtocol, DEFAULT_PROTOCOL, protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
 import type { TraceGrade } from '../../../runtime/engines/engine.ts';
-import type { GradingCriteria } from '../job/grading-types.ts';
+import type { GradingCriteria } from '../job/grading.ts';
 import { describeGoal } from '../model/describe-goal.ts';
 import { checkStudentIds, matchStudents, ownerKeyOf, type IdCheck, type SubmissionIdentity } from './match-students.ts';
-import type { Gradebook, GradebookStudent } from './gradebook-types.ts';
+import type { Gradebook, GradebookStudent } from './read-gradebook.ts';
 
 /** The teacher's decisions about one submission. */
 export interface Mark {

@@ -1,7 +1,6 @@
 // Tests an assignment's life cycle: creation from a run, solving with live goal indicators, submission and grading.
 import { describe, expect, it } from 'vitest';
-import type { GradingUpdate, GradedSubmission } from './grading-types.ts';
-import { gradeClass } from './grading.ts';
+import { gradeClass, type GradedSubmission, type GradingUpdate } from './grading.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import { HostTestPage } from '../../../runtime/host/testing.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';

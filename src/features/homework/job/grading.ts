@@ -1,20 +1,75 @@
 // The background job that grades a class, and the summary of a submission that the grading table and the CLI show.
-import { canonicalJson } from '../../../base/index.ts';
-import { isChallengeFileText } from '../../../core/scenario/challenge.ts';
+import { canonicalJson, type EventNumber } from '../../../base/index.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
+import { isUnstartedHomework, pointsOfGoal, type SolverId } from '../../../core/scenario/assignment.ts';
+import { isChallengeFileText } from '../../../core/scenario/challenge.ts';
+import { toStoredConfig } from '../../../core/sim/config.ts';
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import type { GradingUpdate, GradedSubmission, GradingRequest, AssignmentSelection, UploadedClassFile } from './grading-types.ts';
-import { findAssignmentInTrace, readGradingAssignment, loadAssignment, type GradableAssignment } from './load-assignment.ts';
-import { findBaseAssignment, toBaseAssignment } from './variants.ts';
-import { SubmissionGrader } from './submission-grader.ts';
-import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import { findChallengeWarnings } from '../../../runtime/traces/challenge-warnings.ts';
-import { isUnstartedHomework, pointsOfGoal } from '../../../core/scenario/assignment.ts';
+import { protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
+import type { TraceGrade } from '../../../runtime/engines/engine.ts';
 import { isUserFacingError, UserFacingError } from '../../../runtime/host/rejected-error.ts';
+import type { JobContext } from '../../../runtime/jobs/job.ts';
+import { findChallengeWarnings } from '../../../runtime/traces/challenge-warnings.ts';
 import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
-import { toStoredConfig } from '../../../core/sim/config.ts';
+import { findAssignmentInTrace, loadAssignment, readGradingAssignment, type GradableAssignment } from './load-assignment.ts';
+import { SubmissionGrader } from './submission-grader.ts';
+import { findBaseAssignment, toBaseAssignment } from './variants.ts';
+
+export interface GradingRequest {
+  /** Text of the assignment file. If null, the assignment found in most submissions is used. */
+  readonly assignment: string | null;
+  readonly submissionFiles: readonly UploadedClassFile[];
+}
+
+/** An uploaded file: a student's run to grade, or a challenge file that may define the assignment. */
+export interface UploadedClassFile {
+  readonly id: number;
+  readonly name: string;
+  readonly text: string;
+  /** Equal for the files of one student; '' if the student is unknown. */
+  readonly student: string;
+  readonly inArchive?: boolean;
+}
+
+/** The question and goals that submissions are graded against. `notice` also warns about goals that can never hold. */
+export type GradingCriteria = Omit<GradableAssignment, 'scenario' | 'world' | 'engine'>;
+
+export interface GradedSubmission {
+  readonly id: number;
+  readonly grade: TraceGrade;
+  /** Absent if the file cannot be read. */
+  readonly protocol?: ProtocolName;
+  /** The student's written answer. */
+  readonly answer: string;
+  /** The student ID in the run, if the assignment has variants. */
+  readonly variantId?: string;
+  /** The question with the variant's node names and values, to which the written answer refers. */
+  readonly variantQuestion?: string;
+  readonly solversUsed?: readonly SolverId[];
+  /** Descriptions of the student's first actions. */
+  readonly actionTexts: readonly string[];
+  /** All actions and their times, serialized to detect identical runs. '' if there are none. */
+  readonly actionsKey: string;
+  /** The student's first few actions, serialized to detect copying; '' if the run has no further actions. */
+  readonly firstActionsKey: string;
+  /** True if the submission's copy of the assignment differs from the one used for grading. */
+  readonly altered: boolean;
+}
+
+export interface AssignmentSelection<Assignment> {
+  readonly assignment: Assignment;
+  /** IDs of uploaded files that are part of the assignment and are not graded. */
+  readonly assignmentIds: readonly number[];
+  /** ID of the uploaded file that defined the assignment. Null if the teacher supplied it or it came from the submissions. */
+  readonly sourceId: number | null;
+}
+
+export type GradingUpdate =
+  | ({ readonly type: 'assignment' } & AssignmentSelection<GradingCriteria>)
+  | { readonly type: 'graded'; readonly graded: GradedSubmission }
+  /** Events replayed so far for the current submission. */
+  | { readonly type: 'progress'; readonly done: EventNumber; readonly total: EventNumber };
 
 const MAX_DESCRIBED_ACTIONS = 12;
 /**
@@ -40,33 +95,28 @@ export async function gradeClass(request: GradingRequest, context: JobContext<Gr
   }
 }
 
-const EMPTY_SUMMARY: Omit<GradedSubmission, 'id' | 'grade'> = { answer: '', did: [], acts: '', firstActs: '', altered: false, tip: 0 };
-
-export function summarizeSubmission(text: string, assignment: GradableAssignment): typeof EMPTY_SUMMARY {
+export function summarizeSubmission(text: string, assignment: GradableAssignment): Omit<GradedSubmission, 'id' | 'grade'> {
   const file = readTrace(text);
-  if (!file.ok) return EMPTY_SUMMARY;
+  if (!file.ok) return { answer: '', actionTexts: [], actionsKey: '', firstActionsKey: '', altered: false };
   const { run } = file.value;
   const own = findBaseAssignment(file.value);
   const { student } = run.header;
-  const { journal, events } = toFlattenedRun(run);
   // Skip the inputs from the run's initial scenario, which are not the student's actions.
-  const actions = journal.slice(run.header.scripted ?? 0);
+  const actions = toFlattenedRun(run).journal.slice(run.header.scripted ?? 0);
   return {
     protocol: run.header.config.protocol,
     answer: run.notes,
     ...(assignment.variants !== undefined &&
       student !== undefined && { variantId: student, variantQuestion: findAssignmentInTrace(file.value)?.question ?? '' }),
     ...(own?.solversUsed !== undefined && { solversUsed: own.solversUsed }),
-    did: actions.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input, protocolUiTextsOf(run.header.config))),
-    acts: actions.length === 0 ? '' : canonicalJson(actions),
-    firstActs: actions.length <= FINGERPRINT_ACTIONS ? '' : canonicalJson(actions.slice(0, FINGERPRINT_ACTIONS)),
+    actionTexts: actions.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input, protocolUiTextsOf(run.header.config))),
+    actionsKey: actions.length === 0 ? '' : canonicalJson(actions),
+    firstActionsKey: actions.length <= FINGERPRINT_ACTIONS ? '' : canonicalJson(actions.slice(0, FINGERPRINT_ACTIONS)),
     // A variant always starts with its assignment. Deleting the assignment also turns the solvers back on.
     altered: own === null ? student !== undefined : assignmentContentKey(own) !== assignmentContentKey(assignment),
-    tip: events,
   };
 }
 
-// Chooses the assignment that a class is graded against in the page. One student's file must never decide it for the others.
 const ADD_YOUR_FILE = 'Add your assignment file.';
 
 /** Returns a key that is equal for two copies of an assignment, even if they run on different engines. */
@@ -83,7 +133,7 @@ export const assignmentContentKey = (a: GradableAssignment): string =>
     a.variants,
   ]);
 
-/** @throws UserFacingError if the assignment is invalid or cannot be determined */
+/** One student's file must never decide the assignment for the others. @throws UserFacingError if it is invalid or cannot be determined */
 async function chooseAssignment({ assignment: given, submissionFiles }: GradingRequest): Promise<AssignmentSelection<GradableAssignment>> {
   const unowned = submissionFiles.filter(({ student }) => student === '');
   const assignmentIds: number[] = [];

@@ -4,7 +4,7 @@ import { chooseEngine, unknownEngineError } from '../../../runtime/engines/choos
 import { isTraceText } from '../../../runtime/engines/trace-engine.ts';
 import type { GradingChallenge } from '../../../runtime/engines/engine.ts';
 import { parseAssignment, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
-import { parseChallenge, withChallengeLineNumbers, type ChallengeStartingPoint } from '../../../core/scenario/challenge.ts';
+import { parseChallenge, withChallengeLineNumbers } from '../../../core/scenario/challenge.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { builtInScenarioText } from '../../../core/scenario/built-in-scenarios.ts';
 import { truncateRun } from '../../../core/trace/truncate-run.ts';
@@ -60,7 +60,8 @@ export function findAssignmentInTrace({ run }: TraceFile): GradableAssignment | 
 
 function assignmentFromChallenge(name: string, text: string, readOtherFile: (file: string) => string): GradableAssignment {
   const { title, from, fromLine, engine: named, ...assignment } = unwrapOrReject(parseChallenge(text, name));
-  const scenario = readStartText(from, readOtherFile);
+  const scenario =
+    from.kind === 'below' ? from.text : from.kind === 'file' ? readOtherFile(from.name) : unwrapOrReject(builtInScenarioText(from.id));
   const inScenario = isTraceText(scenario) || from.kind === 'world' ? null : declaredEngineVersion(scenario);
   const engine = named ?? inScenario;
   if (inScenario !== null && inScenario !== engine)
@@ -70,10 +71,4 @@ function assignmentFromChallenge(name: string, text: string, readOtherFile: (fil
   const unknown = engine === null ? null : unknownEngineError(engine);
   if (unknown !== null) throw new UserFacingError(`${name}: ${unknown}`);
   return { ...assignment, title: title === '' ? name : title, engine, scenario, world: from.kind === 'world' ? from.id : null };
-}
-
-function readStartText(from: ChallengeStartingPoint, readOtherFile: (file: string) => string): string {
-  if (from.kind === 'below') return from.text;
-  if (from.kind === 'file') return readOtherFile(from.name);
-  return unwrapOrReject(builtInScenarioText(from.id));
 }

@@ -25,9 +25,8 @@ import {
   renameNodesInText,
   renameStartNodes,
   renameStartOperations,
-  type AssignmentStart,
-  type NodeOrder,
 } from './rename-start.ts';
+import type { AssignmentStart, NodeOrder } from './rename-start.ts';
 
 const VALUE_COUNT = 99;
 const COMMAND = /^([A-Za-z]\w{0,9})=([1-9]\d?)$/;
@@ -58,20 +57,10 @@ export function listNodeOrders(assignment: GradableAssignment, { header: { confi
   const members = initialMembers(config.nodes);
   if (findBuiltInSource(assignment) !== null) return listRotationsAndMirrors(config.nodes);
   if (!variants.startsWith('nodes:')) return [members];
-  return variants
-    .slice('nodes:'.length)
-    .split(',')
-    .map((digits) => {
-      const order = Array.from(digits, Number);
-      if (
-        sameJson(
-          order.toSorted((a, b) => a - b),
-          members,
-        )
-      )
-        return order;
-      throw new UserFacingError(`Found the node order ${digits} in “variants”; expected each of the digits ${members.join('')} once.`);
-    });
+  return Array.from(variants.match(/\d+/g)!, (digits) => {
+    if ([...digits].sort().join('') === members.join('')) return Array.from(digits, Number);
+    throw new UserFacingError(`Found the node order ${digits} in “variants”; expected each of the digits ${members.join('')} once.`);
+  });
 }
 
 /** Returns the keys that simulated clients write. Their values are the same in every variant, and a goal may refer to them. */
@@ -157,19 +146,13 @@ function withStart(
   digest: number | null,
 ): GradableAssignment {
   const { title, question } = assignment;
+  const { bookmarkTitle, bookmarkText } = ANNOTATION_LIMITS;
   // A variant's values can be longer. The goals and options come last in the text and must stay complete, so shorten the question.
-  const excess = Math.max(0, printAssignment(assignment).length - ANNOTATION_LIMITS.bookmarkText);
+  const excess = Math.max(0, printAssignment(assignment).length - bookmarkText);
   const text = printAssignment({ ...assignment, question: question.slice(0, Math.max(0, question.length - excess)) });
   const run = {
     ...makeRunAnnotations(title, assignment.notation),
-    bookmarks: [
-      {
-        branch: 1,
-        event: startEvent,
-        title: title.slice(0, ANNOTATION_LIMITS.bookmarkTitle),
-        text: text.slice(0, ANNOTATION_LIMITS.bookmarkText),
-      },
-    ],
+    bookmarks: [{ branch: 1, event: startEvent, title: title.slice(0, bookmarkTitle), text: text.slice(0, bookmarkText) }],
     header: { ...header, scripted: journal.length },
     branches: [{ id: 1, name: 'First run', parent: null, forkEvent: 0, tip: startEvent }],
     journal: new Map([[1, journal]]),

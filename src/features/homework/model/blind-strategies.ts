@@ -55,7 +55,7 @@ export interface BlindCheck {
   readonly reachedBy: readonly (string | null)[];
 }
 
-interface Strategy {
+interface BlindStrategy {
   /** Phrases in the imperative, such as "restart every crashed node". */
   readonly phrases: readonly string[];
   /** An input, or a duration to play. */
@@ -63,14 +63,14 @@ interface Strategy {
 }
 
 const MAX_EVENTS_PER_PLAY = 20_000;
-const NO_ACTION: Strategy = { phrases: [], steps: [] };
+const NO_ACTION: BlindStrategy = { phrases: [], steps: [] };
 
 /** The second to last recovery repairs every fault; `listStrategies` relies on that position. */
-function listRecoveries({ nodes }: AnyWorld, pauseMicros: Micros): readonly Strategy[] {
+function listRecoveries({ nodes }: AnyWorld, pauseMicros: Micros): readonly BlindStrategy[] {
   const down = nodes.filter(({ status }) => status === 'crashed' || status === 'paused');
   const restartExcept = (except: NodeId): readonly SimulationInput[] =>
     down.filter(({ id }) => id !== except).map(({ id, status }) => ({ kind: status === 'paused' ? 'resume' : 'restart', node: id }));
-  const recovery = (phrase: string, inputs: readonly SimulationInput[]): Strategy => ({
+  const recovery = (phrase: string, inputs: readonly SimulationInput[]): BlindStrategy => ({
     phrases: [phrase],
     steps: [...inputs, pauseMicros],
   });
@@ -86,7 +86,7 @@ function listRecoveries({ nodes }: AnyWorld, pauseMicros: Micros): readonly Stra
   ];
 }
 
-const chain = (...parts: readonly Strategy[]): Strategy => ({
+const chain = (...parts: readonly BlindStrategy[]): BlindStrategy => ({
   phrases: parts.flatMap(({ phrases }) => phrases),
   steps: parts.flatMap(({ steps }) => steps),
 });
@@ -100,7 +100,7 @@ function listSettingValues({ config }: AnyWorld, field: ConfigFieldName): readon
   return [...new Set([current / 10, current * 10].map((value) => Math.min(Math.max(Math.round(value), spec.min), spec.max)))];
 }
 
-const listSettingChanges = (world: AnyWorld): readonly Strategy[] =>
+const listSettingChanges = (world: AnyWorld): readonly BlindStrategy[] =>
   [...LIVE_SETTINGS.values()].flatMap((field) =>
     listSettingValues(world, field)
       .filter((value) => value !== world.config[field])
@@ -111,7 +111,7 @@ const listSettingChanges = (world: AnyWorld): readonly Strategy[] =>
   );
 
 /** Lists not sending anything, and sending every write that the goals name. */
-function listSends(goals: readonly ScenarioCondition[]): readonly Strategy[] {
+function listSends(goals: readonly ScenarioCondition[]): readonly BlindStrategy[] {
   const writes = [...new Set(goals.flatMap((goal) => printCondition(goal).match(/\b\w+=\S+/g) ?? []))];
   const steps = writes.map((write): SimulationInput => {
     const [key = '', value = ''] = write.split('=');
@@ -121,16 +121,20 @@ function listSends(goals: readonly ScenarioCondition[]): readonly Strategy[] {
 }
 
 /** Simple strategies come first, so that a warning names the simplest strategy that works. */
-function listStrategies(world: AnyWorld, goals: readonly ScenarioCondition[], allowed: readonly string[] | undefined): readonly Strategy[] {
+function listStrategies(
+  world: AnyWorld,
+  goals: readonly ScenarioCondition[],
+  allowed: readonly string[] | undefined,
+): readonly BlindStrategy[] {
   const { electionTimeoutMicros } = world.config;
-  const elect = (node: NodeId): Strategy['steps'] => [{ kind: 'campaign', node }, 2 * electionTimeoutMicros];
-  const elections: readonly Strategy[] = [
+  const elect = (node: NodeId): BlindStrategy['steps'] => [{ kind: 'campaign', node }, 2 * electionTimeoutMicros];
+  const elections: readonly BlindStrategy[] = [
     NO_ACTION,
     ...world.nodes.map(({ id }) => ({ phrases: [`start an election on n${id}`], steps: elect(id) })),
     { phrases: ['start an election on each node in turn'], steps: world.nodes.flatMap(({ id }) => elect(id)) },
   ];
   const recoveries = listRecoveries(world, Math.ceil(electionTimeoutMicros / 4));
-  const play: Strategy = { phrases: ['press Play'], steps: [5 * electionTimeoutMicros] };
+  const play: BlindStrategy = { phrases: ['press Play'], steps: [5 * electionTimeoutMicros] };
   const sends = listSends(goals);
   const fullRecovery = recoveries.at(-2)!;
   return [
@@ -143,7 +147,7 @@ function listStrategies(world: AnyWorld, goals: readonly ScenarioCondition[], al
     .sort((a, b) => a.phrases.length - b.phrases.length);
 }
 
-function* runStrategy(world: AnyWorld, { steps }: Strategy, maxEventsPerPlay: number): Generator<AnyEventRecord> {
+function* runStrategy(world: AnyWorld, { steps }: BlindStrategy, maxEventsPerPlay: number): Generator<AnyEventRecord> {
   let clock = world.now;
   for (const step of steps) {
     if (typeof step !== 'number') {

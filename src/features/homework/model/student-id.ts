@@ -8,8 +8,11 @@ export const normalizeStudentId = (text: string): string =>
 /** Returns a key for comparing IDs. It ignores leading zeros, because spreadsheets remove them. */
 export const studentIdKey = (text: string): string => normalizeStudentId(text).replace(/^0+(?=\d+$)/, '');
 
-/** Returns a key that is equal for the spellings of a name, such as `Ada Lovelace`, `Lovelace, Ada` and `lovelaceada`. */
-export function nameLettersKey(name: string): string {
-  const normalized = name.toLowerCase().normalize('NFKD');
-  return [...normalized.replace(/[^\p{L}\p{N}]/gu, '')].sort().join('');
+/** Returns the words of a name in lowercase and without accents. */
+export function nameWordsOf(name: string): readonly string[] {
+  const withoutAccents = name.toLowerCase().normalize('NFKD').replace(/\p{M}/gu, '');
+  return withoutAccents.match(/[\p{L}\p{N}]+/gu) ?? [];
 }
+
+/** Returns a key that is equal for the spellings of a name, such as `Ada Lovelace`, `Lovelace, Ada` and `lovelaceada`. */
+export const nameLettersKey = (name: string): string => [...nameWordsOf(name).join('')].sort().join('');

@@ -11,29 +11,31 @@ import { persistDraft } from '../../../ui/state/form-drafts.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
 const WordsSchema = v.pipe(v.array(v.string()), v.readonly());
+/** The defaults are the values of a new draft. */
 const DraftStateSchema = v.object({
-  title: v.string(),
-  question: v.string(),
-  goals: v.array(v.object({ condition: v.string(), points: v.number() })),
+  title: v.optional(v.string(), ''),
+  question: v.optional(v.string(), ''),
+  goals: v.optional(v.array(v.object({ condition: v.string(), points: v.number() })), []),
   /** Time limit in microseconds, measured from the assignment's starting point. Null means no limit. */
-  within: v.nullable(v.number()),
-  answerPoints: v.number(),
+  within: v.nullish(v.number(), null),
+  answerPoints: v.optional(v.number(), 0),
   /** One hint on each line. */
-  hints: v.string(),
+  hints: v.optional(v.string(), ''),
   allowed: v.optional(WordsSchema, DEFAULT_ALLOWED),
-  hasVariants: v.boolean(),
+  hasVariants: v.optional(v.boolean(), true),
   studentIdKind: v.optional(v.picklist(['email', 'number', 'login', 'any']), 'email'),
-  allowsSolvers: v.boolean(),
-  isWarmUp: v.boolean(),
+  allowsSolvers: v.optional(v.boolean(), false),
+  isWarmUp: v.optional(v.boolean(), false),
   /** The assignment at the starting point from which the draft was filled in, if any. */
-  original: v.nullable(
+  original: v.nullish(
     v.object({ goals: WordsSchema, by: v.nullable(v.number()), allowed: v.optional(WordsSchema), variants: v.optional(v.string()) }),
+    null,
   ),
   /** The run session and event at which the draft was started. */
-  session: v.string(),
-  event: v.number(),
+  session: v.optional(v.string(), ''),
+  event: v.optional(v.number(), -1),
   /** True if the assignment was shared after the last edit. Opening the dialog at another event then starts a new draft. */
-  shared: v.boolean(),
+  shared: v.optional(v.boolean(), false),
   /** True once the teacher has changed a field. */
   edited: v.boolean(),
 });
@@ -68,24 +70,7 @@ export function printDraft({ question, goals, within, answerPoints, hints, origi
   });
 }
 
-const EMPTY: AssignmentDraftState = {
-  title: '',
-  question: '',
-  goals: [],
-  within: null,
-  answerPoints: 0,
-  hints: '',
-  allowed: DEFAULT_ALLOWED,
-  hasVariants: true,
-  studentIdKind: 'email',
-  allowsSolvers: false,
-  isWarmUp: false,
-  original: null,
-  session: '',
-  event: -1,
-  shared: false,
-  edited: false,
-};
+const EMPTY: AssignmentDraftState = v.parse(DraftStateSchema, { edited: false });
 
 /** The assignment being edited. It outlives the dialog, the run and the page. */
 export const useAssignmentDraft = create<AssignmentDraftState>()(() => EMPTY);

@@ -2,12 +2,11 @@
 import { create } from 'zustand';
 import { jsonChecksum } from '../../../base/index.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
-import type { GradingUpdate, GradedSubmission, GradingCriteria } from '../job/grading-types.ts';
+import type { GradedSubmission, GradingCriteria, GradingUpdate } from '../job/grading.ts';
 import { withEncoding, type CsvFile } from '../gradebook/csv-document.ts';
 import type { FillChoices } from '../gradebook/fill-gradebook.ts';
-import type { Gradebook } from '../gradebook/gradebook-types.ts';
+import { readGradebook, type Gradebook } from '../gradebook/read-gradebook.ts';
 import type { LegacyEncoding } from '../gradebook/legacy-encodings.ts';
-import { readGradebook } from '../gradebook/read-gradebook.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { readAnswersFile, type LessonAnswersFile } from '../../lessons/state/answers.ts';
@@ -111,18 +110,12 @@ function rereadGradebook(): void {
   const { gradebook, gradebookFile, gradebookChoices, submissionFiles } = useGrading.getState();
   if (gradebook === null || gradebookFile === null) return;
   const { encoding, nameFields } = gradebookChoices;
-  const file = withEncoding(
-    gradebookFile,
-    submissionFiles.map(({ student }) => student),
-    encoding,
-  );
+  const names = submissionFiles.map(({ student }) => student);
+  const file = withEncoding(gradebookFile, names, encoding);
   if (file.encoding === gradebook.document.encoding && nameFields === undefined) return;
   const found = readGradebook(file, nameFields);
-  useGrading.setState(
-    found.ok
-      ? { gradebook: { ...found.value, assignedRows: gradebook.assignedRows }, gradebookError: '' }
-      : { gradebookError: found.error },
-  );
+  if (!found.ok) return useGrading.setState({ gradebookError: found.error });
+  useGrading.setState({ gradebook: { ...found.value, assignedRows: gradebook.assignedRows }, gradebookError: '' });
 }
 
 export function updateGradebookChoices(change: GradebookChoices): void {
@@ -173,25 +166,20 @@ export function selectFileAsAssignment(id: number): void {
   add([], useGrading.getState().submissionFiles[id]);
 }
 
-function add(added: readonly SubmissionFile[], teacherFile: SubmissionFile | undefined): void {
+function add(added: readonly SubmissionFile[], teacherFile = useGrading.getState().teacherFile): void {
   const before = useGrading.getState();
   const studentFiles = added.filter((file) => file !== teacherFile);
-  const submissions = mergeSubmissions(before.submissionFiles, studentFiles);
-  const openId = before.open === null ? -1 : submissions.indexOf(before.submissionFiles[before.open.id]!);
+  const submissionFiles = mergeSubmissions(before.submissionFiles, studentFiles);
+  const openId = before.open === null ? -1 : submissionFiles.indexOf(before.submissionFiles[before.open.id]!);
   const open = openId < 0 ? null : { ...before.open!, id: openId };
-  useGrading.setState({
-    teacherFile: teacherFile ?? before.teacherFile,
-    submissionFiles: submissions,
-    answers: answersIn(submissions),
-    open,
-  });
+  useGrading.setState({ teacherFile, submissionFiles, answers: answersIn(submissionFiles), open });
   rereadGradebook();
-  grade();
+  startGrading();
 }
 
 export function clearSubmissions(): void {
   clearCount++;
-  stop();
+  stopGrading();
   useGrading.setState(INITIAL_STATE);
 }
 
@@ -220,13 +208,13 @@ function flushBatch(): void {
   useGrading.setState(({ graded }) => ({ progress: 0, graded: new Map([...graded, ...added]) }));
 }
 
-function stop(): void {
+function stopGrading(): void {
   slot.cancel();
   flushBatch();
 }
 
-function grade(): void {
-  stop();
+function startGrading(): void {
+  stopGrading();
   const { submissionFiles, teacherFile } = useGrading.getState();
   const assignmentIds = submissionFiles.flatMap((file, id) => (file === teacherFile ? [id] : []));
   const assignmentFile = teacherFile === null ? null : fileNameOf(teacherFile.path);

@@ -4,7 +4,7 @@ import { jsonChecksum, sameJson } from '../../../base/index.ts';
 import { contentItemsOfKind, isValidContentItem, type ContentItem, type ContentItemMap } from '../../../ui/state/content/content-items.ts';
 import { lessonContentStore } from '../../lessons/state/content.ts';
 import { NO_MARK } from '../gradebook/scores.ts';
-import type { GradedSubmission, GradingCriteria } from '../job/grading-types.ts';
+import type { GradedSubmission, GradingCriteria } from '../job/grading.ts';
 import type { SubmissionOwner } from '../submissions/submission-owners.ts';
 
 type StoredMark = ContentItem<'mark'>;

@@ -1,8 +1,7 @@
 // Collects dropped files, including those in folders, and detects class submissions.
 import { appendAll, errorResult, ok, type Result } from '../../../base/index.ts';
 import { loadCsvFile, MAX_CSV_BYTES, type CsvFile } from '../gradebook/csv-document.ts';
-import type { Gradebook } from '../gradebook/gradebook-types.ts';
-import { readGradebook } from '../gradebook/read-gradebook.ts';
+import { readGradebook, type Gradebook } from '../gradebook/read-gradebook.ts';
 import { isUnstartedHomework } from '../../../core/scenario/assignment.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import { readSubmissions, splitPath, type SubmissionFile } from './read-submissions.ts';
@@ -12,17 +11,15 @@ import { blobSource } from './zip-reader.ts';
 /** The paths of files from dropped folders, which `File` objects do not carry. */
 const paths = new WeakMap<File, string>();
 
-export async function collectDroppedFiles(files: readonly File[], folders: readonly FileSystemDirectoryEntry[]): Promise<readonly File[]> {
-  const inside = await Promise.all(folders.map(filesIn));
-  return [...files, ...inside.flat()];
+export async function collectDroppedFiles(files: readonly File[], entries: readonly FileSystemEntry[]): Promise<readonly File[]> {
+  return [...files, ...(await Promise.all(entries.map(filesOf))).flat()];
 }
 
-async function filesIn(folder: FileSystemDirectoryEntry): Promise<readonly File[]> {
-  const entries = await entriesIn(folder.createReader());
-  const found = await Promise.all(
-    entries.map((entry) => (entry.isDirectory ? filesIn(entry as FileSystemDirectoryEntry) : fileOf(entry as FileSystemFileEntry))),
-  );
-  return found.flat();
+async function filesOf(entry: FileSystemEntry): Promise<readonly File[]> {
+  if (entry.isDirectory) return collectDroppedFiles([], await entriesIn((entry as FileSystemDirectoryEntry).createReader()));
+  const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
+  paths.set(file, entry.fullPath.replace(/^\//, ''));
+  return [file];
 }
 
 /** `readEntries` returns entries in batches, and an empty batch at the end. */
@@ -33,12 +30,6 @@ async function entriesIn(reader: FileSystemDirectoryReader): Promise<readonly Fi
     if (batch.length === 0) return all;
     appendAll(all, batch);
   }
-}
-
-async function fileOf(entry: FileSystemFileEntry): Promise<readonly File[]> {
-  const file = await new Promise<File>((resolve, reject) => entry.file(resolve, reject));
-  paths.set(file, entry.fullPath.replace(/^\//, ''));
-  return [file];
 }
 
 export const readSubmissionFiles = (files: readonly File[]): Promise<readonly SubmissionFile[]> =>

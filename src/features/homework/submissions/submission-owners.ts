@@ -2,6 +2,7 @@
 // When in doubt a file gets no owner, because a file without an owner has its own row and cannot be merged with another student's.
 import { appendAt } from '../../../base/index.ts';
 import { parseCanvasLmsFileName, parseLmsFileName, withFullBlackboardUserName, type ParsedSubmissionName } from './submission-names.ts';
+import { nameWordsOf } from '../model/student-id.ts';
 
 export interface SubmissionPathSegment {
   readonly name: string;
@@ -86,23 +87,10 @@ function markSharedNames(root: TreeNode): void {
       for (const folder of folders) folder.hasSharedName = true;
 }
 
-/** Facts about a folder that help to interpret the names of its entries. */
-interface FolderContext {
-  readonly path: string;
-  /** True if this folder's entries are the top-level files and folders that the teacher selected. */
-  readonly isSelection: boolean;
-  readonly hasSeveralEntries: boolean;
-  /** True if at least half of the subfolders hold several students, so all subfolders are probably course sections. */
-  readonly hasSections: boolean;
-  readonly blackboardTitles: ReadonlySet<string>;
-  readonly hasSeveralCanvasIds: boolean;
-  /** Distinct IDs in Canvas LMS file names do not prove distinct students: `cs_451_2026_a.zip` and `cs_452_2026_a.zip` also match. */
-  readonly hasSeveralCanvasNames: boolean;
-  readonly hasCanvasFile: boolean;
-  readonly canvasFilesHaveSeveralAuthors: boolean;
-}
+type FolderContext = Readonly<ReturnType<typeof contextOf>>;
 
-function contextOf(folder: TreeNode, isSelection: boolean): FolderContext {
+/** Returns facts that help to interpret the names in a folder. `isSelection` is true if its entries are those that the teacher selected. */
+function contextOf(folder: TreeNode, isSelection: boolean) {
   const entries = entriesOf(folder);
   const canvasFiles = entries.filter((entry) => entry.kind === 'file' && canvasNameOf(entry) !== null);
   const subfolders = entries.filter(mayNameStudent);
@@ -112,11 +100,13 @@ function contextOf(folder: TreeNode, isSelection: boolean): FolderContext {
     isSelection ? kind === 'folder' : kind !== 'file' || files.some(({ author }) => author !== null);
   return {
     path: folder.path,
+    /** True if at least half of the subfolders hold several students, so all subfolders are probably course sections. */
     hasSections: 2 * sections.length >= subfolders.length,
     isSelection,
     hasSeveralEntries: entries.filter(mayBeSubmission).length > 1,
     blackboardTitles: new Set(entries.flatMap((entry) => parseLmsFileName(entry.name)?.title ?? [])),
     hasSeveralCanvasIds: isCanvasDownload(folder),
+    /** Distinct IDs in Canvas LMS file names do not prove distinct students: `cs_451_2026_a.zip` and `cs_452_2026_a.zip` also match. */
     hasSeveralCanvasNames: new Set(entries.flatMap((entry) => canvasNameOf(entry)?.name ?? [])).size > 1,
     hasCanvasFile: canvasFiles.length > 0,
     canvasFilesHaveSeveralAuthors: hasSeveralAuthors(canvasFiles.flatMap((entry) => entry.files)),
@@ -195,20 +185,13 @@ function containsClass(node: TreeNode): boolean {
 
 /** Each run without an author name counts as a distinct author. */
 const hasSeveralAuthors = (files: readonly SubmissionFileLocation[]): boolean =>
-  new Set(files.flatMap(({ author }, i) => (author === null ? [] : [wordsOf(author).join(' ') || i]))).size > 1;
+  new Set(files.flatMap(({ author }, i) => (author === null ? [] : [nameWordsOf(author).join(' ') || i]))).size > 1;
 
 const hasSeveralNamedAuthors = (files: readonly SubmissionFileLocation[]): boolean =>
   hasSeveralAuthors(files.filter(({ author }) => author !== ''));
 
 /** For example, folders `Lovelace` and `lovelace_ada` both match the author name Ada Lovelace. */
 function isNamedAfterAuthor(node: TreeNode): boolean {
-  const words = wordsOf(displayName(node));
-  return words.length > 0 && node.files.some(({ author }) => author !== null && words.every((word) => wordsOf(author).includes(word)));
+  const words = nameWordsOf(displayName(node));
+  return words.length > 0 && node.files.some(({ author }) => author !== null && words.every((word) => nameWordsOf(author).includes(word)));
 }
-
-const wordsOf = (name: string): readonly string[] =>
-  name
-    .normalize('NFD')
-    .replace(/\p{M}/gu, '')
-    .toLowerCase()
-    .match(/[\p{L}\p{N}]+/gu) ?? [];

@@ -1,5 +1,6 @@
 // Reads a ZIP archive one entry at a time, so that memory use does not depend on the size of the archive.
 import { unzipRaw, type ZipEntry } from 'unzipit';
+import { decodeStrictly } from '../gradebook/legacy-encodings.ts';
 
 /** Random access to a file's bytes. A read past the end returns fewer bytes. */
 export interface ByteSource {
@@ -12,12 +13,6 @@ export const blobSource = (blob: Blob): ByteSource => ({
   read: async (offset, length) => new Uint8Array(await blob.slice(offset, offset + length).arrayBuffer()),
 });
 
-interface ZipArchiveEntry {
-  /** The path inside the archive, with forward slashes. */
-  readonly path: string;
-  readonly source: ByteSource;
-}
-
 /** Reading up to this many bytes from the start of a large entry does not decompress the rest. */
 export const FILE_HEADER_BYTES = 4_096;
 const SMALL_ENTRY_BYTES = 65_536;
@@ -26,9 +21,10 @@ const MAX_HINT_FILES = 40;
 export const isZip = ([p, k, record]: Uint8Array): boolean => p === 0x50 && k === 0x4b && (record === 3 || record === 5);
 
 export interface ZipArchive {
+  /** The paths inside the archive, with forward slashes. */
   readonly paths: readonly string[];
   /** Creates each ZIP entry's reader on demand, so that its decompressed bytes are freed when iteration moves on. */
-  readonly files: () => Iterable<ZipArchiveEntry>;
+  readonly files: () => Iterable<{ readonly path: string; readonly source: ByteSource }>;
 }
 
 /** Entries with the same name are all kept. @throws if the archive's directory is damaged */
@@ -61,7 +57,7 @@ async function lengthWithoutPadding({ size, read }: ByteSource): Promise<number>
 }
 
 async function decodeNames(entries: readonly ZipEntry[]): Promise<readonly string[]> {
-  const names = entries.map((entry) => unicodePath(entry) ?? decodeZipName(entry.nameBytes, 'utf-8'));
+  const names = entries.map((entry) => unicodePath(entry) ?? decodeStrictly(entry.nameBytes, 'utf-8'));
   const legacy = entries.filter((_, i) => names[i] === null);
   const heads = await Promise.all(legacy.slice(0, MAX_HINT_FILES).map((entry) => readHead(entry).catch(() => new Uint8Array())));
   const hints = heads.map((head) => new TextDecoder().decode(head)).filter((text) => text.startsWith('{'));
@@ -128,11 +124,7 @@ const ENCODINGS: Readonly<Record<string, RegExp>> = {
 function decodeZipName(bytes: Uint8Array, encoding: string): string | null {
   const upperHalf = DOS_CODE_PAGES[encoding];
   if (upperHalf !== undefined) return Array.from(bytes, (byte) => upperHalf[byte - 0x80] ?? String.fromCharCode(byte)).join('');
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    return null;
-  }
+  return decodeStrictly(bytes, encoding);
 }
 
 /** Returns an encoding that decodes every name. `hints` is text from the files, which often spells out the students' names. */

@@ -136,7 +136,7 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
   const [nameError, setNameError] = useState('');
   const isReviewing = useGrading((g) => g.open?.run === run.id);
   const { author, notes } = values;
-  const { answerPoints = 0 } = assignment;
+  const { answerPoints = 0, solversOff, solversUsed } = assignment;
   const readOnly = run.readOnly || isReviewing;
   const isOffBranch = !isOnCurrentBranchPath(run, bookmark);
   const needsVariant = assignment.variants !== undefined && run.student === undefined && !isReviewing;
@@ -196,7 +196,11 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
             Click a node or a message to act on it. The Experiment menu has the other actions. Then press Next or Play.
           </p>
         )}
-        <SolverNote assignment={assignment} />
+        {solversUsed !== undefined ? (
+          <p className="kit-sentence">The submission notes the use of {formatWordList(solversUsed.map((id) => SOLVER_NAMES[id]))}.</p>
+        ) : (
+          solversOff === true && <p className="kit-sentence">Solvers, such as the model checker, are turned off for this assignment.</p>
+        )}
         {!isReviewing && <Hints hints={(assignment.hints ?? []).map(display)} />}
         <TextArea
           label={isReviewing ? 'Student’s answer' : answerPoints > 0 ? `Your answer (${formatPoints(answerPoints)})` : 'Your answer'}
@@ -239,34 +243,40 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
   );
 }
 
-function SolverNote({ assignment: { solversOff, solversUsed } }: { readonly assignment: HomeworkAssignment }) {
-  if (solversUsed !== undefined)
-    return <p className="kit-sentence">The submission notes the use of {formatWordList(solversUsed.map((id) => SOLVER_NAMES[id]))}.</p>;
-  return solversOff === true ? (
-    <p className="kit-sentence">Solvers, such as the model checker, are turned off for this assignment.</p>
-  ) : null;
-}
-
-interface GoalChecklistProps {
-  readonly assignment: HomeworkAssignment;
-  readonly progress: ReachedGoals;
-}
-
 /** Shows the status of each goal of an assignment. */
-function GoalChecklist({ assignment, progress }: GoalChecklistProps) {
+function GoalChecklist({ assignment, progress }: { readonly assignment: HomeworkAssignment; readonly progress: ReachedGoals }) {
   const { goals, by } = assignment;
   const { reached, error } = progress;
   const tip = useRunState((s) => s.run?.tipAt ?? 0);
+  const words = useProtocolTexts();
   const showsPoints = assignment.points !== undefined || assignment.answerPoints !== undefined;
   const late = by !== null && tip > by;
+  const goToGoal = (event: number): void => void seekToEvent(event + 1);
   const remaining = goals.length - countReachedGoals(progress);
   return (
     <section className="assignment-goals" aria-label="Goals">
       <h3>{goals.length === 1 ? 'Goal' : 'Goals'}</h3>
       <ul>
-        {goals.map((goal, i) => (
-          <GoalItem key={i} goal={goal} points={showsPoints ? pointsOfGoal(assignment, i) : null} reached={reached[i] ?? null} />
-        ))}
+        {goals.map((goal, i) => {
+          const { event = null, at } = reached[i] ?? {};
+          return (
+            <li key={i} className="kit-row assignment-goal" data-reached={event !== null || undefined}>
+              {event === null ? <Flag className="kit-icon" aria-hidden /> : <Check className="kit-icon" aria-hidden />}
+              <span>
+                {describeGoal(goal, words)}
+                <small>
+                  {event === null ? 'Not reached yet' : 'Reached'}
+                  {showsPoints && ` · ${formatPoints(pointsOfGoal(assignment, i))}`}
+                </small>
+              </span>
+              {event !== null && (
+                <Button size="sm" variant="quiet" tooltip="Go to the event that reached this goal" onClick={() => goToGoal(event)}>
+                  {formatTime(at!)} ms
+                </Button>
+              )}
+            </li>
+          );
+        })}
       </ul>
       <p className="kit-sentence">
         Synod checks the goals as you work. A goal counts as soon as it holds{goals.length > 1 ? ', in any order' : ''}, and does not have
@@ -287,34 +297,6 @@ function GoalChecklist({ assignment, progress }: GoalChecklistProps) {
         {remaining === 0 ? 'All goals are reached.' : `${goals.length - remaining} of ${goals.length} goals reached.`}
       </Status>
     </section>
-  );
-}
-
-interface GoalItemProps {
-  readonly goal: string;
-  readonly points: number | null;
-  readonly reached: GoalProgress | null;
-}
-
-function GoalItem({ goal, points, reached }: GoalItemProps) {
-  const description = describeGoal(goal, useProtocolTexts());
-  const event = reached?.event ?? null;
-  return (
-    <li className="kit-row assignment-goal" data-reached={event !== null || undefined}>
-      {event === null ? <Flag className="kit-icon" aria-hidden /> : <Check className="kit-icon" aria-hidden />}
-      <span>
-        {description}
-        <small>
-          {event === null ? 'Not reached yet' : 'Reached'}
-          {points !== null && ` · ${formatPoints(points)}`}
-        </small>
-      </span>
-      {event !== null && (
-        <Button size="sm" variant="quiet" tooltip="Go to the event that reached this goal" onClick={() => void seekToEvent(event + 1)}>
-          {formatTime(reached!.at!)} ms
-        </Button>
-      )}
-    </li>
   );
 }
 
@@ -340,7 +322,6 @@ function Hints({ hints }: { readonly hints: readonly string[] }) {
   );
 }
 
-// Tracks an assignment's goals as the run changes. A goal stays reached while the branch contains the event that reached it.
 interface ReachedGoals {
   readonly reached: readonly GoalProgress[];
   readonly error: string;
@@ -348,7 +329,7 @@ interface ReachedGoals {
 
 const countReachedGoals = ({ reached }: ReachedGoals): number => reached.filter(({ event }) => event !== null).length;
 
-/** `from` is the number of events before the student's work starts. */
+/** A goal stays reached while the branch contains the event that reached it. `from` is the number of events before the student's work. */
 function useReachedGoals({ goals, by }: HomeworkAssignment, from: number): ReachedGoals {
   const [state, setState] = useState<ReachedGoals>({ reached: [], error: '' });
   const queryKey = JSON.stringify([goals, by, from]);

@@ -18,69 +18,51 @@ type GoalFieldName = 'slot' | 'node' | 'command' | 'ballot' | 'text';
 type GoalFieldValues = Readonly<Record<GoalFieldName, string>>;
 
 interface GoalTemplate {
-  readonly id: string;
   readonly label: (t: ProtocolUiStrings) => string;
   readonly fields: readonly GoalFieldName[];
   readonly condition: (values: GoalFieldValues, nodes: readonly string[]) => string;
 }
 
-const GOAL_TEMPLATES = [
-  {
-    id: 'chosen',
+const GOAL_TEMPLATES = {
+  chosen: {
     label: (t) => `A command is ${t.chosen} ${t.inAnySlot}`,
     fields: ['slot', 'command'],
-    condition: (t) => `chosen ${t.slot} ${t.command} in fact`,
+    condition: (f) => `chosen ${f.slot} ${f.command} in fact`,
   },
-  { id: 'no-op', label: (t) => `${capitalize(t.anEntry)} is filled with a no-op`, fields: ['slot'], condition: (t) => `no-op ${t.slot}` },
-  {
-    id: 'applied',
+  'no-op': { label: (t) => `${capitalize(t.anEntry)} is filled with a no-op`, fields: ['slot'], condition: (f) => `no-op ${f.slot}` },
+  applied: {
     label: (t) => `Every running node has applied ${t.anEntry}`,
     fields: ['slot'],
-    condition: (t) => `applied ${t.slot} everywhere`,
+    condition: (f) => `applied ${f.slot} everywhere`,
   },
-  {
-    id: 'applied-by-all',
+  'applied-by-all': {
     label: (t) => `All nodes are up and have applied ${t.anEntry}`,
     fields: ['slot'],
-    condition: (t, nodes) => [...nodes.map((node) => `up ${node}`), `applied ${t.slot} everywhere`].join(' and '),
+    condition: (f, nodes) => [...nodes.map((node) => `up ${node}`), `applied ${f.slot} everywhere`].join(' and '),
   },
-  { id: 'leader', label: () => 'A node is the leader', fields: ['node'], condition: (t) => `leader ${t.node}` },
-  { id: 'up', label: () => 'A node is up', fields: ['node'], condition: (t) => `up ${t.node}` },
-  {
-    id: 'vote',
+  leader: { label: () => 'A node is the leader', fields: ['node'], condition: (f) => `leader ${f.node}` },
+  up: { label: () => 'A node is up', fields: ['node'], condition: (f) => `up ${f.node}` },
+  vote: {
     label: (t) => `A node ${t.goals.votesInBallot}`,
     fields: ['node', 'slot', 'ballot', 'command'],
-    condition: (t) => `voted ${t.slot} ${t.ballot} ${t.command} on ${t.node}`,
+    condition: (f) => `voted ${f.slot} ${f.ballot} ${f.command} on ${f.node}`,
   },
-  { id: 'gap', label: (t) => `A log has a gap at ${t.anEntry}`, fields: ['slot'], condition: (t) => `gap ${t.slot}` },
-  {
-    id: 'answer',
-    label: () => 'A client receives the reply to a command',
-    fields: ['command'],
-    condition: (t) => `acknowledged ${t.command}`,
-  },
-  { id: 'unknown', label: () => 'A client does not know the outcome', fields: [], condition: () => 'unknown' },
-  { id: 'violation', label: () => 'An invariant is violated (with a rule turned off)', fields: [], condition: () => 'violation' },
-  { id: 'own', label: () => 'Custom condition', fields: ['text'], condition: (t) => t.text },
-] as const satisfies readonly GoalTemplate[];
+  gap: { label: (t) => `A log has a gap at ${t.anEntry}`, fields: ['slot'], condition: (f) => `gap ${f.slot}` },
+  answer: { label: () => 'A client receives the reply to a command', fields: ['command'], condition: (f) => `acknowledged ${f.command}` },
+  unknown: { label: () => 'A client does not know the outcome', fields: [], condition: () => 'unknown' },
+  violation: { label: () => 'An invariant is violated (with a rule turned off)', fields: [], condition: () => 'violation' },
+  own: { label: () => 'Custom condition', fields: ['text'], condition: (f) => f.text },
+} satisfies Record<string, GoalTemplate>;
 
-type GoalTemplateId = (typeof GOAL_TEMPLATES)[number]['id'];
+type GoalTemplateId = keyof typeof GOAL_TEMPLATES;
 
-const getGoalFormFields = (
-  t: ProtocolUiStrings,
-): Readonly<Record<GoalFieldName, { readonly label: string; readonly example: string }>> => ({
-  slot: { label: capitalize(t.slot), example: '8' },
-  node: { label: 'Node', example: 'n3' },
-  command: { label: 'Command', example: 'x=4' },
-  ballot: { label: `${capitalize(t.ballot)} (optional)`, example: t.exampleBallot },
-  text: { label: 'Condition', example: 'leader n3 and applied 9 everywhere' },
+const describeFields = (t: ProtocolUiStrings): Record<GoalFieldName, { readonly label: string; readonly placeholder: string }> => ({
+  slot: { label: capitalize(t.slot), placeholder: '8' },
+  node: { label: 'Node', placeholder: 'n3' },
+  command: { label: 'Command', placeholder: 'x=4' },
+  ballot: { label: `${capitalize(t.ballot)} (optional)`, placeholder: t.exampleBallot },
+  text: { label: 'Condition', placeholder: 'leader n3 and applied 9 everywhere' },
 });
-
-const getGoalTemplate = (id: GoalTemplateId): GoalTemplate => GOAL_TEMPLATES.find((k) => k.id === id)!;
-
-/** Builds the condition from a template, collapsing the whitespace that empty fields leave. */
-const buildGoalCondition = (id: GoalTemplateId, values: GoalFieldValues, nodes: readonly string[]): string =>
-  getGoalTemplate(id).condition(values, nodes).replace(/\s+/g, ' ').trim();
 
 export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }) {
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
@@ -90,13 +72,12 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
   const [kind, setKind] = useState<GoalTemplateId>('chosen');
   const [fields, setFields] = useState<GoalFieldValues>({ slot: String(next), node: notate('n1'), command: '', ballot: '', text: '' });
   const [showError, setShowError] = useState(false);
-  const condition = buildGoalCondition(
-    kind,
-    fields,
-    Array.from({ length: nodeCount }, (_, i) => `n${i + 1}`),
-  );
+  const template: GoalTemplate = GOAL_TEMPLATES[kind];
+  const nodes = Array.from({ length: nodeCount }, (_, i) => `n${i + 1}`);
+  // Empty fields leave extra spaces.
+  const condition = template.condition(fields, nodes).replace(/\s+/g, ' ').trim();
   const parsed = parseCondition(condition, undefined, currentNotation());
-  const templates = GOAL_TEMPLATES.filter(({ id }) => supportsLogGaps || id !== 'gap');
+  const kinds = (Object.keys(GOAL_TEMPLATES) as GoalTemplateId[]).filter((id) => supportsLogGaps || id !== 'gap');
   const invalid = showError && !parsed.ok;
   const add = (): void => {
     setShowError(!parsed.ok);
@@ -118,18 +99,17 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
       <Select<GoalTemplateId>
         label="Goal type"
         value={kind}
-        options={templates.map(({ id, label }) => ({ value: id, label: label(t) }))}
+        options={kinds.map((id) => ({ value: id, label: GOAL_TEMPLATES[id].label(t) }))}
         onChange={(k) => {
           setShowError(false);
           setKind(k);
         }}
       />
-      {getGoalTemplate(kind).fields.map((field) => (
+      {template.fields.map((field) => (
         <TextField
           key={field}
-          label={getGoalFormFields(t)[field].label}
+          {...describeFields(t)[field]}
           className={field === 'text' ? 'assign-wide' : 'assign-short'}
-          placeholder={getGoalFormFields(t)[field].example}
           value={fields[field]}
           onChange={(e) => setFields({ ...fields, [field]: e.target.value })}
         />

@@ -6,22 +6,22 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { downloadFile } from '../../../ui/state/download.ts';
 import {
-  fillGradebook,
-  describeStudent,
-  describeGradebook,
-  findGradeColumn,
-  listGradeColumns,
-  planFill,
   describeDecimalSign,
+  describeGradebook,
+  describeStudent,
+  fillGradebook,
   findFeedbackProblem,
+  findGradeColumn,
   isNewColumn,
   listFeedbackIndexes,
+  listGradeColumns,
   listLockValues,
+  planFill,
 } from '../gradebook/fill-gradebook.ts';
 import type { FillReport, FillPlan } from '../gradebook/fill-gradebook.ts';
-import type { Gradebook, GradeColumn } from '../gradebook/gradebook-types.ts';
+import type { Gradebook, GradeColumn } from '../gradebook/read-gradebook.ts';
 import type { Score } from '../gradebook/scores.ts';
-import { importGradebook, assignGradebookRow, updateGradebookChoices, type GradingState } from '../state/grading.ts';
+import { importGradebook, assignGradebookRow, updateGradebookChoices, useGrading, type GradingState } from '../state/grading.ts';
 import { Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
 import { FilePicker } from './FilePicker.tsx';
 import type { GradeRow } from './grade-rows.ts';
@@ -32,7 +32,7 @@ import { LEGACY_ENCODING_NAMES, LEGACY_ENCODINGS } from '../gradebook/legacy-enc
 import { PointsField } from './PointsField.tsx';
 
 export function GradebookView({ grading, rows }: { readonly grading: GradingState; readonly rows: readonly GradeRow[] }) {
-  const { gradebook, gradebookFile, gradebookChoices, gradebookError, assignment, stage } = grading;
+  const { gradebook, gradebookFile, gradebookError, assignment, stage } = grading;
   const fileName = gradebookFile?.name ?? '';
   const scores = rows.flatMap(({ score }) => score ?? []);
   return (
@@ -53,28 +53,19 @@ export function GradebookView({ grading, rows }: { readonly grading: GradingStat
       <ErrorMessage text={gradebookError} />
       {gradebook !== null && rows.length === 0 && <p>Now drop the submissions.</p>}
       {gradebook !== null && assignment !== null && scores.length > 0 && stage === 'done' && (
-        <FillForm
-          key={fileName}
-          gradebook={gradebook}
-          fileName={fileName}
-          choices={gradebookChoices}
-          title={assignment.title}
-          scores={scores}
-        />
+        <FillForm key={fileName} gradebook={gradebook} title={assignment.title} scores={scores} />
       )}
     </div>
   );
 }
 
-interface FillFormProps {
+interface ScoresProps {
   readonly gradebook: Gradebook;
-  readonly fileName: string;
-  readonly choices: GradingState['gradebookChoices'];
-  readonly title: string;
   readonly scores: readonly Score[];
 }
 
-function FillForm({ gradebook, fileName, choices, title, scores }: FillFormProps) {
+function FillForm({ gradebook, title, scores }: ScoresProps & { readonly title: string }) {
+  const choices = useGrading((state) => state.gradebookChoices);
   const columns = listGradeColumns(gradebook, title);
   const column = columns.find(({ index }) => index === choices.columnIndex) ?? findGradeColumn(gradebook, title);
   const plan = column === null ? null : planFill(gradebook, column, scores[0]!.maxPoints, choices);
@@ -83,7 +74,7 @@ function FillForm({ gradebook, fileName, choices, title, scores }: FillFormProps
       <GradebookSettings gradebook={gradebook} columns={columns} plan={plan} />
       <GradebookMatches gradebook={gradebook} scores={scores} />
       {plan?.problem === null ? (
-        <FillResult gradebook={gradebook} fileName={fileName} plan={plan} scores={scores} />
+        <FillResult gradebook={gradebook} plan={plan} scores={scores} />
       ) : (
         <Status className="grades-warning">
           {plan === null
@@ -95,7 +86,8 @@ function FillForm({ gradebook, fileName, choices, title, scores }: FillFormProps
   );
 }
 
-function FillResult({ gradebook, fileName, plan, scores }: Omit<FillFormProps, 'choices' | 'title'> & { readonly plan: FillPlan }) {
+function FillResult({ gradebook, plan, scores }: ScoresProps & { readonly plan: FillPlan }) {
+  const fileName = useGrading((state) => state.gradebookFile?.name ?? '');
   const { bytes, report } = fillGradebook(gradebook, scores, plan);
   const save = (): void => downloadFile(`${fileName.replace(/\.\w+$/, '')}-filled.csv`, new Blob([bytes], { type: 'text/csv' }));
   return (
@@ -147,7 +139,7 @@ function FillLists({ report }: { readonly report: FillReport }) {
 }
 
 /** Lists the submissions whose row in the gradebook is uncertain, and lets the teacher say who is who. */
-function GradebookMatches({ gradebook, scores }: { readonly gradebook: Gradebook; readonly scores: readonly Score[] }) {
+function GradebookMatches({ gradebook, scores }: ScoresProps) {
   const byRow = indexBy(scores, ({ gradebookStudent }) => [String(gradebookStudent?.row.start ?? '')]);
   const sharesRow = ({ gradebookStudent, owner }: Score): boolean =>
     byRow.get(String(gradebookStudent?.row.start))?.some((other) => other.owner !== owner) === true;
@@ -200,14 +192,9 @@ function Match({ gradebook: { students, assignedRows }, score }: { readonly grad
   );
 }
 
-// Shows what Synod has inferred about a gradebook, in controls with which the teacher can correct it.
-
 /** No cell has this value, because cells are trimmed. A `Select` does not accept an empty value. */
 const NONE = ' ';
-const withNone = (label: string, options: readonly ChoiceOption<string>[]): readonly ChoiceOption<string>[] => [
-  { value: NONE, label },
-  ...options,
-];
+const NONE_OPTION: ChoiceOption<string> = { value: NONE, label: 'None' };
 const toOption = (value: string): ChoiceOption<string> => ({ value, label: value });
 
 interface GradebookSettingsProps {
@@ -217,6 +204,7 @@ interface GradebookSettingsProps {
   readonly plan: FillPlan | null;
 }
 
+/** Shows what Synod has inferred about a gradebook, in controls with which the teacher can correct it. */
 function GradebookSettings({ gradebook, columns, plan }: GradebookSettingsProps) {
   const { userFields = [], nameFields = [], document } = gradebook;
   const columnOptions = columns.map((column) => ({ value: String(column.index), label: describeColumn(gradebook, column) }));
@@ -238,7 +226,7 @@ function GradebookSettings({ gradebook, columns, plan }: GradebookSettingsProps)
             key={label}
             label={label}
             value={nameFields[position] ?? NONE}
-            options={position === 0 ? userFields.map(toOption) : withNone('None', userFields.map(toOption))}
+            options={position === 0 ? userFields.map(toOption) : [NONE_OPTION, ...userFields.map(toOption)]}
             onChange={(field) => chooseNameField(position, field)}
           />
         ))}
@@ -264,10 +252,8 @@ function GradebookSettings({ gradebook, columns, plan }: GradebookSettingsProps)
 
 function ColumnSettings({ gradebook, plan }: { readonly gradebook: Gradebook; readonly plan: FillPlan }) {
   const { header, lockIndex = -1 } = gradebook;
-  const feedbackOptions = listFeedbackIndexes(gradebook, plan.column).map((index) => ({
-    value: String(index),
-    label: cellAt(header, index),
-  }));
+  const columnOption = (index: number): ChoiceOption<string> => ({ value: String(index), label: cellAt(header, index) });
+  const feedbackOptions = listFeedbackIndexes(gradebook, plan.column).map(columnOption);
   const lockOptions = listLockValues(gradebook).map((value) => ({ value, label: `${cellAt(header, lockIndex)}: ${value}` }));
   return (
     <>
@@ -275,7 +261,7 @@ function ColumnSettings({ gradebook, plan }: { readonly gradebook: Gradebook; re
         label="Feedback column"
         sentence={findFeedbackProblem(gradebook, plan.column) || undefined}
         value={String(plan.feedbackIndex ?? NONE)}
-        options={withNone('None', feedbackOptions)}
+        options={[NONE_OPTION, ...feedbackOptions]}
         disabled={feedbackOptions.length === 0}
         onChange={(index) => updateGradebookChoices({ feedbackIndex: index === NONE ? null : Number(index) })}
       />
@@ -299,7 +285,7 @@ function ColumnSettings({ gradebook, plan }: { readonly gradebook: Gradebook; re
           label="Locked rows"
           value={plan.problem?.setting === 'lockedValue' ? '' : plan.lockedValue || NONE}
           placeholder="Choose a value"
-          options={withNone('None', lockOptions)}
+          options={[NONE_OPTION, ...lockOptions]}
           onChange={(value) => updateGradebookChoices({ lockedValue: value.trim() })}
         />
       )}

@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import { ClipboardCheck, Download, FileUp, FolderUp, Trash2, Check, X } from 'lucide-react';
 import { pluralize } from '../../../base/index.ts';
-import { useGrading, clearSubmissions, importAssignmentFiles, importSubmissionFiles, type GradingState } from '../state/grading.ts';
+import { useGrading, clearSubmissions, importAssignmentFiles, importSubmissionFiles } from '../state/grading.ts';
 import { buildRoster, fileNameOf, type RosterEntry } from '../submissions/submission-roster.ts';
-import type { GradingCriteria } from '../job/grading-types.ts';
+import type { GradingCriteria } from '../job/grading.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
@@ -27,28 +27,27 @@ import { ErrorMessage } from '../../../ui/kit/ErrorMessage.tsx';
 import './homework.css';
 import './grades.css';
 
-interface GradesFooterProps {
-  readonly grading: GradingState;
-  readonly rows: readonly GradeRow[];
-  readonly view: View | null;
-}
-
 /** Footer of the grading dialog: progress, file pickers and CSV export. */
-function GradesFooter({ grading, rows, view }: GradesFooterProps) {
-  const { stage, assignment, answers } = grading;
+function GradesFooter({ rows, view }: { readonly rows: readonly GradeRow[]; readonly view: View | null }) {
+  const grading = useGrading();
+  const { stage, assignment, answers, graded, progress } = grading;
   const { items } = useContentItems();
   const busy = stage === 'reading' || stage === 'working';
-  const save = (decimals: CsvDecimalStyle): void =>
-    view === 'lessons'
-      ? downloadText('answers.csv', formatLessonAnswersCsv(answers, decimals), 'text/csv')
-      : downloadText(
-          'grades.csv',
-          formatGradesCsv(buildGradeRows(grading, items, MAX_NAMES_PER_CSV_CELL), withStoredAnswerPoints(assignment!, items), decimals),
-          'text/csv',
-        );
+  const total = rows.filter(({ refusal }) => refusal === '').length;
+  const save = (decimals: CsvDecimalStyle): void => {
+    if (view === 'lessons') return downloadText('answers.csv', formatLessonAnswersCsv(answers, decimals), 'text/csv');
+    const csvRows = buildGradeRows(grading, items, MAX_NAMES_PER_CSV_CELL);
+    downloadText('grades.csv', formatGradesCsv(csvRows, withStoredAnswerPoints(assignment!, items), decimals), 'text/csv');
+  };
   return (
     <>
-      <GradingProgress grading={grading} rows={rows} />
+      {stage === 'reading' && <Status className="grades-state">Reading the files.</Status>}
+      {stage === 'working' && (
+        <div className="grades-state">
+          <Status progress>{`${graded.size} of ${total} graded.`}</Status>
+          <progress aria-label="Progress" value={graded.size + progress} max={total} />
+        </div>
+      )}
       <Button icon={Trash2} variant="quiet" tooltip="Clears this list. Your files are not changed." onClick={clearSubmissions}>
         Clear
       </Button>
@@ -70,20 +69,6 @@ function GradesFooter({ grading, rows, view }: GradesFooterProps) {
         </>
       )}
     </>
-  );
-}
-
-function GradingProgress({ grading: { stage, graded, progress: part }, rows }: Pick<GradesFooterProps, 'grading' | 'rows'>) {
-  if (stage === 'reading') return <Status className="grades-state">Reading the files.</Status>;
-  if (stage !== 'working') return null;
-  const total = rows.filter(({ refusal }) => refusal === '').length;
-  return (
-    <div className="grades-state">
-      <Status progress>
-        {graded.size} of {total} graded.
-      </Status>
-      <progress aria-label="Progress" value={graded.size + part} max={total} />
-    </div>
   );
 }
 
@@ -132,14 +117,11 @@ export function GradesDialog() {
     setSeenGradebook(gradebookError || gradebookFile);
     setView(gradebookError === '' && gradebookFile === null ? 'table' : 'gradebook');
   }
+  const hasGrades = assignment !== null && rows.length > 0;
   const views: readonly { value: View; label: string; available: boolean }[] = [
     { value: 'table', label: `Submissions (${rows.length})`, available: rows.length > 0 },
     { value: 'answers', label: `Written answers (${written.length})`, available: written.length > 0 },
-    {
-      value: 'gradebook',
-      label: 'Gradebook',
-      available: (assignment !== null && rows.length > 0) || gradebookFile !== null || gradebookError !== '',
-    },
+    { value: 'gradebook', label: 'Gradebook', available: hasGrades || gradebookFile !== null || gradebookError !== '' },
     { value: 'lessons', label: `Lesson answers (${grading.answers.length})`, available: grading.answers.length > 0 },
     { value: 'files', label: `Ignored files (${otherFiles.length})`, available: otherFiles.length > 0 },
   ];
@@ -149,19 +131,19 @@ export function GradesDialog() {
     <Dialog
       title="Grade submissions"
       width="full"
-      actions={grading.stage === 'idle' && view === null ? undefined : <GradesFooter grading={grading} rows={rows} view={view} />}
+      actions={grading.stage === 'idle' && view === null ? undefined : <GradesFooter rows={rows} view={view} />}
     >
       {view === null ? (
         <NoSubmissions />
       ) : (
         <div className="grades">
           <div className="grades-head">
-            {view !== 'lessons' && grading.assignment !== null && <AssignmentSummary assignment={grading.assignment} rows={rows} />}
+            {view !== 'lessons' && assignment !== null && <AssignmentSummary assignment={assignment} rows={rows} />}
             {available.length > 1 && <Segmented<View> label="View" bare value={view} onChange={setView} options={available} />}
           </div>
           <ErrorMessage text={grading.error} />
           {assignment !== null && grading.stage === 'done' && <EarlierMarksOffer assignment={assignment} rows={rows} />}
-          {view === 'table' && <GradesTable rows={rows} goals={grading.assignment?.goals ?? []} open={grading.open?.id ?? null} />}
+          {view === 'table' && <GradesTable rows={rows} />}
           {view === 'answers' && assignment !== null && <WrittenAnswers rows={written} assignment={assignment} />}
           {view === 'gradebook' && <GradebookView grading={grading} rows={rows} />}
           {view === 'files' && <IgnoredFilesTable files={otherFiles} />}
@@ -174,16 +156,8 @@ export function GradesDialog() {
 
 function NoSubmissions() {
   const error = useGrading((g) => g.error);
-  return (
-    <EmptyState
-      icon={ClipboardCheck}
-      title="Drop the submissions here"
-      text={
-        error === '' ? 'Drop files, a folder, or a ZIP archive from Moodle, Canvas, Blackboard or Brightspace. Nothing is uploaded.' : error
-      }
-      action={<SubmissionPickers />}
-    />
-  );
+  const hint = 'Drop files, a folder, or a ZIP archive from Moodle, Canvas, Blackboard or Brightspace. Nothing is uploaded.';
+  return <EmptyState icon={ClipboardCheck} title="Drop the submissions here" text={error || hint} action={<SubmissionPickers />} />;
 }
 
 function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingCriteria; readonly rows: readonly GradeRow[] }) {

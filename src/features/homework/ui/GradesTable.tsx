@@ -3,24 +3,18 @@ import { memo } from 'react';
 import { Check, Copy, Minus, X } from 'lucide-react';
 import { formatTime, pluralize } from '../../../base/index.ts';
 import { updateMark } from '../state/marks.ts';
-import { selectFileAsAssignment, openSubmission } from '../state/grading.ts';
+import { selectFileAsAssignment, openSubmission, useGrading } from '../state/grading.ts';
 import { fileNameOf } from '../submissions/submission-roster.ts';
-import type { GradedSubmission } from '../job/grading-types.ts';
+import type { GradedSubmission } from '../job/grading.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
 import { describeGradeNotes } from '../gradebook/scores.ts';
 import { describeGradingGoals, gradingErrorOf, type GradeRow } from './grade-rows.ts';
 import { TableHead } from '../../../ui/kit/TableHead.tsx';
 
-interface TableProps {
-  readonly rows: readonly GradeRow[];
-  readonly goals: readonly string[];
-  /** ID of the most recently opened submission. */
-  readonly open: number | null;
-}
-
-export function GradesTable({ rows, goals, open }: TableProps) {
-  const goalLabels = describeGradingGoals(goals, rows);
+export function GradesTable({ rows }: { readonly rows: readonly GradeRow[] }) {
+  const { assignment, open } = useGrading();
+  const goalLabels = describeGradingGoals(assignment?.goals ?? [], rows);
   return (
     <div className="kit-table-frame grades-table" tabIndex={0} role="group" aria-label="Students and goals, table">
       <table className="kit-table">
@@ -28,7 +22,7 @@ export function GradesTable({ rows, goals, open }: TableProps) {
         <TableHead columns={['Student', ...goalLabels, goalLabels.length === 0 && 'Result', 'Points', 'Actions', 'Notes']} />
         <tbody>
           {rows.map((row) => (
-            <TableRow key={row.id} row={row} goals={goalLabels} isOpen={row.id === open} />
+            <TableRow key={row.id} row={row} goals={goalLabels} isOpen={row.id === open?.id} />
           ))}
         </tbody>
       </table>
@@ -104,11 +98,11 @@ function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal:
   );
 }
 
-function ActionCount({ graded: { did, grade } }: { readonly graded: GradedSubmission }) {
+function ActionCount({ graded: { actionTexts, grade } }: { readonly graded: GradedSubmission }) {
   if (grade.acts === 0) return <Minus className="kit-icon" aria-label="none" />;
-  const more = grade.acts - did.length;
+  const more = grade.acts - actionTexts.length;
   return (
-    <Tooltip text={`${did.join(' · ')}${more > 0 ? ` · and ${more} more` : ''}`}>
+    <Tooltip text={`${actionTexts.join(' · ')}${more > 0 ? ` · and ${more} more` : ''}`}>
       <span className="grades-actions" tabIndex={0}>
         {grade.acts}
       </span>
@@ -118,33 +112,29 @@ function ActionCount({ graded: { did, grade } }: { readonly graded: GradedSubmis
 
 function Notes({ row }: { readonly row: GradeRow }) {
   const { sameRun, sameStart, sameAnswer, late, graded, score, otherFiles } = row;
+  const mayBeCoincidence = graded?.firstActionsKey === '' && sameAnswer.length === 0;
+  const similarities = [
+    sameRun.length > 0 && `Same run as ${sameRun.join(', ')}${mayBeCoincidence ? ' (few actions, so possibly a coincidence)' : ''}`,
+    sameStart.length > 0 && `Same first actions as ${sameStart.join(', ')}`,
+    sameAnswer.length > 0 && `Same answer as ${sameAnswer.join(', ')}`,
+  ].filter((text) => text !== false);
+  const flags = [
+    graded?.grade.forbiddenAction ?? [],
+    graded === null ? [] : describeGradeNotes(graded.grade, graded.solversUsed, graded.answer.trim() === ''),
+    score?.idCheck === 'accepted' ? 'Graded although the student ID failed the check.' : [],
+  ].flat();
   return (
     <>
-      {sameRun.length > 0 && (
-        <span className="grades-flag">
-          <Copy className="kit-icon" aria-hidden /> Same run as {sameRun.join(', ')}
-          {graded?.firstActs === '' && sameAnswer.length === 0 && ' (few actions, so possibly a coincidence)'}
+      {similarities.map((text) => (
+        <span key={text} className="grades-flag">
+          <Copy className="kit-icon" aria-hidden /> {text}
         </span>
-      )}
-      {sameStart.length > 0 && (
-        <span className="grades-flag">
-          <Copy className="kit-icon" aria-hidden /> Same first actions as {sameStart.join(', ')}
+      ))}
+      {flags.map((text) => (
+        <span key={text} className="grades-flag">
+          {text}
         </span>
-      )}
-      {sameAnswer.length > 0 && (
-        <span className="grades-flag">
-          <Copy className="kit-icon" aria-hidden /> Same answer as {sameAnswer.join(', ')}
-        </span>
-      )}
-      {graded !== null &&
-        [graded.grade.forbiddenAction ?? [], describeGradeNotes(graded.grade, graded.solversUsed, graded.answer.trim() === '')]
-          .flat()
-          .map((note) => (
-            <span key={note} className="grades-flag">
-              {note}
-            </span>
-          ))}
-      {score?.idCheck === 'accepted' && <span className="grades-flag">Graded although the student ID failed the check.</span>}
+      ))}
       {(score?.idCheck === 'rejected' || score?.idCheck === 'accepted') && (
         <Button size="sm" onClick={() => updateMark(row.markKey, { idAccepted: score.idCheck === 'rejected' })}>
           {score.idCheck === 'rejected' ? 'Ignore the ID and grade this run' : 'Reject this run again'}

@@ -6,17 +6,17 @@ import { TextArea } from '../../../ui/kit/Field.tsx';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 import { useContentItems } from '../../lessons/state/content.ts';
 import type { Mark } from '../gradebook/scores.ts';
-import type { GradingCriteria } from '../job/grading-types.ts';
+import type { GradingCriteria } from '../job/grading.ts';
 import { openSubmission } from '../state/grading.ts';
 import {
-  recordAssignment,
-  updateMark,
-  withStoredAnswerPoints,
   assignmentKeyOf,
   copyEarlierMarks,
   findEarlierMarks,
   hasPointsOrComment,
   readMark,
+  recordAssignment,
+  updateMark,
+  withStoredAnswerPoints,
 } from '../state/marks.ts';
 import type { EarlierMarks } from '../state/marks.ts';
 import { gradingErrorOf, type GradeRow } from './grade-rows.ts';
@@ -29,6 +29,7 @@ const MAX_COMMENT_LENGTH = 2_000;
 
 export function WrittenAnswers({ rows, assignment }: { readonly rows: readonly GradeRow[]; readonly assignment: GradingCriteria }) {
   const { question, answerPoints = 0 } = withStoredAnswerPoints(assignment, useContentItems().items);
+  const setMaximum = (points: number | null): void => recordAssignment(assignment, { points: points ?? 0 });
   return (
     <div className="kit-stack-loose grades-written">
       {question !== '' && (
@@ -37,12 +38,7 @@ export function WrittenAnswers({ rows, assignment }: { readonly rows: readonly G
         </p>
       )}
       <div className="kit-row-wrap">
-        <PointsField
-          label="Maximum mark"
-          inline
-          value={answerPoints}
-          onChange={(points) => recordAssignment(assignment, { points: points ?? 0 })}
-        />
+        <PointsField label="Maximum mark" inline value={answerPoints} onChange={setMaximum} />
         <p className="kit-sentence">
           {answerPoints === 0 && 'Set a maximum to give marks. '}Marks and comments are saved in this browser. They reappear when you add
           the same submissions again.
@@ -113,7 +109,7 @@ function WrittenAnswer({ row, assignment, max }: { readonly row: GradeRow; reado
   );
 }
 
-// Offers the marks that these answers got before the assignment was changed. Only the teacher can tell a correction from a new assignment.
+/** Offers the marks that these answers got before the assignment changed. Only the teacher can tell a correction from a new assignment. */
 export function EarlierMarksOffer({ assignment, rows }: { readonly assignment: GradingCriteria; readonly rows: readonly GradeRow[] }) {
   const { items } = useContentItems();
   const [dismissed, setDismissed] = useState<readonly string[]>([]);

@@ -4,7 +4,7 @@ import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-libra
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { resetBrowserProfile } from '../../../ui/state/storage-testing.ts';
 import { lessonContentStore } from '../../lessons/state/content.ts';
-import type { GradedSubmission, GradingCriteria } from '../job/grading-types.ts';
+import type { GradedSubmission, GradingCriteria } from '../job/grading.ts';
 import { useGrading } from '../state/grading.ts';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
 import { GradesDialog } from './GradesDialog.tsx';
@@ -21,7 +21,7 @@ function grade(assignment: GradingCriteria, answer: string): void {
   cleanup();
   const file = { path: 'ada.json', student: 'Ada', studentKey: 'Ada', studentId: '', kind: 'trace', text: '{}', refusal: '' };
   const result = { author: 'Ada', verdict: 'passed', acts: 1, goals: [], why: '' } as const;
-  const graded: GradedSubmission = { id: 0, grade: result, answer, did: [], acts: '', firstActs: '', altered: false, tip: 1 };
+  const graded: GradedSubmission = { id: 0, grade: result, answer, actionTexts: [], actionsKey: '', firstActionsKey: '', altered: false };
   useGrading.setState({ stage: 'done', assignment, submissionFiles: [file as SubmissionFile], graded: new Map([[0, graded]]) });
   render(<GradesDialog />);
   fireEvent.click(screen.getByText('Written answers (1)'));

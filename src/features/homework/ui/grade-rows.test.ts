@@ -1,21 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
-import type { GradedSubmission } from '../job/grading-types.ts';
+import type { GradedSubmission } from '../job/grading.ts';
 import { formatGradesCsv, formatLessonAnswersCsv } from './grades-csv.ts';
 import { gradingErrorOf, buildGradeRows, type GradeRow } from './grade-rows.ts';
 
 const ANSWER = 'A no-op, because nobody in its quorum had voted there.';
 const ASSIGNMENT = { title: 'Mend the gap', question: '', goals: ['no-op 8'], by: null };
 
-const graded = (id: number, author: string, actions: string, firstActs: string, answer = ''): GradedSubmission => ({
+const graded = (id: number, author: string, actions: string, firstActionsKey: string, answer = ''): GradedSubmission => ({
   id,
   grade: { author, verdict: 'passed', acts: 5, goals: [{ goal: 'no-op 8', event: 300, at: 1_500 }], why: 'Every goal is reached.' },
   answer,
-  did: [],
-  acts: actions,
-  firstActs,
+  actionTexts: [],
+  actionsKey: actions,
+  firstActionsKey,
   altered: false,
-  tip: 400,
 });
 const file = (path: string, student = ''): SubmissionFile => ({
   path,

@@ -1,8 +1,8 @@
 // Builds the grade table: one row per submission, sorted by name, with its grade and any similar submissions.
 import { indexBy } from '../../../base/index.ts';
 import type { GradingState } from '../state/grading.ts';
-import { buildRoster, displayNameOf } from '../submissions/submission-roster.ts';
-import type { GradedSubmission } from '../job/grading-types.ts';
+import { buildRoster, displayNameOf, type RosterEntry } from '../submissions/submission-roster.ts';
+import type { GradedSubmission } from '../job/grading.ts';
 import { scoreClass, type Mark, type Score } from '../gradebook/scores.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { describeGoal } from '../model/describe-goal.ts';
@@ -10,24 +10,19 @@ import { nameLettersKey } from '../model/student-id.ts';
 import { assignmentKeyOf, markKeyOf, readMark, withStoredAnswerPoints } from '../state/marks.ts';
 import type { ContentItemMap } from '../../../ui/state/content/content-items.ts';
 
-export interface GradeRow {
-  readonly id: number;
+export interface GradeRow extends Pick<RosterEntry, 'id' | 'studentId' | 'path' | 'late' | 'refusal'> {
   /** Student name from the learning platform, else the author in the file, else the file name. */
   readonly name: string;
   /** Author recorded in the file if it differs from the student's name, otherwise ''. */
   readonly author: string;
-  readonly studentId: string;
-  readonly path: string;
   /** Another row has the same name, so the table also shows the path. */
   readonly sharesName: boolean;
   /** Paths of the student's files that are not graded. */
   readonly otherFiles: readonly string[];
   /** True for a challenge file that belongs to no known student, and so may be the teacher's assignment. */
   readonly mayBeAssignment: boolean;
-  readonly late: boolean;
   /** Null if the submission is not graded yet, or is unreadable (see `refusal`). */
   readonly graded: GradedSubmission | null;
-  readonly refusal: string;
   /** Null until the assignment is known. */
   readonly score: Score | null;
   readonly markKey: string;
@@ -68,8 +63,8 @@ export function buildGradeRows(
   const scores = assignment === null ? [] : scoreClass(scoreInputs, withStoredAnswerPoints(assignment, items), gradebook);
   const byName = indexBy(named, ({ name }) => [name]);
   const otherFilesByStudent = indexBy(otherFiles, ({ studentKey }) => [studentKey]);
-  const sameRun = studentsBy(named, (g) => g.acts);
-  const sameStart = studentsBy(named, (g) => g.firstActs);
+  const sameRun = studentsBy(named, (g) => g.actionsKey);
+  const sameStart = studentsBy(named, (g) => g.firstActionsKey);
   const sameAnswer = studentsBy(named, (g) => normalizeAnswer(g.answer));
   return named
     .map((file, i): GradeRow => {

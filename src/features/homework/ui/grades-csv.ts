@@ -1,10 +1,10 @@
 // CSV exports for teachers: one row per submission with the virtual time of each goal, or one row per lesson answer option with the
 // students who chose it.
 import { tallyClassAnswers, type LessonAnswersFile } from '../../lessons/state/answers.ts';
-import { formatCsv, type CsvDecimalStyle } from '../../../ui/kit/csv.ts';
+import { formatCsv, type CsvDecimalStyle, type CsvCell } from '../../../ui/kit/csv.ts';
 import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import { feedbackOf, inNotationOf } from '../gradebook/scores.ts';
-import type { GradingCriteria } from '../job/grading-types.ts';
+import type { GradingCriteria } from '../job/grading.ts';
 import { describeGradingGoals, type GradeRow } from './grade-rows.ts';
 import { toReleasedWording } from './released-goal-headings.ts';
 
@@ -17,70 +17,46 @@ export const MAX_NAMES_PER_CSV_CELL = 300;
 const isReleasedAssignmentFormat = ({ points, hints, allowed, solversOff, variants, warmUp }: GradingCriteria): boolean =>
   [points, hints, allowed, solversOff, variants, warmUp].every((option) => option === undefined);
 
+type Column = readonly [heading: string, cellOf: (row: GradeRow) => CsvCell | undefined];
+
 export function formatGradesCsv(rows: readonly GradeRow[], assignment: GradingCriteria, decimals: CsvDecimalStyle): string {
   const { goals, answerPoints = 0 } = assignment;
-  const headings = describeGradingGoals(goals, rows, isReleasedAssignmentFormat(assignment) ? toReleasedWording : undefined);
+  const descriptions = describeGradingGoals(goals, rows, isReleasedAssignmentFormat(assignment) ? toReleasedWording : undefined);
   const protocol = rows.find((row) => row.graded?.protocol !== undefined)?.graded?.protocol ?? DEFAULT_PROTOCOL;
-  const head = ['student', 'name in the file', 'file', 'late', 'verdict', 'goals reached', 'goals'];
-  const tail = [
-    'acts',
-    'same run as',
-    'same first acts as',
-    'same answer as',
-    'assignment changed',
-    'written answer',
-    'why',
-    'student ID',
-    'other files',
-    'variant ID',
-    'ID check',
-    'solvers used',
-    'empty answer',
-    'goal points',
-    'answer points',
-    'max answer points',
-    'points',
-    'max points',
-    'comment',
-    'changed settings',
-    'feedback',
+  const goalHeadings = descriptions.map((text) => inNotationOf(assignment, protocol, text));
+  const millisOf = (at: number | null = null): number | null => (at === null ? null : at / 1000);
+  const columns: readonly Column[] = [
+    ['student', (r) => r.name],
+    ['name in the file', (r) => r.graded?.grade.author],
+    ['file', (r) => r.path],
+    ['late', (r) => (r.late ? 'late' : '')],
+    ['verdict', (r) => VERDICTS[r.graded?.grade.verdict ?? 'refused']],
+    ['goals reached', (r) => r.graded?.grade.goals.filter(({ event }) => event !== null).length ?? 0],
+    ['goals', () => goals.length],
+    ...goalHeadings.map((heading, i): Column => [`${heading} (ms)`, (r) => millisOf(r.graded?.grade.goals[i]?.at)]),
+    ['acts', (r) => r.graded?.grade.acts],
+    ['same run as', (r) => r.sameRun.join(', ')],
+    ['same first acts as', (r) => r.sameStart.join(', ')],
+    ['same answer as', (r) => r.sameAnswer.join(', ')],
+    ['assignment changed', (r) => (r.graded?.altered === true ? 'yes' : '')],
+    ['written answer', (r) => r.graded?.answer],
+    ['why', (r) => r.graded?.grade.why ?? r.refusal],
+    ['student ID', (r) => r.studentId],
+    ['other files', (r) => r.otherFiles.join(', ')],
+    ['variant ID', (r) => r.graded?.variantId],
+    ['ID check', (r) => r.score?.idCheck],
+    ['solvers used', (r) => r.graded?.solversUsed?.join(', ')],
+    ['empty answer', (r) => (r.graded?.answer.trim() === '' ? 'yes' : '')],
+    ['goal points', (r) => r.score?.goalPoints],
+    ['answer points', (r) => r.score?.answerPoints],
+    ['max answer points', () => answerPoints],
+    ['points', (r) => r.score?.points],
+    ['max points', (r) => r.score?.maxPoints],
+    ['comment', (r) => r.mark.comment],
+    ['changed settings', (r) => r.graded?.grade.changedSettings?.join(', ')],
+    ['feedback', (r) => r.score && feedbackOf(r.score)],
   ];
-  const millis = (at: number | null | undefined): number | null => (at === null || at === undefined ? null : at / 1000);
-  const lines = rows.map(({ graded, score, ...r }) => {
-    const reached = graded?.grade.goals ?? [];
-    return [
-      r.name,
-      graded?.grade.author ?? '',
-      r.path,
-      r.late ? 'late' : '',
-      VERDICTS[graded?.grade.verdict ?? 'refused'],
-      reached.filter((g) => g.event !== null).length,
-      goals.length,
-      ...goals.map((_, i) => millis(reached[i]?.at)),
-      graded?.grade.acts ?? null,
-      r.sameRun.join(', '),
-      r.sameStart.join(', '),
-      r.sameAnswer.join(', '),
-      graded?.altered === true ? 'yes' : '',
-      graded?.answer ?? '',
-      graded?.grade.why ?? r.refusal,
-      r.studentId,
-      r.otherFiles.join(', '),
-      graded?.variantId ?? '',
-      score?.idCheck ?? '',
-      (graded?.solversUsed ?? []).join(', '),
-      graded?.answer.trim() === '' ? 'yes' : '',
-      score?.goalPoints ?? null,
-      score?.answerPoints ?? null,
-      answerPoints,
-      score?.points ?? null,
-      score?.maxPoints ?? null,
-      r.mark.comment,
-      graded?.grade.changedSettings?.join(', ') ?? '',
-      score === null ? '' : feedbackOf(score),
-    ];
-  });
-  return formatCsv([[...head, ...headings.map((g) => `${inNotationOf(assignment, protocol, g)} (ms)`), ...tail], ...lines], decimals);
+  return formatCsv([columns.map(([heading]) => heading), ...rows.map((row) => columns.map(([, cellOf]) => cellOf(row) ?? null))], decimals);
 }
 
 export function formatLessonAnswersCsv(answers: readonly LessonAnswersFile[], decimals: CsvDecimalStyle): string {
