@@ -1,6 +1,6 @@
 // `synod lesson`: validates each lesson file on the engine that it needs, and prints each error with its line number.
 import { estimateLessonMinutes } from '../features/lessons/model/duration.ts';
-import { parseLesson, type LessonParseResult, type LessonDiagnostic } from '../features/lessons/model/parse-lesson.ts';
+import { parseLesson, type LessonParseResult } from '../features/lessons/model/parse-lesson.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { describeWrongKind } from '../ui/state/file-kinds.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
@@ -18,6 +18,7 @@ import type { Frame } from '../core/view/frame.ts';
 import { isUserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { ENGINE_VERSION } from '../core/sim/engines.ts';
+import type { LessonDiagnostic } from '../features/lessons/model/diagnostics.ts';
 
 export async function lessonCommand({ files }: CommandOptions<'lesson'>): Promise<ExitCode> {
   let mistakeCount = 0;

@@ -21,7 +21,7 @@ import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { formatBallot, formatEntry } from '../../../protocols/common/index.ts';
 import * as renaming from './rename-start.ts';
 
-const readAssignmentTrace = (trace: string): GradableAssignment => readGradingAssignment('The run', trace, () => '');
+export const readAssignmentTrace = (trace: string): GradableAssignment => readGradingAssignment('The run', trace, () => '');
 
 const parseGoals = (goals: readonly string[]): readonly ScenarioCondition[] =>
   goals.map((goal) => unwrapChallengeResult(parseCondition(goal)));

@@ -3,8 +3,9 @@
 import type { Result } from '../../../base/index.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { errorToDiagnostic } from './lesson-scenarios.ts';
-import type { LessonDiagnostic, LessonParseResult } from './parse-lesson.ts';
+import type { LessonParseResult } from './parse-lesson.ts';
 import { lastLessonStopPerRun } from './stop-scenario.ts';
+import type { LessonDiagnostic } from './diagnostics.ts';
 
 /** Returns the parse errors or, if there are none, the errors found by running the scenarios with `open`. */
 export function checkLesson(

@@ -148,9 +148,6 @@ export function rightAnswerOf({ options }: LessonQuestion): { readonly text: str
   };
 }
 
-// Shuffles a question's options deterministically. Each question is shuffled independently, so the positions of earlier answers say
-// nothing about the next one.
-
 /** Returns the display order of a lesson stop's options, as indexes into `options`. Answers are stored by those indexes. */
 export function optionDisplayOrder(lesson: Lesson, stop: number): readonly number[] {
   const { id, question } = lesson.stops[stop]!;
@@ -160,6 +157,7 @@ export function optionDisplayOrder(lesson: Lesson, stop: number): readonly numbe
 export const reviewQuestionOptionOrder = (lesson: Lesson, questionIndex: number): readonly number[] =>
   shuffledIndexes(lesson.reviewQuestions![questionIndex]!.options.length, `${lesson.id}/${questionIndex}`);
 
+/** Each question is shuffled independently, so the positions of earlier answers say nothing about the next one. */
 function shuffledIndexes(length: number, name: string): readonly number[] {
   const indexes = Array.from({ length }, (_, i) => i);
   return shuffled(makeRandomStream(SEED, name), indexes);

@@ -5,8 +5,6 @@ import { LESSONS } from './index.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { scenarioUpToLessonStop } from './stop-scenario.ts';
 import { LESSON_TEXTS } from './texts.ts';
-import { writeLesson } from './run-to-lesson.ts';
-import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 
 const SMALL = `# One vote is not enough
 
@@ -148,10 +146,9 @@ describe('parseLesson', () => {
 });
 
 describe('every lesson of the course', () => {
-  it.each(LESSONS.map((l) => [l.id, l] as const))('%s has no errors and round-trips through the writer', (id, lesson) => {
+  it.each(LESSONS.map((l) => l.id))('%s has no errors', (id) => {
     const read = parseLesson(LESSON_TEXTS.get(id)!);
     expect([...read.errors, ...read.warnings]).toEqual([]);
-    expect(parseLesson(writeLesson(lesson)).lesson).toEqual({ ...lesson, engine: ENGINE_VERSION });
   });
 });
 

@@ -10,11 +10,9 @@ import { truncateForDiagnostic, LESSON_FIELD_LABELS, parseHighlightField, parseL
 import type { QuestionKind, SourceLine } from './lesson-lines.ts';
 import * as lessonScenarios from './lesson-scenarios.ts';
 import { WORKSHEET_MODES } from './lesson.ts';
-import type { Lesson, LessonStop, LessonAnswerOption, LessonQuestion } from './lesson.ts';
+import type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
 import { blocksToPlainText } from '../../../core/markdown/markup.ts';
 import { lastLessonStopPerRun } from './stop-scenario.ts';
-
-export type { LessonDiagnostic };
 
 export interface LessonParseResult {
   /** Null if the text defines no lesson stop. */
@@ -34,6 +32,10 @@ const MAX_STOPS = 100;
 const MAX_OPTIONS = 9;
 /** Virtual seconds per real second, if the lesson specifies no speed. */
 const DEFAULT_SPEED = 0.01;
+const NUMBER_FIELDS = {
+  engine: { parse: parseEngineVersion, expected: 'an engine version, such as “Engine: 4”' },
+  speed: { parse: parseLessonSpeed, expected: 'a playback speed in simulated time, such as “10 ms a second”' },
+};
 
 export function parseLesson(text: string): LessonParseResult {
   if (text.length > MAX_LESSON_LENGTH) {
@@ -210,16 +212,17 @@ class LessonParser {
     const field = (name: LessonField): string | undefined => head.fields.get(name)?.text;
     const list = (name: LessonField): string[] => (field(name) ?? '').split(/[\s,]+/).filter((w) => w !== '');
     const reviewQuestions = this.reviewDrafts.map((r) => this.question(r));
+    const engine = this.numberField(head, 'engine');
     const { scenario = '', ...first } = stops[0]!;
     return {
       id: head.id,
       title: head.title,
       intro: head.prose,
       about: head.prose.map(blocksToPlainText).join(' ').replace(/\s+/g, ' ').trim(),
-      ...this.engine(head),
+      ...(engine !== null && { engine }),
       teaches: list('teaches'),
       scenario,
-      speed: this.speed(head) ?? DEFAULT_SPEED,
+      speed: this.numberField(head, 'speed') ?? DEFAULT_SPEED,
       stops: [first, ...stops.slice(1)],
       ...(head.fields.has('builds on') ? { buildsOn: list('builds on') } : {}),
       ...(reviewQuestions.length > 0 ? { reviewQuestions } : {}),
@@ -228,12 +231,13 @@ class LessonParser {
     };
   }
 
-  private engine({ fields }: SectionDraft): Pick<Lesson, 'engine'> {
-    const field = fields.get('engine');
-    if (field === undefined) return {};
-    const engine = parseEngineVersion(field.text);
-    if (engine === null) this.reportError(field.line, `Found ${quoted(field.text)}; expected an engine version, such as “Engine: 4”.`);
-    return engine === null ? {} : { engine };
+  /** Returns null if the field is absent or invalid. */
+  private numberField({ fields }: SectionDraft, name: keyof typeof NUMBER_FIELDS): number | null {
+    const field = fields.get(name);
+    if (field === undefined) return null;
+    const value = NUMBER_FIELDS[name].parse(field.text);
+    if (value === null) this.reportError(field.line, `Found ${quoted(field.text)}; expected ${NUMBER_FIELDS[name].expected}.`);
+    return value;
   }
 
   private stop(part: SectionDraft, index: number, notation: Notation): LessonStop {
@@ -243,7 +247,7 @@ class LessonParser {
         'This code block is only shown, and the step has no scenario. To run the block, start it with ```scenario.',
       );
     const transition = lessonScenarios.parseLessonStopTransition(part.scenario, index === 0, notation);
-    const speed = this.speed(part);
+    const speed = this.numberField(part, 'speed');
     return {
       id: part.id,
       title: part.title,
@@ -271,15 +275,6 @@ class LessonParser {
     return { worksheet: { details: questionDetails, ...(textField && { text: textField.text }), ...(mode && { mode }) } };
   }
 
-  private speed({ fields }: SectionDraft): number | null {
-    const field = fields.get('speed');
-    if (field === undefined) return null;
-    const speed = parseLessonSpeed(field.text);
-    if (speed === null)
-      this.reportError(field.line, `Found ${quoted(field.text)}; expected a playback speed in simulated time, such as “10 ms a second”.`);
-    return speed;
-  }
-
   private question({ line, kind, ask, options }: QuestionDraft): LessonQuestion {
     const right = options.filter((o) => o.right);
     if (options.length < 2 || options.length > MAX_OPTIONS)
@@ -298,7 +293,7 @@ class LessonParser {
     return {
       ask,
       answered: kind === 'predict' ? 'as-it-happens' : 'at-once',
-      options: options.map(({ text, right, feedback }): LessonAnswerOption => ({ text, right, feedback })),
+      options: options.map(({ text, right, feedback }) => ({ text, right, feedback })),
     };
   }
 

@@ -27,7 +27,7 @@ export const lastLessonStopPerRun = (lesson: Lesson): readonly number[] =>
   lesson.stops.flatMap((_, i) => (i + 1 === lesson.stops.length || lesson.stops[i + 1]!.scenario !== undefined ? [i] : []));
 
 /** Returns the scenario lines that lead to a lesson stop from the previous stop. */
-export const lessonTransitionScript = ({ script, actions, until }: LessonStop): string =>
+const lessonTransitionScript = ({ script, actions, until }: LessonStop): string =>
   script ??
   [...actions.map((input) => printDirective({ kind: 'input', input })), ...(until === null ? [] : [`run until ${until}`])].join('\n');
 

@@ -5,7 +5,7 @@ import { withEngineVersionField } from '../model/engine-field.ts';
 import { extractExampleLesson } from '../model/guide.ts';
 import { errorToDiagnostic } from '../model/lesson-scenarios.ts';
 import { titleToLessonId } from '../../../base/index.ts';
-import { parseLesson, type LessonDiagnostic, type LessonParseResult } from '../model/parse-lesson.ts';
+import { parseLesson, type LessonParseResult } from '../model/parse-lesson.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from './lesson-links.ts';
 import type { SharedItem } from '../../../ui/state/share.ts';
@@ -15,6 +15,7 @@ import { selectLessonEngine, parseUserLesson } from './parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from './user-lessons.ts';
 import { dismissNotice } from '../../../ui/state/run-state.ts';
 import { lastLessonStopScenario, tryOpenLessonStop, useLesson } from './player.ts';
+import type { LessonDiagnostic } from '../model/diagnostics.ts';
 
 export { doc as HOW_TO_WRITE };
 

@@ -3,7 +3,7 @@ import type { Lesson } from '../model/lesson.ts';
 import { parseLesson, type LessonParseResult } from '../model/parse-lesson.ts';
 import { scenarioUpToLessonStop, lastLessonStopPerRun } from '../model/stop-scenario.ts';
 import { findUserLesson } from './user-lessons.ts';
-import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
+import { declaredEngineVersion, appendEngineDirective } from '../../../core/scenario/engine-line.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
@@ -39,7 +39,6 @@ export function getLessonStopScenario(lesson: Lesson, stop: number): string {
   return own?.scenarios[stop] ?? scenarioUpToLessonStop(lesson, stop);
 }
 
-// Selects one engine version for all steps of a user's lesson. Selecting per step could change the engine in the middle of a run.
 type EngineChoice = Pick<EngineReplies['choose-engine'], 'engine' | 'notice'>;
 
 const CURRENT_ENGINE_CHOICE: EngineChoice = { engine: ENGINE_VERSION, notice: null };
@@ -47,7 +46,10 @@ const CURRENT_ENGINE_CHOICE: EngineChoice = { engine: ENGINE_VERSION, notice: nu
 /** Cached engine choices. Each edit creates a new `Lesson` object, so an entry is never stale. */
 const choices = new WeakMap<Lesson, EngineChoice>();
 
-/** If no engine version can complete the lesson, selects the current version so that the steps before the error still work. */
+/**
+ * Selects one engine version for all steps of a user's lesson, because the engine must not change in the middle of a run. If no version can
+ * complete the lesson, selects the current version so that the steps before the error still work.
+ */
 export async function selectLessonEngine(id: string): Promise<EngineChoice> {
   const lesson = parseUserLesson(id)?.lesson ?? null;
   if (lesson === null) return CURRENT_ENGINE_CHOICE;
@@ -64,7 +66,7 @@ export async function openLessonRun(lesson: Lesson, stop: number, confirm = true
   const scenario = getLessonStopScenario(lesson, stop);
   const { engine: version, notice } = await selectLessonEngine(lesson.id);
   const announced = useUiState.getState().lesson === lesson.id && useRunState.getState().earlierEngine === version;
-  const opened = await openScenarioPaused(lesson.title, withEngineLine(scenario, version), { confirm, forLesson: true });
+  const opened = await openScenarioPaused(lesson.title, appendEngineDirective(scenario, version), { confirm, forLesson: true });
   if (opened.ok && notice !== null && !announced) showNotice(notice);
   return opened;
 }
@@ -73,10 +75,6 @@ export async function openLessonRun(lesson: Lesson, stop: number, confirm = true
 export async function legacyLessonEventCounts(lesson: Lesson): Promise<readonly number[] | undefined> {
   const { engine: version } = await selectLessonEngine(lesson.id);
   if (version === ENGINE_VERSION) return undefined;
-  const scenarios = lesson.stops.map((_, stop) => withEngineLine(getLessonStopScenario(lesson, stop), version));
+  const scenarios = lesson.stops.map((_, stop) => appendEngineDirective(getLessonStopScenario(lesson, stop), version));
   return (await engine.request('choose-engine', { scenarios })).events;
 }
-
-/** Appends an `engine` line unless one exists. Appending keeps the line numbers in errors matching the lesson file. */
-const withEngineLine = (scenario: string, version: number): string =>
-  declaredEngineVersion(scenario) === null ? `${scenario}\n\nengine ${version}\n` : scenario;

@@ -71,7 +71,10 @@ function restoreLessonState(): LessonState {
   const { lesson: id, lessonAt } = useUiState.getState();
   const lesson = findLessonById(id);
   if (lesson === null) return { stop: 0, phase: 'opening', place: null, left: null, ...AT_STOP };
-  const { stop, place, left } = lessonAt ?? { stop: lessonProgressOf(id).stop, place: null, left: null };
+  return toLessonState(lesson, lessonAt ?? { stop: lessonProgressOf(id).stop, place: null, left: null });
+}
+
+function toLessonState(lesson: Lesson, { stop, place, left }: LessonPosition): LessonState {
   return { stop: Math.min(stop, lesson.stops.length - 1), phase: left === null ? 'there' : 'running', place, left, ...AT_STOP };
 }
 
@@ -143,7 +146,6 @@ async function loadStop(lesson: Lesson, stop: number): Promise<OpenRunResult> {
     useLesson.setState(before);
     return opened;
   }
-  transition.speed ||= useRunState.getState().speed;
   showLesson(lesson);
   const place = await fetchRunPosition();
   if (number === transition.number) arriveAtStop(lesson, stop, place, scenario);
@@ -169,6 +171,7 @@ function hasUserChanges({ author, notes, bookmarks, branches }: RunViewModel): b
 }
 
 function showLesson(lesson: Lesson): void {
+  transition.speed ||= useRunState.getState().speed;
   requestLessonFocus();
   useUiState.setState((c) => {
     c.lesson = lesson.id;
@@ -182,23 +185,13 @@ function showLesson(lesson: Lesson): void {
 export async function resumeLesson(lesson: Lesson): Promise<void> {
   const stored = useUiState.getState().lessonRuns[lesson.id];
   const runs = stored === undefined ? [] : await engine.request('runs').catch(() => []);
-  if (
-    stored === undefined ||
-    !runs.some((r) => r.id === stored.run) ||
-    !(await openStoredRun(stored.run, lesson.title, { forLesson: true })).ok
-  )
+  const isStored = stored !== undefined && runs.some((r) => r.id === stored.run);
+  if (!isStored || !(await openStoredRun(stored.run, lesson.title, { forLesson: true })).ok)
     return void (await openLessonStop(lesson, Math.min(lessonProgressOf(lesson.id).stop, lesson.stops.length - 1)));
   transition.number++;
-  transition.speed ||= useRunState.getState().speed;
   showLesson(lesson);
-  const { stop, place, left } = stored.at;
-  useLesson.setState({
-    stop: Math.min(stop, lesson.stops.length - 1),
-    place,
-    left,
-    phase: left === null ? 'there' : 'running',
-    ...AT_STOP,
-  });
+  useLesson.setState(toLessonState(lesson, stored.at));
+  const { place, left } = stored.at;
   const now = await fetchRunPosition();
   if (left === null && place !== null && now !== null && !hasRunChangedSince(place) && now.event !== place.event)
     await seekToEvent(place.event);
@@ -244,12 +237,8 @@ async function loadPassage(lesson: Lesson, event: EventNumber): Promise<Passage 
     useLesson.setState(before);
     return null;
   }
-  return {
-    from: before.stop,
-    steps: choosePassageSteps(steps, lesson.hidesBallots === true),
-    start: { ...end, event },
-    endEvent: end.event,
-  };
+  const shownSteps = choosePassageSteps(steps, lesson.hidesBallots === true);
+  return { from: before.stop, steps: shownSteps, start: { ...end, event }, endEvent: end.event };
 }
 
 async function showPassageStep(lesson: Lesson, passage: Passage, step: number): Promise<void> {

@@ -1,8 +1,8 @@
 // Lesson editor with a live preview. Reruns the scenario up to the lesson stop at the cursor and lists errors by line.
-import { useEffect, useRef, useState, memo, type ReactNode, type KeyboardEvent, type RefObject } from 'react';
+import { useEffect, useRef, useState, memo, type KeyboardEvent, type RefObject } from 'react';
 import { Download, FileCode, FileText, Link, PencilLine, Play, TriangleAlert } from 'lucide-react';
 import { estimateLessonMinutes } from '../model/index.ts';
-import type { LessonDiagnostic, LessonParseResult } from '../model/parse-lesson.ts';
+import type { LessonParseResult } from '../model/parse-lesson.ts';
 import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { editUserLesson } from '../state/lesson-edits.ts';
 import { useUserLessons, type UserLesson } from '../state/user-lessons.ts';
@@ -28,6 +28,7 @@ import {
   findLessonStopAtLine,
   toSharedLesson,
 } from '../state/authoring.ts';
+import type { LessonDiagnostic } from '../model/diagnostics.ts';
 import './writing.css';
 
 export function LessonEditorDrawer() {
@@ -106,21 +107,8 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
           </Button>
         )}
       </div>
-      <LineNumberedEditor
-        label="Lesson source"
-        text={text}
-        bad={errors.map((m) => m.line)}
-        field={field}
-        onChange={setText}
-        onCursorLine={setLine}
-      />
-      <ProblemList errors={errors} warnings={parsed.warnings} onSelectLine={(to) => goToLine(field.current!, to)}>
-        {parsed.lesson !== null && (
-          <>
-            No errors. {pluralize(parsed.lesson.stops.length, 'step')}, about {pluralize(estimateLessonMinutes(parsed.lesson), 'minute')}.
-          </>
-        )}
-      </ProblemList>
+      <LineNumberedEditor text={text} errors={errors} field={field} onChange={setText} onCursorLine={setLine} />
+      <ProblemList {...parsed} errors={errors} onSelectLine={(to) => goToLine(field.current!, to)} />
       <details className="writing-help">
         <summary>
           <FileText className="kit-icon" aria-hidden />
@@ -152,17 +140,12 @@ function useLivePreview(id: string, parsed: LessonParseResult, stop: number): Le
   return runResult.of === scenario ? runResult.error : null;
 }
 
-interface ProblemListProps {
-  readonly errors: readonly LessonDiagnostic[];
-  readonly warnings: readonly LessonDiagnostic[];
-  readonly onSelectLine: (line: number) => void;
-  /** Shown if there are no errors or warnings. */
-  readonly children: ReactNode;
-}
-
-function ProblemList({ errors, warnings, onSelectLine, children }: ProblemListProps) {
+function ProblemList({ lesson, errors, warnings, onSelectLine }: LessonParseResult & { readonly onSelectLine: (line: number) => void }) {
   const items = [...errors, ...warnings.map(({ line, message }) => ({ line, message: `Warning: ${message}` }))];
-  if (items.length === 0) return <Status className="writing-status">{children}</Status>;
+  if (items.length === 0) {
+    const size = lesson && `${pluralize(lesson.stops.length, 'step')}, about ${pluralize(estimateLessonMinutes(lesson), 'minute')}`;
+    return <Status className="writing-status">{size && `No errors. ${size}.`}</Status>;
+  }
   return (
     <section
       className="writing-problems"
@@ -198,20 +181,16 @@ function goToLine(field: HTMLTextAreaElement, line: number): void {
 }
 
 interface LineNumberedEditorProps {
-  readonly label: string;
   readonly text: string;
-  /** One-based numbers of the lines with errors. */
-  readonly bad: readonly number[];
+  readonly errors: readonly LessonDiagnostic[];
   readonly field: RefObject<HTMLTextAreaElement | null>;
   readonly onChange: (text: string) => void;
   readonly onCursorLine: (line: number) => void;
 }
 
-/**
- * Textarea with line numbers and error highlighting. The numbers are drawn in a copy of the text behind the field, which wraps identically.
- */
-function LineNumberedEditor({ label, text, bad, field, onChange, onCursorLine }: LineNumberedEditorProps) {
-  const marked = new Set(bad);
+/** Textarea with line numbers and error marks. These are drawn in a copy of the text behind the field, which wraps identically. */
+function LineNumberedEditor({ text, errors, field, onChange, onCursorLine }: LineNumberedEditorProps) {
+  const marked = new Set(errors.map(({ line }) => line));
   // React's onSelect misses a cursor that moves without a key or the mouse.
   useEffect(() => {
     const moved = (): void => {
@@ -230,8 +209,8 @@ function LineNumberedEditor({ label, text, bad, field, onChange, onCursorLine }:
         </div>
         <textarea
           ref={field}
-          aria-label={label}
-          aria-invalid={bad.length > 0}
+          aria-label="Lesson source"
+          aria-invalid={errors.length > 0}
           spellCheck={false}
           value={text}
           onChange={(e) => {

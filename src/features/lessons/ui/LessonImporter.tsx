@@ -7,7 +7,7 @@ import { LESSONS } from '../model/index.ts';
 import { MAX_LESSON_LENGTH, parseLesson } from '../model/parse-lesson.ts';
 import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { addUserLesson, planLessonImport, replaceUserLesson, UNTITLED_LESSON_NAME } from '../state/lesson-edits.ts';
-import { usePendingLesson, useUserLessons, type QueuedLessonImport as Lesson } from '../state/user-lessons.ts';
+import { usePendingLesson, useUserLessons, type QueuedLessonImport } from '../state/user-lessons.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 import { parseUserLesson } from '../state/parse-user-lesson.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
@@ -70,7 +70,7 @@ async function store(source: string, name: string, text: string, resolveConflict
   return choice === 'replace' ? replaceUserLesson(plan.stored, text, source) : addUserLesson({ name, text, imported: true, copy: 'file' });
 }
 
-async function importLesson(pending: Lesson, resolveConflict: ResolveConflict): Promise<void> {
+async function importLesson(pending: QueuedLessonImport, resolveConflict: ResolveConflict): Promise<void> {
   const { drawer } = useUiState.getState();
   // Closing the editor saves its last keystrokes and stops its preview.
   flushSync(closeDrawer);
@@ -91,11 +91,8 @@ async function importLesson(pending: Lesson, resolveConflict: ResolveConflict): 
   const isNewText = before.find((own) => own.id === id)?.text !== parseUserLesson(id)?.text;
   if (errors.length > 0) {
     openLessonEditor(id);
-    const [{ line, message }] = errors as [(typeof errors)[number]];
-    return showImportError(
-      `${name} has ${pluralize(errors.length, 'error')}`,
-      `Line ${line}: ${message} The lesson is open in the editor.`,
-    );
+    const details = `Line ${errors[0]!.line}: ${errors[0]!.message} The lesson is open in the editor.`;
+    return showImportError(`${name} has ${pluralize(errors.length, 'error')}`, details);
   }
   await openLessonStop(parseUserLesson(id)!.lesson!, 0);
   if (drawer === 'writing' && isNewText && !pending.linked) openLessonEditor(id);

@@ -35,6 +35,7 @@ import { setSequenceGuide, type SequenceGuide, type StepTarget } from '../../../
 import { moveInSequence } from '../../../ui/state/step-playback.ts';
 import { buildLessonSequence } from '../state/lesson-sequence.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
+import { TextList } from '../../../ui/kit/TextList.tsx';
 import './lesson.css';
 
 /** Matches a scenario setting that disables a protocol rule. */
@@ -67,11 +68,7 @@ function LessonViolationNotice() {
         <p>
           <b>{`The run stopped because ${invariantNameOf(invariant)} is violated.`}</b> <span>{says}</span>
         </p>
-        <ol>
-          {facts.map((fact, i) => (
-            <li key={i}>{renumberEvents(fact)}</li>
-          ))}
-        </ol>
+        <TextList as="ol" items={facts.map((fact) => renumberEvents(fact))} />
       </div>
     </section>
   );
@@ -114,11 +111,7 @@ export function LessonPlayer() {
   const loaded = useUserLessons((own) => own.loaded);
   if (!loaded) return null;
   const lesson = findLessonById(id);
-  return lesson === null ? <LessonNotFound /> : <Player lesson={lesson} />;
-}
-
-/** Shown if the lesson ID is unknown, or its text does not parse. */
-function LessonNotFound() {
+  if (lesson !== null) return <Player lesson={lesson} />;
   return (
     <section className="kit-panel lesson" aria-label="Lesson">
       <p className="lesson-body">
@@ -255,9 +248,7 @@ function CollapsibleFeedback({ children }: { readonly children: ReactNode }): Re
   );
 }
 
-// Puts the open lesson in charge of Next and Back.
-
-/** Returns true if the student has changed the run. Next then follows that run instead of the lesson. */
+/** Puts the lesson in charge of Next and Back. Returns true if the student has changed the run, which Next then follows instead. */
 function useLessonGuide(lesson: Lesson): boolean {
   const state = useLesson();
   const progress = useUiState((c) => c.lessons[lesson.id]) ?? EMPTY_LESSON_PROGRESS;
@@ -292,7 +283,7 @@ function useLessonGuide(lesson: Lesson): boolean {
   return isOwnRun;
 }
 
-// Buttons that highlight the panels that a stop refers to, on hover, focus or click.
+/** Buttons that highlight the panels that a stop refers to, on hover, focus or click. */
 function HighlightButtons({ highlights }: { readonly highlights: readonly LessonHighlight[] }) {
   const running = useLesson((l) => l.phase === 'running');
   const isGuided = useUiState((c) => c.view === 'guided');

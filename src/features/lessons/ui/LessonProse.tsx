@@ -22,14 +22,13 @@ export const BlockMarkdown = memo(function BlockMarkdown({ blocks, className = '
   );
 });
 
-/** Renders inline Markdown. With `inButton`, links are rendered as plain text. */
-export const InlineMarkdown = memo(function InlineMarkdown({
-  source,
-  inButton = false,
-}: {
+interface InlineMarkdownProps {
   readonly source: string;
+  /** Renders links as plain text. */
   readonly inButton?: boolean;
-}) {
+}
+
+export const InlineMarkdown = memo(function InlineMarkdown({ source, inButton = false }: InlineMarkdownProps) {
   const nodes = parseInlineMarkdown(source);
   return <Markup nodes={inButton ? withoutLinks(nodes) : nodes} emphasis="dfn" />;
 });

@@ -81,32 +81,26 @@ export function LessonSummary({ lesson, progress }: LessonSummaryProps) {
         {reviewing ? (
           <ReviewQuestions cards={cards} onDone={() => setReviewing(false)} />
         ) : (
-          <NextSteps lesson={lesson} progress={progress} />
+          <div className="kit-actions lesson-finish-actions">
+            <NextOnPath kind="Lesson" name={lesson.id} />
+            <Button onClick={leaveLesson}>Explore this cluster</Button>
+            <Button onClick={() => void restartLesson(lesson)}>Restart lesson</Button>
+            <Button onClick={() => toggleDrawer('lessons')}>Learning path</Button>
+            {Object.keys(progress.answers).length > 0 && <SubmitLessonAnswers lesson={lesson} progress={progress} />}
+          </div>
         )}
       </div>
     </section>
   );
 }
 
-function NextSteps({ lesson, progress }: LessonSummaryProps) {
-  return (
-    <div className="kit-actions lesson-finish-actions">
-      <NextOnPath kind="Lesson" name={lesson.id} />
-      <Button onClick={leaveLesson}>Explore this cluster</Button>
-      <Button onClick={() => void restartLesson(lesson)}>Restart lesson</Button>
-      <Button onClick={() => toggleDrawer('lessons')}>Learning path</Button>
-      {Object.keys(progress.answers).length > 0 && <SubmitLessonAnswers lesson={lesson} progress={progress} />}
-    </div>
-  );
-}
-
-// Asks review questions from earlier lessons, one at a time. Missed questions return after a later lesson.
 interface ReviewQuestionsProps {
   /** The list must not change after mount, although answering a question changes which questions are due for review. */
   readonly cards: readonly ReviewQuestionCard[];
   readonly onDone: () => void;
 }
 
+/** Asks review questions from earlier lessons, one at a time. Missed questions return after a later lesson. */
 export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
   const [at, setAt] = useState(0);
   const [chosen, setChosen] = useState<number | null>(null);

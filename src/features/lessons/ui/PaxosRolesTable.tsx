@@ -12,13 +12,12 @@ export function PaxosRolesTable({ slot }: { readonly slot: number }) {
       <tbody>
         {frame.nodes.map((node) => {
           const cell = frame.log.rows.find((r) => r.node === node.id)?.cells[slot - frame.log.first];
-          const { proposer, acceptor, learner } = describePaxosRoles(node, cell);
           return (
             <tr key={node.id} data-down={node.status === 'up' ? undefined : true}>
               <th scope="row">n{node.id}</th>
-              <td>{proposer}</td>
-              <td>{acceptor}</td>
-              <td>{learner}</td>
+              {describeRoles(node, cell).map((text, column) => (
+                <td key={column}>{text}</td>
+              ))}
             </tr>
           );
         })}
@@ -27,20 +26,12 @@ export function PaxosRolesTable({ slot }: { readonly slot: number }) {
   );
 }
 
-interface RoleDescriptions {
-  readonly proposer: string;
-  readonly acceptor: string;
-  readonly learner: string;
-}
-
-function describePaxosRoles({ status, role, ballot, promised }: NodeViewModel, cell: LogCellViewModel | undefined): RoleDescriptions {
-  if (status === 'crashed') return { proposer: '', acceptor: 'crashed', learner: '' };
+/** Returns what the node does as proposer, acceptor and learner. */
+function describeRoles({ status, role, ballot, promised }: NodeViewModel, cell: LogCellViewModel | undefined): readonly string[] {
+  if (status === 'crashed') return ['', 'crashed', ''];
   const vote = cell === undefined || cell.ballot === null || cell.text === '' ? '' : `voted for ${cell.text} in ${cell.ballot.text}`;
   const promise = promised === null ? '' : `promised ${promised.text}`;
   const knows = cell !== undefined && (cell.state === 'chosen' || cell.state === 'applied');
-  return {
-    proposer: role === 'candidate' ? `prepares ${ballot?.text ?? ''}` : role === 'leader' ? `proposes in ${ballot?.text ?? ''}` : '',
-    acceptor: [promise, vote].filter((t) => t !== '').join(', '),
-    learner: knows ? `learned ${cell.text}` : '',
-  };
+  const proposer = role === 'candidate' ? `prepares ${ballot?.text ?? ''}` : role === 'leader' ? `proposes in ${ballot?.text ?? ''}` : '';
+  return [proposer, [promise, vote].filter(Boolean).join(', '), knows ? `learned ${cell.text}` : ''];
 }

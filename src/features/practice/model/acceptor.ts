@@ -15,7 +15,7 @@ import {
   firstDiskRecordWritten,
   incomingSender,
 } from './decision.ts';
-import type { PracticeChoice, PracticeQuestionSet, PracticeQuestion, MessageToSend, PracticeDecisionPoint } from './decision.ts';
+import type { PracticeChoice, QuestionLister, PracticeQuestion, MessageToSend, PracticeDecisionPoint } from './decision.ts';
 import { paxosAlgorithmOf } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
 /** Exercise questions that involve more log slots than this are omitted. */
@@ -26,52 +26,43 @@ const SLOTS_BELOW = 2;
 const REPLY_TYPES: readonly MessageType[] = ['Promise', 'Accepted', 'Reject', 'HeartbeatAck'];
 
 /** Handling a Prepare (rules A1, A2, D2). */
-export const PREPARE_QUESTIONS: PracticeQuestionSet = {
-  id: 'prepare',
-  questions: (s) => {
-    const m = incomingMessage(s, 'Prepare');
-    if (m === null) return null;
-    const record: DiskRecord = { type: 'promise', ballot: m.ballot, commitIndex: s.node.commitIndex };
-    const slots = votedFrom(s.node, m.firstSlot - SLOTS_BELOW);
-    return [
-      replyQuestion(s, ['Promise', 'Accepted', 'Reject'], 'A1'),
-      writeQuestion(s, { promise: record }),
-      sendTimingQuestion(s),
-      ...(slots.length > 0 && slots.length <= MAX_SLOTS ? [reportedVotesQuestion(s, slots)] : []),
-    ];
-  },
+export const prepareQuestions: QuestionLister = (s) => {
+  const m = incomingMessage(s, 'Prepare');
+  if (m === null) return null;
+  const record: DiskRecord = { type: 'promise', ballot: m.ballot, commitIndex: s.node.commitIndex };
+  const slots = votedFrom(s.node, m.firstSlot - SLOTS_BELOW);
+  return [
+    replyQuestion(s, ['Promise', 'Accepted', 'Reject'], 'A1'),
+    writeQuestion(s, { promise: record }),
+    sendTimingQuestion(s),
+    ...(slots.length > 0 && slots.length <= MAX_SLOTS ? [reportedVotesQuestion(s, slots)] : []),
+  ];
 };
 
 /** Handling an Accept (rules A3, D3). */
-export const ACCEPT_QUESTIONS: PracticeQuestionSet = {
-  id: 'accept',
-  questions: (s) => {
-    const m = incomingMessage(s, 'Accept');
-    if (m === null) return null;
-    const { ballot, slot, entry } = m;
-    const { commitIndex } = s.node;
-    return [
-      replyQuestion(s, ['Promise', 'Accepted', 'Reject'], 'A3'),
-      writeQuestion(s, { promise: { type: 'promise', ballot, commitIndex }, vote: { type: 'vote', ballot, slot, entry, commitIndex } }),
-      sendTimingQuestion(s),
-    ];
-  },
+export const acceptQuestions: QuestionLister = (s) => {
+  const m = incomingMessage(s, 'Accept');
+  if (m === null) return null;
+  const { ballot, slot, entry } = m;
+  const { commitIndex } = s.node;
+  return [
+    replyQuestion(s, ['Promise', 'Accepted', 'Reject'], 'A3'),
+    writeQuestion(s, { promise: { type: 'promise', ballot, commitIndex }, vote: { type: 'vote', ballot, slot, entry, commitIndex } }),
+    sendTimingQuestion(s),
+  ];
 };
 
 /** Questions about a heartbeat (rules A5, R2). Asked only if the node learns of chosen slots or must reject the heartbeat. */
-export const HEARTBEAT_QUESTIONS: PracticeQuestionSet = {
-  id: 'heartbeat',
-  questions: (s) => {
-    const m = incomingMessage(s, 'Heartbeat');
-    if (m === null) return null;
-    const { node } = s;
-    const slots = slotsBetween(node.commitIndex + 1, Math.max(m.commitIndex, node.log.last())).filter(
-      (n) => node.log.chosen(n) === undefined,
-    );
-    const learns = m.commitIndex > node.commitIndex && slots.length > 0 && slots.length <= MAX_SLOTS;
-    if (!learns && !isStaleBallot(node, m.ballot)) return null;
-    return [replyQuestion(s, ['HeartbeatAck', 'Reject'], 'A5'), ...(learns ? [chosenSlotsQuestion(s, slots, m.commitIndex)] : [])];
-  },
+export const heartbeatQuestions: QuestionLister = (s) => {
+  const m = incomingMessage(s, 'Heartbeat');
+  if (m === null) return null;
+  const { node } = s;
+  const slots = slotsBetween(node.commitIndex + 1, Math.max(m.commitIndex, node.log.last())).filter(
+    (n) => node.log.chosen(n) === undefined,
+  );
+  const learns = m.commitIndex > node.commitIndex && slots.length > 0 && slots.length <= MAX_SLOTS;
+  if (!learns && !isStaleBallot(node, m.ballot)) return null;
+  return [replyQuestion(s, ['HeartbeatAck', 'Reject'], 'A5'), ...(learns ? [chosenSlotsQuestion(s, slots, m.commitIndex)] : [])];
 };
 
 const isStaleBallot = (node: PaxosNode, ballot: Ballot): boolean =>

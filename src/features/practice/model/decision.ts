@@ -9,7 +9,7 @@ import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 import { paxosAlgorithmOf } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
-// A decision point of one node: its state just before the event, and its input. Contains only what the node itself knows.
+/** A decision point of one node: its state just before the event, and its input. Contains only what the node itself knows. */
 export interface PracticeDecisionPoint {
   readonly event: EventNumber;
   readonly at: Micros;
@@ -96,12 +96,8 @@ export const yesNoChoices = (noText: string): readonly PracticeChoice[] => [
 /** The selected choice IDs, keyed by question ID. */
 export type PracticeAnswers = Readonly<Record<string, readonly string[]>>;
 
-/** The exercise questions for one kind of event, such as receiving a Prepare. */
-export interface PracticeQuestionSet {
-  readonly id: string;
-  /** Returns the questions, or null for another kind of event. Uses only the node's state and input, not the simulated outcome. */
-  readonly questions: (s: PracticeDecisionPoint) => readonly PracticeQuestion[] | null;
-}
+/** Lists the questions about one kind of event, or returns null for another kind. Uses only the node's state and input, not the outcome. */
+export type QuestionLister = (s: PracticeDecisionPoint) => readonly PracticeQuestion[] | null;
 
 export interface PracticeMistake {
   readonly questionId: string;
@@ -139,16 +135,11 @@ export function gradePracticeAnswers(
   return null;
 }
 
-const sameChoices = (a: readonly string[], b: readonly string[]): boolean => a.length === b.length && a.every((id) => b.includes(id));
+export const sameChoices = (a: readonly string[], b: readonly string[]): boolean =>
+  a.length === b.length && a.every((id) => b.includes(id));
 
-// Counts a student's right and wrong first attempts per protocol rule, to recommend which rules to practice.
-interface RuleScore {
-  readonly right: number;
-  readonly wrong: number;
-}
-
-/** Counts of right and wrong answers, keyed by rule. */
-export type ScoresByRule = Readonly<Record<string, RuleScore>>;
+/** A student's right and wrong first attempts by protocol rule, which tell the rules to practice. */
+export type ScoresByRule = Readonly<Record<string, { readonly right: number; readonly wrong: number }>>;
 
 /** Scores a student's first attempt at an exercise step. Answers up to the first mistake count; later answers do not. */
 export function recordFirstAttempt(
@@ -157,7 +148,7 @@ export function recordFirstAttempt(
   answers: PracticeAnswers,
   mistake: PracticeMistake | null,
 ): ScoresByRule {
-  const counted: Record<string, RuleScore> = { ...scores };
+  const counted = { ...scores };
   for (const question of applicableQuestions(questions, answers)) {
     const wrong = question.id === mistake?.questionId;
     const rule = wrong ? mistake.rule : question.rule(answers[question.id] ?? [], answers);

@@ -6,14 +6,27 @@ import { beginDiskReplay } from '../../../protocols/paxos/algorithm/recovery.ts'
 import { cloneSimNode, type EventRecord, type SimNode, type World } from '../../../core/sim/index.ts';
 import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
-import { ACCEPT_QUESTIONS, HEARTBEAT_QUESTIONS, PREPARE_QUESTIONS } from './acceptor.ts';
-import { PROMISE_QUESTIONS, REJECT_QUESTIONS, TIMEOUT_QUESTIONS, ACCEPTED_QUESTIONS, CLIENT_REQUEST_QUESTIONS } from './proposer.ts';
+import { prepareQuestions, acceptQuestions, heartbeatQuestions } from './acceptor.ts';
+import { timeoutQuestions, promiseQuestions, rejectQuestions, acceptedQuestions, requestQuestions } from './proposer.ts';
 import { computeCorrectAnswers } from './decision.ts';
-import type { PracticeQuestionSet, PracticeAnswers, PracticeQuestion, PracticeDecisionPoint } from './decision.ts';
+import type { PracticeAnswers, PracticeQuestion, PracticeDecisionPoint } from './decision.ts';
 import { findExposedMisconceptions, type MisconceptionName } from './misconceptions.ts';
 import { generatePracticeRun, type ExerciseEdition } from './random-run.ts';
 import { isInstructive, MIN_STEPS, selectByCategory, selectByMisconception, type StepCandidate } from './step-selection.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
+
+/** The kinds of event in which a student decides. */
+const QUESTIONS_BY_DECISION = {
+  prepare: prepareQuestions,
+  accept: acceptQuestions,
+  heartbeat: heartbeatQuestions,
+  'time-out': timeoutQuestions,
+  promise: promiseQuestions,
+  reject: rejectQuestions,
+  accepted: acceptedQuestions,
+  request: requestQuestions,
+};
+export type Decision = keyof typeof QUESTIONS_BY_DECISION;
 
 export interface PracticeLevel {
   /** Identifies the difficulty level in URLs. */
@@ -22,15 +35,15 @@ export interface PracticeLevel {
   readonly difficulty: 'Easy' | 'Medium' | 'Hard' | 'Expert';
   readonly description: string;
   readonly nodes: number;
-  readonly decisions: readonly PracticeQuestionSet[];
+  readonly decisions: readonly Decision[];
   /** IDs of the questions that are not asked at this difficulty level. */
   readonly omittedQuestions: readonly string[];
   /** Every exercise of the current edition exposes at least one of these misconceptions, preferably the first. */
   readonly focus: readonly MisconceptionName[];
 }
 
-const FOLLOWER_DECISIONS = [PREPARE_QUESTIONS, ACCEPT_QUESTIONS, HEARTBEAT_QUESTIONS];
-const LEADER_DECISIONS = [TIMEOUT_QUESTIONS, PROMISE_QUESTIONS, ACCEPTED_QUESTIONS, CLIENT_REQUEST_QUESTIONS, REJECT_QUESTIONS];
+const FOLLOWER_DECISIONS: readonly Decision[] = ['prepare', 'accept', 'heartbeat'];
+const LEADER_DECISIONS: readonly Decision[] = ['time-out', 'promise', 'accepted', 'request', 'reject'];
 const COMPETING_VALUES: readonly MisconceptionName[] = [
   'the most reported value wins',
   'a leader keeps its own value',
@@ -45,7 +58,7 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
     description:
       'Promise, vote or reject, and decide what to write to disk first. A write survives a crash only after fsync has flushed it to disk.',
     nodes: 3,
-    decisions: [PREPARE_QUESTIONS, ACCEPT_QUESTIONS],
+    decisions: ['prepare', 'accept'],
     omittedQuestions: ['reports'],
     focus: ['a vote is never replaced'],
   },
@@ -83,7 +96,7 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
 
 export interface ExerciseStep {
   readonly situation: PracticeDecisionPoint;
-  readonly decision: string;
+  readonly decision: Decision;
   readonly questions: readonly PracticeQuestion[];
   /** Explains what the simulated node did in this exercise step, and why. */
   readonly description: string;
@@ -120,22 +133,20 @@ export function makeExercise(level: PracticeLevel, seed: number, edition: Exerci
 }
 
 function exerciseFromRun(level: PracticeLevel, seed: number, edition: ExerciseEdition, runSeed: number): PracticeExercise {
-  const recorder = new DecisionRecorder(level);
+  const histories: NodeHistory[] = [];
   const scenario = generatePracticeRun(`Be the node: ${level.id} ${seed}`, runSeed, level.nodes, edition, (record, world) =>
-    recorder.onEvent(record as EventRecord<MultiPaxos>, asPaxosWorld(world)),
+    recordEvent(histories, level, record as EventRecord<MultiPaxos>, asPaxosWorld(world)),
   );
   const stream = makeRandomStream(runSeed, `practice ${level.id}`);
-  const choices = recorder.nodes.map(({ id, decisionPoints }) => ({
+  const choices = histories.map(({ id, decisionPoints }) => ({
     id,
     ...(edition === 1 ? selectByCategory(decisionPoints, stream) : selectByMisconception(decisionPoints, level.focus, stream)),
   }));
   const maxScore = Math.max(...choices.map((c) => c.score));
-  const { id, steps } = pickRandom(
-    stream,
-    choices.filter((c) => c.score === maxScore),
-  );
+  const best = choices.filter((c) => c.score === maxScore);
+  const { id, steps } = pickRandom(stream, best);
   const inTimeOrder = [...steps].sort((a, b) => a.situation.event - b.situation.event);
-  return { level, seed, edition, node: id, steps: toExerciseSteps(inTimeOrder, recorder.nodes[id - 1]!.eventTexts), scenario };
+  return { level, seed, edition, node: id, steps: toExerciseSteps(inTimeOrder, histories[id - 1]!.eventTexts), scenario };
 }
 
 type DecisionPoint = Omit<ExerciseStep, 'eventsSince'> & StepCandidate;
@@ -152,64 +163,45 @@ interface NodeHistory {
   before: SimNode<MultiPaxos>;
 }
 
-/** Records every decision point of every node, with the node's state just before it. */
-class DecisionRecorder {
-  readonly nodes: NodeHistory[] = [];
-  private readonly level: PracticeLevel;
-
-  constructor(level: PracticeLevel) {
-    this.level = level;
+/** Adds the event to its node's history, and keeps each node's latest state for its next decision point. */
+function recordEvent(histories: NodeHistory[], level: PracticeLevel, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): void {
+  const actor = histories[record.actor - 1];
+  if (actor !== undefined) {
+    const { text, topics } = describeEvent(record, world);
+    const situation = toSituation(actor.before, record);
+    const point = situation && toDecisionPoint(level, situation, text);
+    if (point !== null) actor.decisionPoints.push(point);
+    if (!topics.includes('heartbeat')) actor.eventTexts.push({ event: record.number, text });
   }
-
-  onEvent(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): void {
-    const input = inputOf(record);
-    const actor = this.nodes[record.actor - 1];
-    if (actor !== undefined) {
-      const { text, topics } = describeEvent(record, world);
-      const point = input === null ? null : this.decisionPointAt(actor.before, record, input, text);
-      if (point !== null) actor.decisionPoints.push(point);
-      if (!topics.includes('heartbeat')) actor.eventTexts.push({ event: record.number, text });
-    }
-    for (const n of world.nodes)
-      if (this.nodes[n.id - 1] === undefined)
-        this.nodes.push({ id: n.id, decisionPoints: [], eventTexts: [], before: cloneSimNode(world.rules, n) });
-      else if (n.id === record.actor || record.happening.kind === 'input') this.nodes[n.id - 1]!.before = cloneSimNode(world.rules, n);
-  }
-
-  private decisionPointAt(
-    before: SimNode<MultiPaxos>,
-    record: EventRecord<MultiPaxos>,
-    input: NodeInput,
-    description: string,
-  ): DecisionPoint | null {
-    if (before.status !== 'up') return null;
-    const { node, disk } = before;
-    const records = Array.from({ length: disk.rows.length }, (_, i) => disk.rows.get(i)!.record);
-    const synced = beginDiskReplay();
-    for (const r of records.slice(0, disk.durable)) paxosAlgorithmOf(node.settings).replayRecord(synced, r);
-    const unsynced = records.slice(disk.durable);
-    const situation: PracticeDecisionPoint = { event: record.number, at: record.at, node, unsynced, syncedPromise: synced.promised, input };
-    for (const { id, questions: questionsOf } of this.level.decisions) {
-      const questions = questionsOf(situation)?.filter((p) => !this.level.omittedQuestions.includes(p.id));
-      if (questions === undefined) continue;
-      const correct = computeCorrectAnswers(situation, questions);
-      const misconceptions = findExposedMisconceptions(situation, id, questions, correct);
-      return {
-        situation,
-        decision: id,
-        questions,
-        description,
-        misconceptions,
-        firstAnswer: correct[questions[0]!.id]!.join(),
-        kind: kindOf(id, questions, correct),
-        questionCount: Object.keys(correct).length,
-      };
-    }
-    return null;
-  }
+  for (const n of world.nodes)
+    if (histories[n.id - 1] === undefined)
+      histories.push({ id: n.id, decisionPoints: [], eventTexts: [], before: cloneSimNode(world.rules, n) });
+    else if (n.id === record.actor || record.happening.kind === 'input') histories[n.id - 1]!.before = cloneSimNode(world.rules, n);
 }
 
-/** Returns the message or timer that the node handled in this event, if any. */
+/** Returns null unless the node was up and handled a message or a timer. */
+function toSituation({ status, node, disk }: SimNode<MultiPaxos>, record: EventRecord<MultiPaxos>): PracticeDecisionPoint | null {
+  const input = inputOf(record);
+  if (input === null || status !== 'up') return null;
+  const records = Array.from({ length: disk.rows.length }, (_, i) => disk.rows.get(i)!.record);
+  const synced = beginDiskReplay();
+  for (const r of records.slice(0, disk.durable)) paxosAlgorithmOf(node.settings).replayRecord(synced, r);
+  return { event: record.number, at: record.at, node, unsynced: records.slice(disk.durable), syncedPromise: synced.promised, input };
+}
+
+function toDecisionPoint(level: PracticeLevel, situation: PracticeDecisionPoint, description: string): DecisionPoint | null {
+  for (const decision of level.decisions) {
+    const questions = QUESTIONS_BY_DECISION[decision](situation)?.filter(({ id }) => !level.omittedQuestions.includes(id));
+    if (questions === undefined) continue;
+    const correct = computeCorrectAnswers(situation, questions);
+    const misconceptions = findExposedMisconceptions(situation, decision, questions, correct);
+    const step = { situation, decision, questions, description, misconceptions };
+    const firstAnswer = correct[questions[0]!.id]!.join();
+    return { ...step, firstAnswer, kind: kindOf(decision, questions, correct), questionCount: Object.keys(correct).length };
+  }
+  return null;
+}
+
 function inputOf({ happening: h }: EventRecord<MultiPaxos>): NodeInput | null {
   if (h.kind === 'deliver' && !isClient(h.flight.to)) return { kind: 'message', from: h.flight.from, message: h.flight.message };
   return h.kind === 'timer' ? { kind: 'timer', timer: h.timer } : null;

@@ -7,7 +7,7 @@ import { isSynced, slotsBetween } from './acceptor.ts';
 import { reportedVotesIn, isPendingCommand } from './proposer.ts';
 import { quoteCommand, computeCorrectAnswers, NONE_OF_THESE_CHOICE, incomingMessage, incomingSender } from './decision.ts';
 import type { PracticeAnswers, PracticeDecisionPoint } from './decision.ts';
-import type { ExerciseStep } from './exercise.ts';
+import type { ExerciseStep, Decision } from './exercise.ts';
 
 interface ExplanationContext {
   readonly s: PracticeDecisionPoint;
@@ -206,6 +206,7 @@ const explainRequest: Explainer = ({ s, self, correct, chosen }) => {
     return `${command} is the client’s request ${sequence}, and ${self} has already applied its request ${applied}. A retry must not run again.`;
   const occupant = proposals.get(Number(chosen[0]));
   const windowEnd = s.node.commitIndex + s.node.settings.window;
+  const outcome = action === 'wait' ? `${command} waits in the queue` : `${self} proposes ${command} in slot ${action}`;
   return sentences(
     chosen[0] === 'answer' && `${self} has not applied ${command} yet, so it has no result to send.`,
     occupant !== undefined && `${self} has already proposed ${nameEntry(occupant.entry)} in slot ${chosen[0]} in this ballot.`,
@@ -213,18 +214,12 @@ const explainRequest: Explainer = ({ s, self, correct, chosen }) => {
       isPendingCommand(s, incomingMessage(s, 'Request')!) &&
       `${command} is already in progress, so ${self} may ignore this retry. Handling it as new is also safe, because it runs only once.`,
     action === 'known' && `This request is a retry, and ${command} is already in progress.`,
-    `The next free slot is ${nextSlot}, and the window ends at slot ${windowEnd}${
-      action === 'known'
-        ? '.'
-        : action === 'wait'
-          ? `, so ${command} waits in the queue.`
-          : `, so ${self} proposes ${command} in slot ${action}.`
-    }`,
+    `The next free slot is ${nextSlot}, and the window ends at slot ${windowEnd}${action === 'known' ? '' : `, so ${outcome}`}.`,
   );
 };
 
-/** By question set, then by question. All `slot-N` questions share the key `slot`. */
-const EXPLAINERS: Readonly<Record<string, Readonly<Record<string, Explainer>>>> = {
+/** By decision, then by question. All `slot-N` questions share the key `slot`. */
+const EXPLAINERS: Readonly<Record<Decision, Readonly<Record<string, Explainer>>>> = {
   prepare: { answer: explainPrepareReply, write: explainWrite, leave: explainReplyTiming, reports: explainReportedVotes },
   accept: { answer: explainAcceptReply, write: explainWrite, leave: explainReplyTiming },
   heartbeat: { answer: explainHeartbeatReply, chosen: explainLearnedSlots },
@@ -237,12 +232,7 @@ const EXPLAINERS: Readonly<Record<string, Readonly<Record<string, Explainer>>>> 
 
 /** Explains one question of a step. The answers to the earlier questions must be correct. */
 export function explainAnswer({ situation: s, decision, questions }: ExerciseStep, questionId: string, answers: PracticeAnswers): string {
-  const explain = EXPLAINERS[decision]![questionId.replace(/-\d+$/, '')]!;
-  return explain({
-    s,
-    self: formatAddress(s.node.id),
-    questionId,
-    correct: computeCorrectAnswers(s, questions),
-    chosen: answers[questionId] ?? [],
-  });
+  const explain = EXPLAINERS[decision][questionId.replace(/-\d+$/, '')]!;
+  const correct = computeCorrectAnswers(s, questions);
+  return explain({ s, self: formatAddress(s.node.id), questionId, correct, chosen: answers[questionId] ?? [] });
 }

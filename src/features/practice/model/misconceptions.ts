@@ -11,7 +11,7 @@ import type { PracticeAnswers, PracticeQuestion, PracticeDecisionPoint } from '.
 type MistakenAnswer = (s: PracticeDecisionPoint, question: PracticeQuestion) => readonly string[] | null;
 
 interface Misconception {
-  /** The question set, and the start of the question's ID. */
+  /** The decision, and the start of the question's ID. */
   readonly question: readonly [decision: string, id: string];
   readonly answer: MistakenAnswer;
 }

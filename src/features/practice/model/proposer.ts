@@ -1,5 +1,5 @@
-// Exercise questions for a candidate or leader: its ballot, when it sends Prepares, whether it is elected, what it proposes first and when
-// it steps down (rules E1, D1, L1, L3, L7).
+// Exercise questions for a candidate or leader: its ballot, when it sends Prepares, whether it is elected, what it proposes, when it steps
+// down, and which slots are chosen and can be applied.
 import type { NodeId, Slot } from '../../../base/index.ts';
 import { compareBallots, formatBallot, sameBallot, formatEntry, nodeBit, formatOperation } from '../../../protocols/common/index.ts';
 import type { Ballot, ClientRequest } from '../../../protocols/common/index.ts';
@@ -16,83 +16,71 @@ import {
   labelEntry,
   NONE_OF_THESE_CHOICE,
 } from './decision.ts';
-import type { PracticeQuestionSet, PracticeQuestion, PracticeDecisionPoint, PracticeChoice } from './decision.ts';
+import type { QuestionLister, PracticeQuestion, PracticeDecisionPoint, PracticeChoice } from './decision.ts';
 import { paxosAlgorithmOf } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 import type { LeaderState } from '../../../protocols/paxos/algorithm/node.ts';
 
 /** An exercise omits situations in which the new leader must propose in more slots than this. */
 const MAX_PROPOSED_SLOTS = 4;
+const MAX_APPLIED_SLOTS = 6;
 
 /** (rules E1, D1) The election timer fires. */
-export const TIMEOUT_QUESTIONS: PracticeQuestionSet = {
-  id: 'time-out',
-  questions: (s) => {
-    const { input, node } = s;
-    if (
-      input.kind !== 'timer' ||
-      input.timer !== 'election' ||
-      node.role !== 'follower' ||
-      !paxosAlgorithmOf(node.settings).isMember(node) ||
-      node.settings.preVote
-    )
-      return null;
-    const round = node.roundSeen + 1;
-    const other = activeMembers(node).find((m) => m !== node.id)!;
-    const ballots: readonly Ballot[] = [
-      { round: round - 1, node: node.id },
-      { round, node: node.id },
-      { round, node: node.promised.node === node.id || node.promised.node === 0 ? other : node.promised.node },
-    ];
-    // The round varies the position of the correct choice.
-    const rotated = ballots.map((_, i) => ballots[(i + round) % ballots.length]!);
-    return [
-      {
-        id: 'ballot',
-        prompt: `n${node.id} has not heard from a leader within its election timeout, so it starts an election in a new round. Which ballot does it use?`,
-        choices: rotated.filter((b) => b.round > 0).map((b) => ({ id: formatBallot(b), text: formatBallot(b) })),
-        decided: (effects) => effects.flatMap((e) => (e.kind === 'candidate' ? [formatBallot(e.ballot)] : [])),
-        rule: () => 'E1',
+export const timeoutQuestions: QuestionLister = (s) => {
+  const { input, node } = s;
+  if (input.kind !== 'timer' || input.timer !== 'election' || node.role !== 'follower') return null;
+  if (!paxosAlgorithmOf(node.settings).isMember(node) || node.settings.preVote) return null;
+  const round = node.roundSeen + 1;
+  const other = activeMembers(node).find((m) => m !== node.id)!;
+  const ballots: readonly Ballot[] = [
+    { round: round - 1, node: node.id },
+    { round, node: node.id },
+    { round, node: node.promised.node === node.id || node.promised.node === 0 ? other : node.promised.node },
+  ];
+  // The round varies the position of the correct choice.
+  const rotated = ballots.map((_, i) => ballots[(i + round) % ballots.length]!);
+  return [
+    {
+      id: 'ballot',
+      prompt: `n${node.id} has not heard from a leader within its election timeout, so it starts an election in a new round. Which ballot does it use?`,
+      choices: rotated.filter((b) => b.round > 0).map((b) => ({ id: formatBallot(b), text: formatBallot(b) })),
+      decided: (effects) => effects.flatMap((e) => (e.kind === 'candidate' ? [formatBallot(e.ballot)] : [])),
+      rule: () => 'E1',
+    },
+    {
+      id: 'leave',
+      prompt: `How early can n${node.id} send Prepare?`,
+      choices: [
+        { id: 'now', text: 'Immediately' },
+        { id: 'synced', text: 'After fsync of its own promise' },
+      ],
+      decided: (effects) => {
+        const sent = messagesToSend(effects).find((l) => l.message.type === 'Prepare');
+        return sent === undefined ? [] : [sent.waitsForSync ? 'synced' : 'now'];
       },
-      {
-        id: 'leave',
-        prompt: `How early can n${node.id} send Prepare?`,
-        choices: [
-          { id: 'now', text: 'Immediately' },
-          { id: 'synced', text: 'After fsync of its own promise' },
-        ],
-        decided: (effects) => {
-          const sent = messagesToSend(effects).find((l) => l.message.type === 'Prepare');
-          return sent === undefined ? [] : [sent.waitsForSync ? 'synced' : 'now'];
-        },
-        rule: () => 'D1',
-      },
-    ];
-  },
+      rule: () => 'D1',
+    },
+  ];
 };
 
 /** (rules L1, L3) A candidate receives a promise for its ballot, possibly its own. */
-export const PROMISE_QUESTIONS: PracticeQuestionSet = {
-  id: 'promise',
-  questions: (s) => {
-    const m = incomingMessage(s, 'Promise');
-    const { candidacy } = s.node;
-    if (m === null || candidacy === null || !sameBallot(m.ballot, candidacy.ballot) || candidacy.promises.has(incomingSender(s)))
-      return null;
-    const promises = [...candidacy.promises.values(), m];
-    const slots = slotsToPropose(s, promises);
-    if (slots.length > MAX_PROPOSED_SLOTS) return null;
-    const ballot = formatBallot(m.ballot);
-    return [
-      {
-        id: 'lead',
-        prompt: `Is n${s.node.id} now the leader in ballot ${ballot}?`,
-        choices: yesNoChoices('No, it needs more promises'),
-        decided: (effects) => [effects.some((e) => e.kind === 'lead') ? 'yes' : 'no'],
-        rule: () => 'L1',
-      },
-      ...slots.map((slot) => proposalQuestion(slot, reportedVotesIn(s, slot))),
-    ];
-  },
+export const promiseQuestions: QuestionLister = (s) => {
+  const m = incomingMessage(s, 'Promise');
+  const { candidacy } = s.node;
+  if (m === null || candidacy === null || !sameBallot(m.ballot, candidacy.ballot) || candidacy.promises.has(incomingSender(s))) return null;
+  const promises = [...candidacy.promises.values(), m];
+  const slots = slotsToPropose(s, promises);
+  if (slots.length > MAX_PROPOSED_SLOTS) return null;
+  const ballot = formatBallot(m.ballot);
+  return [
+    {
+      id: 'lead',
+      prompt: `Is n${s.node.id} now the leader in ballot ${ballot}?`,
+      choices: yesNoChoices('No, it needs more promises'),
+      decided: (effects) => [effects.some((e) => e.kind === 'lead') ? 'yes' : 'no'],
+      rule: () => 'L1',
+    },
+    ...slots.map((slot) => proposalQuestion(slot, reportedVotesIn(s, slot))),
+  ];
 };
 
 /** (rule L3) The slots that are not known to be chosen, up to the highest reported vote. */
@@ -129,51 +117,41 @@ function proposalQuestion(slot: Slot, reported: readonly ReportedVote[]): Practi
 const entryOf = (e: Extract<PaxosNodeEffect, { kind: 'propose' }>): string => (e.why === 'new' ? 'new' : formatEntry(e.entry));
 
 /** (rules L7, E2) A leader or candidate receives a Reject. */
-export const REJECT_QUESTIONS: PracticeQuestionSet = {
-  id: 'reject',
-  questions: (s) => {
-    const m = incomingMessage(s, 'Reject');
-    const { role, ballot } = s.node;
-    // Skip a late Reject of an earlier ballot that reports a higher ballot: the spec allows both continuing and stepping down.
-    if (m === null || role === 'follower' || sameBallot(m.refused, ballot) !== compareBallots(m.promised, ballot) > 0) return null;
-    const activity = role === 'leader' ? 'lead' : 'ask for promises';
-    return [
-      {
-        id: 'stay',
-        prompt: `Does n${s.node.id} continue to ${activity} in ballot ${formatBallot(ballot)}?`,
-        choices: yesNoChoices('No, it becomes a follower'),
-        decided: (effects) => [effects.some((e) => e.kind === 'step-down') ? 'no' : 'yes'],
-        rule: () => (role === 'leader' ? 'L7' : 'E2'),
-      },
-    ];
-  },
+export const rejectQuestions: QuestionLister = (s) => {
+  const m = incomingMessage(s, 'Reject');
+  const { role, ballot } = s.node;
+  // Skip a late Reject of an earlier ballot that reports a higher ballot: the spec allows both continuing and stepping down.
+  if (m === null || role === 'follower' || sameBallot(m.refused, ballot) !== compareBallots(m.promised, ballot) > 0) return null;
+  const activity = role === 'leader' ? 'lead' : 'ask for promises';
+  return [
+    {
+      id: 'stay',
+      prompt: `Does n${s.node.id} continue to ${activity} in ballot ${formatBallot(ballot)}?`,
+      choices: yesNoChoices('No, it becomes a follower'),
+      decided: (effects) => [effects.some((e) => e.kind === 'step-down') ? 'no' : 'yes'],
+      rule: () => (role === 'leader' ? 'L7' : 'E2'),
+    },
+  ];
 };
 
-// Exercise questions for a leader that receives a vote or a request: whether the slot is chosen, which slots it may apply and what it does
-// with a command (rules R1, R3, L4, L5, S2).
-const MAX_APPLIED_SLOTS = 6;
-
 /** Handling an Accepted message (rules R1, R3). */
-export const ACCEPTED_QUESTIONS: PracticeQuestionSet = {
-  id: 'accepted',
-  questions: (s) => {
-    const m = incomingMessage(s, 'Accepted');
-    const { leadership: l, log, appliedIndex } = s.node;
-    if (m === null || l === null || !sameBallot(m.ballot, l.ballot)) return null;
-    const open = l.proposals.get(m.slot);
-    if (open === undefined || (open.votes & nodeBit(incomingSender(s))) !== 0) return null;
-    const slots = slotsBetween(appliedIndex + 1, Math.max(m.slot, log.last()));
-    return [
-      {
-        id: 'chosen',
-        prompt: `Does n${s.node.id} now know that ${open.entry.type === 'noop' ? 'the no-op' : quoteCommand(labelEntry(open.entry))} is chosen in slot ${m.slot}?`,
-        choices: yesNoChoices('Not yet'),
-        decided: (effects) => [effects.some((e) => e.kind === 'chosen' && e.slot === m.slot) ? 'yes' : 'no'],
-        rule: () => 'R1',
-      },
-      ...(slots.length > MAX_APPLIED_SLOTS ? [] : [appliedSlotsQuestion(slots)]),
-    ];
-  },
+export const acceptedQuestions: QuestionLister = (s) => {
+  const m = incomingMessage(s, 'Accepted');
+  const { leadership: l, log, appliedIndex } = s.node;
+  if (m === null || l === null || !sameBallot(m.ballot, l.ballot)) return null;
+  const open = l.proposals.get(m.slot);
+  if (open === undefined || (open.votes & nodeBit(incomingSender(s))) !== 0) return null;
+  const slots = slotsBetween(appliedIndex + 1, Math.max(m.slot, log.last()));
+  return [
+    {
+      id: 'chosen',
+      prompt: `Does n${s.node.id} now know that ${open.entry.type === 'noop' ? 'the no-op' : quoteCommand(labelEntry(open.entry))} is chosen in slot ${m.slot}?`,
+      choices: yesNoChoices('Not yet'),
+      decided: (effects) => [effects.some((e) => e.kind === 'chosen' && e.slot === m.slot) ? 'yes' : 'no'],
+      rule: () => 'R1',
+    },
+    ...(slots.length > MAX_APPLIED_SLOTS ? [] : [appliedSlotsQuestion(slots)]),
+  ];
 };
 
 function appliedSlotsQuestion(slots: readonly Slot[]): PracticeQuestion {
@@ -189,38 +167,35 @@ function appliedSlotsQuestion(slots: readonly Slot[]): PracticeQuestion {
 }
 
 /** Handling a client request (rules L4, L5, S2). */
-export const CLIENT_REQUEST_QUESTIONS: PracticeQuestionSet = {
-  id: 'request',
-  questions: (s) => {
-    const m = incomingMessage(s, 'Request');
-    const { leadership: l } = s.node;
-    if (m === null || l === null || l.nextSlot <= l.recoverTo) return null;
-    const last = s.node.machine.session(m.session)?.sequence ?? 0;
-    return [
-      {
-        id: 'place',
-        prompt: `What does n${s.node.id} do with ${formatOperation(m.operation)}?`,
-        choices: requestChoices(l),
-        decided: (effects) => {
-          const proposed = effects.find((e) => e.kind === 'propose');
-          if (proposed !== undefined) return [String(proposed.slot)];
-          if (messagesToSend(effects).some((o) => o.message.type === 'Reply')) return ['answer'];
-          return [effects.some((e) => e.kind === 'known') ? 'known' : 'wait'];
-        },
-        rule: ([chosen]) => {
-          if (m.sequence <= last) return 'S2';
-          if (chosen === 'answer') return 'D5';
-          return l.proposals.has(Number(chosen)) ? 'L5' : 'L4';
-        },
-        // Rule S2: a command takes effect only once even if proposed twice, so the student may also treat a pending duplicate as new.
-        allows: ([chosen]) => {
-          if (m.sequence <= last) return chosen === 'answer';
-          const hasRoom = l.nextSlot <= s.node.commitIndex + s.node.settings.window;
-          return isPendingCommand(s, m) && (chosen === 'known' || chosen === (hasRoom ? String(l.nextSlot) : 'wait'));
-        },
+export const requestQuestions: QuestionLister = (s) => {
+  const m = incomingMessage(s, 'Request');
+  const { leadership: l } = s.node;
+  if (m === null || l === null || l.nextSlot <= l.recoverTo) return null;
+  const last = s.node.machine.session(m.session)?.sequence ?? 0;
+  return [
+    {
+      id: 'place',
+      prompt: `What does n${s.node.id} do with ${formatOperation(m.operation)}?`,
+      choices: requestChoices(l),
+      decided: (effects) => {
+        const proposed = effects.find((e) => e.kind === 'propose');
+        if (proposed !== undefined) return [String(proposed.slot)];
+        if (messagesToSend(effects).some((o) => o.message.type === 'Reply')) return ['answer'];
+        return [effects.some((e) => e.kind === 'known') ? 'known' : 'wait'];
       },
-    ];
-  },
+      rule: ([chosen]) => {
+        if (m.sequence <= last) return 'S2';
+        if (chosen === 'answer') return 'D5';
+        return l.proposals.has(Number(chosen)) ? 'L5' : 'L4';
+      },
+      // Rule S2: a command takes effect only once even if proposed twice, so the student may also treat a pending duplicate as new.
+      allows: ([chosen]) => {
+        if (m.sequence <= last) return chosen === 'answer';
+        const hasRoom = l.nextSlot <= s.node.commitIndex + s.node.settings.window;
+        return isPendingCommand(s, m) && (chosen === 'known' || chosen === (hasRoom ? String(l.nextSlot) : 'wait'));
+      },
+    },
+  ];
 };
 
 /** Whether the command is queued, or is in the log but not yet applied. */

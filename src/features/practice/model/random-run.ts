@@ -116,12 +116,8 @@ class RunGenerator {
     this.propose(second);
     const quorum = [...minority, second, ...majority.filter((n) => n !== second)].slice(0, this.quorum());
     this.partitionOff(quorum);
-    this.elect(
-      pickRandom(
-        s,
-        quorum.filter((n) => n !== second),
-      ),
-    );
+    const thirdCandidates = quorum.filter((n) => n !== second);
+    this.elect(pickRandom(s, thirdCandidates));
     this.runFor(ms(randomBetween(s, 20, 50)));
     this.healAll();
   }
@@ -156,12 +152,8 @@ class RunGenerator {
 
   /** Sends a new command to the node, and waits until the node's followers have voted. */
   private propose(to: NodeId): void {
-    const operation = {
-      op: 'put',
-      key: pickRandom(this.stream, ['x', 'y', 'z']),
-      value: String(randomBetween(this.stream, 1, 99)),
-    } as const;
-    this.do({ kind: 'command', operation, to });
+    const key = pickRandom(this.stream, ['x', 'y', 'z']);
+    this.do({ kind: 'command', operation: { op: 'put', key, value: String(randomBetween(this.stream, 1, 99)) }, to });
     this.runFor(ms(30));
   }
 

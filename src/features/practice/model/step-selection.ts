@@ -1,5 +1,5 @@
 // Selects the steps of an exercise from one node's decision points. The result is part of an edition, so existing editions must not change.
-import { groupBy, pickRandom, type RandomStream } from '../../../base/index.ts';
+import { groupBy, pickRandom, randomBelow, type RandomStream } from '../../../base/index.ts';
 import { MISCONCEPTION_NAMES, type MisconceptionName } from './misconceptions.ts';
 
 export interface StepCandidate {
@@ -27,6 +27,8 @@ const MAX_MISCONCEPTION_STEPS = 5;
 /** Outweighs all other terms of a score. */
 const FOCUS_SCORE = 1_000;
 
+const pickWhere = <T>(s: RandomStream, items: readonly T[], test: (item: T) => boolean): T => pickRandom(s, items.filter(test));
+
 const exposesAny = (names: readonly MisconceptionName[], steps: readonly Pick<StepCandidate, 'misconceptions'>[]): boolean =>
   steps.some(({ misconceptions }) => misconceptions.some((name) => names.includes(name)));
 
@@ -44,14 +46,8 @@ export function selectByCategory<Step extends StepCandidate>(candidates: readonl
   while (steps.length < MAX_STEPS && remaining.size > 0)
     for (const [kind, ofKind] of [...remaining]) {
       if (steps.length === MAX_STEPS) break;
-      const picked = pickRandom(s, ofKind);
-      steps.push(picked);
-      if (ofKind.length === 1) remaining.delete(kind);
-      else
-        remaining.set(
-          kind,
-          ofKind.filter((step) => step !== picked),
-        );
+      steps.push(...ofKind.splice(randomBelow(s, ofKind.length), 1));
+      if (ofKind.length === 0) remaining.delete(kind);
     }
   return { steps, score: new Set(steps.map((step) => step.kind)).size * MAX_STEPS + steps.length };
 }
@@ -63,13 +59,7 @@ export function selectByMisconception<Step extends StepCandidate>(
   s: RandomStream,
 ): StepSelection<Step> {
   const steps: Step[] = [];
-  const addStepFor = (name: MisconceptionName): number =>
-    steps.push(
-      pickRandom(
-        s,
-        candidates.filter((step) => exposesAny([name], [step])),
-      ),
-    );
+  const addStepFor = (name: MisconceptionName): number => steps.push(pickWhere(s, candidates, (step) => exposesAny([name], [step])));
   const available = MISCONCEPTION_NAMES.filter((name) => exposesAny([name], candidates));
   const focusRank = focus.findIndex((name) => available.includes(name));
   if (focusRank >= 0) addStepFor(focus[focusRank]!);
@@ -91,12 +81,7 @@ export function selectByMisconception<Step extends StepCandidate>(
     const lowestCost = Math.min(...unused.map(costOf));
     const cheapest = unused.filter((step) => costOf(step) === lowestCost);
     const kind = pickRandom(s, [...new Set(cheapest.map((step) => step.kind))]);
-    steps.push(
-      pickRandom(
-        s,
-        cheapest.filter((step) => step.kind === kind),
-      ),
-    );
+    steps.push(pickWhere(s, cheapest, (step) => step.kind === kind));
   }
   const variety = new Set(steps.flatMap((step) => [step.decision, ...step.misconceptions])).size;
   return { steps, score: variety + (isInstructive(steps, focus) ? FOCUS_SCORE * (focus.length - focusRank) : 0) };

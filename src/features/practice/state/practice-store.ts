@@ -40,14 +40,8 @@ export interface PracticeState {
 }
 
 const INITIAL_STEP_STATE = { answers: {}, stage: 'choosing', mistake: null } as const;
-const INITIAL_EXERCISE_STATE = {
-  ...INITIAL_STEP_STATE,
-  at: 0,
-  firstTries: [],
-  scores: {},
-  mistakeExplanations: {},
-  showingSolution: false,
-} as const;
+const INITIAL_RESULTS = { firstTries: [], scores: {}, mistakeExplanations: {} } as const;
+const INITIAL_EXERCISE_STATE = { ...INITIAL_STEP_STATE, ...INITIAL_RESULTS, at: 0, showingSolution: false } as const;
 
 export const usePracticeStore = create<PracticeState>()(() => ({ exercise: null, ...INITIAL_EXERCISE_STATE }));
 
@@ -60,11 +54,7 @@ usePracticeStore.subscribe(({ exercise }, before) => {
 
 export const randomExerciseSeed = (): number => 1 + Math.floor(Math.random() * MAX_EXERCISE_SEED);
 
-export async function startExercise(
-  level: PracticeLevel,
-  seed: number,
-  edition: ExerciseEdition = CURRENT_EXERCISE_EDITION,
-): Promise<void> {
+export async function startExercise(level: PracticeLevel, seed: number, edition?: ExerciseEdition): Promise<void> {
   await loadReleasedAlgorithms(); // Every edition runs on a released engine.
   usePracticeStore.setState({ exercise: makeExercise(level, seed, edition), ...INITIAL_EXERCISE_STATE });
   openDialog('exercise');
@@ -92,6 +82,8 @@ export function restartExercise(showingSolution: boolean): void {
 export const currentExerciseStep = ({ exercise, at }: Pick<PracticeState, 'exercise' | 'at'>): ExerciseStep | null =>
   exercise?.steps[at] ?? null;
 
+export const isStepFinished = (stage: PracticeState['stage']): boolean => stage === 'right' || stage === 'shown';
+
 /** The question that the number keys apply to: the first unanswered question, or else the last. */
 export function findActiveQuestion(questions: readonly PracticeQuestion[], answers: PracticeAnswers): PracticeQuestion | undefined {
   const shown = applicableQuestions(questions, answers);
@@ -100,7 +92,7 @@ export function findActiveQuestion(questions: readonly PracticeQuestion[], answe
 
 export function selectExerciseChoice(question: PracticeQuestion, choice: string): void {
   const { answers, stage } = usePracticeStore.getState();
-  if (stage === 'right' || stage === 'shown') return;
+  if (isStepFinished(stage)) return;
   const chosen = answers[question.id] ?? [];
   const next = question.multiple !== true ? [choice] : toggleChoice(chosen, choice);
   usePracticeStore.setState({ answers: { ...answers, [question.id]: next }, stage: 'choosing', mistake: null });

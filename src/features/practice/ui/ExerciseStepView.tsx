@@ -4,7 +4,7 @@ import { Check, X, HardDrive } from 'lucide-react';
 import { useEffect, useRef, useMemo, type KeyboardEvent } from 'react';
 import { Fact } from '../../../ui/kit/Fact.tsx';
 import { CURRENT_EXERCISE_EDITION, type PracticeExercise, type ExerciseStep } from '../model/exercise.ts';
-import { applicableQuestions, computeCorrectAnswers, type PracticeAnswers, type PracticeQuestion } from '../model/decision.ts';
+import { applicableQuestions, computeCorrectAnswers, sameChoices, type PracticeAnswers, type PracticeQuestion } from '../model/decision.ts';
 import { queueAnnouncement } from '../../../ui/state/announcements.ts';
 import { openDialog } from '../../../ui/state/ui-state.ts';
 import { AnswerList } from '../../../ui/kit/AnswerList.tsx';
@@ -55,17 +55,11 @@ function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
   );
 }
 
-interface QuestionFieldProps {
-  readonly step: ExerciseStep;
-  readonly question: PracticeQuestion;
-  readonly chosen: readonly string[];
-  /** Whether the number keys select this question's choices. */
-  readonly active: boolean;
-  readonly finished: boolean;
-  readonly wrong: boolean;
-}
-
-function QuestionField({ step, question, chosen, active, finished, wrong }: QuestionFieldProps) {
+function QuestionField({ step, question }: { readonly step: ExerciseStep; readonly question: PracticeQuestion }) {
+  const { answers: given, stage, mistake } = usePracticeStore();
+  const chosen = given[question.id] ?? [];
+  const isLocked = practiceStore.isStepFinished(stage);
+  const hasNumberKeys = !isLocked && question === practiceStore.findActiveQuestion(step.questions, given);
   const choices = question.choices.map(({ id, text }) => ({ content: text, isChosen: chosen.includes(id) }));
   const choose = (index: number, isByKey: boolean): void => {
     const { id, text } = question.choices[index]!;
@@ -78,12 +72,12 @@ function QuestionField({ step, question, chosen, active, finished, wrong }: Ques
     queueAnnouncement('selection', `${text}${state}. ${next === undefined || next === question ? '' : next.prompt}`);
   };
   return (
-    <fieldset className="practice-question" data-wrong={wrong || undefined}>
+    <fieldset className="practice-question" data-wrong={mistake?.questionId === question.id || undefined}>
       <legend>
         {question.prompt}
         {question.multiple === true && <span className="practice-many"> Select all that apply.</span>}
       </legend>
-      <AnswerList answers={choices} labels={active ? 'digits' : 'none'} isLocked={finished} onChoose={choose} />
+      <AnswerList answers={choices} labels={hasNumberKeys ? 'digits' : 'none'} isLocked={isLocked} onChoose={choose} />
     </fieldset>
   );
 }
@@ -111,7 +105,7 @@ function MoveFeedback({ step }: { readonly step: ExerciseStep }) {
           {differsFromEngine(answers, step) && `The rules allow your answer, but the simulator does this instead: ${step.description}`}
         </p>
       )}
-      {(stage === 'right' || stage === 'shown') && (
+      {practiceStore.isStepFinished(stage) && (
         <ul className="kit-stack-tight practice-reasons">
           {applicableQuestions(step.questions, answers).map(({ id }) => (
             <li key={id}>{explainAnswer(step, id, answers)}</li>
@@ -123,20 +117,10 @@ function MoveFeedback({ step }: { readonly step: ExerciseStep }) {
 }
 
 const differsFromEngine = (answers: PracticeAnswers, { situation, questions }: ExerciseStep): boolean =>
-  Object.entries(computeCorrectAnswers(situation, questions)).some(
-    ([question, chosen]) => [...chosen].sort().join() !== [...(answers[question] ?? [])].sort().join(),
-  );
+  Object.entries(computeCorrectAnswers(situation, questions)).some(([question, chosen]) => !sameChoices(chosen, answers[question] ?? []));
 
-interface StepProps {
-  readonly exercise: PracticeExercise;
-  readonly step: ExerciseStep;
-  readonly at: number;
-}
-
-export function ExerciseStepView({ exercise, step, at }: StepProps) {
-  const { answers, stage, mistake } = usePracticeStore();
-  const finished = stage === 'right' || stage === 'shown';
-  const activeQuestion = finished ? undefined : practiceStore.findActiveQuestion(step.questions, answers);
+export function ExerciseStepView({ exercise, step }: { readonly exercise: PracticeExercise; readonly step: ExerciseStep }) {
+  const { answers, at } = usePracticeStore();
   const view = useRef<HTMLDivElement>(null);
   // Take focus on mount so that the keyboard shortcuts work immediately.
   useEffect(() => view.current?.focus({ preventScroll: true }), []);
@@ -158,15 +142,7 @@ export function ExerciseStepView({ exercise, step, at }: StepProps) {
       <NodeKnowledgeView step={step} />
       <div className="practice-move">
         {applicableQuestions(step.questions, answers).map((question) => (
-          <QuestionField
-            key={question.id}
-            step={step}
-            question={question}
-            chosen={answers[question.id] ?? []}
-            active={question === activeQuestion}
-            finished={finished}
-            wrong={mistake?.questionId === question.id}
-          />
+          <QuestionField key={question.id} step={step} question={question} />
         ))}
         <MoveFeedback step={step} />
       </div>
@@ -178,8 +154,7 @@ export function ExerciseStepView({ exercise, step, at }: StepProps) {
 function handleEnter(event: KeyboardEvent): void {
   const target = event.target as HTMLElement;
   if (event.key !== 'Enter' || event.altKey || event.ctrlKey || event.metaKey || target.tagName === 'SUMMARY') return;
-  const { stage } = usePracticeStore.getState();
-  const finished = stage === 'right' || stage === 'shown';
+  const finished = practiceStore.isStepFinished(usePracticeStore.getState().stage);
   if (!finished && target.ariaPressed === 'false') return;
   event.preventDefault();
   if (finished) practiceStore.nextExerciseStep();

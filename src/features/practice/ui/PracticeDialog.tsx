@@ -65,7 +65,7 @@ export function PracticeDialog() {
 
 function PracticeFooter({ step }: { readonly step: ExerciseStep }) {
   const { stage, answers, exercise, at } = usePracticeStore();
-  if (stage === 'right' || stage === 'shown')
+  if (practiceStore.isStepFinished(stage))
     return (
       <>
         <Button
@@ -109,7 +109,7 @@ export function ExerciseDialog() {
     );
   return (
     <Dialog title={`You are n${exercise.node}`} width="wide" actions={<PracticeFooter step={step} />}>
-      <ExerciseStepView key={at} exercise={exercise} step={step} at={at} />
+      <ExerciseStepView key={at} exercise={exercise} step={step} />
     </Dialog>
   );
 }
@@ -120,6 +120,8 @@ const MAX_RULES_SHOWN = 3;
 function ExerciseSummary({ exercise }: { readonly exercise: PracticeExercise }) {
   const { firstTries, scores, mistakeExplanations, showingSolution } = usePracticeStore();
   const weakRules = rulesToPractice(scores);
+  const build = () => ({ title: 'Be the node', fragment: practiceStore.formatExerciseFragment(exercise) });
+  const copyLink = (): void => void copyShareLink({ subject: 'exercise', description: 'The link opens the same exercise.', build });
   return (
     <div className="kit-sections practice-finish">
       {!showingSolution && (
@@ -157,20 +159,11 @@ function ExerciseSummary({ exercise }: { readonly exercise: PracticeExercise }) 
         </Button>
         <Button onClick={() => openDialog('practice')}>Change level</Button>
       </p>
-      <ShareLink exercise={exercise} />
+      <p>
+        <Button icon={Link} onClick={copyLink}>
+          Copy a link to this exercise
+        </Button>
+      </p>
     </div>
-  );
-}
-
-/** A link that gives a whole class the same exercise. */
-function ShareLink({ exercise }: { readonly exercise: PracticeExercise }) {
-  const build = () => ({ title: 'Be the node', fragment: practiceStore.formatExerciseFragment(exercise) });
-  const copy = (): void => void copyShareLink({ subject: 'exercise', description: 'The link opens the same exercise.', build });
-  return (
-    <p>
-      <Button icon={Link} onClick={copy}>
-        Copy a link to this exercise
-      </Button>
-    </p>
   );
 }
