@@ -2,7 +2,7 @@
 import type { ExamQuestion } from '../../src/features/exam/model/question.ts';
 
 /** Returns a score for each option. The student picks the highest, and guesses among equal scores. */
-export type Strategy = (question: ExamQuestion) => readonly number[];
+export type GuessingStrategy = (question: ExamQuestion) => readonly number[];
 
 const textsOf = ({ options }: ExamQuestion): string[] => options.map((option) => option.text);
 const wordsOf = (text: string): string[] => text.toLowerCase().split(/[ ,]+/);
@@ -12,51 +12,54 @@ const countSharedStart = (a: string, b: string): number => [...wordsOf(a), null]
 /** Replaces each score with the number of lower scores. */
 const toRanks = (scores: readonly number[]): number[] => scores.map((score) => scores.filter((other) => other < score).length);
 
-const byText =
-  (score: (text: string, others: readonly string[], question: ExamQuestion) => number): Strategy =>
+const scoreByText =
+  (score: (text: string, others: readonly string[], question: ExamQuestion) => number): GuessingStrategy =>
   (question) =>
     textsOf(question).map((text, index, texts) => score(text, texts.toSpliced(index, 1), question));
 
-const FEATURES: Readonly<Record<string, Strategy>> = {
+const OPTION_MEASURES: Readonly<Record<string, GuessingStrategy>> = {
   position: ({ options }) => options.map((_, index) => index),
-  length: byText((text) => text.length),
-  'first number': byText((text) => numbersIn(text)[0] ?? 0),
-  'largest number': byText((text) => Math.max(0, ...numbersIn(text))),
-  'words in common': byText(
+  length: scoreByText((text) => text.length),
+  'first number': scoreByText((text) => numbersIn(text)[0] ?? 0),
+  'largest number': scoreByText((text) => Math.max(0, ...numbersIn(text))),
+  'words in common': scoreByText(
     (text, others) =>
       sum(others.map((other) => wordsOf(text).filter((word) => wordsOf(other).includes(word)).length)) / wordsOf(text).length,
   ),
-  'shared beginning': byText((text, others) => sum(others.map((other) => countSharedStart(text, other)))),
-  'numbers out of order': byText((text) => Number(numbersIn(text).some((number, index, all) => number > (all[index + 1] ?? number)))),
-  'number in the prompt': byText((text, _, { prompt }) => Number(numbersIn(text).every((number) => numbersIn(prompt).includes(number)))),
-  'value in the table': byText((text, _, { table }) => Number(JSON.stringify(table).includes(`"${text.split(' ')[0]!}"`))),
+  'shared beginning': scoreByText((text, others) => sum(others.map((other) => countSharedStart(text, other)))),
+  'numbers out of order': scoreByText((text) => Number(numbersIn(text).some((number, index, all) => number > (all[index + 1] ?? number)))),
+  'number in the prompt': scoreByText((text, _, { prompt }) =>
+    Number(numbersIn(text).every((number) => numbersIn(prompt).includes(number))),
+  ),
+  'value in the table': scoreByText((text, _, { table }) => Number(JSON.stringify(table).includes(`"${text.split(' ')[0]!}"`))),
 };
 
-/** Each feature gives four strategies: its highest, second highest, second lowest and lowest option. */
-export const FIXED_STRATEGIES: readonly (readonly [string, Strategy])[] = Object.entries(FEATURES).flatMap(([name, feature]) =>
-  ['lowest', 'second lowest', 'second highest', 'highest'].map((label, rank): [string, Strategy] => [
-    `${label} ${name}`,
-    (question) => toRanks(feature(question)).map((each) => -Math.abs(each - rank)),
-  ]),
+/** Each measure gives four strategies: its highest, second highest, second lowest and lowest option. */
+export const FIXED_STRATEGIES: readonly (readonly [string, GuessingStrategy])[] = Object.entries(OPTION_MEASURES).flatMap(
+  ([name, measure]) =>
+    ['lowest', 'second lowest', 'second highest', 'highest'].map((label, rank): [string, GuessingStrategy] => [
+      `${label} ${name}`,
+      (question) => toRanks(measure(question)).map((each) => -Math.abs(each - rank)),
+    ]),
 );
 
-/** Describes each option. A memorizer counts how often each description was the correct one. */
-type Describer = (question: ExamQuestion) => readonly string[];
+/** Describes each option. A student who memorizes earlier keys counts how often an option with each description was correct. */
+type OptionDescriber = (question: ExamQuestion) => readonly string[];
 
 const withoutValueNames = (text: string): string => text.replaceAll(/\b[E-Z]\b/g, 'X');
 
-export const MEMORIZERS: Readonly<Record<string, Describer>> = {
+export const MEMORIZERS: Readonly<Record<string, OptionDescriber>> = {
   text: (question) => textsOf(question).map(withoutValueNames),
   form: (question) => textsOf(question).map((text) => withoutValueNames(text).replaceAll(/\d+/g, '0')),
   'all four texts': (question) => textsOf(question).map((text, _, texts) => withoutValueNames([text, ...texts.toSorted()].join('|'))),
   ranks(question) {
-    const ranks = ['length', 'first number', 'words in common'].map((name) => toRanks(FEATURES[name]!(question)));
+    const ranks = ['length', 'first number', 'words in common'].map((name) => toRanks(OPTION_MEASURES[name]!(question)));
     return question.options.map((_, index) => ranks.map((each) => each[index]).join());
   },
 };
 
 /** Returns the strategy of a student who has seen `questions` with their keys. An unseen description counts as correct once in four. */
-export function memorize(describe: Describer, questions: readonly ExamQuestion[]): Strategy {
+export function memorize(describe: OptionDescriber, questions: readonly ExamQuestion[]): GuessingStrategy {
   const counts = new Map<string, { seen: number; correct: number }>();
   for (const question of questions)
     for (const [index, description] of describe(question).entries()) {
@@ -71,7 +74,7 @@ export function memorize(describe: Describer, questions: readonly ExamQuestion[]
 }
 
 /** Returns the expected number of points for each question, from 0 to 1. */
-export const scoreStrategy = (strategy: Strategy, questions: readonly ExamQuestion[]): number[] =>
+export const scoreStrategy = (strategy: GuessingStrategy, questions: readonly ExamQuestion[]): number[] =>
   questions.map((question) => {
     const scores = strategy(question);
     const best = Math.max(...scores);

@@ -8,9 +8,8 @@ import { drawLogTableFigure } from '../../../core/print/table-figure.ts';
 import { notationForProtocol, protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { examTitleOf, formatQuestionSettings, showsOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
-import { notateQuestion } from './notate-question.ts';
-import { correctOptionOf, describeMisconception, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
-import { formatAlternatives, integersBetween } from './sampling.ts';
+import { correctOptionOf, describeMisconception, notateQuestion, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
+import { formatAlternatives } from './sampling.ts';
 
 /** The number of ruled lines for a written answer. */
 const ANSWER_LINES = 5;
@@ -109,12 +108,9 @@ function renderOverview(request: ExamRequest, variants: readonly ExamVariant[]):
   const header = ['Var.', ...questions.map((_, index) => `Q${index + 1}`)];
   const widths = [1, ...questions.map((settings) => (showsOptions(settings) ? 1 : 3))];
   // Short tables repeat the header, so that every page has one.
-  const answerTables = integersBetween(1, Math.ceil(variants.length / VARIANTS_PER_TABLE)).map((number): PrintBlock => ({
-    kind: 'group',
-    blocks: [
-      { kind: 'table', widths, rows: [header, ...answerRows.slice((number - 1) * VARIANTS_PER_TABLE, number * VARIANTS_PER_TABLE)] },
-    ],
-  }));
+  const answerTables: PrintBlock[] = [];
+  for (let first = 0; first < variants.length; first += VARIANTS_PER_TABLE)
+    answerTables.push(group([{ kind: 'table', widths, rows: [header, ...answerRows.slice(first, first + VARIANTS_PER_TABLE)] }]));
   return [
     paragraph(
       `${pluralize(variants.length, 'variant')} from seed ${seed}${edition === 1 ? '' : ` in edition ${edition}`}. Keep the seed private. This command generates the same exam:`,
@@ -128,11 +124,7 @@ function renderOverview(request: ExamRequest, variants: readonly ExamVariant[]):
 }
 
 function renderSolution(question: ExamQuestion, settings: QuestionSettings): PrintBlock[] {
-  const steps = question.solution.map(({ label, verdict, isInAnswer, reason }) => [
-    label,
-    isInAnswer ? boldText(verdict) : verdict,
-    reason,
-  ]);
+  const steps = question.solution.map((step) => [step.label, step.isInAnswer ? boldText(step.verdict) : step.verdict, step.reason]);
   const rows = [SOLUTION_HEADINGS, ...steps];
   const widthOf = (column: number): number => maxOf(rows.map((row) => toSpans(row[column]!)[0]!.text.length)) + COLUMN_PADDING;
   const widths = [widthOf(0), widthOf(1), KEY_LINE_LENGTH - widthOf(0) - widthOf(1)];

@@ -5,8 +5,7 @@ import type { LogTable } from '../../../core/table/log-table.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 import { examTitleOf, showsOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
-import { notateQuestion } from './notate-question.ts';
-import { correctOptionOf, describeWrongOption, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
+import { correctOptionOf, describeWrongOption, notateQuestion, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
 import { toTableGrid } from './table-grid.ts';
 
 const toHtml = (text: string): string => escapeXml(notate(text));
@@ -24,17 +23,12 @@ export function renderExamMoodleXml(request: ExamRequest, variants: readonly Exa
     const info = paragraph(
       `${request.edition === 1 ? 'Variants' : 'Equally hard variants'} of one question. Add one random question from this category to the quiz.`,
     );
-    const questions = variants.map((variant, i) =>
-      renderQuestion(
-        notateQuestion(variant[index]!),
-        settings,
-        allocateId(`exam-q${index + 1}-v${i + 1}`),
-        `${name}, variant ${pad(i + 1, variants.length)}`,
-      ),
-    );
-    return (
-      moodle.renderMoodleCategory([examName, `${name}: ${topicTitleOf(settings)} (${settings.difficulty})`], info) + questions.join('')
-    );
+    const questions = variants.map((variant, i) => {
+      const id = allocateId(`exam-q${index + 1}-v${i + 1}`);
+      return renderQuestion(notateQuestion(variant[index]!), settings, id, `${name}, variant ${pad(i + 1, variants.length)}`);
+    });
+    const path = [examName, `${name}: ${topicTitleOf(settings)} (${settings.difficulty})`];
+    return moodle.renderMoodleCategory(path, info) + questions.join('');
   });
   return moodle.MOODLE_XML_START + categories.join('') + moodle.MOODLE_XML_END;
 }

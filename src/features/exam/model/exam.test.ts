@@ -9,7 +9,7 @@ import { DEFAULT_EXAM, standardQuestions, type ExamRequest, type QuestionSetting
 import { generateVariants } from './exam.ts';
 import { generatePracticeQuestion } from './generate-question.ts';
 import { correctOptionOf, formatQuestionKind, listQuestionKinds, type ExamQuestion } from './question.ts';
-import { describeShape } from './table-shape.ts';
+import { describeShape } from './balanced-options.ts';
 
 const REQUEST: ExamRequest = { ...DEFAULT_EXAM, questions: standardQuestions('raft', 'easy'), variants: 3, seed: 123_456_789 };
 const VARIANTS = [...generateVariants(REQUEST)];

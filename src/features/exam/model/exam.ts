@@ -5,7 +5,7 @@ import { makeQuestionGenerator } from './generate-question.ts';
 import { correctOptionOf, formatQuestionKind, type ExamQuestion } from './question.ts';
 import { listRecipes, sortByUse, type QuestionRecipe } from './recipes.ts';
 import { countWhere } from './sampling.ts';
-import { describeShape } from './table-shape.ts';
+import { describeShape } from './balanced-options.ts';
 
 /** The questions of one sheet. */
 export type ExamVariant = readonly ExamQuestion[];

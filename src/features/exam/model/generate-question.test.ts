@@ -9,7 +9,7 @@ import { generatePracticeQuestion, makeQuestionGenerator } from './generate-ques
 import { correctOptionOf, formatQuestionKind, listQuestionKinds } from './question.ts';
 import type { ExamQuestion, QuestionEdition, QuestionKind } from './question.ts';
 import { beliefOf, listRecipes } from './recipes.ts';
-import { describeShape } from './table-shape.ts';
+import { describeShape } from './balanced-options.ts';
 
 const KINDS = listQuestionKinds();
 /** With 30 kinds, the tiers check 1,020 questions. */

@@ -1,23 +1,12 @@
 // Generates a question by rejection sampling: it draws states until the solver's answer differs from the answer of a misconception.
-import { assert, makeRandomStream, pickRandom, shuffled, type RandomStream } from '../../../base/index.ts';
+import { makeRandomStream, pickRandom, shuffled, type RandomStream } from '../../../base/index.ts';
 import { makeBalancedChooser } from './balanced-options.ts';
 import type { ItemSet } from './question-template.ts';
 import { formatQuestionKind } from './question.ts';
 import type { ExamQuestion, QuestionEdition, QuestionKind, QuestionOption } from './question.ts';
 import { listRecipes, type QuestionRecipe } from './recipes.ts';
-import { countWhere, percentChance } from './sampling.ts';
-import { arrangeSteps, explainItems, listExposed, refuteAnswer, solveDraft, type OptionChoice } from './solution.ts';
-import { chooseWrongAnswers, fitsForm } from './wrong-answers.ts';
-
-/** The number of random states to try for one question. A template that never succeeds then fails with an error instead of hanging. */
-const MAX_DRAFTS = 200_000;
-/** How often the correct answer is the smallest or the largest of the options. */
-const EXTREME_PERCENT = 45;
-/** Some misconceptions force the rank of the correct answer. After this many otherwise usable drafts, any rank is accepted. */
-const MAX_RANK_REJECTIONS = 6;
-
-/** Generates the next variant of a question. */
-export type QuestionGenerator = (random: RandomStream) => ExamQuestion;
+import { arrangeSteps, explainItems, listExposed, refuteAnswer, type OptionChoice } from './solution.ts';
+import { chooseFirstEditionOptions } from './first-edition-options.ts';
 
 /** Practice questions and exams use differently named random streams, so no practice link reproduces an exam, even with its seed. */
 export function generatePracticeQuestion(kind: QuestionKind, seed: number, edition: QuestionEdition = 1): ExamQuestion {
@@ -25,41 +14,15 @@ export function generatePracticeQuestion(kind: QuestionKind, seed: number, editi
   return makeQuestionGenerator(pickRandom(random, listRecipes(kind, edition)))(random);
 }
 
-export function makeQuestionGenerator(recipe: QuestionRecipe): QuestionGenerator {
-  if (recipe.edition === 1) return (random) => generateFirstEditionQuestion(recipe, random);
+/** Returns a function that generates the next variant of a question. */
+export function makeQuestionGenerator(recipe: QuestionRecipe): (random: RandomStream) => ExamQuestion {
+  if (recipe.edition === 1) return (random) => assembleQuestion(random, recipe.kind, chooseFirstEditionOptions(recipe, random));
   const choose = makeBalancedChooser(recipe);
-  return (random) => assembleQuestion(random, recipe, choose(random));
+  return (random) => assembleQuestion(random, recipe.kind, choose(random));
 }
 
-function generateFirstEditionQuestion(recipe: QuestionRecipe, random: RandomStream): ExamQuestion {
-  const { template, kind } = recipe;
-  const extreme = percentChance(random, EXTREME_PERCENT);
-  const useAlternative = percentChance(random, 50);
-  const target = (useAlternative ? template.opposites?.[recipe.target] : undefined) ?? recipe.target;
-  let rankRejections = 0;
-  for (let attempt = 0; attempt < MAX_DRAFTS; attempt++) {
-    const draft = template.draft(random, { edition: 1, difficulty: kind.difficulty, target, useAlternative });
-    const targetAnswer = draft?.mistakes[target];
-    if (draft === null || targetAnswer === undefined || !fitsForm(template.form, targetAnswer)) continue;
-    const solved = solveDraft(template, draft, targetAnswer);
-    if (solved === null) continue;
-    const mistakes = Object.values(draft.mistakes).filter((answer) => answer !== undefined);
-    const wrong = chooseWrongAnswers(random, {
-      form: template.form,
-      units: draft.twins ?? draft.items.map((_, index) => 1 << index),
-      correct: solved.correct,
-      target: targetAnswer,
-      mistakes,
-      extreme: rankRejections++ < MAX_RANK_REJECTIONS ? extreme : null,
-    });
-    if (wrong === null || (kind.difficulty === 'hard' && countWhere(wrong, (answer) => mistakes.includes(answer)) < 2)) continue;
-    return assembleQuestion(random, { ...recipe, target }, { solved, answers: [solved.correct, ...wrong] });
-  }
-  assert(false, `No state suits a question of the kind ${formatQuestionKind(kind)} about ${target}.`);
-}
-
-function assembleQuestion(random: RandomStream, { kind, target }: QuestionRecipe, choice: OptionChoice): ExamQuestion {
-  const { solved } = choice;
+function assembleQuestion(random: RandomStream, kind: QuestionKind, choice: OptionChoice): ExamQuestion {
+  const { solved, target } = choice;
   const answers = shuffled(random, choice.answers);
   const { template, draft, correct } = solved;
   const steps = explainItems(solved);

@@ -48,10 +48,10 @@ export interface QuestionDraft<MisconceptionId extends string = string> {
   readonly mistakes: Readonly<Partial<Record<MisconceptionId, ItemSet>>>;
   readonly ranges?: ItemRanges;
   /** Groups of items that the table does not tell apart. An option that splits a group would be visibly wrong. */
-  readonly twins?: readonly ItemSet[];
+  readonly equivalentItems?: readonly ItemSet[];
   formatAnswer(answer: ItemSet): string;
   /** Returns false if the answer would need more than the template's rule, or would depend on how the question is read. */
-  isClear?(answer: ItemSet, decide: ClaimDecider): boolean;
+  isUnambiguous?(answer: ItemSet, decide: ClaimDecider): boolean;
 }
 
 export interface DraftRequest<MisconceptionId extends string = string> {
@@ -66,8 +66,8 @@ type ByDifficulty<T> = Readonly<Partial<Record<QuestionDifficulty, readonly T[]>
 
 export interface QuestionTemplate<MisconceptionId extends string = string> {
   /**
-   * `subset`: the answer is a non-empty set of the items whose claims hold. `prefix`: the items whose claims hold precede all others. `exception`: the
-   * items are the four options, and the answer is the only item whose claim does not hold.
+   * `subset`: the answer is a non-empty set of the items whose claims hold. `prefix`: the items whose claims hold precede all others.
+   * `exception`: the items are the four options, and the answer is the only item whose claim does not hold.
    */
   readonly form: 'subset' | 'prefix' | 'exception';
   readonly rule: string;
@@ -85,6 +85,11 @@ export interface QuestionTemplate<MisconceptionId extends string = string> {
   readonly opposites?: Readonly<Partial<Record<NoInfer<MisconceptionId>, NoInfer<MisconceptionId>>>>;
   /** Returns null if the random state does not suit the topic. */
   draft(random: RandomStream, request: DraftRequest<NoInfer<MisconceptionId>>): QuestionDraft<NoInfer<MisconceptionId>> | null;
+}
+
+export function fitsForm(form: QuestionTemplate['form'], answer: ItemSet): boolean {
+  if (form === 'subset') return answer !== 0;
+  return form === 'prefix' ? answer === firstItems(countItems(answer)) : countItems(answer) === 1;
 }
 
 export const defineTemplate = <Id extends string>(template: QuestionTemplate<Id>): QuestionTemplate => template;

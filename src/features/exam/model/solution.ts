@@ -1,9 +1,9 @@
 // Solves a draft with the table solver, and turns the verdicts into the lines of a worked solution and the feedback for wrong options.
 import type { TableDecision } from '../../../core/table/table-solver.ts';
 import { tableSolverOf } from '../../../protocols/tables.ts';
-import { itemSetWhere, itemsIn, type DraftItem, type ItemSet, type QuestionDraft, type QuestionTemplate } from './question-template.ts';
+import { itemSetWhere, itemsIn, fitsForm } from './question-template.ts';
+import type { DraftItem, ItemSet, QuestionDraft, QuestionTemplate } from './question-template.ts';
 import type { SolutionStep } from './question.ts';
-import { fitsForm } from './wrong-answers.ts';
 
 export interface SolvedDraft {
   readonly template: QuestionTemplate;
@@ -16,6 +16,8 @@ export interface SolvedDraft {
 /** A state, and the answers of the four options in any order. */
 export interface OptionChoice {
   readonly solved: SolvedDraft;
+  /** The ID of the misconception that the question tests. */
+  readonly target: string;
   readonly answers: readonly ItemSet[];
 }
 
@@ -32,7 +34,7 @@ export function solveDraft(template: QuestionTemplate, draft: QuestionDraft, mis
   if (decisions.some(({ verdict }) => verdict === 'undecided')) return null;
   const correct = itemSetWhere(decisions, ({ verdict }) => verdict === (form === 'exception' ? 'no' : 'yes'));
   if (correct === mistake || !fitsForm(form, correct)) return null;
-  if (draft.isClear?.(correct, (claim) => decideItem(draft, { claim })) === false) return null;
+  if (draft.isUnambiguous?.(correct, (claim) => decideItem(draft, { claim })) === false) return null;
   // The table of an `exception` question lacks a row, and its items have already checked the complete tables.
   if (form !== 'exception' && decideItem(draft, { claim: { kind: 'possible' } }).verdict !== 'yes') return null;
   return { template, draft, decisions, correct };

@@ -1,24 +1,28 @@
 // The body and the footer of the dialog in which a teacher generates an exam.
-import { useEffect } from 'react';
-import { Download } from 'lucide-react';
+import { Download, Plus, Shuffle, Trash2 } from 'lucide-react';
+import { useEffect, useId, useState } from 'react';
 import { pluralize } from '../../../base/index.ts';
-import { Button } from '../../../ui/kit/Button.tsx';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { Segmented, Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
+import { NumberField, TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import type { ExamProgress } from '../job/exam-jobs.ts';
-import { cancelSaveExam, refreshExamPreview, saveExam, useExamStore } from '../state/exam-store.ts';
+import { MAX_EXAM_QUESTIONS, MAX_EXAM_TITLE_LENGTH, MAX_EXAM_VARIANTS, type ExamFormat } from '../model/exam-request.ts';
+import { MAX_QUESTION_SEED, topicAfter, type QuestionDifficulty, type QuestionEdition, type QuestionKind } from '../model/question.ts';
+import { cancelSaveExam, changeExamQuestion, changeExamRequest, refreshExamPreview, saveExam, useExamStore } from '../state/exam-store.ts';
+import { randomSeed } from '../state/random-seed.ts';
 import { ExamPreview } from './ExamPreview.tsx';
-import { ExamSettings } from './ExamSettings.tsx';
+import { DIFFICULTY_OPTIONS, PROTOCOL_OPTIONS, topicOptionsOf } from './kind-options.ts';
 
 export function ExamForm() {
-  const request = useExamStore((state) => state.request);
   useEffect(() => {
     if (useExamStore.getState().preview.length === 0) refreshExamPreview();
     return cancelSaveExam;
   }, []);
   return (
     <div className="exam-form">
-      <ExamSettings request={request} />
-      <ExamPreview request={request} />
+      <ExamSettings />
+      <ExamPreview />
     </div>
   );
 }
@@ -52,5 +56,161 @@ export function ExamActions() {
         {isSaving ? 'Cancel' : 'Save the exam'}
       </Button>
     </>
+  );
+}
+
+const FORMAT_OPTIONS: readonly ChoiceOption<ExamFormat>[] = [
+  { value: 'pdf', label: 'PDF', sentence: 'A ZIP archive with the sheets and a separate answer key.' },
+  { value: 'latex', label: 'LaTeX', sentence: 'A ZIP archive with the sheets and a separate answer key, for pdflatex.' },
+  {
+    value: 'moodle',
+    label: 'Moodle XML',
+    sentence: 'A question bank with one category for each question, from which a quiz draws at random.',
+  },
+];
+
+const EXAM_DIFFICULTY_OPTIONS: readonly ChoiceOption<QuestionDifficulty | 'mixed'>[] = [
+  ...DIFFICULTY_OPTIONS,
+  { value: 'mixed', label: 'Per question' },
+];
+
+const EDITION_SENTENCES: Readonly<Record<QuestionEdition, string>> = {
+  1: 'Repeats an exam whose answer key names no edition. Its variants can differ in difficulty, and its options are easier to guess.',
+  2: 'All variants of a question need the same reasoning.',
+};
+
+function ExamSettings() {
+  const { title, edition, questions, variants, seed, format, paper, duplex } = useExamStore((state) => state.request);
+  return (
+    <div className="kit-form exam-settings">
+      <div className="exam-title-row">
+        <TextField
+          label="Title"
+          value={title}
+          maxLength={MAX_EXAM_TITLE_LENGTH}
+          onChange={(e) => changeExamRequest({ title: e.target.value })}
+        />
+        <NumberField
+          label="Variants"
+          value={variants}
+          min={1}
+          max={MAX_EXAM_VARIANTS}
+          onCommit={(value) => changeExamRequest({ variants: value })}
+        />
+      </div>
+      <Segmented
+        label="Format"
+        value={format}
+        options={FORMAT_OPTIONS}
+        sentence={FORMAT_OPTIONS.find(({ value }) => value === format)!.sentence}
+        onChange={(value) => changeExamRequest({ format: value })}
+      />
+      <QuestionSettingsFields questions={questions} />
+      <NumberField
+        label="Seed"
+        value={seed}
+        min={0}
+        max={MAX_QUESTION_SEED}
+        sentence="The same seed gives the same exam, so keep the seed private. The answer key lists it."
+        onCommit={(value) => changeExamRequest({ seed: value })}
+      />
+      <Segmented
+        label="Edition"
+        value={edition === 1 ? '1' : '2'}
+        options={{ 1: '1', 2: '2' }}
+        sentence={EDITION_SENTENCES[edition]}
+        onChange={(value) => changeExamRequest({ edition: value === '1' ? 1 : 2 })}
+      />
+      {format !== 'moodle' && (
+        <>
+          <Segmented
+            label="Paper"
+            value={paper}
+            options={{ a4: 'A4', letter: 'Letter' }}
+            onChange={(value) => changeExamRequest({ paper: value })}
+          />
+          <ToggleSwitch
+            label="Double-sided printing"
+            sentence="Adds blank pages so that every variant starts on a new sheet."
+            checked={duplex}
+            onChange={(checked) => changeExamRequest({ duplex: checked })}
+          />
+        </>
+      )}
+    </div>
+  );
+}
+
+/** The difficulty is set either for the whole exam or for each question, so that only one kind of control is visible. */
+function QuestionSettingsFields({ questions }: { readonly questions: readonly QuestionKind[] }) {
+  const { protocol, difficulty } = questions[0]!;
+  const [isMixed, setIsMixed] = useState(questions.some((kind) => kind.difficulty !== difficulty));
+  const changeAll = (change: Partial<QuestionKind>): void =>
+    changeExamRequest({ questions: questions.map((kind) => ({ ...kind, ...change })) });
+  const changeDifficulty = (value: QuestionDifficulty | 'mixed'): void => {
+    setIsMixed(value === 'mixed');
+    if (value !== 'mixed') changeAll({ difficulty: value });
+  };
+  return (
+    <>
+      <Segmented label="Protocol" value={protocol} options={PROTOCOL_OPTIONS} onChange={(value) => changeAll({ protocol: value })} />
+      <Segmented label="Difficulty" value={isMixed ? 'mixed' : difficulty} options={EXAM_DIFFICULTY_OPTIONS} onChange={changeDifficulty} />
+      <QuestionList questions={questions} showDifficulty={isMixed} />
+    </>
+  );
+}
+
+function QuestionList({ questions, showDifficulty }: { readonly questions: readonly QuestionKind[]; readonly showDifficulty: boolean }) {
+  const labelId = useId();
+  const last = questions.at(-1)!;
+  const add = (): void =>
+    changeExamRequest({
+      questions: [...questions, { protocol: last.protocol, difficulty: last.difficulty, topic: topicAfter(last.topic), points: 1 }],
+    });
+  return (
+    <div className="kit-stack-tight" role="group" aria-labelledby={labelId}>
+      <div id={labelId} className="kit-choose-label">
+        Questions
+      </div>
+      {questions.map(({ protocol, topic, difficulty }, index) => (
+        <div key={index} className="exam-question-row">
+          <span aria-hidden>{`${index + 1}.`}</span>
+          <Select
+            bare
+            label={`Topic of question ${index + 1}`}
+            value={topic}
+            options={topicOptionsOf(protocol)}
+            onChange={(value) => changeExamQuestion(index, { topic: value })}
+          />
+          {showDifficulty && (
+            <div className="exam-question-difficulty">
+              <Select
+                bare
+                label={`Difficulty of question ${index + 1}`}
+                value={difficulty}
+                options={DIFFICULTY_OPTIONS}
+                onChange={(value) => changeExamQuestion(index, { difficulty: value })}
+              />
+            </div>
+          )}
+          <IconButton
+            icon={Trash2}
+            label={`Remove question ${index + 1}`}
+            variant="quiet"
+            size="sm"
+            disabled={questions.length === 1}
+            onClick={() => changeExamRequest({ questions: questions.filter((_, i) => i !== index) })}
+          />
+        </div>
+      ))}
+      <div className="kit-actions">
+        <Button size="sm" icon={Plus} disabled={questions.length === MAX_EXAM_QUESTIONS} onClick={add}>
+          Add a question
+        </Button>
+        <Button size="sm" icon={Shuffle} onClick={() => changeExamRequest({ seed: randomSeed() })}>
+          Draw new questions
+        </Button>
+      </div>
+    </div>
   );
 }

@@ -7,15 +7,15 @@ import { IconButton } from '../../../ui/kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 import { PointsField } from '../../homework/ui/PointsField.tsx';
-import { MAX_QUESTION_DRAW, showsOptions, type ExamRequest, type QuestionSettings } from '../model/exam-request.ts';
-import { notateQuestion } from '../model/notate-question.ts';
-import type { ExamQuestion, QuestionEdition } from '../model/question.ts';
+import { MAX_QUESTION_DRAW, showsOptions, type QuestionSettings } from '../model/exam-request.ts';
+import { notateQuestion, type ExamQuestion } from '../model/question.ts';
 import { beliefOf, listRecipes } from '../model/recipes.ts';
 import { changeExamQuestion, useExamStore } from '../state/exam-store.ts';
 import { QuestionStem } from './QuestionStem.tsx';
 import { WorkedSolution } from './WorkedSolution.tsx';
 
-export function ExamPreview({ request }: { readonly request: ExamRequest }) {
+export function ExamPreview() {
+  const request = useExamStore((state) => state.request);
   const variants = useExamStore((state) => state.preview).slice(0, request.variants);
   const isStale = useExamStore((state) => state.isPreviewStale);
   const [selected, setSelected] = useState(0);
@@ -40,7 +40,7 @@ export function ExamPreview({ request }: { readonly request: ExamRequest }) {
         const question = variants[shown]?.[index];
         return (
           <article key={index} className="kit-form" aria-label={`Question ${index + 1}`}>
-            <QuestionControls index={index} settings={settings} edition={request.edition} />
+            <QuestionControls index={index} settings={settings} />
             {question === undefined && isStale && <p className="kit-note">Generating the question…</p>}
             {question !== undefined && (
               <PreviewedQuestion question={notateQuestion(question)} settings={settings} showAnswer={showAnswers} />
@@ -52,16 +52,15 @@ export function ExamPreview({ request }: { readonly request: ExamRequest }) {
   );
 }
 
-interface QuestionControlsProps {
-  readonly index: number;
-  readonly settings: QuestionSettings;
-  readonly edition: QuestionEdition;
-}
-
-function QuestionControls({ index, settings, edition }: QuestionControlsProps) {
+function QuestionControls({ index, settings }: { readonly index: number; readonly settings: QuestionSettings }) {
+  const edition = useExamStore((state) => state.request.edition);
   const { protocol, topic, target, draw = 1, points = 1, isOpen = false } = settings;
   const change = (fields: Partial<QuestionSettings>): void => changeExamQuestion(index, fields);
   const name = `question ${index + 1}`;
+  const targets = listRecipes(settings, edition).map((recipe) => ({
+    value: recipe.target,
+    label: notateAbout(protocol, beliefOf(recipe)),
+  }));
   return (
     <div className="kit-stack">
       <div className="kit-row-wrap exam-question-bar">
@@ -75,15 +74,7 @@ function QuestionControls({ index, settings, edition }: QuestionControlsProps) {
       </div>
       {target !== undefined && (
         <div className="exam-target-row">
-          <Select
-            label="Misconception"
-            value={target}
-            options={listRecipes(settings, edition).map((recipe) => ({
-              value: recipe.target,
-              label: notateAbout(protocol, beliefOf(recipe)),
-            }))}
-            onChange={(value) => change({ target: value })}
-          />
+          <Select label="Misconception" value={target} options={targets} onChange={(value) => change({ target: value })} />
           <IconButton icon={Undo2} label={`Undo the redraw of ${name}`} disabled={draw === 1} onClick={() => change({ draw: draw - 1 })} />
           <IconButton icon={Shuffle} label={`Redraw ${name}`} onClick={() => change({ draw: (draw % MAX_QUESTION_DRAW) + 1 })} />
         </div>

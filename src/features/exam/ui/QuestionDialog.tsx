@@ -4,13 +4,12 @@ import { ArrowRight, Eye, Link } from 'lucide-react';
 import { optionLabel } from '../../../core/print/document.ts';
 import { AnswerList } from '../../../ui/kit/AnswerList.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Select } from '../../../ui/kit/ChoiceControls.tsx';
+import { Select, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 import { copyShareLink } from '../../../ui/state/share.ts';
-import { notateQuestion } from '../model/notate-question.ts';
-import { describeWrongOption, topicTitleOf, type ExamQuestion } from '../model/question.ts';
+import { describeWrongOption, notateQuestion, topicTitleOf, type ExamQuestion } from '../model/question.ts';
 import * as questionStore from '../state/question-store.ts';
 import { useQuestionStore, type QuestionFilter } from '../state/question-store.ts';
 import { DIFFICULTY_OPTIONS, PROTOCOL_OPTIONS, topicOptionsOf } from './kind-options.ts';
@@ -43,30 +42,14 @@ export function QuestionDialog() {
   );
 }
 
-function FilterControls({ filter }: { readonly filter: QuestionFilter }) {
+function FilterControls({ filter: { protocol, difficulty, topic } }: { readonly filter: QuestionFilter }) {
+  const change = questionStore.changeQuestionFilter;
+  const topics: ChoiceOption<QuestionFilter['topic']>[] = [{ value: 'all', label: 'All topics' }, ...topicOptionsOf(protocol)];
   return (
     <div className="question-filter">
-      <Select
-        bare
-        label="Protocol"
-        value={filter.protocol}
-        options={PROTOCOL_OPTIONS}
-        onChange={(protocol) => questionStore.changeQuestionFilter({ protocol })}
-      />
-      <Select
-        bare
-        label="Difficulty"
-        value={filter.difficulty}
-        options={DIFFICULTY_OPTIONS}
-        onChange={(difficulty) => questionStore.changeQuestionFilter({ difficulty })}
-      />
-      <Select<QuestionFilter['topic']>
-        bare
-        label="Topic"
-        value={filter.topic}
-        options={[{ value: 'all', label: 'All topics' }, ...topicOptionsOf(filter.protocol)]}
-        onChange={(topic) => questionStore.changeQuestionFilter({ topic })}
-      />
+      <Select bare label="Protocol" value={protocol} options={PROTOCOL_OPTIONS} onChange={(value) => change({ protocol: value })} />
+      <Select bare label="Difficulty" value={difficulty} options={DIFFICULTY_OPTIONS} onChange={(value) => change({ difficulty: value })} />
+      <Select bare label="Topic" value={topic} options={topics} onChange={(value) => change({ topic: value })} />
     </div>
   );
 }

@@ -90,8 +90,8 @@ describe('an assignment', () => {
       ['refused', ''],
     ]);
     expect(rows[0]).toMatchObject({ answer: 'Ada thinks that promises decide.', altered: false });
-    expect(rows[0]!.did[0]).toMatch(/n3/);
-    expect(rows[2]!.acts).toBe(rows[0]!.acts);
+    expect(rows[0]!.actionTexts[0]).toMatch(/n3/);
+    expect(rows[2]!.actionsKey).toBe(rows[0]!.actionsKey);
   });
 
   it('is inferred from the majority of submissions, so one student cannot change the goals', async () => {

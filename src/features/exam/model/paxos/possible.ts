@@ -3,18 +3,18 @@ import { maxOf, formatNodeList, majorityOf, pickRandom, randomBetween, shuffled 
 import type { RandomStream, NodeId, Slot } from '../../../../base/index.ts';
 import type { LogTable, TableEntry, TableRow } from '../../../../core/table/log-table.ts';
 import { formatTableBallot } from '../../../../core/table/table-value.ts';
-import { DECOY_COUNT, draftExceptionOptions, pickDecoys } from '../exception-draft.ts';
+import { DISTRACTOR_COUNT, draftExceptionOptions, pickDistractors } from '../exception-draft.ts';
 import { defineTemplate, type DraftItem, type DraftRequest, type QuestionDraft } from '../question-template.ts';
 import { integersBetween, mostCommon, subsetsOfSize } from '../sampling.ts';
 import type { QuestionDifficulty } from '../question.ts';
-import { MIXED_BALLOTS, MOST_COMMON_VALUE } from './misconceptions.ts';
+import { CELL_LEGENDS, describeVote, describeVoters, MIXED_BALLOTS, MOST_COMMON_VALUE } from './wording.ts';
 import { drawPaxosVotes, requiredValue, VALUE_NAMES, type PaxosTableSize } from './random-table.ts';
 import { countSameBallot, countSameValue, highestVote, majorityVote, NO_OP, votesIn } from './votes.ts';
-import { CELL_LEGENDS, describeVote, describeVoters } from './wording.ts';
 
 type MisconceptionId = 'mixedBallots' | 'mostCommon' | 'firstVoteBinds' | 'chosenIsUnanimous';
 
-interface Candidate {
+/** A vote that an option gives to the hidden acceptor. */
+interface OptionVote {
   readonly slot: Slot;
   readonly vote: TableEntry;
 }
@@ -56,7 +56,7 @@ export const PAXOS_POSSIBLE = defineTemplate<MisconceptionId>({
 
 function draftPossibleVote(random: RandomStream, request: DraftRequest<MisconceptionId>): QuestionDraft<MisconceptionId> | null {
   const { edition, difficulty } = request;
-  const size = edition === 1 ? SIZES[difficulty] : { ...SIZES[difficulty], slots: DECOY_COUNT + 1 };
+  const size = edition === 1 ? SIZES[difficulty] : { ...SIZES[difficulty], slots: DISTRACTOR_COUNT + 1 };
   const full = drawPaxosVotes(random, size, edition);
   if (full === null) return null;
   const table: LogTable = { ...full, rows: full.rows.slice(0, -1) };
@@ -67,29 +67,32 @@ function draftPossibleVote(random: RandomStream, request: DraftRequest<Misconcep
   const violation = difficulty === 'easy' ? 'second value' : 'overwrites chosen';
   const chosen = edition === 1 ? chooseFirstEditionVotes(random, table, violation, request) : chooseVotes(random, table, violation);
   if (chosen === null) return null;
-  const { impossible, decoys } = chosen;
+  const { impossible, distractors } = chosen;
   const hidden = `n${size.nodes}`;
+  const toItem = (option: OptionVote): DraftItem => ({
+    label: `${describeVote(option.vote)}, slot ${option.slot}`,
+    claim: { kind: 'possible' },
+    table: withVote(table, option),
+    explain: (holds) => (holds ? explainPossible(table, option) : explainImpossible(table, option)),
+  });
   return {
     setup: `A Multi-Paxos cluster has ${size.nodes} acceptors. The table shows the latest votes of all except ${hidden}. ${CELL_LEGENDS[edition]}`,
     table,
     prompt: `${hidden} has exactly one vote. Which of these votes is impossible?`,
-    ...draftExceptionOptions(
-      toItem(table, impossible),
-      decoys.map((decoy) => ({ item: toItem(table, decoy), misconception: findMisconception(table, decoy) })),
-    ),
+    ...draftExceptionOptions(impossible, distractors, toItem, (distractor) => findMisconception(table, distractor)),
   };
 }
 
 type Violation = 'second value' | 'overwrites chosen';
 
-interface OptionVotes {
-  readonly impossible: Candidate;
-  readonly decoys: readonly Candidate[];
+interface ChosenOptions {
+  readonly impossible: OptionVote;
+  readonly distractors: readonly OptionVote[];
 }
 
 /** Each slot has one option, all options have the same ballot, and each disagrees with some vote. Only the table tells them apart. */
-function chooseVotes(random: RandomStream, table: LogTable, violation: Violation): OptionVotes | null {
-  const columns = integersBetween(1, DECOY_COUNT + 1).map((slot) => votesIn(table.rows, slot));
+function chooseVotes(random: RandomStream, table: LogTable, violation: Violation): ChosenOptions | null {
+  const columns = integersBetween(1, DISTRACTOR_COUNT + 1).map((slot) => votesIn(table.rows, slot));
   if (columns.some((votes) => countSameValue(votes, votes[0]!) === votes.length)) return null;
   const ballots = columns.flat().map((vote) => vote.ballot);
   // A ballot that the table lacks belongs to the hidden acceptor, whose votes cannot contradict it.
@@ -97,12 +100,12 @@ function chooseVotes(random: RandomStream, table: LogTable, violation: Violation
   const ballot = violation === 'second value' ? pickRandom(random, ballots) : newBallot;
   const [first, ...others] = shuffled(
     random,
-    columns.map((votes, index) => shuffled(random, votes).map(({ value }): Candidate => ({ slot: index + 1, vote: { ballot, value } }))),
+    columns.map((votes, index) => shuffled(random, votes).map(({ value }): OptionVote => ({ slot: index + 1, vote: { ballot, value } }))),
   );
-  const impossible = first!.find((candidate) => findViolation(table, candidate) === violation);
+  const impossible = first!.find((option) => findViolation(table, option) === violation);
   if (impossible === undefined) return null;
-  const decoys = others.flatMap((candidates) => candidates.find((candidate) => isPossible(table, candidate)) ?? []);
-  return decoys.length === DECOY_COUNT ? { impossible, decoys } : null;
+  const distractors = others.flatMap((options) => options.find((option) => isPossible(table, option)) ?? []);
+  return distractors.length === DISTRACTOR_COUNT ? { impossible, distractors } : null;
 }
 
 function chooseFirstEditionVotes(
@@ -110,76 +113,81 @@ function chooseFirstEditionVotes(
   table: LogTable,
   violation: Violation,
   { difficulty, target, useAlternative }: DraftRequest<MisconceptionId>,
-): OptionVotes | null {
-  const candidates = listCandidates(random, table, SIZES[difficulty]);
+): ChosenOptions | null {
+  const options = listOptionVotes(random, table, SIZES[difficulty]);
   // The impossible vote has a value from the table as often as a new value.
-  const impossible = candidates.find((c) => findViolation(table, c) === violation && hasNewValue(table, c) === useAlternative);
+  const impossible = options.find((o) => findViolation(table, o) === violation && hasNewValue(table, o) === useAlternative);
   if (impossible === undefined) return null;
   // Of two options that differ only in the ballot, students would rightly guess that the higher ballot is the impossible one.
-  const others = candidates.filter(({ slot, vote }) => slot !== impossible.slot || vote.value !== impossible.vote.value);
-  const decoys = findDecoys(table, others, impossible, target);
-  return decoys === null ? null : { impossible, decoys };
+  const others = options.filter(({ slot, vote }) => slot !== impossible.slot || vote.value !== impossible.vote.value);
+  const distractors = findDistractors(table, others, impossible, target);
+  return distractors === null ? null : { impossible, distractors };
 }
 
 /**
- * Lists votes in random order, half of them in a new highest ballot. Every candidate disagrees with some vote in its slot, so that the
+ * Lists votes in random order, half of them in a new highest ballot. Every option disagrees with some vote in its slot, so that the
  * impossible vote does not stand out.
  */
-function listCandidates(random: RandomStream, { rows }: LogTable, size: PaxosTableSize): Candidate[] {
+function listOptionVotes(random: RandomStream, { rows }: LogTable, size: PaxosTableSize): OptionVote[] {
   const slots = integersBetween(1, size.slots);
   const allVotes = slots.flatMap((slot) => votesIn(rows, slot));
   const lastRound = maxOf(allVotes.map((vote) => vote.ballot.round));
   const unusedValues = shuffled(random, VALUE_NAMES[1]).filter((value) => allVotes.every((vote) => vote.value !== value));
-  const candidates = slots.flatMap((slot) => {
+  const options = slots.flatMap((slot) => {
     const used = [...new Set(votesIn(rows, slot).map((vote) => vote.value))];
     return [unusedValues[slot]!, ...(used.length > 1 ? used : [])].flatMap((value) =>
       [randomBetween(random, 1, lastRound), lastRound + 1].map((round) => ({ slot, vote: { ballot: { round, node: 0 }, value } })),
     );
   });
-  return shuffled(random, candidates);
+  return shuffled(random, options);
 }
 
-const hasNewValue = ({ rows }: LogTable, { slot, vote }: Candidate): boolean => countSameValue(votesIn(rows, slot), vote) === 0;
+const hasNewValue = ({ rows }: LogTable, { slot, vote }: OptionVote): boolean => countSameValue(votesIn(rows, slot), vote) === 0;
 
-const hasHighestBallot = ({ rows }: LogTable, { vote }: Candidate): boolean =>
+const hasHighestBallot = ({ rows }: LogTable, { vote }: OptionVote): boolean =>
   rows.every((row) => row.entries.every((entry) => entry === null || entry.ballot.round < vote.ballot.round));
 
 /** Finds possible votes. One is the answer of the targeted misconception, and one resembles the impossible vote. */
-function findDecoys(table: LogTable, candidates: readonly Candidate[], impossible: Candidate, target: MisconceptionId): Candidate[] | null {
-  const targeted = candidates.find((c) => findMisconception(table, c) === target && isPossible(table, c));
+function findDistractors(
+  table: LogTable,
+  options: readonly OptionVote[],
+  impossible: OptionVote,
+  target: MisconceptionId,
+): OptionVote[] | null {
+  const targeted = options.find((o) => findMisconception(table, o) === target && isPossible(table, o));
   if (targeted === undefined) return null;
-  const possible = [targeted, ...candidates.filter((c) => c !== targeted && isPossible(table, c))];
-  const lookalike = possible.find((c) => [hasNewValue, hasHighestBallot].every((test) => test(table, c) === test(table, impossible)));
-  if (lookalike === undefined || possible.length < DECOY_COUNT) return null;
-  return pickDecoys([targeted, lookalike], possible, (candidate) => findMisconception(table, candidate));
+  const possible = [targeted, ...options.filter((o) => o !== targeted && isPossible(table, o))];
+  const lookalike = possible.find((o) => [hasNewValue, hasHighestBallot].every((test) => test(table, o) === test(table, impossible)));
+  if (lookalike === undefined || possible.length < DISTRACTOR_COUNT) return null;
+  return pickDistractors([targeted, lookalike], possible, (option) => findMisconception(table, option));
 }
 
-const isPossible = (table: LogTable, candidate: Candidate): boolean =>
-  findViolation(table, candidate) === null && explainsAllBallots(withVote(table, candidate).rows);
+const isPossible = (table: LogTable, option: OptionVote): boolean =>
+  findViolation(table, option) === null && explainsAllBallots(withVote(table, option).rows);
 
 const majorityWithHiddenRow = ({ rows }: LogTable): number => majorityOf(rows.length + 1);
 
-function findViolation(table: LogTable, { slot, vote }: Candidate): Violation | null {
-  const rivals = votesIn(table.rows, slot).filter((other) => other.value !== vote.value);
-  if (countSameBallot(rivals, vote) > 0) return 'second value';
-  const isChosenEarlier = (rival: TableEntry): boolean =>
-    rival.ballot.round < vote.ballot.round && countSameBallot(rivals, rival) >= majorityWithHiddenRow(table);
-  return rivals.some(isChosenEarlier) ? 'overwrites chosen' : null;
+function findViolation(table: LogTable, { slot, vote }: OptionVote): Violation | null {
+  const conflicts = votesIn(table.rows, slot).filter((other) => other.value !== vote.value);
+  if (countSameBallot(conflicts, vote) > 0) return 'second value';
+  const isChosenEarlier = (conflict: TableEntry): boolean =>
+    conflict.ballot.round < vote.ballot.round && countSameBallot(conflicts, conflict) >= majorityWithHiddenRow(table);
+  return conflicts.some(isChosenEarlier) ? 'overwrites chosen' : null;
 }
 
 /** Returns the belief by which a student would wrongly reject this possible vote. */
-function findMisconception(table: LogTable, { slot, vote }: Candidate): MisconceptionId | null {
+function findMisconception(table: LogTable, { slot, vote }: OptionVote): MisconceptionId | null {
   const votes = votesIn(table.rows, slot);
-  const rivals = votes.filter((other) => other.value !== vote.value);
-  const earlier = rivals.filter((rival) => rival.ballot.round < vote.ballot.round);
-  if (rivals.some((rival) => countSameBallot(rivals, rival) >= majorityWithHiddenRow(table))) return 'chosenIsUnanimous';
-  if (earlier.some((rival) => countSameValue(earlier, rival) >= majorityWithHiddenRow(table))) return 'mixedBallots';
+  const conflicts = votes.filter((other) => other.value !== vote.value);
+  const earlier = conflicts.filter((conflict) => conflict.ballot.round < vote.ballot.round);
+  if (conflicts.some((conflict) => countSameBallot(conflicts, conflict) >= majorityWithHiddenRow(table))) return 'chosenIsUnanimous';
+  if (earlier.some((conflict) => countSameValue(earlier, conflict) >= majorityWithHiddenRow(table))) return 'mixedBallots';
   const commonValue = mostCommon(votes.filter((other) => other.ballot.round < vote.ballot.round).map((other) => other.value));
   if (commonValue !== null && commonValue !== vote.value) return 'mostCommon';
   return earlier.length > 0 ? 'firstVoteBinds' : null;
 }
 
-const withVote = (table: LogTable, { slot, vote }: Candidate): LogTable => ({
+const withVote = (table: LogTable, { slot, vote }: OptionVote): LogTable => ({
   ...table,
   rows: [...table.rows, { promised: null, entries: integersBetween(1, slot).map((each) => (each === slot ? vote : null)) }],
 });
@@ -206,29 +214,20 @@ function explainsAllBallots(rows: readonly TableRow[]): boolean {
   return [...rounds].every((round) => findPhase1Quorum(rows, round) !== undefined);
 }
 
-const formatCandidate = ({ slot, vote }: Candidate): string => `${describeVote(vote)}, slot ${slot}`;
-
-const toItem = (table: LogTable, candidate: Candidate): DraftItem => ({
-  label: formatCandidate(candidate),
-  claim: { kind: 'possible' },
-  table: withVote(table, candidate),
-  explain: (holds) => (holds ? explainPossible(table, candidate) : explainImpossible(table, candidate)),
-});
-
-function explainPossible(table: LogTable, candidate: Candidate): string {
-  const { rows } = withVote(table, candidate);
-  const { round } = candidate.vote.ballot;
+function explainPossible(table: LogTable, option: OptionVote): string {
+  const { rows } = withVote(table, option);
+  const { round } = option.vote.ballot;
   const quorum = findPhase1Quorum(rows, round)!;
   const reports = keepVotesBelow(rows, round).filter((_, index) => quorum.includes(index + 1));
-  const highest = highestVote(votesIn(reports, candidate.slot));
+  const highest = highestVote(votesIn(reports, option.slot));
   const outcome = highest === undefined ? 'they have no earlier vote here' : `their latest earlier vote is ${describeVote(highest)}`;
-  return `${formatNodeList(quorum)} may have promised ballot ${formatTableBallot(candidate.vote.ballot)}, and ${outcome}.`;
+  return `${formatNodeList(quorum)} may have promised ballot ${formatTableBallot(option.vote.ballot)}, and ${outcome}.`;
 }
 
-function explainImpossible(table: LogTable, { slot, vote }: Candidate): string {
+function explainImpossible(table: LogTable, { slot, vote }: OptionVote): string {
   const votes = votesIn(table.rows, slot);
-  const rival = votes.find((other) => other.ballot.round === vote.ballot.round && other.value !== vote.value);
-  if (rival !== undefined) return `${describeVoters(table.rows, slot, rival)}, and a ballot has only one value in a slot.`;
+  const conflict = votes.find((other) => other.ballot.round === vote.ballot.round && other.value !== vote.value);
+  if (conflict !== undefined) return `${describeVoters(table.rows, slot, conflict)}, and a ballot has only one value in a slot.`;
   const chosen = majorityVote(votes, table.rows.length + 1)!;
   return `${describeVoters(table.rows, slot, chosen)}, so every higher ballot must propose ${chosen.value!}.`;
 }

@@ -1,17 +1,27 @@
 // The Multi-Paxos question templates.
 import { formatWordList, majorityOf, pickRandom, randomBetween } from '../../../../base/index.ts';
-import type { NodeId, RandomStream, Slot } from '../../../../base/index.ts';
-import type { LogTable, TableEntry, TableRow } from '../../../../core/table/log-table.ts';
+import type { RandomStream, Slot } from '../../../../base/index.ts';
+import type { TableEntry, TableRow } from '../../../../core/table/log-table.ts';
 import { defineTemplate, firstItems, itemSetWhere, itemsIn } from '../question-template.ts';
 import type { DraftItem, DraftRequest, ItemSet, QuestionTemplate } from '../question-template.ts';
 import { formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
 import type { QuestionDifficulty, QuestionTopic } from '../question.ts';
 import { PAXOS_ELECTED } from './elected.ts';
-import { ALL_ACCEPTORS, HIGHEST_BALLOT_WINS, MIXED_BALLOTS, MOST_COMMON_VALUE } from './misconceptions.ts';
+import {
+  ALL_ACCEPTORS,
+  describeVoters,
+  describeVotes,
+  explainChoice,
+  explainOutvoted,
+  explainPhase1,
+  HIGHEST_BALLOT_WINS,
+  MIXED_BALLOTS,
+  MOST_COMMON_VALUE,
+  NO_LEADER,
+} from './wording.ts';
 import { PAXOS_POSSIBLE } from './possible.ts';
 import { drawPaxosVotes, type PaxosTableSize } from './random-table.ts';
 import { countSameBallot, countSameValue, highestVote, majorityVote, NO_OP, votesIn } from './votes.ts';
-import { describeVoters, describeVotes, explainChoice, explainOutvoted, explainPhase1, NO_LEADER } from './wording.ts';
 
 const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   easy: { nodes: 3, slots: 4, ballots: 3 },
@@ -177,10 +187,7 @@ const PROPOSED = defineTemplate({
 });
 
 /** Draws a table and one of its acceptors that has voted for a client's value in every slot. */
-function drawFullRow(
-  random: RandomStream,
-  { edition, difficulty }: DraftRequest,
-): { table: LogTable; node: NodeId; own: TableEntry[] } | null {
+function drawFullRow(random: RandomStream, { edition, difficulty }: DraftRequest) {
   const table = drawPaxosVotes(random, SIZES[difficulty], edition);
   const fullRows = table?.rows.filter((row) => row.entries.every((entry) => entry !== null && entry.value !== NO_OP)) ?? [];
   if (table === null || fullRows.length === 0) return null;
@@ -314,7 +321,7 @@ const LOST = defineTemplate({
       },
       formatAnswer: (answer) => formatSlots(itemsIn(slots, answer)),
       // A value that is safe without being chosen is too subtle for an easy question.
-      isClear: (answer) => difficulty !== 'easy' || answer === notChosen,
+      isUnambiguous: (answer) => difficulty !== 'easy' || answer === notChosen,
     };
   },
 });

@@ -1,9 +1,29 @@
-// Sentences that the Multi-Paxos topics share, and the one-line reasons of their solutions.
-import { maxOf, formatNodeList, pluralize, majorityOf, type NodeId, type Slot } from '../../../../base/index.ts';
+// The texts that the Multi-Paxos topics share: misconceptions, descriptions of the table, and the one-line reasons of solutions.
+import { formatNodeList, majorityOf, maxOf, pluralize, type NodeId, type Slot } from '../../../../base/index.ts';
 import type { TableEntry, TableRow } from '../../../../core/table/log-table.ts';
 import { formatTableBallot } from '../../../../core/table/table-value.ts';
-import type { QuestionEdition } from '../question.ts';
+import type { Misconception, QuestionEdition } from '../question.ts';
 import { countSameBallot, countSameValue, highestVote, majorityVote, nodesWhere, votesIn } from './votes.ts';
+
+export const MIXED_BALLOTS: Misconception = {
+  belief: 'A majority in any ballots means chosen',
+  correction: 'Votes from different ballots do not add up: a value is chosen only when a majority votes for it in one ballot.',
+};
+
+export const MOST_COMMON_VALUE: Misconception = {
+  belief: 'The most common value wins',
+  correction: 'A new leader does not count votes. It adopts the vote with the highest ballot among the promises that it receives.',
+};
+
+export const HIGHEST_BALLOT_WINS: Misconception = {
+  belief: 'The highest ballot in the table always wins',
+  correction: 'A new leader hears from only a majority, which may not include the vote with the highest ballot in the table.',
+};
+
+export const ALL_ACCEPTORS: Misconception = {
+  belief: 'Every acceptor must vote',
+  correction: 'A majority in one ballot is enough. The other acceptors need not vote.',
+};
 
 export const BALLOT_ORDER = 'A ballot is a round and a node, compared in that order, so 2.n3 < 3.n1 < 3.n2.';
 

@@ -4,7 +4,14 @@ import { pickRandom, randomBetween, shuffled } from '../../../../base/index.ts';
 import { defineTemplate } from '../question-template.ts';
 import { integersBetween, percentChance } from '../sampling.ts';
 import type { RaftServer, TermLog } from './logs.ts';
-import { draftLogOptions, explainFollowerLog, findLogMismatch, POSSIBLE_LOG_TOPIC, toLeaderDecoy, type Decoy } from './possible.ts';
+import {
+  draftLogOptions,
+  explainFollowerLog,
+  findLogMismatch,
+  POSSIBLE_LOG_TOPIC,
+  toLeaderDistractor,
+  type Distractor,
+} from './possible.ts';
 
 /** Three branches need three further servers that elect each of their leaders. The seventh server is hidden. */
 const VOTERS = 3;
@@ -56,13 +63,14 @@ export const RAFT_BRANCHES = defineTemplate({
     const logs = servers.map((server) => server.log);
     const trunk = integersBetween(1, minLength).map(() => 1);
     const reason = `n${HIDDEN_NODE} may have been the leader of term 1, and received no entries since.`;
-    const decoys = offered
+    const distractors = offered
       .filter((branch) => branch !== key)
-      .map((branch): Decoy => {
+      .map((branch): Distractor => {
         const misconception = branch.term < lastTerm ? 'noConflicts' : null;
         return { log: toLog(branch), reason: explainFollowerLog(HIDDEN_NODE, branch.term), misconception };
       });
-    const first: Decoy = term > lastTerm ? toLeaderDecoy(trunk, logs, term)! : { log: trunk, reason, misconception: 'noUniqueEntries' };
-    return draftLogOptions(servers, term, findLogMismatch(toLog(key), logs)!, [first, ...decoys]);
+    const first: Distractor =
+      term > lastTerm ? toLeaderDistractor(trunk, logs, term)! : { log: trunk, reason, misconception: 'noUniqueEntries' };
+    return draftLogOptions(servers, term, findLogMismatch(toLog(key), logs)!, [first, ...distractors]);
   },
 });

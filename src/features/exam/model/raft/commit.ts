@@ -4,9 +4,8 @@ import { countItems, defineTemplate, firstItems, type ItemSet } from '../questio
 import type { QuestionDifficulty } from '../question.ts';
 import { integersBetween } from '../sampling.ts';
 import { canNextLeaderLack, countCopies, countLogsReaching, toRaftTable, type RaftServer, type TermLog } from './logs.ts';
-import { ALL_SERVERS, LENGTHS_ONLY, OLD_TERM_MAJORITY } from './misconceptions.ts';
+import { ALL_SERVERS, describeLogs, explainCommitRule, formatIndexRange, LENGTHS_ONLY, OLD_TERM_MAJORITY } from './wording.ts';
 import { drawOldTermCluster, drawRaftCluster, RAFT_SIZES, type RaftClusterSize } from './random-cluster.ts';
-import { describeLogs, explainCommitRule, formatIndexRange } from './wording.ts';
 
 /** The last leader needs several entries for a question to have three possible answers on one side of a misconception's answer. */
 const COMMIT_SIZES: Readonly<Record<QuestionDifficulty, RaftClusterSize>> = {
@@ -63,7 +62,7 @@ const COMMITTED = defineTemplate({
     const { node, term, log, committedBefore } = cluster.leaderships.at(-1)!;
     const hasOldEntry = log[committedBefore] !== term;
     if (difficulty === 'hard' && !hasOldEntry) return null;
-    const logs = cluster.servers.map((server) => server.log);
+    const { logs } = cluster;
     const majority = majorityOf(size.nodes);
     const indexes = integersBetween(committedBefore + 1, log.length);
     const upToLast = (test: (index: number) => boolean): ItemSet =>
@@ -89,7 +88,7 @@ const COMMITTED = defineTemplate({
       },
       formatAnswer: (answer) => `commitIndex ${nextIndex(answer) - 1}`,
       // If the next entry can be lost, no other definition of "committed" gives a higher index.
-      isClear: (answer, decide) =>
+      isUnambiguous: (answer, decide) =>
         (answer === 0 || log[nextIndex(answer) - 2] === term) &&
         (nextIndex(answer) > log.length || canNextLeaderLack(logs, node, nextIndex(answer), decide)),
     };

@@ -1,16 +1,16 @@
 // “Which log is impossible?” The table omits the last server, and each option completes the table with a log for that server.
 import { majorityOf, pickRandom, randomBetween, shuffled, type RandomStream, type NodeId } from '../../../../base/index.ts';
-import { DECOY_COUNT, draftExceptionOptions, pickDecoys } from '../exception-draft.ts';
+import { DISTRACTOR_COUNT, draftExceptionOptions, pickDistractors } from '../exception-draft.ts';
 import { defineTemplate, type DraftItem, type DraftRequest, type QuestionDraft } from '../question-template.ts';
 import { countWhere, integersBetween } from '../sampling.ts';
 import type { QuestionDifficulty } from '../question.ts';
 import { compareLogs, countSharedEntries, isPrefixOf, lastTermOf, logsConflict, toRaftTable, votersFor } from './logs.ts';
 import type { RaftServer, TermLog } from './logs.ts';
-import { BEST_LOG_ONLY } from './misconceptions.ts';
+import { BEST_LOG_ONLY, CELL_LEGEND, describeShare } from './wording.ts';
 import { drawRaftCluster, type RaftCluster, type RaftClusterSize } from './random-cluster.ts';
-import { CELL_LEGEND, describeShare } from './wording.ts';
 
 type MisconceptionId = 'noConflicts' | 'noUniqueEntries' | 'hasCommitted' | 'bestLogOnly';
+type LogDraft = QuestionDraft<MisconceptionId>;
 
 /** A log that an option gives to the hidden server. */
 interface OptionLog {
@@ -20,7 +20,7 @@ interface OptionLog {
 }
 
 /** A possible log. */
-export interface Decoy extends OptionLog {
+export interface Distractor extends OptionLog {
   readonly misconception: MisconceptionId | null;
 }
 
@@ -59,31 +59,28 @@ export const RAFT_POSSIBLE = defineTemplate<MisconceptionId>({
   draft: draftPossibleLog,
 });
 
-function draftPossibleLog(
-  random: RandomStream,
-  { difficulty, useAlternative }: DraftRequest<MisconceptionId>,
-): QuestionDraft<MisconceptionId> | null {
+function draftPossibleLog(random: RandomStream, { difficulty, useAlternative }: DraftRequest): LogDraft | null {
   const cluster = drawRaftCluster(random, SIZES[difficulty], 1);
   if (cluster === null) return null;
   const isHard = difficulty === 'hard';
   // A hard question adds a term whose election the hidden server may have won.
   const term = cluster.leaderships.at(-1)!.term + (isHard ? 1 : 0);
   const servers = isHard ? cluster.servers.map((server) => ({ ...server, term })) : cluster.servers;
-  const logs = servers.map((server) => server.log);
-  const followerDecoys = shuffled(random, listFollowerLogs(cluster));
-  if (followerDecoys.length === 0) return null;
+  const { logs } = cluster;
+  const followerDistractors = shuffled(random, listFollowerLogs(cluster));
+  if (followerDistractors.length === 0) return null;
   const corrupt = difficulty === 'easy' ? breakTermOrder : isHard && !useAlternative ? breakElectionRule : breakLogMatching;
-  const { log: original } = pickRandom(random, followerDecoys);
+  const { log: original } = pickRandom(random, followerDistractors);
   const impossible = corrupt(random, isHard ? [...original, term] : original, logs);
-  const leaderDecoys = isHard ? followerDecoys.flatMap(({ log }) => toLeaderDecoy(log, logs, term) ?? []).slice(0, 2) : [];
+  const leaderDistractors = isHard ? followerDistractors.flatMap(({ log }) => toLeaderDistractor(log, logs, term) ?? []).slice(0, 2) : [];
   // Two possible logs must also end in the new term, or the impossible log would stand out.
-  if (impossible === null || (isHard && leaderDecoys.length < 2)) return null;
+  if (impossible === null || (isHard && leaderDistractors.length < 2)) return null;
   // The election rule always rules out the weakest candidate, so the other hard questions need a possible log that is weaker still.
-  const isWeaker = ({ log }: Decoy): boolean => compareLogs(log.slice(0, -1), impossible.log.slice(0, -1)) < 0;
-  if (isHard && useAlternative && !leaderDecoys.some(isWeaker)) return null;
-  const decoys = pickDecoys(leaderDecoys, followerDecoys, (decoy) => decoy.misconception);
-  if (decoys.length < DECOY_COUNT || isOddOneOut(impossible, decoys)) return null;
-  return draftLogOptions(servers, term, impossible, decoys);
+  const isWeaker = ({ log }: Distractor): boolean => compareLogs(log.slice(0, -1), impossible.log.slice(0, -1)) < 0;
+  if (isHard && useAlternative && !leaderDistractors.some(isWeaker)) return null;
+  const distractors = pickDistractors(leaderDistractors, followerDistractors, (distractor) => distractor.misconception);
+  if (distractors.length < DISTRACTOR_COUNT || isOddOneOut(impossible, distractors)) return null;
+  return draftLogOptions(servers, term, impossible, distractors);
 }
 
 /** `servers` lacks the hidden server, whose current term is `term`. */
@@ -91,8 +88,8 @@ export function draftLogOptions(
   servers: readonly RaftServer[],
   term: number,
   impossible: OptionLog,
-  decoys: readonly Decoy[],
-): QuestionDraft<MisconceptionId> {
+  distractors: readonly Distractor[],
+): LogDraft {
   const hidden = servers.length + 1;
   const toItem = ({ log, reason }: OptionLog): DraftItem => ({
     label: log.join(' '),
@@ -104,26 +101,25 @@ export function draftLogOptions(
     setup: `A Raft cluster has ${hidden} servers. The table shows the current terms and the logs of all except n${hidden}. ${CELL_LEGEND}`,
     table: toRaftTable(servers),
     prompt: `n${hidden} is in term ${term}. Each option lists the terms of its entries, starting at index 1. Which log is impossible?`,
-    ...draftExceptionOptions(
-      toItem(impossible),
-      decoys.map((decoy) => ({ item: toItem(decoy), misconception: decoy.misconception })),
-    ),
+    ...draftExceptionOptions(impossible, distractors, toItem, (distractor) => distractor.misconception),
   };
 }
 
-/** Whether the impossible log differs from the other options more than every decoy does, so that guessing would find it. */
-function isOddOneOut(impossible: OptionLog, decoys: readonly Decoy[]): boolean {
-  const othersOf = (option: OptionLog): TermLog[] => [impossible, ...decoys].filter((each) => each !== option).map(({ log }) => log);
+/** Whether the impossible log differs from the other options more than every distractor does, so that guessing would find it. */
+function isOddOneOut(impossible: OptionLog, distractors: readonly Distractor[]): boolean {
+  const othersOf = (option: OptionLog): TermLog[] => [impossible, ...distractors].filter((each) => each !== option).map(({ log }) => log);
   const countShared = (option: OptionLog): number => othersOf(option).reduce((sum, log) => sum + countSharedEntries(option.log, log), 0);
   const countConflicts = (option: OptionLog): number => countWhere(othersOf(option), (log) => logsConflict(option.log, log));
-  return !decoys.some((decoy) => countShared(decoy) <= countShared(impossible) && countConflicts(decoy) >= countConflicts(impossible));
+  return !distractors.some(
+    (distractor) => countShared(distractor) <= countShared(impossible) && countConflicts(distractor) >= countConflicts(impossible),
+  );
 }
 
 export const explainFollowerLog = (node: NodeId, term: number): string =>
   `n${node} may have received this log from the leader of term ${term}, and nothing since.`;
 
 /** The hidden server took no part in any election, so it may hold any prefix of any leader's log. */
-function listFollowerLogs({ servers, leaderships }: RaftCluster): Decoy[] {
+function listFollowerLogs({ servers, leaderships }: RaftCluster): Distractor[] {
   const latest = leaderships.at(-1)!;
   const findMisconception = (log: TermLog): MisconceptionId | null => {
     const copies = (prefix: TermLog): number => servers.filter((server) => isPrefixOf(prefix, server.log)).length;
@@ -145,7 +141,7 @@ function listFollowerLogs({ servers, leaderships }: RaftCluster): Decoy[] {
 const votersForHidden = (logs: readonly TermLog[], log: TermLog): NodeId[] => votersFor([...logs, log], log);
 
 /** Returns the log of the hidden server after it won `term` with `log`, or null if it could not win. */
-export function toLeaderDecoy(log: TermLog, logs: readonly TermLog[], term: number): Decoy | null {
+export function toLeaderDistractor(log: TermLog, logs: readonly TermLog[], term: number): Distractor | null {
   const hidden = logs.length + 1;
   const voters = votersForHidden(logs, log);
   if (voters.length < majorityOf(hidden)) return null;

@@ -29,6 +29,7 @@ interface RaftLeadership {
 
 export interface RaftCluster {
   readonly servers: readonly RaftServer[];
+  readonly logs: readonly TermLog[];
   readonly leaderships: readonly RaftLeadership[];
 }
 
@@ -62,8 +63,9 @@ export function drawRaftCluster(random: RandomStream, size: RaftClusterSize, abs
     for (const [index, entryTerm] of log.entries())
       if (entryTerm === term && countCopies(logs, log, index + 1) >= majority) committed = index + 1;
   }
-  const isVisible = (leadership: RaftLeadership): boolean => servers.some(({ log }) => log.includes(leadership.term));
-  return maxOf(servers.map(({ log }) => log.length)) === size.length && leaderships.every(isVisible) ? { servers, leaderships } : null;
+  const logs = servers.map((server) => server.log);
+  const isVisible = (leadership: RaftLeadership): boolean => logs.some((log) => log.includes(leadership.term));
+  return maxOf(logs.map((log) => log.length)) === size.length && leaderships.every(isVisible) ? { servers, logs, leaderships } : null;
 }
 
 export interface OldTermCluster {

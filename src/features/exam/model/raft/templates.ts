@@ -1,17 +1,25 @@
 // The Raft question templates.
 import { maxOf, formatNodeList, majorityOf, randomBetween, type NodeId } from '../../../../base/index.ts';
 import { countItems, defineTemplate, firstItems, itemSetWhere, itemsIn } from '../question-template.ts';
-import type { DraftItem, ItemSet, QuestionTemplate } from '../question-template.ts';
+import type { DraftItem, ItemSet, QuestionTemplate, QuestionDraft } from '../question-template.ts';
 import { countWhere, formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
 import type { QuestionDifficulty, QuestionTopic } from '../question.ts';
 import { RAFT_BRANCHES } from './branches.ts';
 import { RAFT_COMMIT_TEMPLATES } from './commit.ts';
 import { canNextLeaderLack, compareLogs, countCopies, countLogsReaching, countSharedEntries, lastTermOf, logsConflict } from './logs.ts';
 import { serversWhere, toRaftTable, type TermLog } from './logs.ts';
-import { ALL_SERVERS, ANY_SERVER, BEST_LOG_ONLY, LENGTHS_ONLY, LONGEST_LOG, OLD_TERM_MAJORITY } from './misconceptions.ts';
+import {
+  ALL_SERVERS,
+  BEST_LOG_ONLY,
+  describeLogs,
+  explainCandidates,
+  explainElection,
+  formatIndexRange,
+  LENGTHS_ONLY,
+  OLD_TERM_MAJORITY,
+} from './wording.ts';
 import { RAFT_POSSIBLE } from './possible.ts';
-import { drawRaftCluster, RAFT_SIZES, type RaftClusterSize } from './random-cluster.ts';
-import { describeLogs, explainCandidates, explainElection, formatIndexRange, NO_LEADER } from './wording.ts';
+import { drawRaftCluster, RAFT_SIZES, type RaftClusterSize, type RaftCluster } from './random-cluster.ts';
 
 const KEPT_SIZES: Readonly<Record<QuestionDifficulty, RaftClusterSize>> = {
   easy: { nodes: 5, length: 6, leaders: 3 },
@@ -26,11 +34,33 @@ const ELECTION_SIZES: Readonly<Record<QuestionDifficulty, RaftClusterSize>> = {
   hard: { nodes: 7, length: 7, leaders: 4 },
 };
 
+const presentWithoutLeader = ({ servers }: RaftCluster): Pick<QuestionDraft, 'setup' | 'table'> => ({
+  setup: `${describeLogs(servers.length)} All servers have just restarted, and no messages are in flight. A server may time out any number of times.`,
+  table: toRaftTable(servers),
+});
+
 /** The nodes that could win an election if voters compared logs with `compare` and a candidate needed `votes` votes. */
 const winnersBy = (logs: readonly TermLog[], compare: (a: TermLog, b: TermLog) => number, votes = majorityOf(logs.length)): ItemSet =>
   itemSetWhere(logs, (log) => countWhere(logs, (voter) => compare(log, voter) >= 0) >= votes);
 
-const compareLengths = (a: TermLog, b: TermLog): number => a.length - b.length;
+/** Returns the answers of the `ELECTION_MISCONCEPTIONS`. `toAnswer` derives an answer from the servers that can win. */
+const electionMistakes = (logs: readonly TermLog[], toAnswer: (winners: ItemSet) => ItemSet) => ({
+  longestLog: toAnswer(winnersBy(logs, (a, b) => a.length - b.length)),
+  bestLogOnly: toAnswer(winnersBy(logs, compareLogs, logs.length)),
+  anyServer: toAnswer(firstItems(logs.length)),
+});
+
+const ELECTION_MISCONCEPTIONS = {
+  longestLog: {
+    belief: 'The longest log wins',
+    correction: 'A voter first compares the terms of the last entries. Length matters only if these terms are equal.',
+  },
+  bestLogOnly: BEST_LOG_ONLY,
+  anyServer: {
+    belief: 'Any server can be elected',
+    correction: 'A higher term does not earn a vote. A server refuses a candidate whose log is less up to date than its own.',
+  },
+};
 
 /** If any of the servers can be elected, this one can. */
 const mostUpToDate = (logs: readonly TermLog[], nodes: readonly NodeId[]): NodeId =>
@@ -41,9 +71,7 @@ const ELECTED = defineTemplate({
   rule: 'A candidate needs the votes of a majority, including its own. A server votes only if the candidate’s last entry has a higher term than its own last entry, or the same term and at least the same index.',
   verdicts: { yes: 'Can win', no: 'Cannot win' },
   misconceptions: {
-    longestLog: LONGEST_LOG,
-    bestLogOnly: BEST_LOG_ONLY,
-    anyServer: ANY_SERVER,
+    ...ELECTION_MISCONCEPTIONS,
     lastTermOnly: {
       belief: 'Only the term of the last entry matters',
       correction: 'If the last entries have the same term, a voter refuses a candidate whose log is shorter than its own.',
@@ -78,11 +106,10 @@ const ELECTED = defineTemplate({
     const size = ELECTION_SIZES[difficulty];
     const cluster = drawRaftCluster(random, size);
     if (cluster === null) return null;
-    const logs = cluster.servers.map((server) => server.log);
+    const { logs } = cluster;
     const nodes = integersBetween(1, size.nodes);
     return {
-      setup: `${describeLogs(size.nodes)} ${NO_LEADER}`,
-      table: toRaftTable(cluster.servers),
+      ...presentWithoutLeader(cluster),
       prompt: 'Which servers can become the next leader?',
       listOf: 'servers',
       items: nodes.map((node) => ({
@@ -90,11 +117,9 @@ const ELECTED = defineTemplate({
         claim: { kind: 'elected', node },
         explain: () => explainElection(logs, logs[node - 1]!),
       })),
-      twins: logs.map((log) => itemSetWhere(logs, (other) => compareLogs(log, other) === 0)),
+      equivalentItems: logs.map((log) => itemSetWhere(logs, (other) => compareLogs(log, other) === 0)),
       mistakes: {
-        longestLog: winnersBy(logs, compareLengths),
-        bestLogOnly: winnersBy(logs, compareLogs, size.nodes),
-        anyServer: firstItems(size.nodes),
+        ...electionMistakes(logs, (winners) => winners),
         lastTermOnly: winnersBy(logs, (a, b) => lastTermOf(a) - lastTermOf(b)),
         currentTerm: itemSetWhere(cluster.servers, ({ term }) => term === cluster.leaderships.at(-1)!.term),
       },
@@ -107,9 +132,7 @@ const NEXT_LOG_TOPIC = {
   rule: 'A Raft leader keeps its own log and adopts nothing from its voters. The possible entries are therefore those of the servers that can win the election.',
   verdicts: { yes: 'Possible', no: 'Impossible' },
   misconceptions: {
-    longestLog: LONGEST_LOG,
-    bestLogOnly: BEST_LOG_ONLY,
-    anyServer: ANY_SERVER,
+    ...ELECTION_MISCONCEPTIONS,
     mostCommon: {
       belief: 'The most common entry wins',
       correction: 'The winner of the election keeps its own log, however many copies another entry has.',
@@ -129,7 +152,7 @@ const PROPOSED = defineTemplate({
     const size = ELECTION_SIZES[difficulty];
     const cluster = drawRaftCluster(random, size);
     if (cluster === null) return null;
-    const logs = cluster.servers.map((server) => server.log);
+    const { logs } = cluster;
     const index = randomBetween(random, 2, size.length);
     const column = logs.map((log) => log[index - 1]);
     const terms = [...new Set(column)].filter((term) => term !== undefined).sort((a, b) => a - b);
@@ -154,17 +177,11 @@ const PROPOSED = defineTemplate({
       };
     };
     return {
-      setup: `${describeLogs(size.nodes)} ${NO_LEADER}`,
-      table: toRaftTable(cluster.servers),
+      ...presentWithoutLeader(cluster),
       prompt: `What can the next leader have at index ${index} at the moment of its election?`,
       listOf: 'possibilities',
       items: outcomes.map(toItem),
-      mistakes: {
-        longestLog: outcomesOf(winnersBy(logs, compareLengths)),
-        bestLogOnly: outcomesOf(winnersBy(logs, compareLogs, size.nodes)),
-        anyServer: outcomesOf(firstItems(size.nodes)),
-        mostCommon: itemSetWhere(terms, (term) => term === commonTerm),
-      },
+      mistakes: { ...electionMistakes(logs, outcomesOf), mostCommon: itemSetWhere(terms, (term) => term === commonTerm) },
       formatAnswer(answer) {
         const entries = `An entry of term ${formatAlternatives(itemsIn(terms, answer).map(String))}`;
         return answer === noEntry ? 'No entry' : answer < noEntry ? entries : `${entries}, or no entry`;
@@ -189,7 +206,7 @@ const KEPT = defineTemplate({
     const size = KEPT_SIZES[difficulty];
     const cluster = drawRaftCluster(random, size);
     if (cluster === null) return null;
-    const logs = cluster.servers.map((server) => server.log);
+    const { logs } = cluster;
     const node = randomBetween(random, 1, size.nodes);
     const log = logs[node - 1]!;
     if (log.length < 4) return null;
@@ -199,8 +216,7 @@ const KEPT = defineTemplate({
     const isMostCommon = (index: number): boolean =>
       logs.every((other) => other.length < index || countCopies(logs, other, index) <= countCopies(logs, log, index));
     return {
-      setup: `${describeLogs(size.nodes)} ${NO_LEADER}`,
-      table: toRaftTable(cluster.servers),
+      ...presentWithoutLeader(cluster),
       prompt: `What is the highest index at which the next leader can have the same entry as n${node}, at the moment of its election?`,
       items: indexes.map((index) => {
         const holders = serversWhere(logs, (other) => other[index - 1] === log[index - 1]);
@@ -211,12 +227,7 @@ const KEPT = defineTemplate({
         };
       }),
       ranges: { positions: indexes, format: formatIndexRange },
-      mistakes: {
-        longestLog: sharedWith(winnersBy(logs, compareLengths)),
-        bestLogOnly: sharedWith(winnersBy(logs, compareLogs, size.nodes)),
-        anyServer: firstItems(log.length),
-        mostCommon: firstItems(maxOf(indexes.filter(isMostCommon))),
-      },
+      mistakes: { ...electionMistakes(logs, sharedWith), mostCommon: firstItems(maxOf(indexes.filter(isMostCommon))) },
       formatAnswer: (answer) => `Index ${countItems(answer)}`,
     };
   },
@@ -264,7 +275,7 @@ const LOST = defineTemplate({
     const size = RAFT_SIZES[difficulty];
     const cluster = drawRaftCluster(random, size);
     if (cluster === null) return null;
-    const logs = cluster.servers.map((server) => server.log);
+    const { logs } = cluster;
     const node = randomBetween(random, 1, size.nodes);
     const log = logs[node - 1]!;
     if (log.length < size.length - 1) return null;
@@ -275,8 +286,7 @@ const LOST = defineTemplate({
     const lostUnless = (isSafe: (index: number) => boolean): ItemSet => itemSetWhere(indexes, (index) => !isSafe(index));
     const latestTerm = maxOf(logs.map(lastTermOf));
     return {
-      setup: `${describeLogs(size.nodes)} ${NO_LEADER}`,
-      table: toRaftTable(cluster.servers),
+      ...presentWithoutLeader(cluster),
       prompt: `Which entries in the log of n${node} can still be overwritten?`,
       listOf: 'entries',
       items: indexes.map((index) => ({
@@ -299,7 +309,7 @@ const LOST = defineTemplate({
         if (count === 0) return 'None';
         return `${formatIndexRange(log.length - count + 1, log.length)}${count === 1 ? ' only' : ''}`;
       },
-      isClear: (answer, decide) => itemsIn(indexes, answer).every((index) => canNextLeaderLack(logs, node, index, decide)),
+      isUnambiguous: (answer, decide) => itemsIn(indexes, answer).every((index) => canNextLeaderLack(logs, node, index, decide)),
     };
   },
 });

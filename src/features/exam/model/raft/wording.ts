@@ -1,13 +1,33 @@
-// Sentences that the Raft topics share, and the one-line reasons of their solutions.
-import { maxOf, minOf, formatNodeList, majorityOf, type NodeId } from '../../../../base/index.ts';
+// The texts that the Raft topics share: misconceptions, descriptions of the table, and the one-line reasons of solutions.
+import { formatNodeList, majorityOf, maxOf, minOf, type NodeId } from '../../../../base/index.ts';
+import type { Misconception } from '../question.ts';
 import { countCopies, lastTermOf, serversWhere, votersFor, type TermLog } from './logs.ts';
+
+export const BEST_LOG_ONLY: Misconception = {
+  belief: 'Only the most up-to-date log can win',
+  correction: 'A candidate’s log must be at least as up to date as the logs of a majority, not of every server.',
+};
+
+export const OLD_TERM_MAJORITY: Misconception = {
+  belief: 'An old-term entry on a majority is committed',
+  correction:
+    'Copies on a majority commit an entry only in the entry’s own term. An older entry is committed together with an entry of the leader’s term.',
+};
+
+export const ALL_SERVERS: Misconception = {
+  belief: 'Every server must store the entry',
+  correction: 'A majority is enough for an entry of the leader’s term, and for all entries before it.',
+};
+
+export const LENGTHS_ONLY: Misconception = {
+  belief: 'Any entry at the index counts as a copy',
+  correction: 'An entry with the same index but another term is a different entry, and does not count as a copy.',
+};
 
 export const CELL_LEGEND = 'A cell has the term of a log entry.';
 
 export const describeLogs = (nodes: number): string =>
   `A Raft cluster has ${nodes} servers. The table shows their current terms and their logs. ${CELL_LEGEND}`;
-
-export const NO_LEADER = 'All servers have just restarted, and no messages are in flight. A server may time out any number of times.';
 
 export const formatIndexRange = (first: number, last: number): string =>
   first === last ? `Index ${first}` : `Indexes ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
