@@ -10,7 +10,6 @@ import { writeTrace, type TraceDigest } from '../../core/trace/trace-file.ts';
 import { readTraceOrThrow } from './open-source.ts';
 import { findRunHeaderError } from '../../core/sim/validate-input.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
-import type { TraceDigest } from '../../core/history/branch.ts';
 
 export interface MigrationResult {
   /** Text of the migrated trace. */
