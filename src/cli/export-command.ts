@@ -2,7 +2,7 @@
 import { runInNewContext } from 'node:vm';
 import { applyRunNotation, withOptionNotation } from './run-notation.ts';
 import { looksLikeVectorClockLog } from '../core/trace/external-log.ts';
-import { toSvg, type VectorImage } from '../core/view/drawing/to-svg.ts';
+import { toSvg } from '../core/view/drawing/to-svg.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { traceToLessonText } from '../features/export/job/lesson.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
@@ -13,11 +13,12 @@ import { printStderr, writeOutput, streamEngineTask } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { drawRunFigure, hasFigureData } from '../core/print/run-figure.ts';
 import { toTikz } from '../core/print/to-tikz.ts';
-import { drawPicture, explainMoment } from '../core/view/board/draw-picture.ts';
+import { drawPicture, explainMoment } from '../core/view/board/draw-slide.ts';
 import type { RunCursor } from '../runtime/engines/engine.ts';
 import { drawExternalLogImage } from '../features/import-log/model/external-log-image.ts';
 import * as logReader from '../features/import-log/model/read-log.ts';
 import type { LogReading, LogRequest } from '../features/import-log/model/read-log.ts';
+import type { VectorImage } from '../core/view/drawing/shapes.ts';
 
 const FIGURE_FORMATS = ['svg', 'pdf', 'tikz'];
 

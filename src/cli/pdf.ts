@@ -4,11 +4,11 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { create as openFont } from 'fontkit';
 import type { PrintDocument } from '../core/print/document.ts';
-import type { VectorImage } from '../core/view/drawing/to-svg.ts';
 import { writeDocumentPdf } from '../runtime/pdf/document-pdf.ts';
 import { writeImagesPdf } from '../runtime/pdf/pdf-file.ts';
-import type { PdfFonts, SystemFont } from '../runtime/pdf/pdf-fonts.ts';
+import type { PdfFonts, SystemFont } from '../runtime/pdf/pdf-text.ts';
 import { PACKAGE_ROOT } from './built-page.ts';
+import type { VectorImage } from '../core/view/drawing/shapes.ts';
 
 export const createDocumentPdf = async (document: PrintDocument): Promise<Uint8Array> =>
   new Uint8Array(await (await writeDocumentPdf(document, loadFonts())).arrayBuffer());

@@ -1,10 +1,9 @@
 // Registry of the protocols' names, short texts and capabilities. The page imports it at startup, so it must not import the other
 // registries.
 import { currentNotation, notate, verbatim, type AppliedNotation, type Notation } from '../base/index.ts';
-import type { ProtocolUiStrings } from '../core/narration/protocol-texts.ts';
+import type { MessageRole, ProtocolInfo, ProtocolUiStrings } from '../core/narration/protocol-texts.ts';
 import type { ConfigFieldName } from '../core/sim/fields.ts';
 import type { AnyMessageType } from '../core/sim/messages/table.ts';
-import type { MessageRole, ProtocolInfo } from '../core/narration/protocol-info.ts';
 import { PAXOS_CATALOG_ENTRY } from './paxos/catalog.ts';
 import { RAFT_CATALOG_ENTRY } from './raft/catalog.ts';
 

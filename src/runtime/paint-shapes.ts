@@ -1,6 +1,6 @@
 // Draws shapes on a canvas for raster exports and the space-time panel, matching the SVG output. Fonts must be loaded first.
-import type { GroupShape, ImageShape, PathShape, RectShape, TextShape } from '../core/view/drawing/shapes.ts';
-import { IMAGE_FONT_FAMILY, IMAGE_MONO_FONT_FAMILY, shapePathData, type VectorImage } from '../core/view/drawing/to-svg.ts';
+import type { GroupShape, ImageShape, PathShape, RectShape, TextShape, VectorImage } from '../core/view/drawing/shapes.ts';
+import { IMAGE_FONT_FAMILY, shapePathData } from '../core/view/drawing/to-svg.ts';
 
 export type ExportCanvas = OffscreenCanvas;
 /** What the contexts of a page's canvas and of an offscreen canvas have in common. */
@@ -45,14 +45,12 @@ function paintGroup(context: Context, { x, y, scale = 1, clip, opacity, shapes }
 function paintPath(context: Context, p: PathShape | RectShape): void {
   const path = new Path2D(shapePathData(p));
   const alpha = context.globalAlpha;
-  const { opacity = 1, fillOpacity = 1, strokeOpacity = 1 } = p;
+  context.globalAlpha *= p.opacity ?? 1;
   if (p.fill !== undefined) {
-    context.globalAlpha = alpha * opacity * fillOpacity;
     context.fillStyle = p.fill;
     context.fill(path);
   }
   if (p.stroke !== undefined) {
-    context.globalAlpha = alpha * opacity * strokeOpacity;
     context.strokeStyle = p.stroke;
     context.lineWidth = p.width ?? 1;
     context.setLineDash([...(p.dash ?? [])]);
@@ -64,7 +62,7 @@ function paintPath(context: Context, p: PathShape | RectShape): void {
 }
 
 function paintText(context: Context, t: TextShape): void {
-  context.font = `${t.weight ?? 400} ${t.size}px ${t.mono === true ? IMAGE_MONO_FONT_FAMILY : IMAGE_FONT_FAMILY}`;
+  context.font = `${t.weight ?? 400} ${t.size}px ${IMAGE_FONT_FAMILY}`;
   context.textAlign = t.anchor === 'middle' ? 'center' : t.anchor === 'end' ? 'right' : 'left';
   if (t.halo !== undefined) {
     context.strokeStyle = t.halo;

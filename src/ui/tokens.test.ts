@@ -1,8 +1,7 @@
 // Exported images cannot use the stylesheets, so their hard-coded colors must match the tokens.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { THEME_COLORS, type ImageTheme } from '../core/view/drawing/image-themes.ts';
-import type { ThemeColors } from '../core/view/drawing/colors.ts';
+import { THEME_COLORS, type ImageTheme, type ThemeColors } from '../core/view/drawing/colors.ts';
 
 describe('colors of exported images', () => {
   it('match the CSS tokens', () => {

@@ -3,8 +3,7 @@ import { formatDuration, formatWordList, pluralize, formatAddress, USER_CLIENT_I
 import type { Micros, NodeId, Slot } from '../../base/index.ts';
 import { formatShortOperation } from '../../protocols/common/index.ts';
 import type { CommonNodeDecision, Operation, OperationResult, ReadMode } from '../../protocols/common/index.ts';
-import { formatClientAndVerb } from '../narration/narration-helpers.ts';
-import { READ_MODE_LABELS } from '../narration/read-modes.ts';
+import { formatClientAndVerb, READ_MODE_LABELS } from '../narration/narration-helpers.ts';
 import { draw, inSlots, nameOperation, wordMissingReplies } from './parts.ts';
 import type { ClientCommand, MessageRef, MissingReply, Wording, Wordings } from './parts.ts';
 

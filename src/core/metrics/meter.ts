@@ -1,9 +1,9 @@
 // Measures one interval of a run: its totals, messages by class, and latencies. Only the newest latencies are retained.
 import type { Micros } from '../../base/index.ts';
 import type { NormalizedEventRecord } from '../sim/types.ts';
-import type { MessageMetricsCategory } from './message-class.ts';
-import { latencyPercentiles, type LatencyPercentiles } from './recent-metrics.ts';
-import { addEventToTotals, makeEventTotals, type ClientReplyNote, type EventTotals, type EventTotalsObserver } from './totals.ts';
+import { addEventToTotals, makeEventTotals } from './totals.ts';
+import type { ClientReplyNote, EventTotals, EventTotalsObserver, MessageMetricsCategory } from './totals.ts';
+import { latencyPercentiles, type LatencyPercentiles } from './counters.ts';
 
 const MAX_LATENCIES = 65_536;
 

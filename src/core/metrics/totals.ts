@@ -1,7 +1,16 @@
 // Defines how events are counted. `RunCounters`, `RunMetricsCollector`, `TrendCollector` and the CSV export all aggregate these totals.
 import type { Slot } from '../../base/index.ts';
-import type { AnyMessage, SimulatorNote, NodeEvent, NormalizedEventRecord, AnyProtocol } from '../sim/types.ts';
-import { classifySentMessage, type MessageMetricsCategory } from './message-class.ts';
+import type { MessageKind } from '../sim/messages/spec.ts';
+import { messageKindOf } from '../sim/messages/table.ts';
+import type {
+  AnyEventRecord,
+  AnyInFlightMessage,
+  AnyMessage,
+  AnyProtocol,
+  NodeEvent,
+  NormalizedEventRecord,
+  SimulatorNote,
+} from '../sim/types.ts';
 
 /** Mutable counts over a sequence of events. Stored state snapshots and simulation engine version 3 rely on the field names. */
 export interface EventTotals {
@@ -114,4 +123,26 @@ function addNodeEvent<T extends EventTotals>(
       totals.elections++;
   }
   observer?.onNodeEvent?.(totals, n, record);
+}
+
+export type MessageMetricsCategory = 'phase1' | 'phase2' | 'client' | 'learning' | 'heartbeat';
+
+const CLASS_BY_KIND: Readonly<Record<MessageKind, MessageMetricsCategory>> = {
+  phase1: 'phase1',
+  phase2: 'phase2',
+  heartbeat: 'heartbeat',
+  lease: 'heartbeat',
+  'catch-up': 'learning',
+  checkpoint: 'learning',
+  membership: 'learning',
+  client: 'client',
+};
+
+/** Returns null unless this event sent the message over the network. */
+function classifySentMessage(
+  f: AnyInFlightMessage,
+  { number, happening }: Pick<AnyEventRecord, 'number' | 'happening'>,
+): MessageMetricsCategory | null {
+  if (f.from === f.to || f.sentBy !== number) return null;
+  return CLASS_BY_KIND[messageKindOf(f.message, happening.kind === 'deliver' ? happening.flight.message : undefined)];
 }

@@ -2,7 +2,7 @@
 // merged when there are too many, and latency samples are halved when a bin is full.
 import type { Micros } from '../../base/index.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../sim/index.ts';
-import { latencyPercentiles, type LatencyPercentiles } from './recent-metrics.ts';
+import { latencyPercentiles, type LatencyPercentiles } from './counters.ts';
 import { addEventToTotals, makeEventTotals } from './totals.ts';
 
 interface BinCounts {

@@ -1,12 +1,13 @@
-import { assertNever, formatTime, formatAddress, capitalize, formatExactDuration, type NodeId } from '../../base/index.ts';
+// The label, description, event list topic and timeline marker of each kind of input.
+import { assertNever, capitalize, formatAddress, formatExactDuration, formatTime, type NodeId } from '../../base/index.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { formatShortOperation, type ReadMode } from '../../protocols/common/index.ts';
 import { CONFIG_FIELDS, formatStandingLoss, nodeStateReaderOf } from '../sim/index.ts';
 import type { AnyProtocol, AnyWorld, ConfigFieldName, InFlightMessageAction, SimulationInput } from '../sim/index.ts';
-import { READ_MODE_LABELS } from './read-modes.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from './protocol-texts.ts';
-import { formatNodeNames, formatMessageWithSender, type NarrationContext, type EventDescriptionPart } from './narration-helpers.ts';
-import { INPUT_KINDS } from './input-kinds.ts';
+import { formatNodeNames, formatMessageWithSender, READ_MODE_LABELS } from './narration-helpers.ts';
+import type { NarrationContext, EventDescriptionPart } from './narration-helpers.ts';
+import type { EventFilterCategory, TimelineMarkerKind } from './described-event.ts';
 
 /** Returns an imperative label for an input, such as "Crash n1". Used for undo and branch names. */
 export function describeInput(input: SimulationInput, t: ProtocolUiStrings): string {
@@ -228,3 +229,46 @@ function formatSettingValue(field: ConfigFieldName, value: number | string | boo
 }
 
 export const lowercaseFirst = (label: string): string => label.charAt(0).toLowerCase() + label.slice(1);
+
+interface InputAppearance {
+  readonly topic: EventFilterCategory;
+  /** Null if the input has no marker, or if the events that it causes create the marker. */
+  readonly marker: TimelineMarkerKind | null;
+}
+
+export const INPUT_KINDS: Readonly<Record<SimulationInput['kind'], InputAppearance>> = {
+  set: { topic: 'input', marker: 'input' },
+  'set-node-sync': { topic: 'disk', marker: 'input' },
+  'break-rule': { topic: 'fault', marker: 'input' },
+  crash: { topic: 'fault', marker: null },
+  restart: { topic: 'fault', marker: 'restart' },
+  pause: { topic: 'fault', marker: 'input' },
+  resume: { topic: 'fault', marker: 'input' },
+  'lose-disk': { topic: 'fault', marker: 'input' },
+  damage: { topic: 'fault', marker: 'input' },
+  partition: { topic: 'network', marker: 'cut' },
+  cut: { topic: 'network', marker: 'cut' },
+  mend: { topic: 'network', marker: 'healed' },
+  isolate: { topic: 'network', marker: 'cut' },
+  'drop-every': { topic: 'network', marker: 'cut' },
+  'stop-dropping': { topic: 'network', marker: 'healed' },
+  heal: { topic: 'network', marker: 'healed' },
+  drop: { topic: 'network', marker: null },
+  delay: { topic: 'network', marker: 'input' },
+  duplicate: { topic: 'network', marker: 'input' },
+  hold: { topic: 'network', marker: 'input' },
+  deliver: { topic: 'network', marker: null },
+  command: { topic: 'client', marker: 'input' },
+  campaign: { topic: 'election', marker: 'input' },
+  'election-timer': { topic: 'election', marker: 'input' },
+  transfer: { topic: 'election', marker: 'input' },
+  stall: { topic: 'disk', marker: 'input' },
+  'fill-disk': { topic: 'disk', marker: 'input' },
+  'free-disk': { topic: 'disk', marker: 'restart' },
+  'battery-failure': { topic: 'fault', marker: 'input' },
+  'add-node': { topic: 'membership', marker: 'membership' },
+  reconfigure: { topic: 'membership', marker: 'input' },
+  'cancel-reconfigure': { topic: 'membership', marker: 'input' },
+  'power-failure': { topic: 'fault', marker: 'power-failure' },
+  'go-on': { topic: 'violation', marker: 'input' },
+};

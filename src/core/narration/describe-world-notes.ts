@@ -3,19 +3,18 @@ import { formatExactDuration, pluralize, formatPossessive, formatAddress, USER_C
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../protocols/common/index.ts';
 import type { SimulatorNote, AnyProtocol } from '../sim/types.ts';
 import { describeInput, lowercaseFirst } from './describe-input.ts';
-import { specRuleIdForReadMode } from './read-modes.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import type { ProtocolUiStrings } from './protocol-texts.ts';
 import {
   actorSentence,
   fixedSentence,
   formatClientAndVerb,
+  formatMessageWithSender,
   makeRoutineDescription,
   messageSlotAndCommand,
-  formatMessageWithSender,
-  type NarrationContext,
-  type EventDescriptionPart,
+  specRuleIdForReadMode,
 } from './narration-helpers.ts';
+import type { EventDescriptionPart, NarrationContext } from './narration-helpers.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from './protocol-texts.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
 
 type WorldNoteOf<K extends SimulatorNote<AnyProtocol>['kind']> = Extract<SimulatorNote<AnyProtocol>, { kind: K }>;

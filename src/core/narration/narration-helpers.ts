@@ -1,7 +1,7 @@
 // Shared types and formatting helpers for event descriptions. Long lists are abbreviated, and the output uses typographic apostrophes.
-import { toRanges, formatWordList, formatPossessive, formatAddress, USER_CLIENT_ID } from '../../base/index.ts';
+import { formatAddress, formatPossessive, formatWordList, toRanges, USER_CLIENT_ID } from '../../base/index.ts';
 import type { Address, ClientId, Slot } from '../../base/index.ts';
-import { formatCommandId, formatShortEntry, type Entry } from '../../protocols/common/index.ts';
+import { formatCommandId, formatShortEntry, type Entry, type ReadMode } from '../../protocols/common/index.ts';
 import { logEntryInMessage, messageKindOf, messageSlotOf, messageSpecOf } from '../sim/index.ts';
 import type { AnyMessage, AnyMessageType, AnyProtocol, EventRecord, EventTrigger, Flight, MessageKind, World } from '../sim/index.ts';
 import type { DescribedEvent, EventFilterCategory } from './described-event.ts';
@@ -118,3 +118,22 @@ const topicOfKind = (kind: MessageKind): EventFilterCategory => (kind === 'lease
 
 export const eventFilterForMessage = (m: AnyMessage): EventFilterCategory => topicOfKind(messageKindOf(m));
 export const eventFilterForMessageType = (type: AnyMessageType): EventFilterCategory => topicOfKind(messageSpecOf({ type }).kind);
+
+const READ_MODE_RULES: Readonly<Record<ReadMode, string>> = {
+  log: 'Q1',
+  quorum: 'Q2',
+  'leader-lease': 'Q3',
+  'follower-lease': 'Q4',
+  stale: 'Q5',
+};
+
+export const specRuleIdForReadMode = (mode: ReadMode): string => READ_MODE_RULES[mode];
+
+/** Display names of the read modes. Empty for reads through the log. */
+export const READ_MODE_LABELS: Readonly<Record<ReadMode, string>> = {
+  log: '',
+  quorum: 'quorum read',
+  'leader-lease': 'leader lease read',
+  'follower-lease': 'follower lease read',
+  stale: 'stale read',
+};

@@ -4,12 +4,11 @@ import { formatBallot } from '../../protocols/common/index.ts';
 import { isHeartbeat, nodeStateReaderOf } from '../sim/index.ts';
 import type { AnyEventRecord, AnyProtocol, AnyWorld, NodeEvent, NormalizedEventRecord, SimulatorNote } from '../sim/index.ts';
 import type { TimelineMarker } from './described-event.ts';
-import { describeInput } from './describe-input.ts';
+import { describeInput, INPUT_KINDS } from './describe-input.ts';
 import { recoveredNodes } from './recovery.ts';
 import { formatEntryPhrase, formatNodeNames, formatSlotRanges, formatMessageWithSender } from './narration-helpers.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from './protocol-texts.ts';
-import { INPUT_KINDS } from './input-kinds.ts';
 
 type MarkerText = [kind: TimelineMarker['kind'], text: string];
 

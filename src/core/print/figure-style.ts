@@ -1,8 +1,7 @@
 // The size, colors and small print of figures for print. One unit is one point.
-import type { ThemeColors } from '../view/drawing/colors.ts';
+import { NODE_COLOR_COUNT, type ThemeColors } from '../view/drawing/colors.ts';
 import { textShape, type ImageShape, type ShapesWithHeight } from '../view/drawing/shapes.ts';
 import { wrapToWidth } from '../view/drawing/text-width.ts';
-import { NODE_COLOR_COUNT } from '../view/palette.ts';
 
 export interface FigurePart {
   readonly width: number;

@@ -1,8 +1,6 @@
 // Checks that an image is readable in print.
-import type { TextShape } from '../view/drawing/shapes.ts';
-import { ANCHOR_SHARES, boxesOverlap, type TextBox } from '../view/drawing/text-box.ts';
-import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../view/drawing/text-width.ts';
-import type { VectorImage } from '../view/drawing/to-svg.ts';
+import type { TextShape, VectorImage } from '../view/drawing/shapes.ts';
+import { ANCHOR_SHARES, BOLD_WIDTH_FACTOR, boxesOverlap, estimateTextWidth, type TextBox } from '../view/drawing/text-width.ts';
 import { FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE } from './figure-style.ts';
 import { flattenShapes } from './flatten-shapes.ts';
 

@@ -15,14 +15,13 @@ export interface PlacedShape {
 
 type Placement = Omit<PlacedShape, 'shape'>;
 
-/** Lists the visible shapes in drawing order. */
+/** Lists the shapes in drawing order. */
 export const flattenShapes = (shapes: readonly ImageShape[], scale = 1): PlacedShape[] =>
   place(shapes, { x: 0, y: 0, scale, opacity: 1, clip: undefined });
 
 function place(shapes: readonly ImageShape[], outer: Placement): PlacedShape[] {
   return shapes.flatMap((shape) => {
-    if (shape.kind === 'text') return [{ ...outer, shape }];
-    if (shape.kind !== 'group') return shape.fill === undefined && shape.stroke === undefined ? [] : [{ ...outer, shape }];
+    if (shape.kind !== 'group') return [{ ...outer, shape }];
     const x = outer.x + shape.x * outer.scale;
     const y = outer.y + shape.y * outer.scale;
     const scale = outer.scale * (shape.scale ?? 1);

@@ -5,7 +5,7 @@ import { focusOfStep } from '../view/board/board-frame.ts';
 import { isNodeDown, type BoardScene } from '../view/board/board-scene.ts';
 import { boardLogOf, cellAt } from '../view/board/log-content.ts';
 import type { LogCellViewModel, LogViewModel, NodeViewModel } from '../view/frame.ts';
-import { isKnownChosen, spellOutCell } from '../view/log-cells.ts';
+import { isKnownChosen, spellOutCell } from '../view/labels.ts';
 import type { FigurePart } from './figure-style.ts';
 import { drawLogGridFigure, type GridCell, type GridRow } from './grid-figure.ts';
 

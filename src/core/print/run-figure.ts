@@ -1,14 +1,12 @@
 // Draws one moment of a run as a black-and-white figure for print.
 import { formatAddress, notate, verbatim, type Slot } from '../../base/index.ts';
 import type { BoardView } from '../history/run-annotations.ts';
-import { namedMessages, summarizeCluster, type BoardScene } from '../view/board/board-scene.ts';
+import { namedMessages, summarizeCluster, withoutAnswers, type BoardScene } from '../view/board/board-scene.ts';
 import { describeBoardChart, drawBoardChart } from '../view/board/draw-chart.ts';
 import { drawBoardCluster } from '../view/board/draw-cluster.ts';
 import type { StepMessage } from '../view/board/step.ts';
-import { withoutAnswers } from '../view/board/without-answers.ts';
-import { makeGroupShape, rectShape, textShape, type ImageShape } from '../view/drawing/shapes.ts';
+import { makeGroupShape, rectShape, textShape, type ImageShape, type VectorImage } from '../view/drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, wrapToWidth } from '../view/drawing/text-width.ts';
-import type { VectorImage } from '../view/drawing/to-svg.ts';
 import type { Frame } from '../view/frame.ts';
 import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart } from './figure-style.ts';
 import { drawLogFigure, type FigureAnswers } from './log-figure.ts';

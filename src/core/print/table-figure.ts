@@ -3,8 +3,8 @@ import { notate } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { formatBallot, type Ballot } from '../../protocols/common/index.ts';
 import type { LogTable, TableEntry, TableRow } from '../table/log-table.ts';
-import type { VectorImage } from '../view/drawing/to-svg.ts';
 import { drawLogGridFigure } from './grid-figure.ts';
+import type { VectorImage } from '../view/drawing/shapes.ts';
 
 /** A term, or a ballot whose owner is unknown, is a bare number. */
 const formatRound = (ballot: Ballot): string => (ballot.node === 0 && ballot.round > 0 ? String(ballot.round) : formatBallot(ballot));

@@ -1,7 +1,7 @@
 // Writes an image as a TikZ picture. One unit of the image is one point.
 import svgpath from 'svgpath';
-import { roundCoordinate, type PathShape, type RectShape, type TextShape } from '../view/drawing/shapes.ts';
-import { shapePathData, type VectorImage } from '../view/drawing/to-svg.ts';
+import { roundCoordinate, type PathShape, type RectShape, type TextShape, type VectorImage } from '../view/drawing/shapes.ts';
+import { shapePathData } from '../view/drawing/to-svg.ts';
 import { flattenShapes, type PlacedShape } from './flatten-shapes.ts';
 import { escapeLatex, UNICODE_MACRO_DEFINITION } from './latex-text.ts';
 
@@ -39,7 +39,7 @@ const opacityOption = (name: string, value: number): string[] => (value === 1 ? 
 
 function textCommand(text: TextShape, { x, y, scale, opacity }: PlacedShape, color: ColorNamer): string {
   const size = length(text.size * scale);
-  const font = `\\usefont{T1}{${text.mono === true ? 'lmtt' : 'lmss'}}{${(text.weight ?? 400) >= 600 ? 'bx' : 'm'}}{n}`;
+  const font = `\\usefont{T1}{lmss}{${(text.weight ?? 400) >= 600 ? 'bx' : 'm'}}{n}`;
   const options = [
     `anchor=${{ start: 'base west', middle: 'base', end: 'base east' }[text.anchor ?? 'start']}`,
     `text=${color(text.fill)}`,
@@ -53,10 +53,10 @@ function textCommand(text: TextShape, { x, y, scale, opacity }: PlacedShape, col
 function pathCommand(shape: PathShape | RectShape, placed: PlacedShape, color: ColorNamer): string {
   const opacity = placed.opacity * (shape.opacity ?? 1);
   const options: string[] = [];
-  if (shape.fill !== undefined) options.push(`fill=${color(shape.fill)}`, ...opacityOption('fill', opacity * (shape.fillOpacity ?? 1)));
+  if (shape.fill !== undefined) options.push(`fill=${color(shape.fill)}`, ...opacityOption('fill', opacity));
   if (shape.stroke !== undefined) {
     options.push(`draw=${color(shape.stroke)}`, `line width=${length((shape.width ?? 1) * placed.scale)}`);
-    options.push(...opacityOption('draw', opacity * (shape.strokeOpacity ?? 1)));
+    options.push(...opacityOption('draw', opacity));
     if (shape.round === true) options.push('line cap=round', 'line join=round');
     const dashes = (shape.dash ?? []).map((dash, i) => `${i % 2 === 0 ? 'on' : 'off'} ${length(dash * placed.scale)}`);
     if (dashes.length > 0) options.push(`dash pattern=${dashes.join(' ')}`);

@@ -1,19 +1,23 @@
-// Builds a `BoardFrame`. Except at an election, which reads the disks, the cost does not depend on the length of the run.
-import type { Slot } from '../../base/index.ts';
+// Builds a `BoardFrame`, and the `Motion` between two steps. Except at an election, which reads the disks, the cost depends neither on the
+// length of the run nor on the distance between the steps.
+import type { EventNumber, Slot } from '../../base/index.ts';
 import { formatShortOperation, type Operation } from '../../protocols/common/index.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { Moment } from '../history/moment.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { TrendCollector } from '../metrics/trend.ts';
-import type { StepIndex, StepSource } from './step-index.ts';
+import { COLUMN_COUNTS, firstBoardSlot, slotsToShow } from '../view/board/board-frame.ts';
+import type { BoardFrame, ColumnChoice, StepMarker } from '../view/board/board-frame.ts';
+import type { Motion } from '../view/board/motion.ts';
 import type { Step } from '../view/board/step.ts';
+import type { Frame } from '../view/frame.ts';
+import { buildViewFrame } from '../view/project-frame.ts';
 import { buildLogFrame, type LogViewport } from '../view/project-log.ts';
 import { findEarlierQuorum } from '../view/project-quorums.ts';
 import { frameBuilderOf } from '../view/protocol-view.ts';
 import { SpaceTimeCollector } from '../view/space-time/collect.ts';
 import { initialDiagramRange } from '../view/space-time/layout.ts';
-import { COLUMN_COUNTS, firstBoardSlot, slotsToShow } from '../view/board/board-frame.ts';
-import type { BoardFrame, ColumnChoice, StepMarker } from '../view/board/board-frame.ts';
+import type { StepIndex, StepSource } from './step-index.ts';
 
 /** A figure for print shows a log of up to this many slots completely. */
 const MIN_LOG_SLOTS = 12;
@@ -108,4 +112,26 @@ function collectTrend({ event }: Moment, source: StepSource): NonNullable<BoardF
     collector.observe({ ...record, at: record.at - from }, moment.world);
   }
   return { ...collector.series(), from };
+}
+
+const MAX_FRAMES = 48;
+/** Limits the messages in all frames together, which decide the cost in a busy run. */
+const MAX_FLIGHTS = 1000;
+
+/** `destination` is the board at `to`, whose columns every frame keeps. The diagram and the chart have no motion. */
+export function buildMotion(source: StepSource, from: EventNumber, to: EventNumber, destination: BoardFrame): Motion | undefined {
+  const { view, columns } = destination;
+  if (view === 'space-time' || view === 'chart') return undefined;
+  const end = Math.max(from, to);
+  const moment = source.momentAt(Math.max(Math.min(from, to), end - MAX_FRAMES));
+  const affordable = Math.ceil(MAX_FLIGHTS / (1 + moment.world.flights().length));
+  const frames: Frame[] = [];
+  for (; moment.event < end; moment.step(source.journal)) {
+    if (end - moment.event > affordable) continue;
+    const { world, checks, violation } = moment;
+    const board = buildBoardFrame(moment, source, null, { view: 'both', stepIndex: 0, columns });
+    const { strip: _, ...frame } = buildViewFrame(world, { firstSlot: null, slots: 1 }, checks, '', { violation });
+    frames.push({ ...frame, checks: [], log: board.log, board, nextAt: moment.nextAt(source.journal) });
+  }
+  return { from, to, frames };
 }

@@ -3,8 +3,7 @@ import { NO_BALLOT } from '../../protocols/common/index.ts';
 import { wordClaim, type Claim } from '../claims/claim.ts';
 import type { DrawnMessage, SlotVote, Vocabulary, Wording } from '../claims/parts.ts';
 import type { StepContent, StepMessage, Takeover } from '../view/board/step.ts';
-import { toBallotViewModel } from '../view/labels.ts';
-import { makeLogCell } from '../view/log-cells.ts';
+import { makeLogCell, toBallotViewModel } from '../view/labels.ts';
 
 export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent {
   const wordings = claims.map((claim) => wordClaim(claim, t));

@@ -1,23 +1,83 @@
 // Groups a sequence of events into steps. Notable events become steps of their own, and everything between them is summarized as routine.
-import { USER_CLIENT_ID, type EventNumber, type Micros, type Slot } from '../../base/index.ts';
+import { capitalize, USER_CLIENT_ID, type EventNumber, type Micros, type Slot } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { protocolStepsOf } from '../../protocols/steps.ts';
 import type { Claim } from '../claims/claim.ts';
-import { slotsOf, type SlotVote, type Vocabulary } from '../claims/parts.ts';
+import { slotsOf, type SlotEntry, type SlotVote, type Vocabulary } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
 import { isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';
 import type { AnyEventRecord, AnyInFlightMessage, InputJournalEntry, NodeEvent, WorldConfig } from '../sim/index.ts';
+import type { SimulationInput } from '../sim/types.ts';
 import type { Step, StepContent } from '../view/board/step.ts';
 import { findClientSteps } from './client-steps.ts';
 import { explainConnectivity, findNodeWithQuorum } from './connectivity.ts';
 import { explainFollowing } from './election-steps.ts';
-import { episodeOf, NORMAL_OPERATION } from './episodes.ts';
-import { explainStart, explainViolation, summarizeRun } from './run-steps.ts';
 import { claimQueued, explainCrash, explainDropped, explainInput, explainWatchedMessage, watchSentMessage } from './input-steps.ts';
 import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyChosen } from './proposal-steps.ts';
 import { renderStep } from './render-step.ts';
+import { explainStart, explainViolation, summarizeRun } from './run-steps.ts';
 import { claim, type Claims, type StepContext } from './step-context.ts';
 import { StepMemory } from './step-memory.ts';
+
+const NORMAL_OPERATION = 'Normal operation';
+
+const INPUT_EPISODES: Readonly<Partial<Record<SimulationInput['kind'], string>>> = {
+  partition: 'Partition',
+  isolate: 'Partition',
+  cut: 'Link cut',
+  'drop-every': 'Message loss',
+  heal: 'Healing',
+  mend: 'Healing',
+  'stop-dropping': 'Healing',
+  pause: 'Pause',
+  resume: 'Recovery',
+  'free-disk': 'Recovery',
+  'power-failure': 'Power failure',
+  'set-node-sync': 'Disk speed',
+  stall: 'Disk speed',
+  'break-rule': 'Broken rule',
+};
+
+/** The episodes to which an election belongs. */
+const ELECTIONS: ReadonlySet<string> = new Set(['Failover', 'Transfer', 'Power failure']);
+
+const isRead = ({ entry }: SlotEntry): boolean => entry.type === 'commands' && entry.commands.every((c) => c.operation.op === 'get');
+
+function episodeOf(headline: Claim, current: string, t: Vocabulary): string {
+  switch (headline.kind) {
+    case 'start':
+    case 'summary':
+    case 'violation':
+    case 'transfer':
+      return capitalize(headline.kind);
+    case 'input':
+      return INPUT_EPISODES[headline.input.kind] ?? (headline.input.kind === 'set' ? 'New setting' : current);
+    case 'crash':
+      return headline.wasLeader ? 'Failover' : 'Crash';
+    case 'node-added':
+      return 'New members';
+    case 'restart':
+      return 'Recovery';
+    case 'pre-vote':
+    case 'campaign':
+      return ELECTIONS.has(current) ? current : 'Election';
+    case 'two-leaders':
+      return 'Two leaders';
+    case 'request':
+      return headline.commands.every((c) => c.operation.op === 'get') ? 'Read' : 'Write';
+    case 'propose':
+      return current !== 'Election' || headline.isRecovery ? current : headline.entries.every(isRead) ? 'Read' : 'Write';
+    case 'change':
+      return headline.stage === 'handed-over' ? current : 'New members';
+    case 'checkpoint':
+      return capitalize(t.checkpoint);
+    case 'routine':
+    case 'time-passes':
+      return NORMAL_OPERATION;
+    default:
+      return current;
+  }
+}
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
 const ROUTINE_INTERVAL_EVENTS = 512;

@@ -3,7 +3,7 @@ import { formatAddress, formatNodeList, type Slot } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 import type { LogCellViewModel, LogViewModel, NodeViewModel } from './frame.ts';
-import { spellOutCell } from './log-cells.ts';
+import { spellOutCell } from './labels.ts';
 
 /** Longer entries are truncated in a cell. The full text appears below the grid and in the inspector. */
 const MAX_CELL_CHARACTERS = 5;

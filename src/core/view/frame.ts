@@ -1,7 +1,7 @@
 // `Frame` is the small, plain view data of the simulation after one event. The worker builds it; renderers and panels read it. It is valid
 // from `at` until `nextAt`, and rendering in that interval depends only on it and the virtual time.
 import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/index.ts';
-import type { RecentMetrics } from '../metrics/recent-metrics.ts';
+import type { RecentMetrics } from '../metrics/counters.ts';
 import type { ProtocolComparisonStats } from '../metrics/protocol-stats.ts';
 import type { ReadMode } from '../../protocols/common/index.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';

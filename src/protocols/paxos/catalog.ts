@@ -1,4 +1,4 @@
-import type { ProtocolInfo } from '../../core/narration/protocol-info.ts';
+import type { ProtocolInfo } from '../../core/narration/protocol-texts.ts';
 import { PAXOS_UI_STRINGS } from './presentation/paxos-texts.ts';
 
 export const PAXOS_CATALOG_ENTRY: ProtocolInfo = {

@@ -1,4 +1,4 @@
-import type { ProtocolInfo } from '../../core/narration/protocol-info.ts';
+import type { ProtocolInfo } from '../../core/narration/protocol-texts.ts';
 import { RAFT_UI_STRINGS } from './presentation/raft-texts.ts';
 
 export const RAFT_CATALOG_ENTRY: ProtocolInfo = {

@@ -10,8 +10,7 @@ import type { BoardFrame, StepMarker } from '../../core/view/board/board-frame.t
 import type { Motion } from '../../core/view/board/motion.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { buildViewFrame } from '../../core/view/project-frame.ts';
-import { buildMotion } from '../../core/steps/project-motion.ts';
-import { buildBoardFrame, toMarker, type BoardRequest } from '../../core/steps/project-board.ts';
+import { buildBoardFrame, buildMotion, toMarker, type BoardRequest } from '../../core/steps/project-board.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly steps: boolean };
 

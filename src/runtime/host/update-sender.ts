@@ -1,7 +1,7 @@
 // Pushes view data, run updates and notices to the page. During playback, view data is built only after the page paints the previous one,
 // so a slow page gets fewer updates, never stale ones. A message is sent only after the state it describes is stored.
 import { renumberEvents, type Micros } from '../../base/units.ts';
-import { computeRecentMetrics } from '../../core/metrics/recent-metrics.ts';
+import { computeRecentMetrics } from '../../core/metrics/counters.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { buildViewFrame, type LogViewport } from '../../core/view/project-frame.ts';

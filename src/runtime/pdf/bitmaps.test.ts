@@ -3,7 +3,7 @@ import { inflateSync, deflateSync } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PdfFile } from './pdf-file.ts';
-import type { PdfFonts } from './pdf-fonts.ts';
+import type { PdfFonts } from './pdf-text.ts';
 
 const FONT = readFileSync('node_modules/dejavu-fonts-ttf/ttf/DejaVuSansMono.ttf');
 const FONTS: PdfFonts = { regular: FONT, bold: FONT, mono: FONT, findSystemFont: () => null };

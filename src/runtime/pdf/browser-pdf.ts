@@ -1,11 +1,11 @@
 // Creates PDF files in a worker. Import this module on demand, because it loads the PDF library. The standalone page is built with
 // browser-pdf-unavailable.ts in its place.
 import type { PrintDocument } from '../../core/print/document.ts';
-import type { VectorImage } from '../../core/view/drawing/to-svg.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { writeDocumentPdf } from './document-pdf.ts';
 import { writeImagesPdf } from './pdf-file.ts';
-import type { PdfFonts, TextBitmap } from './pdf-fonts.ts';
+import type { PdfFonts, TextBitmap } from './pdf-text.ts';
+import type { VectorImage } from '../../core/view/drawing/shapes.ts';
 
 export const createDocumentPdf = async (document: PrintDocument): Promise<Blob> => writeDocumentPdf(document, await loadFonts());
 

@@ -10,16 +10,13 @@ import {
   paperSize,
   SIDE_FIGURE_GAP,
   toSpans,
-  type PrintBlock,
-  type PrintDocument,
-  type PrintText,
-  type PrintSpan,
 } from '../../core/print/document.ts';
+import type { PrintBlock, PrintDocument, PrintText, PrintSpan } from '../../core/print/document.ts';
 import { PRINT_COLORS } from '../../core/print/figure-style.ts';
 import { lineShape, rectShape, type ImageShape } from '../../core/view/drawing/shapes.ts';
 import { truncateToWidth } from '../../core/view/drawing/text-width.ts';
 import { PdfFile } from './pdf-file.ts';
-import type { PdfFonts } from './pdf-fonts.ts';
+import type { PdfFonts } from './pdf-text.ts';
 
 const TEXT_SIZE = 10.5;
 const COMPACT_TEXT_SIZE = 9;

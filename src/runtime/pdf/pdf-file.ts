@@ -1,11 +1,10 @@
 // A PDF file with vector graphics and searchable text, written with PDFKit.
 import { flattenShapes } from '../../core/print/flatten-shapes.ts';
-import type { PathShape, RectShape, TextShape } from '../../core/view/drawing/shapes.ts';
-import { ANCHOR_SHARES } from '../../core/view/drawing/text-box.ts';
-import { shapePathData, type VectorImage } from '../../core/view/drawing/to-svg.ts';
+import type { PathShape, RectShape, TextShape, VectorImage } from '../../core/view/drawing/shapes.ts';
+import { ANCHOR_SHARES } from '../../core/view/drawing/text-width.ts';
+import { shapePathData } from '../../core/view/drawing/to-svg.ts';
 import { expandPngIfNeeded, type PngDecoder } from './expand-png.ts';
-import type { PdfFonts } from './pdf-fonts.ts';
-import { PdfTypesetter, SearchableDocument } from './pdf-text.ts';
+import { PdfTypesetter, SearchableDocument, type PdfFonts } from './pdf-text.ts';
 
 export interface PdfBitmap {
   /** The size in pixels. */
@@ -86,8 +85,8 @@ export class PdfFile {
     });
   }
 
-  #drawText({ text, x, y, size, fill, weight = 400, anchor = 'start', mono = false, halo }: TextShape, opacity: number): void {
-    const spans = [{ text, bold: weight >= 600, code: mono }];
+  #drawText({ text, x, y, size, fill, weight = 400, anchor = 'start', halo }: TextShape, opacity: number): void {
+    const spans = [{ text, bold: weight >= 600 }];
     const width = this.text.measure(spans, size);
     const left = x - width * ANCHOR_SHARES[anchor];
     if (opacity < 1) this.#pdf.fillOpacity(opacity);
@@ -98,9 +97,8 @@ export class PdfFile {
 
   #drawPath(shape: PathShape | RectShape, opacity: number): void {
     const pdf = this.#pdf;
-    const { fill, stroke, width = 1, dash = [], round = false, fillOpacity = 1, strokeOpacity = 1 } = shape;
-    if (opacity * fillOpacity < 1) pdf.fillOpacity(opacity * fillOpacity);
-    if (opacity * strokeOpacity < 1) pdf.strokeOpacity(opacity * strokeOpacity);
+    const { fill, stroke, width = 1, dash = [], round = false } = shape;
+    if (opacity < 1) pdf.fillOpacity(opacity).strokeOpacity(opacity);
     if (fill !== undefined) pdf.fillColor(fill);
     if (stroke !== undefined) pdf.strokeColor(stroke).lineWidth(width);
     if (round) pdf.lineCap('round').lineJoin('round');

@@ -1,9 +1,35 @@
-// Measures and draws single lines of text in a PDF, with font fallback and right-to-left scripts.
+// Measures and draws single lines of text in a PDF, with font fallback and right-to-left scripts. DejaVu covers Latin, Greek, Cyrillic,
+// Arabic and Hebrew. Other scripts come from the user's system.
 import createBidi from 'bidi-js';
 import { create as openFont, type Font } from 'fontkit';
 import PDFDocument from 'pdfkit';
 import type { PrintSpan } from '../../core/print/document.ts';
-import type { PdfFonts, TextBitmap } from './pdf-fonts.ts';
+
+type PdfFontStyle = 'regular' | 'bold' | 'mono';
+
+export interface SystemFont {
+  readonly bytes: Uint8Array;
+  /** Selects the font if the file is a collection. */
+  readonly postscriptName?: string;
+}
+
+/** Text as pixels. `width` and `ascent` are multiples of the font size. */
+export interface TextBitmap {
+  readonly rgba: Uint8ClampedArray;
+  readonly pixelWidth: number;
+  readonly pixelHeight: number;
+  readonly width: number;
+  readonly ascent: number;
+}
+
+export interface PdfFonts extends Readonly<Record<PdfFontStyle, Uint8Array>> {
+  /** Finds a font for a character that DejaVu lacks. Only the CLI can read font files. */
+  readonly findSystemFont?: (codePoint: number) => SystemFont | null;
+  /** Draws text that no font covers. Only browsers have a canvas. */
+  readonly rasterizeText?: (text: string, bold: boolean) => TextBitmap;
+  /** Measures the text that `rasterizeText` draws, in multiples of the font size. */
+  readonly measureText?: (text: string, bold: boolean) => number;
+}
 
 const bidi = createBidi();
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;

@@ -10,7 +10,7 @@ import { BUILT_IN_SCENARIOS } from '../../core/scenario/built-in-scenarios.ts';
 import { openSteppedScenario } from '../../core/steps/testing.ts';
 import { answerWhy, type WhyQuestion } from '../../core/steps/why/answer-why.ts';
 import { EXPORT_FORMATS } from '../../core/trace/exports/formats.ts';
-import { drawPicture, explainMoment } from '../../core/view/board/draw-picture.ts';
+import { drawPicture, explainMoment } from '../../core/view/board/draw-slide.ts';
 import { toSvg } from '../../core/view/drawing/to-svg.ts';
 import { currentTraceOperations } from './current-traces.ts';
 import { makeRunCursor } from './run-walker.ts';

@@ -25,7 +25,6 @@ function renderShape(s: ImageShape, key: string): ReactNode {
           y={s.y}
           fontSize={s.size}
           fontWeight={s.weight}
-          fontFamily={s.mono === true ? 'var(--mono)' : undefined}
           textAnchor={s.anchor}
           fill={s.fill}
           {...(s.halo !== undefined && { stroke: s.halo, strokeWidth: s.size * 0.36, strokeLinejoin: 'round', paintOrder: 'stroke' })}
@@ -39,7 +38,6 @@ function renderShape(s: ImageShape, key: string): ReactNode {
       const transform = `translate(${s.x} ${s.y})${s.scale === undefined ? '' : ` scale(${s.scale})`}`;
       return (
         <g key={key} transform={transform} opacity={s.opacity}>
-          {s.description !== undefined && <title>{s.description}</title>}
           {clip === undefined ? (
             children
           ) : (
@@ -53,13 +51,11 @@ function renderShape(s: ImageShape, key: string): ReactNode {
   }
 }
 
-function styleAttributes({ fill = 'none', fillOpacity, stroke, strokeOpacity, width, dash, round, opacity }: ShapeStyle) {
+function styleAttributes({ fill = 'none', stroke, width, dash, round, opacity }: ShapeStyle) {
   const corner = round === true ? 'round' : undefined;
   return {
     fill,
-    fillOpacity,
     stroke,
-    strokeOpacity,
     strokeWidth: width,
     strokeDasharray: dash?.join(' '),
     strokeLinecap: corner,

@@ -1,6 +1,6 @@
 // What an unanswered question hides. Every view that could give away the answer reads it.
 import { create } from 'zustand';
-import { refersToGlobalView } from '../../core/view/board/without-answers.ts';
+import { refersToGlobalView } from '../../core/view/board/board-scene.ts';
 import { getCurrentBookmark, useCurrentBookmark, type CurrentBookmark } from './current-bookmark.ts';
 
 /** `explanation` stands for the step's text and rule, "Why?" and the steps ahead. `global-view` includes the board's other conclusions. */

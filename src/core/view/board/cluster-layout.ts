@@ -1,10 +1,8 @@
-// Positions of the board's cards, and the routes between them.
+// Positions of the board's cards, the routes between them, and the positions of labels on those routes.
 import type { Address } from '../../../base/units.ts';
 import { rectShape, roundCoordinate, textShape } from '../drawing/shapes.ts';
 import type { CenteredBox, RectShape, ShapeStyle, TextShape } from '../drawing/shapes.ts';
-import { ANCHOR_SHARES } from '../drawing/text-box.ts';
-import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
-import { nodeDirectionOnRing, nodePositionOnPerimeter, type RingDirection } from '../ring.ts';
+import { ANCHOR_SHARES, BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
 import type { BoardArea } from './board-scene.ts';
 
 export interface Point {
@@ -144,7 +142,7 @@ export function directionOf(a: Point, b: Point): Point {
 }
 
 /** Returns the ends of a line between two cards' edges, moved `shift` to its right. */
-function connectCards(from: CenteredBox, to: CenteredBox, gap: number, shift = 0): readonly [Point, Point] {
+function connectCards(from: CenteredBox, to: CenteredBox, gap: number, shift: number): readonly [Point, Point] {
   const d = directionOf(from, to);
   const edge = (box: CenteredBox, sign: number): Point => {
     const distance = Math.min((box.w / 2 + gap) / (Math.abs(d.x) || 1e-6), (box.h / 2 + gap) / (Math.abs(d.y) || 1e-6));
@@ -195,3 +193,105 @@ function findRoute({ cards, text }: ClusterLayout, from: Address, to: Address, s
 
 export const overlapArea = (a: CenteredBox, b: CenteredBox): number =>
   Math.max(0, (a.w + b.w) / 2 - Math.abs(a.x - b.x)) * Math.max(0, (a.h + b.h) / 2 - Math.abs(a.y - b.y));
+
+export type Route = readonly Point[];
+
+const segmentLengths = (route: Route): number[] => route.slice(1).map(({ x, y }, i) => vectorLength(x - route[i]!.x, y - route[i]!.y));
+
+export const routeLength = (route: Route): number => segmentLengths(route).reduce((sum, length) => sum + length, 0);
+
+/** Returns the first `share` of a route's length. */
+export function cutRoute(route: Route, share: number): Route {
+  let remaining = Math.max(0, share) * routeLength(route);
+  for (const [i, length] of segmentLengths(route).entries()) {
+    if (remaining < length) return [...route.slice(0, i + 1), pointBetween(route[i]!, route[i + 1]!, remaining / length)];
+    remaining -= length;
+  }
+  return route;
+}
+
+export const pointOnRoute = (route: Route, share: number): Point => cutRoute(route, share).at(-1)!;
+
+/** Returns small boxes that cover a route, for the labels of other routes to avoid. */
+export function boxesAlong(route: Route, size: number): CenteredBox[] {
+  const count = Math.ceil(routeLength(route) / size);
+  return Array.from({ length: count + 1 }, (_, i) => ({ ...pointOnRoute(route, i / count), w: size, h: size }));
+}
+
+export interface LabelPosition extends CenteredBox {
+  /** The share of the route at which the label sits, or beside which. */
+  readonly share: number;
+}
+
+const SHARES = [0.2, 0.28, 0.35, 0.42, 0.5, 0.6, 0.68, 0.76];
+/** Distances from the route, as multiples of the distance at which the label just touches it. */
+const SIDE_STEPS = [0, 0.7, -0.7, 1.3, -1.3, 2, -2, 2.8, -2.8];
+
+/** Returns positions for a label, best first: it covers little of `taken`, sits on its route, and is near the `wanted` share. */
+export function rankLabelPositions(route: Route, wanted: LabelSize, taken: readonly CenteredBox[], area: BoardArea): LabelPosition[] {
+  const { w, h } = wanted;
+  const d = directionOf(route[0]!, route.at(-1)!);
+  const reach = (Math.abs(d.y) * w + Math.abs(d.x) * h) / 2;
+  const obstacles = [...taken, { ...route.at(-1)!, w: h * 0.7, h: h * 0.7 }];
+  const candidates = SHARES.flatMap((share) => {
+    const { x, y } = pointOnRoute(route, share);
+    return SIDE_STEPS.map((side) => {
+      const box = keepInArea({ x: x - d.y * side * reach, y: y + d.x * side * reach, w, h }, area);
+      const padded = padBox(box, 2);
+      const cost = (side * side * w * h) / 24 + Math.abs(share - wanted.share) * h;
+      return { ...box, share, cost: obstacles.reduce((sum, other) => sum + overlapArea(padded, other), cost) };
+    });
+  });
+  return candidates.sort((a, b) => a.cost - b.cost);
+}
+
+type LabelSize = Omit<LabelPosition, 'x' | 'y'>;
+
+export const keepInArea = ({ x, y, w, h }: CenteredBox, { width, height }: BoardArea): CenteredBox => ({
+  x: Math.max(w / 2, Math.min(width - w / 2, x)),
+  y: Math.max(h / 2, Math.min(height - h / 2, y)),
+  w,
+  h,
+});
+
+type RingDirection = readonly [x: number, y: number];
+
+/** With more positions than this, the ring is stretched toward the corners to use the free space. */
+const MAX_ROUND_RING_POSITIONS = 5;
+const CORNER_STRETCH = 0.35;
+
+/** Returns the sine to four decimals from its Taylor series, because the result of `Math.sin` can differ between browsers. */
+function sine(angle: number): number {
+  let [sum, term] = [0, angle];
+  for (let power = 1; power < 40; power += 2) {
+    sum += term;
+    term *= (-angle * angle) / ((power + 1) * (power + 2));
+  }
+  return Math.round(sum * 10_000) / 10_000;
+}
+
+/** Returns the direction of position `i` from the ring's center, clockwise. Position 0 is at the top, or left of it in an even ring. */
+function nodeDirectionOnRing(i: number, count: number): RingDirection {
+  const angle = (2 * Math.PI * (count % 2 === 0 ? i - 0.5 : i)) / count;
+  const [x, y] = [sine(angle), sine(angle - Math.PI / 2)];
+  if (count <= MAX_ROUND_RING_POSITIONS) return [x, y];
+  const k = 1 + CORNER_STRETCH * (1 / Math.max(Math.abs(x), Math.abs(y)) - 1);
+  return [x * k, y * k];
+}
+
+/**
+ * Returns the position of node `i` along the cluster diagram's edges, clockwise from the top left. Each side has `perSide` nodes; the rest
+ * are at the top and bottom.
+ */
+function nodePositionOnPerimeter(i: number, count: number, perSide: number): RingDirection {
+  const sideCount = Math.min(perSide, Math.floor((count - 1) / 2));
+  const above = Math.ceil((count - 2 * sideCount) / 2);
+  const below = count - 2 * sideCount - above;
+  const along = (k: number, of: number): number => (of === 1 ? 0 : (2 * k) / (of - 1) - 1);
+  /** Spaces the nodes on the left and right edges between the top and bottom rows, or to the bottom edge if that row is empty. */
+  const down = (k: number): number => (2 * k) / (below === 0 ? sideCount : sideCount + 1) - 1;
+  if (i < above) return [along(i, above), -1];
+  if (i < above + sideCount) return [1, down(i - above + 1)];
+  if (i < above + sideCount + below) return [-along(i - above - sideCount, below), 1];
+  return [-1, down(count - i)];
+}

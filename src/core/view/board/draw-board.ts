@@ -2,9 +2,14 @@
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { BoardView } from '../../history/run-annotations.ts';
 import { describeClusterDiagram, describeCuts, describeDiskRecords } from '../describe-cluster.ts';
-import { drawDiagramShapes } from '../drawing/diagram-shapes.ts';
+import type { ThemeColors } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
 import { describeDiagramRange } from '../space-time/describe-diagram.ts';
+import { drawSpaceTimeDiagram } from '../space-time/draw.ts';
+import { placeDiagramLabels } from '../space-time/labels.ts';
+import { layoutDiagram } from '../space-time/layout.ts';
+import type { SpaceTimeData } from '../space-time/model.ts';
+import { NO_HIGHLIGHT, NO_SELECTION, type DiagramScene } from '../space-time/scene.ts';
 import { summarizeCluster, type BoardArea, type BoardScene } from './board-scene.ts';
 import { describeBoardChart, drawBoardChart } from './draw-chart.ts';
 import { drawBoardCluster, type BoardCluster } from './draw-cluster.ts';
@@ -28,10 +33,7 @@ export function drawBoard(scene: BoardScene, view: BoardView, area: BoardArea): 
   const { width, height, text } = area;
   const { spaceTime, trend } = scene.frame.board ?? {};
   if (view === 'chart' && trend !== undefined) return { shapes: drawBoardChart(scene, trend, area), cluster: null };
-  if (view === 'space-time' && spaceTime !== undefined) {
-    const diagram = drawDiagramShapes(spaceTime, area, scene.colors);
-    return { shapes: [makeGroupShape(0, 0, diagram.shapes, { scale: Math.min(1, height / diagram.height) })], cluster: null };
-  }
+  if (view === 'space-time' && spaceTime !== undefined) return { shapes: [drawDiagram(spaceTime, area, scene.colors)], cluster: null };
   if (view === 'log') return { ...drawBoardLog(scene, area), cluster: null };
   if (view === 'cluster') {
     const cluster = drawBoardCluster(scene, area);
@@ -70,4 +72,29 @@ export function describeBoard(
       ]
     : [...describeClusterDiagram(frame), ...describeTimeout({ frame, step }), ...describeQuorumOverlap({ frame, step })];
   return [...(view === 'log' ? [] : cluster), ...(view === 'cluster' ? [] : describeBoardLog({ frame, step, hidesAnswers }))];
+}
+
+/** Draws the whole range of `data`, with the playhead at its end. The diagram shrinks if its lanes need more than `height`. */
+function drawDiagram(data: SpaceTimeData, { width, height, text }: BoardArea, colors: ThemeColors): ImageShape {
+  const layout = layoutDiagram(data, { width, height, unit: text, unfolded: false });
+  const duration = data.to - data.from;
+  // The margin keeps the icons of a run's first events whole.
+  const margin = data.from === 0 ? text * 0.8 : 0;
+  const scale = ((width - layout.gutter - margin) / (duration + Math.max(100, duration * 0.06))) * 1000;
+  const start = (data.from / 1000) * scale - margin;
+  const limits = { left: start, playhead: (data.to / 1000) * scale, right: start + width - layout.gutter };
+  const scene: DiagramScene = {
+    data,
+    layout,
+    view: { scale, x: -start },
+    highlight: NO_HIGHLIGHT,
+    selection: NO_SELECTION,
+    labels: placeDiagramLabels(data, layout, scale, new Set(), limits),
+    colors,
+    now: data.to,
+    scrolled: 0,
+    heartbeats: data.heartbeats,
+    isImage: true,
+  };
+  return makeGroupShape(0, 0, drawSpaceTimeDiagram(scene), { scale: Math.min(1, height / layout.height) });
 }

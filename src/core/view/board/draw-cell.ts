@@ -3,7 +3,7 @@ import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
 import { rectShape, textShape, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
 import type { CheckpointContents, LogCellViewModel } from '../frame.ts';
-import { formatCheckpointValues, isKnownChosen, spellOutCell } from '../log-cells.ts';
+import { formatCheckpointValues, isKnownChosen, spellOutCell } from '../labels.ts';
 
 export interface CellBox {
   readonly w: number;

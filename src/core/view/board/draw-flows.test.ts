@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { DEFAULT_CONFIG } from '../../sim/config.ts';
-import { THEME_COLORS } from '../drawing/image-themes.ts';
+import { THEME_COLORS } from '../drawing/colors.ts';
 import type { ImageShape, TextShape } from '../drawing/shapes.ts';
 import { messageOpacity, messageProgress } from '../flight-motion.ts';
 import type { MessageViewModel } from '../frame.ts';
-import { messageShapePath } from '../palette.ts';
+import { messageShapePath } from '../symbols.ts';
 import { buildViewFrame } from '../project-frame.ts';
 import type { BoardTraffic } from './board-scene.ts';
 import { layOutCluster, overlapArea } from './cluster-layout.ts';

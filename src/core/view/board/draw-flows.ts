@@ -6,11 +6,10 @@ import { makeGroupShape, pathShape, rectShape, textShape, type CenteredBox, type
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import { messageOpacity, messageProgress, snapMessageProgress } from '../flight-motion.ts';
 import type { Frame, MessageViewModel } from '../frame.ts';
-import { circlePath, messageShapePath } from '../palette.ts';
+import { circlePath, messageShapePath } from '../symbols.ts';
 import type { BoardArea, BoardScene, BoardTraffic } from './board-scene.ts';
-import { overlapArea, routeBetween, toPath, type ClusterLayout, type Point } from './cluster-layout.ts';
+import { keepInArea, overlapArea, pointOnRoute, routeBetween, toPath, type ClusterLayout, type Point } from './cluster-layout.ts';
 import type { MessageDrawing } from './draw-messages.ts';
-import { keepInArea, pointOnRoute } from './message-labels.ts';
 
 /** A message that crosses a link in less wall-clock time than this is too fast to follow by eye. */
 const MIN_CROSSING_MS = 60;

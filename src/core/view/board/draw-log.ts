@@ -1,17 +1,16 @@
 // Draws the board's log: a few large slots with their values and ballots. At a takeover, the rows show what each promise reported, and the
 // last row shows what the new leader proposes.
-import { capitalize } from '../../../base/format.ts';
-import type { NodeId, Slot } from '../../../base/units.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { nodeColor } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, pathShape, rectShape, textShape, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
 import type { NodeViewModel } from '../frame.ts';
-import { formatCellKey } from '../log-cells.ts';
+import { formatCellKey } from '../labels.ts';
 import { COLUMN_COUNTS, firstBoardSlot, focusOfStep } from './board-frame.ts';
 import { isNodeDown, stepCaptionOf, type BoardArea, type BoardScene } from './board-scene.ts';
 import { drawCell, drawCheckpointBlock, drawCheckpointFrame, shrinkToFit, TWO_LINE_HEIGHT, type CellBox } from './draw-cell.ts';
 import { boardLogOf, cellAt, describeCheckpoint, findSlotMarks, type SlotMark } from './log-content.ts';
+import { capitalize, type NodeId, type Slot } from '../../../base/index.ts';
 
 const ASK_HINT = 'Select any cell, node or client to ask why.';
 const MIN_KEY_TEXT = 10;

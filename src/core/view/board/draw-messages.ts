@@ -6,13 +6,24 @@ import { makeGroupShape, pathShape, rectShape, textShape, type CenteredBox, type
 import { estimateTextWidth, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';
 import { messageOpacity, messageProgress } from '../flight-motion.ts';
 import type { MessageViewModel } from '../frame.ts';
-import { circlePath } from '../palette.ts';
+import { circlePath } from '../symbols.ts';
 import { toStepMessage, type BoardArea, type BoardScene } from './board-scene.ts';
-import { crossPath, directionOf, overlapArea, routeBetween, toPath, type ClusterLayout, type Point } from './cluster-layout.ts';
+import {
+  boxesAlong,
+  crossPath,
+  cutRoute,
+  directionOf,
+  keepInArea,
+  overlapArea,
+  pointOnRoute,
+  rankLabelPositions,
+  routeBetween,
+  routeLength,
+  toPath,
+} from './cluster-layout.ts';
+import type { ClusterLayout, LabelPosition, Point, Route } from './cluster-layout.ts';
 import { fitValues } from './draw-cell.ts';
 import { findCarriedCheckpoint } from './log-content.ts';
-import { boxesAlong, cutRoute, keepInArea, pointOnRoute, rankLabelPositions, routeLength } from './message-labels.ts';
-import type { LabelPosition, Route } from './message-labels.ts';
 import type { StepMessage } from './step.ts';
 
 /** More labels than this would hide the cluster. */

@@ -1,17 +1,14 @@
 // Draws a node's card: its role, applied values, election timer and tags, and one line about what it is doing.
-import { notate } from '../../../base/index.ts';
-import { formatDuration } from '../../../base/format.ts';
-import type { Micros } from '../../../base/units.ts';
+import { formatDuration, notate, type Micros } from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { ballotColor, mixColors, nodeColor, type ThemeColors } from '../drawing/colors.ts';
 import { makeGroupShape, pathShape, roundCoordinate, type CenteredBox, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import type { NodeViewModel } from '../frame.ts';
 import { isNodeIsolated, nodeRoleLabel } from '../node-card.ts';
-import { circlePath } from '../palette.ts';
+import { circlePath } from '../symbols.ts';
 import { cardCaptionOf, formatNodeBallot, isNodeDown, type BoardScene } from './board-scene.ts';
 import { boxShape, crossPath, diskBoxOf, fittedText, padBox, type ClusterLayout } from './cluster-layout.ts';
-import { listNodeTags, type NodeTag } from './node-tags.ts';
 
 export const drawHalo = (colors: ThemeColors, box: CenteredBox, text: number): ImageShape =>
   boxShape(padBox(box, text * 0.3), text * 0.8, { fill: colors.highlight });
@@ -190,4 +187,36 @@ function drawTags(c: ThemeColors, layout: ClusterLayout, card: CenteredBox, tags
     used += w + size * 0.2;
     return [boxShape(box, size * 0.6, { fill: c.surface, stroke: c[tone] }), fittedText(layout, box, text, size, c[tone])];
   });
+}
+
+interface NodeTag {
+  readonly text: string;
+  readonly tone: 'bad' | 'warn' | 'ink' | 'ink2';
+}
+
+/** Passing activity has a tag only if `isInFocus`. */
+export function listNodeTags(node: NodeViewModel, { frame, t }: Pick<BoardScene, 'frame' | 't'>, isInFocus: boolean): NodeTag[] {
+  const { disk, checkpoint, status, queued, membership = 'member' } = node;
+  const words = protocolUiTextsOf(frame.config);
+  const isActive = isInFocus && status !== 'crashed';
+  const isChanging = (node.change ?? '') !== '';
+  const standing = node.unaware === true ? 'removed' : membership === 'member' && node.witness === true ? 'witness' : membership;
+  const showsStanding = standing === 'member' ? frame.nodes.some((n) => n.membership === 'learner') : standing !== nodeRoleLabel(node);
+  const lease = node.leases?.find(({ what, until }) => (what === 'leader' || what === 'follower') && until > t);
+  const waiting = node.processor?.waiting ?? 0;
+  const tag = (tone: NodeTag['tone'], text: string | false | undefined | null): NodeTag[] =>
+    typeof text === 'string' ? [{ text, tone }] : [];
+  return [
+    ...tag('bad', disk.full === true && status !== 'damaged' && 'disk full'),
+    ...tag('bad', disk.battery === 'failed' && 'battery failed'),
+    ...tag('ink2', node.configuration === undefined ? showsStanding && standing : `${node.configuration} member`),
+    ...tag('warn', isChanging && queued > 0 && `${queued} queued`),
+    ...tag('warn', isChanging && 'reconfiguring'),
+    ...tag('warn', isActive && (checkpoint?.installingFrom ?? 0) !== 0 && `installs ${words.checkpoint}`),
+    ...tag('warn', isActive && checkpoint?.taking && `takes ${words.checkpoint} ${checkpoint.taking.index}`),
+    ...tag('ink2', lease && `lease ${formatDuration(Math.ceil((lease.until - t) / 1000) * 1000)}`),
+    ...tag('ink2', isActive && waiting > 0 && `CPU ${waiting}`),
+    ...tag('ink2', isActive && disk.battery === 'works' && disk.written > disk.synced && 'cache has battery'),
+    ...tag('ink2', node.region),
+  ];
 }

@@ -1,12 +1,11 @@
 // What the board's log says, apart from its layout. The drawing, its description and the figure for print share it.
-import { capitalize, formatNodeList, formatWordList } from '../../../base/format.ts';
-import type { NodeId, Slot } from '../../../base/units.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { CheckpointContents, LogCellViewModel, LogViewModel } from '../frame.ts';
-import { EMPTY_CELL, formatCheckpointValues, isKnownChosen, spellOutCell } from '../log-cells.ts';
+import { EMPTY_CELL, formatCheckpointValues, isKnownChosen, spellOutCell } from '../labels.ts';
 import { isViolationAhead } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import type { Takeover } from './step.ts';
+import { capitalize, formatNodeList, formatWordList, type NodeId, type Slot } from '../../../base/index.ts';
 
 export const boardLogOf = ({ frame }: Pick<BoardScene, 'frame'>): LogViewModel => frame.board?.log ?? frame.log;
 

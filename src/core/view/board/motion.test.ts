@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { flattenShapes } from '../../print/flatten-shapes.ts';
-import { buildBoardFrame } from '../../steps/project-board.ts';
-import { buildMotion } from '../../steps/project-motion.ts';
+import { buildBoardFrame, buildMotion } from '../../steps/project-board.ts';
 import { openSteppedScenario, type SteppedRun } from '../../steps/testing.ts';
-import { THEME_COLORS } from '../drawing/image-themes.ts';
+import { THEME_COLORS } from '../drawing/colors.ts';
 import { buildViewFrame } from '../project-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { drawBoard } from './draw-board.ts';

@@ -1,31 +1,12 @@
 // Theme colors for shapes. The page uses CSS variables, and exported images use resolved colors.
 import type { NodeId } from '../../../base/index.ts';
 import type { BallotViewModel } from '../frame.ts';
-import { NODE_COLOR_COUNT } from '../palette.ts';
 
-export interface ThemeColors {
-  readonly surface: string;
-  readonly raised: string;
-  readonly sunken: string;
-  readonly line: string;
-  readonly lineSoft: string;
-  readonly lineStrong: string;
-  readonly cell: string;
-  readonly ink: string;
-  readonly ink2: string;
-  readonly ink3: string;
-  readonly ok: string;
-  readonly warn: string;
-  readonly bad: string;
-  readonly badSoft: string;
-  /** Highlight color for the nodes and slots involved in the current step. */
-  readonly highlight: string;
-  readonly nodes: readonly string[];
-  readonly onNode: string;
-}
+/** A tenth node would reuse the first color. */
+export const NODE_COLOR_COUNT = 9;
 
 /** Builds the colors from the CSS tokens of ui/tokens.css. `read` receives a variable name such as `--ink-2`. */
-export const themeColorsFromTokens = (read: (variable: string) => string): ThemeColors => ({
+export const themeColorsFromTokens = (read: (variable: string) => string) => ({
   surface: read('--surface'),
   raised: read('--raised'),
   sunken: read('--sunken'),
@@ -40,20 +21,25 @@ export const themeColorsFromTokens = (read: (variable: string) => string): Theme
   warn: read('--warn'),
   bad: read('--bad'),
   badSoft: read('--bad-soft'),
+  /** For the nodes and slots involved in the current step. */
   highlight: read('--highlight'),
   nodes: Array.from({ length: NODE_COLOR_COUNT }, (_, i) => read(`--n${i + 1}`)),
   onNode: read('--on-node'),
 });
 
+export type ThemeColors = Readonly<ReturnType<typeof themeColorsFromTokens>>;
+
 /** Colors that follow the page's theme, contrast setting and forced colors. */
 export const CSS_THEME_COLORS = themeColorsFromTokens((variable) => `var(${variable})`);
 
-/** Returns a node's color. A tenth node would reuse the first color. */
 export const nodeColor = (c: ThemeColors, node: NodeId): string => c.nodes[(node - 1) % c.nodes.length]!;
 
 /** Returns the color of the ballot's owner, or a neutral color if there is no ballot. */
 export const ballotColor = (c: ThemeColors, ballot: Pick<BallotViewModel, 'node'> | null): string =>
   ballot === null ? c.ink2 : nodeColor(c, ballot.node);
+
+export const nodeCssColor = (node: NodeId): string => nodeColor(CSS_THEME_COLORS, node);
+export const ballotCssColor = (ballot: Pick<BallotViewModel, 'node'> | null): string => ballotColor(CSS_THEME_COLORS, ballot);
 
 /**
  * Blends two hex colors or two CSS variables. `share` (0 to 1) is the weight of the first. Channels are rounded to integers, so that
@@ -65,3 +51,47 @@ export function mixColors(first: string, share: number, second: string): string 
   const mixed = [0, 1, 2].map((i) => Math.round(channel(first, i) * share + channel(second, i) * (1 - share)));
   return `#${mixed.map((n) => n.toString(16).padStart(2, '0')).join('')}`;
 }
+
+export type ImageTheme = 'light' | 'dark';
+
+/** Colors of exported images, which cannot use CSS variables. A test compares them with the CSS tokens. */
+export const THEME_COLORS: Readonly<Record<ImageTheme, ThemeColors>> = {
+  light: {
+    surface: '#ffffff',
+    raised: '#ffffff',
+    sunken: '#f4f6f8',
+    line: '#d8dde4',
+    lineSoft: '#e8ebf0',
+    lineStrong: '#8b94a2',
+    cell: '#edf0f4',
+    ink: '#141922',
+    ink2: '#465060',
+    ink3: '#5a6473',
+    ok: '#18713f',
+    warn: '#8a5a00',
+    bad: '#b3261e',
+    badSoft: '#fdeae8',
+    highlight: '#ffeeb8',
+    nodes: ['#0463c8', '#a64d00', '#337344', '#801b50', '#411bb8', '#275c76', '#58430d', '#620404', '#b0139c'],
+    onNode: '#ffffff',
+  },
+  dark: {
+    surface: '#13171d',
+    raised: '#1b2028',
+    sunken: '#0f1318',
+    line: '#2b323d',
+    lineSoft: '#212730',
+    lineStrong: '#6c7685',
+    cell: '#28303b',
+    ink: '#edf1f6',
+    ink2: '#b3bdca',
+    ink3: '#929dac',
+    ok: '#63d69c',
+    warn: '#f2c14e',
+    bad: '#ff8b81',
+    badSoft: '#361817',
+    highlight: '#42371a',
+    nodes: ['#6cbbfe', '#f9a05a', '#6deeab', '#e07fa5', '#a78bfa', '#a3d7de', '#dfe255', '#fe6a50', '#fb8bf5'],
+    onNode: '#0b0e12',
+  },
+};

@@ -1,17 +1,16 @@
 // Tests that exported images are self-contained, use the page's colors and include the whole cluster diagram.
-import { pluralize } from '../../../base/format.ts';
 import { describe, expect, it } from 'vitest';
-import { formatTime } from '../../../base/units.ts';
 import { Moment } from '../../history/moment.ts';
 import { loadAndSetUpScenario } from '../../scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../scenario/built-in-scenarios.ts';
 import type { Frame } from '../frame.ts';
 import { buildViewFrame } from '../project-frame.ts';
 import { mixColors } from './colors.ts';
-import { drawPicture, type PictureOptions } from '../board/draw-picture.ts';
+import { drawPicture, type PictureOptions } from '../board/draw-slide.ts';
 import { toSvg } from './to-svg.ts';
 import { truncateToWidth, estimateTextWidth, wrapToWidth } from './text-width.ts';
 import type { ImageShape } from './shapes.ts';
+import { pluralize, formatTime } from '../../../base/index.ts';
 
 const SENTENCE = 'n4 leads 2.n4: n1, n3 and n4 promised it, a quorum.';
 const OPTIONS = { title: 'A run', theme: 'light', view: 'both' } as const;

@@ -12,9 +12,7 @@ export interface CenteredBox {
 
 export interface ShapeStyle {
   readonly fill?: string;
-  readonly fillOpacity?: number;
   readonly stroke?: string;
-  readonly strokeOpacity?: number;
   /** Stroke width. Defaults to 1. */
   readonly width?: number;
   readonly dash?: readonly number[];
@@ -48,7 +46,6 @@ export interface TextShape {
   readonly fill: string;
   readonly weight?: 400 | 500 | 600 | 700;
   readonly anchor?: 'start' | 'middle' | 'end';
-  readonly mono?: boolean;
   /** Color of an outline around the glyphs, usually the background color, which separates the text from lines behind it. */
   readonly halo?: string;
 }
@@ -61,12 +58,19 @@ export interface GroupShape {
   readonly scale?: number;
   readonly clip?: { readonly x: number; readonly y: number; readonly w: number; readonly h: number };
   readonly opacity?: number;
-  /** Description used as alt text and as the tooltip. */
-  readonly description?: string;
   readonly shapes: readonly ImageShape[];
 }
 
 export type ImageShape = PathShape | RectShape | TextShape | GroupShape;
+
+export interface VectorImage {
+  readonly width: number;
+  readonly height: number;
+  readonly title: string;
+  /** Alt text for the image. */
+  readonly description: string;
+  readonly shapes: readonly ImageShape[];
+}
 
 export interface ShapesWithHeight {
   readonly shapes: ImageShape[];
@@ -86,12 +90,20 @@ export function textShape(x: number, y: number, text: string, size: number, fill
   return { ...more, kind: 'text', x, y, text: notate(text), size, fill };
 }
 
+const segmentPath = (segment: readonly number[]): string => {
+  const [x0, y0, x1, y1] = segment.map(roundCoordinate);
+  return `M${x0} ${y0}L${x1} ${y1}`;
+};
+
 export const lineShape = (x0: number, y0: number, x1: number, y1: number, style: ShapeStyle): PathShape =>
-  pathShape(`M${roundCoordinate(x0)} ${roundCoordinate(y0)}L${roundCoordinate(x1)} ${roundCoordinate(y1)}`, style);
+  pathShape(segmentPath([x0, y0, x1, y1]), style);
+
+/** Returns one path for all the segments, or no shape if there are none. Each segment is x0, y0, x1, y1. */
+export const segmentShapes = (segments: readonly (readonly number[])[], style: ShapeStyle): PathShape[] =>
+  segments.length === 0 ? [] : [pathShape(segments.map(segmentPath).join(''), style)];
 
 export function rectShape(x: number, y: number, w: number, h: number, r: number, style: ShapeStyle): RectShape {
   return { kind: 'rect', x, y, w, h, r, ...style };
 }
 
-/** Rounds a coordinate to two decimal places for output. */
 export const roundCoordinate = (n: number): number => Math.round(n * 100) / 100;

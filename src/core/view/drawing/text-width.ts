@@ -1,5 +1,5 @@
-// Fits text to a width. Text cannot be measured before the image is rendered, so widths are conservative estimates. Text is
-// measured in the current notation, as `textShape` displays it.
+// Fits text to a width, and keeps texts apart. Text cannot be measured before the image is rendered, so widths are conservative estimates.
+// Text is measured in the current notation, as `textShape` displays it.
 import { notate, verbatim } from '../../../base/index.ts';
 
 const NARROW_CHARACTERS = /[iljtfrI.,:;'’|!()[\]/ ]/;
@@ -62,3 +62,17 @@ export function truncateToWidth(content: string, size: number, width: number): s
   if (estimateTextWidth(content, size) <= width) return content;
   return `${splitToWidth(content, size, width - estimateTextWidth('…', size))[0]!.trimEnd()}…`;
 }
+
+export interface TextBox {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+/** The share of a text's width that lies to the left of its anchor. */
+export const ANCHOR_SHARES = { start: 0, middle: 0.5, end: 1 } as const;
+
+/** `gap` is the horizontal distance that the boxes must keep. */
+export const boxesOverlap = (a: TextBox, b: TextBox, gap = 0): boolean =>
+  a.left < b.right + gap && b.left < a.right + gap && a.top < b.bottom && b.top < a.bottom;

@@ -1,47 +1,34 @@
 // Serializes shapes to a standalone SVG file with no style sheets, variables or external references. Text stays text. Avoids SVG 2 features
 // so that drawing and presentation programs render the file as browsers do.
-import { roundCoordinate, type GroupShape, type ImageShape, type PathShape, type RectShape, type TextShape } from './shapes.ts';
+import { roundCoordinate } from './shapes.ts';
+import type { GroupShape, ImageShape, PathShape, RectShape, TextShape, VectorImage } from './shapes.ts';
 
 /** Line wrapping assumes Inter. `system-ui` is omitted because on Linux it can be a much wider font that overflows the image. */
 export const IMAGE_FONT_FAMILY = "'Inter Variable', Inter, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'DejaVu Sans', sans-serif";
-export const IMAGE_MONO_FONT_FAMILY = "'JetBrains Mono Variable', 'JetBrains Mono', Consolas, Menlo, 'DejaVu Sans Mono', monospace";
-
-export interface VectorImage {
-  readonly width: number;
-  readonly height: number;
-  readonly title: string;
-  /** Alt text for the image. */
-  readonly description: string;
-  readonly shapes: readonly ImageShape[];
-}
 
 export function toSvg({ width, height, title, description, shapes }: VectorImage): string {
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-labelledby="title says" font-family="${escapeXml(IMAGE_FONT_FAMILY)}">`,
     `<title id="title">${escapeXml(title)}</title>`,
     `<desc id="says">${escapeXml(description)}</desc>`,
-    ...shapes.filter(isVisible).map(printShape),
+    ...shapes.map(printShape),
     '</svg>\n',
   ].join('\n');
 }
-
-// A rectangle without fill or stroke serves only as a click target or selection outline on the web page.
-const isVisible = (shape: ImageShape): boolean => shape.kind !== 'rect' || shape.fill !== undefined || shape.stroke !== undefined;
 
 function printShape(shape: ImageShape): string {
   if (shape.kind === 'path' || shape.kind === 'rect') return printPath(shape);
   return shape.kind === 'text' ? printText(shape) : printGroup(shape);
 }
 
-function printGroup({ x, y, scale = 1, clip, opacity, description, shapes }: GroupShape): string {
+function printGroup({ x, y, scale = 1, clip, opacity, shapes }: GroupShape): string {
   const transforms = [
     x === 0 && y === 0 ? '' : `translate(${roundCoordinate(x)} ${roundCoordinate(y)})`,
     scale === 1 ? '' : `scale(${scale.toFixed(4)})`,
   ];
   const transform = transforms.filter((m) => m !== '').join(' ');
   const place = transform === '' ? '' : ` transform="${transform}"`;
-  const title = description === undefined ? '' : `<title>${escapeXml(description)}</title>\n`;
-  return `<g${place}${opacityAttribute('opacity', opacity)}>\n${title}${clipped(shapes.filter(isVisible).map(printShape).join('\n'), clip)}\n</g>`;
+  return `<g${place}${opacityAttribute(opacity)}>\n${clipped(shapes.map(printShape).join('\n'), clip)}\n</g>`;
 }
 
 // Clips with a nested `<svg>`, which unlike `<clipPath>` needs no ID.
@@ -63,18 +50,14 @@ export function shapePathData(shape: PathShape | RectShape): string {
   return `M${l} ${top}H${r1}${arc(`${right} ${t}`)}V${b}${arc(`${r1} ${bottom}`)}H${l}${arc(`${left} ${b}`)}V${t}${arc(`${l} ${top}`)}Z`;
 }
 
-const opacityAttribute = (name: string, value = 1): string => (value === 1 ? '' : ` ${name}="${roundCoordinate(value)}"`);
+const opacityAttribute = (value = 1): string => (value === 1 ? '' : ` opacity="${roundCoordinate(value)}"`);
 
 function printPath(p: PathShape | RectShape): string {
   const stroke =
     p.stroke === undefined
       ? ''
       : ` stroke="${p.stroke}" stroke-width="${roundCoordinate(p.width ?? 1)}"${p.dash === undefined ? '' : ` stroke-dasharray="${p.dash.map(roundCoordinate).join(' ')}"`}${p.round === true ? ' stroke-linecap="round" stroke-linejoin="round"' : ''}`;
-  const opacity =
-    opacityAttribute('opacity', p.opacity) +
-    opacityAttribute('fill-opacity', p.fillOpacity) +
-    opacityAttribute('stroke-opacity', p.strokeOpacity);
-  return `<path d="${shapePathData(p)}" fill="${p.fill ?? 'none'}"${stroke}${opacity}/>`;
+  return `<path d="${shapePathData(p)}" fill="${p.fill ?? 'none'}"${stroke}${opacityAttribute(p.opacity)}/>`;
 }
 
 // The halo is a separate text element underneath, because renderers without `paint-order` would draw it over the glyphs.
@@ -83,7 +66,6 @@ function printText(t: TextShape): string {
     `x="${roundCoordinate(t.x)}" y="${roundCoordinate(t.y)}" font-size="${roundCoordinate(t.size)}"`,
     t.weight === undefined || t.weight === 400 ? '' : `font-weight="${t.weight}"`,
     t.anchor === undefined || t.anchor === 'start' ? '' : `text-anchor="${t.anchor}"`,
-    t.mono === true ? `font-family="${escapeXml(IMAGE_MONO_FONT_FAMILY)}"` : '',
   ].filter((s) => s !== '');
   const open = `<text ${attributes.join(' ')}`;
   const halo =

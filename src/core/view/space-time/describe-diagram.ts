@@ -7,10 +7,10 @@ import {
   USER_CLIENT_ID,
   formatTime,
   formatAddress,
-  type Micros,
 } from '../../../base/index.ts';
+import type { Micros } from '../../../base/index.ts';
 import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
-import type { CausalPast } from './causes.ts';
+import type { CausalPast } from './scene.ts';
 import { isMessageLost } from './model.ts';
 import type { DiagramEvent, DiagramMessage, DiagramDiskSync, SpaceTimeData, NodeStateSpan } from './model.ts';
 

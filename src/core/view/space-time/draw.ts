@@ -1,246 +1,183 @@
 // Draws the space-time diagram, back to front: lanes, messages, an overlay that dims the future, past events, labels, axis and lane names.
-// The output depends only on the arguments.
+import { groupBy } from '../../../base/index.ts';
 import { vectorLength, type Point } from '../board/cluster-layout.ts';
 import { nodeColor, ballotColor } from '../drawing/colors.ts';
-import { boxesOverlap, type TextBox } from '../drawing/text-box.ts';
-import { estimateTextWidth } from '../drawing/text-width.ts';
-import { TIMELINE_MARKER_ICONS } from '../marker-icons.ts';
-import { messageShapePath } from '../palette.ts';
-import type { DrawingPen, PenLineStyle, PenTextStyle } from '../pen.ts';
+import { lineShape, makeGroupShape, rectShape, segmentShapes, textShape, type ImageShape, type TextShape } from '../drawing/shapes.ts';
+import { boxesOverlap, estimateTextWidth, type TextBox } from '../drawing/text-width.ts';
+import { messageShapePath, TIMELINE_MARKER_ICONS } from '../symbols.ts';
 import { formatTick, computeTimeTicks, type TimeAxisTicks } from '../ticks.ts';
-import { drawCausalLaneSegments, drawDiagramEventIcons, drawDiagramLanes, drawOperationLabels, drawSlotBox } from './draw-lanes.ts';
+import * as lanes from './draw-lanes.ts';
 import { MAX_LABELED_FLIGHTS, PLAYHEAD_GAP, type DiagramLabel } from './labels.ts';
-import { visibleTimeRange, messageSegmentOf, timeToX, type MessageSegment } from './layout.ts';
+import { visibleTimeRange, messageSegmentOf, type DiagramLane, type MessageSegment } from './layout.ts';
 import { isMessageLost, type DiagramMessage } from './model.ts';
-import { FUTURE_OVERLAY_ALPHA, highlightAlpha, makeTimeAxis, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
+import { highlightOpacity, makeTimeAxis, type DiagramScene, type SceneWithAxis } from './scene.ts';
 
 /** Spacing of axis ticks, as a multiple of the small font size. */
 const TICK_SPACING = 7.5;
+const FUTURE_OVERLAY_OPACITY = 0.62;
 
-export function drawSpaceTimeDiagram(pen: DrawingPen, scene: DiagramScene): void {
-  const { layout } = scene;
-  const axis = makeTimeAxis(scene);
-  pen.within(layout.gutter, 0, layout.width - layout.gutter, layout.height, () => {
-    const visibleFlights = findVisibleFlights(scene, axis);
-    drawTickLines(pen, scene, axis);
-    drawDiagramLanes(pen, scene, axis);
-    drawFlightLines(pen, scene, visibleFlights);
-    drawFlightIcons(pen, scene, visibleFlights, false);
-    drawCausalLaneSegments(pen, scene, axis);
-    drawDiagramEventIcons(pen, scene, { ...axis, from: Math.floor(scene.now) + 1 });
-    drawFutureOverlay(pen, scene, axis);
-    // Draw past events after the overlay so that those on the playhead are not half dimmed.
-    drawFlightIcons(pen, scene, visibleFlights, true);
-    drawOperationLabels(pen, scene, axis);
-    drawDiagramEventIcons(pen, scene, { ...axis, to: Math.min(axis.to, scene.now) });
-    drawDiagramLabels(pen, scene, axis);
-    drawTruncatedAreas(pen, scene, axis);
-    drawAxis(pen, scene, axis);
-    drawPlayhead(pen, scene, axis);
-  });
-  drawLaneNames(pen, scene);
-}
-
-const ticksOf = ({ layout, view }: DiagramScene): TimeAxisTicks => {
+export function drawSpaceTimeDiagram(diagram: DiagramScene): ImageShape[] {
+  const scene = { ...diagram, axis: makeTimeAxis(diagram) };
+  const { layout, view, colors, now, scrolled, axis } = scene;
+  const { gutter, width, height } = layout;
   const { from, to } = visibleTimeRange(layout, view);
-  return computeTimeTicks(from, to, ((TICK_SPACING * layout.unit) / view.scale) * 1000);
-};
-
-function drawTickLines(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
-  const points = ticksOf(scene).at.flatMap((t) => [axis.x(t), scene.layout.axis, axis.x(t), scene.layout.height]);
-  pen.lines(points, { stroke: scene.colors.lineSoft, width: 1 });
+  const ticks = computeTimeTicks(from, to, ((TICK_SPACING * layout.unit) / view.scale) * 1000);
+  const tickLines = ticks.at.map((t) => [axis.x(t), layout.axis, axis.x(t), height]);
+  const flights = findVisibleFlights(scene);
+  const shapes = [
+    ...segmentShapes(tickLines, { stroke: colors.lineSoft }),
+    ...lanes.drawDiagramLanes(scene),
+    ...drawFlightLines(scene, flights),
+    ...drawFlightIcons(scene, flights, false),
+    ...lanes.drawCausalLaneSegments(scene),
+    ...lanes.drawEventIcons(scene, Math.floor(now) + 1, axis.to),
+    ...drawFutureOverlay(scene),
+    // Draw past events after the overlay so that those on the playhead are not half dimmed.
+    ...drawFlightIcons(scene, flights, true),
+    ...lanes.drawOperationLabels(scene),
+    ...lanes.drawEventIcons(scene, axis.from, Math.min(axis.to, now)),
+    ...findVisibleLabels(scene).flatMap((label) => drawLabel(scene, label)),
+    ...drawTruncatedAreas(scene),
+    ...drawAxis(scene, ticks),
+    ...drawPlayhead(scene),
+  ];
+  return [
+    makeGroupShape(0, 0, shapes, { clip: { x: gutter, y: 0, w: width - gutter, h: height } }),
+    rectShape(0, scrolled, gutter, height, 0, { fill: colors.surface }),
+    lineShape(gutter, scrolled + layout.axis, gutter, height, { stroke: colors.line }),
+    ...layout.lanes.flatMap((lane) => drawLaneName(scene, lane)),
+  ];
 }
 
-/** Dims everything after the playhead. */
-function drawFutureOverlay(pen: DrawingPen, { layout, colors, now }: DiagramScene, axis: DiagramTimeAxis): void {
-  const x = Math.max(axis.x(now), layout.gutter);
-  if (x < layout.width)
-    pen.rect(x, layout.axis, layout.width - x, layout.height - layout.axis, 0, { fill: colors.surface, alpha: FUTURE_OVERLAY_ALPHA });
-  if (x > layout.gutter && x < layout.width) pen.lines([x, layout.axis, x, layout.height], { stroke: colors.ink, width: 1.6 });
+function drawFutureOverlay({ layout: { gutter, width, height, axis: top }, colors, now, axis }: SceneWithAxis): ImageShape[] {
+  const x = Math.max(axis.x(now), gutter);
+  if (x >= width) return [];
+  const overlay = rectShape(x, top, width - x, height - top, 0, { fill: colors.surface, opacity: FUTURE_OVERLAY_OPACITY });
+  return x > gutter ? [overlay, lineShape(x, top, x, height, { stroke: colors.ink, width: 1.6 })] : [overlay];
 }
 
 /** Shades the time ranges whose data was dropped because the diagram had too many messages. */
-function drawTruncatedAreas(pen: DrawingPen, { layout, colors, data }: DiagramScene, axis: DiagramTimeAxis): void {
-  const beyond: readonly (readonly [number, number])[] = [
-    [layout.gutter, data.leftOut.earlier ? axis.x(data.from) : layout.gutter],
-    [data.leftOut.later ? axis.x(data.to) : layout.width, layout.width],
-  ];
-  for (const [left, right] of beyond)
-    if (right - left > 1) pen.rect(left, layout.axis, right - left, layout.height - layout.axis, 0, { fill: colors.sunken });
+function drawTruncatedAreas({ layout, colors, data, axis }: SceneWithAxis): ImageShape[] {
+  const shade = (left: number, right: number): ImageShape[] =>
+    right - left > 1 ? [rectShape(left, layout.axis, right - left, layout.height - layout.axis, 0, { fill: colors.sunken })] : [];
+  const { earlier, later } = data.leftOut;
+  return [...(earlier ? shade(layout.gutter, axis.x(data.from)) : []), ...(later ? shade(axis.x(data.to), layout.width) : [])];
 }
 
-function drawAxis(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
-  const { layout, colors, scrolled } = scene;
-  const { at, every } = ticksOf(scene);
-  const size = layout.unit;
-  pen.rect(layout.gutter, scrolled, layout.width - layout.gutter, layout.axis, 0, { fill: colors.surface });
-  const axisBottom = scrolled + layout.axis;
-  pen.lines([layout.gutter, axisBottom, layout.width, axisBottom], { stroke: colors.line, width: 1 });
-  const right = scene.isImage === true ? axis.x(scene.now) - size / 2 : layout.width;
+function drawAxis({ layout, colors, scrolled, now, isImage, axis }: SceneWithAxis, { at, every }: TimeAxisTicks): ImageShape[] {
+  const { unit: size, gutter, width } = layout;
+  const bottom = scrolled + layout.axis;
+  const shapes: ImageShape[] = [
+    rectShape(gutter, scrolled, width - gutter, layout.axis, 0, { fill: colors.surface }),
+    lineShape(gutter, bottom, width, bottom, { stroke: colors.line }),
+  ];
+  const right = isImage === true ? axis.x(now) - size / 2 : width;
   let used = -Infinity;
   for (const t of at) {
-    const x = axis.x(t);
-    const tickLabel = formatTick(t, every);
-    pen.lines([x, axisBottom - 4, x, axisBottom], { stroke: colors.lineStrong, width: 1 });
-    const end = x + 3 + estimateTextWidth(tickLabel, size);
+    const [x, label] = [axis.x(t), formatTick(t, every)];
+    shapes.push(lineShape(x, bottom - 4, x, bottom, { stroke: colors.lineStrong }));
+    const end = x + 3 + estimateTextWidth(label, size);
     if (x < used || end > right) continue;
-    pen.text(x + 3, axisBottom - size * 0.5, tickLabel, { size, fill: colors.ink3 });
+    shapes.push(textShape(x + 3, bottom - size * 0.5, label, size, colors.ink3));
     used = end;
   }
+  return shapes;
 }
 
-function drawPlayhead(pen: DrawingPen, { layout, colors, now, scrolled }: DiagramScene, axis: DiagramTimeAxis): void {
-  const x = axis.x(now);
-  if (x < layout.gutter - 8 || x > layout.width + 8) return;
-  const k = layout.unit * 0.36;
-  pen.lines([x, scrolled + layout.axis - k, x, scrolled + layout.axis], { stroke: colors.ink, width: 1.6 });
-  pen.sign(`M${-k} ${-1.6 * k}H${k}V${-0.4 * k}L0 ${k}L${-k} ${-0.4 * k}Z`, x, scrolled + layout.axis - k * 0.6, 1, { fill: colors.ink });
+function drawPlayhead({ layout, colors, now, scrolled, axis }: SceneWithAxis): ImageShape[] {
+  const [x, y, k] = [axis.x(now), scrolled + layout.axis, layout.unit * 0.36];
+  if (x < layout.gutter - 8 || x > layout.width + 8) return [];
+  return [
+    lineShape(x, y - k, x, y, { stroke: colors.ink, width: 1.6 }),
+    lanes.drawSymbol(`M${-k} ${-1.6 * k}H${k}V${-0.4 * k}L0 ${k}L${-k} ${-0.4 * k}Z`, x, y - k * 0.6, { fill: colors.ink }),
+  ];
 }
 
-function drawLaneNames(pen: DrawingPen, scene: DiagramScene): void {
-  const { layout, colors, selection, scrolled } = scene;
-  pen.rect(0, scrolled, layout.gutter, layout.height, 0, { fill: colors.surface });
-  pen.lines([layout.gutter, scrolled + layout.axis, layout.gutter, layout.height], { stroke: colors.line, width: 1 });
-  const size = layout.unit * 1.05;
-  for (const lane of layout.lanes) {
-    const leaderSpan = scene.data.stretches.findLast((s) => s.node === lane.node && s.from <= scene.now);
-    const fitsTwoLines = lane.height >= layout.unit * 2.3;
-    const ballotLabel =
-      fitsTwoLines && lane.node !== null && leaderSpan?.role === 'leader' && leaderSpan.status !== 'crashed'
-        ? (leaderSpan.ballot?.text ?? '')
-        : '';
-    if (lane.y < scrolled + layout.axis - size) continue;
-    pen.text(layout.gutter - layout.unit * 0.55, lane.y + size * (ballotLabel === '' ? 0.36 : -0.06), lane.name, {
-      size: lane.node === null ? layout.unit : size,
-      fill: lane.node === null ? colors.ink2 : nodeColor(colors, lane.node),
-      weight: lane.node !== null && lane.node === selection.node ? 700 : lane.node === null ? 400 : 600,
-      anchor: 'end',
-    });
-    if (ballotLabel !== '')
-      pen.text(
-        Math.max(layout.gutter - layout.unit * 0.55, estimateTextWidth(ballotLabel, layout.unit) + 0.1),
-        lane.y + layout.unit * 1.06,
-        ballotLabel,
-        {
-          size: layout.unit,
-          fill: nodeColor(colors, lane.node!),
-          anchor: 'end',
-        },
-      );
-  }
+/** A leader's ballot is below its name, if the lane has room for it. */
+function drawLaneName({ layout, colors, selection, scrolled, data, now }: DiagramScene, lane: DiagramLane): ImageShape[] {
+  const { unit } = layout;
+  const [size, right] = [unit * 1.05, layout.gutter - unit * 0.55];
+  if (lane.y < scrolled + layout.axis - size) return [];
+  if (lane.node === null) return [textShape(right, lane.y + size * 0.36, lane.name, unit, colors.ink2, { anchor: 'end' })];
+  const span = data.stretches.findLast((s) => s.node === lane.node && s.from <= now);
+  const ballot = lane.height >= unit * 2.3 && span?.role === 'leader' && span.status !== 'crashed' ? span.ballot : null;
+  const [color, weight] = [nodeColor(colors, lane.node), lane.node === selection.node ? 700 : 600] as const;
+  const name = textShape(right, lane.y + size * (ballot === null ? 0.36 : -0.06), lane.name, size, color, { weight, anchor: 'end' });
+  if (ballot === null) return [name];
+  const ballotRight = Math.max(right, estimateTextWidth(ballot.text, unit) + 0.1);
+  return [name, textShape(ballotRight, lane.y + unit * 1.06, ballot.text, unit, color, { anchor: 'end' })];
 }
 
 /** With more visible messages than this, icons are hidden. */
 const MAX_FLIGHTS_WITH_ICONS = 420;
-const HEARTBEAT_ALPHA = 0.45;
+const HEARTBEAT_OPACITY = 0.45;
 
 interface VisibleFlight {
   readonly flight: DiagramMessage;
   /** The message's line, up to its arrival or loss. */
   readonly segment: MessageSegment;
+  readonly isHighlighted: boolean;
+  readonly opacity: number;
 }
 
-function findVisibleFlights({ data, layout, view, heartbeats, highlight }: DiagramScene, axis: DiagramTimeAxis): VisibleFlight[] {
-  const visibleFlights: VisibleFlight[] = [];
-  for (const flight of data.flights) {
-    if (flight.endsAt < axis.from || flight.sentAt > axis.to) continue;
-    if (!heartbeats && flight.shape === 'heartbeat' && !highlight.flights.has(flight.id)) continue;
+function findVisibleFlights({ data, layout, view, heartbeats, highlight, axis }: SceneWithAxis): VisibleFlight[] {
+  return data.flights.flatMap((flight) => {
+    const isHighlighted = highlight.flights.has(flight.id);
+    const isFaint = flight.shape === 'heartbeat' && !isHighlighted;
+    if (flight.endsAt < axis.from || flight.sentAt > axis.to || (isFaint && !heartbeats)) return [];
     const segment = messageSegmentOf(layout, view, flight);
-    if (segment !== null) visibleFlights.push({ flight, segment });
-  }
-  return visibleFlights;
-}
-
-function drawFlightLines(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[]): void {
-  const batches = new Map<string, { readonly points: number[]; readonly of: DiagramMessage; readonly isHighlighted: boolean }>();
-  for (const { flight: f, segment } of visibleFlights) {
-    const isHighlighted = scene.highlight.flights.has(f.id);
-    const key = `${f.ballot?.node ?? 0} ${f.answer} ${f.shape === 'heartbeat'} ${isHighlighted} ${f.shape === 'client'}`;
-    const found = batches.get(key);
-    if (found === undefined) batches.set(key, { points: [segment.x0, segment.y0, segment.x1, segment.y1], of: f, isHighlighted });
-    else found.points.push(segment.x0, segment.y0, segment.x1, segment.y1);
-  }
-  // Lines are batched by style because a diagram has up to 1,500. Highlighted lines are drawn last, on top.
-  for (const { points, of, isHighlighted } of [...batches.values()].sort((a, b) => Number(a.isHighlighted) - Number(b.isHighlighted)))
-    pen.lines(points, lineStyleOf(scene, of, isHighlighted));
-}
-
-function lineStyleOf({ colors, highlight, layout }: DiagramScene, f: DiagramMessage, isHighlighted: boolean): PenLineStyle {
-  const faint = f.shape === 'heartbeat';
-  const thin = Math.max(1, layout.unit * 0.1);
-  return {
-    stroke: ballotColor(colors, f.ballot),
-    width: isHighlighted ? thin * 2.2 : faint ? thin * 0.8 : thin * 1.15,
-    ...(f.answer ? {} : { dash: faint ? [1.5, 3] : [4, 3] }),
-    alpha: highlightAlpha(highlight, isHighlighted) * (faint && !isHighlighted ? HEARTBEAT_ALPHA : 1),
-  };
-}
-
-/** Draws message icons: for messages sent by the current playback time if `sent` is true, otherwise for later messages. */
-function drawFlightIcons(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[], sent: boolean): void {
-  const flightCount = visibleFlights.filter(({ flight }) => flight.shape !== 'heartbeat').length;
-  const r = scene.layout.unit * (flightCount <= MAX_LABELED_FLIGHTS ? 0.4 : 0.27);
-  for (const { flight: f, segment } of visibleFlights) {
-    if (f.sentAt <= scene.now !== sent) continue;
-    const isHighlighted = scene.highlight.flights.has(f.id);
-    if (isMessageLost(f)) drawLost(pen, scene, segment, isHighlighted);
-    else if (isHighlighted || flightCount <= MAX_FLIGHTS_WITH_ICONS)
-      drawFlightIcon(pen, scene, f, iconPosition(scene, f, segment, r), isHighlighted ? r * 1.25 : r, isHighlighted);
-  }
-}
-
-function drawFlightIcon(
-  pen: DrawingPen,
-  { colors, highlight }: DiagramScene,
-  f: DiagramMessage,
-  at: Point,
-  r: number,
-  isHighlighted: boolean,
-): void {
-  const color = ballotColor(colors, f.ballot);
-  const alpha = highlightAlpha(highlight, isHighlighted) * (f.shape === 'heartbeat' && !isHighlighted ? HEARTBEAT_ALPHA : 1);
-  pen.sign(messageShapePath(f.shape, r), at.x, at.y, 1, {
-    fill: f.answer ? color : colors.surface,
-    stroke: color,
-    width: isHighlighted ? 2 : 1.4,
-    alpha,
+    const opacity = highlightOpacity(highlight, isHighlighted) * (isFaint ? HEARTBEAT_OPACITY : 1);
+    return segment === null ? [] : { flight, segment, isHighlighted, opacity };
   });
 }
 
-function drawLost(pen: DrawingPen, { colors, layout, highlight }: DiagramScene, segment: MessageSegment, isHighlighted: boolean): void {
+/** Lines are batched by style because a diagram has up to 1,500. Highlighted lines are drawn last, on top. */
+function drawFlightLines({ colors, layout }: DiagramScene, flights: readonly VisibleFlight[]): ImageShape[] {
+  const styleKeyOf = ({ flight: f, isHighlighted }: VisibleFlight): string =>
+    `${f.ballot?.node ?? 0} ${f.answer} ${f.shape === 'heartbeat'} ${isHighlighted} ${f.shape === 'client'}`;
+  const batches = [...groupBy(flights, styleKeyOf).values()].sort(([a], [b]) => Number(a!.isHighlighted) - Number(b!.isHighlighted));
+  return batches.flatMap((batch) => {
+    const { flight, isHighlighted, opacity } = batch[0]!;
+    const isHeartbeat = flight.shape === 'heartbeat';
+    const width = Math.max(1, layout.unit * 0.1) * (isHighlighted ? 2.2 : isHeartbeat ? 0.8 : 1.15);
+    const dash = flight.answer ? {} : { dash: isHeartbeat ? [1.5, 3] : [4, 3] };
+    const segments = batch.map(({ segment: { x0, y0, x1, y1 } }) => [x0, y0, x1, y1]);
+    return segmentShapes(segments, { stroke: ballotColor(colors, flight.ballot), width, opacity, ...dash });
+  });
+}
+
+/** Draws message icons: for messages sent by the current playback time if `sent` is true, otherwise for later messages. */
+function drawFlightIcons(scene: SceneWithAxis, flights: readonly VisibleFlight[], sent: boolean): ImageShape[] {
+  const { colors, layout, highlight, now } = scene;
+  const count = flights.filter(({ flight }) => flight.shape !== 'heartbeat').length;
+  const r = layout.unit * (count <= MAX_LABELED_FLIGHTS ? 0.4 : 0.27);
   const scale = (layout.unit * 0.95) / 14;
-  pen.sign(TIMELINE_MARKER_ICONS.lost.d, segment.x1 - 7 * scale, segment.y1 - 7 * scale, scale, {
-    fill: colors.warn,
-    alpha: highlightAlpha(highlight, isHighlighted),
+  return flights.flatMap(({ flight: f, segment, isHighlighted, opacity }) => {
+    if (f.sentAt <= now !== sent) return [];
+    if (isMessageLost(f)) {
+      const style = { fill: colors.warn, opacity: highlightOpacity(highlight, isHighlighted) };
+      return lanes.drawSymbol(TIMELINE_MARKER_ICONS.lost.d, segment.x1 - 7 * scale, segment.y1 - 7 * scale, style, scale);
+    }
+    if (!isHighlighted && count > MAX_FLIGHTS_WITH_ICONS) return [];
+    const [{ x, y }, color] = [iconPosition(scene, f, segment, r), ballotColor(colors, f.ballot)];
+    const style = { fill: f.answer ? color : colors.surface, stroke: color, width: isHighlighted ? 2 : 1.4, opacity };
+    return lanes.drawSymbol(messageShapePath(f.shape, isHighlighted ? r * 1.25 : r), x, y, style);
   });
 }
 
 /** Returns the position of a message's icon: its current position while in flight, and otherwise just short of its destination. */
-function iconPosition({ now, layout, view }: DiagramScene, f: DiagramMessage, segment: MessageSegment, r: number): Point {
+function iconPosition({ now, axis }: SceneWithAxis, f: DiagramMessage, segment: MessageSegment, r: number): Point {
   const [dx, dy] = [segment.x1 - segment.x0, segment.y1 - segment.y0];
   const length = vectorLength(dx, dy);
   const before = length === 0 ? 0 : Math.min(0.5, (r * 1.1) / length);
   const end = { x: segment.x1 - dx * before, y: segment.y1 - dy * before };
   if (now < f.sentAt || now >= f.endsAt) return end;
-  const share = (timeToX(layout, view, now) - segment.x0) / Math.max(0.001, dx);
+  const share = (axis.x(now) - segment.x0) / Math.max(0.001, dx);
   return share >= 1 - before ? end : { x: segment.x0 + dx * share, y: segment.y0 + dy * share };
 }
 
-// Draws the placed labels of the space-time diagram, on top of all lines and icons.
-
-function drawDiagramLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
-  const size = scene.layout.unit;
-  for (const label of findVisibleLabels(scene, axis)) {
-    const { left, right, top, bottom } = label.box;
-    const style = styleOf(scene, label);
-    if (label.kind === 'slots') drawSlotBox(pen, scene, label.event, label.box, style.alpha ?? 1);
-    pen.text((left + right) / 2, (top + bottom) / 2 + size * 0.3, label.text, { size, anchor: 'middle', ...style });
-  }
-}
-
 /** Returns the labels to draw, with their boxes in the coordinates of the viewport. */
-function findVisibleLabels(scene: DiagramScene, axis: DiagramTimeAxis): DiagramLabel[] {
-  const { labels, layout, highlight, heartbeats, data, now } = scene;
+function findVisibleLabels({ labels, layout, highlight, heartbeats, data, now, axis }: SceneWithAxis): DiagramLabel[] {
   const isCrowded =
     data.flights.filter((f) => f.shape !== 'heartbeat' && f.endsAt >= axis.from && f.sentAt <= axis.to).length > MAX_LABELED_FLIGHTS;
   const isShown = (label: DiagramLabel): boolean => {
@@ -266,31 +203,31 @@ function findVisibleLabels(scene: DiagramScene, axis: DiagramTimeAxis): DiagramL
 
 const shiftBox = (box: TextBox, dx: number): TextBox => ({ ...box, left: box.left + dx, right: box.right + dx });
 
-function styleOf({ colors, highlight, selection, now }: DiagramScene, label: DiagramLabel): Omit<PenTextStyle, 'size'> {
-  const halo = colors.surface;
+function drawLabel(scene: SceneWithAxis, label: DiagramLabel): ImageShape[] {
+  const { colors, highlight, layout, now } = scene;
+  const { left, right, top, bottom } = label.box;
+  const [x, y, halo] = [(left + right) / 2, (top + bottom) / 2 + layout.unit * 0.3, colors.surface];
+  const text = (fill: string, style: Partial<TextShape>, opacity = 1): ImageShape =>
+    lanes.withOpacity(textShape(x, y, label.text, layout.unit, fill, { anchor: 'middle', ...style }), opacity);
   const isFuture = label.at > now;
-  const alphaOf = (isHighlighted: boolean): number => highlightAlpha(highlight, isHighlighted) * (isFuture ? 1 - FUTURE_OVERLAY_ALPHA : 1);
+  const opacityOf = (isHighlighted: boolean): number =>
+    highlightOpacity(highlight, isHighlighted) * (isFuture ? 1 - FUTURE_OVERLAY_OPACITY : 1);
   switch (label.kind) {
     case 'message': {
       // A future message has a muted color, because dimming would make its label unreadable.
       const fill = isFuture ? colors.ink3 : ballotColor(colors, label.flight.ballot);
-      return { fill, weight: highlight.flights.has(label.flight.id) ? 600 : 500, halo };
+      return [text(fill, { weight: highlight.flights.has(label.flight.id) ? 600 : 500, halo })];
     }
     case 'election':
-      return {
-        fill: nodeColor(colors, label.event.ballot!.node),
-        weight: 600,
-        halo,
-        alpha: alphaOf(highlight.events.has(label.event.event)),
-      };
+      return [text(ballotColor(colors, label.event.ballot!), { weight: 600, halo }, opacityOf(highlight.events.has(label.event.event)))];
     case 'ballot':
-      return { fill: nodeColor(colors, label.node), weight: 600, halo, alpha: alphaOf(true) * (highlight.any ? 0.6 : 1) };
+      return [text(nodeColor(colors, label.node), { weight: 600, halo }, opacityOf(true) * (highlight.any ? 0.6 : 1))];
     case 'held':
-      return { fill: colors.ink3, halo, alpha: alphaOf(true) };
+      return [text(colors.ink3, { halo }, opacityOf(true))];
     case 'slots': {
-      const { event, learned = [] } = label.event;
-      const alpha = alphaOf(highlight.events.has(event) || learned.some(({ slot }) => slot === selection.slot));
-      return { fill: learned.some(({ applied }) => applied) ? colors.onNode : colors.ink, weight: 600, alpha };
+      const opacity = opacityOf(lanes.hasHighlightedSlots(scene, label.event));
+      const fill = label.event.learned!.some(({ applied }) => applied) ? colors.onNode : colors.ink;
+      return [...lanes.drawSlotBox(scene, label.event, label.box, opacity), text(fill, { weight: 600 }, opacity)];
     }
   }
 }

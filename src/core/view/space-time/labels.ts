@@ -1,8 +1,7 @@
 // Places the labels of the space-time diagram so that no two overlap. Labels are placed in order of importance, and a label without room is
 // omitted. Placement depends on the scale but not on the viewport, so labels stay put while panning.
 import { appendAt, isClient, toRanges, type Micros } from '../../../base/index.ts';
-import { boxesOverlap, type TextBox } from '../drawing/text-box.ts';
-import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
+import { BOLD_WIDTH_FACTOR, boxesOverlap, estimateTextWidth, type TextBox } from '../drawing/text-width.ts';
 import type { Point } from '../board/cluster-layout.ts';
 import { messageSegmentOf, type DiagramLane, type DiagramLayout, type MessageSegment } from './layout.ts';
 import type { DiagramEvent, DiagramMessage, SpaceTimeData } from './model.ts';

@@ -2,19 +2,18 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Moment } from '../../history/moment.ts';
 import { loadAndSetUpScenario } from '../../scenario/open-scenario.ts';
-import type { DrawingPen, PenTextStyle } from '../pen.ts';
-import { THEME_COLORS } from '../drawing/image-themes.ts';
+import { flattenShapes } from '../../print/flatten-shapes.ts';
+import { THEME_COLORS } from '../drawing/colors.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 import { RAFT_UI_STRINGS } from '../../../protocols/raft/presentation/raft-texts.ts';
-import { findCausalPast, computeHighlight, NO_HIGHLIGHT, type DiagramSelection } from './causes.ts';
+import { computeHighlight, findCausalPast, NO_HIGHLIGHT, type DiagramScene, type DiagramSelection } from './scene.ts';
 import { truncateDiagramData, SpaceTimeCollector } from './collect.ts';
 import { drawSpaceTimeDiagram } from './draw.ts';
 import { placeDiagramLabels } from './labels.ts';
 import { followPlayhead, layoutDiagram, xToTime, messageSegmentOf, timeToX, zoomViewport } from './layout.ts';
 import type { SpaceTimeData } from './model.ts';
 import { hitTestDiagram, findEventOnAdjacentLane, findAdjacentEvent, navigableEvents } from './hit-test.ts';
-import type { DiagramScene } from './scene.ts';
 import { describeCausalPast, describeDiagramMessage, describeDiagramRange } from './describe-diagram.ts';
 
 const GOLDEN = `title Golden
@@ -136,45 +135,25 @@ function scene(change: Partial<DiagramScene> = {}): DiagramScene {
   return { ...base, now: 150_000, scrolled: 0, heartbeats: false, ...change };
 }
 
-/** A pen that logs its drawing calls. */
-class LogPen implements DrawingPen {
-  readonly log: string[] = [];
-  lines(points: readonly number[], style: { dash?: readonly number[]; stroke: string }): void {
-    this.log.push(`lines ${points.length / 4} ${style.stroke} ${style.dash === undefined ? 'solid' : 'dashed'}`);
-  }
-  rect(): void {
-    this.log.push('rect');
-  }
-  sign(_: string, x: number, y: number): void {
-    this.log.push(`sign ${Math.round(x)} ${Math.round(y)}`);
-  }
-  text(_x: number, _y: number, words: string, style: PenTextStyle): void {
-    this.log.push(`text ${words} ${style.size}`);
-  }
-  within(_x: number, _y: number, _w: number, _h: number, draw: () => void): void {
-    draw();
-  }
-}
+const shapesOf = (at: DiagramScene) => flattenShapes(drawSpaceTimeDiagram(at)).map(({ shape }) => shape);
 
 /** Returns each drawn text with its horizontal extent. */
 function textsOf(at: DiagramScene): { readonly text: string; readonly left: number; readonly right: number }[] {
-  const texts: ReturnType<typeof textsOf> = [];
-  const pen = new LogPen();
-  pen.text = (x, _, text, { size, anchor = 'start' }: PenTextStyle) => {
-    const width = estimateTextWidth(text, size);
-    const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
-    texts.push({ text, left, right: left + width });
-  };
-  drawSpaceTimeDiagram(pen, at);
-  return texts;
+  return shapesOf(at).flatMap((shape) => {
+    if (shape.kind !== 'text') return [];
+    const width = estimateTextWidth(shape.text, shape.size);
+    const left = shape.x - width * { start: 0, middle: 0.5, end: 1 }[shape.anchor ?? 'start'];
+    return { text: shape.text, left, right: left + width };
+  });
 }
 
 describe('drawing', () => {
-  const drawn = (change: Partial<DiagramScene> = {}): string[] => {
-    const pen = new LogPen();
-    drawSpaceTimeDiagram(pen, scene(change));
-    return pen.log;
-  };
+  const drawn = (change: Partial<DiagramScene> = {}): string[] =>
+    shapesOf(scene(change)).map((shape) => {
+      if (shape.kind === 'text') return `text ${shape.text} ${shape.size}`;
+      const isLines = shape.kind === 'path' && shape.fill === undefined;
+      return isLines ? `lines ${shape.d} ${shape.stroke} ${shape.dash === undefined ? 'solid' : 'dashed'}` : shape.kind;
+    });
 
   it("draws requests dashed and responses solid, in the ballot's color", () => {
     const log = drawn();
@@ -215,7 +194,7 @@ describe('drawing', () => {
     expect(drawn()).toEqual(drawn());
   });
 
-  it('batches 1,500 messages into few drawing calls', () => {
+  it('batches 1,500 messages into few paths', () => {
     const many = Array.from({ length: 1500 }, (_, i) => ({ ...run.flights[i % run.flights.length]!, id: i }));
     const log = drawn({ data: { ...run, flights: many }, labels: [] });
     expect(log.filter((l) => l.startsWith('lines')).length).toBeLessThan(run.events.length + 400);

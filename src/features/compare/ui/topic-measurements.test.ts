@@ -1,7 +1,6 @@
 // Checks the measurements in the Multi-Paxos and Raft comparison table against hand-counted runs of the real engine.
 import { describe, expect, it } from 'vitest';
-import { updateRunCounters, makeRunCounters } from '../../../core/metrics/counters.ts';
-import { computeRecentMetrics } from '../../../core/metrics/recent-metrics.ts';
+import { computeRecentMetrics, makeRunCounters, updateRunCounters } from '../../../core/metrics/counters.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import { simulateToLessonStop } from '../../lessons/model/testing.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';

@@ -1,8 +1,7 @@
 import { formatMembers, pluralize, formatAddress } from '../../../base/index.ts';
 import { formatOperation } from '../../../protocols/common/index.ts';
-import { formatMessageWithSender } from '../../../core/narration/narration-helpers.ts';
+import { formatMessageWithSender, READ_MODE_LABELS } from '../../../core/narration/narration-helpers.ts';
 import type { ExplorerAction, ExplorerStep } from './actions.ts';
-import { READ_MODE_LABELS } from '../../../core/narration/read-modes.ts';
 
 export const describeExplorerAction = (step: ExplorerStep): string =>
   `${Object.keys(step.elapsed).length > 0 ? 'Time passes. ' : ''}${describeAction(step)}`;

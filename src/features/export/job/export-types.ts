@@ -4,7 +4,7 @@ import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import type { BoardView, Bookmark } from '../../../core/history/run-annotations.ts';
 import type { SlideEdits, SlidesAudience } from '../model/lecture-slides.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
-import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
+import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 
 interface ExportImageStyle {
   readonly theme: 'light' | 'dark';

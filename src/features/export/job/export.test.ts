@@ -7,7 +7,7 @@ import { EXPORT_FORMATS } from '../../../core/trace/exports/exports.ts';
 import type { ProgressCallback, TraceOperationInput } from '../../../runtime/engines/engine.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { videoFrameTime, countAnimatedFrames } from '../model/video-timing.ts';
-import { THEME_COLORS } from '../../../core/view/drawing/image-themes.ts';
+import { THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { ExportedFile, TextExportJob } from './export-types.ts';
 import { writeRunExport } from '../../../runtime/traces/current-traces.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';

@@ -1,7 +1,6 @@
 // GIF encoder. All frames share one palette derived from the theme, which avoids flicker. Only changed pixels are written for each frame.
 import { applyPalette, GIFEncoder } from 'gifenc';
-import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/image-themes.ts';
-import { mixColors } from '../../../core/view/drawing/colors.ts';
+import { mixColors, THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/colors.ts';
 import type { VideoEncoderFactory } from './video-job.ts';
 
 type Rgb = [number, number, number];

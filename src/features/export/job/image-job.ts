@@ -1,8 +1,9 @@
 // Writes images as files: one image, a PDF, or a ZIP.
 import { Zip, ZipDeflate, ZipPassThrough } from 'fflate';
-import { toSvg, type VectorImage } from '../../../core/view/drawing/to-svg.ts';
+import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import type { ExportedFile, ImageExportJob } from './export-types.ts';
 import { makeCanvas, paintImage } from '../../../runtime/paint-shapes.ts';
+import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 
 export async function exportImageFile({ as, scale, picture }: ImageExportJob): Promise<ExportedFile> {
   if (as === 'pdf') return { file: await encodePdf(picture.title, [picture]), extension: '.pdf', note: '' };

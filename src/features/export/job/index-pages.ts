@@ -1,6 +1,6 @@
 // Markdown and HTML index pages for a ZIP of pictures. All user-written text is escaped.
 import { formatTime, type EventNumber, type Micros } from '../../../base/index.ts';
-import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/image-themes.ts';
+import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/colors.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 
 export interface SlideIndexEntry {

@@ -1,8 +1,7 @@
 // Exports a video that pauses for reading at each bookmark or step.
 import { formatInteger } from '../../../base/index.ts';
 import type { BoardScene } from '../../../core/view/board/board-scene.ts';
-import { SLIDE_SIZE } from '../../../core/view/board/draw-picture.ts';
-import { drawLectureSlide, type LectureSlideContent, type LectureSlideOptions } from '../../../core/view/board/draw-slide.ts';
+import { drawLectureSlide, SLIDE_SIZE, type LectureSlideContent, type LectureSlideOptions } from '../../../core/view/board/draw-slide.ts';
 import { ENTRY_SECONDS, sceneDuringMotion, scheduleMotion, type MotionSchedule } from '../../../core/view/board/motion.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';

@@ -4,7 +4,7 @@ import { strToU8 } from 'fflate';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import { isHeartbeat, type AnyEventRecord, type AnyInFlightMessage } from '../../../core/sim/index.ts';
 import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
-import { drawPicture } from '../../../core/view/board/draw-picture.ts';
+import { drawPicture } from '../../../core/view/board/draw-slide.ts';
 import { formatInteger } from '../../../base/index.ts';
 import type { ExportedFile, MessagePicturesJob } from './export-types.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';

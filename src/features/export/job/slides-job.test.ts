@@ -5,8 +5,7 @@ import { ANNOTATION_LIMITS, BOARD_VIEWS, type Bookmark } from '../../../core/his
 import { findTextCollisions, textsOf } from '../../../core/print/figure-testing.ts';
 import { flattenShapes } from '../../../core/print/flatten-shapes.ts';
 import { DEFAULT_SCENARIO } from '../../../core/scenario/built-in-scenarios.ts';
-import { SLIDE_SIZE } from '../../../core/view/board/draw-picture.ts';
-import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
+import { drawLectureSlide, SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
 import type { TextShape } from '../../../core/view/drawing/shapes.ts';
 import type { RunCursor } from '../../../runtime/engines/engine.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';

@@ -1,12 +1,11 @@
 // Exports a run's steps and bookmarks as slides.
 import { pluralize } from '../../../base/index.ts';
-import { SLIDE_SIZE } from '../../../core/view/board/draw-picture.ts';
-import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
-import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
+import { drawLectureSlide, SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import type { ExportedFile, LectureSlidesJob } from './export-types.ts';
 import { encodePdf, ImageZipWriter } from './image-job.ts';
 import { describePauses, listPauses, seekToPause } from './lecture-pauses.ts';
+import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 
 /** Scale factor for rasterized slides, high enough for projectors and print. */
 const RASTER_SCALE = 2;

@@ -4,11 +4,10 @@ import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engin
 import { CaptionScheduler, MAX_VIDEO_FRAMES, videoFrameTime, countAnimatedFrames, countVideoFrames } from '../model/video-timing.ts';
 import type { VideoPlan } from '../model/video-timing.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { SLIDE_SIZE } from '../../../core/view/board/draw-picture.ts';
+import { drawLectureSlide, SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
 import type { ExportedFile, VideoExportJob } from './export-types.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { makeCanvas, paintImage, type ExportCanvas } from '../../../runtime/paint-shapes.ts';
-import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 
 export interface VideoFrameEncoder {
   /** Appends the current canvas contents, shown for `seconds`. */

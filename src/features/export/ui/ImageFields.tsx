@@ -1,6 +1,6 @@
 // Options of the two exports that show a single moment: the picture and the figure for print.
 import { BOARD_VIEWS, type BoardView } from '../../../core/history/run-annotations.ts';
-import type { ImageTheme } from '../../../core/view/drawing/image-themes.ts';
+import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 import { Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';

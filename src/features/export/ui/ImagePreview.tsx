@@ -1,9 +1,10 @@
 // Previews an image from the same shapes as the exported file.
 import { useId, useMemo } from 'react';
-import { IMAGE_FONT_FAMILY, type VectorImage } from '../../../core/view/drawing/to-svg.ts';
+import { IMAGE_FONT_FAMILY } from '../../../core/view/drawing/to-svg.ts';
 import { SvgShapes } from '../../../ui/kit/SvgShapes.tsx';
-import { drawPicture } from '../../../core/view/board/draw-picture.ts';
+import { drawPicture } from '../../../core/view/board/draw-slide.ts';
 import type { ExportSettings } from './export-job.ts';
+import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 
 interface ImagePreviewProps {
   readonly picture: VectorImage;

@@ -1,7 +1,7 @@
 // Image export options: format, scale, theme and whether to include the log.
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import type { ImageFileFormat } from '../job/export-types.ts';
-import { SLIDE_SIZE } from '../../../core/view/board/draw-picture.ts';
+import { SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
 import { formatInteger } from '../../../base/index.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 

@@ -4,9 +4,8 @@ import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { defaultFigureSlots } from '../../../core/print/log-figure.ts';
 import { drawRunFigure, hasFigureData } from '../../../core/print/run-figure.ts';
 import { focusOfStep, type BoardFrame } from '../../../core/view/board/board-frame.ts';
-import { drawPicture, explainMoment } from '../../../core/view/board/draw-picture.ts';
-import type { ImageTheme } from '../../../core/view/drawing/image-themes.ts';
-import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
+import { drawPicture, explainMoment } from '../../../core/view/board/draw-slide.ts';
+import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { initialDiagramRange } from '../../../core/view/space-time/layout.ts';
 import { useLatestReply } from '../../../ui/state/use-reply.ts';
@@ -14,6 +13,7 @@ import { engine } from '../../../ui/state/engine-client.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useExportState, type ExportDialogOptions } from '../state/export-state.ts';
 import type { SlotRange } from './SlotRangeFields.tsx';
+import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 
 export interface ExportImage {
   /** Null until the data has loaded, and if the run's engine has no data for the view. */

@@ -3,7 +3,8 @@ import { strToU8 } from 'fflate';
 import { isVoidElement, parseBlockMarkdown, parseInlineMarkdown } from '../../../core/markdown/markup.ts';
 import type { MarkupElement, MarkupNode } from '../../../core/markdown/markup.ts';
 import { toBase64url } from '../../../core/trace/compression.ts';
-import { escapeXml, type VectorImage } from '../../../core/view/drawing/to-svg.ts';
+import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
+import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 
 const CELL_STYLE = 'border:1px solid #8b94a2;padding:0.2em 0.6em';
 /** Inline styles, because a Moodle question has no style sheet of its own. */

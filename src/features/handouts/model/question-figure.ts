@@ -6,10 +6,10 @@ import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { defaultFigureSlots } from '../../../core/print/log-figure.ts';
 import { drawRunFigure, hasFigureData } from '../../../core/print/run-figure.ts';
 import { boardLogOf } from '../../../core/view/board/log-content.ts';
-import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { Lesson, LessonStop } from '../../lessons/model/lesson.ts';
-import { refersToGlobalView } from '../../../core/view/board/without-answers.ts';
+import { refersToGlobalView } from '../../../core/view/board/board-scene.ts';
+import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 
 /** The number of slots in a figure, unless the step highlights more. */
 export const FIGURE_SLOTS = 4;

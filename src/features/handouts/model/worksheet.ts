@@ -2,10 +2,10 @@
 //
 // A step's title and text usually state the answer to the previous question, and the introduction summarizes the answers. A worksheet
 // therefore prints none of them, except for the text that the lesson player shows before the first question.
-import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import { optionDisplayOrder, type Lesson, type LessonQuestion, type LessonStop } from '../../lessons/model/lesson.ts';
 import { drawQuestionFigure } from './question-figure.ts';
 import type { LessonFrameSource } from './step-frames.ts';
+import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 
 export interface WorksheetOptions {
   readonly onePerPage: boolean;

@@ -6,7 +6,7 @@ import { downloadText } from '../../../ui/state/run-files.ts';
 import { rereadExternalLog, useExternalLog } from '../state/external-log.ts';
 import type { VectorClockLog } from '../model/causal-order.ts';
 import { drawExternalLogImage } from '../model/external-log-image.ts';
-import { toSvg, type VectorImage } from '../../../core/view/drawing/to-svg.ts';
+import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import { ImagePreview } from '../../export/ui/ImagePreview.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
@@ -15,6 +15,7 @@ import { TextField } from '../../../ui/kit/Field.tsx';
 import { resolvedPageTheme } from '../../../ui/kit/page-theme.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { ErrorMessage } from '../../../ui/kit/ErrorMessage.tsx';
+import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import './other-log.css';
 
 const PREVIEW_LENGTH = 4_000;

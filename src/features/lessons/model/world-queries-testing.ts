@@ -1,6 +1,11 @@
 // Queries on the simulated cluster that keep the assertions of the lesson tests short.
-import { updateRunCounters, makeRunCounters, type RunCounters } from '../../../core/metrics/counters.ts';
-import { computeRecentMetrics, type RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
+import {
+  computeRecentMetrics,
+  makeRunCounters,
+  updateRunCounters,
+  type RecentMetrics,
+  type RunCounters,
+} from '../../../core/metrics/counters.ts';
 import { formatBallot } from '../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { Message, MessageType } from '../../../protocols/paxos/algorithm/messages.ts';

@@ -10,7 +10,7 @@ import { useElementMetrics } from '../../../ui/kit/use-width.ts';
 import { formatInteger } from '../../../base/index.ts';
 import { describeSweepChart, type SweepChartData, type SweepChartPoint } from './sweep-charts.ts';
 import { formatSweepValue, displayUnitOf, serializeSweepValue } from './values.ts';
-import { boxesOverlap, type TextBox } from '../../../core/view/drawing/text-box.ts';
+import { boxesOverlap, type TextBox } from '../../../core/view/drawing/text-width.ts';
 
 export interface SweepChartProps {
   readonly chart: SweepChartData;

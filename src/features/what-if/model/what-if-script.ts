@@ -3,7 +3,7 @@
 import { capitalize, formatDuration, formatWordList, pluralize, formatAddress, sameJson, errorResult } from '../../../base/index.ts';
 import type { EventNumber, Micros, NodeId, Slot, Result } from '../../../base/index.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
-import { MESSAGE_ROLES } from '../../../core/narration/protocol-info.ts';
+import { MESSAGE_ROLES } from '../../../core/narration/protocol-texts.ts';
 import { printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import { formatOrdinal, printDirective, printRunHeader, type ActionDirective } from '../../../core/scenario/print-directive.ts';

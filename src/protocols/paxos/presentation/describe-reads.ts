@@ -3,8 +3,7 @@ import { pluralize, formatPossessive, formatTime, formatAddress } from '../../..
 import { clientOfSession, formatCommandId, nodeBit } from '../../common/index.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { type NoteDescribers, type PaxosEventContext, isActingNodeLeader } from './narration.ts';
-import { actorSentence, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
-import { specRuleIdForReadMode } from '../../../core/narration/read-modes.ts';
+import { actorSentence, specRuleIdForReadMode, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
 import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import { activeConfigurations } from '../algorithm/configuration.ts';
 import { paxosAlgorithmOf } from '../simulation/multi-paxos.ts';

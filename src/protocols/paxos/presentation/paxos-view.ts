@@ -4,7 +4,7 @@ import { configurationForSlot, sameEntry, isWitness, formatBallot, sameBallot, t
 import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
 import { findChosenByQuorum, hasOnlyDisk, isConfiguredWitness, localTime, localToGlobalDuration } from '../../../core/sim/index.ts';
 import type { ChosenValueLookup, Flight, SimNode, World } from '../../../core/sim/index.ts';
-import { makeLogCell, toEntryRecord, EMPTY_CELL, CHECKPOINTED_CELL, LOG_GAP_CELL } from '../../../core/view/log-cells.ts';
+import { CHECKPOINTED_CELL, EMPTY_CELL, LOG_GAP_CELL, makeLogCell, toBallotViewModel, toEntryRecord } from '../../../core/view/labels.ts';
 import { clusterLastSlot, collectConfigurations, findLeaderOrMostCaughtUp, membersAtSlot, nodeLastSlot } from './paxos-extent.ts';
 import { membershipStatusOf } from '../simulation/paxos-reader.ts';
 import { readRecoverableState, lastSlotOnDisk, readStoredVotes, type StoredVote, type StoredVotes } from './stored-votes.ts';
@@ -12,8 +12,7 @@ import type { ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
 import { findChangeWait, findPaxosWait } from './paxos-waits.ts';
 import { wordWait } from '../../../core/claims/wait-claims.ts';
 import { protocolUiTextsOf } from '../../catalog.ts';
-import { toBallotViewModel } from '../../../core/view/labels.ts';
-import { type Slot, isClient } from '../../../base/index.ts';
+import { isClient, type Slot } from '../../../base/index.ts';
 import type { Reject } from '../algorithm/messages.ts';
 import type { LogCellViewModel, NodeViewModel, MessageShape, CheckpointViewModel, LeaseViewModel } from '../../../core/view/frame.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from '../simulation/multi-paxos.ts';

@@ -12,11 +12,10 @@ import { raftAlgorithmOf, type Raft } from '../simulation/raft.ts';
 import { RAFT_STATE_READER } from '../simulation/raft-reader.ts';
 import { hasOnlyDisk, type SimNode } from '../../../core/sim/sim-node.ts';
 import type { World, ChosenValueLookup } from '../../../core/sim/types.ts';
-import { makeLogCell, toEntryRecord, EMPTY_CELL, CHECKPOINTED_CELL } from '../../../core/view/log-cells.ts';
+import { CHECKPOINTED_CELL, EMPTY_CELL, makeLogCell, toBallotViewModel, toEntryRecord } from '../../../core/view/labels.ts';
 import type { BallotViewModel, LogCellViewModel } from '../../../core/view/frame.ts';
 import type { ProtocolNodeFields, ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
 import { wordWait, type Wait } from '../../../core/claims/wait-claims.ts';
-import { toBallotViewModel } from '../../../core/view/labels.ts';
 
 type RaftNode = SimNode<Raft>;
 

@@ -3,8 +3,7 @@ import { makeRoutineDescription } from '../../../core/narration/narration-helper
 import type { ProtocolPresentation } from '../../../core/trace/protocol-presentation.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { LogCellViewModel } from '../../../core/view/frame.ts';
-import { toBallotViewModel } from '../../../core/view/labels.ts';
-import { EMPTY_CELL, makeLogCell, toEntryRecord } from '../../../core/view/log-cells.ts';
+import { EMPTY_CELL, makeLogCell, toBallotViewModel, toEntryRecord } from '../../../core/view/labels.ts';
 import { formatEntry } from '../../common/entry.ts';
 import type { PrimaryBackupDecision } from './algorithm.ts';
 import { PRIMARY_BACKUP_TERM, type PrimaryBackup } from './simulation.ts';

@@ -1,10 +1,9 @@
 // The board without steps: a run's state at the playhead, with all its messages. All panels and What if show it.
 import { useMemo, useRef, type ReactNode } from 'react';
-import type { BoardHighlight, BoardTraffic } from '../../../core/view/board/board-scene.ts';
+import { withoutAnswers, type BoardHighlight, type BoardTraffic } from '../../../core/view/board/board-scene.ts';
 import { describeBoard, drawBoard } from '../../../core/view/board/draw-board.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
 import { explainMessageCounts } from '../../../core/view/board/draw-flows.ts';
-import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { useReducedMotion } from '../../kit/reduced-motion.ts';

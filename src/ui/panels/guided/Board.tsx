@@ -2,10 +2,9 @@
 import { Suspense, useEffect, useRef, useState } from 'react';
 import { Network } from 'lucide-react';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
-import type { BoardHighlight, BoardScene } from '../../../core/view/board/board-scene.ts';
+import { withoutAnswers, type BoardHighlight, type BoardScene } from '../../../core/view/board/board-scene.ts';
 import { describeBoard, drawBoard, type BoardDrawing } from '../../../core/view/board/draw-board.ts';
 import { ENTRY_SECONDS, sceneDuringMotion } from '../../../core/view/board/motion.ts';
-import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';

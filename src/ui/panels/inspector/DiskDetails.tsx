@@ -4,11 +4,11 @@ import { setNodeSyncLatency } from '../../state/actions.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { NodeViewModel } from '../../../core/view/frame.ts';
-import { ballotCssColor } from '../../../core/view/palette.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { Slider } from '../../kit/Slider.tsx';
 import { InspectorActions, PropertyList, type PropertyEntry } from './PropertyList.tsx';
 import { getDiskActions } from '../cluster/cluster-actions.ts';
+import { ballotCssColor } from '../../../core/view/drawing/colors.ts';
 
 const SYNC_RANGE = CONFIG_FIELDS.syncMicros.type === 'number' ? CONFIG_FIELDS.syncMicros : { min: 1, max: 5_000_000 };
 

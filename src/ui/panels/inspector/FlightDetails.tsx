@@ -8,12 +8,13 @@ import { useMessageDetails, type MessageDetails } from '../../state/message-deta
 import { useRunState } from '../../state/run-state.ts';
 import type { MessageViewModel, Frame } from '../../../core/view/frame.ts';
 import { messageProgress } from '../../../core/view/flight-motion.ts';
-import { messageShapeLabel, messageShapePath, ballotCssColor } from '../../../core/view/palette.ts';
+import { messageShapeLabel, messageShapePath } from '../../../core/view/symbols.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { getMessageActions } from '../cluster/cluster-actions.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { InspectorActions, PropertyList, InspectorSummary, NodeName } from './PropertyList.tsx';
+import { ballotCssColor } from '../../../core/view/drawing/colors.ts';
 
 interface FlightDetailsProps {
   readonly id: number;

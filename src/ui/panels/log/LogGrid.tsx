@@ -26,7 +26,7 @@ import {
   explainEntryText,
 } from '../../../core/view/describe-log.ts';
 import { describeCheckpoint } from '../../../core/view/board/log-content.ts';
-import { formatCellKey } from '../../../core/view/log-cells.ts';
+import { formatCellKey } from '../../../core/view/labels.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { Board } from '../guided/Board.tsx';

@@ -3,7 +3,7 @@
 import { capitalize, formatDuration, formatInteger, formatTime, formatAddress } from '../../../base/index.ts';
 import { Suspense } from 'react';
 import { ChartNoAxesColumn } from 'lucide-react';
-import type { RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
+import type { RecentMetrics } from '../../../core/metrics/counters.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { fieldChoiceLabel } from '../controls/field-values.ts';

@@ -1,8 +1,7 @@
 // Compares metrics from real runs with the model's predictions.
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
-import { updateRunCounters, makeRunCounters } from '../../../core/metrics/counters.ts';
-import { computeRecentMetrics } from '../../../core/metrics/recent-metrics.ts';
+import { computeRecentMetrics, makeRunCounters, updateRunCounters } from '../../../core/metrics/counters.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import {

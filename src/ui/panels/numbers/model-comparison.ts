@@ -1,7 +1,7 @@
 // Compares measured metrics with the analytical model's predictions, in the same units. The model uses the configured cluster, network and
 // disks.
 import { formatInteger, formatDuration } from '../../../base/index.ts';
-import type { RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
+import type { RecentMetrics } from '../../../core/metrics/counters.ts';
 import type { ReadMode } from '../../../protocols/common/index.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { predictSteadyLoad, predictCapacity, findUnmodeledFeature } from '../../../core/metrics/performance-model.ts';

@@ -4,7 +4,13 @@ import type { Micros } from '../../../base/index.ts';
 import { requestRepaint } from '../../state/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
-import { computeHighlight, NO_SELECTION, type DiagramSelection, type DiagramHighlight } from '../../../core/view/space-time/causes.ts';
+import {
+  computeHighlight,
+  NO_SELECTION,
+  type DiagramHighlight,
+  type DiagramScene,
+  type DiagramSelection,
+} from '../../../core/view/space-time/scene.ts';
 import { drawSpaceTimeDiagram } from '../../../core/view/space-time/draw.ts';
 import { placeDiagramLabels, type DiagramLabel } from '../../../core/view/space-time/labels.ts';
 import * as geometry from '../../../core/view/space-time/layout.ts';
@@ -12,9 +18,7 @@ import type { DiagramLayout, DiagramViewport } from '../../../core/view/space-ti
 import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
 import type { DiagramHitTestResult } from '../../../core/view/space-time/hit-test.ts';
 import { extendDiagramToPlayhead } from '../../../core/view/space-time/extend-to-frame.ts';
-import type { DiagramScene } from '../../../core/view/space-time/scene.ts';
 import type { DiagramDataLoader } from './diagram-loader.ts';
-import { ShapeRecordingPen } from '../../../core/view/drawing/shape-pen.ts';
 import { paintShapes } from '../../../runtime/paint-shapes.ts';
 
 export interface DiagramSize {
@@ -177,10 +181,7 @@ export class DiagramController {
   }
 
   draw(context: CanvasRenderingContext2D): void {
-    if (this.#scene === null) return;
-    const pen = new ShapeRecordingPen();
-    drawSpaceTimeDiagram(pen, this.#scene);
-    paintShapes(context, pen.shapes);
+    if (this.#scene !== null) paintShapes(context, drawSpaceTimeDiagram(this.#scene));
   }
 
   #begin(frame: Frame): void {

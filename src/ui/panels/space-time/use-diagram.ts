@@ -6,7 +6,7 @@ import { engine } from '../../state/engine-client.ts';
 import { requestRepaint, onPaint } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { themeColorsFromTokens, type ThemeColors } from '../../../core/view/drawing/colors.ts';
-import type { DiagramSelection } from '../../../core/view/space-time/causes.ts';
+import type { DiagramSelection } from '../../../core/view/space-time/scene.ts';
 import { DiagramController, memoizeLast, type DiagramPlayback, type DiagramOptions } from './diagram-controller.ts';
 import { DiagramDataLoader } from './diagram-loader.ts';
 

@@ -3,7 +3,7 @@ import { leadershipColorIndex } from '../../../core/view/labels.ts';
 import type { Micros } from '../../../base/index.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { BookmarkViewModel, BranchViewModel, LeaderSpan } from '../../../runtime/host/protocol.ts';
-import { TIMELINE_MARKER_KINDS } from '../../../core/view/marker-icons.ts';
+import { TIMELINE_MARKER_KINDS } from '../../../core/view/symbols.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 
 export type TimeToPixels = (at: Micros) => number;

@@ -1,6 +1,6 @@
-import { TIMELINE_MARKER_ICONS } from '../../../core/view/marker-icons.ts';
+import { TIMELINE_MARKER_ICONS } from '../../../core/view/symbols.ts';
 import type { TimelineMarkerKind } from '../../../core/narration/described-event.ts';
-import { nodeCssColor } from '../../../core/view/palette.ts';
+import { nodeCssColor } from '../../../core/view/drawing/colors.ts';
 import './timeline.css';
 
 export function TimelineMarkerIcon({ kind, node }: { readonly kind: TimelineMarkerKind; readonly node: number }) {

@@ -1,6 +1,36 @@
-// Icons for event markers on the timeline and in the space-time diagram. They are paths, so they do not depend on fonts. The shape
-// identifies the event and the color identifies the node.
+// The symbols of messages, and of events on the timeline and in the space-time diagram. They are paths, so they do not depend on fonts.
+// The shape identifies the message or event, and the color identifies the node.
+import { capitalize } from '../../base/index.ts';
 import type { TimelineMarkerKind } from '../narration/described-event.ts';
+import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
+import type { MessageShape } from './frame.ts';
+
+export const messageShapeLabel = (shape: MessageShape, t: ProtocolUiStrings): string =>
+  shape === 'phase1' || shape === 'phase2' ? t[shape] : capitalize(shape);
+
+/** Returns the SVG path of a message shape, centered on the origin with a radius of about `r`. */
+export function messageShapePath(shape: MessageShape, r: number): string {
+  switch (shape) {
+    case 'phase1': {
+      const d = r * 1.22;
+      return `M0 ${-d}L${d} 0L0 ${d}L${-d} 0Z`;
+    }
+    case 'phase2':
+      return circlePath(r);
+    case 'client': {
+      const [w, h] = [r * 1.5, r * 0.8];
+      return `M${h - w} ${-h}H${w - h}A${h} ${h} 0 0 1 ${w - h} ${h}H${h - w}A${h} ${h} 0 0 1 ${h - w} ${-h}Z`;
+    }
+    case 'catch-up': {
+      const s = r * 0.9;
+      return `M${-s} ${-s}H${s}V${s}H${-s}Z`;
+    }
+    case 'heartbeat':
+      return circlePath(r * 0.45);
+  }
+}
+
+export const circlePath = (r: number): string => `M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`;
 
 /** Name of a CSS color token. */
 type MarkerColorToken = 'bad' | 'warn' | 'ok' | 'ink-2';
