@@ -2,12 +2,9 @@
 // demand.
 import { findUrlFragments, type FragmentParams } from '../base/index.ts';
 import { classifyText } from '../ui/state/file-kinds.ts';
-import { openTraceFile } from '../ui/state/run-files.ts';
-import { useReplaceRunPrompt } from '../ui/state/confirm-replace.ts';
+import { EXPECTED_INPUT_HINT, openTraceFile, showImportError, useReplaceRunPrompt } from '../ui/state/run-files.ts';
 import { isSelfContainedLink, navigate } from './router.ts';
-import type { DroppedFiles } from '../ui/state/feature-hooks.ts';
-import { listFeatureHooks } from '../ui/state/feature-registry.ts';
-import { EXPECTED_INPUT_HINT, showImportError } from '../ui/state/import-error.ts';
+import { listFeatureHooks, type DroppedFiles } from '../ui/state/feature-registry.ts';
 
 /** Contents of a drop or paste, captured during the event because the browser revokes access afterward. */
 export interface DropOrPasteContent extends DroppedFiles {

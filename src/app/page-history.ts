@@ -2,11 +2,9 @@
 // lesson, a dialog or a phone sheet adds an entry. Playing and stepping only update the current entry.
 import { usePendingLesson } from '../features/lessons/state/user-lessons.ts';
 import { isPhoneLayout } from '../ui/kit/layout-mode.ts';
-import { useOpenDialogs } from '../ui/kit/open-dialogs.ts';
+import { useDialogFragments, useOpenDialogs, useUiState, useUrlParams } from '../ui/state/ui-state.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import { makeThrottle } from '../ui/state/throttle.ts';
-import { useUiState } from '../ui/state/ui-state.ts';
-import { useDialogFragments, useUrlParams } from '../ui/state/url-params.ts';
 import { nextHistoryEntry, parseHistoryEntry, shouldSkipHistoryEntry, type HistoryEntry, type PagePlace } from './history-entry.ts';
 import { formatPageAddress, formatPageHash, updatePageTitle } from './url-sync.ts';
 

@@ -6,7 +6,7 @@ import type { ComponentProps } from 'react';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ruleSwitchesOf } from '../core/sim/switches.ts';
 import { bookmarkCurrentEvent } from '../features/bookmarks/state/bookmarks.ts';
-import type * as ChoiceControls from '../ui/kit/ChoiceControls.tsx';
+import type * as ChoiceControls from '../ui/kit/Field.tsx';
 import type { TooltipProps } from '../ui/kit/Tooltip.tsx';
 import { formatRuleName } from '../ui/panels/controls/field-values.ts';
 import { seekToEvent } from '../ui/state/actions.ts';
@@ -16,7 +16,8 @@ import { PANELS, useUiState, type SelectedItem, type UiState } from '../ui/state
 import { closePage, currentFrame, renderPage, settle } from './page-testing.tsx';
 
 // Tooltips and the options of a select are in the document only while open, so these wrappers always render their texts.
-vi.mock('../ui/kit/Tooltip.tsx', () => ({
+vi.mock('../ui/kit/Tooltip.tsx', async (importOriginal) => ({
+  ...(await importOriginal()),
   Tooltip: ({ text, children }: TooltipProps) => (
     <>
       {children}
@@ -24,13 +25,12 @@ vi.mock('../ui/kit/Tooltip.tsx', () => ({
     </>
   ),
 }));
-vi.mock('../ui/kit/ChoiceControls.tsx', async (importOriginal) => {
+vi.mock('../ui/kit/Field.tsx', async (importOriginal) => {
   const controls = await importOriginal<typeof ChoiceControls>();
-  const { listOptions } = await import('../ui/kit/Segmented.tsx');
   const Select = (props: ComponentProps<typeof controls.Select>) => (
     <>
       <controls.Select {...props} />
-      {listOptions(props.options).map(({ value, label, sentence }) => (
+      {controls.listOptions(props.options).map(({ value, label, sentence }) => (
         <span key={value} hidden title={sentence}>
           {label}
         </span>

@@ -7,7 +7,7 @@ import { engine } from '../ui/state/engine-client.ts';
 import { useLinearizabilityCheck } from '../ui/state/history-check.ts';
 import { openScenarioPaused } from '../ui/state/run-files.ts';
 import { showNotice, useRunState, type PageNotice } from '../ui/state/run-state.ts';
-import { setUrlParam, useUrlParams } from '../ui/state/url-params.ts';
+import { setUrlParam, useUrlParams } from '../ui/state/ui-state.ts';
 
 const { jobSignals } = vi.hoisted(() => ({ jobSignals: [] as AbortSignal[] }));
 vi.mock('../runtime/jobs/run-job.ts', () => ({

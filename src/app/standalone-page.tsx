@@ -3,15 +3,14 @@
 import './standalone-fonts.css';
 import { createRoot } from 'react-dom/client';
 import { parseFragment } from '../base/index.ts';
-import { assignedBookmark } from '../ui/state/bookmark-path.ts';
+import { assignedBookmark, dismissNotice, showNotice, useRunState } from '../ui/state/run-state.ts';
 import { goToBookmark } from '../ui/state/step-playback.ts';
 import { DEFAULT_SCENARIO } from '../core/scenario/built-in-scenarios.ts';
 import { startPlayback } from '../ui/state/actions.ts';
 import { standalonePageData, isProjectorPage } from '../ui/state/standalone.ts';
 import { openDrawer, useUiState } from '../ui/state/ui-state.ts';
 import { connectEngine } from '../ui/state/connect.ts';
-import { markRunSaved, useReplaceRunPrompt, describeUnsavedChanges } from '../ui/state/confirm-replace.ts';
-import { dismissNotice, showNotice, useRunState } from '../ui/state/run-state.ts';
+import { describeUnsavedChanges, markRunSaved, useReplaceRunPrompt } from '../ui/state/run-files.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
 import type { FallbackRun } from '../runtime/host/protocol.ts';

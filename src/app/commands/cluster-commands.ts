@@ -1,11 +1,11 @@
 // Commands that send an input to the cluster. Without a target, a command acts on the selected node or message.
 import { Copy, Hand, HardDriveUpload, Hourglass, MailCheck, Pause, Power, PowerOff, Trash2, Unlink, Waypoints } from 'lucide-react';
-import { focusWhenRendered } from '../../ui/kit/focus-target.ts';
+import { focusWhenRendered } from '../../ui/kit/focus.ts';
 import * as actions from '../../ui/state/actions.ts';
+import { crashAtNextWrite } from '../../ui/state/actions.ts';
 import { isRunEditable, type AppCommand } from '../../ui/state/commands.ts';
 import { latestSimFrame } from '../../ui/state/frame-source.ts';
 import { showNotice, useRunState, type RunState } from '../../ui/state/run-state.ts';
-import { crashAtNextWrite } from '../../ui/state/run-until.ts';
 import { openDrawer, useUiState } from '../../ui/state/ui-state.ts';
 import { VIEW_COMMANDS } from './view-commands.ts';
 import { crashLeaderMidWrite } from '../../ui/state/step-playback.ts';

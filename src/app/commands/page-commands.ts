@@ -1,6 +1,6 @@
 // Commands that act on the page or on the whole run.
 import { Download, FolderOpen, Keyboard, Link, Shapes } from 'lucide-react';
-import { focusNextRegion } from '../../ui/kit/focus-target.ts';
+import { focusNextRegion } from '../../ui/kit/focus.ts';
 import { openFilePicker } from '../../ui/kit/HiddenFileInput.tsx';
 import { copyRunLink, saveRunAsFile } from '../../ui/state/actions.ts';
 import { opensDrawer, type AppCommand } from '../../ui/state/commands.ts';

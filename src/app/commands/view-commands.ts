@@ -1,7 +1,7 @@
 // Commands that change the selection or the visible panels.
 import { sortByArrival } from '../../core/view/flight-motion.ts';
 import type { MessageViewModel } from '../../core/view/frame.ts';
-import { focusWhenRendered } from '../../ui/kit/focus-target.ts';
+import { focusWhenRendered } from '../../ui/kit/focus.ts';
 import { selectItem } from '../../ui/state/actions.ts';
 import { runCommand, type AppCommand } from '../../ui/state/commands.ts';
 import { latestSimFrame } from '../../ui/state/frame-source.ts';

@@ -1,9 +1,8 @@
 // Menus whose entries come from the `menu` field of the registered commands.
 import type { ReactElement } from 'react';
-import { Menu } from '../../ui/kit/Menu.tsx';
-import type { MenuItem } from '../../ui/kit/menu.ts';
+import { Menu, type MenuItem } from '../../ui/kit/Menu.tsx';
 import { getCommand, listMenuSections, resolveAppCommandText, TASK_MENUS, type MenuName } from '../../ui/state/commands.ts';
-import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
+import { useProtocolTexts } from '../../ui/state/run-state.ts';
 
 export function CommandMenu({ name, children }: { readonly name: MenuName; readonly children: ReactElement }) {
   const texts = useProtocolTexts();

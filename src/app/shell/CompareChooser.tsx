@@ -1,8 +1,8 @@
 // Lists the ways to compare runs, each with a one-line description.
 import { Dialog } from '../../ui/kit/Dialog.tsx';
-import { ListCard } from '../../ui/kit/ListCard.tsx';
+import { ListCard } from '../../ui/kit/Lists.tsx';
 import { getCommand, listMenuSections, resolveAppCommandText, runCommand } from '../../ui/state/commands.ts';
-import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
+import { useProtocolTexts } from '../../ui/state/run-state.ts';
 
 export function CompareChooser() {
   const texts = useProtocolTexts();

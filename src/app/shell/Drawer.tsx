@@ -2,13 +2,12 @@
 import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 import { ChartSpline, X } from 'lucide-react';
 import { closeDrawer, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
-import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
-import { IconButton } from '../../ui/kit/Button.tsx';
-import { restoreFocus, captureFocusChain } from '../../ui/kit/focus-restore.ts';
-import { Segmented } from '../../ui/kit/Segmented.tsx';
+import { PanelBoundary } from '../../ui/kit/Panel.tsx';
+import { CommandButton, IconButton } from '../../ui/kit/Button.tsx';
+import { captureFocusChain, restoreFocus } from '../../ui/kit/focus.ts';
+import { Segmented } from '../../ui/kit/Field.tsx';
 import { type DrawerName, featureRegistry } from '../../ui/state/feature-registry.ts';
 import { listDrawerTabs } from './drawer-groups.ts';
-import { CommandButton } from '../../ui/kit/CommandButton.tsx';
 import './drawer.css';
 
 export function Drawer({ sheet = false }: { readonly sheet?: boolean }) {

@@ -5,11 +5,9 @@ import { Button } from '../../ui/kit/Button.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { TextField } from '../../ui/kit/Field.tsx';
 import { Status } from '../../ui/kit/Status.tsx';
-import { writeToClipboard } from '../../ui/state/clipboard.ts';
-import { parseCourseAddress } from '../../ui/state/link-address.ts';
-import { describeChatLinkLimits, MAX_LINK_LENGTH } from '../../ui/state/link-length.ts';
+import { useLinkDialog, writeToClipboard, type BuiltLink } from '../../ui/state/share.ts';
+import { describeChatLinkLimits, MAX_LINK_LENGTH, parseCourseAddress } from '../../ui/state/share-actions.ts';
 import * as sharing from '../../ui/state/share-actions.ts';
-import { useLinkDialog, type BuiltLink } from '../../ui/state/share.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import './link-dialog.css';
 

@@ -3,15 +3,14 @@ import type { ComponentType } from 'react';
 import { Tabs } from 'radix-ui';
 import { selectPhoneTab, useUiState, type PhoneTab } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
+import { PanelBoundary } from '../../ui/kit/Panel.tsx';
 import { ClusterPanel } from '../../ui/panels/cluster/ClusterPanel.tsx';
 import { StatusBanners } from './StatusBanners.tsx';
 import { Drawer } from './Drawer.tsx';
 import { clusterSizeCategory, usePhoneLayout } from '../../ui/kit/layout-mode.ts';
 import { EventList, Inspector, PanelPlaceholder, ClusterDiagramHints } from './Workspace.tsx';
 import { firstDrawerInGroup } from './drawer-groups.ts';
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import { useInstructionPanel } from '../../ui/state/active-guide.ts';
+import { lazyComponent, useInstructionPanel } from '../../ui/state/feature-registry.ts';
 import { TeachingPanel } from './TeachingPanel.tsx';
 import './phone.css';
 

@@ -1,5 +1,5 @@
 // Confirms replacing a run that the user has changed, and offers to save it first.
-import { useReplaceRunPrompt } from '../../ui/state/confirm-replace.ts';
+import { useReplaceRunPrompt } from '../../ui/state/run-files.ts';
 import { Button } from '../../ui/kit/Button.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 

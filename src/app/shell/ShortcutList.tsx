@@ -1,8 +1,7 @@
-import { KeyCap, useEnabledShortcut } from '../../ui/kit/KeyHint.tsx';
-import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
-import { resolveAppCommandText, listShortcuts, type ListedShortcut } from '../../ui/state/commands.ts';
+import { KeyCap, useEnabledShortcut } from '../../ui/kit/Button.tsx';
+import { useProtocolTexts } from '../../ui/state/run-state.ts';
+import { listShortcuts, resolveAppCommandText, type ListedShortcut, type Shortcut } from '../../ui/state/commands.ts';
 import type { CommandId } from '../../ui/state/feature-registry.ts';
-import type { Shortcut } from '../../ui/state/shortcut.ts';
 import './help.css';
 
 const GROUPS: readonly Shortcut['group'][] = ['Time', 'View', 'Actions', 'Page'];

@@ -1,5 +1,5 @@
-import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
-import type { InstructionPanelSpec } from '../../ui/state/feature-hooks.ts';
+import { PanelBoundary } from '../../ui/kit/Panel.tsx';
+import type { InstructionPanelSpec } from '../../ui/state/feature-registry.ts';
 
 export function TeachingPanel({ guide }: { readonly guide: InstructionPanelSpec }) {
   return (

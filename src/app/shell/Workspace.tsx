@@ -5,15 +5,11 @@ import { useMemo, type ReactNode } from 'react';
 import { Panel, Separator, Group, type Layout, type LayoutChangedMeta } from 'react-resizable-panels';
 import { selectItem } from '../../ui/state/actions.ts';
 import { setPanelOpen, useUiState, type PanelName } from '../../ui/state/ui-state.ts';
-import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
-import { PanelCloseContext } from '../../ui/kit/Panel.tsx';
+import { NoticeBoundary, PanelBoundary, PanelCloseContext } from '../../ui/kit/Panel.tsx';
 import { ClusterPanel } from '../../ui/panels/cluster/ClusterPanel.tsx';
 import { StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import { useInstructionPanel } from '../../ui/state/active-guide.ts';
-import type { InstructionPanelSpec } from '../../ui/state/feature-hooks.ts';
-import { listFeatureHooks } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, listFeatureHooks, useInstructionPanel, type InstructionPanelSpec } from '../../ui/state/feature-registry.ts';
 import { TeachingPanel } from './TeachingPanel.tsx';
 import './workspace.css';
 

@@ -1,6 +1,6 @@
 // Screen reader announcements for a run. While paused, the last event is announced. Playback is too fast for that, so only chosen slots,
 // inputs and faults are. Leader changes are always announced.
-import { findCurrentBookmark, getCurrentBookmark } from '../../ui/state/current-bookmark.ts';
+import { findCurrentBookmark, getCurrentBookmark, isHiddenByQuestion } from '../../ui/state/open-question.ts';
 import { useUiState, type SelectedItem } from '../../ui/state/ui-state.ts';
 import type { RunState } from '../../ui/state/run-state.ts';
 import { queueAnnouncement } from '../../ui/state/announcements.ts';
@@ -10,10 +10,9 @@ import type { Frame } from '../../core/view/frame.ts';
 import { describeInFlightMessage, describeNodeFrame } from '../../core/view/describe-cluster.ts';
 import { formatSpeed } from '../../ui/kit/format.ts';
 import { explainFrame } from '../../ui/panels/guided/explain-frame.ts';
-import { useSequenceGuide } from '../../ui/state/sequence-guide.ts';
+import { useSequenceGuide } from '../../ui/state/step-playback.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { capitalize } from '../../base/index.ts';
-import { isHiddenByQuestion } from '../../ui/state/open-question.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed'>;
 

@@ -1,6 +1,5 @@
 // The dialogs and drawers that belong to no feature.
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 
 export const shellManifest: Feature<{
   dialogs: 'keys' | 'legend' | 'until' | 'rules' | 'disk' | 'appearance' | 'comparisons';

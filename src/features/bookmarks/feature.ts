@@ -1,9 +1,8 @@
 // Bookmarks, and a run's title, author and notes.
 import { BookmarkPlus } from 'lucide-react';
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { BookmarkSlot } from '../../ui/panels/guided/Explanation.tsx';
 import { isRunEditable, opensDrawer } from '../../ui/state/commands.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
 
 export const bookmarksManifest: Feature<{
   dialogs: 'bookmark';

@@ -1,7 +1,6 @@
 // The tree of a run's branches, and the comparison of two branches.
 import { GitFork } from 'lucide-react';
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import { compareWithCurrentBranch, setComparisonProgress } from './state/branch-comparison.ts';
 

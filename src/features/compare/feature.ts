@@ -1,8 +1,7 @@
 // Compares leader placements and protocols by measurement.
 import { Columns2, Scale } from 'lucide-react';
 import { createElement } from 'react';
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 const CompareDialog = lazyComponent(async () => (await import('./ui/CompareDialog.tsx')).CompareDialog);

@@ -1,6 +1,5 @@
 // Generated questions about tables of logs. Students reach them from the Practice dialog, and teachers from the Handouts dialog.
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 
 export const examManifest: Feature<{ dialogs: 'question'; routes: 'question' }> = {
   dialogs: { question: lazyComponent(async () => (await import('./ui/QuestionDialog.tsx')).QuestionDialog) },

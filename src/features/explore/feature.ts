@@ -1,7 +1,6 @@
 // Explores the states that are reachable from the playhead.
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
-import { openDrawerAndFocus } from '../../ui/kit/focus-target.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import { openDrawerAndFocus } from '../../ui/kit/focus.ts';
 
 export const exploreManifest: Feature<{ drawers: 'explore'; commands: 'explore'; routes: 'explore' }> = {
   drawers: {

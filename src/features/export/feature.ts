@@ -1,7 +1,6 @@
 // Exports a run as images, video, slides or text.
 import { FileOutput } from 'lucide-react';
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import type { ExportDialogOptions } from './state/export-state.ts';
 

@@ -1,6 +1,5 @@
 // Worksheets, teacher notes and Moodle quizzes generated from lessons. The dialog also hosts the form for generated exams.
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 export const handoutsManifest: Feature<{ dialogs: 'handouts'; commands: 'handouts' }> = {

@@ -1,6 +1,5 @@
 // Assignments: creating, solving and grading them.
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import { setAssignmentPanelOpen, useIsAssignmentPanelOpen } from './state/active-assignment.ts';
 

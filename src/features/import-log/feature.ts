@@ -1,6 +1,5 @@
 // Draws another program's log as a space-time diagram.
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 
 export const importLogManifest: Feature<{ dialogs: 'other-log' }> = {
   dialogs: { 'other-log': lazyComponent(async () => (await import('./ui/ExternalLogDialog.tsx')).ExternalLogDialog) },

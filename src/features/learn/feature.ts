@@ -1,7 +1,6 @@
 // The learning path: one order through the lessons, exercises and assignments.
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { opensDrawer } from '../../ui/state/commands.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
 import { announcedCourse, applyCourseNotation } from './state/announced-course.ts';
 import { GettingStartedHint } from './ui/GettingStartedHint.tsx';
 

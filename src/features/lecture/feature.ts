@@ -1,10 +1,9 @@
 // Presents a run to a class, in this window or in a projector window.
 import { runCommand } from '../../ui/state/commands.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { showStep, useStepPlayback } from '../../ui/state/step-playback.ts';
 import { togglePresenterMode, useUiState } from '../../ui/state/ui-state.ts';
 import { listenForProjector, startPresenting, toggleFullScreen } from './state/projector-window.ts';
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 
 export const lectureManifest: Feature<{
   commands: 'lectureNext' | 'lectureBack' | 'present' | 'lecture' | 'lectureOnOneScreen' | 'endLecture';

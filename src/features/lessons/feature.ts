@@ -1,8 +1,7 @@
 // Registers the interactive lessons and the lesson editor.
 import { useNotation } from '../../ui/state/notation.ts';
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { opensDrawer } from '../../ui/state/commands.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
 import { leaveLesson, useUiState } from '../../ui/state/ui-state.ts';
 import { looksLikeLesson } from '../../core/syntax/detect-format.ts';
 import { queueLessonImport, isUserLessonId } from './state/user-lessons.ts';

@@ -1,6 +1,5 @@
 // Edits a table of logs, answers questions about it, and starts runs from it.
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog, useUiState } from '../../ui/state/ui-state.ts';
 
 export const logTableManifest: Feature<{ dialogs: 'votes'; commands: 'votes' }> = {

@@ -1,8 +1,7 @@
 // The command palette: one search over commands, settings, scenarios, lessons and help.
 import { Search } from 'lucide-react';
-import { focusWhenRendered } from '../../ui/kit/focus-target.ts';
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { focusWhenRendered } from '../../ui/kit/focus.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 export const paletteManifest: Feature<{ dialogs: 'palette'; commands: 'palette' }> = {

@@ -1,6 +1,5 @@
 // Exercises in which the user makes the decisions of one node.
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 export const practiceManifest: Feature<{ dialogs: 'practice' | 'exercise'; commands: 'practice'; routes: 'practise' }> = {

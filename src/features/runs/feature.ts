@@ -1,6 +1,5 @@
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { opensDrawer } from '../../ui/state/commands.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
 
 export const storedRunsManifest: Feature<{ drawers: 'runs'; commands: 'runs' }> = {
   drawers: {

@@ -1,7 +1,6 @@
 // Searches for an invariant violation, in random seeds or in the open run with a broken rule.
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
-import { openDrawerAndFocus } from '../../ui/kit/focus-target.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import { openDrawerAndFocus } from '../../ui/kit/focus.ts';
 
 export const randomSearchManifest: Feature<{ drawers: 'search'; commands: 'search' }> = {
   drawers: {

@@ -1,6 +1,5 @@
 // Parameter sweeps: one setting is varied and the results are charted.
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 export const sweepManifest: Feature<{ dialogs: 'measure'; commands: 'measure'; routes: 'measure' }> = {

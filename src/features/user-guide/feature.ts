@@ -1,6 +1,5 @@
 // Shows docs/guide and the glossary inside the page, so that they are available offline.
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 export const userGuideManifest: Feature<{ dialogs: 'user-guide'; commands: 'userGuide'; routes: 'guide' }> = {

@@ -1,7 +1,6 @@
 // Replays a run with other settings and shows both runs side by side.
 import { GitCompareArrows } from 'lucide-react';
-import { lazyComponent } from '../../ui/kit/lazy-component.ts';
-import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import { isRunReady } from '../../ui/state/commands.ts';
 

@@ -2,7 +2,7 @@
 import { cleanup, render } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { Dialog } from './Dialog.tsx';
-import { showTooltip, useTooltipStore } from './tooltip-store.ts';
+import { showTooltip, useTooltipStore } from './Tooltip.tsx';
 
 afterEach(cleanup);
 

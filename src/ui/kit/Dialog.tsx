@@ -4,11 +4,10 @@ import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import { dismissNotice, useRunState } from '../state/run-state.ts';
 import { IconButton } from './Button.tsx';
-import { restoreFocus, captureFocusChain, type FocusChain } from './focus-restore.ts';
+import { captureFocusChain, restoreFocus, type FocusChain } from './focus.ts';
 import { NoticeList } from './Notices.tsx';
-import { useCloseOnBack } from './open-dialogs.ts';
-import { hideTooltip } from './tooltip-store.ts';
-import { closeDialog } from '../state/ui-state.ts';
+import { closeDialog, useCloseOnBack } from '../state/ui-state.ts';
+import { hideTooltip } from './Tooltip.tsx';
 import './dialog.css';
 
 export interface DialogProps {

@@ -1,9 +1,9 @@
 // Shared popup for all menus. Stays mounted once loaded, so that it handles the first key press.
 import { useEffect, useRef } from 'react';
 import { DropdownMenu } from 'radix-ui';
-import { restoreFocus, focusChainOf, type FocusChain } from './focus-restore.ts';
-import { KeyHint } from './KeyHint.tsx';
-import { closeMenu, useMenu, type FocusableElement, type MenuItem, type CommandMenuItem, type MenuAction } from './menu.ts';
+import { focusChainOf, restoreFocus, type FocusChain } from './focus.ts';
+import { KeyHint } from './Button.tsx';
+import { closeMenu, useMenu, type CommandMenuItem, type FocusableElement, type MenuAction, type MenuItem } from './Menu.tsx';
 import { getCommand, runCommand } from '../state/commands.ts';
 import { useRunState } from '../state/run-state.ts';
 import './choose.css';

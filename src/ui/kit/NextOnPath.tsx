@@ -1,6 +1,5 @@
 import { Suspense } from 'react';
-import type { FinishedWork } from '../state/feature-hooks.ts';
-import { listFeatureHooks } from '../state/feature-registry.ts';
+import { listFeatureHooks, type FinishedWork } from '../state/feature-registry.ts';
 
 /** If the finished work is on the learning path, marks it as done and shows a button for the next item. */
 export const NextOnPath = (work: FinishedWork) => (

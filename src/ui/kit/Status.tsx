@@ -1,6 +1,6 @@
-// Status text whose changes are announced to screen readers through the shared queue (state/announcements.ts).
+// Status and error messages. Status changes are announced to screen readers through the shared queue (state/announcements.ts).
 import { useEffect, useId, useRef, type ComponentPropsWithoutRef, type RefObject } from 'react';
-import { queueAnnouncement, cancelAnnouncement } from '../state/announcements.ts';
+import { cancelAnnouncement, queueAnnouncement } from '../state/announcements.ts';
 
 interface StatusProps extends ComponentPropsWithoutRef<'p'> {
   readonly ref?: RefObject<HTMLElement | null>;
@@ -33,3 +33,12 @@ export function Status({ ref, as = 'p', progress = false, skipInitial = false, .
 
 /** Uses `innerText`, because `textContent` has no whitespace between block elements. */
 const visibleText = (element: HTMLElement | null): string => element?.innerText.replace(/\s+/g, ' ') ?? '';
+
+/** Shows and announces the error of a form or a request. Renders nothing while there is none. */
+export const ErrorMessage = ({ text }: { readonly text: string | null }) =>
+  text !== null &&
+  text !== '' && (
+    <p className="kit-sentence" data-tone="bad" role="alert">
+      {text}
+    </p>
+  );

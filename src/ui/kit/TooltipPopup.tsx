@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { Tooltip as Radix } from 'radix-ui';
-import { KeyHint } from './KeyHint.tsx';
-import { hideTooltip, cancelTooltipClose, scheduleTooltipClose, useTooltipStore, type TooltipState } from './tooltip-store.ts';
+import { KeyHint } from './Button.tsx';
+import { cancelTooltipClose, hideTooltip, scheduleTooltipClose, useTooltipStore, type TooltipState } from './Tooltip.tsx';
 import './choose.css';
 
 const TEXT_ID = 'tooltip-text';

@@ -1,3 +1,5 @@
+import { useEffect, useState, type RefObject } from 'react';
+
 /**
  * Calls `measure` before the next paint, and again when an element is resized or presenter mode changes the font sizes. Returns a function
  * that stops observing.
@@ -14,3 +16,22 @@ export function observeSize(elements: readonly Element[], measure: () => void): 
 }
 
 export const fontSizeOf = (element: Element): number => parseFloat(getComputedStyle(element).fontSize);
+
+export interface ElementMetrics {
+  readonly width: number;
+  readonly rem: number;
+  readonly em: number;
+}
+
+/** Tracks an element's width, its font size and the root font size, in pixels. */
+export function useElementMetrics(ref: RefObject<HTMLElement | null>): ElementMetrics {
+  const [measured, setMeasured] = useState<ElementMetrics>({ width: 0, rem: 16, em: 16 });
+  useEffect(() => {
+    const element = ref.current;
+    if (element === null) return undefined;
+    return observeSize([element], () =>
+      setMeasured({ width: element.clientWidth, rem: fontSizeOf(document.documentElement), em: fontSizeOf(element) }),
+    );
+  }, [ref]);
+  return measured;
+}

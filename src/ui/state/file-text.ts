@@ -6,8 +6,7 @@ import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
 import { looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
 import { EMBEDDED_JSON, normalizeImportedText, NON_LF_LINE_ENDINGS, stripAnsiColors } from '../../core/scenario/clean-text.ts';
 import { looksLikeVectorClockLog } from '../../core/trace/external-log.ts';
-import { describeBinaryFile } from './binary-formats.ts';
-import { classifyText } from './file-kinds.ts';
+import { classifyText, describeBinaryFile } from './file-kinds.ts';
 
 /** Number of leading characters inspected to detect a file's type. */
 const SNIFF_LENGTH = 4_000;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Frame } from '../../core/view/frame.ts';
-import { FrameSource, type ViewUpdateMessage } from './frame-source.ts';
+import { FrameSource, makePaintScheduler, PlaybackSpeedMeter, type ViewUpdateMessage } from './frame-source.ts';
 
 const message = (event: number, at: number, nextAt: number | null, rest: Partial<ViewUpdateMessage> = {}): ViewUpdateMessage => ({
   type: 'frame',
@@ -109,4 +109,68 @@ it('keeps painting and acknowledging frames when one painter throws, and reports
     tick();
   }
   expect([[...seen], page.painted, page.errors]).toEqual([[1, 2], 2, [error]]);
+});
+
+/** Simulates one second on a 60 Hz display where each frame takes `cost` ms, and returns the number of frames painted. */
+function countPaintedFrames(cost: (frameIndex: number) => number): number {
+  let now = 0;
+  let painted = 0;
+  let before: (() => void)[] = [];
+  const after: (() => void)[] = [];
+  const schedule = makePaintScheduler({ beforePaint: (run) => before.push(run), afterPaint: (run) => after.push(run), now: () => now });
+  const paint = (): void => {
+    now += cost(painted++);
+    schedule(paint);
+  };
+  schedule(paint);
+  for (let frame = 0; frame < 60; frame++) {
+    now = Math.max(now, (frame * 1000) / 60);
+    const runs = before;
+    before = [];
+    for (const run of runs) run();
+    for (const done of after.splice(0)) done();
+  }
+  return painted;
+}
+
+describe('animation frames', () => {
+  it('run at the full rate when frames are fast, even if a single frame is slow', () => {
+    expect(countPaintedFrames(() => 3)).toBe(60);
+    expect(countPaintedFrames((frameIndex) => (frameIndex === 10 ? 60 : 3))).toBe(60);
+  });
+
+  it('run at half the rate when every frame takes more than half of the frame interval', () => {
+    const painted = countPaintedFrames(() => 12);
+    expect(painted).toBeGreaterThan(30);
+    expect(painted).toBeLessThan(45);
+  });
+});
+
+/** Plays for `seconds` of real time at a fraction of the selected speed, with a frame every 50 ms. Returns the last measurement. */
+function play(meter: PlaybackSpeedMeter, speed: number, fraction: number, from: number, seconds: number): number | null {
+  let measured: number | null = null;
+  for (let now = from; now <= from + seconds * 1000; now += 50)
+    measured = meter.record({ shownAt: now * 1000 * speed * fraction, playing: true, speed }, now);
+  return measured;
+}
+
+describe('PlaybackSpeedMeter', () => {
+  it('returns null when the selected speed is reached', () => {
+    expect(play(new PlaybackSpeedMeter(), 1, 1, 0, 3)).toBeNull();
+    expect(play(new PlaybackSpeedMeter(), 0.05, 0.95, 0, 3)).toBeNull();
+  });
+
+  it('reports the achieved speed after one second and resets on pause', () => {
+    const meter = new PlaybackSpeedMeter();
+    expect(play(meter, 1, 0.7, 0, 0.9)).toBeNull();
+    expect(play(meter, 1, 0.7, 950, 2)).toBeCloseTo(0.7);
+    expect(meter.record({ shownAt: 2_100_000, playing: false, speed: 1 }, 3000)).toBeNull();
+  });
+
+  it('resets after a speed change or a suspension', () => {
+    const meter = new PlaybackSpeedMeter();
+    expect(play(meter, 100, 0.4, 0, 2)).toBeCloseTo(40);
+    expect(meter.record({ shownAt: 90_000_000, playing: true, speed: 1 }, 2050)).toBeNull();
+    expect(meter.record({ shownAt: 90_100_000, playing: true, speed: 1 }, 9000)).toBeNull();
+  });
 });

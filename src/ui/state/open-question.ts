@@ -1,7 +1,7 @@
 // What an unanswered question hides. Every view that could give away the answer reads it.
 import { create } from 'zustand';
 import { refersToGlobalView } from '../../core/view/board/board-scene.ts';
-import { getCurrentBookmark, useCurrentBookmark, type CurrentBookmark } from './current-bookmark.ts';
+import { getCurrentBookmark, useCurrentBookmark, type CurrentBookmark } from './open-question.ts';
 
 /** `explanation` stands for the step's text and rule, "Why?" and the steps ahead. `global-view` includes the board's other conclusions. */
 export type AnswerSource = 'explanation' | 'global-view' | 'events' | 'checks' | 'inspector';

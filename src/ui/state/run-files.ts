@@ -1,14 +1,15 @@
 // Opens scenarios, configurations and trace files as runs, and saves the open run to a file.
-import { MAX_TEXT_FILE_BYTES, errorResult, verbatim, type Result, type Micros } from '../../base/index.ts';
-import type { WorldConfig } from '../../core/sim/types.ts';
-import { engine, EngineLostError } from './engine-client.ts';
-import { leaveLesson, useUiState } from './ui-state.ts';
-import { downloadText } from './download.ts';
-import { confirmReplaceRun, markRunSaved } from './confirm-replace.ts';
-import { endRunScope } from './run-scope.ts';
-import { showNotice, useRunState } from './run-state.ts';
-import { listFeatureHooks } from './feature-registry.ts';
+import { create } from 'zustand';
+import { errorResult, formatInteger, formatWordList, MAX_TEXT_FILE_BYTES, verbatim, type Micros, type Result } from '../../base/index.ts';
 import { newestEngineWith } from '../../core/sim/engines.ts';
+import type { WorldConfig } from '../../core/sim/types.ts';
+import type { RunViewModel } from '../../runtime/host/protocol.ts';
+import { downloadText } from './download.ts';
+import { engine, EngineLostError } from './engine-client.ts';
+import { listFeatureHooks } from './feature-registry.ts';
+import { endRunScope } from './run-scope.ts';
+import { showNotice, useRunState, type PageNotice } from './run-state.ts';
+import { leaveLesson, useUiState } from './ui-state.ts';
 
 export { downloadText, downloadFile } from './download.ts';
 
@@ -178,4 +179,58 @@ export async function saveRunAsFile(): Promise<void> {
     const text = error instanceof Error ? error.message : String(error);
     showNotice({ id: 'saved', tone: 'error', title: 'The run was not saved', text });
   }
+}
+
+export type ReplaceRunChoice = 'keep' | 'save-first' | 'replace';
+
+interface ReplacePromptState {
+  /** Pending confirmation, or null. `what` names the replacement, and `loses` describes the unsaved changes. */
+  readonly question: { readonly what: string; readonly loses: string; readonly answer: (a: ReplaceRunChoice) => void } | null;
+  /** Fingerprint of the run when it was last saved to a file. */
+  readonly saved: string;
+}
+
+export const useReplaceRunPrompt = create<ReplacePromptState>()(() => ({ question: null, saved: '' }));
+
+/** Fingerprint of a run's user content. Excludes playback progress, which is reproducible. */
+const contentFingerprint = ({ session, acts, branches, title, author, notes, bookmarks }: RunViewModel): string =>
+  JSON.stringify([session, acts, branches.map((b) => [b.id, b.name]), title, author, notes, bookmarks]);
+
+export function markRunSaved(): void {
+  const { run } = useRunState.getState();
+  if (run !== null) useReplaceRunPrompt.setState({ saved: contentFingerprint(run) });
+}
+
+/** Describes the user's unsaved changes, or returns '' if there are none. A run that was only played is reproducible and has none. */
+export function describeUnsavedChanges(run: RunViewModel | null, saved: string): string {
+  if (run === null || run.readOnly || contentFingerprint(run) === saved) return '';
+  const hasAnnotations = run.author !== '' || run.notes !== '' || run.bookmarks.length > 0;
+  if (run.acts === 0 && run.branches.length < 2 && !hasAnnotations) return '';
+  const parts = [`${formatInteger(run.tipEvent)} events`];
+  if (run.acts > 0) parts.push('your actions');
+  if (hasAnnotations) parts.push('your notes and bookmarks');
+  if (run.branches.length > 1) parts.push(`${run.branches.length} branches`);
+  return formatWordList(parts);
+}
+
+/** Resolves with the user's answer, or immediately with 'replace' if nothing would be lost. */
+export function confirmReplaceRun(what: string): Promise<ReplaceRunChoice> {
+  const { run } = useRunState.getState();
+  const loses = run?.storage.kind === 'indexeddb' ? '' : describeUnsavedChanges(run, useReplaceRunPrompt.getState().saved);
+  if (loses === '') return Promise.resolve('replace');
+  return new Promise((resolve) => {
+    const answer = (a: ReplaceRunChoice): void => {
+      useReplaceRunPrompt.setState({ question: null });
+      resolve(a);
+    };
+    useReplaceRunPrompt.setState({ question: { what, loses, answer } });
+  });
+}
+
+export const EXPECTED_INPUT_HINT =
+  'Synod can open a saved run (.synod.json), a scenario, a lesson, a table of logs (CSV or .xlsx), or a link to a run.';
+
+/** Reports dropped or pasted content that cannot be opened. */
+export function showImportError(text: string, action?: PageNotice['action']): void {
+  showNotice({ id: 'open', tone: 'error', title: 'Nothing was opened', text, action });
 }

@@ -8,7 +8,7 @@ import { engine } from './engine-client.ts';
 import { openTraceFile, type OpenRunResult } from './run-files.ts';
 import { showNotice, useRunState } from './run-state.ts';
 import type { LinkContent } from './share.ts';
-import { useUrlParams } from './url-params.ts';
+import { useUrlParams } from './ui-state.ts';
 
 /** Maximum time to block the main thread: less than half of an animation frame. */
 const TIME_SLICE_MS = 7;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { parsePreferences } from './preferences.ts';
-import { coalesceCalls } from './coalesce-calls.ts';
-import { markRunSaved, useReplaceRunPrompt, describeUnsavedChanges } from './confirm-replace.ts';
+import { coalesceCalls } from './throttle.ts';
+import { describeUnsavedChanges, markRunSaved, useReplaceRunPrompt } from './run-files.ts';
 import { useRunState } from './run-state.ts';
 
 describe('stored preferences', () => {

@@ -19,3 +19,29 @@ export function makeThrottle(call: () => void, delayMs: number): Throttle {
   };
   return { schedule, cancel };
 }
+
+/**
+ * While a call is in progress, only the most recent argument is queued. The returned function resolves when no call is running or queued,
+ * and rejects if a call fails.
+ */
+export function coalesceCalls<A>(call: (argument: A) => Promise<unknown>): (argument: A) => Promise<void> {
+  let running: Promise<void> | null = null;
+  let next: { readonly argument: A } | null = null;
+  const run = async (): Promise<void> => {
+    try {
+      while (next !== null) {
+        const { argument } = next;
+        next = null;
+        await call(argument);
+      }
+    } finally {
+      running = null;
+      next = null;
+    }
+  };
+  return (argument) => {
+    next = { argument };
+    running ??= run();
+    return running;
+  };
+}

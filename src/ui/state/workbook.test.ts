@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { describeBinaryFile } from './binary-formats.ts';
+import { describeBinaryFile } from './file-kinds.ts';
 import { writeWorkbook } from './workbook-testing.ts';
 import { isWorkbook, readWorkbook, sheetToCsv, type WorkbookSheet } from './workbook.ts';
 

@@ -3,7 +3,7 @@ import { dsvFormat } from 'd3-dsv';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import type { CellValue, Sheet } from 'hucre';
 import { errorResult, ok, formatInteger, type Result } from '../../base/index.ts';
-import { findBinaryFormat, WORKBOOK_FORMAT } from './binary-formats.ts';
+import { findBinaryFormat, WORKBOOK_FORMAT } from './file-kinds.ts';
 
 export interface WorkbookSheet {
   readonly name: string;

@@ -6,11 +6,10 @@ import { pickBookmarkFields, type BoardView, type Bookmark, type BookmarkQuestio
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError, seekToEvent } from '../../../ui/state/actions.ts';
-import { findAdjacentBookmark, bookmarkAt } from '../../../ui/state/bookmark-path.ts';
+import { bookmarkAt, findAdjacentBookmark, showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { saveRunAnnotation } from '../../../ui/state/run-drafts.ts';
-import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { goToBookmark, type BookmarkLocation } from '../../../ui/state/step-playback.ts';
 
 const MAX_TITLE_LENGTH = 120;

@@ -9,10 +9,10 @@ import type { DescribedEvent } from '../../../core/narration/described-event.ts'
 import type { ComparedBranch, BranchComparison, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { Segmented } from '../../../ui/kit/Field.tsx';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
-import { TableHead } from '../../../ui/kit/TableHead.tsx';
+import { useProtocolTexts } from '../../../ui/state/run-state.ts';
+import { TableHead } from '../../../ui/kit/Lists.tsx';
 
 type ActiveComparison = Exclude<BranchComparisonState, { state: 'idle' }>;
 

@@ -6,8 +6,8 @@ import { compareBranches, stopBranchComparison, useBranchComparison } from '../s
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { Button, type ButtonProps } from '../../../ui/kit/Button.tsx';
-import { Select } from '../../../ui/kit/ChoiceControls.tsx';
+import { Button, Chip, type ButtonProps } from '../../../ui/kit/Button.tsx';
+import { Select } from '../../../ui/kit/Field.tsx';
 import { BranchComparisonView } from './BranchComparisonView.tsx';
 import {
   defaultComparisonBranch,
@@ -17,7 +17,6 @@ import {
   findRowForNavigationKey,
 } from './tree-layout.ts';
 import type { BranchTreeRow } from './tree-layout.ts';
-import { Chip } from '../../../ui/kit/Chip.tsx';
 import { formatInteger, formatTime } from '../../../base/index.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
 import './branches.css';

@@ -21,7 +21,7 @@ import {
   listBoundsToRaise,
   describeSlotWithoutEntry,
 } from '../model/verdict.ts';
-import { TextList } from '../../../ui/kit/TextList.tsx';
+import { TextList } from '../../../ui/kit/Lists.tsx';
 
 /** A link can ask for any slot bound. */
 const MAX_LISTED_SLOTS = 1_000;

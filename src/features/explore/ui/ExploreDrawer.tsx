@@ -3,12 +3,10 @@
 import { Link, Split, Square } from 'lucide-react';
 import * as explorationStore from '../state/exploration.ts';
 import { useExploration, type ExplorationState } from '../state/exploration.ts';
-import { useFrozenEngine } from '../../../ui/state/run-state.ts';
+import { useFrozenEngine, useProtocolTexts } from '../../../ui/state/run-state.ts';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { MODEL_CHECKER_FAULT_LABELS, type ModelCheckerFault } from '../../../core/search/bounds.ts';
-import { TextField } from '../../../ui/kit/Field.tsx';
-import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
+import { Segmented, TextField } from '../../../ui/kit/Field.tsx';
 import { ExplorationResults, describeExplorationStatus } from './ExplorationResults.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';

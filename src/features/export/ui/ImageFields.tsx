@@ -1,9 +1,9 @@
 // Options of the two exports that show a single moment: the picture and the figure for print.
 import { BOARD_VIEWS, type BoardView } from '../../../core/history/run-annotations.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
-import { Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
+import { Select, ToggleSwitch } from '../../../ui/kit/Field.tsx';
 import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
+import { useProtocolTexts } from '../../../ui/state/run-state.ts';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { ImagePreview } from './ImagePreview.tsx';
 import { ExportThemeField, FileFormatField, ImageFormatFields } from './ImageStyleFields.tsx';

@@ -3,7 +3,7 @@ import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import type { ImageFileFormat } from '../job/export-types.ts';
 import { SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
 import { formatInteger } from '../../../base/index.ts';
-import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { Segmented } from '../../../ui/kit/Field.tsx';
 
 const IMAGE_FORMAT_HINTS = {
   svg: 'Sharp at every size, with editable text.',

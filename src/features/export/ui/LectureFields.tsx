@@ -1,6 +1,6 @@
 // Options of slides and video: what they follow, and how they draw the board.
-import { Segmented, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
+import { Segmented, ToggleSwitch } from '../../../ui/kit/Field.tsx';
+import { useProtocolTexts } from '../../../ui/state/run-state.ts';
 import type { SlidesAudience } from '../model/lecture-slides.ts';
 import { updateExportOptions, type ExportContent } from '../state/export-state.ts';
 import { MAX_SLIDE_SLOTS, updateSlideEdits } from '../state/slide-edits.ts';

@@ -1,7 +1,7 @@
 // Inputs for the first and the last slot of an exported log.
 import type { Slot } from '../../../base/index.ts';
 import { NumberField } from '../../../ui/kit/Field.tsx';
-import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
+import { useProtocolTexts } from '../../../ui/state/run-state.ts';
 
 export interface SlotRange {
   readonly first: Slot;

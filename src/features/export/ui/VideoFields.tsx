@@ -2,10 +2,9 @@
 import { useEffect } from 'react';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { MAX_VIDEO_FRAMES, countVideoFrames, videoDurationSeconds, type VideoFormat } from '../model/video-timing.ts';
-import { Select } from '../../../ui/kit/ChoiceControls.tsx';
+import { Segmented, Select } from '../../../ui/kit/Field.tsx';
 import { formatTime, formatInteger, pluralize, type Micros } from '../../../base/index.ts';
 import { formatSpeed, formatTimePerSecond } from '../../../ui/kit/format.ts';
-import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { VIDEO_FRAME_RATES, VIDEO_SPEEDS, VIDEO_WIDTHS } from './formats.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { useLatestReply } from '../../../ui/state/use-reply.ts';

@@ -2,11 +2,10 @@
 import { useState } from 'react';
 import { Download, Printer } from 'lucide-react';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/Field.tsx';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { ExamActions, ExamForm } from '../../exam/ui/ExamForm.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { LESSONS } from '../../lessons/model/index.ts';
 import { HANDOUT_FORMATS } from '../model/handouts.ts';

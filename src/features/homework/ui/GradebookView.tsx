@@ -3,7 +3,7 @@ import { Download, FileSpreadsheet } from 'lucide-react';
 import { useState } from 'react';
 import { indexBy, pluralize, verbatim } from '../../../base/index.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Status } from '../../../ui/kit/Status.tsx';
+import { Status, ErrorMessage } from '../../../ui/kit/Status.tsx';
 import { downloadFile } from '../../../ui/state/download.ts';
 import {
   describeDecimalSign,
@@ -22,11 +22,10 @@ import type { FillReport, FillPlan } from '../gradebook/fill-gradebook.ts';
 import type { Gradebook, GradeColumn } from '../gradebook/read-gradebook.ts';
 import type { Score } from '../gradebook/scores.ts';
 import { importGradebook, assignGradebookRow, updateGradebookChoices, useGrading, type GradingState } from '../state/grading.ts';
-import { Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
+import { Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/Field.tsx';
 import { FilePicker } from './FilePicker.tsx';
 import type { GradeRow } from './grade-rows.ts';
-import { ErrorMessage } from '../../../ui/kit/ErrorMessage.tsx';
-import { TextList } from '../../../ui/kit/TextList.tsx';
+import { TextList } from '../../../ui/kit/Lists.tsx';
 import { cellAt } from '../gradebook/csv-document.ts';
 import { LEGACY_ENCODING_NAMES, LEGACY_ENCODINGS } from '../gradebook/legacy-encodings.ts';
 import { PointsField } from './PointsField.tsx';

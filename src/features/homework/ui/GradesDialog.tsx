@@ -6,10 +6,10 @@ import { useGrading, clearSubmissions, importAssignmentFiles, importSubmissionFi
 import { buildRoster, fileNameOf, type RosterEntry } from '../submissions/submission-roster.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
-import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { EmptyState } from '../../../ui/kit/Panel.tsx';
+import { Segmented } from '../../../ui/kit/Field.tsx';
 import { downloadText } from '../../../ui/state/run-files.ts';
-import { Status } from '../../../ui/kit/Status.tsx';
+import { ErrorMessage, Status } from '../../../ui/kit/Status.tsx';
 import type { CsvDecimalStyle } from '../../../ui/kit/csv.ts';
 import { formatGradesCsv, MAX_NAMES_PER_CSV_CELL, formatLessonAnswersCsv } from './grades-csv.ts';
 import { useContentItems } from '../../lessons/state/content.ts';
@@ -22,8 +22,7 @@ import { gradingErrorOf, buildGradeRows, type GradeRow } from './grade-rows.ts';
 import { describeAllowed } from '../../../core/scenario/allowed-actions.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { tallyClassAnswers, type LessonAnswersFile } from '../../lessons/state/answers.ts';
-import { TableHead } from '../../../ui/kit/TableHead.tsx';
-import { ErrorMessage } from '../../../ui/kit/ErrorMessage.tsx';
+import { TableHead } from '../../../ui/kit/Lists.tsx';
 import './homework.css';
 import './grades.css';
 

@@ -10,7 +10,7 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
 import { describeGradeNotes } from '../gradebook/scores.ts';
 import { describeGradingGoals, gradingErrorOf, type GradeRow } from './grade-rows.ts';
-import { TableHead } from '../../../ui/kit/TableHead.tsx';
+import { TableHead } from '../../../ui/kit/Lists.tsx';
 
 export function GradesTable({ rows }: { readonly rows: readonly GradeRow[] }) {
   const { assignment, open } = useGrading();

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { STUDENT_ID_NAMES, type StudentIdKind } from '../../../core/scenario/assignment.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
-import { requestLessonFocus } from '../../../ui/kit/guide-focus.ts';
+import { requestLessonFocus } from '../../../ui/kit/focus.ts';
 import { normalizeStudentId } from '../model/student-id.ts';
 import { openVariant } from '../state/assignment-actions.ts';
 

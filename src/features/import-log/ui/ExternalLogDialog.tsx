@@ -9,12 +9,10 @@ import { drawExternalLogImage } from '../model/external-log-image.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import { ImagePreview } from '../../export/ui/ImagePreview.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Select } from '../../../ui/kit/ChoiceControls.tsx';
+import { Select, TextField } from '../../../ui/kit/Field.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { TextField } from '../../../ui/kit/Field.tsx';
 import { resolvedPageTheme } from '../../../ui/kit/page-theme.ts';
-import { Status } from '../../../ui/kit/Status.tsx';
-import { ErrorMessage } from '../../../ui/kit/ErrorMessage.tsx';
+import { Status, ErrorMessage } from '../../../ui/kit/Status.tsx';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import './other-log.css';
 

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { create } from 'zustand';
 import { parseEventNumber, truncateText, type FragmentParams } from '../../../base/index.ts';
-import { requestLessonFocus } from '../../../ui/kit/guide-focus.ts';
+import { requestLessonFocus } from '../../../ui/kit/focus.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { openStoredRun, openTraceFile } from '../../../ui/state/run-files.ts';

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { CircleCheck, Link } from 'lucide-react';
 import { formatFragment, verbatim } from '../../../base/index.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
-import { ListCard } from '../../../ui/kit/ListCard.tsx';
+import { ListCard } from '../../../ui/kit/Lists.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';

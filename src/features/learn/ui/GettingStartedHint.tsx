@@ -3,9 +3,8 @@ import { GraduationCap, X } from 'lucide-react';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useUserLessons } from '../../lessons/state/user-lessons.ts';
-import { IconButton } from '../../../ui/kit/Button.tsx';
-import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
-import { useInstructionPanel } from '../../../ui/state/active-guide.ts';
+import { CommandButton, IconButton } from '../../../ui/kit/Button.tsx';
+import { useInstructionPanel } from '../../../ui/state/feature-registry.ts';
 import { announcedCourse } from '../state/announced-course.ts';
 import './getting-started.css';
 

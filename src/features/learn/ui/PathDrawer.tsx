@@ -2,11 +2,10 @@
 import { useState, type ReactNode } from 'react';
 import { CircleCheck, ClipboardList, FolderOpen, PencilLine, Play, RotateCcw, Trash2 } from 'lucide-react';
 import { formatWordList, pluralize, verbatim } from '../../../base/index.ts';
-import { Button } from '../../../ui/kit/Button.tsx';
-import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
-import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
+import { Button, CommandButton } from '../../../ui/kit/Button.tsx';
+import { Segmented } from '../../../ui/kit/Field.tsx';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
-import { ListCard } from '../../../ui/kit/ListCard.tsx';
+import { ListCard } from '../../../ui/kit/Lists.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useAssignmentBookmark, useIsAssignmentPanelOpen } from '../../homework/state/active-assignment.ts';

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { ArrowRight } from 'lucide-react';
 import { Button } from '../../../ui/kit/Button.tsx';
-import type { FinishedWork } from '../../../ui/state/feature-hooks.ts';
+import type { FinishedWork } from '../../../ui/state/feature-registry.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { findUnfinishedItem, PATH_ITEMS, type PathItem } from '../model/learning-path.ts';
 import { markPathItemDone, openPathItem } from '../state/path-progress.ts';

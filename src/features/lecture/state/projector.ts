@@ -7,9 +7,8 @@ import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { frameSource, type ViewUpdateMessage } from '../../../ui/state/frame-source.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { useBookmarkResponses } from '../../../ui/state/current-bookmark.ts';
-import { finishMotion, useStepMotion } from '../../../ui/state/step-motion.ts';
-import { useShownRule } from '../../../ui/state/step-playback.ts';
+import { useBookmarkResponses } from '../../../ui/state/open-question.ts';
+import { finishMotion, useShownRule, useStepMotion } from '../../../ui/state/step-playback.ts';
 
 export type ToProjectorMessage =
   | { readonly frame: ViewUpdateMessage }

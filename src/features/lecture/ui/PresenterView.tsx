@@ -8,14 +8,12 @@ import { openBookmarkEditor } from '../../bookmarks/state/bookmarks.ts';
 import { endLecture, findUpcomingBookmark, skipToNextBookmark, useLecture, type LectureState } from '../state/lecture.ts';
 import { useAudience, useProjector } from '../state/projector.ts';
 import { startPresenting } from '../state/projector-window.ts';
-import { useCurrentBookmark, type CurrentBookmark } from '../../../ui/state/current-bookmark.ts';
+import { useCurrentBookmark, type CurrentBookmark } from '../../../ui/state/open-question.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { AnswerList } from '../../../ui/kit/AnswerList.tsx';
-import { Button, IconButton } from '../../../ui/kit/Button.tsx';
-import { KeyHint } from '../../../ui/kit/KeyHint.tsx';
+import { Button, CommandButton, IconButton, KeyHint } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import './lecture.css';
 
 export function PresenterView() {

@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import { verbatim, type EventNumber } from '../../../base/index.ts';
 import type { StepMarker } from '../../../core/view/board/board-frame.ts';
-import type { StepTarget } from '../../../ui/state/sequence-guide.ts';
+import { moveInSequence, type StepTarget } from '../../../ui/state/step-playback.ts';
 import { FIRST_BRANCH_NAME } from '../../../core/history/run.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { LESSONS } from '../model/index.ts';
@@ -17,11 +17,10 @@ import { openLessonRun, parseUserLesson, getLessonStopScenario } from './parse-u
 import { useUserLessons } from './user-lessons.ts';
 import { isOnFrozenEngine, showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
-import { requestLessonFocus } from '../../../ui/kit/guide-focus.ts';
+import { requestLessonFocus } from '../../../ui/kit/focus.ts';
 import { EMPTY_LESSON_PROGRESS, isAwaitingAnswer, withLessonAnswer, withLessonStopReached } from './progress.ts';
 import { frameSource } from '../../../ui/state/frame-source.ts';
 import { useLessonQuestion } from '../../../ui/state/open-question.ts';
-import { moveInSequence } from '../../../ui/state/step-playback.ts';
 import { choosePassageSteps } from '../model/passage-steps.ts';
 import { describeStopQuestion } from './lesson-sequence.ts';
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';

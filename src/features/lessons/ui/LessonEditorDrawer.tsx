@@ -10,7 +10,7 @@ import { saveAsWebPage } from '../../../ui/state/share-actions.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { pluralize } from '../../../base/index.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
+import { EmptyState } from '../../../ui/kit/Panel.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';

@@ -17,7 +17,7 @@ import { useUserLessons } from '../state/user-lessons.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { PredictionQuestion, PredictionFeedback } from './PredictionQuestion.tsx';
 import { LessonSummary } from './LessonSummary.tsx';
-import { focusLessonIfAllowed } from '../../../ui/kit/guide-focus.ts';
+import { focusLessonIfAllowed } from '../../../ui/kit/focus.ts';
 import { LessonHighlightStyle, chooseInitialHighlight, toActiveHighlight } from './LessonHighlightStyle.tsx';
 import { LessonEnding, scrollToQuestion } from './LessonEnding.tsx';
 import { answerLessonQuestion, findLessonById, useLesson, openLessonStop, isOnOwnRun, moveInLesson } from '../state/player.ts';
@@ -26,16 +26,14 @@ import { BlockMarkdown, InlineMarkdown } from './LessonProse.tsx';
 import { PaxosRolesTable } from './PaxosRolesTable.tsx';
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { useRunState } from '../../../ui/state/run-state.ts';
+import { useRunState, watchRun } from '../../../ui/state/run-state.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { watchRun } from '../../../ui/state/watch-run.ts';
 import { fontSizeOf, observeSize } from '../../../ui/kit/observe-size.ts';
 import { renumberEvents, verbatim } from '../../../base/index.ts';
-import { setSequenceGuide, type SequenceGuide, type StepTarget } from '../../../ui/state/sequence-guide.ts';
-import { moveInSequence } from '../../../ui/state/step-playback.ts';
+import { moveInSequence, setSequenceGuide, type SequenceGuide, type StepTarget } from '../../../ui/state/step-playback.ts';
 import { buildLessonSequence } from '../state/lesson-sequence.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
-import { TextList } from '../../../ui/kit/TextList.tsx';
+import { TextList } from '../../../ui/kit/Lists.tsx';
 import './lesson.css';
 
 /** Matches a scenario setting that disables a protocol rule. */

@@ -13,7 +13,7 @@ import { TextField } from '../../../ui/kit/Field.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { NextOnPath } from '../../../ui/kit/NextOnPath.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { focusLessonIfAllowed } from '../../../ui/kit/guide-focus.ts';
+import { focusLessonIfAllowed } from '../../../ui/kit/focus.ts';
 import { restartLesson } from '../state/player.ts';
 import { scoreLesson } from '../state/progress.ts';
 import { selectReviewQuestions, withReviewAnswer, type ReviewQuestionCard } from '../state/recall.ts';

@@ -1,7 +1,7 @@
 // Table of what each node is doing as proposer, acceptor and learner for one slot. Every node has all three roles, as in real systems.
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { LogCellViewModel, NodeViewModel } from '../../../core/view/frame.ts';
-import { TableHead } from '../../../ui/kit/TableHead.tsx';
+import { TableHead } from '../../../ui/kit/Lists.tsx';
 
 export function PaxosRolesTable({ slot }: { readonly slot: number }) {
   const frame = useRunState((s) => s.frame);

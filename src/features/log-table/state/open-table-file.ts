@@ -1,6 +1,5 @@
 // Opens a file in the table editor.
-import { showImportError } from '../../../ui/state/import-error.ts';
-import type { OpenRunResult } from '../../../ui/state/run-files.ts';
+import { showImportError, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { MAX_WORKBOOK_BYTES } from '../../../ui/state/workbook.ts';
 import { readTableFile } from './read-table-file.ts';

@@ -3,8 +3,7 @@ import { formatWordList, errorResult, ok, type Result } from '../../../base/inde
 import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { MAX_TABLE_CHARACTERS, TEXT_TOO_LONG } from '../../../core/table/table-text.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
-import { describeBinaryFile } from '../../../ui/state/binary-formats.ts';
-import { classifyText, describeWrongKind, type FileKind } from '../../../ui/state/file-kinds.ts';
+import { classifyText, describeBinaryFile, describeWrongKind, type FileKind } from '../../../ui/state/file-kinds.ts';
 import { decodeTextFile, detectEncoding } from '../../../ui/state/file-text.ts';
 import { isWorkbook, readWorkbook, sheetToCsv } from '../../../ui/state/workbook.ts';
 import { readTableInput, type TableInput } from '../model/table-input.ts';

@@ -1,7 +1,7 @@
 // A dropdown menu for use inside a dialog. The page's shared popup is outside the dialog, so a click on it would close the dialog.
 import type { ReactElement } from 'react';
 import { DropdownMenu } from 'radix-ui';
-import type { MenuAction } from '../../../ui/kit/menu.ts';
+import type { MenuAction } from '../../../ui/kit/Menu.tsx';
 import '../../../ui/kit/choose.css';
 
 interface DialogMenuProps {

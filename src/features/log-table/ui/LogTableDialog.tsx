@@ -5,9 +5,9 @@ import { hasTerms, quorumOptionsOf, MAX_TABLE_NODES, MAX_TABLE_SLOTS } from '../
 import { gridToTable, type TableGrid } from '../../../core/table/table-grid.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
-import type { MenuAction } from '../../../ui/kit/menu.ts';
-import { Status } from '../../../ui/kit/Status.tsx';
+import { EmptyState } from '../../../ui/kit/Panel.tsx';
+import type { MenuAction } from '../../../ui/kit/Menu.tsx';
+import { ErrorMessage, Status } from '../../../ui/kit/Status.tsx';
 import { isAssignmentOpen, requestSolver } from '../../../ui/state/solver-access.ts';
 import { isGridEmpty, changeGridProtocol, makeEmptyGrid, resizeGrid, slotCountOf } from '../model/edit-grid.ts';
 import { readMessageRows } from '../model/messages/message-rows.ts';
@@ -25,7 +25,7 @@ import {
   withCurrentNames,
 } from '../state/table-editor.ts';
 import { useTableAnswers } from '../state/use-table-answers.ts';
-import { TextArea } from '../../../ui/kit/Field.tsx';
+import { Segmented, TextArea } from '../../../ui/kit/Field.tsx';
 import { printMarkdownTable } from '../../../core/table/table-text.ts';
 import type { TableFinding } from '../../../core/table/table-answers.ts';
 import { displayNotationOf } from '../../../core/table/table-notation.ts';
@@ -36,9 +36,7 @@ import { displaySentence, ReadingSummary, TableAnswers } from './TableAnswers.ts
 import './log-table.css';
 import { protocolNames, protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
-import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { TABLE_EXAMPLES } from '../model/examples.ts';
-import { ErrorMessage } from '../../../ui/kit/ErrorMessage.tsx';
 
 export function LogTableDialog() {
   const { grid, reading: gridReading, messageText, pastedText, message } = useTableEditor();

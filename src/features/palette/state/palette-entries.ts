@@ -6,8 +6,7 @@ import { toSearchableScenario } from '../../../ui/panels/start/find-scenarios.ts
 import { openScenarioPaused } from '../../../ui/state/actions.ts';
 import { getCommand, listMenuSections, resolveAppCommandText, runCommand, TASK_MENUS } from '../../../ui/state/commands.ts';
 import { featureRegistry, type CommandId } from '../../../ui/state/feature-registry.ts';
-import { currentProtocolTexts } from '../../../ui/state/protocol-texts.ts';
-import { useRunState } from '../../../ui/state/run-state.ts';
+import { currentProtocolTexts, useRunState } from '../../../ui/state/run-state.ts';
 import { PATH_ITEMS } from '../../learn/model/learning-path.ts';
 import { openPathItem } from '../../learn/state/path-progress.ts';
 import { LESSON_TEXTS } from '../../lessons/model/texts.ts';

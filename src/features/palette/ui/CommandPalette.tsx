@@ -4,14 +4,13 @@ import { Search, X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import { pluralize } from '../../../base/index.ts';
 import { rankMatches } from '../../../core/text-search/rank-matches.ts';
-import { IconButton } from '../../../ui/kit/Button.tsx';
-import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
-import { captureFocusChain, restoreFocus } from '../../../ui/kit/focus-restore.ts';
-import { KeyHint } from '../../../ui/kit/KeyHint.tsx';
+import { IconButton, KeyHint } from '../../../ui/kit/Button.tsx';
+import { EmptyState } from '../../../ui/kit/Panel.tsx';
+import { captureFocusChain, restoreFocus } from '../../../ui/kit/focus.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { listPaletteEntries, type PaletteEntry } from '../state/palette-entries.ts';
-import { hideTooltip } from '../../../ui/kit/tooltip-store.ts';
+import { hideTooltip } from '../../../ui/kit/Tooltip.tsx';
 import '../../../ui/kit/dialog.css';
 import './palette.css';
 

@@ -15,9 +15,8 @@ import type { PracticeExercise, PracticeLevel, ExerciseStep } from '../model/exe
 import { explainAnswer } from '../model/explanations.ts';
 import { EXERCISE_EDITIONS, type ExerciseEdition } from '../model/random-run.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
-import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
+import { openDialog, useDialogFragments, useUiState } from '../../../ui/state/ui-state.ts';
 import { openScenarioPaused } from '../../../ui/state/run-files.ts';
-import { useDialogFragments } from '../../../ui/state/url-params.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 import { loadReleasedAlgorithms } from '../../../runtime/engines/load-released.ts';
 

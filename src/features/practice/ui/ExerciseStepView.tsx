@@ -2,7 +2,7 @@
 // continues.
 import { Check, X, HardDrive } from 'lucide-react';
 import { useEffect, useRef, useMemo, type KeyboardEvent } from 'react';
-import { Fact } from '../../../ui/kit/Fact.tsx';
+import { Fact, TableHead, TextList } from '../../../ui/kit/Lists.tsx';
 import { CURRENT_EXERCISE_EDITION, type PracticeExercise, type ExerciseStep } from '../model/exercise.ts';
 import { applicableQuestions, computeCorrectAnswers, sameChoices, type PracticeAnswers, type PracticeQuestion } from '../model/decision.ts';
 import { queueAnnouncement } from '../../../ui/state/announcements.ts';
@@ -16,8 +16,6 @@ import { explainAnswer } from '../model/explanations.ts';
 import { describeMessageFields, describeNodeKnowledge, type NodeKnowledge, type LocalSlotState } from '../model/node-knowledge.ts';
 import { RuleDetails } from './RuleDetails.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { TableHead } from '../../../ui/kit/TableHead.tsx';
-import { TextList } from '../../../ui/kit/TextList.tsx';
 
 function describeSender(sender: Address, self: NodeId): string {
   if (sender === self) return 'from itself, after fsync';

@@ -4,7 +4,7 @@ import { ArrowRight, Eye, Network, Link, RotateCcw } from 'lucide-react';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { ListCard } from '../../../ui/kit/ListCard.tsx';
+import { ListCard } from '../../../ui/kit/Lists.tsx';
 import { rulesToPractice, isFullyAnswered } from '../model/decision.ts';
 import { NumberField } from '../../../ui/kit/Field.tsx';
 import { formatRuleLabels, formatRuleLabel, RuleDetails } from './RuleDetails.tsx';

@@ -4,7 +4,7 @@ import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError } from '../../../ui/state/actions.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { downloadText, openStoredRun } from '../../../ui/state/run-files.ts';
-import { queryOtherTabs } from '../../../ui/state/other-tabs.ts';
+import { queryOtherTabs } from '../../../ui/state/tab-state.ts';
 import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 

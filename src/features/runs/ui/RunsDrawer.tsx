@@ -14,13 +14,12 @@ import {
 } from '../state/stored-runs.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
-import { Button, IconButton } from '../../../ui/kit/Button.tsx';
-import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
+import { Button, CommandButton, IconButton } from '../../../ui/kit/Button.tsx';
+import { EmptyState } from '../../../ui/kit/Panel.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
-import { useOtherTabs } from '../../../ui/state/other-tabs.ts';
+import { useOtherTabs } from '../../../ui/state/tab-state.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
 import { formatDuration, pluralize, verbatim } from '../../../base/index.ts';

@@ -10,7 +10,7 @@ import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
-import { copyWithNotice } from '../../../ui/state/clipboard.ts';
+import { copyWithNotice } from '../../../ui/state/share.ts';
 
 export interface RandomSearchState {
   readonly request: jobTypes.ViolationSearchRequest;

@@ -1,5 +1,5 @@
 // "Find a violation" drawer: the search form, progress and result. The search runs in a worker (features/search/state/search.ts).
-import { Fact } from '../../../ui/kit/Fact.tsx';
+import { Fact, TextList } from '../../../ui/kit/Lists.tsx';
 import {
   useRandomSearch,
   updateRandomSearchRequest,
@@ -18,15 +18,12 @@ import type { RandomSearchProgress, ViolationSearchRequest } from '../job/search
 import { formatInteger, capitalize } from '../../../base/index.ts';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import { protocolUiTextsOf, protocolNames } from '../../../protocols/catalog.ts';
-import { TextList } from '../../../ui/kit/TextList.tsx';
 import { Hammer, Search, Square } from 'lucide-react';
 import { protocolHelpOf, type AnyRuleSwitch } from '../../../protocols/help.ts';
 import { describeRuleSwitch, newestEngineWith, ruleSwitchesOf } from '../../../core/sim/index.ts';
 import { formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Select } from '../../../ui/kit/ChoiceControls.tsx';
-import { validateIntegerInput, TextField } from '../../../ui/kit/Field.tsx';
-import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { Select, validateIntegerInput, TextField, Segmented } from '../../../ui/kit/Field.tsx';
 import './search.css';
 
 export function SearchDrawer() {

@@ -1,15 +1,14 @@
 // Result cards of a violation search: the violation with its facts, minimized size and actions, or a report that nothing was found.
 import { CircleCheck, Copy, Download, OctagonAlert, Play, SkipBack } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { TextList } from '../../../ui/kit/TextList.tsx';
+import { TableHead, TextList } from '../../../ui/kit/Lists.tsx';
 import type { ViolationSearchRequest, FailingSeedSummary, ReplayableRun, RandomSearchResult } from '../job/search-types.ts';
 import * as searchStore from '../state/search.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { renumberEvents, formatInteger } from '../../../base/index.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import * as searchText from './describe-search.ts';
-import { TableHead } from '../../../ui/kit/TableHead.tsx';
-import { ErrorMessage } from '../../../ui/kit/ErrorMessage.tsx';
+import { ErrorMessage } from '../../../ui/kit/Status.tsx';
 
 export function ViolationCard({ result }: { readonly result: RandomSearchResult }) {
   const found = result.found!;

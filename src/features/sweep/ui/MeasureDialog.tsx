@@ -10,7 +10,7 @@ import { useSweepStore, useRunConfig, type SweepResult, type SweepState } from '
 import { describeSetting, formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
+import { EmptyState } from '../../../ui/kit/Panel.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { protocolHelpOf } from '../../../protocols/help.ts';

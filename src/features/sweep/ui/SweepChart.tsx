@@ -6,7 +6,7 @@ import type { ConfigFieldName } from '../../../core/sim/types.ts';
 import type { SettingValue } from '../model/sweep.ts';
 import { findNearestValue, makeSweepXAxis, makeYAxis } from '../../../ui/kit/axis.ts';
 import type { ChartDimensions, ChartXAxis, ChartYAxis } from '../../../ui/kit/axis.ts';
-import { useElementMetrics } from '../../../ui/kit/use-width.ts';
+import { useElementMetrics } from '../../../ui/kit/observe-size.ts';
 import { formatInteger } from '../../../base/index.ts';
 import { describeSweepChart, type SweepChartData, type SweepChartPoint } from './sweep-charts.ts';
 import { formatSweepValue, displayUnitOf, serializeSweepValue } from './values.ts';

@@ -15,7 +15,7 @@ import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.t
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import { sweepToCsv } from './csv.ts';
 import { formatSweepValue } from './values.ts';
-import { copyWithNotice } from '../../../ui/state/clipboard.ts';
+import { copyWithNotice } from '../../../ui/state/share.ts';
 import { sampleOfPoint } from './sweep-charts.ts';
 import { formatSampleRange, sampleMean } from '../../../core/metrics/seed-statistics.ts';
 

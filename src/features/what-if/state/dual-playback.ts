@@ -3,9 +3,8 @@
 import { create } from 'zustand';
 import type { Micros } from '../../../base/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { FrameSource } from '../../../ui/state/frame-source.ts';
+import { FrameSource, makeBrowserPaintDeps, makePaintScheduler } from '../../../ui/state/frame-source.ts';
 import { reportDisplayError } from '../../../ui/state/run-state.ts';
-import { makeBrowserPaintDeps, makePaintScheduler } from '../../../ui/state/paced-frames.ts';
 import type { ComparisonFrames, ComparisonFramesRequest } from '../job/what-if-types.ts';
 
 interface DualPlaybackState {

@@ -6,7 +6,7 @@ import { printCondition, withDefaultNotation } from '../../../core/scenario/cond
 import { type ConfigChange } from '../../../core/scenario/config-change.ts';
 import { printComparisonSpec, parseComparisonSpec } from '../model/comparison-spec.ts';
 import type { ScriptActionDescription, WhatIfExportFile, WhatIfViewModel, WhatIfProgress } from '../job/what-if-types.ts';
-import { closeDialog } from '../../../ui/state/ui-state.ts';
+import { closeDialog, setUrlParam, useUrlParams } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { downloadText, openTraceFile } from '../../../ui/state/run-files.ts';
 import { scopeToRun } from '../../../ui/state/run-scope.ts';
@@ -14,8 +14,7 @@ import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { JobWorker } from '../../../runtime/jobs/run-job.ts';
 import { startDualPlayback, endDualPlayback, receiveComparisonFrames } from './dual-playback.ts';
-import { setUrlParam, useUrlParams } from '../../../ui/state/url-params.ts';
-import { copyWithNotice } from '../../../ui/state/clipboard.ts';
+import { copyWithNotice } from '../../../ui/state/share.ts';
 
 export interface WhatIfState {
   readonly change: ConfigChange;

@@ -15,7 +15,7 @@ import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { formatSpeed } from '../../../ui/kit/format.ts';
 import { Menu } from '../../../ui/kit/Menu.tsx';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
-import { useElementMetrics } from '../../../ui/kit/use-width.ts';
+import { useElementMetrics } from '../../../ui/kit/observe-size.ts';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { layoutTimelineMarkers, layoutLeaderSpans, describeTimelineMarkers, markerColorIndex } from '../../../ui/panels/timeline/layout.ts';
 import type { TimeToPixels } from '../../../ui/panels/timeline/layout.ts';

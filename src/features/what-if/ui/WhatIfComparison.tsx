@@ -12,13 +12,12 @@ import { protocolUiTextsOf, DEFAULT_PROTOCOL } from '../../../protocols/catalog.
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import type { SeedTable } from '../model/seed-repetitions.ts';
-import { TableHead } from '../../../ui/kit/TableHead.tsx';
-import { TextList } from '../../../ui/kit/TextList.tsx';
+import { TableHead, TextList } from '../../../ui/kit/Lists.tsx';
 import { useState, type ReactNode } from 'react';
 import { dualFrameSources, useDualPlayback } from '../state/dual-playback.ts';
 import { describeLeadership } from '../../../core/view/describe-cluster.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { Segmented } from '../../../ui/kit/Field.tsx';
 import { clusterSizeCategory, useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { TrafficBoard } from '../../../ui/panels/cluster/TrafficBoard.tsx';
 

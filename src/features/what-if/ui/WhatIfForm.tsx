@@ -12,12 +12,10 @@ import { canApplyWithoutRestart, type ConfigChange } from '../../../core/scenari
 import { FieldControl } from '../../../ui/panels/controls/FieldControl.tsx';
 import { configFieldsInGroup, formatFieldValue, formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import type { ConfigFieldGroup, FieldValue } from '../../../ui/panels/controls/field-values.ts';
-import { Select } from '../../../ui/kit/ChoiceControls.tsx';
-import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { Segmented, Select, TextField } from '../../../ui/kit/Field.tsx';
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import type { ScriptActionDescription } from '../job/what-if-types.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
-import { TextField } from '../../../ui/kit/Field.tsx';
 
 const COMMON_FIELDS: readonly ConfigFieldName[] = ['protocol', 'syncMicros', 'delayMicros', 'window', 'nodes'];
 const GROUPS: readonly (readonly [ConfigFieldGroup, string])[] = [

@@ -1,18 +1,15 @@
 // Shows which invariants hold at the playhead, how often each was evaluated, and the two conflicting facts of a violation.
 import { Check, CircleDashed, OctagonAlert } from 'lucide-react';
 import { selectItem } from '../../state/actions.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useProtocolTexts, useRunState } from '../../state/run-state.ts';
 import type { Violation } from '../../../core/sim/types.ts';
 import type { InvariantCheckViewModel } from '../../../core/view/frame.ts';
 import { violatedInvariantName } from '../../../core/view/labels.ts';
 import { Button } from '../../kit/Button.tsx';
-import { EmptyState } from '../../kit/EmptyState.tsx';
+import { EmptyState, HiddenByQuestion, Section } from '../../kit/Panel.tsx';
 import { formatEventNumber, renumberEvents, formatInteger, formatAddress, pluralize } from '../../../base/index.ts';
-import { Section } from '../../kit/Panel.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { HistoryCheck } from './HistoryCheck.tsx';
-import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
 import { isViolationAhead } from '../../../core/view/board/board-frame.ts';
 import { goToViolation } from '../../state/step-playback.ts';
 import './checks.css';

@@ -5,12 +5,11 @@ import { Check, CircleDashed, OctagonAlert, ScanSearch, ZoomIn } from 'lucide-re
 import { formatTime } from '../../../base/index.ts';
 import { seekToEvent } from '../../state/actions.ts';
 import { runLinearizabilityCheck, revealNonlinearizableWindow, useLinearizabilityCheck } from '../../state/history-check.ts';
-import { currentBranchKey, useRunState } from '../../state/run-state.ts';
+import { currentBranchKey, currentProtocolTexts, useRunState } from '../../state/run-state.ts';
 import type { LinearizabilityReport, NonlinearizableWindow, RunViewModel } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import {
   describeCheckedOperations,
   formatHistoryResult,
@@ -24,7 +23,7 @@ import type { TimelineMarkerKind } from '../../../core/narration/described-event
 import * as geometry from '../timeline/layout.ts';
 import type { TimeToPixels } from '../timeline/layout.ts';
 import { TimelineMarkerIcon } from '../timeline/marker-icons.tsx';
-import { useElementMetrics } from '../../kit/use-width.ts';
+import { useElementMetrics } from '../../kit/observe-size.ts';
 import { LeaderBars } from '../timeline/LeaderBars.tsx';
 import '../timeline/timeline.css';
 

@@ -11,7 +11,7 @@ import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import type { FrameSource } from '../../state/frame-source.ts';
 import { useBoardSize } from '../guided/use-board-size.ts';
 import { usePlayhead } from '../guided/use-playhead.ts';
-import { TextList } from '../../kit/TextList.tsx';
+import { TextList } from '../../kit/Lists.tsx';
 import '../guided/board.css';
 
 interface TrafficBoardProps extends Pick<BoardTraffic, 'pointedFlight' | 'command'> {

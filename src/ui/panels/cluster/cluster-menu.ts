@@ -3,7 +3,7 @@ import { HardDrive, Plus, Unlink, Waypoints } from 'lucide-react';
 import { addNode, sendSimInput, sendSimInputs } from '../../state/actions.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { hasNetworkFault, describeInFlightMessage, describeNodeStatus } from '../../../core/view/describe-cluster.ts';
-import type { MenuItem } from '../../kit/menu.ts';
+import type { MenuItem } from '../../kit/Menu.tsx';
 import { openDiskDialog } from '../../state/ui-state.ts';
 import { getDiskActions, getMessageActions, clusterActionForCommand, disableAction, getNodeActions } from './cluster-actions.ts';
 import type { ClusterAction } from './cluster-actions.ts';

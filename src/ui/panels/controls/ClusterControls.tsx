@@ -6,8 +6,8 @@ import { describeRuleSwitch, describeUnsafeQuorums, isUnsafeConfig, repliesBefor
 import type { ConfigFieldName, WorldConfig } from '../../../core/sim/index.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { useRunState } from '../../state/run-state.ts';
-import { Button } from '../../kit/Button.tsx';
-import { ToggleSwitch } from '../../kit/ChoiceControls.tsx';
+import { Button, CommandButton } from '../../kit/Button.tsx';
+import { ToggleSwitch } from '../../kit/Field.tsx';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { protocolHelpOf } from '../../../protocols/help.ts';
 import * as worldDraft from './world-draft.ts';
@@ -18,13 +18,12 @@ import { DraftConfigField, FieldSections, LiveFields, REQUIRES_NEW_RUN_HINT, APP
 import { MembershipControls } from './MembershipControls.tsx';
 import { formatAddress } from '../../../base/index.ts';
 import type { NodeViewModel } from '../../../core/view/frame.ts';
-import { CommandButton } from '../../kit/CommandButton.tsx';
 import { getCommand, isRunEditable, runCommand } from '../../state/commands.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import './node-faults.css';
 import { openNewCluster } from '../../state/actions.ts';
 import { Dialog } from '../../kit/Dialog.tsx';
-import { ErrorMessage } from '../../kit/ErrorMessage.tsx';
+import { ErrorMessage } from '../../kit/Status.tsx';
 
 /** Switches that disable safety rules, to show their purpose. They apply only to a new simulation, which is labeled as broken. */
 function RuleSwitches() {

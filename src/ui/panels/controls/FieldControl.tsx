@@ -5,8 +5,7 @@ import { CONFIG_FIELDS, DEFAULT_CONFIG, validateConfigField, type ConfigFieldNam
 import { setConfigField } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { IconButton } from '../../kit/Button.tsx';
-import { Segmented, Select, ToggleSwitch } from '../../kit/ChoiceControls.tsx';
-import { NumberField, TextField } from '../../kit/Field.tsx';
+import { NumberField, Segmented, Select, TextField, ToggleSwitch } from '../../kit/Field.tsx';
 import { Slider } from '../../kit/Slider.tsx';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import {

@@ -7,9 +7,8 @@ import type { ConfigFieldName, SimulationInput, StandingLoss, WorldConfig } from
 import { suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import { describeStandingLosses } from '../../../core/view/describe-cluster.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { Button } from '../../kit/Button.tsx';
-import { Select } from '../../kit/ChoiceControls.tsx';
-import { CommandButton } from '../../kit/CommandButton.tsx';
+import { Button, CommandButton } from '../../kit/Button.tsx';
+import { Select } from '../../kit/Field.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { sendSimInput, sendSimInputs } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';

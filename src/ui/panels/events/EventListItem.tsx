@@ -10,7 +10,7 @@ import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { MAX_EMPTY_RESULT_PAGES, type EventFeed, type LoadedEventRange } from './feed.ts';
 import type { FollowPlayheadState } from './use-list-scroll.ts';
 import { splitTextForHighlight, type EventListRow } from './rows.ts';
-import { useMessageDetails } from '../../state/message-details.ts';
+import { useMessageDetails } from '../../state/use-reply.ts';
 
 export interface EventFeedProps {
   readonly range: LoadedEventRange;

@@ -2,7 +2,7 @@
 import { useEffect, useCallback, useMemo, useRef, useState, type RefObject } from 'react';
 import { defaultRangeExtractor, useVirtualizer, type Virtualizer } from '@tanstack/react-virtual';
 import { useRunState } from '../../state/run-state.ts';
-import { useElementMetrics } from '../../kit/use-width.ts';
+import { useElementMetrics } from '../../kit/observe-size.ts';
 import { MAX_EMPTY_RESULT_PAGES, type EventFeed, type LoadedEventRange } from './feed.ts';
 import { eventRowKey, type EventListRow } from './rows.ts';
 

@@ -7,12 +7,12 @@ import { describeBoard, drawBoard, type BoardDrawing } from '../../../core/view/
 import { ENTRY_SECONDS, sceneDuringMotion } from '../../../core/view/board/motion.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { EmptyState } from '../../kit/EmptyState.tsx';
-import { lazyComponent } from '../../kit/lazy-component.ts';
+import { EmptyState } from '../../kit/Panel.tsx';
+import { lazyComponent } from '../../state/feature-registry.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { frameSource } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { finishMotion, useStepMotion, type PlayingMotion } from '../../state/step-motion.ts';
+import { finishMotion, useStepMotion, type PlayingMotion } from '../../state/step-playback.ts';
 import { useUiState, type UiState } from '../../state/ui-state.ts';
 import { useWhyQuestion, type OpenQuestion } from '../../state/why-question.ts';
 import { BoardTargets } from './BoardTargets.tsx';

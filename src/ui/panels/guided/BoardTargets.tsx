@@ -8,7 +8,7 @@ import { listLinks } from '../../../core/view/board/draw-flows.ts';
 import { describeClientFrame, describeInFlightMessage, describeNodeFrame, summarizeNode } from '../../../core/view/describe-cluster.ts';
 import type { CenteredBox } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { openMenu } from '../../kit/menu.ts';
+import { openMenu } from '../../kit/Menu.tsx';
 import { selectItem } from '../../state/actions.ts';
 import { latestSimFrame } from '../../state/frame-source.ts';
 import { useIsHiddenByQuestion } from '../../state/open-question.ts';

@@ -1,19 +1,15 @@
 // The current step's headline and reason, and the buttons that show its rule and the legend.
 import { Suspense, type ReactNode } from 'react';
-import { Button } from '../../kit/Button.tsx';
-import { CommandButton } from '../../kit/CommandButton.tsx';
-import { lazyComponent } from '../../kit/lazy-component.ts';
+import { Button, CommandButton } from '../../kit/Button.tsx';
+import { lazyComponent, useInstructionPanel } from '../../state/feature-registry.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { returnToQuestion, useWhyQuestion } from '../../state/why-question.ts';
 import { explainFrame } from './explain-frame.ts';
-import { HIDDEN_EXPLANATION, useIsHiddenByQuestion } from '../../state/open-question.ts';
-import { useSequenceGuide } from '../../state/sequence-guide.ts';
+import { HIDDEN_EXPLANATION, useCurrentBookmark, useIsHiddenByQuestion } from '../../state/open-question.ts';
+import { useSequenceGuide, useStepPlayback } from '../../state/step-playback.ts';
 import { GlossaryText } from './GlossaryText.tsx';
 import { MotionNote } from './MotionNote.tsx';
-import { useInstructionPanel } from '../../state/active-guide.ts';
-import { useCurrentBookmark } from '../../state/current-bookmark.ts';
-import { useStepPlayback } from '../../state/step-playback.ts';
 
 const StoryEnding = lazyComponent(async () => (await import('./StoryEnding.tsx')).StoryEnding);
 const WaitingRunHint = lazyComponent(async () => (await import('./WaitingRunHint.tsx')).WaitingRunHint);

@@ -2,7 +2,7 @@
 import { fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { glossaryOf } from '../../../core/narration/glossary.ts';
-import { useTooltipStore } from '../../kit/tooltip-store.ts';
+import { useTooltipStore } from '../../kit/Tooltip.tsx';
 import { GlossaryText, listLinkedTerms } from './GlossaryText.tsx';
 
 it.each(['multi-paxos', 'raft'] as const)('links only terms that the glossary of %s defines', (protocol) => {

@@ -2,7 +2,7 @@
 import { useEffect, type KeyboardEvent, type MouseEvent } from 'react';
 import { capitalize, notate, verbatim } from '../../../base/index.ts';
 import { DEFAULT_PROTOCOL, protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
-import { hideTooltip, showTooltip, useTooltipStore } from '../../kit/tooltip-store.ts';
+import { hideTooltip, showTooltip, useTooltipStore } from '../../kit/Tooltip.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { queueAnnouncement } from '../../state/announcements.ts';
 import { useRunState } from '../../state/run-state.ts';

@@ -1,13 +1,11 @@
 // The guided view: the board, a few actions, and the explanation of the current step. `StepBar` moves between the steps.
 import { Suspense, useEffect, useState } from 'react';
-import { NoticeBoundary } from '../../kit/Boundaries.tsx';
-import { lazyComponent } from '../../kit/lazy-component.ts';
-import { listFeatureHooks } from '../../state/feature-registry.ts';
+import { NoticeBoundary } from '../../kit/Panel.tsx';
+import { lazyComponent, listFeatureHooks, type InstructionPanelSpec } from '../../state/feature-registry.ts';
 import { useRunState, useFrozenEngine } from '../../state/run-state.ts';
 import { toggleRule, useShownRule, crashLeaderMidWrite } from '../../state/step-playback.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useWhyQuestion } from '../../state/why-question.ts';
-import type { InstructionPanelSpec } from '../../state/feature-hooks.ts';
 import { Board } from './Board.tsx';
 import { Explanation } from './Explanation.tsx';
 import { useIsHiddenByQuestion } from '../../state/open-question.ts';

@@ -1,8 +1,7 @@
 // What a visitor can do after an opening story: three experiments, and the path through the lessons.
 import type { Frame } from '../../../core/view/frame.ts';
 import { DEFAULT_PROTOCOL, PROTOCOL_CATALOG } from '../../../protocols/catalog.ts';
-import { Button } from '../../kit/Button.tsx';
-import { CommandButton } from '../../kit/CommandButton.tsx';
+import { Button, CommandButton } from '../../kit/Button.tsx';
 import { crashNode, restartNode } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 

@@ -4,7 +4,7 @@ import { formatDuration, formatTime, isClient, formatAddress, type EventNumber }
 import { useLayoutEffect, useRef, useState } from 'react';
 import { seekToEvent } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
-import { useMessageDetails, type MessageDetails } from '../../state/message-details.ts';
+import { useMessageDetails, type MessageDetails } from '../../state/use-reply.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { MessageViewModel, Frame } from '../../../core/view/frame.ts';
 import { messageProgress } from '../../../core/view/flight-motion.ts';

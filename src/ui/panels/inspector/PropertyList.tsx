@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { BallotViewModel } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
-import { Fact } from '../../kit/Fact.tsx';
+import { Fact } from '../../kit/Lists.tsx';
 import type { ClusterAction } from '../cluster/cluster-actions.ts';
 
 export type PropertyEntry = readonly [name: ReactNode, value: ReactNode];

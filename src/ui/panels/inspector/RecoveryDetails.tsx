@@ -2,7 +2,7 @@
 // engine supplies the descriptions.
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
-import { Fact } from '../../kit/Fact.tsx';
+import { Fact } from '../../kit/Lists.tsx';
 import { seekToEvent, selectItem, showRecovery } from '../../state/actions.ts';
 import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -10,10 +10,9 @@ import { ToolButton } from '../ToolButton.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { formatInteger, formatTime } from '../../../base/index.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { useProtocolTexts, useRunState } from '../../state/run-state.ts';
 import { InspectorSummary } from './PropertyList.tsx';
 import './recovery.css';
-import { useRunState } from '../../state/run-state.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { engine } from '../../state/engine-client.ts';

@@ -9,8 +9,8 @@ import { ToolButton } from '../ToolButton.tsx';
 import { formatInteger, formatNodeList, pluralize } from '../../../base/index.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { useLatestReply } from '../../state/use-reply.ts';
-import { TableHead } from '../../kit/TableHead.tsx';
-import { ErrorMessage } from '../../kit/ErrorMessage.tsx';
+import { TableHead } from '../../kit/Lists.tsx';
+import { ErrorMessage } from '../../kit/Status.tsx';
 
 type StoredRows = EngineReplies['stored-rows']['rows'];
 

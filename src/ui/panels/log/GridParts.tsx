@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import { capitalize } from '../../../base/index.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { useProtocolTexts } from '../../state/run-state.ts';
 import type { Frame, LogViewModel, NodeViewModel } from '../../../core/view/frame.ts';
 import { formatCheckpointValues } from '../../../core/view/labels.ts';
 import { configurationStartSlots, logRowRoleLabel } from '../../../core/view/describe-log.ts';

@@ -2,11 +2,11 @@
 // overrides it.
 import { useEffect, useRef, useState } from 'react';
 import { showLogOrSpaceTimeView, useUiState, type UiState } from '../../state/ui-state.ts';
-import { PanelBoundary } from '../../kit/Boundaries.tsx';
-import { KeyHint } from '../../kit/KeyHint.tsx';
-import { Segmented } from '../../kit/Segmented.tsx';
+import { PanelBoundary } from '../../kit/Panel.tsx';
+import { KeyHint } from '../../kit/Button.tsx';
+import { Segmented } from '../../kit/Field.tsx';
 import { LogGrid } from './LogGrid.tsx';
-import { lazyComponent } from '../../kit/lazy-component.ts';
+import { lazyComponent } from '../../state/feature-registry.ts';
 
 const SpaceTime = lazyComponent(async () => (await import('../space-time/SpaceTimePanel.tsx')).SpaceTimePanel);
 

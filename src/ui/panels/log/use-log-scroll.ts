@@ -3,7 +3,7 @@ import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { firstSlotAfterScroll } from './columns.ts';
 import { engine } from '../../state/engine-client.ts';
-import { coalesceCalls } from '../../state/coalesce-calls.ts';
+import { coalesceCalls } from '../../state/throttle.ts';
 
 const PIXELS_PER_SLOT = 36;
 const PIXELS_PER_LINE = 20;

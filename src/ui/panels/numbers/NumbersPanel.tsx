@@ -4,17 +4,15 @@ import { capitalize, formatDuration, formatInteger, formatTime, formatAddress } 
 import { Suspense } from 'react';
 import { ChartNoAxesColumn } from 'lucide-react';
 import type { RecentMetrics } from '../../../core/metrics/counters.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useRunState, useProtocolTexts } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { fieldChoiceLabel } from '../controls/field-values.ts';
-import { EmptyState } from '../../kit/EmptyState.tsx';
-import { Section } from '../../kit/Panel.tsx';
+import { EmptyState, Section } from '../../kit/Panel.tsx';
 import { currentMembers } from '../controls/MembershipControls.tsx';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { describeReadCost, compareWithPredictedMetrics, describeThroughputLimits, type MetricComparison } from './model-comparison.ts';
-import { CommandButton } from '../../kit/CommandButton.tsx';
-import { lazyComponent } from '../../kit/lazy-component.ts';
-import { TableHead } from '../../kit/TableHead.tsx';
+import { CommandButton } from '../../kit/Button.tsx';
+import { lazyComponent } from '../../state/feature-registry.ts';
+import { TableHead } from '../../kit/Lists.tsx';
 import './numbers.css';
 
 const OverTime = lazyComponent(async () => (await import('./TrendSection.tsx')).TrendSection);

@@ -8,8 +8,8 @@ import { seekTime } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
 import type { LeaderSpan, TrendViewModel } from '../../../runtime/host/protocol.ts';
 import { makeYAxis, type ChartDimensions } from '../../kit/axis.ts';
-import { useElementMetrics } from '../../kit/use-width.ts';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { useElementMetrics } from '../../kit/observe-size.ts';
+import { useProtocolTexts } from '../../state/run-state.ts';
 import { formatTrendBin, stepChartPath, TREND_CHARTS, metricValuesPerBin, type TrendChartSpec } from './trend-rows.ts';
 import { makeScrubHandlers } from '../../kit/scrub.ts';
 

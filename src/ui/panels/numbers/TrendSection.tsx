@@ -8,8 +8,8 @@ import type { LeaderSpan, TrendViewModel } from '../../../runtime/host/protocol.
 import { Section } from '../../kit/Panel.tsx';
 import { trendBinAt, lastLeaderInRange, formatTrendBin, TREND_CHARTS } from './trend-rows.ts';
 import { TrendCharts } from './TrendCharts.tsx';
-import { TableHead } from '../../kit/TableHead.tsx';
-import { ErrorMessage } from '../../kit/ErrorMessage.tsx';
+import { TableHead } from '../../kit/Lists.tsx';
+import { ErrorMessage } from '../../kit/Status.tsx';
 import './over-time.css';
 
 const NO_LEADER_SPANS: readonly LeaderSpan[] = [];

@@ -16,9 +16,8 @@ import {
   roundTripBetween,
   type CloudRegion,
 } from '../../../core/sim/regions.ts';
-import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
+import { Segmented, Select, TextField } from '../../kit/Field.tsx';
 import { listNodeAndClientAddresses, moveToRegion, unorderedPairs, setRegionRoundTrip } from './edits.ts';
-import { TextField } from '../../kit/Field.tsx';
 import './regions.css';
 
 /** Region coordinates in degrees east and south, the coordinate system of the whole map. */

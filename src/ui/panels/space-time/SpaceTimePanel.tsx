@@ -2,9 +2,8 @@
 // user moves the view.
 import { useEffect, useState, type ReactNode } from 'react';
 import { Waypoints, ArrowRightToLine, HeartPulse, ImageDown, Maximize2, Users, ZoomIn, ZoomOut } from 'lucide-react';
-import { useRunState } from '../../state/run-state.ts';
-import { EmptyState } from '../../kit/EmptyState.tsx';
-import { Panel } from '../../kit/Panel.tsx';
+import { currentProtocolTexts, useProtocolTexts, useRunState } from '../../state/run-state.ts';
+import { EmptyState, HiddenByQuestion, Panel } from '../../kit/Panel.tsx';
 import { findSelectedDiagramItem, resetDiagramView, exportDiagram, zoomDiagram, DIAGRAM_ZOOM_STEP } from './diagram-actions.ts';
 import { diagramItemEventNumber, describeDiagramItem, useEventDescription, DiagramCanvas } from './DiagramCanvas.tsx';
 import { Status } from '../../kit/Status.tsx';
@@ -15,10 +14,8 @@ import { useUiState } from '../../state/ui-state.ts';
 import { visibleTimeRange } from '../../../core/view/space-time/layout.ts';
 import { describeDiagramRange, describeCausalPast, describeTruncatedRange } from '../../../core/view/space-time/describe-diagram.ts';
 import type { DiagramDescription } from '../../../core/view/space-time/describe-diagram.ts';
-import { currentProtocolTexts, useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useDiagram, type UseDiagramResult } from './use-diagram.ts';
-import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
-import { TextList } from '../../kit/TextList.tsx';
+import { TextList } from '../../kit/Lists.tsx';
 import './space-time.css';
 
 function DiagramToolbar({ diagram }: { readonly diagram: DiagramController }) {

@@ -8,13 +8,12 @@ import { openScenarioPaused, startPlayback } from '../../state/actions.ts';
 import { openDialog, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
-import { EmptyState } from '../../kit/EmptyState.tsx';
+import { EmptyState } from '../../kit/Panel.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
-import { ListCard } from '../../kit/ListCard.tsx';
+import { ListCard, TextList } from '../../kit/Lists.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { filterBuiltInScenarios, groupBuiltInScenarios } from './find-scenarios.ts';
-import { TextList } from '../../kit/TextList.tsx';
 import './start.css';
 
 export function ScenariosDrawer() {

@@ -5,12 +5,11 @@ import { Lightbulb, X } from 'lucide-react';
 import * as actions from '../../state/actions.ts';
 import { useUiState, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { Button } from '../../kit/Button.tsx';
+import { Button, KeyHint } from '../../kit/Button.tsx';
 import { ToolButton } from '../ToolButton.tsx';
-import { KeyHint } from '../../kit/KeyHint.tsx';
 import { formatSimulationStatus, describeOpeningProgress } from './describe-status.ts';
 import { suggestNextAction, type SuggestedAction } from './suggest.ts';
-import { useInstructionPanel } from '../../state/active-guide.ts';
+import { useInstructionPanel } from '../../state/feature-registry.ts';
 import { HIDDEN_EXPLANATION, useIsHiddenByQuestion } from '../../state/open-question.ts';
 import './start.css';
 

@@ -3,9 +3,8 @@
 import { Maximize2, ZoomIn, ZoomOut, CornerDownLeft, Ellipsis, GitCompareArrows, Pencil, Trash2 } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { scaleLinear } from 'd3-scale';
-import { bookmarksOnBranchPath } from '../../state/bookmark-path.ts';
+import { bookmarksOnBranchPath, currentProtocolTexts, useProtocolTexts, useRunState } from '../../state/run-state.ts';
 import { virtualNow } from '../../state/frame-source.ts';
-import { useRunState } from '../../state/run-state.ts';
 import type { RunViewModel, BookmarkViewModel, BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { formatTime, formatInteger, pluralize, verbatim, notate } from '../../../base/index.ts';
 import { goToBookmark } from '../../state/step-playback.ts';
@@ -19,13 +18,11 @@ import { TimelineMarkerIcon } from './marker-icons.tsx';
 import { TimelineAxis } from './TimelineAxis.tsx';
 import { visiblePlayheadX, TimelineTrack } from './TimelineTrack.tsx';
 import { useTimelineZoom, TIMELINE_ZOOM_STEP, type TimelineZoom } from './use-timeline-zoom.ts';
-import { useElementMetrics } from '../../kit/use-width.ts';
-import { useProtocolTexts, currentProtocolTexts } from '../../state/protocol-texts.ts';
+import { useElementMetrics } from '../../kit/observe-size.ts';
 import { ToolButton } from '../ToolButton.tsx';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import './timeline.css';
-import { Menu } from '../../kit/Menu.tsx';
-import type { MenuItem } from '../../kit/menu.ts';
+import { Menu, type MenuItem } from '../../kit/Menu.tsx';
 import { RenameField } from './RenameField.tsx';
 import { runCommand } from '../../state/commands.ts';
 

@@ -4,17 +4,16 @@ import { useState } from 'react';
 import { Goal, Play } from 'lucide-react';
 import { toDefaultCondition } from '../../../core/scenario/condition.ts';
 import { closeDialog } from '../../state/ui-state.ts';
-import { useRunState } from '../../state/run-state.ts';
-import { checkConditionAtPlayhead, runUntilCondition } from '../../state/run-until.ts';
+import { useProtocolTexts, useRunState } from '../../state/run-state.ts';
+import { checkConditionAtPlayhead, runUntilCondition } from '../../state/actions.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { TextField } from '../../kit/Field.tsx';
-import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { capitalize, type Slot } from '../../../base/index.ts';
 import { protocolInfoOf } from '../../../protocols/catalog.ts';
 import './until.css';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
-import { ErrorMessage } from '../../kit/ErrorMessage.tsx';
+import { ErrorMessage } from '../../kit/Status.tsx';
 
 /** Preset targets of the "Run until" dialog, and their conditions in the scenario language. */
 export const runUntilTargets = (t: ProtocolUiStrings) =>

@@ -1,10 +1,10 @@
 // Playback speed controls. The scale is logarithmic from 1/100 to 100, with real time in the middle.
 import { MAX_SPEED, MIN_SPEED, setSpeed } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { NoticeBoundary } from '../../kit/Boundaries.tsx';
+import { NoticeBoundary } from '../../kit/Panel.tsx';
 import { Menu } from '../../kit/Menu.tsx';
 import { formatSpeed, formatTimePerSecond } from '../../kit/format.ts';
-import { lazyComponent } from '../../kit/lazy-component.ts';
+import { lazyComponent } from '../../state/feature-registry.ts';
 
 // The slider library is large, so the page is drawn before it loads.
 const SpeedTrack = lazyComponent(async () => (await import('./SpeedTrack.tsx')).SpeedTrack);

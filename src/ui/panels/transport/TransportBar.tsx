@@ -2,15 +2,13 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import { Pause, Play, GitBranch, ChevronDown } from 'lucide-react';
 import { useRunState } from '../../state/run-state.ts';
-import { KeyHint } from '../../kit/KeyHint.tsx';
+import { CommandButton, CommandIconButton, IconButton, KeyHint } from '../../kit/Button.tsx';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import type { LayoutMode } from '../../kit/layout-mode.ts';
 import { pluralize, formatInteger, formatTime } from '../../../base/index.ts';
 import { onPaint } from '../../state/frame-source.ts';
 import { SpeedMenu, SpeedSlider } from './SpeedControls.tsx';
-import { CommandButton, CommandIconButton } from '../../kit/CommandButton.tsx';
 import { getCommand, isRunReady, runCommand } from '../../state/commands.ts';
-import { IconButton } from '../../kit/Button.tsx';
 import { Menu } from '../../kit/Menu.tsx';
 import './transport.css';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
-import { findAdjacentBookmark, bookmarkAt, bookmarksOnOtherBranches, bookmarksOnBranchPath } from './bookmark-path.ts';
+import { bookmarkAt, bookmarksOnBranchPath, bookmarksOnOtherBranches, findAdjacentBookmark } from './run-state.ts';
 
 const branch = (id: number, parent: number | null, forkEvent: number, current = false) => ({ id, parent, forkEvent, current });
 const bookmark = (branchId: number, event: number) => ({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findLinkReach, parseCourseAddress } from './link-address.ts';
+import { describeChatLinkLimits, findLinkReach, parseCourseAddress } from './share-actions.ts';
 
 describe('the reach of a link', () => {
   it.each([
@@ -29,4 +29,10 @@ describe('a course address', () => {
     'rejects %s',
     (typed) => expect(parseCourseAddress(typed).ok).toBe(false),
   );
+});
+
+it('lists the chat apps whose message limit a link exceeds', () => {
+  expect(describeChatLinkLimits(2_000)).toBe('');
+  expect(describeChatLinkLimits(2_001)).toMatch(/\(Discord allows 2,000 characters\)/);
+  expect(describeChatLinkLimits(5_000)).toMatch(/\(Discord allows 2,000 characters, Telegram allows 4,096\)/);
 });

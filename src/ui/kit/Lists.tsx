@@ -1,5 +1,49 @@
-// A list item that opens something: a scenario, a lesson, an exercise or a tool.
-import { useId, type ReactNode } from 'react';
+// Parts of lists and tables.
+import { useId, type HTMLAttributes, type ReactNode } from 'react';
+
+interface TextListProps extends HTMLAttributes<HTMLElement> {
+  readonly items: readonly string[];
+  readonly as?: 'ul' | 'ol';
+}
+
+export const TextList = ({ items, as: List = 'ul', ...rest }: TextListProps) => (
+  <List {...rest}>
+    {items.map((item, i) => (
+      <li key={i}>{item}</li>
+    ))}
+  </List>
+);
+
+/** One entry of a `<dl>`. */
+export const Fact = ({ name, value }: { readonly name: ReactNode; readonly value: ReactNode }) => (
+  <div>
+    <dt>{name}</dt>
+    <dd>{value}</dd>
+  </div>
+);
+
+interface TableHeadProps {
+  /** `false` omits a column, and null is an empty corner above the row headers. */
+  readonly columns: readonly (string | false | null)[];
+}
+
+/** A row of column headers. The explicit roles keep the table's semantics where CSS displays its rows as cards. */
+export const TableHead = ({ columns }: TableHeadProps) => (
+  <thead role="rowgroup">
+    <tr role="row">
+      {columns.map((name, i) => {
+        if (name === null) return <td key={i} />;
+        return (
+          name !== false && (
+            <th key={i} scope="col" role="columnheader">
+              {name}
+            </th>
+          )
+        );
+      })}
+    </tr>
+  </thead>
+);
 
 interface ListCardProps {
   readonly title: string;
@@ -16,6 +60,7 @@ interface ListCardProps {
   readonly children?: ReactNode;
 }
 
+/** A list item that opens something: a scenario, a lesson, an exercise or a tool. */
 export function ListCard({ title, label, description, status, isCompact = false, isCurrent = false, onOpen, children }: ListCardProps) {
   const id = useId();
   return (
