@@ -122,6 +122,7 @@ export interface FinishedWork {
   readonly name: string;
 }
 
+/** The optional fields of a manifest, through which the rest of the page calls the feature. */
 interface FeatureHooks {
   /** Runs while the engine starts. The router handles the page's URL only after the returned promise resolves. */
   readonly start?: () => void | Promise<void>;
