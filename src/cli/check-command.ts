@@ -2,7 +2,6 @@
 import { statSync } from 'node:fs';
 import { MAX_SCENARIO_CHARACTERS } from '../base/index.ts';
 import { looksLikeScenario } from '../core/syntax/detect-format.ts';
-import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { describeWrongKind, HISTORY_INVOCATION } from '../ui/state/file-kinds.ts';
 import { EventLogChecker, EVENT_LOG_RULES } from './check/events/event-log-checker.ts';
@@ -55,7 +54,7 @@ export async function checkCommand(options: CommandOptions<'check'>): Promise<Ex
     isEventFile ? checkEventLines(lines, reporter) : checkHistoryLines({ name, wrongKind }, lines, options, reporter);
   // The search blocks the event loop and no file is written, so signals keep their default effect of ending the process.
   const outcome = await withProgress('check', options.progress, work, { unit: 'lines', handleSignals: false });
-  for (const line of outcome.lines) printStdout(sanitizeForTerminal(line));
+  for (const line of outcome.lines) printStdout(line);
   return outcome.code;
 }
 

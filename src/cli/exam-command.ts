@@ -14,7 +14,7 @@ import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
 import { parseExamQuestions } from './exam-options.ts';
 import { printStderr, writeOutput } from './output.ts';
-import { withProgress } from './progress-reporter.ts';
+import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 
 const FORMATS_BY_EXTENSION: Readonly<Record<string, ExamFormat>> = { '.tex': 'latex', '.xml': 'moodle' };
 
@@ -35,23 +35,19 @@ export async function examCommand(options: CommandOptions<'exam'>): Promise<Exit
   const keyFile = request.format === 'moodle' ? null : (key ?? defaultKeyFile(out!));
   if (keyFile !== null && resolve(keyFile) === resolve(out ?? '-'))
     throw new UserFacingError(`${keyFile} is named for both the sheets and the answer key; expected two files.`);
-  await withProgress(
-    'exam',
-    progress,
-    async (reporter) => {
-      const variants: ExamVariant[] = [];
-      for (const variant of generateVariants(request)) {
-        reporter.report(variants.push(variant), request.variants);
-        await reporter.yieldToEventLoop();
-      }
-      if (keyFile === null) return writeOutput(out, [renderExamMoodleXml(request, variants)], reporter);
-      const sheets = await render(buildExamSheets(request, variants), request.format);
-      // The key is written first, so that there are never sheets without a key.
-      await writeOutput(keyFile, [await render(buildAnswerKey(request, variants), request.format)], reporter);
-      await writeOutput(out, [sheets], reporter);
-    },
-    { unit: 'variants' },
-  );
+  const work = async (reporter: ProgressReporter): Promise<void> => {
+    const variants: ExamVariant[] = [];
+    for (const variant of generateVariants(request)) {
+      reporter.report(variants.push(variant), request.variants);
+      await reporter.yieldToEventLoop();
+    }
+    if (keyFile === null) return writeOutput(out, [renderExamMoodleXml(request, variants)], reporter);
+    const sheets = await render(buildExamSheets(request, variants), request.format);
+    // The key is written first, so that there are never sheets without a key.
+    await writeOutput(keyFile, [await render(buildAnswerKey(request, variants), request.format)], reporter);
+    await writeOutput(out, [sheets], reporter);
+  };
+  await withProgress('exam', progress, work, { unit: 'variants' });
   if (options.seed === null) printStderr(`The seed is ${request.seed}. Keep it private: anyone who has it can generate the answers.`);
   if (options.seed === null && !options.givenKeys.includes('edition'))
     printStderr('For a new exam, add --edition 2: its variants need the same reasoning, and its options are harder to guess.');

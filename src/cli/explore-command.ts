@@ -21,8 +21,8 @@ import { protocolUiTextsOf } from '../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../core/narration/protocol-texts.ts';
 import { BOUND_OPTIONS, EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { runTask, withProgress, type ProgressReporter } from './progress-reporter.ts';
-import { printStderr, printStdout, writeOutput } from './output.ts';
-import { readTraceAndEngineVersion } from './files.ts';
+import { printStderr, printStdout, writeOutput, printJson } from './output.ts';
+import { withEngineVersion, readTraceSource } from './files.ts';
 import { findViolationCause } from '../core/trace/describe-engine-faults.ts';
 import { formatViolationCause } from '../runtime/traces/describe-run.ts';
 import { isFrozenEngine } from '../core/sim/engines.ts';
@@ -43,7 +43,7 @@ export async function exploreCommand(o: CommandOptions<'explore'>): Promise<Exit
     return { search, result };
   };
   const { search, result } = await withProgress('explore', o.progress, work, { unit: 'states' });
-  if (o.json) printStdout(JSON.stringify(toJsonReport(search, result)));
+  if (o.json) printJson(toJsonReport(search, result));
   else if (o.out !== '-' && o.scenario !== '-') printStdout(formatReport(title, search, result, o.events));
   const violation = result.shown.find(({ what }) => what.kind === 'violation');
   if (violation !== undefined) reportViolationCause(course, event, violation);
@@ -69,7 +69,7 @@ function reportViolationCause({ header, journal }: FlattenedRun, event: number, 
 }
 
 async function openOnBuiltInEngine(name: string): Promise<OpenedTraceOrScenario> {
-  const source = await readTraceAndEngineVersion(name);
+  const source = await withEngineVersion(readTraceSource(name));
   const { engine } = source;
   if (isFrozenEngine(engine)) {
     const advice = isTraceText(source.text) ? 'Convert it with' : 'Save it as a trace with `synod run`, then convert the trace with';

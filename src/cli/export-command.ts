@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { applyRunNotation, withOptionNotation } from './run-notation.ts';
 import { looksLikeVectorClockLog } from '../core/trace/external-log.ts';
 import { toSvg } from '../core/view/drawing/to-svg.ts';
-import { UserFacingError } from '../runtime/host/rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { traceToLessonText } from '../features/export/job/lesson.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { UsageError } from './arguments.ts';
@@ -110,8 +110,7 @@ function drawLogFile(path: string, text: string, { regex, delimiter, execution }
   const { executions, selected, log } = reading;
   if (executions.length > 1 && execution === null)
     printStderr(`${name} has ${executions.length} executions. Using “${executions[selected]}”; choose another with --execution.`);
-  if (!log.ok) throw new UserFacingError(`${name}: ${log.error}`);
-  return drawExternalLogImage(log.value, name, 'light');
+  return drawExternalLogImage(unwrapOrReject(log, `${name}: `), name, 'light');
 }
 
 /** Returns null at the time limit. A `vm` timeout interrupts even a single regular expression match. */

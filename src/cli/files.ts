@@ -12,26 +12,13 @@ import { detectTraceEngine, isTraceText } from '../runtime/engines/trace-engine.
 
 const CHUNK_BYTES = 1 << 20;
 
-export function readInputText(path: string, options: TextOptions = {}): string {
-  try {
-    return unwrapOrReject(decodeTextFile(readBounded(path), displayNameOf(path), options));
-  } catch (error) {
-    throw toReadError(path, error);
-  }
-}
-
-export function readInputBytes(path: string): Uint8Array {
-  try {
-    return readBounded(path);
-  } catch (error) {
-    throw toReadError(path, error);
-  }
-}
+export const readInputText = (path: string, options: TextOptions = {}): string =>
+  unwrapOrReject(decodeTextFile(readInputBytes(path), displayNameOf(path), options));
 
 export const displayNameOf = (path: string): string => (path === '-' ? 'Standard input' : path);
 
 /** Enforces `MAX_TEXT_FILE_BYTES` while reading, because the size of a pipe is not known in advance. */
-function readBounded(path: string): Uint8Array {
+export function readInputBytes(path: string): Uint8Array {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for (const chunk of readChunks(path)) {
@@ -75,9 +62,12 @@ export function* readInputLines(path: string): Generator<string> {
 /** Yields a file in chunks. The buffer is reused, so each chunk is valid only until the next. */
 function* readChunks(path: string): Generator<Buffer> {
   const chunk = Buffer.alloc(CHUNK_BYTES);
-  const fd = path === '-' ? 0 : openSync(path, 'r');
+  let fd = 0;
   try {
+    if (path !== '-') fd = openSync(path, 'r');
     for (let n = readChunk(fd, chunk); n > 0; n = readChunk(fd, chunk)) yield chunk.subarray(0, n);
+  } catch (error) {
+    throw toReadError(path, error);
   } finally {
     if (fd !== 0) closeSync(fd);
   }
@@ -131,16 +121,12 @@ export const warningPrinterFor =
 
 /** Throws if no engine can run the scenario. Warnings and a fallback to a legacy engine are reported on stderr. */
 export async function engineForScenario({ name, text }: TraceOperationInput, options?: ChooseEngineOptions): Promise<EngineChoice> {
-  const choice = await chooseEngine([text], { ...options, warn: warningPrinterFor(name) });
-  if (!choice.ok) throw new UserFacingError(`${name}: ${choice.error}`);
-  if (choice.value.notice !== null) printStderr(`${name}: ${choice.value.notice}`);
-  return choice.value;
+  const choice = unwrapOrReject(await chooseEngine([text], { ...options, warn: warningPrinterFor(name) }), `${name}: `);
+  if (choice.notice !== null) printStderr(`${name}: ${choice.notice}`);
+  return choice;
 }
 
-/** Reads a trace or a scenario. The result can be passed to `loadTraceOperations` and to the functions that it returns. */
-export const readTraceAndEngineVersion = async (name: string, branch: string | null = null): ReturnType<typeof withEngineVersion> =>
-  withEngineVersion(readTraceSource(name, branch));
-
+/** The result can be passed to `loadTraceOperations` and to the functions that it returns. */
 export async function withEngineVersion(source: TraceOperationInput): Promise<TraceOperationInput & { readonly engine: number }> {
   if (isTraceText(source.text)) return { ...source, engine: detectTraceEngine(source.text) };
   const { engine, runs } = await engineForScenario(source);

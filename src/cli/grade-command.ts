@@ -18,7 +18,7 @@ import { describeGradeNotes, feedbackOf, maxPointsOf, NO_MARK, scoreClass } from
 import type { Score, ScoreInput } from '../features/homework/gradebook/scores.ts';
 import { summarizeSubmission } from '../features/homework/job/grading.ts';
 import { toBaseAssignment } from '../features/homework/job/variants.ts';
-import { printStderr } from './output.ts';
+import { printStderr, printJson } from './output.ts';
 import { withProgress, runEngineTask } from './progress-reporter.ts';
 import { findChallengeWarnings } from '../runtime/traces/challenge-warnings.ts';
 import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
@@ -26,7 +26,7 @@ import { open } from 'node:fs/promises';
 import { makeUnusableSubmission } from '../features/homework/submissions/submission-content.ts';
 import { UNKNOWN_SUBMISSION_OWNER } from '../features/homework/submissions/submission-owners.ts';
 import type { ByteSource } from '../features/homework/submissions/zip-reader.ts';
-import { isUserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
+import { unwrapOrReject, catchRejection } from '../runtime/host/rejected-error.ts';
 
 type ScoreFields = Pick<Score, 'idCheck' | 'goalPoints' | 'answerPoints' | 'points' | 'maxPoints' | 'comment'>;
 
@@ -78,9 +78,7 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   const filled = gradebook === null || plan === null || out === null ? null : await gradebooks.writeGradebook(gradebook, plan, scores, out);
   const summary = filled?.summary ?? '';
   if (!json) process.stdout.write(sanitizeForTerminal(formatGradeTable(challenge, grades) + listOtherFiles(otherFiles) + summary));
-  process.stdout.write(
-    `${JSON.stringify({ challenge: challenge.title, grades, otherFiles, ...(filled !== null && { gradebook: filled.result }) })}\n`,
-  );
+  printJson({ challenge: challenge.title, grades, otherFiles, ...(filled !== null && { gradebook: filled.result }) });
   return grades.every((g) => g.verdict === 'passed') ? EXIT_CODES.success : EXIT_CODES.problemFound;
 }
 
@@ -162,8 +160,6 @@ function formatGradeTable({ title }: GradableAssignment, grades: readonly GradeR
   return `${[title, `${'trace'.padEnd(width)}${authorCell('author')}  verdict  acts          ms    points  why`, ...rows.map(oneLine)].join('\n')}\n`;
 }
 
-// Resolves the arguments of `grade` to files for the submission reader, which is shared with the app.
-
 interface CliSubmissionFile extends SubmissionFile {
   /** Index of the command-line argument (file, folder or archive) that the submission came from. */
   readonly argument: number;
@@ -171,7 +167,7 @@ interface CliSubmissionFile extends SubmissionFile {
   readonly isNamed: boolean;
 }
 
-/** Returns the files in the order of the arguments. */
+/** Resolves the arguments to files with the submission reader, which is shared with the app. The files keep the arguments' order. */
 async function readGradeArguments(names: readonly string[]): Promise<readonly CliSubmissionFile[]> {
   const inputs = names.flatMap((name, argument) => filesOf(name).map((file) => ({ ...file, argument })));
   const byArgument = names.map((): SubmissionFile[] => []);
@@ -196,12 +192,8 @@ const makeRejectedSubmissionFile = (path: string, refusal: string): SubmissionFi
 /** A submission named on the command line may also be a built-in scenario, a pipe, or a scenario with no title or cluster. */
 function readNamed(file: SubmissionFile): SubmissionFile {
   if (file.text !== null) return file;
-  try {
-    return { ...file, kind: 'scenario', text: readScenarioText(file.path), refusal: '' };
-  } catch (error) {
-    if (!isUserFacingError(error)) throw error;
-    return { ...file, refusal: file.refusal || error.message };
-  }
+  const text = catchRejection(() => readScenarioText(file.path));
+  return text.ok ? { ...file, kind: 'scenario', text: text.value, refusal: '' } : { ...file, refusal: file.refusal || text.error };
 }
 
 function filesOf(name: string): readonly SubmissionInputFile[] {

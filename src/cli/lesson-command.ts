@@ -1,21 +1,19 @@
 // `synod lesson`: validates each lesson file on the engine that it needs, and prints each error with its line number.
 import { estimateLessonMinutes } from '../features/lessons/model/duration.ts';
 import { parseLesson, type LessonParseResult } from '../features/lessons/model/parse-lesson.ts';
-import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { describeWrongKind } from '../ui/state/file-kinds.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { readInputText } from './files.ts';
 import { printStdout, printStderr } from './output.ts';
-import { ok, errorResult, type Result } from '../base/index.ts';
 import { chooseEngine, scenarioTextForEngine } from '../runtime/engines/choose-engine.ts';
-import type { TraceOperations, RunCursor } from '../runtime/engines/engine.ts';
+import type { RunCursor } from '../runtime/engines/engine.ts';
 import { checkLesson } from '../features/lessons/model/check-lesson.ts';
 import { errorToDiagnostic } from '../features/lessons/model/lesson-scenarios.ts';
 import { lastLessonStopPerRun } from '../features/lessons/model/stop-scenario.ts';
 import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import type { Frame } from '../core/view/frame.ts';
-import { isUserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
+import { unwrapOrReject, catchRejection } from '../runtime/host/rejected-error.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { ENGINE_VERSION } from '../core/sim/engines.ts';
 import type { LessonDiagnostic } from '../features/lessons/model/diagnostics.ts';
@@ -28,19 +26,19 @@ export async function lessonCommand({ files }: CommandOptions<'lesson'>): Promis
     const wrongKind = read.lesson === null ? describeWrongKind(text, 'The file', ['lesson']) : null;
     if (wrongKind !== null) {
       mistakeCount++;
-      printStdout(sanitizeForTerminal(`${file}:1: ${wrongKind}`));
+      printStdout(`${file}:1: ${wrongKind}`);
       continue;
     }
     const { mistakes } = await validateLessonOnAnyEngine(file, read);
     printLessonWarnings(file, read);
     mistakeCount += mistakes.length;
-    for (const { line, message } of mistakes) printStdout(sanitizeForTerminal(`${file}:${line}: ${message}`));
+    for (const { line, message } of mistakes) printStdout(`${file}:${line}: ${message}`);
     if (mistakes.length === 0 && read.lesson !== null) {
       const { title, stops } = read.lesson;
       const questions = stops.filter((s) => s.question !== null).length;
       const warnings = read.warnings.length === 0 ? '' : ` Warnings: ${read.warnings.length}.`;
       const counts = `Steps: ${stops.length}, questions: ${questions}, minutes: about ${estimateLessonMinutes(read.lesson)}.`;
-      printStdout(sanitizeForTerminal(`${file}: “${title}”, no errors. ${counts}${warnings}`));
+      printStdout(`${file}: “${title}”, no errors. ${counts}${warnings}`);
     }
   }
   return mistakeCount === 0 ? EXIT_CODES.success : EXIT_CODES.problemFound;
@@ -70,24 +68,14 @@ export async function validateLessonOnAnyEngine(name: string, read: LessonParseR
   if (engine === ENGINE_VERSION) return { mistakes };
   if (notice !== null) printStderr(`${name}: ${notice}`);
   const traces = await loadTraceOperations({ text: '', engine });
-  const open = (text: string): Result<RunCursor> => openOn(traces, engine, text);
-  return { mistakes: checkLesson(read, open), frames: finalFrames(open, scenarios), engine };
+  const open = (text: string): RunCursor =>
+    traces.walk({ name: 'The lesson', text: scenarioTextForEngine(engine, { text, scenario: unwrapOrReject(parseScenario(text)) }) });
+  return { mistakes: checkLesson(read, (text) => catchRejection(() => open(text))), frames: finalFrames(open, scenarios), engine };
 }
 
-function openOn(traces: TraceOperations, engine: number, text: string): Result<RunCursor> {
-  try {
-    return ok(
-      traces.walk({ name: 'The lesson', text: scenarioTextForEngine(engine, { text, scenario: unwrapOrReject(parseScenario(text)) }) }),
-    );
-  } catch (error) {
-    if (!isUserFacingError(error)) throw error;
-    return errorResult(error.message);
-  }
-}
-
-function* finalFrames(open: (text: string) => Result<RunCursor>, scenarios: readonly string[]): Generator<Frame> {
+function* finalFrames(open: (text: string) => RunCursor, scenarios: readonly string[]): Generator<Frame> {
   for (const text of scenarios) {
-    const walker = unwrapOrReject(open(text));
+    const walker = open(text);
     walker.to(walker.end, () => undefined);
     yield walker.frame();
   }

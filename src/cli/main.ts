@@ -18,14 +18,14 @@ const COMMAND_LOADERS: { readonly [Name in CommandName]: () => Promise<CommandHa
   lab: async () => (await import('./lab-command.ts')).labCommand,
   site: async () => (await import('./site-command.ts')).siteCommand,
   run: async () => (await import('./run-command.ts')).runCommand,
-  verify: async () => (await import('./verify-show-commands.ts')).verifyCommand,
+  verify: async () => (await import('./trace-commands.ts')).verifyCommand,
   export: async () => (await import('./export-command.ts')).exportCommand,
-  show: async () => (await import('./verify-show-commands.ts')).showCommand,
+  show: async () => (await import('./trace-commands.ts')).showCommand,
   explore: async () => (await import('./explore-command.ts')).exploreCommand,
   table: async () => (await import('./table-command.ts')).tableCommand,
   grade: async () => (await import('./grade-command.ts')).gradeCommand,
   lesson: async () => (await import('./lesson-command.ts')).lessonCommand,
-  move: async () => (await import('./move-command.ts')).moveCommand,
+  move: async () => (await import('./trace-commands.ts')).moveCommand,
   check: async () => (await import('./check-command.ts')).checkCommand,
   scenario: async () => (await import('./run-command.ts')).scenarioCommand,
   exam: async () => (await import('./exam-command.ts')).examCommand,
@@ -84,5 +84,5 @@ function reportError(error: unknown, command: string): ExitCode {
     return EXIT_CODES.internalError;
   }
   printStderr(error.message);
-  return isUserFacingError(error) ? EXIT_CODES.fileError : error.signal === 'SIGTERM' ? EXIT_CODES.terminated : EXIT_CODES.interrupted;
+  return isUserFacingError(error) ? EXIT_CODES.fileError : error.cause === 'SIGTERM' ? EXIT_CODES.terminated : EXIT_CODES.interrupted;
 }

@@ -8,7 +8,8 @@ import type { ChunkedTask } from '../runtime/engines/engine.ts';
 
 /** Messages quote the user's files, so control characters are replaced. */
 export const printStderr = (line: string): boolean => process.stderr.write(`${sanitizeForTerminal(line)}\n`);
-export const printStdout = (line: string): boolean => process.stdout.write(`${line}\n`);
+export const printStdout = (line: string): boolean => process.stdout.write(`${sanitizeForTerminal(line)}\n`);
+export const printJson = (value: unknown): boolean => process.stdout.write(`${JSON.stringify(value)}\n`);
 
 const STANDARD_OUTPUT = 1;
 /** Text is buffered until it exceeds this length. */

@@ -4,15 +4,9 @@ import { setImmediate } from 'node:timers/promises';
 import { formatInteger, type Micros } from '../base/index.ts';
 import type { ChunkedTask } from '../runtime/engines/engine.ts';
 
-/** Thrown inside a task after SIGINT or SIGTERM. */
+/** Thrown inside a task after SIGINT or SIGTERM. Its `cause` is the signal. */
 export class InterruptedError extends Error {
   override readonly name = 'Interrupted';
-  readonly signal: 'SIGINT' | 'SIGTERM';
-
-  constructor(signal: 'SIGINT' | 'SIGTERM') {
-    super('Interrupted.');
-    this.signal = signal;
-  }
 }
 
 const formatSeconds = (micros: Micros): string => `${(micros / 1_000_000).toFixed(1)} s`;
@@ -38,7 +32,7 @@ export class ProgressReporter {
   private readonly unit: string;
   private readonly forceProgress: boolean;
   private readonly onSignal = (signal: NodeJS.Signals): void => {
-    this.interrupted = new InterruptedError(signal === 'SIGTERM' ? signal : 'SIGINT');
+    this.interrupted = new InterruptedError('Interrupted.', { cause: signal });
   };
 
   /** `forceProgress` prints progress even if stderr is not a terminal. */

@@ -10,9 +10,8 @@ import type { Scenario } from '../core/scenario/parse-scenario.ts';
 import { readScenario, writeScenarioJson, writeScenarioText } from '../core/scenario/scenario-json.ts';
 import { scenarioDefaultsOf } from '../core/scenario/options.ts';
 import type { AnyEventRecord, Violation, InputJournalEntry, InvariantChecks } from '../core/sim/types.ts';
-import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { writeTrace, type TraceDigest } from '../core/trace/trace-file.ts';
-import { UserFacingError } from '../runtime/host/rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { executeBranchOrThrow, wrapAssertionFailures } from '../runtime/traces/open-source.ts';
 import { formatViolationCause } from '../runtime/traces/describe-run.ts';
 import { formatViolationLine } from '../core/checks/findings.ts';
@@ -21,7 +20,7 @@ import { readTraceSource, engineForScenario, warningPrinterFor } from './files.t
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { isUnexpectedViolation } from '../core/trace/unexpected-violation.ts';
-import { describeEngineFaults, describeMissedViolation, type EngineFaultReport } from '../core/trace/describe-engine-faults.ts';
+import { describeEngineFaults, describeMissedViolation } from '../core/trace/describe-engine-faults.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../core/sim/engines.ts';
 import { makeLinearRun } from '../core/history/run.ts';
 
@@ -29,23 +28,12 @@ import { makeLinearRun } from '../core/history/run.ts';
 const DIGEST_INTERVAL = 500;
 const MAX_EVENTS = 10_000_000;
 
-interface ScenarioTrace {
-  readonly title: string;
-  readonly trace: string;
-  /** The run's digest after its last event, or undefined if the run has no events. */
-  readonly last: TraceDigest | undefined;
-  readonly violation: Violation | null;
-  /** A violation at which a released engine does not stop. */
-  readonly missed: Violation | null;
-  readonly faults: EngineFaultReport;
-}
-
 type Step = RunCursor['moment'] & { readonly record: AnyEventRecord; readonly checks?: InvariantChecks };
 
 /** Executes a scenario, continues to `--until`, and writes the trace. */
 export async function runCommand({ files, seed, until, out, progress }: CommandOptions<'run'>): Promise<ExitCode> {
   const printed: string[] = [];
-  const options = { seed: seed ?? undefined, print: (line: string) => printed.push(sanitizeForTerminal(line)) };
+  const options = { seed: seed ?? undefined, print: (line: string) => printed.push(line) };
   const choice = await engineForScenario(readTraceSource(files[0]!, null, ['scenario']), options).catch((error: unknown) => {
     printed.forEach(printStderr);
     throw error;
@@ -64,12 +52,11 @@ export async function runCommand({ files, seed, until, out, progress }: CommandO
   return violation === null && missed === null ? EXIT_CODES.success : EXIT_CODES.problemFound;
 }
 
-/** Executes the whole scenario on the selected engine version, then continues to virtual time `until`. */
-export async function recordScenarioTrace(
-  { engine, notice, runs }: EngineChoice,
-  until: number | null,
-  reporter: ProgressReporter,
-): Promise<ScenarioTrace> {
+/**
+ * Executes the whole scenario on the selected engine version, then continues to virtual time `until`. In the result, `last` is the digest
+ * after the last event, if there is one, and `missed` is a violation at which a released engine does not stop.
+ */
+export async function recordScenarioTrace({ engine, notice, runs }: EngineChoice, until: number | null, reporter: ProgressReporter) {
   const { title, text, course } = runs[0]!;
   const { header, journal } = course;
   const steps: Iterable<Step> = isFrozenEngine(engine)
@@ -87,12 +74,8 @@ export async function recordScenarioTrace(
     missed = e.checks?.missed ?? null;
     tip = world.events;
     if (tip % DIGEST_INTERVAL === 0) digests.push({ event: tip, digest: world.digest() });
-    if (
-      (violation !== null && !continuesPastViolation(journal, violation)) ||
-      tip >= MAX_EVENTS ||
-      (tip >= course.events && (world.nextAt() ?? Infinity) > (until ?? 0))
-    )
-      break;
+    if (violation !== null && !continuesPastViolation(journal, violation)) break;
+    if (tip >= MAX_EVENTS || (tip >= course.events && (world.nextAt() ?? Infinity) > (until ?? 0))) break;
     if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
   // Check again for violations, because `--until` can run past the events that were checked when selecting the engine.
@@ -118,10 +101,9 @@ const continuesPastViolation = (journal: readonly InputJournalEntry[], { event }
 
 /** Writes the scenario as text or JSON, including its engine version. */
 export async function scenarioCommand({ files, json, out }: CommandOptions<'scenario'>): Promise<ExitCode> {
-  const read = await readWithEngine(readTraceSource(files[0]!, null, ['scenario']));
-  const written = read.ok && !json ? writeScenarioText(read.value) : read;
-  if (!written.ok) throw new UserFacingError(`${files[0]!}: ${written.error}`);
-  const text = typeof written.value === 'string' ? written.value : writeScenarioJson(written.value);
+  const prefix = `${files[0]!}: `;
+  const scenario = unwrapOrReject(await readWithEngine(readTraceSource(files[0]!, null, ['scenario'])), prefix);
+  const text = json ? writeScenarioJson(scenario) : unwrapOrReject(writeScenarioText(scenario), prefix);
   await withProgress('scenario', false, (reporter) => writeOutput(out, [text], reporter));
   return EXIT_CODES.success;
 }

@@ -1,28 +1,17 @@
 // Combines the notation of a trace or scenario with that of `--notation`, which takes precedence.
-import { currentNotation, notationOf, printNotation, setCurrentNotation, type Notation } from '../base/index.ts';
-import { notationForProtocol, type ProtocolName } from '../protocols/catalog.ts';
-import { readScenario } from '../core/scenario/scenario-json.ts';
+import { currentNotation, printNotation, setCurrentNotation } from '../base/index.ts';
+import { notationForProtocol } from '../protocols/catalog.ts';
 import { isFrozenEngine } from '../core/sim/engines.ts';
 import { readTrace, writeTrace } from '../core/trace/trace-file.ts';
-import { isTraceText } from '../runtime/engines/trace-engine.ts';
-
-/** An invalid file has no notation. The command reports its error. */
-function readRunNotation(text: string): { readonly notation: Notation; readonly protocol: ProtocolName } | null {
-  if (isTraceText(text)) {
-    const trace = readTrace(text);
-    return trace.ok ? { notation: notationOf(trace.value.run.notation), protocol: trace.value.run.header.config.protocol } : null;
-  }
-  const scenario = readScenario(text);
-  return scenario.ok ? { notation: scenario.value.notation, protocol: scenario.value.config.protocol } : null;
-}
+import { readRunSettings } from '../runtime/traces/open-source.ts';
 
 /** Returns the line of the combined notation. */
-export const printRunNotation = (text: string): string => printNotation({ ...readRunNotation(text)?.notation, ...currentNotation() });
+export const printRunNotation = (text: string): string => printNotation({ ...readRunSettings(text)?.notation, ...currentNotation() });
 
-/** Makes the combined notation the current one. */
+/** Makes the combined notation the current one. An invalid file has none, and the command reports its error. */
 export function applyRunNotation(text: string): void {
-  const run = readRunNotation(text);
-  if (run !== null) setCurrentNotation(notationForProtocol({ ...run.notation, ...currentNotation() }, run.protocol));
+  const run = readRunSettings(text);
+  if (run !== null) setCurrentNotation(notationForProtocol({ ...run.notation, ...currentNotation() }, run.config.protocol));
 }
 
 /** Returns a trace with the combined notation. Without `--notation`, the text stays as it is. */

@@ -1,7 +1,6 @@
 // `synod site`: validates a course folder, and writes the app and the course as a static site.
 import { isAbsolute, relative } from 'node:path';
 import { pluralize } from '../base/index.ts';
-import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { resolveCurrentDist } from './built-page.ts';
@@ -26,8 +25,7 @@ export async function siteCommand({ files: [folder], out, progress }: CommandOpt
     }
     if (course?.items.length === 0) printStderr(`warning: ${folder} has no run, lesson or assignment to publish.`);
     if (out !== null) writeSite(resolveCurrentDist(), course, out);
-    for (const { id, kind, title } of course?.items ?? [])
-      printStdout(sanitizeForTerminal(`${`#course=${id}`.padEnd(32)} ${kind}: ${title}`));
+    for (const { id, kind, title } of course?.items ?? []) printStdout(`${`#course=${id}`.padEnd(32)} ${kind}: ${title}`);
     if (out === null) printStderr('The course has no errors. To write the site, add --out FOLDER.');
     else printStderr(`Wrote the site to ${out}. Upload this folder to a web server, or preview it with the command lab --site ${out}.`);
     return EXIT_CODES.success;

@@ -1,5 +1,5 @@
 // `synod table`: answers the usual questions about a table of logs, or about the logs at an event of a run.
-import { notate, notationOf, ok, type Notation } from '../base/index.ts';
+import { notate, notationOf, type Notation } from '../base/index.ts';
 import { drainGenerator } from '../core/history/searching.ts';
 import type { LogTable } from '../core/table/log-table.ts';
 import { runToTable, scenarioToTable } from '../core/scenario/run-table.ts';
@@ -8,7 +8,6 @@ import { gridToTable } from '../core/table/table-grid.ts';
 import { withNotationLine } from '../core/table/table-notation.ts';
 import { describeAssumedProtocol, describeReading, printMarkdownTable } from '../core/table/table-text.ts';
 import type { PastedTable, TableReading } from '../core/table/table-text.ts';
-import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { answerMessageRows } from '../features/log-table/model/messages/message-answers.ts';
 import { readMessageRows, type MessageRows } from '../features/log-table/model/messages/message-rows.ts';
 import { printMessageRows } from '../features/log-table/model/messages/print-messages.ts';
@@ -22,7 +21,7 @@ import { openTraceOrScenario } from '../runtime/traces/open-source.ts';
 import { decodeTextFile } from '../ui/state/file-text.ts';
 import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
 import { displayNameOf, readInputBytes, readTraceSource, rejectWrongKind, withEngineVersion } from './files.ts';
-import { printStderr, printStdout } from './output.ts';
+import { printStderr, printStdout, printJson } from './output.ts';
 import { printRunNotation } from './run-notation.ts';
 import { isFrozenEngine } from '../core/sim/engines.ts';
 
@@ -49,11 +48,11 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
   };
   if (options.json) {
     const withRuns = answers.map((answer) => ({ ...answer, findings: answer.findings.map((f) => ({ ...f, scenario: scenarioOf(f) })) }));
-    printStdout(JSON.stringify({ protocol, table: print({}), reading, answers: withRuns }));
+    printJson({ protocol, table: print({}), reading, answers: withRuns });
   } else {
     const notation = notationForProtocol({ ...typed, ...options.notation }, protocol);
     const lines = [title, '', ...print(notation).trimEnd().split('\n'), ...answerLines(answers).map((line) => notate(line, notation))];
-    printStdout(lines.map(sanitizeForTerminal).join('\n'));
+    printStdout(lines.join('\n'));
   }
   return answers[0]!.findings[0]!.verdict === 'no' ? EXIT_CODES.problemFound : EXIT_CODES.success;
 }
@@ -85,10 +84,9 @@ async function readSubject(options: CommandOptions<'table'>): Promise<ReadSubjec
       printStderr(sentence);
   };
   if ('messageText' in input) {
-    const messages = readMessageRows(input.messageText);
-    if (!messages.ok) throw new UserFacingError(`${displayNameOf(name)}: ${messages.error}`);
-    printReading(messages.value);
-    return { ...messages.value, subject: messages.value };
+    const messages = unwrapOrReject(readMessageRows(input.messageText), `${displayNameOf(name)}: `);
+    printReading(messages);
+    return { ...messages, subject: messages };
   }
   printReading(input);
   const parsed = gridToTable(input.grid);
@@ -99,9 +97,9 @@ async function readSubject(options: CommandOptions<'table'>): Promise<ReadSubjec
 
 async function readRunTable(source: TraceOperationInput, event: number | null): Promise<LogTable> {
   // A scenario without actions is a table: its omitted promises stay unknown, and it may be impossible.
-  const declared = event === null && source.branch === null && !isTraceText(source.text) ? scenarioToTable(source.text) : ok(null);
-  if (!declared.ok) throw new UserFacingError(`${source.name}: ${declared.error}`);
-  if (declared.value !== null) return declared.value;
+  const mayBeTable = event === null && source.branch === null && !isTraceText(source.text);
+  const declared = mayBeTable ? unwrapOrReject(scenarioToTable(source.text), `${source.name}: `) : null;
+  if (declared !== null) return declared;
   const run = await withEngineVersion(source);
   if (isFrozenEngine(run.engine))
     throw new UserFacingError(
@@ -110,10 +108,9 @@ async function readRunTable(source: TraceOperationInput, event: number | null): 
   const { course } = openTraceOrScenario(run);
   if (event !== null && event > course.events)
     throw new UserFacingError(`--event is ${event}; expected at most ${course.events}, where the run ends.`);
-  const table = drainGenerator(runToTable({ ...course, events: event ?? course.events }));
-  if (!table.ok) throw new UserFacingError(`${source.name}: ${table.error}`);
+  const table = unwrapOrReject(drainGenerator(runToTable({ ...course, events: event ?? course.events })), `${source.name}: `);
   if (course.header.config.switches.length > 0) printStderr('The run has rules turned off, but the answers assume all rules.');
-  return table.value;
+  return table;
 }
 
 const answerLines = (answers: readonly TableAnswer[]): string[] =>

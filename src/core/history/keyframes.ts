@@ -2,9 +2,8 @@
 // second keyframe is dropped and the interval doubles. A seek therefore replays at most one interval, and memory stays bounded. Keyframes
 // share unchanged data with their neighbors.
 import { partitionPoint, type EventNumber, type Micros } from '../../base/index.ts';
-import type { Branch } from './branch.ts';
+import { findForkParent, type Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
-import { findForkParent } from './branches.ts';
 
 /** This many state snapshots take about 140 MB in a run of a million events. Replay costs about 1.6 µs per event. */
 const MAX_KEYFRAMES = 1000;

@@ -6,8 +6,7 @@ import type { Violation, AnyEventRecord, SimulationInput, InputJournalEntry, Run
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { makeRunAnnotations, type Bookmark } from './run-annotations.ts';
 import * as branching from './branch.ts';
-import type { Branch, SavedBranchState } from './branch.ts';
-import { RunBranches, findForkParent, type BranchIdAndName } from './branches.ts';
+import { findForkParent, RunBranches, type Branch, type BranchIdAndName, type SavedBranchState } from './branch.ts';
 import { KEYFRAME_SAVE_INTERVAL, KeyframeIndex, type Keyframe } from './keyframes.ts';
 import { Moment } from './moment.ts';
 import { FIRST_BRANCH_NAME, type DeletedBranches, type Run, type RunBranch } from './run.ts';

@@ -4,9 +4,8 @@ import { formatAddress, type EventNumber } from '../../base/index.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import type { AnyEventRecord, AnyProtocol, AnyWorld } from '../sim/types.ts';
 import { makeValidator, type Validator } from '../specification/validator.ts';
-import { eventToExportLines, type ProtocolEventLines } from '../trace/exports/event-line-data.ts';
+import { eventToExportLines, toExternalJson, type ProtocolEventLines } from '../trace/exports/event-line-data.ts';
 import { headerLine } from '../trace/exports/event-lines.ts';
-import { toExternalJson } from '../trace/exports/external-json.ts';
 import { isEventDeferred } from '../trace/exports/replay-events.ts';
 
 export interface IllegalAction {

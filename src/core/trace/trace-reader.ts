@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { formatInteger } from '../../base/index.ts';
 import { ANNOTATION_LIMITS, pickAnnotations, type Bookmark } from '../history/run-annotations.ts';
-import { MAX_BRANCHES } from '../history/branches.ts';
+import { MAX_BRANCHES, type TraceDigest } from '../history/branch.ts';
 import type { Run, RunBranch } from '../history/run.ts';
 import { ENGINE_VERSION, maxSessionsPerClient, unsupportedSwitchError } from '../sim/index.ts';
 import type { DiskRow, InputJournalEntry, WorldConfig } from '../sim/index.ts';
@@ -15,7 +15,6 @@ import { findLaterSyntax, upgradeTraceHeader } from './upgrade.ts';
 import { TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceFile } from './version.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { findRunHeaderError } from '../sim/validate-input.ts';
-import type { TraceDigest } from '../history/branch.ts';
 
 // Schemas for the lines of the current trace file version. The header is validated in parts so that errors name the exact field.
 

@@ -1,5 +1,5 @@
 // Handlers that change the open run: its inputs, branches, title, notes and bookmarks. Each change is persisted before the reply.
-import { findForkParent } from '../../core/history/branches.ts';
+import { findForkParent } from '../../core/history/branch.ts';
 import { restoreDeletedBranches } from '../../core/history/restore.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
 import { describeNodeRefusal } from '../../core/narration/describe.ts';

@@ -4,13 +4,5 @@ import { openHandlers } from './open-handlers.ts';
 import { playbackHandlers } from './playback-handlers.ts';
 import { queryHandlers } from './query-handlers.ts';
 import { spaceTimeHandlers } from './space-time-handlers.ts';
-import { storedRunHandlers } from './stored-run-handlers.ts';
 
-export const DEFERRED_HANDLERS = {
-  ...actionHandlers,
-  ...openHandlers,
-  ...playbackHandlers,
-  ...queryHandlers,
-  ...spaceTimeHandlers,
-  ...storedRunHandlers,
-};
+export const DEFERRED_HANDLERS = { ...actionHandlers, ...openHandlers, ...playbackHandlers, ...queryHandlers, ...spaceTimeHandlers };

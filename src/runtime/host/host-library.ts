@@ -2,7 +2,7 @@
 // the requested run replaces it.
 import { openInMemoryRunLibrary } from '../storage/ephemeral-library.ts';
 import type { RunLibrary } from '../storage/library.ts';
-import type { OpenedStore, OpenStoreOptions } from '../storage/store.ts';
+import type { OpenedStore, OpenStoreOptions } from '../storage/open-store.ts';
 import { isFrozenEngine } from '../../core/sim/engines.ts';
 import type { RunStore } from '../storage/persistent-store.ts';
 

@@ -14,7 +14,7 @@ import { UserFacingError } from './rejected-error.ts';
 import { PageUpdateSender } from './update-sender.ts';
 import type { RequestHandlerMap, EngineHostDeps, HandlerContext, RequestHandler } from './handler-context.ts';
 import { boardHandlers } from './board-handlers.ts';
-import { handleEngineStart } from './start-handler.ts';
+import { handleEngineStart } from './open-run.ts';
 
 export const requestHandlers: RequestHandlerMap = {
   ...DEFERRED_HANDLERS,

@@ -1,21 +1,30 @@
-// Handlers that open a scenario, configuration or trace, and save the open run. The new run replaces the old one only once it is ready, so
-// a failed open changes nothing.
-import { printNotation, notationOf } from '../../base/index.ts';
-import { ok, errorResult, type Result } from '../../base/result.ts';
-import { ANNOTATION_LIMITS, makeRunAnnotations } from '../../core/history/run-annotations.ts';
+// Handlers that open and save runs, and manage the runs stored in this browser. A new run replaces the open one only once it is ready, so a
+// failed open changes nothing.
+import { notationOf, printNotation } from '../../base/index.ts';
+import { errorResult, ok, type Result } from '../../base/result.ts';
+import { titleToFileName } from '../../base/slug.ts';
+import { ANNOTATION_LIMITS, makeRunAnnotations, pickAnnotations } from '../../core/history/run-annotations.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
 import { isChallengeFileText, parseChallenge } from '../../core/scenario/challenge.ts';
 import { isScenarioFile } from '../../core/syntax/detect-format.ts';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
-import { queueQuery, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
-import { titleToFileName } from '../../base/slug.ts';
-import { replayTraceFile, prepareTraceExport, type ReplayedTrace } from './replay-trace.ts';
-import { storeAndActivateRun, timelineFromHeader, timelineFromScenario, type TimelineToOpen } from './open-run.ts';
-import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
-import { loadChallengeStart } from './plan-opening.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
 import { loadAlgorithmsOf } from '../engines/load-released.ts';
+import type { RunLibrary } from '../storage/library.ts';
+import { queueQuery, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
+import {
+  openAndReplay,
+  resumeStoredRun,
+  storeAndActivateRun,
+  timelineFromHeader,
+  timelineFromScenario,
+  updateRunListEntry,
+  type TimelineToOpen,
+} from './open-run.ts';
+import { loadChallengeStart } from './plan-opening.ts';
+import { unwrapOrReject, UserFacingError } from './rejected-error.ts';
+import { prepareTraceExport, replayTraceFile, type ReplayedTrace } from './replay-trace.ts';
 
 /** Maximum state digests per branch in a share link, because digests do not compress. */
 const MAX_LINK_DIGESTS = 8;
@@ -51,7 +60,65 @@ export const openHandlers = {
       const { run, digests } = prepareTraceExport(timeline, MAX_LINK_DIGESTS);
       return { text: writeTrace(run, digests), event: timeline.shown.event };
     }),
+
+  runs: async (context) => {
+    await updateRunListEntry(context);
+    return libraryOf(context).all();
+  },
+
+  'open-run': (context, { run: runId }) =>
+    context.queue.run(async () => {
+      const before = context.run;
+      if (before?.recorder.id === runId) return;
+      await context.pump.pause();
+      const { opened, executed } = await openStoredRun(context, runId);
+      await updateRunListEntry(context);
+      resumeStoredRun(context, executed, opened, false, null);
+      await before?.recorder.store.close();
+      for (const notice of opened.found.notices) context.sender.notice(notice);
+    }),
+
+  /** Always rejects: the router migrates runs of earlier engines before the request reaches this host. */
+  'move-run': () => {
+    throw new UserFacingError('This run already uses the current engine.');
+  },
+
+  'rename-run': (context, { run: id, title }) =>
+    context.queue.run(async () => {
+      const { run } = context;
+      if (run?.recorder.id === id) {
+        run.timeline.annotations.title = title;
+        run.recorder.markMetadataChanged();
+        context.sender.changed(true);
+      } else
+        await withStoredRun(context, id, ({ opened, run: found }) =>
+          opened.store.commit({ rows: [], journal: [], branches: [], cut: found.cut, about: { ...pickAnnotations(found), title } }),
+        );
+      await libraryOf(context).rename(id, title);
+    }),
+
+  'remove-run': (context, { run: id }) =>
+    context.queue.run(async () => {
+      if (context.run?.recorder.id === id) throw new UserFacingError('The open run cannot be deleted. Open another run first.');
+      // A run whose store does not open can still be deleted.
+      const inUse = libraryOf(context).isInUse(id);
+      if (await inUse.catch(() => false)) throw new UserFacingError('That run is open in another tab.');
+      await libraryOf(context).remove(id);
+    }),
+
+  /** Returns the trace of a stored run, whether or not it is open. */
+  'save-run': (context, { run: id }) =>
+    context.queue.run(() =>
+      context.run?.recorder.id === id
+        ? timelineToTraceFile(context.run.timeline)
+        : withStoredRun(context, id, ({ executed }) => timelineToTraceFile(executed.timeline)),
+    ),
 } satisfies Partial<RequestHandlerMap>;
+
+const libraryOf = (context: HandlerContext): RunLibrary => {
+  if (context.library === null) throw new UserFacingError('No run is open yet.');
+  return context.library;
+};
 
 export function timelineToTraceFile(timeline: Timeline): { readonly name: string; readonly text: string } {
   const { run, digests } = prepareTraceExport(timeline);
@@ -99,4 +166,24 @@ function replaceRun(context: HandlerContext, open: () => Promise<TimelineToOpen>
     await context.pump.pause();
     await storeAndActivateRun(context, await open());
   });
+}
+
+type OpenedStoredRun = Awaited<ReturnType<typeof openStoredRun>>;
+
+async function openStoredRun(context: HandlerContext, id: string) {
+  const { opened, executed } = await openAndReplay(context, (options) => libraryOf(context).open(id, options));
+  if (opened.id === id && opened.found.kind === 'run' && executed !== null) return { opened, executed, run: opened.found.run };
+  await opened.store.close();
+  throw new UserFacingError('That run no longer exists.');
+}
+
+/** Opens a stored run that is not displayed, runs `task` on it and closes the store. */
+async function withStoredRun<T>(context: HandlerContext, id: string, task: (found: OpenedStoredRun) => Promise<T> | T): Promise<T> {
+  const found = await openStoredRun(context, id);
+  try {
+    if (found.opened.store.readOnly) throw new UserFacingError('That run is open in another tab.');
+    return await task(found);
+  } finally {
+    await found.opened.store.close();
+  }
 }

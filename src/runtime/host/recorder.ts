@@ -8,7 +8,7 @@ import type { JournaledAction, Timeline } from '../../core/history/timeline.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { StorageCommit, StorageCommitPoint } from '../storage/run-database.ts';
 import { toStorageFailure } from '../storage/failure.ts';
-import type { NewStoredRun } from '../storage/store.ts';
+import type { NewStoredRun } from '../storage/open-store.ts';
 import { PersistedDiskTracker } from './disk-mirror.ts';
 import type { Notice, StorageState } from './protocol.ts';
 import type { SimulationInput } from '../../core/sim/inputs.ts';

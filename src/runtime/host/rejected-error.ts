@@ -1,4 +1,4 @@
-import type { Result } from '../../base/index.ts';
+import { ok, errorResult, type Result } from '../../base/index.ts';
 
 /** An expected error that rejects a request. Its message is shown to the user. */
 export class UserFacingError extends Error {
@@ -12,4 +12,14 @@ export const isUserFacingError = (error: unknown): error is UserFacingError => e
 export function unwrapOrReject<T>(result: Result<T>, prefix = ''): T {
   if (!result.ok) throw new UserFacingError(prefix + result.error);
   return result.value;
+}
+
+/** The inverse of `unwrapOrReject`. Any other error propagates. */
+export function catchRejection<T>(action: () => T): Result<T> {
+  try {
+    return ok(action());
+  } catch (error) {
+    if (!isUserFacingError(error)) throw error;
+    return errorResult(error.message);
+  }
 }

@@ -19,11 +19,8 @@ export class SerialQueue {
 
   /** Runs `task` after all earlier tasks. Do not call from within a task. */
   run<T>(task: () => Promise<T> | T): Promise<T> {
-    const done = this.last.then(task);
-    this.last = done.then(
-      () => undefined,
-      () => undefined, // The caller receives the error through the returned promise.
-    );
+    const done = this.last.then(() => task());
+    this.last = done.catch(() => undefined); // The caller receives the error through the returned promise.
     return done;
   }
 

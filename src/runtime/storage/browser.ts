@@ -8,7 +8,7 @@ import { RunLibrary, makeMemoryRunList, type StoredRunEntry, type RunList } from
 import { openRunPresenceMarker } from './marker.ts';
 import { openKeyframeTable } from './keyframe-table.ts';
 import { openRunStore, type StoragePlatform } from './open-store.ts';
-import { openOpfs, snapshotOpfs } from './opfs.ts';
+import { openOpfs, snapshotOpfs } from './files.ts';
 import { makeRandomToken, openTabCoordinator } from './tab-ownership.ts';
 import { readRunWithoutDisks, type RunWithoutDisks } from './run-content.ts';
 import { BACKUP_JOURNAL_FILES, ALL_BACKUP_FILES, openBackupJournal } from './backup-journal.ts';

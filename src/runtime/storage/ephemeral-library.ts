@@ -5,7 +5,7 @@ import { makeMemoryDatabase } from './memory-database.ts';
 import { RunLibrary, makeMemoryRunList } from './library.ts';
 import { makeRandomToken, NOOP_TAB_COORDINATOR } from './tab-ownership.ts';
 import { KeyframeStore } from './keyframe-store.ts';
-import type { OpenedStore, OpenStoreOptions } from './store.ts';
+import type { OpenedStore, OpenStoreOptions } from './open-store.ts';
 import { NO_COMMITS } from './run-database.ts';
 
 export const openInMemoryRunLibrary = (): RunLibrary =>

@@ -1,7 +1,7 @@
 // The library of runs stored in this browser. Each run has its own store, so opening one never affects another. Runs are found through a
 // list, or by scanning the stores if the list is lost.
 import type { RunWithoutDisks } from './run-content.ts';
-import type { OpenedStore, OpenStoreOptions } from './store.ts';
+import type { OpenedStore, OpenStoreOptions } from './open-store.ts';
 import type { StoredRunSummary } from '../host/protocol.ts';
 import { sameJson } from '../../base/index.ts';
 import { Timeline } from '../../core/history/timeline.ts';

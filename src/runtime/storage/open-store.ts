@@ -1,20 +1,79 @@
 // Opens a run's store: claims ownership, reads the database, backup journal and Cache API record, and executes the recovery plan from
 // recover.ts. Damaged copies are rewritten, and every recovery step notifies the user.
-import { NO_COMMITS, type RunDatabase, type StoredRun } from './run-database.ts';
+import type { EventNumber, NodeId } from '../../base/index.ts';
+import type { Run } from '../../core/history/run.ts';
+import type { Notice, RunStartOptions } from '../host/protocol.ts';
+import { openBackupJournal, type BackupJournal } from './backup-journal.ts';
 import { toStorageFailure, tryOrWarn } from './failure.ts';
 import type { FileDirectory } from './files.ts';
-import { RunStore, nextStorageSessionId, type RunStoreDeps } from './persistent-store.ts';
+import { KeyframeStore } from './keyframe-store.ts';
+import type { KeyframeTable } from './keyframe-table.ts';
 import type { RunPresenceData, RunPresenceMarker } from './marker.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
-import type { KeyframeTable } from './keyframe-table.ts';
 import { STORAGE_NOTICES } from './notices.ts';
+import { nextStorageSessionId, RunStore, type RunStoreDeps } from './persistent-store.ts';
+import {
+  evaluateRecoveryReplay,
+  planRecovery,
+  restartFromDisks,
+  type BackupJournalState,
+  type DatabaseState,
+  type RecoveryPlan,
+  type ReplayRecoveryDecision,
+} from './recover.ts';
+import { NO_COMMITS, type RunDatabase, type StorageCommitPoint, type StoredRun } from './run-database.ts';
 import { makeRandomToken, type TabCoordinator } from './tab-ownership.ts';
-import { KeyframeStore } from './keyframe-store.ts';
-import { planRecovery, restartFromDisks, evaluateRecoveryReplay } from './recover.ts';
-import type { DatabaseState, RecoveryPlan, BackupJournalState, ReplayRecoveryDecision } from './recover.ts';
-import { openBackupJournal, type BackupJournal } from './backup-journal.ts';
-import type { StoreRecoveryResult, OpenedStore, OpenStoreOptions, StoreReplayFunction } from './store.ts';
-import type { Notice } from '../host/protocol.ts';
+
+/** `disks` has each node's durable rows after the replay. `why` says why the run could not be replayed to the requested event. */
+export type StoreReplayResult =
+  | { readonly ok: true; readonly cut: StorageCommitPoint; readonly disks: StoredRun['disks'] }
+  | { readonly ok: false; readonly why: string };
+
+/**
+ * Replays `branch` up to `event` events, from the start or from a persisted keyframe. May be called more than once while the store opens.
+ * The caller may reuse the state from the last call, which is the resumed run at its commit point.
+ */
+export type StoreReplayFunction = (run: Run, branch: number, event: EventNumber, past: KeyframeStore) => Promise<StoreReplayResult>;
+
+export type StoreRecoveryResult =
+  /** There is no run to resume. If a stored run was lost, `notices` tells the user. */
+  | { readonly kind: 'nothing'; readonly notices: readonly Notice[] }
+  /**
+   * A run to resume. Replaying it to its last stored position reproduced the stored disks. Inputs at or after that position have not taken
+   * effect and must be applied next.
+   */
+  | {
+      readonly kind: 'run';
+      readonly run: StoredRun;
+      readonly notices: readonly Notice[];
+      /** Whether recovery rewrote the stored disk rows or input journal from another source. */
+      readonly rebuilt: boolean;
+      /** Nodes whose disks are permanently lost. Their `run.header.disks` entries are empty, so they never vote (rule D8). */
+      readonly lostDisks: readonly NodeId[];
+    };
+
+/** A run to be stored. The store assigns its session ID. */
+export type NewStoredRun = Omit<StoredRun, 'session' | 'damage' | 'engine'>;
+
+export interface OpenedStore {
+  readonly store: RunStore;
+  readonly found: StoreRecoveryResult;
+}
+
+export interface OpenStoreOptions extends Pick<RunStartOptions, 'left' | 'take' | 'look'> {
+  readonly replay: StoreReplayFunction;
+  /** Called when writing the backup journal fails. The run continues with IndexedDB only. */
+  readonly notice?: (notice: Notice) => void;
+  /** Set if a frozen engine executes the run, because its configuration does not name the engine. */
+  readonly frozenEngine?: number;
+  /**
+   * Creates the keyframe store. The run's engine supplies it because keyframes contain that engine's state. If omitted, no keyframes are
+   * persisted.
+   */
+  readonly pastOf?: (table: KeyframeTable | null, mayWrite: boolean) => KeyframeStore;
+  /** Called when another tab takes over the run. */
+  readonly lost?: () => void;
+}
 
 /** The storage backends of one run, provided by the browser or a test double. */
 export interface StoragePlatform {
@@ -30,11 +89,11 @@ export interface StoragePlatform {
 
 /** The backends opened at startup and the data found in them. */
 interface OpenedBackends {
-  durable: RunDatabase;
+  database: RunDatabase;
   why: string | null;
   readonly first: DatabaseState;
-  readonly second: BackupJournal | null;
-  readonly secondState: BackupJournalState;
+  readonly backup: BackupJournal | null;
+  readonly backupState: BackupJournalState;
   readonly marked: RunPresenceData | null;
   readonly past: KeyframeStore;
   /** This tab's ownership token, or null if another tab owns the run. */
@@ -44,7 +103,7 @@ interface OpenedBackends {
 export async function openRunStore(platform: StoragePlatform, options: OpenStoreOptions): Promise<OpenedStore> {
   const backends = await openBackends(platform, options);
   if (backends.token === null) return openReadOnly(platform, backends, options);
-  const planned = planRecovery({ first: backends.first, second: backends.secondState, marker: backends.marked });
+  const planned = planRecovery({ first: backends.first, second: backends.backupState, marker: backends.marked });
   const outcome = await executeRecovery(planned, options.replay, backends);
   const store = new RunStore({
     ...partsOf(platform, backends, options),
@@ -53,7 +112,7 @@ export async function openRunStore(platform: StoragePlatform, options: OpenStore
   const notices = [...outcome.notices, ...persistentNotices(backends)];
   if (outcome.act === 'nothing') return { store, found: { kind: 'nothing', notices } };
   const { run, lostDisks, write: rebuilt } = outcome;
-  if (rebuilt || backends.durable.kind === 'memory') await writeRecoveredRun(store, run, notices);
+  if (rebuilt || backends.database.kind === 'memory') await writeRecoveredRun(store, run, notices);
   else await store.writeBackup(run);
   return { store, found: { kind: 'run', run, notices, rebuilt, lostDisks } };
 }
@@ -99,53 +158,53 @@ async function restart(
 async function openBackends(platform: StoragePlatform, options: OpenStoreOptions): Promise<OpenedBackends> {
   const opened = await openPrimary(platform, options);
   const isOwner = opened.token !== null;
-  const { second, secondState } = isOwner ? await openBackup(platform) : unavailableBackup('');
+  const { backup, backupState } = isOwner ? await openBackup(platform) : unavailableBackup('');
   const marked = await tryOrWarn('The marker of the run could not be read', () => platform.marker?.read() ?? null, null);
   const { pastOf = () => new KeyframeStore(null) } = options;
-  const table = opened.durable.kind === 'memory' ? null : await tryOrWarn('Keyframes are not stored', platform.moments, null);
+  const table = opened.database.kind === 'memory' ? null : await tryOrWarn('Keyframes are not stored', platform.moments, null);
   const past = pastOf(table, isOwner);
-  const session = opened.first.kind === 'run' ? opened.first.loaded.run.session : second?.found?.copy.head.session;
+  const session = opened.first.kind === 'run' ? opened.first.loaded.run.session : backup?.found?.copy.head.session;
   if (session !== undefined) await past.open(session);
-  return { ...opened, second, secondState, marked, past };
+  return { ...opened, backup, backupState, marked, past };
 }
 
 async function openPrimary(
   platform: StoragePlatform,
   options: OpenStoreOptions,
-): Promise<Pick<OpenedBackends, 'durable' | 'why' | 'first' | 'token'>> {
+): Promise<Pick<OpenedBackends, 'database' | 'why' | 'first' | 'token'>> {
   const token = makeRandomToken();
   try {
-    const durable = await platform.durable();
-    const isOwner = await claim(durable, platform.tabs, token, options);
-    return { durable, why: null, first: await loadPrimary(durable), token: isOwner ? token : null };
+    const database = await platform.durable();
+    const isOwner = await claim(database, platform.tabs, token, options);
+    return { database, why: null, first: await loadPrimary(database), token: isOwner ? token : null };
   } catch (thrown) {
     const why = toStorageFailure(thrown).message;
-    return { durable: makeMemoryDatabase(), why, first: { kind: 'unavailable', why }, token };
+    return { database: makeMemoryDatabase(), why, first: { kind: 'unavailable', why }, token };
   }
 }
 
 /** Tries to make this tab the run's owner. Another tab that still responds keeps the run unless the user asked to take over. */
 async function claim(
-  durable: RunDatabase,
+  database: RunDatabase,
   tabs: TabCoordinator,
   token: string,
   { left = [], take = false, look = false }: OpenStoreOptions,
 ): Promise<boolean> {
   if (look) return false;
-  const holder = await durable.owner();
+  const holder = await database.owner();
   if (holder !== '' && !left.includes(holder)) {
     if (take) await tabs.take(holder);
     else if (await tabs.isThere(holder)) return false;
   }
-  await durable.claim(token);
+  await database.claim(token);
   // Start answering other tabs' liveness probes now, because replaying the run may take a while.
   tabs.hold(token, () => Promise.resolve());
   return true;
 }
 
-async function loadPrimary(durable: RunDatabase): Promise<DatabaseState> {
+async function loadPrimary(database: RunDatabase): Promise<DatabaseState> {
   try {
-    const loaded = await durable.load();
+    const loaded = await database.load();
     if (loaded === null) return { kind: 'nothing' };
     return 'unreadable' in loaded ? { kind: 'unreadable', why: loaded.unreadable } : { kind: 'run', loaded };
   } catch (thrown) {
@@ -153,9 +212,9 @@ async function loadPrimary(durable: RunDatabase): Promise<DatabaseState> {
   }
 }
 
-type OpenedBackup = Pick<OpenedBackends, 'second' | 'secondState'>;
+type OpenedBackup = Pick<OpenedBackends, 'backup' | 'backupState'>;
 
-const unavailableBackup = (why: string): OpenedBackup => ({ second: null, secondState: { kind: 'unavailable', why } });
+const unavailableBackup = (why: string): OpenedBackup => ({ backup: null, backupState: { kind: 'unavailable', why } });
 
 async function openBackup(platform: StoragePlatform): Promise<OpenedBackup> {
   try {
@@ -164,16 +223,16 @@ async function openBackup(platform: StoragePlatform): Promise<OpenedBackup> {
       return unavailableBackup(
         'The browser’s private file system is not available. It requires HTTPS, and some browsers disable it in private windows.',
       );
-    const second = await openBackupJournal(files);
-    return { second, secondState: second.found === null ? { kind: 'nothing' } : { kind: 'run', found: second.found } };
+    const backup = await openBackupJournal(files);
+    return { backup, backupState: backup.found === null ? { kind: 'nothing' } : { kind: 'run', found: backup.found } };
   } catch (thrown) {
     return unavailableBackup(toStorageFailure(thrown).message);
   }
 }
 
-const sessionsOf = ({ first, secondState, marked }: OpenedBackends): readonly (string | undefined)[] => [
+const sessionsOf = ({ first, backupState, marked }: OpenedBackends): readonly (string | undefined)[] => [
   first.kind === 'run' ? first.loaded.run.session : undefined,
-  secondState.kind === 'run' ? secondState.found.copy.head.session : undefined,
+  backupState.kind === 'run' ? backupState.found.copy.head.session : undefined,
   marked?.session,
 ];
 
@@ -182,14 +241,14 @@ function partsOf(
   backends: OpenedBackends,
   { notice = () => undefined, lost = () => undefined, frozenEngine }: OpenStoreOptions,
 ): RunStoreDeps {
-  const { durable, token, why, second, first } = backends;
+  const { database, token, why, backup, first } = backends;
   const newest = sessionsOf(backends).reduce<string>((best, s) => (s !== undefined && s > best ? s : best), '');
   return {
-    database: durable,
+    database,
     why,
     token,
     frozenEngine,
-    backup: second,
+    backup,
     marker: platform.marker,
     past: backends.past,
     reopen: platform.durable,
@@ -202,9 +261,9 @@ function partsOf(
 }
 
 /** Returns notices about conditions that last as long as this tab is open. */
-function persistentNotices({ why, secondState }: OpenedBackends): Notice[] {
+function persistentNotices({ why, backupState }: OpenedBackends): Notice[] {
   if (why !== null) return [STORAGE_NOTICES.inMemory(why)];
-  return secondState.kind === 'unavailable' ? [STORAGE_NOTICES.noBackup(secondState.why)] : [];
+  return backupState.kind === 'unavailable' ? [STORAGE_NOTICES.noBackup(backupState.why)] : [];
 }
 
 // Writes the rebuilt run to IndexedDB. On failure, falls back to memory and adds a notice.

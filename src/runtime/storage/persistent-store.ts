@@ -10,7 +10,7 @@ import { STORAGE_NOTICES } from './notices.ts';
 import type { KeyframeStore } from './keyframe-store.ts';
 import { type TabCoordinator, makeRandomToken } from './tab-ownership.ts';
 import type { BackupJournal } from './backup-journal.ts';
-import type { NewStoredRun } from './store.ts';
+import type { NewStoredRun } from './open-store.ts';
 import type { Notice } from '../host/protocol.ts';
 
 export interface RunStoreDeps {

@@ -11,7 +11,7 @@ import { serializeDiskRow } from './row-codec.ts';
 import type { LoadedBackupJournal } from './backup-journal.ts';
 import { extendBranchToCommitPoint, toRunHeader } from './store-layout.ts';
 import type { Notice } from '../host/protocol.ts';
-import type { StoreReplayResult } from './store.ts';
+import type { StoreReplayResult } from './open-store.ts';
 
 export type DatabaseState =
   | { readonly kind: 'nothing' }
@@ -105,12 +105,8 @@ function planFromPrimary(loaded: LoadedRun, second: BackupJournalState): Recover
     return { act: 'compare', run: runOf(run), ...base, write: !aboutWhole, notices };
   }
   // Combine the disk rows from IndexedDB with the inputs from the backup journal.
-  if (
-    sameSession &&
-    found.whole &&
-    found.copy.progress.changes >= progress.changes &&
-    found.copy.branches.some((b) => b.id === run.cut.branch)
-  )
+  const isBackupCurrent = sameSession && found.whole && found.copy.progress.changes >= progress.changes;
+  if (isBackupCurrent && found.copy.branches.some((b) => b.id === run.cut.branch))
     return {
       act: 'compare',
       run: runFromBackup(found, run.cut),
@@ -225,18 +221,9 @@ function sameRows(a: readonly DiskRow[], b: readonly DiskRow[]): boolean {
   return a.length === b.length && a.every((row, i) => row.lsn === b[i]!.lsn && serializeDiskRow(row) === serializeDiskRow(b[i]!));
 }
 
-function toStoredRun(target: ReplayTarget, cut: StorageCommitPoint, disks: StoredRun['disks']): StoredRun {
-  const { session, run } = target;
-  return {
-    session,
-    ...pickAnnotations(run),
-    header: run.header,
-    branches: extendBranchToCommitPoint(run.branches, cut),
-    journal: run.journal,
-    cut,
-    disks,
-    damage: [],
-  };
+function toStoredRun({ session, run }: ReplayTarget, cut: StorageCommitPoint, disks: StoredRun['disks']): StoredRun {
+  const branches = extendBranchToCommitPoint(run.branches, cut);
+  return { session, ...pickAnnotations(run), header: run.header, branches, journal: run.journal, cut, disks, damage: [] };
 }
 
 const runOf = (r: StoredRun): Run => ({

@@ -6,7 +6,10 @@ import type { AnyWorld, AnyProtocol } from '../../core/sim/types.ts';
 import { toFlattenedRun, replayFlattenedRun, type FlattenedRun, type ExecutedEvent } from '../../core/trace/exports/replay-events.ts';
 import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { readTrace, type TraceFile } from '../../core/trace/trace-file.ts';
-import { UserFacingError } from '../host/rejected-error.ts';
+import { UserFacingError, unwrapOrReject } from '../host/rejected-error.ts';
+import type { WorldConfig } from '../../core/sim/config.ts';
+import { notationOf, type Notation } from '../../base/index.ts';
+import { readScenario } from '../../core/scenario/scenario-json.ts';
 
 export interface OpenedTraceOrScenario {
   readonly title: string;
@@ -21,16 +24,20 @@ export interface OpenedTraceOrScenario {
 export function openTraceOrScenario({ name, text, branch = null }: TraceOperationInput, print?: LinePrinter): OpenedTraceOrScenario {
   if (isTraceText(text)) return openedBranch(name, readTraceOrThrow({ name, text }), branch);
   if (branch !== null) throw new UserFacingError(`${name} is a scenario and has no branches; expected a trace for --branch.`);
-  const opened = loadAndSetUpScenario(text, undefined, print);
-  if (!opened.ok) throw new UserFacingError(`${name}: ${opened.error}`);
-  const { title, header, journal, startEvent } = opened.value;
+  const { title, header, journal, startEvent } = unwrapOrReject(loadAndSetUpScenario(text, undefined, print), `${name}: `);
   return { title, course: { header, journal, events: startEvent }, file: null, digests: new Map() };
 }
 
-export function readTraceOrThrow({ name, text }: TraceOperationInput): TraceFile {
-  const read = readTrace(text);
-  if (!read.ok) throw new UserFacingError(`${name}: ${read.error}`);
-  return read.value;
+export const readTraceOrThrow = ({ name, text }: TraceOperationInput): TraceFile => unwrapOrReject(readTrace(text), `${name}: `);
+
+/** Reads the settings of a trace or scenario without executing it. Returns null for an invalid text. */
+export function readRunSettings(text: string): { readonly config: WorldConfig; readonly notation: Notation } | null {
+  if (isTraceText(text)) {
+    const trace = readTrace(text);
+    return trace.ok ? { config: trace.value.run.header.config, notation: notationOf(trace.value.run.notation) } : null;
+  }
+  const scenario = readScenario(text);
+  return scenario.ok ? scenario.value : null;
 }
 
 function openedBranch(name: string, file: TraceFile, branch: string | number | null): OpenedTraceOrScenario {

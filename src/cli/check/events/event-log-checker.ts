@@ -50,7 +50,7 @@ export interface EventLogCheckResult {
 /** Checks an event log one line at a time. Use one instance per run. */
 export class EventLogChecker {
   private readonly findings = new Findings();
-  private rules: ProtocolRules | null = null;
+  private rules: (ProtocolRules & SharedCheckers) | null = null;
   private lastEvent = 0;
   private count = 0;
   private lineNumber = 0;
@@ -73,7 +73,7 @@ export class EventLogChecker {
     if (typeof line === 'string') return this.stop(line);
     if (line.event <= this.lastEvent) return this.stop(`event is ${line.event}; expected a number above ${this.lastEvent}`);
     this.lastEvent = line.event;
-    line.check();
+    this.rules.check(line);
     return true;
   }
 
@@ -85,70 +85,69 @@ export class EventLogChecker {
   /** Call after the last line. */
   finish(): EventLogCheckResult {
     if (this.count === 0) this.findings.report('format', { event: 0 }, 'The file is empty.');
-    const undecided = this.rules?.finish() ?? [];
+    const undecided = this.rules?.clients.finish(this.rules.applied) ?? [];
     return { lines: this.count, problems: [...this.findings.byRule.values()].sort((a, b) => a.event - b.event), undecided };
   }
 }
 
 /** The rules of the protocol that the header names. */
-interface ProtocolRules {
-  /** Returns the line's event number and a function that checks the line, or an error message. */
-  parse(json: unknown): { readonly event: number; check(): void } | string;
-  /** Runs the checks that need all lines. Returns the keys whose linearizability is undecided. */
-  readonly finish: () => readonly string[];
+interface ProtocolRules<Line extends NumberedLine = NumberedLine> {
+  /** Returns the parsed line, or an error message. */
+  parse(json: unknown): Line | string;
+  check(line: Line): void;
 }
 
 const hasField = <Name extends string>(json: unknown, name: Name): json is Readonly<Record<Name, unknown>> =>
   typeof json === 'object' && json !== null && name in json;
 
-function makeRules(json: unknown, findings: Findings): ProtocolRules | string {
-  if (hasField(json, 'protocol') && json.protocol === 'raft') {
-    const header = parseRaftEventHeader(json);
-    return typeof header === 'string' ? header : makeRaftRules(header, findings);
-  }
-  const header = parseEventLogHeader(json);
-  return typeof header === 'string' ? header : makePaxosRules(header, findings);
+/** The checkers that apply to both protocols. */
+interface SharedCheckers {
+  readonly applied: AppliedLogChecker;
+  readonly clients: LinearizabilityChecker;
 }
 
-function makePaxosRules(header: EventLogHeader, findings: Findings): ProtocolRules {
+function makeRules(json: unknown, findings: Findings): (ProtocolRules & SharedCheckers) | string {
+  const isRaft = hasField(json, 'protocol') && json.protocol === 'raft';
+  const header = isRaft ? parseRaftEventHeader(json) : parseEventLogHeader(json);
+  if (typeof header === 'string') return header;
+  const shared = { applied: new AppliedLogChecker(header, findings), clients: new LinearizabilityChecker(findings) };
+  const own = isRaft
+    ? makeRaftRules(header as RaftEventHeader, findings, shared)
+    : makePaxosRules(header as EventLogHeader, findings, shared);
+  return { ...shared, ...own };
+}
+
+function makePaxosRules(header: EventLogHeader, findings: Findings, { applied, clients }: SharedCheckers): ProtocolRules<EventLogLine> {
   const validator = new PaxosValidator(header, findings, false);
   const disks = new DurabilityChecker(header, findings);
-  const { applied, clients, finish } = makeSharedCheckers(header, findings);
-  const check = (line: EventLogLine): void => {
-    if (line.kind === 'crash') checkLostRecords(line, validator);
-    disks.take(line, validator.take(line));
-    applied.take(line);
-    clients.take(line);
-  };
   return {
-    finish,
     parse(json) {
       const line = parseEventLogLine(json);
-      if (typeof line === 'string') return hasField(json, 'term') ? `${line}. For Raft, add "protocol":"raft" to the header` : line;
-      return { event: line.event, check: () => check(line) };
+      return typeof line === 'string' && hasField(json, 'term') ? `${line}. For Raft, add "protocol":"raft" to the header` : line;
+    },
+    check(line) {
+      if (line.kind === 'crash') checkLostRecords(line, validator);
+      disks.take(line, validator.take(line));
+      applied.take(line);
+      clients.take(line);
     },
   };
 }
 
-function makeRaftRules(header: RaftEventHeader, findings: Findings): ProtocolRules {
+function makeRaftRules(header: RaftEventHeader, findings: Findings, { applied, clients }: SharedCheckers): ProtocolRules<RaftEventLine> {
   const validator = new RaftValidator(header, findings, false);
   const disks = new RaftDurabilityChecker(header, validator);
   const properties = new RaftPropertyChecker(validator);
-  const { applied, clients, finish } = makeSharedCheckers(header, findings);
-  const check = (line: RaftEventLine): void => {
-    if (line.kind === 'crash') checkLostRecords(line, validator);
-    properties.before(line);
-    disks.take(line, validator.take(line));
-    properties.after(line);
-    applied.take(line);
-    if (line.kind === 'invoke' || line.kind === 'reply') clients.take(line);
-    if (line.kind === 'send' && line.message.type === 'Reply') clients.take({ ...line, message: line.message });
-  };
   return {
-    finish,
-    parse(json) {
-      const line = parseRaftEventLine(json);
-      return typeof line === 'string' ? line : { event: line.event, check: () => check(line) };
+    parse: parseRaftEventLine,
+    check(line) {
+      if (line.kind === 'crash') checkLostRecords(line, validator);
+      properties.before(line);
+      disks.take(line, validator.take(line));
+      properties.after(line);
+      applied.take(line);
+      if (line.kind === 'invoke' || line.kind === 'reply') clients.take(line);
+      if (line.kind === 'send' && line.message.type === 'Reply') clients.take({ ...line, message: line.message });
     },
   };
 }
@@ -159,22 +158,6 @@ function checkLostRecords(
 ): void {
   const lsn = line.lost.find((lost) => lost <= syncs.lastSynced(line.node));
   if (lsn !== undefined) findings.report('durability', line, `${line.node}’s record ${lsn} was synced, but is lost.`);
-}
-
-/** The checkers that apply to both protocols. */
-interface SharedCheckers extends Pick<ProtocolRules, 'finish'> {
-  readonly applied: AppliedLogChecker;
-  readonly clients: LinearizabilityChecker;
-}
-
-function makeSharedCheckers(header: EventLogHeader | RaftEventHeader, findings: Findings): SharedCheckers {
-  const applied = new AppliedLogChecker(header, findings);
-  const clients = new LinearizabilityChecker(findings);
-  const finish = (): readonly string[] => {
-    if (!applied.startsFromDisks) clients.finish((session, sequence) => applied.mayHaveExecuted(session, sequence));
-    return clients.undecided;
-  };
-  return { applied, clients, finish };
 }
 
 function parseJsonOrUndefined(text: string): unknown {

@@ -14,17 +14,7 @@ export interface HistoryEntry {
   readonly value: HistoryValue;
   readonly key: HistoryValue | undefined;
   /** Null unless Synod exported the entry. */
-  readonly exported: ExportedFields | null;
-}
-
-/** The additional fields of Synod's `history` and `edn` exports. */
-interface ExportedFields {
-  /** The operation, if `f` is `txn`. */
-  readonly op: string | null;
-  readonly expect: number | undefined;
-  readonly version: number | undefined;
-  readonly ok: boolean | undefined;
-  readonly isStale: boolean;
+  readonly exported: ReturnType<typeof readExportedFields>;
 }
 
 export interface HistoryOperation {
@@ -140,7 +130,8 @@ export class HistoryReader {
   }
 }
 
-function readExportedFields(fields: ReturnType<typeof fieldsOf>): ExportedFields | null {
+/** Reads the additional fields of Synod's `history` and `edn` exports. `op` is the operation, if `f` is `txn`. */
+function readExportedFields(fields: ReturnType<typeof fieldsOf>) {
   const numberOf = (name: string): number | undefined => {
     const value = fields.get(name);
     return typeof value === 'number' ? value : undefined;

@@ -2,6 +2,7 @@
 import type { Operation, OperationResult } from '../../../core/specification/event-file.ts';
 import { searchLinearization, type SearchCall, type SearchVerdict } from './linearization-search.ts';
 import { applyReferenceOperation, type ReferenceKeyState } from '../reference-machine.ts';
+import { partitionPoint } from '../../../base/index.ts';
 
 export interface KeyAction {
   readonly operation: Operation;
@@ -104,7 +105,7 @@ function makeCellFactory(actions: readonly KeyAction[]): (state: ReferenceKeySta
     const { value } = state;
     const version = hasVersions ? state.version : 0;
     if (value === undefined) return { value, version, id: `absent@${version}` };
-    const index = firstIndexNotBelow(readValues, value);
+    const index = partitionPoint(readValues.length, (i) => readValues[i]! < value);
     const isRead = hasAppends ? readValues[index]?.startsWith(value) === true : readValues[index] === value;
     return isRead
       ? { value: readValues[index]!.slice(0, value.length), version, id: `${index}:${value.length}@${version}` }
@@ -129,16 +130,6 @@ function makeLastReadFinder(calls: readonly KeyValueCall[]): (call: KeyValueCall
       const lastRead = op === 'get' ? undefined : lastReads.get(op === 'delete' ? undefined : value);
       return Math.max(last, lastRead ?? -Infinity);
     }, -Infinity);
-}
-
-function firstIndexNotBelow(sorted: readonly string[], value: string): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (sorted[middle]! < value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /** Whether the observed result matches the computed one. An omitted `version` or `ok` matches anything. */

@@ -61,7 +61,7 @@ export class ChromeTraceWriter implements ExportWriter {
     return [']}'];
   }
 
-  private *eventsOf({ record, getDescription: said }: ExportEvent): Generator<TraceEvent> {
+  private *eventsOf({ record, getDescription }: ExportEvent): Generator<TraceEvent> {
     const { happening: h, at, actor } = record;
     if (h.kind === 'sync' && h.rows > 0) {
       const args = { upTo: h.upTo, rows: h.rows };
@@ -69,7 +69,7 @@ export class ChromeTraceWriter implements ExportWriter {
     }
     yield* this.messages(record);
     yield* this.requests(record);
-    const { text, interest, rules } = said();
+    const { text, interest, rules } = getDescription();
     if (interest !== 'landmark') return;
     const scope = actor === 0 ? 'g' : 't';
     yield { name: text, cat: 'landmark', ph: 'i', s: scope, ...trackOf(actor), ts: this.uniqueTimestamp(at), args: { rules } };

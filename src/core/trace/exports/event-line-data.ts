@@ -1,10 +1,9 @@
 // Splits an event into lines of the JSON Lines export (docs/reference/event-lines.md), in causal order: trigger, crashes, in-memory
 // changes, writes, sends. `event-lines.ts` numbers them.
-import { formatDigest, isClient, formatAddress, type Address, type NodeId } from '../../../base/index.ts';
-import type { CommonNodeDecision } from '../../../protocols/common/index.ts';
-import type { WorldConfig, EventRecord, SimulatorNote, DiskRow, SimulationInput, World, AnyProtocol } from '../../sim/types.ts';
+import { formatAddress, formatDigest, isClient, type Address, type NodeId } from '../../../base/index.ts';
+import { formatBallot, type Ballot, type CommonNodeDecision } from '../../../protocols/common/index.ts';
+import type { AnyProtocol, DiskRow, EventRecord, SimulationInput, SimulatorNote, World, WorldConfig } from '../../sim/types.ts';
 import type { ExecutedEvent } from './replay-events.ts';
-import { toExternalJson, inputToExternalJson } from './external-json.ts';
 
 export interface EventLineData {
   readonly kind: string;
@@ -140,4 +139,29 @@ export function stateMachineNoteToLine(
       return { kind: 'truncate', node, index: n.index, digest: formatDigest(checkpointDigest), lsns };
     }
   }
+}
+
+/** Fields that hold a node or client address, or a list of them. Address 0 becomes null. */
+const ADDRESSES: ReadonlySet<string> = new Set(['node', 'members', 'old', 'retired', 'leader', 'votedFor']);
+const INPUT_ADDRESSES: ReadonlySet<string> = new Set([...ADDRESSES, 'from', 'to', 'groups']);
+
+const isBallot = (o: object): o is Ballot => 'round' in o && 'node' in o && Object.keys(o).length === 2;
+
+/** Converts a message, disk record or entry to its external form: ballots as `3.n2`, nodes and clients by name, digests as 14 digits. */
+export const toExternalJson = (value: unknown): unknown => convert(value, '', ADDRESSES);
+
+const inputToExternalJson = (value: unknown): unknown => convert(value, '', INPUT_ADDRESSES);
+
+function convert(value: unknown, field: string, addresses: ReadonlySet<string>): unknown {
+  if (Array.isArray(value)) return value.map((v: unknown) => convert(v, field, addresses));
+  if (typeof value === 'number') {
+    if (field === 'digest') return formatDigest(value);
+    if (!addresses.has(field)) return value;
+    return value === 0 ? null : formatAddress(value);
+  }
+  if (typeof value !== 'object' || value === null) return value;
+  if (isBallot(value)) return formatBallot(value);
+  const converted: Record<string, unknown> = { ...value };
+  for (const key in converted) converted[key] = convert(converted[key], key, addresses);
+  return converted;
 }

@@ -4,10 +4,15 @@ import { type EventNumber, formatAddress } from '../../../base/index.ts';
 import { initialMembers, type AnyProtocol, type EventTrigger, type Flight, type RunHeader } from '../../sim/index.ts';
 import { protocolPresentationOf } from '../../../protocols/presentation.ts';
 import { causingEventOf } from '../../narration/cause.ts';
-import { eventToExportLines, inputToExportLines, timeoutToExportLines } from './event-line-data.ts';
-import type { EventLineData, ProtocolEventLines } from './event-line-data.ts';
+import {
+  eventToExportLines,
+  inputToExportLines,
+  timeoutToExportLines,
+  toExternalJson,
+  type EventLineData,
+  type ProtocolEventLines,
+} from './event-line-data.ts';
 import { isEventDeferred, type ExecutedEvent, type ExportWriter } from './replay-events.ts';
-import { toExternalJson } from './external-json.ts';
 
 const EVENTS_FORMAT = 'synod-events';
 const EVENTS_VERSION = 1;

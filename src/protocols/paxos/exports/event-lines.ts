@@ -2,8 +2,12 @@
 import { formatDigest, formatAddress, type NodeId } from '../../../base/index.ts';
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { configuredQuorumSize, hasFlexibleQuorums, isConfiguredWitness } from '../../../core/sim/quorums.ts';
-import { stateMachineNoteToLine, type EventLineData, type ProtocolEventLines } from '../../../core/trace/exports/event-line-data.ts';
-import { toExternalJson } from '../../../core/trace/exports/external-json.ts';
+import {
+  stateMachineNoteToLine,
+  toExternalJson,
+  type EventLineData,
+  type ProtocolEventLines,
+} from '../../../core/trace/exports/event-line-data.ts';
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import { formatBallot } from '../../common/index.ts';
 import type { PaxosDecision } from '../algorithm/effects.ts';

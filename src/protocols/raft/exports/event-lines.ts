@@ -1,8 +1,12 @@
 // The Raft facts of the event lines (docs/reference/event-lines.md).
 import { formatDigest, formatAddress, type NodeId } from '../../../base/index.ts';
-import { nameOrNull, stateMachineNoteToLine } from '../../../core/trace/exports/event-line-data.ts';
-import type { EventLineData, ProtocolEventLines } from '../../../core/trace/exports/event-line-data.ts';
-import { toExternalJson } from '../../../core/trace/exports/external-json.ts';
+import {
+  nameOrNull,
+  stateMachineNoteToLine,
+  toExternalJson,
+  type EventLineData,
+  type ProtocolEventLines,
+} from '../../../core/trace/exports/event-line-data.ts';
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';

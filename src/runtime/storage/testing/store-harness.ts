@@ -7,9 +7,8 @@ import { collectBranchInputs, type Run } from '../../../core/history/run.ts';
 import type { DiskRow, SimulationInput, InputJournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import type { StorageCommit, DiskChange } from '../run-database.ts';
-import type { StoreRecoveryResult, OpenedStore, OpenStoreOptions, StoreReplayResult } from '../store.ts';
+import { openRunStore, type OpenedStore, type OpenStoreOptions, type StoreRecoveryResult, type StoreReplayResult } from '../open-store.ts';
 import { replayJournal } from '../../../core/history/replay-journal.ts';
-import { openRunStore } from '../open-store.ts';
 import { makeBrowserPlatform } from '../browser.ts';
 import type { RunStore } from '../persistent-store.ts';
 

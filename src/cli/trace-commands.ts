@@ -1,13 +1,14 @@
+// The commands that replay a trace and report on it.
 import { applyRunNotation } from './run-notation.ts';
-import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { isFrozenEngine } from '../core/sim/engines.ts';
 import { isUserFacingError, UserFacingError } from '../runtime/host/rejected-error.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
-import { readTraceSource, readTraceAndEngineVersion } from './files.ts';
-import { printStderr, printStdout, streamEngineTask } from './output.ts';
+import { readTraceSource, withEngineVersion } from './files.ts';
+import { printStderr, printStdout, streamEngineTask, writeOutput } from './output.ts';
 import { withProgress, runEngineTask } from './progress-reporter.ts';
+import { migrateTrace } from '../runtime/traces/migrate.ts';
 
 /** `synod verify`: replays traces and compares digests. A mismatched or unreadable trace does not stop the rest. */
 export async function verifyCommand({ files, progress }: CommandOptions<'verify'>): Promise<ExitCode> {
@@ -16,12 +17,9 @@ export async function verifyCommand({ files, progress }: CommandOptions<'verify'
     try {
       const source = readTraceSource(name, null, ['trace']);
       const traces = await loadTraceOperations(source);
-      const {
-        equal,
-        says,
-        faultNotices = [],
-      } = await withProgress(name, progress, (reporter) => runEngineTask(traces.verify(source), reporter));
-      printStdout(sanitizeForTerminal(`${name}: ${says}`));
+      const verification = await withProgress(name, progress, (reporter) => runEngineTask(traces.verify(source), reporter));
+      const { equal, says, faultNotices = [] } = verification;
+      printStdout(`${name}: ${says}`);
       for (const notice of faultNotices) printStderr(`${name}: ${notice}`);
       if (!equal && exit === EXIT_CODES.success) exit = EXIT_CODES.problemFound;
     } catch (error) {
@@ -37,7 +35,7 @@ export async function verifyCommand({ files, progress }: CommandOptions<'verify'
 export async function showCommand({ files, events, steps, json, branch, out, progress }: CommandOptions<'show'>): Promise<ExitCode> {
   if (events && steps) throw new UsageError('Found both --events and --steps; expected only one of them.');
   if (json && !steps) throw new UsageError('Found --json without --steps; show prints only its steps as JSON.');
-  const source = await readTraceAndEngineVersion(files[0]!, branch);
+  const source = await withEngineVersion(readTraceSource(files[0]!, branch));
   if (json && isFrozenEngine(source.engine)) throw new UserFacingError(`This run uses engine ${source.engine}, which has no steps.`);
   applyRunNotation(source.text);
   const traces = await loadTraceOperations(source);
@@ -46,4 +44,17 @@ export async function showCommand({ files, events, steps, json, branch, out, pro
   );
   shown?.faultNotices?.forEach(printStderr);
   return shown?.sound === false ? EXIT_CODES.problemFound : EXIT_CODES.success;
+}
+
+/** `synod move`: migrates a trace from an earlier engine to the current one and reports the differences. */
+export async function moveCommand({ files, out, progress }: CommandOptions<'move'>): Promise<ExitCode> {
+  const source = readTraceSource(files[0]!, null, ['trace']);
+  const traces = await loadTraceOperations(source);
+  const { says } = await withProgress('move', progress, async (reporter) => {
+    const moved = await runEngineTask(migrateTrace(source, traces), reporter);
+    await writeOutput(out, [moved.text], reporter);
+    return moved;
+  });
+  printStderr(`${source.name}: ${says}`);
+  return EXIT_CODES.success;
 }
