@@ -1,16 +1,12 @@
 // Executes a scenario's directives and returns an ordinary run (header, journal and starting event) that the user can continue. The caller
 // replays the events up to the starting event.
-import { ok, errorResult, type Result, type EventNumber, type Micros, type Notation } from '../../base/index.ts';
+import { ok, errorResult, type Result, type EventNumber, type Micros } from '../../base/index.ts';
 import { unsupportedSwitchError, type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
 import type { Scenario } from './parse-scenario.ts';
 import { readScenario } from './scenario-json.ts';
 import { ScenarioInterpreter, hasShowEventsDirective, runScenarioBlock, scenarioToRunHeader } from './interpreter.ts';
 
-export interface LoadedScenario {
-  readonly title: string;
-  readonly description: string;
-  readonly suggestions: readonly string[];
-  readonly notation: Notation;
+export interface LoadedScenario extends Pick<Scenario, 'title' | 'description' | 'suggestions' | 'notation'> {
   readonly header: RunHeader;
   readonly journal: readonly InputJournalEntry[];
   /** Number of setup events, including inputs, to execute before the run is shown. */
@@ -42,10 +38,7 @@ export function executeScenario(
   print?: LinePrinter,
 ): { readonly opened: LoadedScenario; readonly stuck: string | null; readonly refusals: readonly string[] } {
   const header = scenarioToRunHeader({ ...scenario, config: { ...scenario.config, seed } });
-  const script =
-    print === undefined
-      ? new ScenarioInterpreter(header, 'nothing', false)
-      : new ScenarioInterpreter(header, 'asked', hasShowEventsDirective(scenario));
+  const script = new ScenarioInterpreter(header, print === undefined ? 'nothing' : 'asked', hasShowEventsDirective(scenario));
   let stuck = unsupportedSwitchError(header.config);
   for (const block of scenario.blocks) {
     stuck ??= runScenarioBlock(script, block);
@@ -53,9 +46,6 @@ export function executeScenario(
   }
   const { journal, events, clock, violation } = script.runner;
   const { title, description, suggestions, notation } = scenario;
-  return {
-    opened: { title, description, suggestions, notation, header, journal, startEvent: events, startAt: clock, violation },
-    stuck,
-    refusals: script.warnings,
-  };
+  const opened = { title, description, suggestions, notation, header, journal, startEvent: events, startAt: clock, violation };
+  return { opened, stuck, refusals: script.warnings };
 }

@@ -133,32 +133,31 @@ export const isPlainCommandLine = (text: string): boolean => isPlainValue(/^\s*c
 
 function readLine(line: number, text: string, state: ParserState): Result<ScenarioStep> {
   if (isPlainCommandLine(text)) state.notation = { values: 'plain', ...state.notation };
-  const read = tryParse(`Line ${line}`, () => parseDirective(new TokenReader(text, state.nodes, state.notation), state.nodes));
+  const where = `Line ${line}`;
+  const read = tryParse(where, () => parseDirective(new TokenReader(text, state.nodes, state.notation), state.nodes));
   if (!read.ok) return read;
-  const directive = read.value;
-  if (isEngineLine(directive) && state.steps.some((s) => isEngineLine(s.directive)))
-    return errorResult(`Line ${line}: found a second engine line; expected at most one.`);
-  if (directive.kind === 'cluster') {
-    if (state.started)
-      return errorResult(`Line ${line}: found a repeated or late cluster line; expected only one, before the first action.`);
-    state.nodes = directive.settings.nodes;
-    if (directive.names !== undefined) state.notation = { ...state.notation, names: directive.names };
-  }
-  if (directive.kind === 'head' && directive.name === 'notation') {
-    if (state.started)
-      return errorResult(`Line ${line}: found a late notation line; expected it before the cluster line and the first action.`);
-    state.notation = { ...state.notation, ...notationOf(directive.text) };
-  }
-  if (directive.kind === 'input' && directive.input.kind === 'add-node') state.nodes += directive.times ?? 1;
-  if (directive.kind === 'holds') {
-    const { node } = directive.held;
-    if (state.hasActions)
-      return errorResult(`Line ${line}: found “holds n${node}” after the run has started; expected it before the first action.`);
-    if (state.steps.some((s) => s.directive.kind === 'holds' && s.directive.held.node === node))
-      return errorResult(`Line ${line}: found n${node} a second time; expected one line for each node.`);
-  } else state.hasActions ||= directive.kind !== 'head' && directive.kind !== 'trace' && directive.kind !== 'cluster';
-  if (directive.kind !== 'head' && directive.kind !== 'trace') state.started = true;
-  return ok({ where: `Line ${line}`, directive });
+  const d = read.value;
+  const misplacement = describeMisplacement(d, state);
+  if (misplacement !== null) return errorResult(`${where}: found ${misplacement}.`);
+  if (d.kind === 'cluster') state.nodes = d.settings.nodes;
+  if (d.kind === 'cluster' && d.names !== undefined) state.notation = { ...state.notation, names: d.names };
+  if (d.kind === 'head' && d.name === 'notation') state.notation = { ...state.notation, ...notationOf(d.text) };
+  if (d.kind === 'input' && d.input.kind === 'add-node') state.nodes += d.times ?? 1;
+  state.started ||= d.kind !== 'head' && d.kind !== 'trace';
+  state.hasActions ||= !['head', 'trace', 'cluster', 'holds'].includes(d.kind);
+  return ok({ where, directive: d });
+}
+
+/** Returns null if the directive may follow the earlier steps. */
+function describeMisplacement(d: ScenarioDirective, { steps, started, hasActions }: ParserState): string | null {
+  if (isEngineLine(d) && steps.some((s) => isEngineLine(s.directive))) return 'a second engine line; expected at most one';
+  if (d.kind === 'cluster' && started) return 'a repeated or late cluster line; expected only one, before the first action';
+  if (d.kind === 'head' && d.name === 'notation' && started)
+    return 'a late notation line; expected it before the cluster line and the first action';
+  if (d.kind !== 'holds') return null;
+  const { node } = d.held;
+  if (hasActions) return `“holds n${node}” after the run has started; expected it before the first action`;
+  return holdsLinesOf(steps).some(({ held }) => held.node === node) ? `n${node} a second time; expected one line for each node` : null;
 }
 
 function configOf(steps: readonly ScenarioStep[], engine: number | null = null): WorldConfig {

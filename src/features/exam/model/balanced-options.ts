@@ -66,9 +66,7 @@ function solveIfUsable({ template, exposed }: QuestionRecipe, draft: QuestionDra
 /** Equal for states that could replace each other in a group. */
 const patternOf = ({ draft, correct, targetAnswer }: UsableDraft): string => `${draft.items.length} ${correct} ${targetAnswer}`;
 
-const optionsOf = (group: readonly UsableDraft[]): ItemSet[] => [
-  ...new Set(group.flatMap(({ correct, targetAnswer }) => [correct, targetAnswer])),
-];
+const optionsOf = (group: readonly UsableDraft[]): ItemSet[] => [...new Set(group.flatMap((each) => [each.correct, each.targetAnswer]))];
 
 /** Adds states with other answers until they fit one set of options. Returns no states if the pool has too few. */
 function growGroup(group: readonly UsableDraft[], pool: readonly UsableDraft[]): readonly UsableDraft[] {

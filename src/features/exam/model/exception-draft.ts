@@ -1,4 +1,4 @@
-// The parts that the “Which is impossible?” templates of both protocols share. A distractor is an option that is possible, and so a wrong answer.
+// The parts that the “Which is impossible?” templates of both protocols share. Their distractors are the possible states.
 import { itemsIn, type DraftItem, type QuestionDraft } from './question-template.ts';
 
 export const DISTRACTOR_COUNT = 3;

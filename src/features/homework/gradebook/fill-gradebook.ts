@@ -92,15 +92,11 @@ export function planFill(gradebook: Gradebook, column: GradeColumn, maxPoints: n
   // Canvas allows 0 points possible, for extra credit.
   const maxGrade = choices.maxGrade ?? (column.max || maxPoints);
   const highest = students.reduce((max, { row }) => Math.max(max, parseGrade(cellAt(row, column.index), groupSign) ?? 0), 0);
-  const maxGradeSource = describeMax(gradebook, column, choices.maxGrade);
   const findProblem = (): FillPlan['problem'] => {
     if (maxGrade > (column.max || Infinity))
       return { setting: 'maxGrade', message: `The grade for full points cannot be above the column’s maximum of ${column.max}.` };
-    if (column.max === null && choices.maxGrade === undefined && highest > maxGrade)
-      return {
-        setting: 'maxGrade',
-        message: `The file does not state the maximum grade, and the column already has the grade ${highest}.`,
-      };
+    const unknownMax = `The file does not state the maximum grade, and the column already has the grade ${highest}.`;
+    if (column.max === null && choices.maxGrade === undefined && highest > maxGrade) return { setting: 'maxGrade', message: unknownMax };
     const message = `The column “${cellAt(header, lockIndex)}” has the values “${lockValues.slice(0, 2).join('” and “')}”. One of them locks a grade.`;
     return lockedValue === undefined && lockValues.length > 1 ? { setting: 'lockedValue', message } : null;
   };
@@ -111,7 +107,7 @@ export function planFill(gradebook: Gradebook, column: GradeColumn, maxPoints: n
     decimalSign: choices.decimalSign ?? gradebook.decimalSign ?? '.',
     lockedValue: lockedValue ?? '',
     replace: choices.replace ?? false,
-    maxGradeSource,
+    maxGradeSource: describeMax(gradebook, column, choices.maxGrade),
     problem: findProblem(),
   };
 }
@@ -242,12 +238,7 @@ function findConflict(cell: string, grade: number, mayReplace: boolean): string 
 }
 
 /** Returns the reason why the filled gradebook lacks a comment, or ''. `counted` is the score that the student's row has received. */
-function findCommentProblem(
-  gradebook: Gradebook,
-  settings: FillSettings,
-  { comment, gradebookStudent }: Score,
-  counted: Score | undefined,
-): string {
+function findCommentProblem(gradebook: Gradebook, settings: FillSettings, { comment, gradebookStudent }: Score, counted?: Score): string {
   const { column, feedbackIndex, replace } = settings;
   if (gradebookStudent === null) return 'The submission is not matched to a student.';
   if (counted === undefined) return 'The grade is not filled in.';

@@ -173,6 +173,7 @@ function readWorksheet(header: CsvRow, rows: readonly CsvRow[]): GradebookLayout
   const otherIndexes = findColumns(header, (text, i) => text !== '' && ![known, idIndexes, modifiedIndexes].some((l) => l.includes(i)));
   const following = otherIndexes.find((index) => index === modifiedIndexes.at(-1)! + 1);
   const feedbackIndex = named(/^feedback comments$/i) ?? following ?? null;
+  const gradeIndexes = [gradeIndex, ...otherIndexes.filter((index) => index !== feedbackIndex && holdsGrades(body, index))];
   const max = parseGrade(cellAt(first, maxIndex));
   return {
     format: 'moodle-worksheet',
@@ -181,21 +182,10 @@ function readWorksheet(header: CsvRow, rows: readonly CsvRow[]): GradebookLayout
     decimalSign: findDecimalSign(body, [maxIndex, gradeIndex]),
     students: body.map((row) => {
       const [name, identifier] = [cellAt(row, nameIndex), cellAt(row, identifierIndex)];
-      return {
-        row,
-        name,
-        nameParts: splitFullName(name),
-        identifier,
-        platformId: PARTICIPANT.exec(identifier)![1]!,
-        ids: idKeysOf(row, idIndexes),
-      };
+      const platformId = PARTICIPANT.exec(identifier)![1]!;
+      return { row, name, nameParts: splitFullName(name), identifier, platformId, ids: idKeysOf(row, idIndexes) };
     }),
-    columns: [gradeIndex, ...otherIndexes.filter((index) => index !== feedbackIndex && holdsGrades(body, index))].map((index) => ({
-      index,
-      header: cellAt(header, index),
-      max,
-      feedbackIndex,
-    })),
+    columns: gradeIndexes.map((index) => ({ index, header: cellAt(header, index), max, feedbackIndex })),
   };
 }
 
@@ -231,11 +221,8 @@ const SAMPLE_ROWS = 20;
 
 // The columns are: user fields, the display types and the feedback of each item, and the export time.
 function readCourseGradebook(header: CsvRow, rows: readonly CsvRow[], chosenNameFields: readonly string[]): GradebookLayout | null {
-  const timeIndex =
-    rows
-      .slice(0, SAMPLE_ROWS)
-      .map(({ cells }) => cells.findLastIndex(isExportTime))
-      .find((index) => index >= 0) ?? -1;
+  const timedRow = rows.slice(0, SAMPLE_ROWS).find(({ cells }) => cells.some(isExportTime));
+  const timeIndex = timedRow?.cells.findLastIndex(isExportTime) ?? -1;
   const body = rows.filter((row) => isExportTime(cellAt(row, timeIndex)));
   if (body.length === 0 || 2 * body.length < rows.length || isExportTime(cellAt(header, timeIndex))) return null;
   const itemColumns = findItemColumns(header, timeIndex);
@@ -300,13 +287,10 @@ function findGradeColumns(header: CsvRow, body: readonly CsvRow[], itemColumns: 
   });
   // Every display type has `-` for a missing grade and is never empty. Feedback is empty if it is missing, with or without a grade.
   const showsFeedback = (grade: string, cell: string): boolean => (cell === '' ? grade !== '' : grade === '-' && cell !== '-');
-  const feedbackTypes = new Set(
-    items
-      .flatMap(({ points, others }) =>
-        others.filter(({ index }) => body.some((row) => showsFeedback(cellAt(row, points.index), cellAt(row, index)))),
-      )
-      .map(({ suffix }) => suffix),
+  const feedbackColumns = items.flatMap(({ points, others }) =>
+    others.filter(({ index }) => body.some((row) => showsFeedback(cellAt(row, points.index), cellAt(row, index)))),
   );
+  const feedbackTypes = new Set(feedbackColumns.map(({ suffix }) => suffix));
   const isFeedback = (column: ItemColumn): boolean =>
     feedbackTypes.has(column.suffix) || !has(column, /./) || /^(feedback|retroalimentación|commentaire)$/i.test(column.suffix);
   return items

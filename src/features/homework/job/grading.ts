@@ -8,11 +8,12 @@ import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import { protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
 import type { TraceGrade } from '../../../runtime/engines/engine.ts';
-import { isUserFacingError, UserFacingError } from '../../../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { findChallengeWarnings } from '../../../runtime/traces/challenge-warnings.ts';
 import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
-import { findAssignmentInTrace, loadAssignment, readGradingAssignment, type GradableAssignment } from './load-assignment.ts';
+import { findAssignmentInTrace, loadAssignment, readGradingAssignment, nullIfRejected } from './load-assignment.ts';
+import type { GradableAssignment } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
 import { findBaseAssignment, toBaseAssignment } from './variants.ts';
 
@@ -120,18 +121,10 @@ export function summarizeSubmission(text: string, assignment: GradableAssignment
 const ADD_YOUR_FILE = 'Add your assignment file.';
 
 /** Returns a key that is equal for two copies of an assignment, even if they run on different engines. */
-export const assignmentContentKey = (a: GradableAssignment): string =>
-  JSON.stringify([
-    a.title,
-    a.question,
-    a.goals,
-    a.by,
-    a.goals.map((_, i) => pointsOfGoal(a, i)),
-    a.answerPoints ?? 0,
-    a.allowed,
-    a.solversOff,
-    a.variants,
-  ]);
+export function assignmentContentKey(a: GradableAssignment): string {
+  const points = a.goals.map((_, i) => pointsOfGoal(a, i));
+  return JSON.stringify([a.title, a.question, a.goals, a.by, points, a.answerPoints ?? 0, a.allowed, a.solversOff, a.variants]);
+}
 
 /** One student's file must never decide the assignment for the others. @throws UserFacingError if it is invalid or cannot be determined */
 async function chooseAssignment({ assignment: given, submissionFiles }: GradingRequest): Promise<AssignmentSelection<GradableAssignment>> {
@@ -158,22 +151,14 @@ async function chooseAssignment({ assignment: given, submissionFiles }: GradingR
     const assignment = await load(candidate!.text);
     return { assignment, assignmentIds: [...assignmentIds, candidate!.id], sourceId: candidate!.id };
   }
-  const agrees = candidate !== undefined && hasSameGoals(candidate, majority, readSibling);
+  const standalone = candidate && nullIfRejected(() => readGradingAssignment(candidate.name, candidate.text, readSibling));
+  const agrees = standalone && assignmentContentKey({ ...standalone, title: majority.title }) === assignmentContentKey(majority);
   return { assignment: majority, assignmentIds: agrees ? [...assignmentIds, candidate.id] : [], sourceId: null };
 }
 
 function isUntouched(text: string): boolean {
   const file = readTrace(text);
   return file.ok && isUnstartedHomework(file.value);
-}
-
-function hasSameGoals({ name, text }: UploadedClassFile, other: GradableAssignment, readSibling: (path: string) => string): boolean {
-  try {
-    return assignmentContentKey({ ...readGradingAssignment(name, text, readSibling), title: other.title }) === assignmentContentKey(other);
-  } catch (error) {
-    if (!isUserFacingError(error)) throw error;
-    return false;
-  }
 }
 
 /** Returns the assignment (goals and starting state) that most students used, or null if no run contains an assignment. */
@@ -185,7 +170,7 @@ function findMajorityAssignment(files: readonly UploadedClassFile[]): GradableAs
     if (!file.ok) continue;
     students.add(student || id);
     const assignment = findBaseAssignment(file.value);
-    const key = assignment === null ? null : voteKeyOf(assignment);
+    const key = assignment && nullIfRejected(() => voteKeyOf(assignment));
     if (assignment === null || key === null) continue;
     const vote = votes.get(key) ?? { assignment, voters: new Set() };
     vote.voters.add(student || id);
@@ -198,13 +183,7 @@ function findMajorityAssignment(files: readonly UploadedClassFile[]): GradableAs
   return first.assignment;
 }
 
-/** Returns null if the assignment's starting state cannot be read. */
-function voteKeyOf(assignment: GradableAssignment): string | null {
-  try {
-    const { header, journal, startEvent } = readChallengeStartState(assignment.scenario);
-    return canonicalJson([assignmentContentKey(assignment), toStoredConfig(header.config), header.disks, journal, startEvent]);
-  } catch (error) {
-    if (!isUserFacingError(error)) throw error;
-    return null;
-  }
+function voteKeyOf(assignment: GradableAssignment): string {
+  const { header, journal, startEvent } = readChallengeStartState(assignment.scenario);
+  return canonicalJson([assignmentContentKey(assignment), toStoredConfig(header.config), header.disks, journal, startEvent]);
 }

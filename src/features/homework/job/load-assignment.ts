@@ -9,7 +9,7 @@ import { appendEngineDirective, declaredEngineVersion } from '../../../core/scen
 import { builtInScenarioText } from '../../../core/scenario/built-in-scenarios.ts';
 import { truncateRun } from '../../../core/trace/truncate-run.ts';
 import { readTrace, writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
-import { UserFacingError, unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
+import { UserFacingError, unwrapOrReject, isUserFacingError } from '../../../runtime/host/rejected-error.ts';
 
 export interface GradableAssignment extends GradingChallenge, HomeworkAssignment {
   readonly title: string;
@@ -71,4 +71,14 @@ function assignmentFromChallenge(name: string, text: string, readOtherFile: (fil
   const unknown = engine === null ? null : unknownEngineError(engine);
   if (unknown !== null) throw new UserFacingError(`${name}: ${unknown}`);
   return { ...assignment, title: title === '' ? name : title, engine, scenario, world: from.kind === 'world' ? from.id : null };
+}
+
+/** Returns null if `read` throws a `UserFacingError`. */
+export function nullIfRejected<T>(read: () => T): T | null {
+  try {
+    return read();
+  } catch (error) {
+    if (!isUserFacingError(error)) throw error;
+    return null;
+  }
 }

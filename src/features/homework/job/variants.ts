@@ -14,10 +14,10 @@ import { BARE_VALUE_KEY } from '../../../core/syntax/token-reader.ts';
 import { writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
 import { digestAfterReplay, truncatedRunDigests } from '../../../core/trace/truncate-run.ts';
 import { formatOperation } from '../../../protocols/common/index.ts';
-import { isUserFacingError, UserFacingError } from '../../../runtime/host/rejected-error.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
-import { findAssignmentInTrace, readGradingAssignment, type GradableAssignment } from './load-assignment.ts';
+import { findAssignmentInTrace, readGradingAssignment, nullIfRejected, type GradableAssignment } from './load-assignment.ts';
 import {
   hasRenamableDisks,
   invertOrder,
@@ -206,10 +206,5 @@ export function toBaseAssignment(assignment: GradableAssignment): GradableAssign
 /** Returns the base assignment of a run, or null if the run contains no readable assignment. */
 export function findBaseAssignment(file: TraceFile): GradableAssignment | null {
   const found = findAssignmentInTrace(file);
-  try {
-    return found === null ? null : toBaseAssignment(found);
-  } catch (error) {
-    if (!isUserFacingError(error)) throw error;
-    return null;
-  }
+  return found && nullIfRejected(() => toBaseAssignment(found));
 }

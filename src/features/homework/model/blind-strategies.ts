@@ -18,15 +18,8 @@ export interface StartState {
   readonly violation: Violation | null;
 }
 
-interface Attempt {
-  readonly world: AnyWorld;
-  /** Consumes events that advance `world`, until later events cannot change the result. */
-  follow(events: Iterable<AnyEventRecord>): void;
-  /** Returns whether each goal has been reached. */
-  listReached(): readonly boolean[];
-}
-
-export function beginAttempt(start: StartState, goals: readonly ScenarioCondition[], by: Micros | null): Attempt {
+/** Tracks the goals in a copy of the start. */
+export function beginAttempt(start: StartState, goals: readonly ScenarioCondition[], by: Micros | null) {
   const world = start.world.clone();
   const checks = start.checks.clone();
   const tracked = goals.map((condition) => ({ text: '', condition }));
@@ -35,7 +28,8 @@ export function beginAttempt(start: StartState, goals: readonly ScenarioConditio
   if (start.record !== null) tracker.observe(start.record, world, violation, checks);
   return {
     world,
-    follow(events) {
+    /** Consumes events that advance `world`, until later events cannot change the result. */
+    follow(events: Iterable<AnyEventRecord>): void {
       if (tracker.finished) return;
       for (const record of events) {
         const found = checks.observe(record, world);
@@ -70,18 +64,13 @@ function listRecoveries({ nodes }: AnyWorld, pauseMicros: Micros): readonly Blin
   const down = nodes.filter(({ status }) => status === 'crashed' || status === 'paused');
   const restartExcept = (except: NodeId): readonly SimulationInput[] =>
     down.filter(({ id }) => id !== except).map(({ id, status }) => ({ kind: status === 'paused' ? 'resume' : 'restart', node: id }));
-  const recovery = (phrase: string, inputs: readonly SimulationInput[]): BlindStrategy => ({
-    phrases: [phrase],
-    steps: [...inputs, pauseMicros],
-  });
+  const recovery = (phrase: string, inputs: readonly SimulationInput[]) => ({ phrases: [phrase], steps: [...inputs, pauseMicros] });
+  const restartAll = 'restart every crashed node';
   return [
     NO_ACTION,
-    ...(down.length > 0 ? [recovery('restart every crashed node', restartExcept(0))] : []),
-    ...(down.length > 1 ? down.map(({ id }) => recovery(`restart every crashed node except n${id}`, restartExcept(id))) : []),
-    recovery(down.length > 0 ? 'restart every crashed node, heal the network' : 'heal the network', [
-      ...restartExcept(0),
-      { kind: 'heal' },
-    ]),
+    ...(down.length > 0 ? [recovery(restartAll, restartExcept(0))] : []),
+    ...(down.length > 1 ? down.map(({ id }) => recovery(`${restartAll} except n${id}`, restartExcept(id))) : []),
+    recovery(`${down.length > 0 ? `${restartAll}, ` : ''}heal the network`, [...restartExcept(0), { kind: 'heal' }]),
     recovery('restart all nodes at once', [{ kind: 'power-failure' }]),
   ];
 }

@@ -92,12 +92,10 @@ class SubmissionReader {
 
   async read(location: FileLocation, source: ByteSource): Promise<void> {
     const { name } = location.parts.at(-1)!;
-    const contents = await this.contentsOf(location, name, source).catch((error: unknown) => {
-      const message = errorMessageOf(error);
-      return [
-        location.depth > 0 ? damagedFileError(name) : makeUnusableSubmission(`${name} cannot be read: ${message.replace(/\.$/, '')}.`),
-      ];
-    });
+    const describeFailure = (error: unknown): string => `${name} cannot be read: ${errorMessageOf(error).replace(/\.$/, '')}.`;
+    const contents = await this.contentsOf(location, name, source).catch((error: unknown) => [
+      location.depth > 0 ? damagedFileError(name) : makeUnusableSubmission(describeFailure(error)),
+    ]);
     for (const content of contents) {
       const isSystem = content.kind === 'unusable' && (name === 'index.html' || SYSTEM_FILE.test(location.path));
       const system: SubmissionContent = { kind: 'system', text: null, refusal: `${name} is a system or index file, not a run.` };
@@ -113,19 +111,13 @@ class SubmissionReader {
     const sizeError = this.checkSize(name, source.size, this.limits.fileBytes);
     if (sizeError !== null) return [sizeError];
     const contents = readSubmissionContent(source.size <= FILE_HEADER_BYTES ? head : await source.read(0, source.size), name);
-    return contents.map((content) =>
-      this.reserve('textBytes', content.text?.length ?? 0)
-        ? content
-        : overLimitError(name, `${formatMegabytes(this.limits.textBytes)} of runs`),
-    );
+    const overLimit = overLimitError(name, `${formatMegabytes(this.limits.textBytes)} of runs`);
+    return contents.map((content) => (this.reserve('textBytes', content.text?.length ?? 0) ? content : overLimit));
   }
 
   /** Adds the archive's files to `found`, or returns an error if the archive cannot be opened. */
-  private async readArchive(
-    { path, parts, inputIndex, depth }: FileLocation,
-    name: string,
-    source: ByteSource,
-  ): Promise<readonly SubmissionContent[]> {
+  private async readArchive(location: FileLocation, name: string, source: ByteSource): Promise<readonly SubmissionContent[]> {
+    const { path, parts, inputIndex, depth } = location;
     if (depth === this.limits.archiveDepth)
       return [makeUnusableSubmission(`${name} is nested inside ${depth} other archives. Unpack it first.`)];
     const sizeError = depth === 0 ? null : this.checkSize(name, source.size, this.limits.innerArchiveBytes);

@@ -3,17 +3,21 @@ import { FAILSAFE_SCHEMA, loadAll, YAMLException } from 'js-yaml';
 import { normalizeImportedText, NON_LF_LINE_ENDINGS } from '../../../core/scenario/clean-text.ts';
 import type { DiagnosticCollector } from './diagnostics.ts';
 import {
-  truncateForDiagnostic,
-  listAllowedFields,
-  LESSON_HEADER_FIELDS,
   isFieldAllowedIn,
+  LESSON_HEADER_FIELDS,
+  listAllowedFields,
   parseLessonField,
   parseLessonSpeed,
+  parseOptionItem,
+  parseQuestionHeading,
+  splitHeading,
+  truncateForDiagnostic,
   type LessonField,
   type LessonSection,
+  type QuestionKind,
+  type SourceLine,
 } from './lesson-fields.ts';
 import { titleToLessonId } from '../../../base/index.ts';
-import { parseOptionItem, parseQuestionHeading, splitHeading, type QuestionKind, type SourceLine } from './lesson-lines.ts';
 import { isScenarioCode } from './lesson-scenarios.ts';
 import { indentOf, outdent, prepareLessonSource } from './lesson-source.ts';
 import {

@@ -38,8 +38,7 @@ export function withLessonAnswer(progress: LessonProgress, stop: number, option:
 
 /** Records that a lesson stop was reached. Progress never moves backward, and a completed lesson stays completed. */
 export function withLessonStopReached(lesson: Lesson, progress: LessonProgress, stop: number): LessonProgress {
-  const last = lesson.stops.length - 1;
-  return { ...progress, stop: Math.min(last, Math.max(progress.stop, stop)) };
+  return { ...progress, stop: Math.min(lesson.stops.length - 1, Math.max(progress.stop, stop)) };
 }
 
 export const formatLessonProgress = (lesson: Lesson, progress: LessonProgress): string =>

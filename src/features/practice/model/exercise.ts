@@ -146,20 +146,15 @@ function exerciseFromRun(level: PracticeLevel, seed: number, edition: ExerciseEd
   const best = choices.filter((c) => c.score === maxScore);
   const { id, steps } = pickRandom(stream, best);
   const inTimeOrder = [...steps].sort((a, b) => a.situation.event - b.situation.event);
-  return { level, seed, edition, node: id, steps: toExerciseSteps(inTimeOrder, histories[id - 1]!.eventTexts), scenario };
+  return { level, seed, edition, node: id, steps: toExerciseSteps(inTimeOrder, histories[id - 1]!), scenario };
 }
 
 type DecisionPoint = Omit<ExerciseStep, 'eventsSince'> & StepCandidate;
 
-interface EventText {
-  readonly event: EventNumber;
-  readonly text: string;
-}
-
 interface NodeHistory {
   readonly id: NodeId;
   readonly decisionPoints: DecisionPoint[];
-  readonly eventTexts: EventText[];
+  readonly eventTexts: { readonly event: EventNumber; readonly text: string }[];
   before: SimNode<MultiPaxos>;
 }
 
@@ -217,7 +212,7 @@ function kindOf(decision: string, questions: readonly PracticeQuestion[], correc
   return `${decision} ${categories.join(' ')}`;
 }
 
-function toExerciseSteps(decisionPoints: readonly DecisionPoint[], eventTexts: readonly EventText[]): readonly ExerciseStep[] {
+function toExerciseSteps(decisionPoints: readonly DecisionPoint[], { eventTexts }: NodeHistory): readonly ExerciseStep[] {
   return decisionPoints.map(({ situation, decision, questions, description, misconceptions }, i) => {
     const from = decisionPoints[i - 1]?.situation.event ?? situation.event;
     const eventsSince = eventTexts.filter((t) => t.event > from && t.event < situation.event).map((t) => t.text);

@@ -7,21 +7,23 @@ import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { ListCard } from '../../../ui/kit/Lists.tsx';
 import { rulesToPractice, isFullyAnswered } from '../model/decision.ts';
 import { NumberField } from '../../../ui/kit/Field.tsx';
-import { formatRuleLabels, formatRuleLabel, RuleDetails } from './RuleDetails.tsx';
+import { formatRuleLabel, RuleDetails } from './RuleDetails.tsx';
 import { MAX_EXERCISE_SEED, PRACTICE_LEVELS, type ExerciseStep, type PracticeExercise } from '../model/exercise.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import * as practiceStore from '../state/practice-store.ts';
 import { usePracticeStore } from '../state/practice-store.ts';
 import { ExerciseStepView } from './ExerciseStepView.tsx';
 import './practice.css';
-import { capitalize } from '../../../base/index.ts';
+import { capitalize, formatWordList } from '../../../base/index.ts';
 import { NextOnPath } from '../../../ui/kit/NextOnPath.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
+
+const MAX_RULES_SHOWN = 3;
 
 export function PracticeDialog() {
   const { exercise, at } = usePracticeStore();
   const [seed, setSeed] = useState(practiceStore.randomExerciseSeed);
-  const weakRules = useUiState((c) => rulesToPractice(c.practised).slice(0, 3).join(' '));
+  const weakRules = rulesToPractice(useUiState((c) => c.practised)).slice(0, MAX_RULES_SHOWN);
   return (
     <Dialog title="Practice" width="wide">
       <ul className="kit-stack practice-choices">
@@ -50,7 +52,7 @@ export function PracticeDialog() {
           />
         ))}
       </ul>
-      {weakRules !== '' && <p>Your most frequent mistakes: {formatRuleLabels(weakRules.split(' '))}.</p>}
+      {weakRules.length > 0 && <p>Your most frequent mistakes: {formatWordList(weakRules.map(formatRuleLabel))}.</p>}
       <NumberField
         label="Exercise number"
         value={seed}
@@ -113,8 +115,6 @@ export function ExerciseDialog() {
     </Dialog>
   );
 }
-
-const MAX_RULES_SHOWN = 3;
 
 /** End screen of a practice exercise: the first-try score, the rules to practice, and follow-up actions. */
 function ExerciseSummary({ exercise }: { readonly exercise: PracticeExercise }) {

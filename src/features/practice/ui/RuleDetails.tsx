@@ -1,6 +1,5 @@
 // The specification's wording of a rule, collapsed so that the explanation of the actual situation comes first.
 import { RuleText } from '../../../ui/panels/rules/RuleText.tsx';
-import { formatWordList } from '../../../base/index.ts';
 
 export const RuleDetails = ({ code }: { readonly code: string }) => (
   <details className="kit-note practice-rule">
@@ -34,4 +33,3 @@ const PRACTICE_RULE_LABELS: Readonly<Record<string, string>> = {
 };
 
 export const formatRuleLabel = (code: string): string => PRACTICE_RULE_LABELS[code] ?? `rule ${code}`;
-export const formatRuleLabels = (codes: readonly string[]): string => formatWordList(codes.map(formatRuleLabel));

@@ -5,13 +5,14 @@ import { countItems, defineTemplate, firstItems, itemSetWhere, type ItemSet } fr
 import { integersBetween } from '../sampling.ts';
 import type { QuestionDifficulty } from '../question.ts';
 import { drawPaxosTable, type PaxosTableSize } from './random-table.ts';
-import { BALLOT_ORDER } from './wording.ts';
 
 const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   easy: { nodes: 3, slots: 2, ballots: 2 },
   medium: { nodes: 5, slots: 2, ballots: 2 },
   hard: { nodes: 7, slots: 2, ballots: 3 },
 };
+
+const BALLOT_ORDER = 'A ballot is a round and a node, compared in that order, so 2.n3 < 3.n1 < 3.n2.';
 
 function explainPromises(promises: readonly Ballot[], ballot: Ballot, wins: boolean): string {
   const nodes = promises.flatMap((promise, index) => (compareBallots(promise, ballot) < 0 ? [index + 1] : []));

@@ -148,12 +148,7 @@ const hasHighestBallot = ({ rows }: LogTable, { vote }: OptionVote): boolean =>
   rows.every((row) => row.entries.every((entry) => entry === null || entry.ballot.round < vote.ballot.round));
 
 /** Finds possible votes. One is the answer of the targeted misconception, and one resembles the impossible vote. */
-function findDistractors(
-  table: LogTable,
-  options: readonly OptionVote[],
-  impossible: OptionVote,
-  target: MisconceptionId,
-): OptionVote[] | null {
+function findDistractors(table: LogTable, options: OptionVote[], impossible: OptionVote, target: MisconceptionId): OptionVote[] | null {
   const targeted = options.find((o) => findMisconception(table, o) === target && isPossible(table, o));
   if (targeted === undefined) return null;
   const possible = [targeted, ...options.filter((o) => o !== targeted && isPossible(table, o))];

@@ -5,19 +5,16 @@ import type { TableEntry, TableRow } from '../../../../core/table/log-table.ts';
 import { defineTemplate, firstItems, itemSetWhere, itemsIn } from '../question-template.ts';
 import type { DraftItem, DraftRequest, ItemSet, QuestionTemplate } from '../question-template.ts';
 import { formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
-import type { QuestionDifficulty, QuestionTopic } from '../question.ts';
+import type { QuestionDifficulty, QuestionTopic, Misconception, QuestionEdition } from '../question.ts';
 import { PAXOS_ELECTED } from './elected.ts';
 import {
-  ALL_ACCEPTORS,
   describeVoters,
-  describeVotes,
   explainChoice,
   explainOutvoted,
   explainPhase1,
-  HIGHEST_BALLOT_WINS,
   MIXED_BALLOTS,
   MOST_COMMON_VALUE,
-  NO_LEADER,
+  CELL_LEGENDS,
 } from './wording.ts';
 import { PAXOS_POSSIBLE } from './possible.ts';
 import { drawPaxosVotes, type PaxosTableSize } from './random-table.ts';
@@ -35,6 +32,21 @@ const SINGLE_SLOT_SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = 
   medium: { nodes: 5, slots: 2, ballots: 3 },
   hard: { nodes: 7, slots: 2, ballots: 4 },
 };
+
+const HIGHEST_BALLOT_WINS: Misconception = {
+  belief: 'The highest ballot in the table always wins',
+  correction: 'A new leader hears from only a majority, which may not include the vote with the highest ballot in the table.',
+};
+
+const ALL_ACCEPTORS: Misconception = {
+  belief: 'Every acceptor must vote',
+  correction: 'A majority in one ballot is enough. The other acceptors need not vote.',
+};
+
+const describeVotes = (nodes: number, edition: QuestionEdition): string =>
+  `A Multi-Paxos cluster has ${nodes} acceptors. The table shows their latest votes. ${CELL_LEGENDS[edition]}`;
+
+const NO_LEADER = 'There is no leader, and no messages are in flight.';
 
 function formatSlots(slots: readonly number[]): string {
   if (slots.length === 0) return 'None of the slots';

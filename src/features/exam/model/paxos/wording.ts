@@ -15,30 +15,13 @@ export const MOST_COMMON_VALUE: Misconception = {
   correction: 'A new leader does not count votes. It adopts the vote with the highest ballot among the promises that it receives.',
 };
 
-export const HIGHEST_BALLOT_WINS: Misconception = {
-  belief: 'The highest ballot in the table always wins',
-  correction: 'A new leader hears from only a majority, which may not include the vote with the highest ballot in the table.',
-};
-
-export const ALL_ACCEPTORS: Misconception = {
-  belief: 'Every acceptor must vote',
-  correction: 'A majority in one ballot is enough. The other acceptors need not vote.',
-};
-
-export const BALLOT_ORDER = 'A ballot is a round and a node, compared in that order, so 2.n3 < 3.n1 < 3.n2.';
-
 export const CELL_LEGENDS: Readonly<Record<QuestionEdition, string>> = {
   1: 'A cell has a value and a ballot, or is empty if the acceptor has not voted in that slot.',
   2: 'A cell has the value that the acceptor last accepted in that slot and its ballot, or is empty. Ballots are ordered like 2.n3 < 3.n1 < 3.n2.',
 };
 
-export const describeVotes = (nodes: number, edition: QuestionEdition): string =>
-  `A Multi-Paxos cluster has ${nodes} acceptors. The table shows their latest votes. ${CELL_LEGENDS[edition]}`;
-
 /** Returns a text such as `X in ballot 4`. */
 export const describeVote = ({ value, ballot }: TableEntry): string => `${value!} in ballot ${formatTableBallot(ballot)}`;
-
-export const NO_LEADER = 'There is no leader, and no messages are in flight.';
 
 /** Returns a text such as `n1 and n3 voted for X in ballot 4`. */
 export function describeVoters(rows: readonly TableRow[], slot: Slot, { value, ballot }: TableEntry): string {

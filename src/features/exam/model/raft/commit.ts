@@ -1,10 +1,11 @@
-// The Raft questions about a leader's commitIndex.
-import { majorityOf } from '../../../../base/index.ts';
-import { countItems, defineTemplate, firstItems, type ItemSet } from '../question-template.ts';
+// The Raft questions about commitment: a leader's commitIndex, and the entries that can still be lost.
+import { majorityOf, maxOf, randomBetween } from '../../../../base/index.ts';
+import { countItems, defineTemplate, firstItems, itemSetWhere, itemsIn, type ItemSet } from '../question-template.ts';
 import type { QuestionDifficulty } from '../question.ts';
 import { integersBetween } from '../sampling.ts';
-import { canNextLeaderLack, countCopies, countLogsReaching, toRaftTable, type RaftServer, type TermLog } from './logs.ts';
-import { ALL_SERVERS, describeLogs, explainCommitRule, formatIndexRange, LENGTHS_ONLY, OLD_TERM_MAJORITY } from './wording.ts';
+import { canNextLeaderLack, countCopies, countLogsReaching, lastTermOf, logsConflict, serversWhere, toRaftTable } from './logs.ts';
+import type { RaftServer, TermLog } from './logs.ts';
+import { describeLogs, describeShare, explainCandidates, formatIndexRange, presentWithoutLeader } from './wording.ts';
 import { drawOldTermCluster, drawRaftCluster, RAFT_SIZES, type RaftClusterSize } from './random-cluster.ts';
 
 /** The last leader needs several entries for a question to have three possible answers on one side of a misconception's answer. */
@@ -19,19 +20,43 @@ const COMMIT_TOPIC = {
   rule: 'A leader advances commitIndex to the highest entry of its own term that a majority stores. That also commits all earlier entries.',
   verdicts: { yes: 'Committed', no: 'Not committed' },
   misconceptions: {
-    oldTermMajority: OLD_TERM_MAJORITY,
+    oldTermMajority: {
+      belief: 'An old-term entry on a majority is committed',
+      correction:
+        'Copies on a majority commit an entry only in the entry’s own term. An older entry is committed together with an entry of the leader’s term.',
+    },
     oldTermBlocks: {
       belief: 'commitIndex cannot pass an old-term entry',
       correction: 'An entry of an old term is committed as soon as a majority stores a later entry of the leader’s term.',
     },
-    allServers: ALL_SERVERS,
-    lengthsOnly: LENGTHS_ONLY,
+    allServers: {
+      belief: 'Every server must store the entry',
+      correction: 'A majority is enough for an entry of the leader’s term, and for all entries before it.',
+    },
+    lengthsOnly: {
+      belief: 'Any entry at the index counts as a copy',
+      correction: 'An entry with the same index but another term is a different entry, and does not count as a copy.',
+    },
     leaderAlone: {
       belief: 'An entry in the leader’s log is committed',
       correction: 'The leader’s own copy is not enough, because the leader may crash before a majority has the entry.',
     },
   },
 } as const;
+
+/** Applies the commit rule to one entry of the log of the leader of `term`. */
+function explainCommitRule(logs: readonly TermLog[], log: TermLog, term: number, index: number): string {
+  const isOnMajority = (at: number): boolean => countCopies(logs, log, at) >= majorityOf(logs.length);
+  const entryTerm = log[index - 1]!;
+  const holders = serversWhere(logs, (other) => other[index - 1] === entryTerm);
+  const copies = `Stored on ${describeShare(holders, logs.length)}`;
+  if (!isOnMajority(index)) return `${copies}, which is not a majority.`;
+  if (entryTerm === term) return `${copies}, and from the leader’s own term.`;
+  const firstOwn = log.indexOf(term) + 1;
+  return isOnMajority(firstOwn)
+    ? `From the old term ${entryTerm}, but committed together with index ${firstOwn}.`
+    : `${copies}, but from the old term ${entryTerm}. No entry of term ${term} is on a majority.`;
+}
 
 const COMMITTED = defineTemplate({
   ...COMMIT_TOPIC,
@@ -135,3 +160,84 @@ const NEXT_COMMIT = defineTemplate({
 });
 
 export const RAFT_COMMIT_TEMPLATES = [NEXT_COMMIT, COMMITTED];
+
+export const RAFT_LOST = defineTemplate({
+  form: 'prefix',
+  rule: 'An entry can be lost if a server without it can still win an election. That leader then overwrites the entry and all later entries.',
+  verdicts: { yes: 'Can be lost', no: 'Safe' },
+  misconceptions: {
+    oldTermMajority: {
+      ...COMMIT_TOPIC.misconceptions.oldTermMajority,
+      correction:
+        'An entry of an old term is not safe just because a majority stores it. A server whose last entry has a higher term can still get their votes.',
+    },
+    allServers: COMMIT_TOPIC.misconceptions.allServers,
+    lengthsOnly: COMMIT_TOPIC.misconceptions.lengthsOnly,
+    oldTermsSafe: {
+      belief: 'Old entries are safe, and entries of the latest term are not',
+      correction: 'An entry of any term is safe exactly if every server that can win an election has it.',
+    },
+  },
+  recipes: {
+    easy: [
+      ['allServers', 'oldTermsSafe'],
+      ['oldTermsSafe', 'allServers'],
+    ],
+    medium: [
+      ['oldTermMajority', 'lengthsOnly', 'oldTermsSafe'],
+      ['lengthsOnly', 'allServers'],
+      ['allServers', 'oldTermsSafe'],
+      ['oldTermsSafe', 'allServers'],
+    ],
+    hard: [
+      ['oldTermMajority', 'lengthsOnly', 'oldTermsSafe'],
+      ['lengthsOnly', 'allServers', 'oldTermsSafe'],
+    ],
+  },
+  firstEditionTargets: {
+    easy: ['allServers', 'oldTermsSafe'],
+    medium: ['oldTermMajority', 'lengthsOnly', 'allServers'],
+    hard: ['oldTermMajority', 'allServers'],
+  },
+  draft(random, { difficulty }) {
+    const size = RAFT_SIZES[difficulty];
+    const cluster = drawRaftCluster(random, size);
+    if (cluster === null) return null;
+    const { logs } = cluster;
+    const node = randomBetween(random, 1, size.nodes);
+    const log = logs[node - 1]!;
+    if (log.length < size.length - 1) return null;
+    if (difficulty === 'hard' && !logs.some((other) => logsConflict(log, other))) return null;
+    const majority = majorityOf(size.nodes);
+    // In descending order, the entries that can be lost are a prefix.
+    const indexes = integersBetween(1, log.length).reverse();
+    const lostUnless = (isSafe: (index: number) => boolean): ItemSet => itemSetWhere(indexes, (index) => !isSafe(index));
+    const latestTerm = maxOf(logs.map(lastTermOf));
+    return {
+      ...presentWithoutLeader(cluster),
+      prompt: `Which entries in the log of n${node} can still be overwritten?`,
+      listOf: 'entries',
+      items: indexes.map((index) => ({
+        label: `Index ${index}`,
+        claim: { kind: 'lost', node, slot: index },
+        explain() {
+          const lacking = serversWhere(logs, (other) => other[index - 1] !== log[index - 1]);
+          return lacking.length === 0 ? `Stored on all ${size.nodes} servers.` : explainCandidates(logs, lacking, 'lacksEntry');
+        },
+      })),
+      ranges: { positions: indexes, format: formatIndexRange },
+      mistakes: {
+        oldTermMajority: lostUnless((index) => countCopies(logs, log, index) >= majority),
+        allServers: lostUnless((index) => countCopies(logs, log, index) === size.nodes),
+        lengthsOnly: lostUnless((index) => countLogsReaching(logs, index) >= majority),
+        oldTermsSafe: lostUnless((index) => log[index - 1]! < latestTerm),
+      },
+      formatAnswer(answer) {
+        const count = countItems(answer);
+        if (count === 0) return 'None';
+        return `${formatIndexRange(log.length - count + 1, log.length)}${count === 1 ? ' only' : ''}`;
+      },
+      isUnambiguous: (answer, decide) => itemsIn(indexes, answer).every((index) => canNextLeaderLack(logs, node, index, decide)),
+    };
+  },
+});

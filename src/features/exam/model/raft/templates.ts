@@ -1,25 +1,16 @@
 // The Raft question templates.
 import { maxOf, formatNodeList, majorityOf, randomBetween, type NodeId } from '../../../../base/index.ts';
 import { countItems, defineTemplate, firstItems, itemSetWhere, itemsIn } from '../question-template.ts';
-import type { DraftItem, ItemSet, QuestionTemplate, QuestionDraft } from '../question-template.ts';
+import type { DraftItem, ItemSet, QuestionTemplate } from '../question-template.ts';
 import { countWhere, formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
 import type { QuestionDifficulty, QuestionTopic } from '../question.ts';
 import { RAFT_BRANCHES } from './branches.ts';
-import { RAFT_COMMIT_TEMPLATES } from './commit.ts';
-import { canNextLeaderLack, compareLogs, countCopies, countLogsReaching, countSharedEntries, lastTermOf, logsConflict } from './logs.ts';
-import { serversWhere, toRaftTable, type TermLog } from './logs.ts';
-import {
-  ALL_SERVERS,
-  BEST_LOG_ONLY,
-  describeLogs,
-  explainCandidates,
-  explainElection,
-  formatIndexRange,
-  LENGTHS_ONLY,
-  OLD_TERM_MAJORITY,
-} from './wording.ts';
+import { RAFT_COMMIT_TEMPLATES, RAFT_LOST } from './commit.ts';
+import { compareLogs, countCopies, countSharedEntries, lastTermOf } from './logs.ts';
+import { serversWhere, type TermLog } from './logs.ts';
+import { BEST_LOG_ONLY, explainCandidates, explainElection, formatIndexRange, presentWithoutLeader } from './wording.ts';
 import { RAFT_POSSIBLE } from './possible.ts';
-import { drawRaftCluster, RAFT_SIZES, type RaftClusterSize, type RaftCluster } from './random-cluster.ts';
+import { drawRaftCluster, RAFT_SIZES, type RaftClusterSize } from './random-cluster.ts';
 
 const KEPT_SIZES: Readonly<Record<QuestionDifficulty, RaftClusterSize>> = {
   easy: { nodes: 5, length: 6, leaders: 3 },
@@ -33,11 +24,6 @@ const ELECTION_SIZES: Readonly<Record<QuestionDifficulty, RaftClusterSize>> = {
   medium: RAFT_SIZES.medium,
   hard: { nodes: 7, length: 7, leaders: 4 },
 };
-
-const presentWithoutLeader = ({ servers }: RaftCluster): Pick<QuestionDraft, 'setup' | 'table'> => ({
-  setup: `${describeLogs(servers.length)} All servers have just restarted, and no messages are in flight. A server may time out any number of times.`,
-  table: toRaftTable(servers),
-});
 
 /** The nodes that could win an election if voters compared logs with `compare` and a candidate needed `votes` votes. */
 const winnersBy = (logs: readonly TermLog[], compare: (a: TermLog, b: TermLog) => number, votes = majorityOf(logs.length)): ItemSet =>
@@ -233,91 +219,10 @@ const KEPT = defineTemplate({
   },
 });
 
-const LOST = defineTemplate({
-  form: 'prefix',
-  rule: 'An entry can be lost if a server without it can still win an election. That leader then overwrites the entry and all later entries.',
-  verdicts: { yes: 'Can be lost', no: 'Safe' },
-  misconceptions: {
-    oldTermMajority: {
-      ...OLD_TERM_MAJORITY,
-      correction:
-        'An entry of an old term is not safe just because a majority stores it. A server whose last entry has a higher term can still get their votes.',
-    },
-    allServers: ALL_SERVERS,
-    lengthsOnly: LENGTHS_ONLY,
-    oldTermsSafe: {
-      belief: 'Old entries are safe, and entries of the latest term are not',
-      correction: 'An entry of any term is safe exactly if every server that can win an election has it.',
-    },
-  },
-  recipes: {
-    easy: [
-      ['allServers', 'oldTermsSafe'],
-      ['oldTermsSafe', 'allServers'],
-    ],
-    medium: [
-      ['oldTermMajority', 'lengthsOnly', 'oldTermsSafe'],
-      ['lengthsOnly', 'allServers'],
-      ['allServers', 'oldTermsSafe'],
-      ['oldTermsSafe', 'allServers'],
-    ],
-    hard: [
-      ['oldTermMajority', 'lengthsOnly', 'oldTermsSafe'],
-      ['lengthsOnly', 'allServers', 'oldTermsSafe'],
-    ],
-  },
-  firstEditionTargets: {
-    easy: ['allServers', 'oldTermsSafe'],
-    medium: ['oldTermMajority', 'lengthsOnly', 'allServers'],
-    hard: ['oldTermMajority', 'allServers'],
-  },
-  draft(random, { difficulty }) {
-    const size = RAFT_SIZES[difficulty];
-    const cluster = drawRaftCluster(random, size);
-    if (cluster === null) return null;
-    const { logs } = cluster;
-    const node = randomBetween(random, 1, size.nodes);
-    const log = logs[node - 1]!;
-    if (log.length < size.length - 1) return null;
-    if (difficulty === 'hard' && !logs.some((other) => logsConflict(log, other))) return null;
-    const majority = majorityOf(size.nodes);
-    // In descending order, the entries that can be lost are a prefix.
-    const indexes = integersBetween(1, log.length).reverse();
-    const lostUnless = (isSafe: (index: number) => boolean): ItemSet => itemSetWhere(indexes, (index) => !isSafe(index));
-    const latestTerm = maxOf(logs.map(lastTermOf));
-    return {
-      ...presentWithoutLeader(cluster),
-      prompt: `Which entries in the log of n${node} can still be overwritten?`,
-      listOf: 'entries',
-      items: indexes.map((index) => ({
-        label: `Index ${index}`,
-        claim: { kind: 'lost', node, slot: index },
-        explain() {
-          const lacking = serversWhere(logs, (other) => other[index - 1] !== log[index - 1]);
-          return lacking.length === 0 ? `Stored on all ${size.nodes} servers.` : explainCandidates(logs, lacking, 'lacksEntry');
-        },
-      })),
-      ranges: { positions: indexes, format: formatIndexRange },
-      mistakes: {
-        oldTermMajority: lostUnless((index) => countCopies(logs, log, index) >= majority),
-        allServers: lostUnless((index) => countCopies(logs, log, index) === size.nodes),
-        lengthsOnly: lostUnless((index) => countLogsReaching(logs, index) >= majority),
-        oldTermsSafe: lostUnless((index) => log[index - 1]! < latestTerm),
-      },
-      formatAnswer(answer) {
-        const count = countItems(answer);
-        if (count === 0) return 'None';
-        return `${formatIndexRange(log.length - count + 1, log.length)}${count === 1 ? ' only' : ''}`;
-      },
-      isUnambiguous: (answer, decide) => itemsIn(indexes, answer).every((index) => canNextLeaderLack(logs, node, index, decide)),
-    };
-  },
-});
-
 export const RAFT_TEMPLATES: Readonly<Record<QuestionTopic, readonly QuestionTemplate[]>> = {
   possible: [RAFT_POSSIBLE, RAFT_BRANCHES],
   chosen: RAFT_COMMIT_TEMPLATES,
   elected: [ELECTED],
   proposed: [PROPOSED, KEPT],
-  lost: [LOST],
+  lost: [RAFT_LOST],
 };

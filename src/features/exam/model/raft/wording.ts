@@ -1,33 +1,24 @@
 // The texts that the Raft topics share: misconceptions, descriptions of the table, and the one-line reasons of solutions.
 import { formatNodeList, majorityOf, maxOf, minOf, type NodeId } from '../../../../base/index.ts';
 import type { Misconception } from '../question.ts';
-import { countCopies, lastTermOf, serversWhere, votersFor, type TermLog } from './logs.ts';
+import { lastTermOf, votersFor, toRaftTable, type TermLog } from './logs.ts';
+import type { QuestionDraft } from '../question-template.ts';
+import type { RaftCluster } from './random-cluster.ts';
 
 export const BEST_LOG_ONLY: Misconception = {
   belief: 'Only the most up-to-date log can win',
   correction: 'A candidate’s log must be at least as up to date as the logs of a majority, not of every server.',
 };
 
-export const OLD_TERM_MAJORITY: Misconception = {
-  belief: 'An old-term entry on a majority is committed',
-  correction:
-    'Copies on a majority commit an entry only in the entry’s own term. An older entry is committed together with an entry of the leader’s term.',
-};
-
-export const ALL_SERVERS: Misconception = {
-  belief: 'Every server must store the entry',
-  correction: 'A majority is enough for an entry of the leader’s term, and for all entries before it.',
-};
-
-export const LENGTHS_ONLY: Misconception = {
-  belief: 'Any entry at the index counts as a copy',
-  correction: 'An entry with the same index but another term is a different entry, and does not count as a copy.',
-};
-
 export const CELL_LEGEND = 'A cell has the term of a log entry.';
 
 export const describeLogs = (nodes: number): string =>
   `A Raft cluster has ${nodes} servers. The table shows their current terms and their logs. ${CELL_LEGEND}`;
+
+export const presentWithoutLeader = ({ servers }: RaftCluster): Pick<QuestionDraft, 'setup' | 'table'> => ({
+  setup: `${describeLogs(servers.length)} All servers have just restarted, and no messages are in flight. A server may time out any number of times.`,
+  table: toRaftTable(servers),
+});
 
 export const formatIndexRange = (first: number, last: number): string =>
   first === last ? `Index ${first}` : `Indexes ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
@@ -58,18 +49,4 @@ export function explainCandidates(logs: readonly TermLog[], nodes: readonly Node
     return `Only ${describe(nodes)}, and ${nodes.length > 1 ? 'each' : 'it'} can get at most ${maxOf(nodes.map(countVotes))} of ${logs.length} votes.`;
   const votes = winners.map(countVotes);
   return `${describe(winners)} and can win, with ${new Set(votes).size > 1 ? 'at least ' : ''}${minOf(votes)} of ${logs.length} votes.`;
-}
-
-/** Applies the commit rule to one entry of the log of the leader of `term`. */
-export function explainCommitRule(logs: readonly TermLog[], log: TermLog, term: number, index: number): string {
-  const isOnMajority = (at: number): boolean => countCopies(logs, log, at) >= majorityOf(logs.length);
-  const entryTerm = log[index - 1]!;
-  const holders = serversWhere(logs, (other) => other[index - 1] === entryTerm);
-  const copies = `Stored on ${describeShare(holders, logs.length)}`;
-  if (!isOnMajority(index)) return `${copies}, which is not a majority.`;
-  if (entryTerm === term) return `${copies}, and from the leader’s own term.`;
-  const firstOwn = log.indexOf(term) + 1;
-  return isOnMajority(firstOwn)
-    ? `From the old term ${entryTerm}, but committed together with index ${firstOwn}.`
-    : `${copies}, but from the old term ${entryTerm}. No entry of term ${term} is on a majority.`;
 }
