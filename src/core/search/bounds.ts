@@ -3,19 +3,27 @@
 import { errorResult, ok, type Result, type Slot } from '../../base/index.ts';
 import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 
-/** The kinds of action that the model checker counts and limits along each execution path. */
-export const MODEL_CHECKER_FAULTS = [
-  'candidacies',
-  'crashes',
-  'copies',
-  'commands',
-  'retries',
-  'timers',
-  'waits',
-  'reads',
-  'changes',
-] as const;
-export type ModelCheckerFault = (typeof MODEL_CHECKER_FAULTS)[number];
+/** The kinds of action that the model checker counts and limits along each execution path, in the order of links and reports. */
+export const MODEL_CHECKER_FAULT_LABELS = {
+  candidacies: { label: 'Election timeouts', describe: () => 'A node starts an election, skipping the pre-vote.' },
+  crashes: {
+    label: 'Crashes',
+    describe: () => 'A node crashes, keeping or losing its latest writes. A crashed node can restart at any time.',
+  },
+  copies: { label: 'Duplicates', describe: () => 'The network delivers a message twice.' },
+  commands: { label: 'New commands', describe: () => 'A client sends a new command to any node.' },
+  retries: { label: 'Client retries', describe: () => 'A client retries its request on the next node.' },
+  timers: {
+    label: 'Timers',
+    describe: (t: ProtocolUiStrings) =>
+      `A node’s timer fires, as for a heartbeat, resend or ${t.checkpoint}. The election timer also counts as an election timeout.`,
+  },
+  waits: { label: 'Lease time steps', describe: () => 'Every clock advances by half the lease duration.' },
+  reads: { label: 'New reads', describe: () => 'A client reads any key from any node, with a quorum or under a lease.' },
+  changes: { label: 'Membership changes', describe: () => 'A leader is asked to change the members to any set of the existing nodes.' },
+};
+export type ModelCheckerFault = keyof typeof MODEL_CHECKER_FAULT_LABELS;
+export const MODEL_CHECKER_FAULTS = Object.keys(MODEL_CHECKER_FAULT_LABELS) as readonly ModelCheckerFault[];
 
 export interface ExplorationBounds extends Readonly<Record<ModelCheckerFault, number>> {
   /** The model checker stops following an execution path once it uses a log slot above this limit. */
@@ -27,44 +35,15 @@ export interface ExplorationBounds extends Readonly<Record<ModelCheckerFault, nu
 export const EXPLORATION_BOUND_NAMES = [...MODEL_CHECKER_FAULTS, 'slots', 'states'] as const;
 export type ExplorationBoundName = (typeof EXPLORATION_BOUND_NAMES)[number];
 
-/** The label and one-sentence description of each fault kind. */
-export const MODEL_CHECKER_FAULT_LABELS: Readonly<
-  Record<ModelCheckerFault, { readonly label: string; readonly describe: (t: ProtocolUiStrings) => string }>
-> = {
-  candidacies: { label: 'Election timeouts', describe: () => 'A node starts an election, skipping the pre-vote.' },
-  crashes: {
-    label: 'Crashes',
-    describe: () => 'A node crashes, keeping or losing its latest writes. A crashed node can restart at any time.',
-  },
-  commands: { label: 'New commands', describe: () => 'A client sends a new command to any node.' },
-  reads: { label: 'New reads', describe: () => 'A client reads any key from any node, with a quorum or under a lease.' },
-  changes: { label: 'Membership changes', describe: () => 'A leader is asked to change the members to any set of the existing nodes.' },
-  retries: { label: 'Client retries', describe: () => 'A client retries its request on the next node.' },
-  copies: { label: 'Duplicates', describe: () => 'The network delivers a message twice.' },
-  waits: { label: 'Lease time steps', describe: () => 'Every clock advances by half the lease duration.' },
-  timers: {
-    label: 'Timers',
-    describe: (t) =>
-      `A node’s timer fires, as for a heartbeat, resend or ${t.checkpoint}. The election timer also counts as an election timeout.`,
-  },
-};
-
 /** Each fault counter is stored in four bits. */
 export const MAX_FAULT_COUNT = 15;
 export const MAX_EXPLORED_STATES = 20_000_000;
 export const DEFAULT_STATE_LIMIT = 2_000_000;
 
-export const ZERO_FAULT_COUNTS: Readonly<Record<ModelCheckerFault, number>> = {
-  candidacies: 0,
-  crashes: 0,
-  copies: 0,
-  commands: 0,
-  retries: 0,
-  timers: 0,
-  waits: 0,
-  reads: 0,
-  changes: 0,
-};
+const numberPerFault = (numberAt: (index: number) => number) =>
+  Object.fromEntries(MODEL_CHECKER_FAULTS.map((f, i) => [f, numberAt(i)])) as Readonly<Record<ModelCheckerFault, number>>;
+
+export const ZERO_FAULT_COUNTS = numberPerFault(() => 0);
 
 /** Validates the bounds. The error message gives the allowed range. */
 export function checkExplorationBounds(b: ExplorationBounds): Result<ExplorationBounds> {
@@ -79,10 +58,7 @@ export function checkExplorationBounds(b: ExplorationBounds): Result<Exploration
 }
 
 /** The packed counters need more than 32 bits, so they are extracted by division instead of shifts. */
-const FAULT_WEIGHTS = Object.fromEntries(MODEL_CHECKER_FAULTS.map((f, i) => [f, Number(1n << BigInt(4 * i))])) as Record<
-  ModelCheckerFault,
-  number
->;
+const FAULT_WEIGHTS = numberPerFault((i) => Number(1n << BigInt(4 * i)));
 
 /** Extracts the count of one fault kind from `used`, an integer that packs all fault counters into bit fields. */
 export const unpackFaultCount = (used: number, f: ModelCheckerFault): number => (used / FAULT_WEIGHTS[f]) & MAX_FAULT_COUNT;

@@ -33,7 +33,7 @@ export class CheckedRun {
 
   static start(config: WorldConfig, only?: readonly string[]): CheckedRun {
     const world = makeAnyWorld({ config });
-    return new CheckedRun(world, makeInvariantChecks(world), TraceValidation.start(world), only);
+    return new CheckedRun(world, makeInvariantChecks(world), new TraceValidation(world), only);
   }
 
   /** How often the run has reached each coverage point. */
@@ -82,6 +82,10 @@ export class CheckedRun {
     const record = this.world.apply(input, at);
     this.observe(record);
     return record;
+  }
+
+  applyAll(inputs: readonly SimulationInput[]): void {
+    for (const input of inputs) this.apply(input);
   }
 
   /** Checks the complete client history for linearizability (invariant I10). */

@@ -1,7 +1,8 @@
-// Compares the nodes' views of the membership.
+// Combines the nodes' views of the membership and of the log.
 import type { NodeId, Slot } from '../../base/index.ts';
 import { nodeBitmask } from '../../protocols/common/index.ts';
 import { nodeStateReaderOf, type AnySimNode, type AnyWorld } from '../sim/index.ts';
+import type { InvariantChecks } from '../sim/types.ts';
 
 export interface AppliedConfiguration {
   readonly members: readonly NodeId[];
@@ -24,3 +25,13 @@ export const hasOutdatedConfiguration = (world: AnyWorld, { node }: AnySimNode, 
 
 export const excludesInitialMembers = (world: AnyWorld, members: readonly NodeId[]): boolean =>
   members.every((id) => id > world.config.nodes);
+
+/** Returns the first slot that is above every node's commit index. */
+export const firstUncommittedSlot = (world: AnyWorld): Slot => 1 + Math.max(...world.nodes.map((n) => n.node.commitIndex));
+
+/** Returns the first slot without a chosen entry. An entry counts as chosen even if no node has learned that. */
+export function firstUnchosenSlot(world: AnyWorld, checks: InvariantChecks): Slot {
+  let slot = firstUncommittedSlot(world);
+  while (checks.chosen(slot) !== undefined) slot++;
+  return slot;
+}

@@ -1,7 +1,7 @@
+import type { NodeId } from '../../base/index.ts';
 import type { WorldConfig, EventRecord, AnyProtocol, World } from '../sim/types.ts';
 import type { FaultInjector } from './fault-injector.ts';
 import type { ModelCheckerAdapter } from './protocol-adapter.ts';
-import type { LivenessGuarantees } from './liveness/check-liveness.ts';
 
 /** Counts how often one fuzzing run reaches each coverage point (a named protocol situation). */
 export interface CoverageCounter<P extends AnyProtocol> {
@@ -20,10 +20,25 @@ export interface SearchOption {
   readonly excludes?: readonly string[];
 }
 
-/** The fault injector for one fuzzing seed, and the configuration overrides that its faults need. */
-interface SeedPlan {
-  readonly config: Partial<WorldConfig>;
-  readonly faults: Pick<FaultInjector, 'after'>;
+/** A leadership transfer or a membership change that has not ended. */
+type OpenOperation =
+  | { readonly kind: 'transfer'; readonly to: NodeId }
+  /** An operator can still cancel a `requested` change. A `proposed` change is in the log. */
+  | { readonly kind: 'requested'; readonly members: readonly NodeId[] }
+  | { readonly kind: 'proposed' };
+
+/** The liveness guarantees of a protocol, as stated in its specification. */
+export interface LivenessGuarantees<P extends AnyProtocol = AnyProtocol> {
+  /** False if elections are part of normal operation. */
+  hasStableLeader(config: WorldConfig): boolean;
+  /**
+   * The links that must work for the cluster to make progress. `all`: each node is either fully connected or fully disconnected. `quorum`:
+   * the links within one quorum. `hub`: the links between one node and a quorum.
+   */
+  requiredLinks(config: WorldConfig): 'all' | 'quorum' | 'hub';
+  /** The members of each configuration of which the node, as a leader, needs a quorum. */
+  configurationsInForce(node: P['node']): readonly (readonly NodeId[])[];
+  openOperation(node: P['node']): OpenOperation | null;
 }
 
 /** A protocol's hooks for the fuzzer and the model checker. Each protocol exports its hooks from its `search.ts`. */
@@ -31,8 +46,8 @@ export interface ProtocolVerificationHooks<P extends AnyProtocol> {
   readonly coveragePoints: readonly string[];
   readonly options: readonly SearchOption[];
   makeCoverageCounter(): CoverageCounter<P>;
-  /** Plans the faults for one fuzzing seed, given that seed's random configuration. */
-  planSeed(config: WorldConfig): SeedPlan;
+  /** Given a seed's random configuration, returns the seed's fault injector and the overrides that its faults need. */
+  planSeed(config: WorldConfig): { readonly config: Partial<WorldConfig>; readonly faults: Pick<FaultInjector, 'after'> };
   readonly liveness: LivenessGuarantees<P>;
   readonly explorer: ModelCheckerAdapter<P>;
 }

@@ -135,7 +135,7 @@ export function replayRun(
 ): Pick<FuzzSeedOutcome, 'violation' | 'illegalAction' | 'digest'> {
   const world = makeAnyWorld(header);
   const checks = makeInvariantChecks(world);
-  const validation = TraceValidation.start(world);
+  const validation = new TraceValidation(world);
   let violation: Violation | null = null;
   for (const record of replayJournal(world, journal, events)) {
     validation.observe(record, world);

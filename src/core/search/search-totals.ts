@@ -52,40 +52,27 @@ export class OptionPairCollector {
 }
 
 /** Mutable running totals of a fuzzing session. Totals from several processes can be merged. */
-export interface FuzzTotals {
-  seeds: number;
-  events: number;
-  /** Number of faults and other inputs applied. */
-  inputs: number;
-  chosen: number;
-  tried: Record<string, number>;
-  /** How often each coverage point (a named protocol situation) was reached, over all seeds. */
-  coverage: Record<string, number>;
-  /** Number of distinct abstract states that each guided search reached, summed over the seeds. */
-  abstractStates: number;
-  /** Number of states that the exhaustive explorations visited. */
-  exploredStates: number;
-  /** For each pair of options, the number of clusters in which one run used both options. */
-  optionPairs: Record<string, number>;
-  /** Count of failing seeds and the lowest such seed, keyed by invariant ID, or by the outcome kind (`stuck`, `failed` or `illegal`). */
-  found: Record<string, { count: number; seed: number }>;
-  /** The outcome of the failing fuzzing seed with the lowest number, or null if no seed failed. */
-  worst: FuzzSeedOutcome | null;
-}
-
-export const emptyFuzzTotals = (): FuzzTotals => ({
+export const emptyFuzzTotals = () => ({
   seeds: 0,
   events: 0,
+  /** Number of faults and other inputs applied. */
   inputs: 0,
   chosen: 0,
-  tried: {},
-  coverage: {},
+  tried: {} as Record<string, number>,
+  /** How often each coverage point (a named protocol situation) was reached, over all seeds. */
+  coverage: {} as Record<string, number>,
+  /** Number of distinct abstract states that each guided search reached, summed over the seeds. */
   abstractStates: 0,
+  /** Number of states that the exhaustive explorations visited. */
   exploredStates: 0,
-  optionPairs: {},
-  found: {},
-  worst: null,
+  /** For each pair of options, the number of clusters in which one run used both options. */
+  optionPairs: {} as Record<string, number>,
+  /** Count of failing seeds and the lowest such seed, keyed by invariant ID, or by the outcome kind (`stuck`, `failed` or `illegal`). */
+  found: {} as Record<string, { count: number; seed: number }>,
+  /** The outcome of the failing fuzzing seed with the lowest number, or null if no seed failed. */
+  worst: null as FuzzSeedOutcome | null,
 });
+export type FuzzTotals = ReturnType<typeof emptyFuzzTotals>;
 
 /** Adds a seed's random run. */
 export function addSeedOutcome(t: FuzzTotals, o: FuzzSeedOutcome): void {
@@ -118,15 +105,8 @@ function addFailure(t: FuzzTotals, o: FuzzSeedOutcome): void {
 }
 
 export function addTotals(all: FuzzTotals, t: FuzzTotals): void {
-  all.seeds += t.seeds;
-  all.events += t.events;
-  all.inputs += t.inputs;
-  all.chosen += t.chosen;
-  all.abstractStates += t.abstractStates;
-  all.exploredStates += t.exploredStates;
-  add(all.optionPairs, t.optionPairs);
-  add(all.tried, t.tried);
-  add(all.coverage, t.coverage);
+  for (const name of ['seeds', 'events', 'inputs', 'chosen', 'abstractStates', 'exploredStates'] as const) all[name] += t[name];
+  for (const name of ['optionPairs', 'tried', 'coverage'] as const) add(all[name], t[name]);
   for (const [by, f] of Object.entries(t.found))
     all.found[by] = { count: (all.found[by]?.count ?? 0) + f.count, seed: Math.min(all.found[by]?.seed ?? f.seed, f.seed) };
   if (t.worst !== null && (all.worst === null || t.worst.seed < all.worst.seed)) all.worst = t.worst;

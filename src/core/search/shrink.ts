@@ -1,6 +1,6 @@
 // Minimizes a failing run by removing inputs and simplifying settings while the same invariant still fails. Removal shifts later events, so
 // the remaining inputs are replayed on a best-effort basis. The result has its own journal, which replays exactly.
-import { AssertionFailure } from '../../base/index.ts';
+import { AssertionFailure, sameJson, type EventNumber } from '../../base/index.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../sim/invariant-checks.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { AnyEventRecord, Violation, InputJournalEntry, RunHeader, SimulationInput } from '../sim/types.ts';
@@ -39,53 +39,53 @@ export const MAX_ATTEMPTS = 1_500;
 const MAX_ROUNDS = 4;
 
 export interface ShrinkProgress {
-  /** Number of attempts to minimize the run so far. `most` is the maximum number of attempts. */
   readonly attempts: number;
-  readonly most: number;
+  readonly maxAttempts: number;
   /** The smallest failing run so far. */
   readonly best: FailingRun;
 }
 
 /** Returns a smaller run that violates the same invariant, or the original run. Deterministic. Yields after each attempt. */
-export function* shrinkIncrementally(found: FailingRun, most = MAX_ATTEMPTS): Generator<ShrinkProgress, FailingRun> {
-  const budget: Budget = { left: most, most };
-  let best = yield* removeInputs(found, budget);
-  for (let round = 0; round < MAX_ROUNDS && budget.left > 0; round++) {
-    const simpler = found.start === undefined ? yield* simplifyConfig(best, budget, found.violation.event) : best;
-    const smaller = yield* removeInputs(simpler, budget);
-    if (smaller === best) break;
-    best = smaller;
+export function* shrinkIncrementally(found: FailingRun, maxAttempts = MAX_ATTEMPTS): Generator<ShrinkProgress, FailingRun> {
+  let best = found;
+  let attempts = 0;
+  for (const alignment of ALIGNMENTS) yield* removeChunks(alignment);
+  for (let round = 0; round < MAX_ROUNDS && attempts < maxAttempts; round++) {
+    const before = best;
+    if (found.start === undefined) for (const change of SIMPLIFICATIONS) yield* simplifyConfig(change(best.header.config));
+    for (const alignment of ALIGNMENTS) yield* removeChunks(alignment);
+    if (best === before) break;
   }
   return best;
-}
 
-interface Budget {
-  left: number;
-  readonly most: number;
-}
-
-const progress = ({ left, most }: Budget, best: FailingRun): ShrinkProgress => ({ attempts: most - Math.max(0, left), most, best });
-
-function* removeInputs(found: FailingRun, budget: Budget): Generator<ShrinkProgress, FailingRun> {
-  let best = found;
-  for (const alignment of ALIGNMENTS) best = yield* removeChunks(best, alignment, budget);
-  return best;
-}
-
-// Removes progressively smaller chunks of the journal (Zeller's ddmin, without complements).
-function* removeChunks(found: FailingRun, alignment: Alignment, budget: Budget): Generator<ShrinkProgress, FailingRun> {
-  let best = found;
-  for (let size = Math.max(1, best.journal.length >> 1); budget.left > 0; size >>= 1) {
-    for (let from = 0; from < best.journal.length && budget.left > 0;) {
-      const later = best.journal.slice(from + size).map((entry) => ({ ...entry, event: entry.event - size }));
-      const smaller = tryCandidate(new Replay(best, [...best.journal.slice(0, from), ...later], alignment), best, budget);
-      if (smaller === null) from += size;
-      else best = smaller;
-      yield progress(budget, best);
-    }
-    if (size <= 1) break;
+  /** Keeps the candidate if it still fails, no later than event `latest`. Returns whether it did. */
+  function* attempt(candidate: Replay, latest: EventNumber): Generator<ShrinkProgress, boolean> {
+    if (attempts === maxAttempts) return false;
+    const failing = replayToViolation(candidate, best, latest);
+    best = failing ?? best;
+    yield { attempts: ++attempts, maxAttempts, best };
+    return failing !== null;
   }
-  return best;
+
+  // Removes progressively smaller chunks of the journal (Zeller's ddmin, without complements).
+  function* removeChunks(alignment: Alignment): Generator<ShrinkProgress, void> {
+    for (let size = Math.max(1, best.journal.length >> 1); size > 0; size >>= 1)
+      for (let from = 0; from < best.journal.length && attempts < maxAttempts;) {
+        const later = best.journal.slice(from + size).map((entry) => ({ ...entry, event: entry.event - size }));
+        const candidate = new Replay(best, [...best.journal.slice(0, from), ...later], alignment);
+        if (!(yield* attempt(candidate, best.violation.event))) from += size;
+      }
+  }
+
+  // The violation may move to a later event, but not past its event in the original run.
+  function* simplifyConfig(patch: Partial<WorldConfig>): Generator<ShrinkProgress, void> {
+    const { config: before } = best.header;
+    const header = { ...best.header, config: { ...before, ...patch } };
+    const isSame = Object.entries(patch).every(([name, value]) => sameJson(before[name as keyof WorldConfig], value));
+    if (isSame || header.config.nodes < 1 || wouldReenable(before, patch)) return;
+    for (const alignment of ALIGNMENTS)
+      if (yield* attempt(new Replay({ ...best, header }, best.journal, alignment), found.violation.event)) return;
+  }
 }
 
 type Change = (c: WorldConfig) => Partial<WorldConfig>;
@@ -125,32 +125,6 @@ const SIMPLIFICATIONS: readonly Change[] = [
   })),
 ];
 
-// Tries each configuration simplification. The violation may move to a later event, but not past event number `latest`.
-function* simplifyConfig(found: FailingRun, budget: Budget, latest: number): Generator<ShrinkProgress, FailingRun> {
-  let best = found;
-  for (const change of SIMPLIFICATIONS) {
-    const { config: before } = best.header;
-    const patch = change(before);
-    const config = { ...before, ...patch };
-    const same = Object.entries(patch).every(([name, value]) => sameValue(before[name as keyof WorldConfig], value));
-    if (same || config.nodes < 1 || wouldReenable(before, patch)) continue;
-    for (const alignment of ALIGNMENTS) {
-      const simpler = tryCandidate(
-        new Replay({ ...best, header: { ...best.header, config } }, best.journal, alignment),
-        best,
-        budget,
-        latest,
-      );
-      best = simpler ?? best;
-      yield progress(budget, best);
-      if (simpler !== null) break;
-    }
-  }
-  return best;
-}
-
-const sameValue = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
-
 // True if resetting a setting to its default would re-enable a feature that is currently turned off.
 // Without clients, the load settings have no effect, so they return to their defaults and stay out of the scenario.
 function wouldReenable(c: WorldConfig, patch: Partial<WorldConfig>): boolean {
@@ -162,8 +136,7 @@ const OFF_VALUES: Partial<WorldConfig> = { jitterMicros: 0, syncJitterPercent: 0
 const OFF_LOAD_VALUES: Partial<WorldConfig> = { readPercent: 0, keys: 1 };
 
 // Replays a reduced run. Returns that run only if it violates the same invariant no later than event `latest`.
-function tryCandidate(replay: Replay, best: FailingRun, budget: Budget, latest = best.violation.event): FailingRun | null {
-  if (budget.left-- <= 0) return null;
+function replayToViolation(replay: Replay, best: FailingRun, latest: EventNumber): FailingRun | null {
   try {
     while (replay.world.events <= latest) {
       if (replay.step() === null) break;

@@ -28,7 +28,7 @@ function load(text: string): LoadedScenario {
 function validate(text: string, moreEvents = 100): IllegalAction | null {
   const { header, journal, startEvent } = load(text);
   const world = makeAnyWorld(header);
-  const validation = TraceValidation.start(world);
+  const validation = new TraceValidation(world);
   for (const record of replayJournal(world, journal, startEvent + moreEvents)) validation.observe(record, world);
   return validation.firstIllegalAction;
 }
@@ -179,7 +179,7 @@ it.each(protocolNames())(
   { tags: ['soak'] },
   (protocol) => {
     const world = makeAnyWorld(load(`cluster 3 protocol=${protocol} clients=8 think=0ms checkpoint=0`).header);
-    const validation = TraceValidation.start(world);
+    const validation = new TraceValidation(world);
     const sizes = [1, 2, 3, 4].map((round) => {
       const node = 1 + (round % 3);
       validation.observe(world.apply({ kind: 'crash', node }, world.now), world);

@@ -31,17 +31,13 @@ export class TraceValidation {
   private readonly validator: Validator;
   private readonly eventLines: ProtocolEventLines<AnyProtocol>;
 
-  private constructor(validator: Validator, eventLines: ProtocolEventLines<AnyProtocol>) {
-    this.validator = validator;
-    this.eventLines = eventLines;
-  }
-
-  static start({ header }: AnyWorld): TraceValidation {
-    return new TraceValidation(makeValidator(headerLine(header)), protocolPresentationOf(header.config).eventLines);
+  constructor({ header }: AnyWorld) {
+    this.validator = makeValidator(headerLine(header));
+    this.eventLines = protocolPresentationOf(header.config).eventLines;
   }
 
   clone(): TraceValidation {
-    return new TraceValidation(cloneState(this.validator), this.eventLines);
+    return cloneState(this);
   }
 
   get firstIllegalAction(): IllegalAction | null {
@@ -70,7 +66,7 @@ export class TraceValidation {
   }
 }
 
-/** Copies the maps, sets and class instances of a validator. Its plain objects and arrays are immutable, and stay shared. */
+/** Copies maps, sets and class instances. A validator's plain objects and arrays are immutable, and stay shared. */
 function cloneState<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const prototype = Object.getPrototypeOf(value) as object;

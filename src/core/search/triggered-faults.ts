@@ -43,7 +43,7 @@ export function runTriggeredFaults(seed: number, options: FuzzOptions): FuzzTota
   addContinuation(totals, empty, runToOutcome(start, warmUp));
   for (let i = 0; i < RUNS_PER_SEED && totals.worst === null; i++) {
     const run = start.clone();
-    const outcome = runToOutcome(run, () => new TriggeredRun(run, s).execute());
+    const outcome = runToOutcome(run, () => runRounds(run, s));
     addContinuation(totals, start, outcome);
   }
   return totals;
@@ -56,33 +56,22 @@ function runBurst(run: CheckedRun, s: RandomStream): void {
   runFor(run, randomBetween(s, T / 5, T));
 }
 
-class TriggeredRun {
-  private readonly run: CheckedRun;
-  private readonly stream: RandomStream;
-  private readonly triggers: readonly NodeEvent['kind'][];
+function runRounds(run: CheckedRun, s: RandomStream): void {
+  const triggers = ['elected', ...TRIGGERS.filter(() => randomChance(s, 100_000))];
   /** The operator's last request for a membership change. It is repeated at each new leader until a node applies a configuration. */
-  private request: SimulationInput | null = null;
+  let request: SimulationInput | null = null;
+  const nodeIds = (): readonly NodeId[] => run.world.nodes.map((n) => n.id);
 
-  constructor(run: CheckedRun, stream: RandomStream) {
-    this.run = run;
-    this.stream = stream;
-    this.triggers = ['elected', ...TRIGGERS.filter(() => randomChance(stream, 100_000))];
+  for (let round = 0; round < ROUNDS_PER_RUN; round++) {
+    runBurst(run, s);
+    injectAfter(runUntilTrigger(runOperatorAction()));
+    while (randomChance(s, 550_000)) injectAfter(runUntilTrigger(run.step()));
+    if (randomChance(s, 800_000)) run.applyAll(repairInputs(run.world, nodeIds()));
   }
-
-  execute(): void {
-    const { run, stream: s } = this;
-    for (let round = 0; round < ROUNDS_PER_RUN; round++) {
-      runBurst(run, s);
-      this.injectAfter(this.runUntilTrigger(this.runOperatorAction()));
-      while (randomChance(s, 550_000)) this.injectAfter(this.runUntilTrigger(run.step()));
-      if (randomChance(s, 800_000)) for (const input of repairInputs(run.world, this.nodeIds())) run.apply(input);
-    }
-    run.checkHistory();
-  }
+  run.checkHistory();
 
   /** Lets a node fall behind and campaign, or requests a membership change. Returns the event of the last input. */
-  private runOperatorAction(): AnyEventRecord | null {
-    const { run, stream: s } = this;
+  function runOperatorAction(): AnyEventRecord | null {
     const { members } = newestAppliedConfiguration(run.world);
     if (randomChance(s, 500_000)) {
       const node = pickRandom(s, members);
@@ -96,30 +85,27 @@ class TriggeredRun {
       next.push(run.world.nodes.length + 1);
       run.apply({ kind: 'add-node' });
     }
-    this.request = { kind: 'reconfigure', members: next, policy: pickRandom(s, ['stop-the-world', 'alpha-window'] as const) };
-    return run.apply(this.request);
+    request = { kind: 'reconfigure', members: next, policy: pickRandom(s, ['stop-the-world', 'alpha-window'] as const) };
+    return run.apply(request);
   }
 
   /** Returns the first trigger from the event `first` on, or null if none occurs within a random time. */
-  private runUntilTrigger(first: AnyEventRecord | null): AnyEventRecord | null {
-    const { run, stream: s } = this;
+  function runUntilTrigger(first: AnyEventRecord | null): AnyEventRecord | null {
     const deadline = run.world.now + randomBetween(s, T / 5, 4 * T);
-    const isTrigger = (n: NodeEvent): boolean =>
-      this.triggers.includes(n.kind) || (n.kind === 'propose' && n.entry.type === 'configuration');
+    const isTrigger = (n: NodeEvent): boolean => triggers.includes(n.kind) || (n.kind === 'propose' && n.entry.type === 'configuration');
     for (let record = first; record !== null && run.world.now < deadline; record = run.step()) {
       const { notes } = nodeStateReaderOf(run.world).common(record);
-      if (notes.some((n) => n.kind === 'configured')) this.request = null;
-      if (this.request !== null && notes.some((n) => n.kind === 'elected')) run.apply(this.request);
+      if (notes.some((n) => n.kind === 'configured')) request = null;
+      if (request !== null && notes.some((n) => n.kind === 'elected')) run.apply(request);
       if (notes.some(isTrigger) && randomChance(s, 900_000)) return record;
     }
     return null;
   }
 
-  private injectAfter(trigger: AnyEventRecord | null): void {
-    const { run, stream: s } = this;
-    const actor = trigger?.actor ?? workingLeader(run.world)?.id ?? pickRandom(s, this.nodeIds());
-    const sender = trigger?.happening.kind === 'deliver' ? trigger.happening.flight.from : pickRandom(s, this.nodeIds());
-    const peers = this.nodeIds().filter((id) => id !== actor);
+  function injectAfter(trigger: AnyEventRecord | null): void {
+    const actor = trigger?.actor ?? workingLeader(run.world)?.id ?? pickRandom(s, nodeIds());
+    const sender = trigger?.happening.kind === 'deliver' ? trigger.happening.flight.from : pickRandom(s, nodeIds());
+    const peers = nodeIds().filter((id) => id !== actor);
     const peer = pickRandom(s, peers);
     const node = pickRandom(s, [actor, peer, sender]);
     const micros = randomBetween(s, T / 2, 2 * T);
@@ -138,15 +124,11 @@ class TriggeredRun {
         for (const f of copy.world.flights()) if (f.to === actor) copy.apply({ kind: 'delay', flight: f.id, byMicros: micros });
         runFor(copy, micros);
       });
-    for (const input of faults) run.apply(input);
+    run.applyAll(faults);
     const crashesActor = randomChance(s, 600_000);
     requireProgressBeforeRepair(run, (copy) => {
       runFor(copy, T / 4);
       if (crashesActor) copy.apply({ kind: 'crash', node: actor });
     });
-  }
-
-  private nodeIds(): readonly NodeId[] {
-    return this.run.world.nodes.map((n) => n.id);
   }
 }

@@ -1,9 +1,9 @@
 // Abstracts a cluster to the set of hazards that hold in it. A hazard is a disagreement between nodes that a protocol must resolve safely.
 // Hazards ignore node IDs, values and times, so that similar clusters have the same abstract state.
-import { nextUint32, majorityOf, type NodeId, type Slot, type RandomStream } from '../../../base/index.ts';
+import { nextUint32, majorityOf, type NodeId, type RandomStream } from '../../../base/index.ts';
 import { sameEntry, compareBallots, sameBallot, type Entry } from '../../../protocols/common/index.ts';
-import { localTime, nodeStateReaderOf, type AnySimNode, type AnyWorld, type InvariantChecks } from '../../sim/index.ts';
-import { excludesInitialMembers, hasOutdatedConfiguration, newestAppliedConfiguration } from '../configurations.ts';
+import { localTime, nodeStateReaderOf, type InvariantChecks, type AnySimNode, type AnyWorld } from '../../sim/index.ts';
+import { excludesInitialMembers, firstUnchosenSlot, hasOutdatedConfiguration, newestAppliedConfiguration } from '../configurations.ts';
 import type { AppliedConfiguration } from '../configurations.ts';
 
 /** A bitmask of hazards. */
@@ -79,8 +79,7 @@ const isSameVote = (vote: Entry | undefined, entry: Entry): boolean => vote !== 
 
 function logHazards(world: AnyWorld, checks: InvariantChecks, members: readonly NodeId[]): AbstractState {
   const reader = nodeStateReaderOf(world);
-  let firstOpen: Slot = 1 + world.nodes.reduce((max, n) => Math.max(max, n.node.commitIndex), 0);
-  while (checks.chosen(firstOpen) !== undefined) firstOpen++;
+  const firstOpen = firstUnchosenSlot(world, checks);
   let state = checks.lastChosen() > firstOpen ? HAZARD.gap : 0;
   for (let slot = firstOpen; slot < firstOpen + MAX_COMPARED_SLOTS; slot++) {
     if (checks.chosen(slot) !== undefined) continue;

@@ -7,7 +7,7 @@ import { OptionPairCollector, addContinuation, addOptionPairs, emptyFuzzTotals, 
 import { baseConfigOf, DEFAULT_FUZZ_OPTIONS, finishRun, runToOutcome, type FuzzOptions, type FuzzSeedOutcome } from '../run-seed.ts';
 import { abstractStateOf, randomObservedHazards, type AbstractState, countHazards } from './abstract-state.ts';
 import { randomQuietConfig } from './quiet-config.ts';
-import { randomStepMix, runRandomStep, type StepMix } from './random-step.ts';
+import { randomStepMix, runRandomStep } from './random-step.ts';
 
 interface ArchivedState {
   /** Runs that end in the abstract state. They are cloned before they continue. Several are kept, because some are dead ends. */
@@ -26,43 +26,31 @@ const MAX_EXTRA_EVENTS = 80;
 /** Probability that a new run replaces an archived run of a full state. */
 const REPLACE_PPM = 100_000;
 
-/** Keeps a few runs for each abstract state that a guided search has reached, and decides which run to continue. */
-class StateArchive {
-  private readonly states = new Map<AbstractState, ArchivedState>();
-  private readonly stream: RandomStream;
+/** A few runs for each abstract state that a guided search has reached. */
+type StateArchive = Map<AbstractState, ArchivedState>;
 
-  constructor(stream: RandomStream) {
-    this.stream = stream;
+function archiveRun(archive: StateArchive, state: AbstractState, run: CheckedRun, stream: RandomStream): void {
+  const { events } = run.world;
+  const archived = archive.get(state) ?? { runs: [], weight: 1 + countHazards(state), shortest: events, visits: 0, continuations: 0 };
+  archive.set(state, archived);
+  archived.visits++;
+  if (events > archived.shortest + MAX_EXTRA_EVENTS) return;
+  if (events < archived.shortest) {
+    archived.shortest = events;
+    archived.runs = archived.runs.filter(({ world }) => world.events <= events + MAX_EXTRA_EVENTS);
   }
+  const { runs } = archived;
+  if (runs.length < MAX_RUNS_PER_STATE) runs.push(run.clone());
+  // The first run is never replaced, because its descendants may all be dead ends.
+  else if (randomChance(stream, REPLACE_PPM)) runs[1 + randomBelow(stream, runs.length - 1)] = run.clone();
+}
 
-  get size(): number {
-    return this.states.size;
-  }
-
-  /** Records that `run` is in `state`. */
-  add(state: AbstractState, run: CheckedRun): void {
-    const { events } = run.world;
-    const archived = this.states.get(state) ?? { runs: [], weight: 1 + countHazards(state), shortest: events, visits: 0, continuations: 0 };
-    this.states.set(state, archived);
-    archived.visits++;
-    if (events > archived.shortest + MAX_EXTRA_EVENTS) return;
-    if (events < archived.shortest) {
-      archived.shortest = events;
-      archived.runs = archived.runs.filter(({ world }) => world.events <= events + MAX_EXTRA_EVENTS);
-    }
-    const { runs } = archived;
-    if (runs.length < MAX_RUNS_PER_STATE) runs.push(run.clone());
-    // The first run is never replaced, because its descendants may all be dead ends.
-    else if (randomChance(this.stream, REPLACE_PPM)) runs[1 + randomBelow(this.stream, runs.length - 1)] = run.clone();
-  }
-
-  /** Returns the state with the highest priority, and one of its runs. Hazards raise the priority, and visits lower it. */
-  takeRarest(): readonly [AbstractState, CheckedRun] {
-    const priority = (s: ArchivedState): number => s.weight / (Math.sqrt(s.visits) + s.continuations);
-    const [state, archived] = [...this.states].reduce((best, entry) => (priority(entry[1]) > priority(best[1]) ? entry : best));
-    archived.continuations++;
-    return [state, pickRandom(this.stream, archived.runs)];
-  }
+/** Returns the state with the highest priority, and one of its runs. Hazards raise the priority, and visits lower it. */
+function takeRarest(archive: StateArchive, stream: RandomStream): readonly [AbstractState, CheckedRun] {
+  const priority = (s: ArchivedState): number => s.weight / (Math.sqrt(s.visits) + s.continuations);
+  const [state, archived] = [...archive].reduce((best, entry) => (priority(entry[1]) > priority(best[1]) ? entry : best));
+  archived.continuations++;
+  return [state, pickRandom(stream, archived.runs)];
 }
 
 /** Tries every order of the next few events of a run, without changing the run. */
@@ -86,75 +74,54 @@ const MAX_STEPS_PER_CONTINUATION = 2;
 
 export const hasLongSearch = (seed: number): boolean => seed % LONG_SEARCH_INTERVAL === 0;
 
-export const runGuidedSearch = (seed: number, options: FuzzOptions, explore?: ExhaustiveExplorer): FuzzTotals =>
-  new GuidedSearch(seed, options).search(explore);
+export function runGuidedSearch(seed: number, options: FuzzOptions, explore?: ExhaustiveExplorer): FuzzTotals {
+  const root = CheckedRun.start(randomQuietConfig(baseConfigOf(seed, options)), options.only);
+  const isLong = hasLongSearch(seed);
+  const totals = emptyFuzzTotals();
+  const stream = makeRandomStream(seed, 'guided steps');
+  const observedHazards = randomObservedHazards(stream);
+  const mix = randomStepMix(stream);
+  const pairs = new OptionPairCollector(root.world.config);
+  const archive: StateArchive = new Map();
+  archiveRun(archive, abstractStateOf(root.world, root.checks), root, stream);
 
-class GuidedSearch {
-  private readonly options: FuzzOptions;
-  private readonly isLong: boolean;
-  private readonly totals = emptyFuzzTotals();
-  private readonly stream: RandomStream;
-  private readonly archive: StateArchive;
-  private readonly observedHazards: AbstractState;
-  private readonly mix: StepMix;
-  private readonly pairs: OptionPairCollector;
+  const runLength = Math.min(options.maxEvents, DEFAULT_FUZZ_OPTIONS.maxEvents);
+  const budget = (): number => (isLong ? Math.min(MAX_LONG_BUDGET, LONG_BUDGET_PER_STATE * archive.size) : SHORT_BUDGET);
+  while (totals.events < budget() * runLength && totals.worst === null)
+    continueRarest((run, state) => runToOutcome(run, () => runSteps(run, state)));
+  for (let left = isLong ? LONG_EXPLORATIONS : 0; left > 0 && explore !== undefined && totals.worst === null; left--)
+    continueRarest((run) => runToOutcome(run, () => exploreFrom(run, explore)));
+  // A cluster with a disabled rule may stall, so the liveness check would prove nothing.
+  if (totals.worst === null && options.switches.length === 0) continueRarest((run) => finishRun(run, options));
+  totals.abstractStates = archive.size;
+  addOptionPairs(totals, pairs.pairs());
+  return totals;
 
-  constructor(seed: number, options: FuzzOptions) {
-    const root = CheckedRun.start(randomQuietConfig(baseConfigOf(seed, options)), options.only);
-    this.options = options;
-    this.isLong = hasLongSearch(seed);
-    this.stream = makeRandomStream(seed, 'guided steps');
-    this.observedHazards = randomObservedHazards(this.stream);
-    this.mix = randomStepMix(this.stream);
-    this.pairs = new OptionPairCollector(root.world.config);
-    this.archive = new StateArchive(this.stream);
-    this.archive.add(abstractStateOf(root.world, root.checks), root);
-  }
-
-  search(explore: ExhaustiveExplorer | undefined): FuzzTotals {
-    const { totals, options } = this;
-    while (totals.events < this.eventBudget() && totals.worst === null)
-      this.continueRarest((run, state) => runToOutcome(run, () => this.runSteps(run, state)));
-    for (let left = this.isLong ? LONG_EXPLORATIONS : 0; left > 0 && explore !== undefined && totals.worst === null; left--)
-      this.continueRarest((run) => runToOutcome(run, () => this.exploreFrom(run, explore)));
-    // A cluster with a disabled rule may stall, so the liveness check would prove nothing.
-    if (totals.worst === null && options.switches.length === 0) this.continueRarest((run) => finishRun(run, options));
-    totals.abstractStates = this.archive.size;
-    addOptionPairs(totals, this.pairs.pairs());
-    return totals;
-  }
-
-  private eventBudget(): number {
-    const runs = this.isLong ? Math.min(MAX_LONG_BUDGET, LONG_BUDGET_PER_STATE * this.archive.size) : SHORT_BUDGET;
-    return runs * Math.min(this.options.maxEvents, DEFAULT_FUZZ_OPTIONS.maxEvents);
-  }
-
-  private continueRarest(extend: (run: CheckedRun, state: AbstractState) => FuzzSeedOutcome): void {
-    const [state, start] = this.archive.takeRarest();
+  function continueRarest(extend: (run: CheckedRun, state: AbstractState) => FuzzSeedOutcome): void {
+    const [state, start] = takeRarest(archive, stream);
     const outcome = extend(start.clone(), state);
-    addContinuation(this.totals, start, outcome);
-    this.pairs.addRun(outcome.coverage);
+    addContinuation(totals, start, outcome);
+    pairs.addRun(outcome.coverage);
   }
 
-  private runSteps(run: CheckedRun, initial: AbstractState): void {
-    const { stream, archive, options } = this;
+  function runSteps(run: CheckedRun, initial: AbstractState): void {
     let previous = initial;
     const observe = (isStepComplete: boolean): void => {
       if (run.violation !== null || run.world.events >= options.maxEvents) return;
-      const state = abstractStateOf(run.world, run.checks) & this.observedHazards;
-      if (isStepComplete || state !== previous) archive.add(state, run);
+      const state = abstractStateOf(run.world, run.checks) & observedHazards;
+      if (isStepComplete || state !== previous) archiveRun(archive, state, run, stream);
       previous = state;
     };
     for (let steps = 1 + randomBelow(stream, MAX_STEPS_PER_CONTINUATION); steps > 0 && run.violation === null; steps--) {
-      runRandomStep(run, this.mix, stream, () => observe(false));
+      runRandomStep(run, mix, stream, () => observe(false));
       observe(true);
     }
   }
 
   /** Executes the explorer's inputs in `run`, so that a finding is an ordinary run. */
-  private exploreFrom(run: CheckedRun, explore: ExhaustiveExplorer): void {
+  function exploreFrom(run: CheckedRun, explore: ExhaustiveExplorer): void {
     const { states, found } = explore(run);
-    this.totals.exploredStates += states;
+    totals.exploredStates += states;
     if (found === null) return;
     const runTo = (event: number): void => {
       while (run.world.events < event && run.step() !== null);

@@ -3,9 +3,11 @@
 import { makeRandomStream, pickRandom, randomBelow, randomChance, randomBetween, formatAddress } from '../../../base/index.ts';
 import type { RandomStream, NodeId } from '../../../base/index.ts';
 import { bugSearchAdapterOf } from '../../../protocols/search.ts';
-import { configuredQuorumSize, type AnyProtocol, type AnyWorld, type SimulationInput, type WorldConfig } from '../../sim/index.ts';
+import { configuredQuorumSize, type SimulationInput } from '../../sim/index.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { newestAppliedConfiguration } from '../configurations.ts';
+import { MAX_SEARCH_NODES } from '../fault-injector.ts';
+import type { LivenessGuarantees } from '../protocol-search.ts';
 import { existingCutInputs, hubCutInputs, permanentFaultInputs, repairInputs, stableSettingInputs, TIMEOUT_MICROS } from './environment.ts';
 import type { FaultClass } from './environment.ts';
 import { isMembershipKnown, isViableCore, possibleConfigurations, repairableNodes, replicasOf, shrinkCore } from './healthy-core.ts';
@@ -18,159 +20,126 @@ const WINDOW_TIMEOUTS = { normal: 3, thorough: 6 } as const;
 /** The window if the preferred leader is faulty. It exceeds the first retry delay of 10T, so the delay must grow (rules H3, RT4). */
 const PREFERRED_WINDOW_TIMEOUTS = 14;
 const THOROUGH_DISTURBANCES = 4;
-const MAX_NODES = 9;
 
 /** Continues a run after its fault phase. Returns a description of the stall, or null if the cluster made progress or has no quorum left. */
 export function checkLiveness(run: CheckedRun, thorough = false): string | null {
   requireProgressBeforeRepair(run);
-  return new LivenessCheck(run, thorough).findStall();
-}
-
-class LivenessCheck {
-  private readonly run: CheckedRun;
-  private readonly world: AnyWorld;
-  private readonly thorough: boolean;
-  private readonly stream: RandomStream;
-  private readonly guarantees: LivenessGuarantees;
-  private readonly faults: FaultClass;
-  private core: readonly NodeId[];
+  const { world } = run;
+  const s = makeRandomStream(world.config.seed, `liveness ${world.events}`);
+  const guarantees = bugSearchAdapterOf(world.config).liveness;
+  const faults: FaultClass = guarantees.requiredLinks(world.config) !== 'all' && randomChance(s, 600_000) ? 'links' : 'disks';
+  let core = repairableNodes(world);
   /** The configurations of which the core must contain a quorum. */
-  private configurations: readonly (readonly NodeId[])[];
+  let configurations = possibleConfigurations(run);
 
-  constructor(run: CheckedRun, thorough: boolean) {
-    const { world } = run;
-    this.run = run;
-    this.world = world;
-    this.thorough = thorough;
-    this.stream = makeRandomStream(world.config.seed, `liveness ${world.events}`);
-    this.guarantees = bugSearchAdapterOf(world.config).liveness;
-    this.faults = this.guarantees.requiredLinks(world.config) !== 'all' && randomChance(this.stream, 600_000) ? 'links' : 'disks';
-    this.core = repairableNodes(world);
-    this.configurations = possibleConfigurations(run);
+  if (!isViableCore(world, core, configurations)) return null;
+  let stall = repairCore();
+  const disturbances = [failNodes, failNodes, transferLeadership, changeMembers, briefOutage, briefOutage];
+  for (let left = thorough ? THOROUGH_DISTURBANCES : randomBelow(s, 2); left > 0; left--) stall ??= pickRandom(s, disturbances)();
+  // These disturbances come last, because they leave a core that cannot survive another.
+  if (thorough || randomChance(s, 250_000)) stall ??= faults === 'links' ? keepOnlyHub() : keepOnlyWriteQuorum();
+  return stall ?? repairAndDrain();
+
+  function repairCore(): string | null {
+    const outside = randomChance(s, 500_000) ? removeFromCore() : [];
+    const cuts = faults === 'links' ? existingCutInputs(world, core) : [];
+    run.applyAll([...stableSettingInputs(world, s), ...repairInputs(world, core), ...cuts]);
+    addFaults(outside);
+    return requireProgress('the repair', RECOVERY_TIMEOUTS);
   }
 
-  findStall(): string | null {
-    const { stream: s } = this;
-    if (!isViableCore(this.world, this.core, this.configurations)) return null;
-    let stall = this.repairCore();
-    const disturbances = [this.failNodes, this.failNodes, this.transferLeadership, this.changeMembers, this.briefOutage, this.briefOutage];
-    for (let left = this.thorough ? THOROUGH_DISTURBANCES : randomBelow(s, 2); left > 0; left--)
-      stall ??= pickRandom(s, disturbances).call(this);
-    // These disturbances come last, because they leave a core that cannot survive another.
-    if (this.thorough || randomChance(s, 250_000)) stall ??= this.faults === 'links' ? this.keepOnlyHub() : this.keepOnlyWriteQuorum();
-    return stall ?? this.repairAndDrain();
-  }
-
-  private repairCore(): string | null {
-    const { world, stream: s } = this;
-    const outside = randomChance(s, 500_000) ? this.removeFromCore() : [];
-    const cuts = this.faults === 'links' ? existingCutInputs(world, this.core) : [];
-    this.apply([...stableSettingInputs(world, s), ...repairInputs(world, this.core), ...cuts]);
-    this.addFaults(outside, this.faults);
-    return this.requireProgress('the repair', RECOVERY_TIMEOUTS);
-  }
-
-  private failNodes(): string | null {
-    const failed = this.removeFromCore();
+  function failNodes(): string | null {
+    const failed = removeFromCore();
     if (failed.length === 0) return null;
-    this.addFaults(failed, this.faults);
-    return this.requireProgress(`the failure of ${formatNodes(failed)}`);
+    addFaults(failed);
+    return requireProgress(`the failure of ${formatNodes(failed)}`);
   }
 
-  private transferLeadership(mayInterrupt = true): string | null {
-    const to = pickRandom(this.stream, newestAppliedConfiguration(this.world).members);
-    this.apply([{ kind: 'transfer', to }]);
-    return this.requireProgress(`a transfer to n${to}${mayInterrupt ? this.maybeInterrupt([to]) : ''}`);
+  function transferLeadership(mayInterrupt = true): string | null {
+    const to = pickRandom(s, newestAppliedConfiguration(world).members);
+    run.apply({ kind: 'transfer', to });
+    return requireProgress(`a transfer to n${to}${mayInterrupt ? maybeInterrupt([to]) : ''}`);
   }
 
-  private changeMembers(): string | null {
-    const { world, stream: s } = this;
-    const kept = randomChance(s, 400_000) ? [] : this.core.filter(() => randomChance(s, 700_000));
-    const added = Array.from({ length: Math.min(randomBelow(s, 4), MAX_NODES - world.nodes.length) }, (_, i) => world.nodes.length + 1 + i);
+  function changeMembers(): string | null {
+    const kept = randomChance(s, 400_000) ? [] : core.filter(() => randomChance(s, 700_000));
+    const length = Math.min(randomBelow(s, 4), MAX_SEARCH_NODES - world.nodes.length);
+    const added = Array.from({ length }, (_, i) => world.nodes.length + 1 + i);
     const members = [...kept, ...added];
     if (replicasOf(world, members).length === 0) return null;
-    this.core = [...this.core, ...added];
-    this.configurations = [...this.configurations, members];
+    core = [...core, ...added];
+    configurations = [...configurations, members];
     const policy = pickRandom(s, ['stop-the-world', 'alpha-window'] as const);
-    this.apply([...added.map((): SimulationInput => ({ kind: 'add-node' })), { kind: 'reconfigure', members, policy }]);
-    return this.requireProgress(`a change of the members to ${formatNodes(members)}${this.maybeInterrupt(members)}`);
+    run.applyAll([...added.map((): SimulationInput => ({ kind: 'add-node' })), { kind: 'reconfigure', members, policy }]);
+    return requireProgress(`a change of the members to ${formatNodes(members)}${maybeInterrupt(members)}`);
   }
 
-  private briefOutage(): string | null {
-    const side = this.core.filter(() => randomChance(this.stream, 500_000));
-    return this.requireProgress(runBriefOutage(this.run, this.core, side, this.stream));
+  function briefOutage(): string | null {
+    const side = core.filter(() => randomChance(s, 500_000));
+    return requireProgress(runBriefOutage(run, core, side, s));
   }
 
   /** Interrupts half of the operator's actions with an outage. A partition cuts off the action's targets. Returns a text to append. */
-  private maybeInterrupt(targets: readonly NodeId[]): string {
-    if (randomChance(this.stream, 500_000)) return '';
-    if (randomChance(this.stream, 700_000)) runUntilNextStage(this.run, this.guarantees);
-    else runFor(this.run, randomBelow(this.stream, TIMEOUT_MICROS));
-    return ` and ${runBriefOutage(this.run, this.core, targets, this.stream)}`;
+  function maybeInterrupt(targets: readonly NodeId[]): string {
+    if (randomChance(s, 500_000)) return '';
+    if (randomChance(s, 700_000)) runUntilNextStage(run, guarantees);
+    else runFor(run, randomBelow(s, TIMEOUT_MICROS));
+    return ` and ${runBriefOutage(run, core, targets, s)}`;
   }
 
-  private keepOnlyHub(): string | null {
-    const { world, configurations } = this;
-    if (this.guarantees.requiredLinks(world.config) !== 'hub' || configurations.length > 1) return null;
-    const hub = pickRandom(
-      this.stream,
-      replicasOf(world, configurations[0]!).filter((id) => this.core.includes(id)),
-    );
-    this.apply(hubCutInputs(world, hub, this.stream));
-    return this.requireProgress(`cutting links other than those of n${hub}`);
+  function keepOnlyHub(): string | null {
+    if (guarantees.requiredLinks(world.config) !== 'hub' || configurations.length > 1) return null;
+    const hubs = replicasOf(world, configurations[0]!).filter((id) => core.includes(id));
+    const hub = pickRandom(s, hubs);
+    run.applyAll(hubCutInputs(world, hub, s));
+    return requireProgress(`cutting links other than those of n${hub}`);
   }
 
   // Rule F1: a leader needs only a Phase 2 quorum. If that quorum is too small to elect a leader, a transfer must not depose the leader.
-  private keepOnlyWriteQuorum(): string | null {
-    const { world, configurations } = this;
+  function keepOnlyWriteQuorum(): string | null {
     const leader = workingLeader(world)?.id ?? 0;
     const size = configurations[0]!.length;
     const isSmaller = configuredQuorumSize(world.config, 'phase2', size) < configuredQuorumSize(world.config, 'phase1', size);
-    const mayResign = ![0, leader].includes(world.config.preferredLeader) || !this.guarantees.hasStableLeader(world.config);
-    if (!isSmaller || mayResign || configurations.length > 1 || !this.core.includes(leader)) return null;
-    const isViable = (core: readonly NodeId[]): boolean => core.includes(leader) && isViableCore(world, core, configurations, 'phase2');
-    this.core = shrinkCore(this.core, Infinity, isViable, this.stream);
-    const failed = world.nodes.map((n) => n.id).filter((id) => !this.core.includes(id));
-    this.addFaults(failed, 'down');
-    return this.requireProgress(`the failure of ${formatNodes(failed)}`) ?? this.transferLeadership(false);
+    const mayResign = ![0, leader].includes(world.config.preferredLeader) || !guarantees.hasStableLeader(world.config);
+    if (!isSmaller || mayResign || configurations.length > 1 || !core.includes(leader)) return null;
+    const isViable = (rest: readonly NodeId[]): boolean => rest.includes(leader) && isViableCore(world, rest, configurations, 'phase2');
+    core = shrinkCore(core, Infinity, isViable, s);
+    const failed = world.nodes.map((n) => n.id).filter((id) => !core.includes(id));
+    addFaults(failed, 'down');
+    return requireProgress(`the failure of ${formatNodes(failed)}`) ?? transferLeadership(false);
   }
 
-  private repairAndDrain(): string | null {
-    this.core = repairableNodes(this.world);
-    this.apply(repairInputs(this.world, this.core));
-    return this.describeStall(awaitConvergence(this.run, this.core, RECOVERY_TIMEOUTS), 'the end of the load');
+  function repairAndDrain(): string | null {
+    core = repairableNodes(world);
+    run.applyAll(repairInputs(world, core));
+    return describeStall(awaitConvergence(run, core, RECOVERY_TIMEOUTS), 'the end of the load');
   }
 
   /** Removes one node or as many as possible from the core, and returns the removed nodes. */
-  private removeFromCore(): readonly NodeId[] {
-    const before = this.core;
-    const count = pickRandom(this.stream, [1, Infinity, Infinity]);
-    this.core = shrinkCore(before, count, (core) => isViableCore(this.world, core, this.configurations), this.stream);
-    return before.filter((id) => !this.core.includes(id));
+  function removeFromCore(): readonly NodeId[] {
+    const before = core;
+    const count = pickRandom(s, [1, Infinity, Infinity]);
+    core = shrinkCore(before, count, (rest) => isViableCore(world, rest, configurations), s);
+    return before.filter((id) => !core.includes(id));
   }
 
-  private addFaults(nodes: readonly NodeId[], faults: FaultClass): void {
-    for (const node of nodes) this.apply(permanentFaultInputs(this.world, node, faults, this.stream));
+  function addFaults(nodes: readonly NodeId[], faultClass = faults): void {
+    for (const node of nodes) run.applyAll(permanentFaultInputs(world, node, faultClass, s));
   }
 
-  private requireProgress(cause: string, timeouts = DISTURBANCE_TIMEOUTS): string | null {
-    const { world, core } = this;
+  function requireProgress(cause: string, timeouts = DISTURBANCE_TIMEOUTS): string | null {
     const { preferredLeader } = world.config;
-    const usualWindow = WINDOW_TIMEOUTS[this.thorough ? 'thorough' : 'normal'];
+    const usualWindow = WINDOW_TIMEOUTS[thorough ? 'thorough' : 'normal'];
     const isPreferredFaulty = preferredLeader !== 0 && !core.includes(preferredLeader);
     // Competing candidates can reach the maximum backoff at any time, and failed takeovers must double their delay several times.
-    const deadline = this.guarantees.hasStableLeader(world.config) && !isPreferredFaulty ? timeouts : RECOVERY_TIMEOUTS;
-    const problem = awaitProgress(this.run, core, deadline, isPreferredFaulty ? PREFERRED_WINDOW_TIMEOUTS : usualWindow);
-    if (isMembershipKnown(world, core)) this.configurations = [newestAppliedConfiguration(world).members];
-    return this.describeStall(problem, cause);
+    const deadline = guarantees.hasStableLeader(world.config) && !isPreferredFaulty ? timeouts : RECOVERY_TIMEOUTS;
+    const problem = awaitProgress(run, core, deadline, isPreferredFaulty ? PREFERRED_WINDOW_TIMEOUTS : usualWindow);
+    if (isMembershipKnown(world, core)) configurations = [newestAppliedConfiguration(world).members];
+    return describeStall(problem, cause);
   }
 
-  private describeStall(problem: string | null, cause: string): string | null {
-    return problem === null ? null : `${problem} since ${cause} (healthy nodes: ${formatNodes(this.core)})`;
-  }
-
-  private apply(inputs: readonly SimulationInput[]): void {
-    for (const input of inputs) this.run.apply(input);
+  function describeStall(problem: string | null, cause: string): string | null {
+    return problem === null ? null : `${problem} since ${cause} (healthy nodes: ${formatNodes(core)})`;
   }
 }
 
@@ -212,25 +181,4 @@ function runUntilNextStage(run: CheckedRun, guarantees: LivenessGuarantees): voi
   const initial = stage();
   const end = run.world.now + 2 * TIMEOUT_MICROS;
   while (initial !== undefined && stage() === initial && run.world.now < end && run.step() !== null);
-}
-
-/** A leadership transfer or a membership change that has not ended. */
-type OpenOperation =
-  | { readonly kind: 'transfer'; readonly to: NodeId }
-  /** An operator can still cancel a `requested` change. A `proposed` change is in the log. */
-  | { readonly kind: 'requested'; readonly members: readonly NodeId[] }
-  | { readonly kind: 'proposed' };
-
-/** The liveness guarantees of a protocol, as stated in its specification. */
-export interface LivenessGuarantees<P extends AnyProtocol = AnyProtocol> {
-  /** False if elections are part of normal operation. */
-  hasStableLeader(config: WorldConfig): boolean;
-  /**
-   * The links that must work for the cluster to make progress. `all`: each node is either fully connected or fully disconnected. `quorum`:
-   * the links within one quorum. `hub`: the links between one node and a quorum.
-   */
-  requiredLinks(config: WorldConfig): 'all' | 'quorum' | 'hub';
-  /** The members of each configuration of which the node, as a leader, needs a quorum. */
-  configurationsInForce(node: P['node']): readonly (readonly NodeId[])[];
-  openOperation(node: P['node']): OpenOperation | null;
 }

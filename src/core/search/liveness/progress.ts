@@ -64,80 +64,58 @@ function leftoverDelaysEnd(world: AnyWorld, core: readonly NodeId[]): Micros {
  * earlier requests are answered. Returns the obstacle if no such window ends in time, otherwise null.
  */
 export function awaitProgress(run: CheckedRun, core: readonly NodeId[], timeouts: number, windowTimeouts: number): string | null {
-  const monitor = new ProgressMonitor(run, core, windowTimeouts * TIMEOUT_MICROS);
-  return waitUntilSolved(run, core, timeouts + windowTimeouts, () => monitor.poll());
-}
-
-class ProgressMonitor {
-  private readonly run: CheckedRun;
-  private readonly core: readonly NodeId[];
-  private readonly windowMicros: Micros;
-  private windowStart: Micros;
+  const { world } = run;
+  let windowStart = world.now;
   /** The reason why the previous window ended. */
-  private interruption = 'the cluster makes no progress';
+  let lastInterruption = 'the cluster makes no progress';
   /** Send time of the last test write, or -1. */
-  private writeSentAt: Micros = -1;
+  let writeSentAt: Micros = -1;
   /** The leader and the core's ballots at the last poll. Any election that affects the core changes this text. */
-  private ballots = '';
-  private elections = 0;
+  let ballots = '';
+  let elections = 0;
   /** The highest commit index at each recent poll, oldest first. */
-  private readonly commitIndexes: Slot[] = [];
-
-  constructor(run: CheckedRun, core: readonly NodeId[], windowMicros: Micros) {
-    this.run = run;
-    this.core = core;
-    this.windowMicros = windowMicros;
-    this.windowStart = run.world.now;
-  }
+  const commitIndexes: Slot[] = [];
+  return waitUntilSolved(run, core, timeouts + windowTimeouts, poll);
 
   /** Returns the reason why the window is not complete, or null. */
-  poll(): string | null {
-    const { world } = this.run;
+  function poll(): string | null {
     const hasStableLeader = bugSearchAdapterOf(world.config).liveness.hasStableLeader(world.config);
     const leader = hasStableLeader ? workingLeader(world) : undefined;
-    this.commitIndexes.push(highestCommitIndex(world));
-    if (this.commitIndexes.length > MAX_LAG_POLLS + 1) this.commitIndexes.shift();
-    const followers = this.connectedReplicas(leader);
+    commitIndexes.push(highestCommitIndex(world));
+    if (commitIndexes.length > MAX_LAG_POLLS + 1) commitIndexes.shift();
+    const followers = memberReplicas(world, core).filter((n) => leader === undefined || areConnected(world, n.id, leader.id));
     const interruption =
-      (hasStableLeader ? this.findElection(leader) : null) ??
-      this.findOpenOperation(leader === undefined ? followers : [leader, ...followers]) ??
-      findLaggingReplica(followers, this.commitIndexes[0]!);
+      (hasStableLeader ? findElection(leader) : null) ??
+      findOpenOperation(leader === undefined ? followers : [leader, ...followers]) ??
+      findLaggingReplica(followers, commitIndexes[0]!);
     if (interruption !== null) {
-      this.interruption = interruption;
-      this.windowStart = world.now;
+      lastInterruption = interruption;
+      windowStart = world.now;
     }
     // The test write also starts elections in lazy mode, and fills the slots before a new configuration takes effect (rules E3, M3).
-    if (this.writeSentAt < this.windowStart && world.sessions.every((s) => s.client !== USER_CLIENT_ID || s.state === 'idle')) {
-      this.writeSentAt = world.now;
-      sendTestWrite(this.run, leader?.id ?? this.core[world.events % this.core.length]!);
+    if (writeSentAt < windowStart && world.sessions.every((s) => s.client !== USER_CLIENT_ID || s.state === 'idle')) {
+      writeSentAt = world.now;
+      sendTestWrite(run, leader?.id ?? core[world.events % core.length]!);
     }
-    if (world.now - this.windowStart < this.windowMicros) return this.interruption;
-    return findUnansweredRequest(world, Math.max(this.windowStart, this.writeSentAt));
+    if (world.now - windowStart < windowTimeouts * TIMEOUT_MICROS) return lastInterruption;
+    return findUnansweredRequest(world, Math.max(windowStart, writeSentAt));
   }
 
-  private connectedReplicas(leader: AnySimNode | undefined): readonly AnySimNode[] {
-    const { world } = this.run;
-    return memberReplicas(world, this.core).filter((n) => leader === undefined || areConnected(world, n.id, leader.id));
-  }
-
-  private findElection(leader: AnySimNode | undefined): string | null {
-    const { world } = this.run;
+  function findElection(leader: AnySimNode | undefined): string | null {
     if (leader === undefined) return 'there is no leader';
     const { members } = newestAppliedConfiguration(world);
     if (!members.includes(leader.id)) return `the removed leader n${leader.id} has not handed over`;
-    const nodes = [leader, ...this.core.filter((id) => members.includes(id)).map((id) => world.node(id))];
-    const ballots = nodes.map((n) => `${n.id} ${formatBallot(nodeStateReaderOf(world).promised(n.node))}`).join();
-    const previous = this.ballots;
-    this.ballots = ballots;
+    const nodes = [leader, ...core.filter((id) => members.includes(id)).map((id) => world.node(id))];
+    const previous = ballots;
+    ballots = nodes.map((n) => `${n.id} ${formatBallot(nodeStateReaderOf(world).promised(n.node))}`).join();
     if (previous === ballots || previous === '') return null;
-    return `elections continue (${++this.elections} so far)`;
+    return `elections continue (${++elections} so far)`;
   }
 
-  private findOpenOperation(nodes: readonly AnySimNode[]): string | null {
-    const { run, core } = this;
-    const [first] = openOperationsOf(run.world, core, nodes);
+  function findOpenOperation(nodes: readonly AnySimNode[]): string | null {
+    const [first] = openOperationsOf(world, core, nodes);
     if (first?.mayWait === true) {
-      const { now } = run.world;
+      const { now } = world;
       run.checkOnCopy((copy) => {
         sendTestWrite(copy, core[0]!);
         const problem = waitUntilSolved(copy, core, RECOVERY_TIMEOUTS, () => findUnansweredRequest(copy.world, now));
@@ -189,12 +167,8 @@ export function awaitConvergence(run: CheckedRun, core: readonly NodeId[], timeo
   const unanswered = waitUntilSolved(run, core, timeouts, () => findUnansweredRequest(world, Infinity));
   if (unanswered !== null) return unanswered;
   sendTestWrite(run, core[world.events % core.length]!);
-  return waitUntilSolved(
-    run,
-    core,
-    timeouts,
-    () => findUnansweredRequest(world, Infinity) ?? findLaggingReplica(memberReplicas(world, core), highestCommitIndex(world)),
-  );
+  const findLag = (): string | null => findLaggingReplica(memberReplicas(world, core), highestCommitIndex(world));
+  return waitUntilSolved(run, core, timeouts, () => findUnansweredRequest(world, Infinity) ?? findLag());
 }
 
 const sendTestWrite = (run: CheckedRun, to: NodeId): unknown =>
@@ -231,7 +205,7 @@ const FIRST_ENGINE_WITH_IDLE_CHANGES = 6;
 export const requireProgressBeforeRepair = (original: CheckedRun, injectLastFaults?: (copy: CheckedRun) => void): void =>
   original.checkOnCopy((run) => {
     const { world } = run;
-    for (const input of idleSettingInputs(world)) run.apply(input);
+    run.applyAll(idleSettingInputs(world));
     injectLastFaults?.(run);
     const core = repairUntilViable(run);
     if (core === null) return;
@@ -255,7 +229,7 @@ function repairUntilViable(run: CheckedRun): readonly NodeId[] | null {
   for (const { id, status } of world.nodes) if (status === 'paused' && findCore(world) === null) run.apply({ kind: 'resume', node: id });
   const nodes = [...repairableNodes(world)];
   while (findCore(world) === null && nodes.length > 0)
-    for (const input of repairInputs(world, nodes.splice(randomBelow(stream, nodes.length), 1))) run.apply(input);
+    run.applyAll(repairInputs(world, nodes.splice(randomBelow(stream, nodes.length), 1)));
   return findCore(world);
 }
 
@@ -272,7 +246,7 @@ function findCore(world: AnyWorld): readonly NodeId[] | null {
   if (up.some((id) => isCutFromClients(id) && !isIsolated(id))) return null;
   const healthy = up.filter((id) => intact.includes(id) && !world.node(id).disk.full && !isCutFromClients(id));
   const joinIfConnected = (core: readonly NodeId[], id: NodeId): readonly NodeId[] =>
-    core.every((other) => other !== id && !world.isCut(id, other) && !world.isCut(other, id)) ? [...core, id] : core;
+    core.every((other) => other !== id && areConnected(world, id, other)) ? [...core, id] : core;
   return healthy.map((first) => healthy.reduce(joinIfConnected, [first])).find((core) => hasQuorums(world, core)) ?? null;
 }
 

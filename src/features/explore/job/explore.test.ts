@@ -5,8 +5,7 @@ import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
-import type { ExplorationReport, ExplorationRequest } from './explore-types.ts';
-import { runModelCheckerJob } from './explore.ts';
+import { runModelCheckerJob, type ExplorationReport, type ExplorationRequest } from './explore.ts';
 
 const opened = loadAndSetUpScenario('cluster 3 clients=0\ntimeout n1\nrun until leader n1\ncommand x=1 to n1');
 if (!opened.ok) throw new Error(opened.error);
@@ -34,7 +33,7 @@ it('reports which entries can still be chosen, with a history for each', async (
     firstSlot: 1,
     bounds: { slots: 1 },
     cutBy: ['candidacies', 'crashes', 'copies', 'commands', 'retries', 'timers'],
-    histories: [{ kind: 'chosen', slot: 1, text: 'x=1' }],
+    shown: [{ what: { kind: 'chosen', slot: 1, entry: 'x=1' } }],
   });
 });
 

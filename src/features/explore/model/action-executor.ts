@@ -47,6 +47,8 @@ function tryEveryTiming<T>(now: Micros, run: (map: TimestampMapper) => T): Timed
   }
 }
 
+type Sessions = readonly SimClientSession[];
+
 /** An event, and the acting node's state right after it. `after` is null for a client event. */
 export interface EventWithNodeState {
   readonly record: AnyEventRecord;
@@ -94,19 +96,16 @@ export class ExplorerActionExecutor {
 
   onNode(before: AnySimNode, action: ExplorerNodeAction, waits: number): TimedResults<ExplorerActionResult<AnySimNode>> {
     const now = localTime(before.clock, this.start + waits * this.step);
-    return tryEveryTiming(now, (map) => this.onNodeWithTiming(before, action, waits, map));
+    return tryEveryTiming(now, (map) => {
+      const n = cloneSimNode(this.world.rules, before);
+      modelCheckerAdapterFor(this.world).mapTimestamps(n.node, map);
+      this.resetWorld(waits);
+      return this.applyNodeAction(n, action);
+    });
   }
 
-  private onNodeWithTiming(
-    before: AnySimNode,
-    action: ExplorerNodeAction,
-    waits: number,
-    map: TimestampMapper,
-  ): ExplorerActionResult<AnySimNode> {
+  private applyNodeAction(n: AnySimNode, action: ExplorerNodeAction): ExplorerActionResult<AnySimNode> {
     const { world } = this;
-    const n = cloneSimNode(world.rules, before);
-    modelCheckerAdapterFor(world).mapTimestamps(n.node, map);
-    this.resetWorld(waits);
     // The other nodes are paused, so that an input for the leader goes to this node.
     world.nodes = world.nodes.map((other) => (other.id === n.id ? n : { ...other, status: 'paused' }));
     const seen: EventWithNodeState[] = [];
@@ -116,8 +115,8 @@ export class ExplorerActionExecutor {
       world.events = this.event;
     };
     if (action.kind === 'deliver') this.arrive(action.letter);
-    else if (action.kind === 'sync') n.syncTag = this.schedule(EVENT_TIE_BREAK_ORDER.sync, { kind: 'sync', node: n.id });
-    else if (action.kind === 'group') n.groupTag = this.schedule(EVENT_TIE_BREAK_ORDER.other, { kind: 'group', node: n.id });
+    else if (action.kind === 'sync') n.syncTag = this.schedule({ kind: 'sync', node: n.id });
+    else if (action.kind === 'group') n.groupTag = this.schedule({ kind: 'group', node: n.id });
     else if (action.kind === 'timer') this.fire(n, action.timer);
     else recordEvent(world.apply(action.kind === 'reconfigure' ? toReconfigureInput(action) : action, world.now));
     if (seen.length === 0) recordEvent(world.step());
@@ -129,31 +128,17 @@ export class ExplorerActionExecutor {
     return { after: n, sent: this.sentMessages(seen), seen };
   }
 
-  onClients(
-    before: readonly SimClientSession[],
-    action: ExplorerClientAction,
-    waits: number,
-  ): ExplorerActionResult<readonly SimClientSession[]> {
+  onClients(before: Sessions, action: ExplorerClientAction, waits: number): ExplorerActionResult<Sessions> {
     const { world } = this;
     this.resetWorld(waits);
     world.sessions = before.map(cloneSession);
-    const record = this.applyClientAction(action);
+    if (action.kind === 'deliver') this.arrive(action.letter);
+    else if (action.kind === 'retry')
+      world.session(action.session)!.timer = this.schedule({ kind: 'client', session: action.session, what: action.timer });
+    const record = action.kind === 'command' ? world.apply(action, world.now) : world.step();
     assert(record !== null, 'every action produces an event', { action: action.kind });
     const seen = [{ record, after: null }];
     return { after: sessionsWithoutTiming(world.sessions, drainEventQueue(world)), sent: this.sentMessages(seen), seen };
-  }
-
-  private applyClientAction(action: ExplorerClientAction): AnyEventRecord | null {
-    const { world } = this;
-    if (action.kind === 'command') return world.apply(action, world.now);
-    if (action.kind === 'deliver') this.arrive(action.letter);
-    else
-      world.session(action.session)!.timer = this.schedule(EVENT_TIE_BREAK_ORDER.other, {
-        kind: 'client',
-        session: action.session,
-        what: action.timer,
-      });
-    return world.step();
   }
 
   /** Empties the event queue and sets the time that `waits` wait actions lead to. */
@@ -170,30 +155,24 @@ export class ExplorerActionExecutor {
     return flights.map(({ from, to, message }) => ({ from, to, message }));
   }
 
-  private schedule(rank: number, what: Parameters<EventQueue<AnyProtocol>['schedule']>[3]): number {
+  private schedule(what: Parameters<EventQueue<AnyProtocol>['schedule']>[3]): number {
     const { agenda, now, events } = this.world;
-    return agenda.schedule(now, rank, events, what);
+    return agenda.schedule(now, EVENT_TIE_BREAK_ORDER[what.kind === 'sync' ? 'sync' : 'other'], events, what);
   }
 
-  private arrive({ from, to, message }: ExplorerMessage): void {
+  /** Returns the message as a flight that arrives now. */
+  toFlight(message: ExplorerMessage, id: number): AnyInFlightMessage {
     const { now, events } = this.world;
-    const flight: AnyInFlightMessage = {
-      id: 0,
-      from,
-      to,
-      message,
-      sentAt: now,
-      endsAt: now,
-      arrivesAt: now,
-      fate: 'arrive',
-      sentBy: events,
-    };
-    this.schedule(EVENT_TIE_BREAK_ORDER.other, { kind: 'deliver', flight });
+    return { id, ...message, sentAt: now, endsAt: now, arrivesAt: now, fate: 'arrive', sentBy: events };
+  }
+
+  private arrive(message: ExplorerMessage): void {
+    this.schedule({ kind: 'deliver', flight: this.toFlight(message, 0) });
   }
 
   private fire(n: AnySimNode, timer: AnyProtocol['timer']): void {
     const { now, events } = this.world;
-    const tag = this.schedule(EVENT_TIE_BREAK_ORDER.other, { kind: 'timer', node: n.id, timer });
+    const tag = this.schedule({ kind: 'timer', node: n.id, timer });
     n.timers.set(timer, { setAt: now, dueAt: now, cause: events, tag, queuedAt: now });
   }
 }
@@ -253,7 +232,7 @@ function clearNodeTiming(world: AnyWorld, n: AnySimNode): AnySimNode {
   return n;
 }
 
-function sessionsWithoutTiming(sessions: readonly SimClientSession[], pending: readonly ScheduledEvent<AnyProtocol>[]): SimClientSession[] {
+function sessionsWithoutTiming(sessions: Sessions, pending: readonly ScheduledEvent<AnyProtocol>[]): SimClientSession[] {
   return sessions.map((s) => {
     const scheduled = pending.find(({ sequence }) => sequence === s.timer)?.what;
     const timer = scheduled?.kind === 'client' ? CLIENT_TIMER_CODES[scheduled.what] : Math.min(s.timer, -1);

@@ -5,10 +5,11 @@ import type { InvariantChecks, AnyWorld } from '../../../core/sim/types.ts';
 import type { ExplorerStep } from './actions.ts';
 import { EXPLORATION_BOUND_NAMES, packedFaultIncrement, unpackFaultCount } from '../../../core/search/bounds.ts';
 import type { ExplorationBoundName, ExplorationBounds, ModelCheckerFault } from '../../../core/search/bounds.ts';
+import { firstUnchosenSlot } from '../../../core/search/configurations.ts';
 import { ExplorerFindings, type ExplorerFinding, type ExplorerOutcome } from './findings.ts';
 import type { ReachabilityQuery } from './reachability-query.ts';
 import { toStartingState } from './action-executor.ts';
-import { ExplorerStateSpace, firstUnchosenSlot, type ActionEffect } from './state-space.ts';
+import { ExplorerStateSpace, type ActionEffect } from './state-space.ts';
 import { VisitedStates, type ExplorerState } from './visited-states.ts';
 
 /** A gap in the search that no bound can close. `verdict.ts` describes each. */

@@ -22,29 +22,19 @@ export class ValueInterner<T> {
   }
 }
 
-/** Memoizes a function of up to three integers. Mutable; do not share. */
-export class MemoizedIntFunction {
-  private readonly keys = new IntTupleHashSet(3);
-  private readonly results: number[] = [];
-  private readonly key = new Int32Array(3);
-  private readonly compute: (a: number, b: number, c: number) => number;
-
-  constructor(compute: (a: number, b: number, c: number) => number) {
-    this.compute = compute;
-  }
-
-  get(a: number, b: number, c = 0): number {
-    const { key } = this;
+/** Memoizes a function of up to three integers. */
+export function memoizeByIntegers<T>(compute: (a: number, b: number, c: number) => T): (a: number, b: number, c?: number) => T {
+  const keys = new IntTupleHashSet(3);
+  const results: T[] = [];
+  const key = new Int32Array(3);
+  return (a, b, c = 0) => {
     key[0] = a;
     key[1] = b;
     key[2] = c;
-    const found = this.keys.find(key);
-    if (found >= 0) return this.results[found]!;
-    const result = this.compute(a, b, c);
-    key[0] = a; // Refill the shared `key` buffer, because a reentrant call may have overwritten it.
-    key[1] = b;
-    key[2] = c;
-    this.results[this.keys.add(key)] = result;
-    return result;
-  }
+    const found = keys.find(key);
+    if (found >= 0) return results[found]!;
+    const result = compute(a, b, c);
+    key.set([a, b, c]); // Refill the shared buffer, because a reentrant call may have overwritten it.
+    return (results[keys.add(key)] = result);
+  };
 }

@@ -1,6 +1,6 @@
 import { conditionHolds, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { MAX_FAULT_COUNT, unpackFaultCount, type ExplorationBounds } from '../../../core/search/bounds.ts';
-import type { AnyInFlightMessage, AnyWorld } from '../../../core/sim/types.ts';
+import type { AnyWorld } from '../../../core/sim/types.ts';
 import type { ActionEffect, ExplorerStateSpace } from './state-space.ts';
 import type { ExplorerState } from './visited-states.ts';
 import { NO_OP_KEYWORD } from '../../../core/syntax/token-reader.ts';
@@ -62,7 +62,8 @@ export class ReachabilityQuery {
     const nodes = Array.from({ length: space.size }, (_, i) => space.nodes.at(parts[i]!));
     world.nodes = nodes;
     world.sessions = [...space.clients.at(parts[space.size]!)];
-    if (this.aboutMessages) loadInFlightMessages(space, inFlight);
+    const flights = this.aboutMessages ? inFlight.map((id, i) => space.executor.toFlight(space.messages.at(id), i + 1)) : [];
+    for (const flight of flights) if (flight.from !== flight.to) world.agenda.hold({ ...flight, waits: true });
     const { violation, checks } = space.checkStates.at(parts[space.size + 1]!);
     if (effect === null) return conditionHolds(this.condition, null, world, violation, checks);
     const holdsNow = (c: ScenarioCondition): boolean => conditionHolds(c, null, world, violation, checks);
@@ -73,15 +74,6 @@ export class ReachabilityQuery {
       return conditionHolds(this.condition, record, world, violation, checks);
     });
   }
-}
-
-function loadInFlightMessages(space: ExplorerStateSpace, inFlight: readonly number[]): void {
-  const { agenda, now, events } = space.executor.world;
-  inFlight.forEach((messageId, i) => {
-    const times = { sentAt: now, endsAt: now, arrivesAt: now, sentBy: events };
-    const flight: AnyInFlightMessage = { id: i + 1, ...space.messages.at(messageId), ...times, fate: 'arrive', waits: true };
-    if (flight.from !== flight.to) agenda.hold(flight);
-  });
 }
 
 const termsOf = (c: ScenarioCondition): readonly ScenarioCondition[] =>

@@ -12,7 +12,8 @@ import { ReachabilityQuery } from './reachability-query.ts';
 import { violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
 import type { ReproducedFinding } from './replay.ts';
 import { MAX_NODES_FOR_CHANGES } from './requests.ts';
-import { firstUnchosenSlot, firstUncommittedSlot, hasLeases } from './state-space.ts';
+import { firstUnchosenSlot, firstUncommittedSlot } from '../../../core/search/configurations.ts';
+import { hasLeases } from './state-space.ts';
 import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
 
 export interface ExplorationSetup {
@@ -55,8 +56,9 @@ const MAX_SCENARIO_EVENTS = 100_000;
  */
 export function* prepareExploration(setup: ExplorationSetup): Generator<EventNumber, Result<PreparedExploration>> {
   const { header, journal, event, bounds, condition } = setup;
-  const parsedCondition = condition === null ? null : parseCondition(condition);
-  if (parsedCondition !== null && !parsedCondition.ok) return parsedCondition;
+  const parsed = condition === null ? ok(null) : parseCondition(condition);
+  if (!parsed.ok) return parsed;
+  const goal = parsed.value;
   const moment = Moment.first(header);
   while (moment.event < event) {
     if (moment.step(journal) === null) return errorResult(`The run ends at event ${moment.event}; expected ${event}.`);
@@ -81,19 +83,17 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
     nodes: world.nodes.length,
     firstSlot: firstUncommittedSlot(world),
     bounds: checked.value,
-    condition: parsedCondition === null ? null : printCondition(parsedCondition.value),
+    condition: goal && printCondition(goal),
     warnings: [
       ...(checks.missed ? [`${formatViolationLine(checks.missed)} The search looks only for further violations.`] : []),
       ...(withNodes?.ok === false ? [withNodes.error] : []),
-      ...(parsedCondition === null ? [] : findConditionWarnings(parsedCondition.value, { header, journal })),
+      ...(goal === null ? [] : findConditionWarnings(goal, { header, journal })),
       ...(bounds.waits > 0 && !hasLeases(header.config)
         ? [`“${MODEL_CHECKER_FAULT_LABELS.waits.label}” has no effect: leases are off.`]
         : []),
     ],
     toScenario: (replayed) => toScenario(setup, replayed),
-    work: exploreStates(world, checks, checked.value, parsedCondition === null ? null : new ReachabilityQuery(parsedCondition.value), {
-      raiseSlots: bounds.slots === null,
-    }),
+    work: exploreStates(world, checks, checked.value, goal && new ReachabilityQuery(goal), { raiseSlots: bounds.slots === null }),
   });
 }
 

@@ -11,7 +11,7 @@ import type { EventWithNodeState } from './action-executor.ts';
 /** An object that must say for every field of `T` how it is compared, so that a new field causes a type error until it is added. */
 type KeyOf<T> = Readonly<Record<keyof T, unknown>>;
 
-export interface StateKeyOptions {
+interface StateKeyOptions {
   readonly rules: Protocol<AnyProtocol>;
   readonly scope: ExplorationScope;
   readonly abstraction: StateAbstraction;
@@ -19,48 +19,42 @@ export interface StateKeyOptions {
   readonly keepsHistory: boolean;
 }
 
-export class StateKeys {
-  private readonly options: StateKeyOptions;
-
-  constructor(options: StateKeyOptions) {
-    this.options = options;
-  }
+export function makeStateKeys({ rules, scope, abstraction, keepsHistory }: StateKeyOptions) {
+  return { node: nodeKey, sessions: sessionsKey, message: messageKey, checks: checksKey, observation: observationKey };
 
   /** The executor has already cleared the node's deadlines and queues. */
-  node(n: AnySimNode): unknown {
-    const { abstraction, keepsHistory } = this.options;
+  function nodeKey(n: AnySimNode): unknown {
     const memory = n.status === 'crashed' && !keepsHistory ? null : abstraction.nodeKey(n.node);
-    return [n.id, n.status, memory, this.diskKey(n.disk), new Set(n.timers.keys())];
+    return [n.id, n.status, memory, diskKey(n.disk), new Set(n.timers.keys())];
   }
 
-  sessions(sessions: readonly SimClientSession[]): unknown {
+  function sessionsKey(sessions: readonly SimClientSession[]): unknown {
     // The model checker sends each new command to an explicit node, which resets the target and the attempts.
-    const isUnused = (s: SimClientSession): boolean => s.operation === null && !this.options.keepsHistory;
+    const isUnused = (s: SimClientSession): boolean => s.operation === null && !keepsHistory;
     return sessions.map((s): SimClientSession => (isUnused(s) ? { ...s, to: 0, turn: 0, attempt: 0 } : s));
   }
 
-  message({ from, to, message }: ExplorerMessage): unknown {
-    return [from, to, this.options.abstraction.messageKey(message)];
+  function messageKey({ from, to, message }: ExplorerMessage): unknown {
+    return [from, to, abstraction.messageKey(message)];
   }
 
   /** `counts` and `found` are the statistics of the checks and their findings in the last event. */
-  checks(checks: InvariantChecks, violation: Violation | null): unknown {
-    const { scope, keepsHistory } = this.options;
+  function checksKey(checks: InvariantChecks, violation: Violation | null): unknown {
     const isUnused = !scope.reads && !scope.leases && !keepsHistory; // The read checks apply only to reads that bypass the log.
     const fields = Object.values({ ...checks, counts: null, found: null }) as readonly unknown[];
     return [fields.map((field) => (isUnused && field instanceof ReadChecker ? null : field)), violation?.invariant];
   }
 
   /** The checks observe only events and disks, never a node's memory. Times, flight IDs and sequence numbers are left out. */
-  observation(seen: readonly EventWithNodeState[]): unknown {
+  function observationKey(seen: readonly EventWithNodeState[]): unknown {
     return seen.map(({ record: { actor, happening, notes, worldNotes, sent, written }, after }) => [
       actor,
       happening.kind === 'input' ? happening.input : happening.kind === 'sync' ? happening.rows : happening.kind,
       notes,
       worldNotes.filter((note) => note.kind !== 'sync-begins'),
-      sent.map((flight) => this.message(flight)),
+      sent.map((flight) => messageKey(flight)),
       written.map((row) => row.record),
-      after && this.diskKey(after.disk),
+      after && diskKey(after.disk),
       // After a sync, the checks may read the records that have just become durable.
       happening.kind === 'sync' &&
         Array.from({ length: happening.rows }, (_, i) => after!.disk.rows.get(after!.disk.durable - 1 - i)?.record),
@@ -69,8 +63,7 @@ export class StateKeys {
 
   // Without a restart, nothing reads a synced record, except that the checks look for checkpoints. Positions count from the last synced
   // record, and sequence numbers appear only in descriptions.
-  private diskKey(disk: AnySimNode['disk']): KeyOf<AnySimNode['disk']> {
-    const { rules, scope, abstraction, keepsHistory } = this.options;
+  function diskKey(disk: AnySimNode['disk']): KeyOf<AnySimNode['disk']> {
     const rows = new ChunkedArray<unknown>();
     for (let i = 0; i < disk.rows.length; i++) {
       const { record, flaw } = disk.rows.get(i)!;

@@ -8,11 +8,12 @@ import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 import type { SimClientSession } from '../../../core/sim/clients.ts';
 import type { ElapsedTimes, ExplorerAction, ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './actions.ts';
 import type { ExplorationBounds, ModelCheckerFault } from '../../../core/search/bounds.ts';
-import { ValueInterner, MemoizedIntFunction } from './interner.ts';
+import { firstUncommittedSlot } from '../../../core/search/configurations.ts';
+import { ValueInterner, memoizeByIntegers } from './interner.ts';
 import { ExplorerActionExecutor, CLIENT_TIMER_CODES } from './action-executor.ts';
 import type { EventWithNodeState, ExplorerActionResult, StartingState } from './action-executor.ts';
 import { listMembershipChanges, listReads, makeExplorerCommand } from './requests.ts';
-import { StateKeys } from './state-keys.ts';
+import { makeStateKeys } from './state-keys.ts';
 import { IntTupleHashSet } from './state-table.ts';
 
 export interface ExplorerActionInfo {
@@ -77,12 +78,11 @@ export class ExplorerStateSpace {
   /** True once an action had more timings than the model checker tries. */
   hasSkippedTimings = false;
   private readonly abstraction: StateAbstraction;
-  private readonly keys: StateKeys;
+  private readonly keys: ReturnType<typeof makeStateKeys>;
   private readonly groups: IntTupleHashSet;
   private readonly group: Int32Array;
   private readonly openFrom: Slot;
   private readonly observations = new ValueInterner<readonly EventWithNodeState[]>();
-  private readonly effectLists: (readonly ActionEffect[])[] = [];
   private readonly spontaneousCache: (readonly number[])[][] = [];
   private readonly deliveries: number[] = [];
   private readonly duplicateDeliveries: number[] = [];
@@ -100,7 +100,7 @@ export class ExplorerStateSpace {
     const scope = (this.scope = findScope(world, letters, bounds));
     const abstraction = options.abstracts ? modelCheckerAdapterFor(world).makeAbstraction(world, inFlight, scope) : NO_ABSTRACTION;
     this.abstraction = abstraction;
-    this.keys = new StateKeys({ rules: world.rules, scope, abstraction, keepsHistory: options.readsDisks || !options.abstracts });
+    this.keys = makeStateKeys({ rules: world.rules, scope, abstraction, keepsHistory: options.readsDisks || !options.abstracts });
     this.executor = new ExplorerActionExecutor(world, options.keepsLostMessages);
     this.groups = new IntTupleHashSet(this.size);
     this.group = new Int32Array(this.size);
@@ -115,52 +115,36 @@ export class ExplorerStateSpace {
   }
 
   /** Returns the distinct results of an action, one per timing. `waits` is the number of `wait` actions so far. */
-  effectsOf(label: number, before: number, waits: number): readonly ActionEffect[] {
-    return this.effectLists[this.effectsMemo.get(label, before, waits)]!;
-  }
-
-  private readonly effectsMemo = new MemoizedIntFunction((label, before, waits) => {
+  readonly effectsOf = memoizeByIntegers((label, before, waits): readonly ActionEffect[] => {
     const { act, part } = this.acts.at(label);
     const list: ActionEffect[] = [];
+    const addEffect = (after: number, { sent: letters, seen }: ExplorerActionResult<unknown>, elapsed: ElapsedTimes): void => {
+      const sent = letters.map((l) => this.internMessage(l));
+      const observation = this.observations.intern(this.keys.observation(seen), seen);
+      if (list.some((other) => other.after === after && other.observation === observation)) return;
+      const effect = { id: this.effects.length, after, sent, seen, observation, elapsed, isCrash: act.kind === 'crash' };
+      this.effects.push(effect);
+      list.push(effect);
+    };
     if (part === this.size) {
       const result = this.executor.onClients(this.clients.at(before), act as ExplorerClientAction, waits);
-      this.addEffect(list, this.internSessions(result.after), result, {}, false);
+      addEffect(this.internSessions(result.after), result, {});
     } else {
       const { results, isComplete } = this.executor.onNode(this.nodes.at(before), act as ExplorerNodeAction, waits);
       this.hasSkippedTimings ||= !isComplete;
-      for (const [result, elapsed] of results) this.addEffect(list, this.internNode(result.after), result, elapsed, act.kind === 'crash');
+      for (const [result, elapsed] of results) addEffect(this.internNode(result.after), result, elapsed);
     }
-    return this.effectLists.push(list) - 1;
+    return list;
   });
 
-  private addEffect(
-    list: ActionEffect[],
-    after: number,
-    result: ExplorerActionResult<unknown>,
-    elapsed: ElapsedTimes,
-    isCrash: boolean,
-  ): void {
-    const sent = result.sent.map((l) => this.internMessage(l));
-    const { seen } = result;
-    const observation = this.observations.intern(this.keys.observation(seen), seen);
-    const effect = { id: this.effects.length, after, sent, seen, observation, elapsed, isCrash };
-    if (list.some((other) => other.after === after && other.observation === observation)) return;
-    this.effects.push(effect);
-    list.push(effect);
-  }
-
   /** Whether the message can never affect its recipient, whose interned state is `recipient`. */
-  isObsolete(message: number, recipient: number, waits: number): boolean {
-    return this.obsoleteMemo.get(message, recipient, waits) === 1;
-  }
-
-  private readonly obsoleteMemo = new MemoizedIntFunction((id, recipient, waits) => {
+  readonly isObsolete = memoizeByIntegers((id, recipient, waits): boolean => {
     const { to, message } = this.messages.at(id);
     // A client that ignores a reply ignores it forever, because request numbers never decrease (rule S1).
-    if (!isClient(to) && !this.abstraction.staysIneffective(this.nodes.at(recipient), message)) return 0;
+    if (!isClient(to) && !this.abstraction.staysIneffective(this.nodes.at(recipient), message)) return false;
     const isIneffective = ({ after, sent, seen }: ActionEffect): boolean =>
       after === recipient && sent.length === 0 && seen.every(({ record: r }) => r.worldNotes.length === 0 && r.written.length === 0);
-    return this.effectsOf(this.delivery(id), recipient, waits).every(isIneffective) ? 1 : 0;
+    return this.effectsOf(this.delivery(id), recipient, waits).every(isIneffective);
   });
 
   /** Returns the labels of the actions that a node or the clients can start on their own in this state. */
@@ -184,11 +168,8 @@ export class ExplorerStateSpace {
 
   private clientActions(state: number): number[] {
     const waiting = this.clients.at(state).filter((s) => s.operation !== null);
-    return waiting.map((s) =>
-      this.label({ kind: 'retry', session: s.id, timer: s.timer === CLIENT_TIMER_CODES.retry ? 'retry' : 'timeout' }, this.size, [
-        'retries',
-      ]),
-    );
+    const timerOf = (s: SimClientSession) => (s.timer === CLIENT_TIMER_CODES.retry ? 'retry' : 'timeout');
+    return waiting.map((s) => this.label({ kind: 'retry', session: s.id, timer: timerOf(s) }, this.size, ['retries']));
   }
 
   /** Returns the labels of the actions that send the nth new command, one for each node. */
@@ -240,12 +221,12 @@ export class ExplorerStateSpace {
   /** Returns the invariant checker's state after an action. `parts` is the new cluster state, for checks that read every disk. */
   applyChecks(checkState: number, effect: ActionEffect, parts: Int32Array): number {
     for (let i = 0; i < this.size; i++) this.group[i] = parts[i]!;
-    if (!effect.isCrash) return this.checksMemo.get(checkState, effect.observation);
+    if (!effect.isCrash) return this.checksMemo(checkState, effect.observation);
     const known = this.groups.find(this.group);
-    return this.checksMemo.get(checkState, effect.observation, 1 + (known >= 0 ? known : this.groups.add(this.group)));
+    return this.checksMemo(checkState, effect.observation, 1 + (known >= 0 ? known : this.groups.add(this.group)));
   }
 
-  private readonly checksMemo = new MemoizedIntFunction((checkState, observation) => {
+  private readonly checksMemo = memoizeByIntegers((checkState, observation) => {
     const { checks, violation } = this.checkStates.at(checkState);
     const next = checks.clone();
     const nodes = Array.from(this.group, (n) => this.nodes.at(n));
@@ -285,32 +266,18 @@ export class ExplorerStateSpace {
   }
 }
 
-function findScope(
-  { header, nodes, sessions }: AnyWorld,
-  letters: readonly ExplorerMessage[],
-  bounds: ExplorationBounds,
-): ExplorationScope {
+function findScope(world: AnyWorld, letters: readonly ExplorerMessage[], bounds: ExplorationBounds): ExplorationScope {
   return {
     timers: bounds.timers > 0,
     forcedElections: bounds.candidacies > 0,
-    restarts: bounds.crashes > 0 || nodes.some((n) => n.status === 'crashed' || n.disk.full),
-    leases: hasLeases(header.config),
+    restarts: bounds.crashes > 0 || world.nodes.some((n) => n.status === 'crashed' || n.disk.full),
+    leases: hasLeases(world.header.config),
     changes: bounds.changes > 0,
     reads:
       bounds.reads > 0 ||
-      sessions.some((s) => s.mode !== 'log') ||
+      world.sessions.some((s) => s.mode !== 'log') ||
       letters.some(({ message }) => message.type === 'Request' && message.mode !== 'log'),
   };
 }
 
 export const hasLeases = (config: WorldConfig): boolean => config.leaseMicros > 0 || config.followerLeaseMicros > 0;
-
-/** Returns the first slot that is above every node's commit index. */
-export const firstUncommittedSlot = (world: AnyWorld): Slot => 1 + world.nodes.reduce((max, n) => Math.max(max, n.node.commitIndex), 0);
-
-/** Returns the first slot without a chosen entry. An entry counts as chosen even if no node has learned that. */
-export function firstUnchosenSlot(world: AnyWorld, checks: InvariantChecks): Slot {
-  let slot = firstUncommittedSlot(world);
-  while (checks.chosen(slot) !== undefined) slot++;
-  return slot;
-}

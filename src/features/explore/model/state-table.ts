@@ -26,12 +26,8 @@ export class IntTupleHashSet {
   /** Returns the row's index if it is new, or -1 - index if it already exists. */
   add(row: Int32Array): number {
     if (this.size * 2 >= this.buckets.length) this.grow();
-    const mask = this.buckets.length - 1;
-    let bucket = hashIntegers(row) & mask;
-    for (let found = this.buckets[bucket]!; found !== 0; found = this.buckets[bucket]!) {
-      if (this.rowEquals(found - 1, row)) return -found;
-      bucket = (bucket + 1) & mask;
-    }
+    const bucket = this.bucketOf(row);
+    if (this.buckets[bucket] !== 0) return -this.buckets[bucket]!;
     const number = this.size++;
     this.buckets[bucket] = number + 1;
     if (number >> CHUNK_SHIFT === this.chunks.length) this.chunks.push(new Int32Array(CHUNK * this.width));
@@ -41,13 +37,15 @@ export class IntTupleHashSet {
 
   /** Returns the row's index, or -1 if it is absent. */
   find(row: Int32Array): number {
+    return this.buckets[this.bucketOf(row)]! - 1;
+  }
+
+  /** Returns the bucket that holds the row, or else the empty bucket in which it belongs. */
+  private bucketOf(row: Int32Array): number {
     const mask = this.buckets.length - 1;
     let bucket = hashIntegers(row) & mask;
-    for (let found = this.buckets[bucket]!; found !== 0; found = this.buckets[bucket]!) {
-      if (this.rowEquals(found - 1, row)) return found - 1;
-      bucket = (bucket + 1) & mask;
-    }
-    return -1;
+    while (this.buckets[bucket] !== 0 && !this.rowEquals(this.buckets[bucket]! - 1, row)) bucket = (bucket + 1) & mask;
+    return bucket;
   }
 
   private rowEquals(number: number, row: Int32Array): boolean {
@@ -59,13 +57,10 @@ export class IntTupleHashSet {
 
   private grow(): void {
     this.buckets = new Int32Array(this.buckets.length * 2);
-    const mask = this.buckets.length - 1;
     const row = new Int32Array(this.width);
     for (let number = 0; number < this.size; number++) {
       this.read(number, row);
-      let bucket = hashIntegers(row) & mask;
-      while (this.buckets[bucket] !== 0) bucket = (bucket + 1) & mask;
-      this.buckets[bucket] = number + 1;
+      this.buckets[this.bucketOf(row)] = number + 1;
     }
   }
 }

@@ -4,7 +4,8 @@ import { create } from 'zustand';
 import { withDefaultNotation } from '../../../core/scenario/condition.ts';
 import { pluralize, type EventNumber, type Micros } from '../../../base/index.ts';
 import { MODEL_CHECKER_FAULTS, ZERO_FAULT_COUNTS, type ExplorationBoundName, type ModelCheckerFault } from '../../../core/search/bounds.ts';
-import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
+import type { ExplorationReport } from '../job/explore.ts';
+import type { ReproducedFinding } from '../model/replay.ts';
 import { requestOrShowError, startPlayback } from '../../../ui/state/actions.ts';
 import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
@@ -19,27 +20,22 @@ import { compressLinkPayload } from '../../../ui/state/share-link.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { makeMeasurementLinkHandler } from '../../sweep/state/measurement-links.ts';
 
-export interface ExplorationStartPoint {
+/** What an exploration started from. The run and the form may have changed since. */
+export interface ExplorationStart {
+  readonly trace: string;
   readonly branch: number;
   readonly event: EventNumber;
   readonly at: Micros;
-}
-
-/** The data that a link needs to repeat an exploration. The run and the form may have changed since. */
-interface ExplorationLinkData {
-  readonly trace: string;
-  readonly event: EventNumber;
   readonly options: ExplorationOptions;
 }
 
 export interface ExplorationState {
-  readonly explored: ExplorationLinkData | null;
   readonly options: ExplorationOptions;
   /** Whether the form shows the bounds that are not in `BASIC_FAULTS`. A bound counts as chosen if it is visible or above 0. */
   readonly showsAllBounds: boolean;
-  readonly stage: 'idle' | 'going' | 'exploring' | 'done' | 'failed';
-  readonly from: ExplorationStartPoint | null;
-  readonly frame: ExplorationReport | null;
+  readonly stage: 'idle' | 'loading' | 'exploring' | 'done' | 'failed';
+  readonly from: ExplorationStart | null;
+  readonly report: ExplorationReport | null;
   /** Error message if the exploration failed. */
   readonly error: string;
   /** True while a stop request is pending. */
@@ -51,15 +47,12 @@ const PAGE_STATE_LIMIT = 1_500_000;
 
 export const BASIC_FAULTS: readonly ModelCheckerFault[] = ['candidacies', 'crashes', 'commands'];
 
-const DEFAULT_OPTIONS: ExplorationOptions = {
-  faults: { ...ZERO_FAULT_COUNTS, candidacies: 1 },
-  condition: '',
-};
-const IDLE = { stage: 'idle', explored: null, from: null, frame: null, error: '', stopping: false } as const;
+const DEFAULT_OPTIONS: ExplorationOptions = { faults: { ...ZERO_FAULT_COUNTS, candidacies: 1 }, condition: '' };
+const IDLE = { stage: 'idle', from: null, report: null, error: '', stopping: false } as const;
 
 export const useExploration = create<ExplorationState>()(() => ({ options: DEFAULT_OPTIONS, showsAllBounds: false, ...IDLE }));
 
-export const isExploring = ({ stage }: Pick<ExplorationState, 'stage'>): boolean => stage === 'going' || stage === 'exploring';
+export const isExploring = ({ stage }: Pick<ExplorationState, 'stage'>): boolean => stage === 'loading' || stage === 'exploring';
 
 export const setExplorationFaultLimit = (fault: ModelCheckerFault, times: number): void =>
   useExploration.setState(({ options }) => ({ options: { ...options, faults: { ...options.faults, [fault]: times } } }));
@@ -77,7 +70,11 @@ scopeToRun(discardExploration);
 
 /** Pauses the run and explores from the displayed state. `limits` replaces the default slot and state bounds. */
 export function startExploring(limits: Pick<ExplorationOptions, 'slots' | 'states'> = {}): Promise<void> {
-  useExploration.setState(({ options: { faults, condition } }) => ({ ...IDLE, stage: 'going', options: { ...limits, faults, condition } }));
+  useExploration.setState(({ options: { faults, condition } }) => ({
+    ...IDLE,
+    stage: 'loading',
+    options: { ...limits, faults, condition },
+  }));
   return slot.run(async (signals) => {
     if (!(await requestSolver('model-checker'))) return useExploration.setState(IDLE);
     await engine.request('pause');
@@ -86,31 +83,34 @@ export function startExploring(limits: Pick<ExplorationOptions, 'slots' | 'state
     const { frame, run } = useRunState.getState();
     const branch = run?.branches.find((b) => b.current)?.id;
     if (frame === null || branch === undefined) return fail('No run is open yet.');
-    await explore(trace, { branch, event: frame.event, at: frame.at }, signals);
+    await explore({ trace, branch, event: frame.event, at: frame.at }, signals);
   }, fail);
 }
 
 /** Repeats the last exploration from the same event, with one bound raised. */
 export function raiseExplorationBound(name: ExplorationBoundName, value: number): Promise<void> {
-  const { explored, from } = useExploration.getState();
-  const { options: before, trace } = explored!;
+  const from = useExploration.getState().from!;
+  const before = from.options;
   const raised = name === 'slots' || name === 'states' ? { [name]: value } : { faults: { ...before.faults, [name]: value } };
-  useExploration.setState({ ...IDLE, stage: 'going', options: { ...before, ...raised } });
-  return slot.run((signals) => explore(trace, from!, signals), fail);
+  useExploration.setState({ ...IDLE, stage: 'loading', options: { ...before, ...raised } });
+  return slot.run((signals) => explore(from, signals), fail);
 }
 
-async function explore(trace: string, from: ExplorationStartPoint, signals: TaskSignals): Promise<void> {
+async function explore(from: Omit<ExplorationStart, 'options'>, signals: TaskSignals): Promise<void> {
   const { options, showsAllBounds } = useExploration.getState();
   const { faults, slots = null, states = PAGE_STATE_LIMIT } = options;
-  const { branch, event } = from;
-  useExploration.setState({ from, explored: { trace, event, options } });
+  const { trace, branch, event } = from;
+  useExploration.setState({ from: { ...from, options } });
   const chosenFaults = MODEL_CHECKER_FAULTS.filter((f) => showsAllBounds || BASIC_FAULTS.includes(f) || faults[f] > 0);
   const chosenBounds = slots === null ? chosenFaults : [...chosenFaults, 'slots' as const];
   const condition = options.condition.trim() === '' ? null : withDefaultNotation(options.condition);
   const request = { trace, branch, event, bounds: { ...faults, slots, states }, chosenBounds, condition };
-  const result = await runJob('explore', request, { ...signals, onProgress: showPartialResult });
-  useExploration.setState({ stage: 'done', frame: result, stopping: false });
-  notifyIfDrawerClosed(result);
+  const report = await runJob('explore', request, { ...signals, onProgress: showPartialResult });
+  useExploration.setState({ stage: 'done', report, stopping: false });
+  if (useUiState.getState().drawer === 'explore') return;
+  const text = `It found ${pluralize(report.shown.length, 'possible outcome')}.`;
+  const action = { label: 'Show the results', run: () => openDrawer('explore') };
+  showNotice({ id: 'explored', tone: 'info', title: 'The model checker has finished', text, action });
 }
 
 /** Stops the exploration and keeps the results found so far. Cancels an exploration that has no results yet. */
@@ -121,26 +121,12 @@ export function stopExploring(): void {
   } else discardExploration();
 }
 
-const showPartialResult = (frame: ExplorationReport): void => useExploration.setState({ stage: 'exploring', frame });
+const showPartialResult = (report: ExplorationReport): void => useExploration.setState({ stage: 'exploring', report });
 const fail = (error: string): void => useExploration.setState({ stage: 'failed', error, stopping: false });
 
-function notifyIfDrawerClosed({ histories }: ExplorationReport): void {
-  if (useUiState.getState().drawer === 'explore') return;
-  showNotice({
-    id: 'explored',
-    tone: 'info',
-    title: 'The model checker has finished',
-    text: `It found ${pluralize(histories.length, 'possible outcome')}.`,
-    action: { label: 'Show the results', run: () => openDrawer('explore') },
-  });
-}
-
 /** Adds a path that the model checker found as a new branch and plays it from the fork. Resolves to true on success. */
-export async function playExploredPath(history: ExploredPath, name: string): Promise<boolean> {
-  const { from } = useExploration.getState();
-  if (from === null) return false;
-  const { branch, event } = from;
-  const { journal, events: tip } = history;
+export async function playExploredPath({ journal, events: tip }: ReproducedFinding, name: string): Promise<boolean> {
+  const { branch, event } = useExploration.getState().from!;
   const reply = await requestOrShowError('The execution could not be played', () =>
     engine.request('add-branch', { branch, event, name, journal, tip }),
   );
@@ -148,7 +134,7 @@ export async function playExploredPath(history: ExploredPath, name: string): Pro
   return reply !== null;
 }
 
-export const copyExplorationLink = ({ trace, event, options }: ExplorationLinkData): Promise<void> =>
+export const copyExplorationLink = ({ trace, event, options }: ExplorationStart): Promise<void> =>
   copyShareLink({
     subject: 'exploration',
     description: 'The link contains the run, the starting event and the bounds, so it explores the same states.',

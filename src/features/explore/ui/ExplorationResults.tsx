@@ -1,100 +1,69 @@
 // Tree of exploration results: each open slot with the values that it can still hold. Each leaf has a shortest history, which can be played
 // as a branch.
 import { Download, OctagonAlert, Play } from 'lucide-react';
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useState } from 'react';
 import { invariantNameOf } from '../../../protocols/help.ts';
-import { playExploredPath, raiseExplorationBound, type ExplorationStartPoint, type ExplorationState } from '../state/exploration.ts';
-import type { ExplorationReport, ExploredPath } from '../job/explore-types.ts';
+import { playExploredPath, raiseExplorationBound, type ExplorationStart, type ExplorationState } from '../state/exploration.ts';
+import type { ExplorationReport } from '../job/explore.ts';
 import { downloadText } from '../../../ui/state/download.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { renumberEvents, formatInteger, formatTime, capitalize, pluralize } from '../../../base/index.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import {
-  describeNoViolation,
-  describeSearchEnd,
-  describeUnconfirmedOutcome,
-  describeUnexplored,
-  describeUnreachedCondition,
-  isExhaustive,
-  LIMITATION_TEXTS,
-  listBoundsToRaise,
-  describeSlotWithoutEntry,
-} from '../model/verdict.ts';
+import * as verdicts from '../model/verdict.ts';
 import { TextList } from '../../../ui/kit/Lists.tsx';
 
 /** A link can ask for any slot bound. */
 const MAX_LISTED_SLOTS = 1_000;
 
-interface ExplorationResultsProps {
-  readonly from: ExplorationStartPoint;
-  readonly frame: ExplorationReport;
-}
+// The form above the results may fill a small drawer.
+const scrollToTop = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'start' });
 
-export function ExplorationResults({ from, frame }: ExplorationResultsProps) {
-  const { histories, firstSlot, bounds } = frame;
+export function ExplorationResults({ from, report }: { readonly from: ExplorationStart; readonly report: ExplorationReport }) {
+  const { shown, firstSlot, bounds, condition } = report;
+  const t = protocolUiTextsOf(report);
   const slots = Array.from({ length: Math.min(bounds.slots - firstSlot + 1, MAX_LISTED_SLOTS) }, (_, i) => firstSlot + i);
-  const violation = histories.find((h) => h.kind === 'violation');
-  const answer = histories.find((h) => h.kind === 'condition');
-  const top = useRef<HTMLElement>(null);
-  // Scroll into view, because the form above may fill a small drawer.
-  useEffect(() => {
-    top.current?.scrollIntoView({ block: 'start' });
-  }, []);
+  const violations = shown.filter(({ what }) => what.kind === 'violation');
+  const answers = shown.filter(({ what }) => what.kind === 'condition');
+  const isProven = verdicts.isExhaustive(report) && report.unconfirmed.length === 0;
   return (
-    <section ref={top} className="kit-form explore-found" aria-label="Possible outcomes">
-      <p className="explore-end" data-end={frame.end ?? 'busy'} data-proven={isExhaustive(frame) && frame.unconfirmed.length === 0}>
-        <b>{describeSearchEnd(frame)}</b> {formatInteger(frame.states)} states
+    <section ref={scrollToTop} className="kit-form explore-found" aria-label="Possible outcomes">
+      <p className="explore-end" data-end={report.end ?? 'busy'} data-proven={isProven}>
+        <b>{verdicts.describeSearchEnd(report)}</b> {formatInteger(report.states)} states
       </p>
-      {frame.warnings.length > 0 && <p className="kit-sentence">Warning: {renumberEvents(frame.warnings.join(' '))}</p>}
-      <p className="explore-root">{describeExplorationStart(from)}</p>
+      {report.warnings.length > 0 && <p className="kit-sentence">Warning: {renumberEvents(report.warnings.join(' '))}</p>}
+      <p className="explore-root">{`From event ${formatInteger(from.event)}, at ${formatTime(from.at)} ms`}</p>
       <ul className="explore-tree">
         {slots.map((slot) => {
-          const entries = histories.filter((h) => h.kind === 'chosen' && h.slot === slot);
-          return (
-            <ResultGroup key={slot} label={describeSlotOutcomes(slot, entries.length, frame)}>
-              {entries.map((h) => (
-                <ResultItem key={h.text} history={h} name={exploredBranchName(h, frame)}>
-                  <span className="explore-entry mono">{h.text}</span>
-                </ResultItem>
-              ))}
-            </ResultGroup>
-          );
+          const entries = shown.filter(({ what }) => what.kind === 'chosen' && what.slot === slot);
+          const position = `${capitalize(t.slot)} ${slot}`;
+          const label = entries.length > 0 ? `${position} can still hold` : verdicts.describeSlotWithoutEntry(report, position, slot);
+          return <ResultGroup key={slot} label={label} paths={entries} subject={position} />;
         })}
-        {frame.condition !== null && (
+        {condition !== null && (
           <ResultGroup
-            label={answer === undefined ? describeUnreachedCondition(frame, frame.condition) : `Can “${frame.condition}” still happen?`}
-          >
-            {answer !== undefined && (
-              <ResultItem history={answer} name={frame.condition}>
-                Yes
-              </ResultItem>
-            )}
-          </ResultGroup>
+            label={answers.length > 0 ? `Can “${condition}” still happen?` : verdicts.describeUnreachedCondition(report, condition)}
+            paths={answers}
+            subject={condition}
+          />
         )}
-        <ResultGroup label={violation === undefined ? describeNoViolation(frame) : 'An invariant can be violated'}>
-          {violation !== undefined && (
-            <ResultItem history={violation} name={exploredBranchName(violation, frame)}>
-              <span className="explore-broken">
-                <OctagonAlert className="kit-icon" aria-hidden />
-                {invariantNameOf(violation.invariant)}: {violation.text}
-              </span>
-            </ResultItem>
-          )}
-        </ResultGroup>
+        <ResultGroup
+          label={violations.length > 0 ? 'An invariant can be violated' : verdicts.describeNoViolation(report)}
+          paths={violations.slice(0, 1)}
+        />
       </ul>
-      {frame.unconfirmed.map((outcome, i) => (
+      {report.unconfirmed.map((outcome, i) => (
         <p key={i} className="kit-sentence">
-          {describeUnconfirmedOutcome(outcome, protocolUiTextsOf(frame))}
+          {verdicts.describeUnconfirmedOutcome(outcome, t)}
         </p>
       ))}
-      {frame.end !== null && frame.end !== 'violation' && <SearchGaps frame={frame} />}
+      {report.end !== null && report.end !== 'violation' && <SearchGaps report={report} />}
     </section>
   );
 }
 
-function SearchGaps({ frame }: { readonly frame: ExplorationReport }) {
-  const bounds = listBoundsToRaise(frame, protocolUiTextsOf(frame));
+function SearchGaps({ report }: { readonly report: ExplorationReport }) {
+  const bounds = verdicts.listBoundsToRaise(report, protocolUiTextsOf(report));
   return (
     <ul className="explore-gaps" aria-label="Limits of the search">
       {bounds.map(({ name, text, raised }) => (
@@ -111,40 +80,65 @@ function SearchGaps({ frame }: { readonly frame: ExplorationReport }) {
           )}
         </li>
       ))}
-      {frame.limitations.map((name) => (
-        <li key={name}>{LIMITATION_TEXTS[name]}</li>
+      {report.limitations.map((name) => (
+        <li key={name}>{verdicts.LIMITATION_TEXTS[name]}</li>
       ))}
-      <li>{describeUnexplored(frame)}</li>
+      <li>{verdicts.describeUnexplored(report)}</li>
     </ul>
   );
 }
 
-function ResultGroup({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+type ExploredPath = ExplorationReport['shown'][number];
+
+/** `subject` is the slot or the condition that the paths are about. */
+function ResultGroup({
+  label,
+  paths,
+  subject = '',
+}: {
+  readonly label: string;
+  readonly paths: ExploredPath[];
+  readonly subject?: string;
+}) {
   return (
     <li>
       <p>{label}</p>
-      <ul>{children}</ul>
+      <ul>
+        {paths.map((path, i) => (
+          <ResultItem key={i} path={path} subject={subject} />
+        ))}
+      </ul>
     </li>
   );
 }
 
-interface ResultItemProps {
-  readonly history: ExploredPath;
-  readonly name: string;
-  readonly children: ReactNode;
-}
-
-function ResultItem({ history, name, children }: ResultItemProps) {
+function ResultItem({ path: { what, steps, replayed, scenario }, subject }: { readonly path: ExploredPath; readonly subject: string }) {
   const [busy, setBusy] = useState(false);
+  const invariant = what.kind === 'violation' ? what.violation.invariant : '';
+  const name =
+    what.kind === 'violation'
+      ? `${invariantNameOf(invariant)} is violated`
+      : what.kind === 'chosen'
+        ? `${subject}: ${what.entry}`
+        : subject;
   const playAsBranch = async (): Promise<void> => {
     setBusy(true);
-    if (await playExploredPath(history, name)) closeDrawerOnPhone();
+    if (await playExploredPath(replayed, name)) closeDrawerOnPhone();
     setBusy(false);
   };
   return (
     <li className="explore-leaf">
       <div className="explore-leaf-head">
-        <span className="explore-what">{children}</span>
+        <span className="explore-what">
+          {what.kind === 'chosen' && <span className="explore-entry mono">{what.entry}</span>}
+          {what.kind === 'condition' && 'Yes'}
+          {what.kind === 'violation' && (
+            <span className="explore-broken">
+              <OctagonAlert className="kit-icon" aria-hidden />
+              {invariantNameOf(invariant)}: {what.violation.says}
+            </span>
+          )}
+        </span>
         <Button
           size="sm"
           icon={Play}
@@ -157,11 +151,11 @@ function ResultItem({ history, name, children }: ResultItemProps) {
         </Button>
       </div>
       <details>
-        <summary>{describeStepCount(history.steps.length)}</summary>
-        <TextList as="ol" className="explore-steps" items={history.steps} />
+        <summary>{steps.length === 0 ? 'Already true' : `after ${pluralize(steps.length, 'step')}`}</summary>
+        <TextList as="ol" className="explore-steps" items={steps} />
       </details>
-      {history.scenario !== null && (
-        <Button size="sm" icon={Download} onClick={() => downloadText(`${history.invariant}-is-violated.txt`, history.scenario!)}>
+      {scenario !== null && (
+        <Button size="sm" icon={Download} onClick={() => downloadText(`${invariant}-is-violated.txt`, scenario)}>
           Save as a scenario
         </Button>
       )}
@@ -170,26 +164,9 @@ function ResultItem({ history, name, children }: ResultItemProps) {
 }
 
 /** Status text for screen readers. It changes only when the exploration enters another phase. */
-export function describeExplorationStatus({ stage, frame, stopping }: ExplorationState): string {
+export function describeExplorationStatus({ stage, report, stopping }: ExplorationState): string {
   if (stopping) return 'Stopping.';
-  if (stage === 'going') return 'Loading the run.';
+  if (stage === 'loading') return 'Loading the run.';
   if (stage === 'exploring') return 'Trying every order.';
-  return stage === 'done' ? `${describeSearchEnd(frame!)} Found ${pluralize(frame!.histories.length, 'outcome')}.` : '';
+  return stage === 'done' ? `${verdicts.describeSearchEnd(report!)} Found ${pluralize(report!.shown.length, 'outcome')}.` : '';
 }
-
-const describeExplorationStart = ({ event, at }: ExplorationStartPoint): string =>
-  `From event ${formatInteger(event)}, at ${formatTime(at)} ms`;
-
-function describeSlotOutcomes(slot: number, entries: number, frame: ExplorationReport): string {
-  const position = `${capitalize(protocolUiTextsOf(frame).slot)} ${slot}`;
-  return entries > 0 ? `${position} can still hold` : describeSlotWithoutEntry(frame, position, slot);
-}
-
-const describeStepCount = (n: number): string => (n === 0 ? 'Already true' : `after ${pluralize(n, 'step')}`);
-
-const exploredBranchName = ({ kind, slot, text, invariant }: ExploredPath, frame: ExplorationReport): string =>
-  kind === 'chosen'
-    ? `${capitalize(protocolUiTextsOf(frame).slot)} ${slot}: ${text}`
-    : kind === 'violation'
-      ? `${invariantNameOf(invariant)} is violated`
-      : text;

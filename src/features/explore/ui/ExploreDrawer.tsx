@@ -87,9 +87,9 @@ export function ExploreDrawer() {
           {exploring.error}
         </p>
       )}
-      {exploring.from !== null && exploring.frame !== null && <ExplorationResults from={exploring.from} frame={exploring.frame} />}
+      {exploring.from !== null && exploring.report !== null && <ExplorationResults from={exploring.from} report={exploring.report} />}
       {exploring.stage === 'done' && (
-        <Button icon={Link} onClick={() => void explorationStore.copyExplorationLink(exploring.explored!)}>
+        <Button icon={Link} onClick={() => void explorationStore.copyExplorationLink(exploring.from!)}>
           Copy a link to this exploration
         </Button>
       )}

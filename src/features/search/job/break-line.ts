@@ -3,16 +3,16 @@ import { assert, type EventNumber } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { continueToViolation } from '../../../core/search/continue-to-violation.ts';
-import { shrinkIncrementally, type FailingRun } from '../../../core/search/shrink.ts';
+import type { FailingRun } from '../../../core/search/shrink.ts';
 import type { InputJournalEntry } from '../../../core/sim/types.ts';
 import { CHAPTER_EVENTS } from '../../../core/steps/step-detector.ts';
 import { sequentialStepSource, StepIndex } from '../../../core/steps/step-index.ts';
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
-import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { writeLinearTrace } from './search-findings.ts';
 import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
+import type { JobContext } from '../../../runtime/jobs/job.ts';
+import { shrinkUntil, writeLinearTrace } from './search-findings.ts';
 
 const SEARCH_MILLIS = 2_000;
 const SHRINK_MILLIS = 1_000;
@@ -50,7 +50,8 @@ export async function breakLine(request: BreakLineRequest, context: JobContext<n
   const future = journal.slice(kept.length).map((entry) => ({ ...entry, event: entry.event + 1 }));
   const found = await search(continueToViolation(start, future), context);
   if (found === null) return null;
-  const { journal: continuation, violation } = await shrink(found, context);
+  const deadline = context.elapsedMs() + SHRINK_MILLIS;
+  const { journal: continuation, violation } = await shrinkUntil(found, context, () => context.elapsedMs() > deadline);
   const broken = { header: { ...header, scripted: prefix.length + continuation.length }, journal: [...prefix, ...continuation], violation };
   return toBrokenRun(`${run.title}, with the switch “${ruleSwitch}”`, broken, earlier, event + 1);
 }
@@ -90,14 +91,4 @@ async function search(attempts: Generator<FailingRun | null, never>, context: Jo
     await context.yieldIfDue();
   }
   return best;
-}
-
-async function shrink(found: FailingRun, context: JobContext<number>): Promise<FailingRun> {
-  const deadline = context.elapsedMs() + SHRINK_MILLIS;
-  const work = shrinkIncrementally(found);
-  for (let step = work.next(); ; step = work.next()) {
-    if (step.done === true) return step.value;
-    if (context.elapsedMs() > deadline) return step.value.best;
-    await context.yieldIfDue();
-  }
 }

@@ -14,8 +14,8 @@ describe('a seed that gets stuck', () => {
       seed: 3,
       kind: 'stuck',
       invariant: '',
-      says: 'A request stays unanswered.',
-      event: stuck.events,
+      message: 'A request stays unanswered.',
+      size: { events: stuck.events },
     });
     const { small, play } = toReplayableCounterexample(stuck, null);
     expect(small).toBeNull();

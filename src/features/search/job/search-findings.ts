@@ -1,62 +1,78 @@
 // Summarizes a failing seed for the UI and converts it to a form that the simulator can open: a scenario of the minimized run or, as a
 // fallback, a trace of the original run.
-import { capitalize } from '../../../base/index.ts';
+import { capitalize, type Micros } from '../../../base/index.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { minimizedRunTitle, violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
 import { replayRun, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
-import type { FailingRun } from '../../../core/search/shrink.ts';
+import { shrinkIncrementally, type FailingRun, type ShrinkProgress } from '../../../core/search/shrink.ts';
 import { describeIllegalAction } from '../../../core/search/trace-validation.ts';
 import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
-import type { FailingSeedSummary, CounterexampleSize, ReplayableRun } from './search-types.ts';
+import type { JobContext } from '../../../runtime/jobs/job.ts';
+
+type JournaledRun = Pick<FailingRun, 'header' | 'journal'>;
+export type CounterexampleSize = ReturnType<typeof counterexampleSizeOf>;
+export type FailingSeedSummary = ReturnType<typeof summarizeFailingSeed>;
+
+/** A failing run in a form that the simulator can open: a scenario script or, as a fallback, a trace. */
+export interface ReplayableRun {
+  readonly title: string;
+  readonly scenario: string | null;
+  readonly trace: string | null;
+  /** The reason why the run could not be exported as a scenario script, or ''. */
+  readonly whyNot: string;
+  /** Virtual time of the violation, where the scenario ends. Null for a trace, which opens at its end. */
+  readonly at: Micros | null;
+  /** True if playback halts at the failure. False for a stuck run, or if only the full client history shows the problem (invariant I10). */
+  readonly stops: boolean;
+}
 
 /** Summarizes a seed whose run violated an invariant, hit an engine error or stopped making progress. */
-export function summarizeFailingSeed(o: FuzzSeedOutcome): FailingSeedSummary {
-  const { seed, violation, header, journal } = o;
-  if (violation !== null) return toViolationFrame({ header, journal, violation }, seed);
-  const { nodes, clients } = header.config;
+export function summarizeFailingSeed(o: FuzzSeedOutcome) {
+  const { seed, kind, violation, header, journal } = o;
+  const { illegalAction } = violation === null ? o : replayRun(header, journal, violation.event + 1);
   return {
     seed,
-    kind: o.kind === 'failed' || o.kind === 'illegal' ? o.kind : 'stuck',
-    invariant: '',
-    says: `${capitalize(o.why)}.`,
-    facts: [],
-    illegalAction: describeIllegalAction(o.illegalAction),
-    event: o.events,
-    size: { events: o.events, inputs: journal.length, nodes, clients },
+    kind,
+    /** ID of the violated invariant, such as `I4`, or '' if there is none. */
+    invariant: violation?.invariant ?? '',
+    message: violation?.says ?? `${capitalize(o.why)}.`,
+    facts: violation?.facts ?? [],
+    /** Describes the first action that the specification rejects, or is '' if there is none. */
+    illegalAction: describeIllegalAction(illegalAction),
+    size: counterexampleSizeOf(o, violation === null ? o.events : violation.event + 1),
   };
 }
 
-function toViolationFrame(found: FailingRun, seed: number): FailingSeedSummary {
-  const { invariant, says, facts, event } = found.violation;
-  const illegalAction = describeIllegalAction(replayRun(found.header, found.journal, event + 1).illegalAction);
-  return { seed, kind: 'violation', invariant, says, facts, illegalAction, event, size: counterexampleSizeOf(found) };
+/** `events` counts the events up to and including the failure. */
+export function counterexampleSizeOf({ header, journal }: JournaledRun, events: number) {
+  return { events, inputs: journal.length, nodes: header.config.nodes, clients: header.config.clients };
 }
 
-export function counterexampleSizeOf({ header, journal, violation }: FailingRun): CounterexampleSize {
-  const { nodes, clients } = header.config;
-  return { events: violation.event + 1, inputs: journal.length, nodes, clients };
+/** Minimizes a run. Returns the smallest run so far once `isDone`, which is called after each attempt, returns true. */
+export async function shrinkUntil(found: FailingRun, context: JobContext, isDone: (p: ShrinkProgress) => boolean): Promise<FailingRun> {
+  const work = shrinkIncrementally(found);
+  for (let step = work.next(); ; step = work.next()) {
+    if (step.done === true) return step.value;
+    await context.yieldIfDue();
+    if (isDone(step.value)) return step.value.best;
+  }
 }
 
-export interface ReplayableCounterexample {
-  /** The minimized counterexample, with the event numbers that it has when opened in the simulator. Null if there is none. */
-  readonly small: FailingSeedSummary | null;
-  readonly play: ReplayableRun;
-}
-
-/** `small` is the minimized failing run, or null if no invariant was violated. */
-export function toReplayableCounterexample(o: FuzzSeedOutcome, small: FailingRun | null): ReplayableCounterexample {
+/**
+ * `small` is the minimized failing run, or null if no invariant was violated. Its summary has the event numbers that the run has when it
+ * opens in the simulator.
+ */
+export function toReplayableCounterexample(o: FuzzSeedOutcome, small: FailingRun | null) {
   if (small === null) return { small: null, play: asTrace(o, `Seed ${o.seed}: ${o.kind}`, '') };
   const title = minimizedRunTitle(small, o.seed);
   const written = violatingRunToScenario(small, title);
   const opened = written.ok ? loadAndSetUpScenario(written.value) : written;
   if (!written.ok || !opened.ok) return { small: null, play: asTrace(o, title.replace(', minimized', ''), opened.ok ? '' : opened.error) };
   const { startAt, violation, header, journal } = opened.value;
-  return {
-    small: toViolationFrame(violation === null ? small : { header, journal, violation }, o.seed),
-    play: { title, scenario: written.value, trace: null, whyNot: '', at: startAt, stops: violation !== null },
-  };
+  const play: ReplayableRun = { title, scenario: written.value, trace: null, whyNot: '', at: startAt, stops: violation !== null };
+  return { small: summarizeFailingSeed({ ...o, ...(violation === null ? small : { header, journal, violation }) }), play };
 }
 
 // Exports the seed's unminimized run as a trace. After an engine error, one extra event is included to reproduce the error.
@@ -71,12 +87,7 @@ function asTrace(o: FuzzSeedOutcome, title: string, whyNot: string): ReplayableR
 }
 
 /** Writes a trace with one branch of `tip` events, whose final digest is `digest`. */
-export function writeLinearTrace(
-  title: string,
-  { header, journal }: Pick<FailingRun, 'header' | 'journal'>,
-  tip: number,
-  digest: number | null,
-): string {
+export function writeLinearTrace(title: string, { header, journal }: JournaledRun, tip: number, digest: number | null): string {
   const run: Run = {
     ...makeRunAnnotations(title),
     header,

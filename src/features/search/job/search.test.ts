@@ -3,8 +3,7 @@ import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { PAXOS_COVERAGE_POINTS } from '../../../protocols/paxos/search/paxos-coverage.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
-import type { RandomSearchResult, RandomSearchUpdate } from './search-types.ts';
-import { searchForViolation } from './search.ts';
+import { searchForViolation, type RandomSearchResult, type RandomSearchUpdate } from './search.ts';
 import { SHARED_COVERAGE } from '../../../core/search/shared-coverage.ts';
 
 /** Runs a search, and asks it to stop at the first progress update of type `stopAt`. */

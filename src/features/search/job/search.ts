@@ -1,50 +1,60 @@
-import { DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
-import { shrinkIncrementally, type FailingRun } from '../../../core/search/shrink.ts';
+import { DEFAULT_FUZZ_OPTIONS } from '../../../core/search/run-seed.ts';
 import { addTotals, emptyFuzzTotals, coverageRarestFirst, unexercisedOptionPairs } from '../../../core/search/search-totals.ts';
+import type { FuzzTotals } from '../../../core/search/search-totals.ts';
+import type { ProtocolName } from '../../../protocols/catalog.ts';
+import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { summarizeFailingSeed, counterexampleSizeOf, toReplayableCounterexample } from './search-findings.ts';
-import type { RandomSearchProgress, RandomSearchResult, RandomSearchUpdate, ViolationSearchRequest } from './search-types.ts';
+import { summarizeFailingSeed, counterexampleSizeOf, shrinkUntil, toReplayableCounterexample } from './search-findings.ts';
+import type { CounterexampleSize, FailingSeedSummary } from './search-findings.ts';
 import { searchSeedWithExplorer } from '../model/search-with-explorer.ts';
 
+/** The protocol, the rule to disable and the seed range of a search. */
+export interface ViolationSearchRequest {
+  readonly protocol: ProtocolName;
+  /** Rule to disable, or null to keep all rules enabled. */
+  readonly switchName: AnyRuleSwitch | null;
+  readonly first: number;
+  readonly last: number;
+}
+
+export type RandomSearchProgress = ReturnType<typeof progressOf>;
+/** `stopped` is true if the search was stopped before all seeds ran or shrinking finished. */
+export type RandomSearchResult = Awaited<ReturnType<typeof searchForViolation>>;
+
+export type RandomSearchUpdate =
+  | { readonly type: 'progress'; readonly progress: RandomSearchProgress }
+  /** A failing seed was found. Its run is minimized next. */
+  | { readonly type: 'found'; readonly progress: RandomSearchProgress; readonly found: FailingSeedSummary }
+  | { readonly type: 'smaller'; readonly attempts: number; readonly maxAttempts: number; readonly size: CounterexampleSize };
+
+/** `millis` is the elapsed real time. */
+function progressOf(totals: FuzzTotals, protocol: ProtocolName, millis: number) {
+  const { seeds, events, inputs, chosen } = totals;
+  const coverage = { marks: coverageRarestFirst(totals, protocol), unexercisedPairs: unexercisedOptionPairs(totals, protocol) };
+  return { seeds, events, inputs, chosen, millis, ...coverage };
+}
+
 /** Runs the seeds in order until a run fails, then minimizes that run. If stopped, returns the counts or the smallest run so far. */
-export async function searchForViolation(
-  { protocol, switchName, first, last }: ViolationSearchRequest,
-  context: JobContext<RandomSearchUpdate>,
-): Promise<RandomSearchResult> {
+export async function searchForViolation(request: ViolationSearchRequest, context: JobContext<RandomSearchUpdate>) {
+  const { protocol, switchName, first, last } = request;
   const options = { ...DEFAULT_FUZZ_OPTIONS, protocol, switches: switchName === null ? [] : [switchName] };
   const totals = emptyFuzzTotals();
-  const currentProgress = (): RandomSearchProgress => {
-    const { seeds, events, inputs, chosen } = totals;
-    const coverage = { marks: coverageRarestFirst(totals, protocol), unexercisedPairs: unexercisedOptionPairs(totals, protocol) };
-    return { seeds, events, inputs, chosen, millis: context.elapsedMs(), ...coverage };
-  };
   for (let seed = first; seed <= last && !context.isStopRequested() && totals.worst === null; seed++) {
     addTotals(totals, searchSeedWithExplorer(seed, options));
-    context.report(() => ({ type: 'progress', progress: currentProgress() }));
+    context.report(() => ({ type: 'progress', progress: progressOf(totals, protocol, context.elapsedMs()) }));
     await context.yieldIfDue();
   }
-  const progress = currentProgress();
+  const progress = progressOf(totals, protocol, context.elapsedMs());
   const { worst } = totals;
   if (worst === null) return { stopped: totals.seeds <= last - first, progress, found: null, small: null, play: null };
   const found = summarizeFailingSeed(worst);
   context.emit({ type: 'found', progress, found });
-  const playable = toReplayableCounterexample(worst, await shrink(worst, context));
-  return { stopped: context.isStopRequested(), progress, found, ...playable };
-}
-
-/** Minimizes the failing run. Returns null if the run has no invariant violation. */
-async function shrink(
-  { header, journal, violation }: FuzzSeedOutcome,
-  context: JobContext<RandomSearchUpdate>,
-): Promise<FailingRun | null> {
-  if (violation === null) return null;
-  const work = shrinkIncrementally({ header, journal, violation });
-  for (;;) {
-    const step = work.next();
-    if (step.done === true) return step.value;
-    const { attempts, most, best } = step.value;
-    context.report(() => ({ type: 'smaller', attempts, most, size: counterexampleSizeOf(best) }));
-    await context.yieldIfDue();
-    if (context.isStopRequested()) return best;
-  }
+  const { header, journal, violation } = worst;
+  const small =
+    violation &&
+    (await shrinkUntil({ header, journal, violation }, context, ({ best, ...attempts }) => {
+      context.report(() => ({ type: 'smaller', ...attempts, size: counterexampleSizeOf(best, best.violation.event + 1) }));
+      return context.isStopRequested();
+    }));
+  return { stopped: context.isStopRequested(), progress, found, ...toReplayableCounterexample(worst, small) };
 }

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { RandomSearchProgress, RandomSearchResult } from '../job/search-types.ts';
+import type { RandomSearchProgress, RandomSearchResult } from '../job/search.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { updateRandomSearchRequest, DEFAULT_RANDOM_SEARCH, startRandomSearch, stopRandomSearch, useRandomSearch } from './search.ts';

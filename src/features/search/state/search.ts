@@ -1,7 +1,8 @@
 // State of the search for a violation. Each search runs in its own worker and continues when the drawer is closed. Loaded with the drawer.
 import { create } from 'zustand';
 import { ruleSwitchesOf } from '../../../core/sim/switches.ts';
-import type * as jobTypes from '../job/search-types.ts';
+import type { RandomSearchProgress, RandomSearchResult, RandomSearchUpdate, ViolationSearchRequest } from '../job/search.ts';
+import type { FailingSeedSummary } from '../job/search-findings.ts';
 import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { downloadText, openScenarioAtTime, openTraceFile, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { requestSolver } from '../../../ui/state/solver-access.ts';
@@ -12,33 +13,22 @@ import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import { copyWithNotice } from '../../../ui/state/share.ts';
 
-export interface RandomSearchState {
-  readonly request: jobTypes.ViolationSearchRequest;
-  readonly stage: 'idle' | 'seeds' | 'smaller' | 'done' | 'failed';
+const IDLE = {
+  stage: 'idle' as 'idle' | 'seeds' | 'smaller' | 'done' | 'failed',
   /** Request of the current or most recent search. */
-  readonly activeRequest: jobTypes.ViolationSearchRequest | null;
-  readonly progress: jobTypes.RandomSearchProgress | null;
-  readonly found: jobTypes.FailingSeedSummary | null;
-  readonly smaller: Omit<Extract<jobTypes.RandomSearchUpdate, { type: 'smaller' }>, 'type'> | null;
-  readonly result: jobTypes.RandomSearchResult | null;
+  activeRequest: null as ViolationSearchRequest | null,
+  progress: null as RandomSearchProgress | null,
+  found: null as FailingSeedSummary | null,
+  smaller: null as Extract<RandomSearchUpdate, { type: 'smaller' }> | null,
+  result: null as RandomSearchResult | null,
   /** Error message if the search failed. */
-  readonly error: string;
-  /** True from a stop request until the worker finishes. */
-  readonly stopping: boolean;
-}
-
-const IDLE: Omit<RandomSearchState, 'request'> = {
-  stage: 'idle',
-  activeRequest: null,
-  progress: null,
-  found: null,
-  smaller: null,
-  result: null,
   error: '',
+  /** True from a stop request until the worker finishes. */
   stopping: false,
 };
+export type RandomSearchState = Readonly<typeof IDLE & { request: ViolationSearchRequest }>;
 
-export const DEFAULT_RANDOM_SEARCH: jobTypes.ViolationSearchRequest = {
+export const DEFAULT_RANDOM_SEARCH: ViolationSearchRequest = {
   protocol: DEFAULT_PROTOCOL,
   switchName: 'promise-before-sync',
   first: 1,
@@ -55,7 +45,7 @@ export const isRandomSearchRunning = (s: Pick<RandomSearchState, 'stage'>): bool
  * Updates the request and keeps it consistent: selecting a rule switches to its protocol, and selecting a protocol switches to its first
  * rule if needed.
  */
-export function updateRandomSearchRequest(change: Partial<jobTypes.ViolationSearchRequest>): void {
+export function updateRandomSearchRequest(change: Partial<ViolationSearchRequest>): void {
   const request = { ...useRandomSearch.getState().request, ...change };
   const supportsSwitch = (protocol: ProtocolName): boolean =>
     request.switchName === null || ruleSwitchesOf(protocol).includes(request.switchName);
@@ -103,19 +93,19 @@ export function stopRandomSearch(): void {
   slot.stop();
 }
 
-function applyUpdate(update: jobTypes.RandomSearchUpdate): void {
+function applyUpdate(update: RandomSearchUpdate): void {
   if (update.type === 'progress') useRandomSearch.setState({ progress: update.progress });
   else if (update.type === 'found') useRandomSearch.setState({ stage: 'smaller', progress: update.progress, found: update.found });
   else useRandomSearch.setState({ smaller: update });
 }
 
-function notifyIfDrawerClosed({ found, small }: jobTypes.RandomSearchResult): void {
+function notifyIfDrawerClosed({ found, small }: RandomSearchResult): void {
   if (useUiState.getState().drawer === 'search') return;
   showNotice({
     id: 'search',
     tone: 'info',
     title: found === null ? 'Random testing found no failure' : 'Random testing found a failure',
-    text: (small ?? found)?.says ?? 'No invariant was violated in the tested seeds.',
+    text: (small ?? found)?.message ?? 'No invariant was violated in the tested seeds.',
     action: { label: 'Show the results', run: () => openDrawer('search') },
   });
 }
@@ -137,9 +127,8 @@ async function openCounterexample(from: 'before' | 'start'): Promise<OpenRunResu
 
 /** Downloads the counterexample as a scenario, or as a trace if it has no scenario. */
 export function downloadCounterexample(): void {
-  const { result } = useRandomSearch.getState();
-  const { play, found } = result ?? {};
-  if (play === null || play === undefined || !found) return;
+  const { play, found } = useRandomSearch.getState().result!;
+  if (play === null) return;
   const name = `seed-${found.seed}${found.invariant === '' ? '' : `-${found.invariant}`}`;
   if (play.scenario !== null) downloadText(`${name}.scenario.txt`, play.scenario, 'text/plain');
   else downloadText(`${name}.synod.json`, play.trace ?? '');

@@ -3,13 +3,11 @@ import { useEffect, useState } from 'react';
 import { pluralize } from '../../../base/index.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
+import { reveal } from '../../../ui/kit/reveal.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 import { openBrokenRun, searchBrokenLine, type BrokenLineOutcome } from '../state/break-line.ts';
 import './broken-line.css';
-
-// On a phone, the result appears below the visible part of the page.
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
 
 export function BrokenLineResult({ ruleSwitch }: { readonly ruleSwitch: AnyRuleSwitch }) {
   const [attempts, setAttempts] = useState(0);

@@ -1,26 +1,19 @@
 // "Find a violation" drawer: the search form, progress and result. The search runs in a worker (features/search/state/search.ts).
 import { Fact, TextList } from '../../../ui/kit/Lists.tsx';
-import {
-  useRandomSearch,
-  updateRandomSearchRequest,
-  MAX_RANDOM_SEARCH_SEED,
-  isRandomSearchRunning,
-  MAX_SEEDS_PER_SEARCH,
-  startRandomSearch,
-  stopRandomSearch,
-} from '../state/search.ts';
-import type { RandomSearchState } from '../state/search.ts';
+import * as searchStore from '../state/search.ts';
+import { useRandomSearch, MAX_RANDOM_SEARCH_SEED, MAX_SEEDS_PER_SEARCH, type RandomSearchState } from '../state/search.ts';
 import { ViolationCard, NoViolationCard } from './ViolationCard.tsx';
 import * as searchText from './describe-search.ts';
+import { reveal } from '../../../ui/kit/reveal.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { useEffect, useRef, useState, type SyntheticEvent } from 'react';
-import type { RandomSearchProgress, ViolationSearchRequest } from '../job/search-types.ts';
+import { useState, type SyntheticEvent } from 'react';
+import type { RandomSearchProgress, ViolationSearchRequest } from '../job/search.ts';
 import { formatInteger, capitalize } from '../../../base/index.ts';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import { protocolUiTextsOf, protocolNames } from '../../../protocols/catalog.ts';
 import { Hammer, Search, Square } from 'lucide-react';
 import { protocolHelpOf, type AnyRuleSwitch } from '../../../protocols/help.ts';
-import { describeRuleSwitch, newestEngineWith, ruleSwitchesOf } from '../../../core/sim/index.ts';
+import { describeRuleSwitch, ruleSwitchesOf, newestEngineWith } from '../../../core/sim/index.ts';
 import { formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select, validateIntegerInput, TextField, Segmented } from '../../../ui/kit/Field.tsx';
@@ -38,8 +31,8 @@ export function SearchDrawer() {
           <b>Testing stopped with an error:</b> {error} The results so far are shown below. You can start again.
         </p>
       )}
-      {stage === 'done' && result!.found !== null && <ViolationCard result={result!} />}
-      {stage === 'done' && result!.found === null && <NoViolationCard result={result!} query={search.activeRequest!} />}
+      {result !== null && result.found !== null && <ViolationCard result={result} />}
+      {result?.found === null && <NoViolationCard result={result} query={search.activeRequest!} />}
       {progress !== null && <SearchProgressView search={search} progress={progress} />}
     </div>
   );
@@ -52,24 +45,19 @@ function SearchProgressView({ search, progress }: { readonly search: RandomSearc
   const { activeRequest, stage, found, smaller } = search;
   const t = protocolUiTextsOf(activeRequest!);
   const total = activeRequest!.last - activeRequest!.first + 1;
-  const top = useRef<HTMLDivElement>(null);
-  // Scroll the search progress into view, because the form above it can fill a small drawer.
-  useEffect(() => {
-    if (stage === 'seeds') top.current?.scrollIntoView({ block: 'nearest' });
-  }, [stage]);
   const rate = stage === 'seeds' ? searchText.formatEventsPerSecond(progress) : '';
   return (
-    <div ref={top} className="search-progress">
+    <div ref={stage === 'seeds' ? reveal : undefined} className="search-progress">
       {stage === 'smaller' && found !== null && (
         <Section title="Minimizing the run">
           <p>
-            <b>{searchText.describeFailingSeed(found)}</b> {found.says}
+            <b>{searchText.describeFailingSeed(found)}</b> {found.message}
           </p>
-          <Bar label="Minimization progress" value={smaller?.attempts ?? 0} of={smaller?.most ?? 1} />
+          <Bar label="Minimization progress" value={smaller?.attempts ?? 0} of={smaller?.maxAttempts ?? 1} />
           <p className="kit-sentence">
             {smaller === null
               ? `The run has ${searchText.formatCounterexampleSize(found.size)}.`
-              : `Attempt ${formatInteger(smaller.attempts)} of at most ${formatInteger(smaller.most)}: reduced from ${searchText.formatCounterexampleSize(found.size)} to ${searchText.formatCounterexampleSize(smaller.size)}.`}
+              : `Attempt ${formatInteger(smaller.attempts)} of at most ${formatInteger(smaller.maxAttempts)}: reduced from ${searchText.formatCounterexampleSize(found.size)} to ${searchText.formatCounterexampleSize(smaller.size)}.`}
           </p>
         </Section>
       )}
@@ -82,7 +70,6 @@ function SearchProgressView({ search, progress }: { readonly search: RandomSearc
           <Fact name={`${capitalize(t.entries)} ${t.chosen}`} value={formatInteger(progress.chosen)} />
         </dl>
         <CoverageDetails progress={progress} />
-        {progress.unexercisedPairs.length > 0 && <UnexercisedPairs pairs={progress.unexercisedPairs} />}
       </Section>
     </div>
   );
@@ -96,34 +83,34 @@ function Bar({ label, value, of }: { readonly label: string; readonly value: num
   );
 }
 
-/** Shows which protocol corner cases the search reached. The search proves nothing about cases that it did not reach. */
+/** Shows which corner cases and pairs of options the search reached. The search proves nothing about cases that it did not reach. */
 function CoverageDetails({ progress }: { readonly progress: RandomSearchProgress }) {
+  const pairs = progress.unexercisedPairs;
   const { reached, seldom } = searchText.summarizeFuzzCoverage(progress, MAX_RARE_CASES);
   return (
-    <details className="search-corners">
-      <summary>
-        Corner cases reached: {reached} of {progress.marks.length}
-      </summary>
-      <p className="kit-sentence">These are the rarest cases. Testing says nothing about a case that was never reached.</p>
-      <ul>
-        {seldom.map(([mark, n]) => (
-          <li key={mark}>
-            <span>{mark}</span>
-            <b data-never={n === 0 || undefined}>{searchText.formatOccurrences(n)}</b>
-          </li>
-        ))}
-      </ul>
-    </details>
-  );
-}
-
-function UnexercisedPairs({ pairs }: { readonly pairs: readonly string[] }) {
-  return (
-    <details className="search-corners">
-      <summary>Pairs of options not exercised: {pairs.length}</summary>
-      <p className="kit-sentence">No run has used both options of these pairs.</p>
-      <TextList items={pairs} />
-    </details>
+    <>
+      <details className="search-corners">
+        <summary>
+          Corner cases reached: {reached} of {progress.marks.length}
+        </summary>
+        <p className="kit-sentence">These are the rarest cases. Testing says nothing about a case that was never reached.</p>
+        <ul>
+          {seldom.map(([mark, n]) => (
+            <li key={mark}>
+              <span>{mark}</span>
+              <b data-never={n === 0 || undefined}>{searchText.formatOccurrences(n)}</b>
+            </li>
+          ))}
+        </ul>
+      </details>
+      {pairs.length > 0 && (
+        <details className="search-corners">
+          <summary>Pairs of options not exercised: {pairs.length}</summary>
+          <p className="kit-sentence">No run has used both options of these pairs.</p>
+          <TextList items={pairs} />
+        </details>
+      )}
+    </>
   );
 }
 
@@ -150,12 +137,12 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
     setLast(String(request.last));
   }
   const errors = validateSeedRange(first, last);
-  const busy = isRandomSearchRunning(search);
+  const busy = searchStore.isRandomSearchRunning(search);
   const begin = (event: SyntheticEvent): void => {
     event.preventDefault();
     if (busy || errors.any) return;
-    updateRandomSearchRequest({ first: Number(first), last: Number(last) });
-    startRandomSearch();
+    searchStore.updateRandomSearchRequest({ first: Number(first), last: Number(last) });
+    searchStore.startRandomSearch();
   };
   const seedField = { className: 'search-seed', inputMode: 'numeric', disabled: busy } as const;
   return (
@@ -169,22 +156,22 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
         value={request.protocol}
         options={protocolNames().map((value) => ({ value, label: protocolUiTextsOf({ protocol: value }).title }))}
         disabled={busy}
-        onChange={(protocol) => updateRandomSearchRequest({ protocol })}
+        onChange={(protocol) => searchStore.updateRandomSearchRequest({ protocol })}
       />
       <Select
         label="Rule turned off"
         value={request.switchName ?? NONE}
         options={ruleOptionsOf(request)}
         disabled={busy}
-        onChange={(value) => updateRandomSearchRequest({ switchName: value === NONE ? null : (value as AnyRuleSwitch) })}
+        onChange={(value) => searchStore.updateRandomSearchRequest({ switchName: value === NONE ? null : (value as AnyRuleSwitch) })}
       />
-      <RuleSwitchDescription ask={request} />
+      <RuleSwitchDescription request={request} />
       <div className="kit-stack-loose search-seeds">
         <TextField {...seedField} label="First seed" value={first} error={errors.first} onChange={(e) => setFirst(e.target.value)} />
         <TextField {...seedField} label="Last seed" value={last} error={errors.last} onChange={(e) => setLast(e.target.value)} />
       </div>
       {busy ? (
-        <Button icon={Square} disabled={stopping} data-key-target="search" onClick={stopRandomSearch}>
+        <Button icon={Square} disabled={stopping} data-key-target="search" onClick={searchStore.stopRandomSearch}>
           {stopping ? 'Stopping' : stage === 'smaller' ? 'Stop minimizing' : 'Stop'}
         </Button>
       ) : (
@@ -196,7 +183,7 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
   );
 }
 
-function RuleSwitchDescription({ ask: { protocol, switchName } }: { readonly ask: ViolationSearchRequest }) {
+function RuleSwitchDescription({ request: { protocol, switchName } }: { readonly request: ViolationSearchRequest }) {
   if (switchName === null)
     return (
       <p className="kit-sentence">

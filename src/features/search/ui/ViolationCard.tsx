@@ -1,52 +1,43 @@
 // Result cards of a violation search: the violation with its facts, minimized size and actions, or a report that nothing was found.
 import { CircleCheck, Copy, Download, OctagonAlert, Play, SkipBack } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
-import { TableHead, TextList } from '../../../ui/kit/Lists.tsx';
-import type { ViolationSearchRequest, FailingSeedSummary, ReplayableRun, RandomSearchResult } from '../job/search-types.ts';
+import { useState } from 'react';
+import { TextList, TableHead } from '../../../ui/kit/Lists.tsx';
+import type { ViolationSearchRequest, RandomSearchResult } from '../job/search.ts';
+import type { FailingSeedSummary, ReplayableRun } from '../job/search-findings.ts';
 import * as searchStore from '../state/search.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { renumberEvents, formatInteger } from '../../../base/index.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
+import { reveal } from '../../../ui/kit/reveal.ts';
 import * as searchText from './describe-search.ts';
 import { ErrorMessage } from '../../../ui/kit/Status.tsx';
 
-export function ViolationCard({ result }: { readonly result: RandomSearchResult }) {
-  const found = result.found!;
-  const shown = result.small ?? found;
-  const card = useRef<HTMLElement>(null);
-  useEffect(() => {
-    // Keep the braces: some browsers return a promise here, which React would treat as a cleanup function.
-    card.current?.scrollIntoView({ block: 'nearest' });
-  }, []);
+export function ViolationCard({ result }: { readonly result: Extract<RandomSearchResult, { found: object }> }) {
+  const { found, small, stopped, play } = result;
+  const shown = small ?? found;
   return (
-    <section ref={card} className="kit-stack search-found" aria-label={searchText.describeFailingSeed(found)}>
+    <section ref={reveal} className="kit-stack search-found" aria-label={searchText.describeFailingSeed(found)}>
       <h3>
         <OctagonAlert className="kit-icon" aria-hidden />
         {searchText.describeFailingSeed(found)}
       </h3>
-      <p>{shown.says}</p>
+      <p>{shown.message}</p>
       {shown.facts.length > 0 && <TextList as="ol" className="kit-stack search-facts" items={shown.facts.map(renumberEvents)} />}
       {shown.illegalAction !== '' && <p>{renumberEvents(shown.illegalAction)}</p>}
-      <SizeTable found={found} result={result} />
-      {result.play !== null && <ViolationActions play={result.play} found={found} />}
+      <table className="kit-table-compact search-sizes">
+        <TableHead columns={['Size of the run', 'Original', small !== null && (stopped ? 'Partly minimized' : 'Minimized')]} />
+        <tbody>
+          {searchText.counterexampleSizeRows(found.size, small?.size ?? null).map(([name, before, after]) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              <td>{before}</td>
+              {small !== null && <td>{after}</td>}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <ViolationActions play={play} found={found} />
     </section>
-  );
-}
-
-function SizeTable({ found, result: { small, stopped } }: { readonly found: FailingSeedSummary; readonly result: RandomSearchResult }) {
-  return (
-    <table className="kit-table-compact search-sizes">
-      <TableHead columns={['Size of the run', 'Original', small !== null && (stopped ? 'Partly minimized' : 'Minimized')]} />
-      <tbody>
-        {searchText.counterexampleSizeRows(found.size, small?.size ?? null).map(([name, before, after]) => (
-          <tr key={name}>
-            <th scope="row">{name}</th>
-            <td>{before}</td>
-            {small !== null && <td>{after}</td>}
-          </tr>
-        ))}
-      </tbody>
-    </table>
   );
 }
 
@@ -57,17 +48,13 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
     setErrorMessage(opened.ok ? '' : opened.error);
     if (opened.ok) closeDrawerOnPhone();
   };
+  const caveat = describeCaveat(play, found);
+  const tooltip = play.scenario === null ? 'Opens the run at its end.' : 'Opens the run just before the violation and plays it.';
   return (
     <>
-      {describeCaveat(play, found) !== '' && <p className="kit-sentence">{describeCaveat(play, found)}</p>}
+      {caveat !== '' && <p className="kit-sentence">{caveat}</p>}
       <div className="kit-actions">
-        <Button
-          variant="primary"
-          icon={Play}
-          data-key-target="found"
-          tooltip={play.scenario === null ? 'Opens the run at its end.' : 'Opens the run just before the violation and plays it.'}
-          onClick={() => void open('before')}
-        >
+        <Button variant="primary" icon={Play} data-key-target="found" tooltip={tooltip} onClick={() => void open('before')}>
           {play.scenario === null ? 'Open the run' : 'Play the run'}
         </Button>
         {play.scenario !== null && (
@@ -112,6 +99,7 @@ export function NoViolationCard({ result, query }: { readonly result: RandomSear
   const { progress, stopped } = result;
   const from = stopped ? query.first + progress.seeds : query.last + 1;
   const to = Math.min(searchStore.MAX_RANDOM_SEARCH_SEED, stopped ? query.last : from + query.last - query.first);
+  const commandWords = searchText.toFuzzCommand(query).split(' ');
   const searchNextRange = (): void => {
     searchStore.updateRandomSearchRequest({ ...query, first: from, last: to });
     searchStore.startRandomSearch();
@@ -130,13 +118,7 @@ export function NoViolationCard({ result, query }: { readonly result: RandomSear
         </Button>
       )}
       <p className="kit-sentence">
-        To run this test from the command line:{' '}
-        <code>
-          {searchText
-            .toFuzzCommand(query)
-            .split(' ')
-            .flatMap((word, i) => [' ', <span key={i}>{word}</span>])}
-        </code>
+        To run this test from the command line: <code>{commandWords.flatMap((word, i) => [' ', <span key={i}>{word}</span>])}</code>
       </p>
     </section>
   );

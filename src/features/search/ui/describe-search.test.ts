@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_RANDOM_SEARCH, useRandomSearch } from '../state/search.ts';
-import type { FailingSeedSummary, RandomSearchProgress } from '../job/search-types.ts';
+import type { FailingSeedSummary } from '../job/search-findings.ts';
+import type { RandomSearchProgress } from '../job/search.ts';
 import {
   toFuzzCommand,
   summarizeFuzzCoverage,
@@ -30,10 +31,9 @@ const found: FailingSeedSummary = {
   seed: 1234,
   kind: 'violation',
   invariant: 'I9',
-  says: 'It is gone.',
+  message: 'It is gone.',
   facts: [],
   illegalAction: '',
-  event: 496,
   size,
 };
 

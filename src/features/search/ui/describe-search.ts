@@ -1,7 +1,8 @@
 // Text that describes the progress and result of a violation search.
 import { invariantNameOf } from '../../../protocols/help.ts';
 import { pluralize, formatInteger } from '../../../base/index.ts';
-import type { ViolationSearchRequest, FailingSeedSummary, CounterexampleSize, RandomSearchProgress } from '../job/search-types.ts';
+import type { ViolationSearchRequest, RandomSearchProgress } from '../job/search.ts';
+import type { FailingSeedSummary, CounterexampleSize } from '../job/search-findings.ts';
 import type { RandomSearchState } from '../state/search.ts';
 import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 
@@ -41,25 +42,16 @@ export function formatEventsPerSecond({ events, millis }: RandomSearchProgress):
 }
 
 /** Counts the protocol corner cases that the search reached and lists up to `limit` of the rarest, unreached cases first. */
-export function summarizeFuzzCoverage(
-  { marks }: RandomSearchProgress,
-  limit: number,
-): { readonly reached: number; readonly seldom: RandomSearchProgress['marks'] } {
+export function summarizeFuzzCoverage({ marks }: RandomSearchProgress, limit: number) {
   return { reached: marks.filter(([, n]) => n > 0).length, seldom: marks.slice(0, limit) };
 }
 
 export const formatOccurrences = (n: number): string => (n === 0 ? 'never' : n === 1 ? 'once' : `${formatInteger(n)} times`);
 
 /** Rows of name, original size and minimized size. Pass null for `after` if nothing was minimized. */
-export function counterexampleSizeRows(
-  before: CounterexampleSize,
-  after: CounterexampleSize | null,
-): readonly (readonly [string, string, string])[] {
-  const row = (name: string, of: keyof CounterexampleSize): readonly [string, string, string] => [
-    name,
-    formatInteger(before[of]),
-    after === null ? '' : formatInteger(after[of]),
-  ];
+export function counterexampleSizeRows(before: CounterexampleSize, after: CounterexampleSize | null) {
+  const row = (name: string, key: keyof CounterexampleSize) =>
+    [name, formatInteger(before[key]), after === null ? '' : formatInteger(after[key])] as const;
   return [row('Events', 'events'), row('Faults and other inputs', 'inputs'), row('Nodes', 'nodes'), row('Clients', 'clients')];
 }
 

@@ -1,5 +1,5 @@
 // The conditions of the section "Liveness" in SPEC.md.
-import type { LivenessGuarantees } from '../../../core/search/liveness/check-liveness.ts';
+import type { LivenessGuarantees } from '../../../core/search/protocol-search.ts';
 import { raftAlgorithmOf, type Raft } from '../simulation/raft.ts';
 
 export const RAFT_LIVENESS: LivenessGuarantees<Raft> = {
