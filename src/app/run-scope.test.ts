@@ -45,11 +45,11 @@ describe('opening another run', () => {
 
   it('clears the linearizability report and the what-if comparison', async () => {
     useLinearizabilityCheck.setState({ report: {} as never });
-    useWhatIf.setState({ stage: 'ready', frame: {} as never });
+    useWhatIf.setState({ stage: 'ready', result: {} as never });
     setUrlParam('what-if', 'protocol=raft');
     await openAnotherRun();
     expect(useLinearizabilityCheck.getState().report).toBeNull();
-    expect(useWhatIf.getState().frame).toBeNull();
+    expect(useWhatIf.getState().result).toBeNull();
     expect(useUrlParams.getState()).toEqual({});
   });
 

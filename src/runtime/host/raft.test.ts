@@ -137,7 +137,9 @@ describe('data from the other protocol', () => {
 
 describe('replaying a script on the other protocol', () => {
   const compared = (course: FlattenedRun, protocol: ProtocolName) =>
-    unwrap(finish(runWhatIf({ course, story: finish(deriveWhatIfScript(course)), change: { protocol }, from: 0, whens: new Map() })));
+    unwrap(
+      finish(runWhatIf({ run: course, script: finish(deriveWhatIfScript(course)), change: { protocol }, from: 0, triggers: new Map() })),
+    );
 
   it.each([
     ['multi-paxos', 'raft'],
@@ -145,30 +147,30 @@ describe('replaying a script on the other protocol', () => {
   ] as const)('from %s to %s: applies the same command, crash and cut at the same times', (sourceProtocol, targetProtocol) => {
     const text = `cluster 5 protocol=${sourceProtocol} clients=2\ntimeout n2\nrun 500ms\ncommand q=7\nrun 100ms\ncrash n2\nrun 1s\ncut n3 -> n4\nrun 300ms`;
     const course = courseFrom(text);
-    const { retold, sides, verdict } = compared(course, targetProtocol);
+    const { replayed, sides, verdict } = compared(course, targetProtocol);
     const inputsOf = (journal: FlattenedRun['journal']) => journal.map((e) => [e.at, e.input.kind]);
-    expect(inputsOf(retold.journal)).toEqual(inputsOf(course.journal));
+    expect(inputsOf(replayed.journal)).toEqual(inputsOf(course.journal));
     const worlds = sides.map((side) => side.timeline.live.world);
     expect(worlds.map((w) => w.rules.name)).toEqual([sourceProtocol, targetProtocol]);
     for (const w of worlds) expect(findCurrentLeader(w)!.node.machine.contents()).toContainEqual(['q', '7', 1]);
-    const found = worlds.map((w) => ({ answered: w.sessions.reduce((sum, s) => sum + s.acknowledged, 0), elections: 2 }));
-    expect(verdict[0]).toMatchObject({ kind: 'protocols', found });
+    const summaries = worlds.map((w) => `.+: ${w.sessions.reduce((sum, s) => sum + s.acknowledged, 0)} replies, .+, 2 leaders\\.`);
+    expect(verdict[0]).toEqual({ kind: 'protocols', text: expect.stringMatching(`^${summaries.join('\n')}$`) });
   });
 
   it('drops the equivalent message, and reports a skipped action if there is none', () => {
     const text =
       'cluster 3 exact\ntimeout n1\nrun 200ms\ncommand x=1\nrun until proposal 1\ndrop Accept n1 -> n2\nrun until sent HeartbeatAck\ndrop HeartbeatAck';
-    const { retold, sides, verdict } = compared(courseFrom(text), 'raft');
-    const { event } = retold.journal.find((e) => e.input.kind === 'drop')!;
+    const { replayed, sides, verdict } = compared(courseFrom(text), 'raft');
+    const { event } = replayed.journal.find((e) => e.input.kind === 'drop')!;
     const dropped = { flight: { to: 2, message: { type: 'AppendEntries', prevIndex: 1, entries: [{ term: 1 }] } } };
     expect(sides[1].timeline.momentAt(event + 1).record!.worldNotes).toMatchObject([dropped]);
-    expect(verdict).toContainEqual({ kind: 'skipped', acts: 1 });
+    expect(verdict).toContainEqual(expect.objectContaining({ kind: 'skipped', count: 1 }));
   });
 
   it('replays random Raft runs on Multi-Paxos without violations', () => {
     for (const run of RANDOM.slice(0, 6)) {
-      const { retold, sides } = compared(run, 'multi-paxos');
-      expect([retold.ends, sides[1].timeline.violation]).toEqual([null, null]);
+      const { replayed, sides } = compared(run, 'multi-paxos');
+      expect([replayed.ends, sides[1].timeline.violation]).toEqual([null, null]);
     }
   });
 });

@@ -22,7 +22,7 @@ it('rejects a comparison before a run is loaded', async () => {
 
 it('lists the actions, compares the runs and shows both at any time', async () => {
   const script = await loadWhatIfScript({ trace, branch: 0 }, context);
-  expect(script.map((s) => s.act)).toEqual(['Start an election on n1', 'Crash n1, the leader']);
+  expect(script.map((s) => s.description)).toEqual(['Start an election on n1', 'Crash n1, the leader']);
   const frame = await compareWhatIfRuns('sync=20ms', context);
   expect(frame.verdict[0]).toMatch(/\.$/);
   expect(frame.difference!.at).toBeGreaterThan(0);

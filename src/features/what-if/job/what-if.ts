@@ -5,38 +5,45 @@ import { toFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/r
 import { readTrace, writeTrace } from '../../../core/trace/trace-file.ts';
 import { parseComparisonSpec } from '../model/comparison-spec.ts';
 import { describeStepAction, describeStepTrigger, printTriggerCondition, whatIfScriptToScenario } from '../model/what-if-script.ts';
-import type { WhatIfScript } from '../model/what-if-script.ts';
+import type { WhatIfScript, WhatIfStep } from '../model/what-if-script.ts';
 import { MAX_WHAT_IF_EVENTS, deriveWhatIfScript } from '../model/derive-script.ts';
-import { runWhatIf, type WhatIfResult, type WhatIfPhaseProgress } from '../model/what-if.ts';
+import { runWhatIf, type WhatIfResult, type WhatIfProgress } from '../model/what-if.ts';
 import { prepareTraceExport } from '../../../runtime/host/replay-trace.ts';
 import { UserFacingError, unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 import { TimelineMarkerCollector } from '../../../runtime/host/time-track.ts';
-import type * as jobTypes from './what-if-types.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { earliestDifferenceTime, describeWhatIfFinding, describeRunDifference } from '../model/findings.ts';
 import { buildSeedTable, describeSeedRepetitions } from '../model/seed-repetitions.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { buildDisplayedFrame } from '../../../runtime/host/update-sender.ts';
 
-const PROGRESS_LABELS: Readonly<Record<WhatIfPhaseProgress['part'], string>> = {
-  replaying: 'Replaying the actions with the change',
-  running: 'Running both clusters to the end',
-  repeating: 'Repeating with other seeds',
-};
+export type ScriptActionDescription = ReturnType<typeof describeScriptAction>;
+export type WhatIfViewModel = ReturnType<typeof toWhatIfViewModel>;
+
+export type ComparisonFramesRequest =
+  | { readonly type: 'show'; readonly at: Micros }
+  /** Steps both runs to the next or previous event of either. */
+  | { readonly type: 'step'; readonly from: Micros; readonly direction: 1 | -1 };
+
+/** Display state of both compared runs at time `at`. `nextAt` is the time of the next event in either run, or null at the end. */
+export interface ComparisonFrames {
+  readonly at: Micros;
+  readonly nextAt: Micros | null;
+  readonly frames: readonly [Frame, Frame];
+}
 
 interface LoadedScript {
   readonly title: string;
-  readonly course: FlattenedRun;
-  readonly story: WhatIfScript;
+  readonly run: FlattenedRun;
+  readonly script: WhatIfScript;
 }
 
-let script: LoadedScript | null = null;
+let loaded: LoadedScript | null = null;
 let comparison: WhatIfResult | null = null;
 
 function requireScript(): LoadedScript {
-  if (script === null) throw new UserFacingError('No run is loaded.');
-  return script;
+  if (loaded === null) throw new UserFacingError('No run is loaded.');
+  return loaded;
 }
 
 function requireComparison(): WhatIfResult {
@@ -47,90 +54,74 @@ function requireComparison(): WhatIfResult {
 /** Loads a branch of a recorded run and returns the actions, such as crashes, that a what-if comparison will replay. */
 export async function loadWhatIfScript(
   { trace, branch }: { readonly trace: string; readonly branch: number },
-  context: JobContext<jobTypes.WhatIfProgress>,
-): Promise<readonly jobTypes.ScriptActionDescription[]> {
-  const { run } = unwrapOrReject(readTrace(trace));
-  const course = toFlattenedRun(run, branch);
-  if (course.events > MAX_WHAT_IF_EVENTS)
+  context: JobContext<WhatIfProgress>,
+): Promise<readonly ScriptActionDescription[]> {
+  const { run: tree } = unwrapOrReject(readTrace(trace));
+  const run = toFlattenedRun(tree, branch);
+  if (run.events > MAX_WHAT_IF_EVENTS)
     throw new UserFacingError(
-      `The run has ${formatInteger(course.events)} events; What if replays at most ${formatInteger(MAX_WHAT_IF_EVENTS)}. Start a shorter run, or fork a branch at an earlier event.`,
+      `The run has ${formatInteger(run.events)} events; What if replays at most ${formatInteger(MAX_WHAT_IF_EVENTS)}. Start a shorter run, or fork a branch at an earlier event.`,
     );
-  const derivedScript = await context.drive(deriveWhatIfScript(course), (events) =>
-    context.report(() => ({ says: 'Replaying the run', events })),
-  );
-  script = { title: run.title, course, story: derivedScript };
+  const script = await context.drive(deriveWhatIfScript(run), (events) => context.report(() => ({ label: 'Replaying the run', events })));
+  loaded = { title: tree.title, run, script };
   comparison = null;
-  return describeScriptActions(derivedScript);
+  return script.map(describeScriptAction);
 }
 
 /** `specText` describes the comparison in the syntax of the `what-if` URL parameter (see `parseComparisonSpec`). */
-export async function compareWhatIfRuns(specText: string, context: JobContext<jobTypes.WhatIfProgress>): Promise<jobTypes.WhatIfViewModel> {
-  const { course, story } = requireScript();
+export async function compareWhatIfRuns(specText: string, context: JobContext<WhatIfProgress>): Promise<WhatIfViewModel> {
+  const { run, script } = requireScript();
   const spec = unwrapOrReject(parseComparisonSpec(specText));
   const tracks = [new TimelineMarkerCollector(), new TimelineMarkerCollector()] as const;
-  const events = Math.min(course.events, spec.to ?? Infinity);
-  const work = runWhatIf({
-    ...spec,
-    course: { ...course, events },
-    story: story.filter((s) => s.event < events),
-    observers: tracks,
-    repeat: true,
-  });
-  const result = await context.drive(work, (step) => context.report(() => ({ says: PROGRESS_LABELS[step.part], events: step.events })));
-  comparison = unwrapOrReject(result);
+  const events = Math.min(run.events, spec.to ?? Infinity);
+  const steps = script.filter((s) => s.event < events);
+  const work = runWhatIf({ ...spec, run: { ...run, events }, script: steps, observers: tracks, repeat: true });
+  comparison = unwrapOrReject(await context.drive(work, (progress) => context.report(() => progress)));
   return toWhatIfViewModel(comparison, spec.from, tracks);
 }
 
-export const seekWhatIfRuns = (request: jobTypes.ComparisonFramesRequest): jobTypes.ComparisonFrames =>
-  buildComparisonFrames(requireComparison(), request);
-
 /** Exports the alternative run as a trace, or the original run's actions as a scenario. */
-export function buildWhatIfExport(format: 'trace' | 'scenario'): jobTypes.WhatIfExportFile {
-  const { title, course, story } = requireScript();
+export function buildWhatIfExport(format: 'trace' | 'scenario'): { readonly name: string; readonly text: string } {
+  const { title, run, script } = requireScript();
   if (format === 'scenario')
-    return { name: `${titleToFileName(title)}.txt`, text: unwrapOrReject(whatIfScriptToScenario(course, story, title)) };
+    return { name: `${titleToFileName(title)}.txt`, text: unwrapOrReject(whatIfScriptToScenario(run, script, title)) };
   const name = `${title} – what if`;
-  const { run, digests } = prepareTraceExport(requireComparison().sides[1].timeline);
-  return { name, text: writeTrace({ ...run, title: name }, digests) };
+  const other = prepareTraceExport(requireComparison().sides[1].timeline);
+  return { name, text: writeTrace({ ...other.run, title: name }, other.digests) };
 }
 
-const describeScriptActions = (script: WhatIfScript): readonly jobTypes.ScriptActionDescription[] =>
-  script.map((s) => ({ act: describeStepAction(s), says: describeStepTrigger(s), when: printTriggerCondition(s), at: s.at }));
+const describeScriptAction = (step: WhatIfStep) => ({
+  description: describeStepAction(step),
+  /** The action's timing, such as "When a node leads, 20 ms later". */
+  timing: describeStepTrigger(step),
+  /** The editable trigger condition, or '' if the action only waits for a time. */
+  when: printTriggerCondition(step),
+  at: step.at,
+});
 
 /** Builds the view data for a what-if comparison. Both runs are identical up to event `from`. */
-function toWhatIfViewModel(
-  answer: WhatIfResult,
-  from: number,
-  tracks: readonly [TimelineMarkerCollector, TimelineMarkerCollector],
-): jobTypes.WhatIfViewModel {
-  const { story, sides, until, difference, verdict, repetitions, caveats } = answer;
-  const side = (i: 0 | 1): jobTypes.WhatIfTimelineData => {
-    const { timeline } = sides[i];
-    const { marks, leaderSpans } = tracks[i].frameOf(timeline.current);
-    return { marks, leaderSpans, endsAt: timeline.stopped() === null ? until : timeline.live.at };
-  };
+function toWhatIfViewModel(result: WhatIfResult, from: number, tracks: readonly TimelineMarkerCollector[]) {
+  const { script, sides, until, difference, verdict, repetitions, caveats } = result;
   return {
-    acts: story.map((_, i) => toReplayedAction(answer, i, from)),
-    sides: [side(0), side(1)],
+    actions: script.map((_, i) => replayOutcomeOf(result, i, from)),
+    sides: sides.map(({ timeline }, i) => {
+      const { marks, leaderSpans } = tracks[i]!.frameOf(timeline.current);
+      return { marks, leaderSpans, endsAt: timeline.stopped() === null ? until : timeline.live.at };
+    }),
     until,
-    difference:
-      difference === null ? null : { at: earliestDifferenceTime(difference), each: difference.at, says: describeRunDifference(difference) },
-    verdict: [
-      ...verdict.map((finding) => describeWhatIfFinding(finding, story)),
-      ...(repetitions === null ? [] : [describeSeedRepetitions(repetitions)]),
-    ],
+    difference,
+    /** Sentences that compare the outcomes, most significant first. */
+    verdict: [...verdict.map(({ text }) => text), ...(repetitions === null ? [] : [describeSeedRepetitions(repetitions)])],
     seedTable: buildSeedTable(repetitions),
     caveats,
   };
 }
 
-function toReplayedAction({ story, leftOut, retold }: WhatIfResult, i: number, from: number): jobTypes.ReplayedActionOutcome {
-  const { event, at } = story[i]!;
-  if (event < from) return { at, not: '' };
-  const not = leftOut.includes(i)
-    ? 'Skipped, because it would undo the changed setting.'
-    : ([...retold.skipped, retold.ends].find((n) => n?.step === i)?.why ?? '');
-  return { at: retold.done.find((d) => d.step === i)?.at ?? null, not };
+/** Returns the time of an action in the alternative run, or the reason why it did not occur, or null if the replay did not reach it. */
+function replayOutcomeOf({ script, leftOut, replayed }: WhatIfResult, i: number, from: number): Micros | string | null {
+  if (script[i]!.event < from) return script[i]!.at;
+  if (leftOut.includes(i)) return 'Skipped, because it would undo the changed setting.';
+  return replayed.done.find((d) => d.step === i)?.at ?? [...replayed.skipped, replayed.ends].find((n) => n?.step === i)?.why ?? null;
 }
 
 /** The comparison shows only the last slots of each log. */
@@ -139,7 +130,8 @@ const VIEW = { firstSlot: null, slots: 8 };
 const NEAR_MICROS = 100_000;
 
 /** Seeks both runs of a what-if comparison to the same virtual time and builds their view data. */
-function buildComparisonFrames({ sides, until }: WhatIfResult, request: jobTypes.ComparisonFramesRequest): jobTypes.ComparisonFrames {
+export function seekWhatIfRuns(request: ComparisonFramesRequest): ComparisonFrames {
+  const { sides, until } = requireComparison();
   const timelines = [sides[0].timeline, sides[1].timeline] as const;
   const at = Math.min(until, request.type === 'show' ? request.at : stepFrom(timelines, request));
   const next = timelines.map((t) => seekTimeline(t, at));
@@ -156,10 +148,7 @@ function seekTimeline(t: Timeline, at: Micros): Micros {
 }
 
 /** Returns the time of the next event in either run or, when stepping back, of the previous one. */
-function stepFrom(
-  timelines: readonly [Timeline, Timeline],
-  { from, direction }: Extract<jobTypes.ComparisonFramesRequest, { type: 'step' }>,
-): Micros {
+function stepFrom(timelines: readonly Timeline[], { from, direction }: Extract<ComparisonFramesRequest, { type: 'step' }>): Micros {
   const next = timelines.map((t) => seekTimeline(t, from));
   return direction === 1 ? Math.min(...next) : Math.max(...timelines.map((t) => lastBefore(t, from)));
 }

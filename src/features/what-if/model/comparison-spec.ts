@@ -10,8 +10,8 @@ export interface WhatIfComparisonSpec {
   readonly from: EventNumber;
   /** Number of events of the original run to include in the comparison, or null for all events. */
   readonly to: EventNumber | null;
-  /** Edited trigger conditions, keyed by the action's zero-based index in the script. */
-  readonly whens: ReadonlyMap<number, ScenarioCondition>;
+  /** Edited trigger conditions, keyed by zero-based script index. Such an action is performed as soon as its trigger holds. */
+  readonly triggers: ReadonlyMap<number, ScenarioCondition>;
 }
 
 const MAX_TEXT_LENGTH = 4_000;
@@ -39,7 +39,7 @@ export function parseComparisonSpec(text: string): Result<WhatIfComparisonSpec> 
   if (!change.ok) return change;
   let from = 0;
   let to: EventNumber | null = null;
-  const whens = new Map<number, ScenarioCondition>();
+  const triggers = new Map<number, ScenarioCondition>();
   for (const part of rest) {
     const bound = /^(from|to) (\d{1,9})$/.exec(part);
     const actionMatch = /^act (\d{1,4}): (.+)$/.exec(part);
@@ -48,8 +48,8 @@ export function parseComparisonSpec(text: string): Result<WhatIfComparisonSpec> 
     else if (actionMatch !== null) {
       const when = parseCondition(actionMatch[2]!);
       if (!when.ok) return when;
-      whens.set(Number(actionMatch[1]) - 1, when.value);
+      triggers.set(Number(actionMatch[1]) - 1, when.value);
     } else return errorResult(`The comparison has “${part}”; expected “from” or “to” and an event, or “act”, its number and a condition.`);
   }
-  return ok({ change: change.value, from, to, whens });
+  return ok({ change: change.value, from, to, triggers });
 }

@@ -20,19 +20,19 @@ const CHANGES: readonly ConfigChange[] = [
 describe('configuration changes', () => {
   it('round-trips through the URL text', () => {
     for (const change of CHANGES) {
-      const spec = { change, from: 0, to: null, whens: new Map() };
+      const spec = { change, from: 0, to: null, triggers: new Map() };
       expect(parseComparisonSpec(printComparisonSpec(change, null, null, []))).toEqual({ ok: true, value: spec });
     }
     const text = 'window=1; from 120; to 900; act 2: in flight 1 Accept 14';
     const read = parseComparisonSpec(text);
     if (!read.ok) throw new Error(read.error);
-    const { change, from, to, whens } = read.value;
+    const { change, from, to, triggers } = read.value;
     expect(
       printComparisonSpec(
         change,
         from,
         to,
-        Array.from(whens, ([index, when]) => [index, printCondition(when)]),
+        Array.from(triggers, ([index, when]) => [index, printCondition(when)]),
       ),
     ).toBe(text);
   });

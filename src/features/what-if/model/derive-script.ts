@@ -38,16 +38,16 @@ export function* deriveWhatIfScript({ header, journal, events }: FlattenedRun): 
     const context = { slot, leader: findCurrentLeader(world)?.id ?? 0, nodes: world.nodes.length, scripted: i < (header.scripted ?? 0) };
     const merged = mergeMessageFaultInputs(entries, i, world);
     const action = merged?.act ?? inputToDirective(entry.input, world);
-    const candidates = action === null ? [] : candidatesOf(action, moment);
+    const candidates = action === null ? [] : candidatesOf(action, world);
     const count = merged?.count ?? 1;
     const rejected = moment.step(journal)!.worldNotes.some((n) => n.kind === 'refused');
     for (let more = 1; more < count; more++) moment.step(journal);
     i += count;
     if (action === null || rejected) continue;
     const near = RECENT_ROUND_TRIPS * 2 * maxLinkDelay(world.config);
-    const { when, since, then } = yield* findTrigger({ start, from, entry, candidates, near, already: action.kind === 'message' }, journal);
+    const trigger = yield* findTrigger({ start, from, entry, candidates, near, already: action.kind === 'message' }, journal);
     const { event, at } = entry;
-    script.push({ when, after: at - since, then, act: action, event, at, waited: at - from, protocol: header.config.protocol, ...context });
+    script.push({ ...trigger, act: action, event, at, waited: at - from, protocol: header.config.protocol, ...context });
     start = moment.clone();
     from = at;
     reached = highestLogSlot(moment.world);
@@ -56,12 +56,16 @@ export function* deriveWhatIfScript({ header, journal, events }: FlattenedRun): 
 }
 
 /** Candidate triggers, best first: single conditions, protocol activity plus the client reply count, then that count alone. */
-function candidatesOf(action: ActionDirective, { world }: Moment): readonly ScenarioCondition[] {
-  const { activity: underWay, leadership: led } = findTriggerCandidates(action, world);
-  const progress = replyCountCondition(world);
-  const singleConditions = led === null ? underWay : [...underWay, led];
-  if (progress === null) return singleConditions;
-  return [...singleConditions, ...underWay.map((c): ScenarioCondition => ({ kind: 'all', of: [progress, c] })), progress];
+function candidatesOf(action: ActionDirective, world: AnyWorld): readonly ScenarioCondition[] {
+  const activity = activityConditions(action, world);
+  const hasLeader = world.nodes.some((n) => n.status !== 'crashed' && n.node.role === 'leader');
+  const leadership: ScenarioCondition = hasLeader ? { kind: 'leader', node: null, ballot: null } : { kind: 'no-leader' };
+  const singleConditions = action.kind === 'message' || action.input.kind === 'go-on' ? activity : [...activity, leadership];
+  // The number of replies never decreases, so a condition on it becomes true only once.
+  const count = world.sessions.reduce((sum, s) => sum + s.acknowledged, 0);
+  if (count === 0) return singleConditions;
+  const progress: ScenarioCondition = { kind: 'acknowledged', count };
+  return [...singleConditions, ...activity.map((c): ScenarioCondition => ({ kind: 'all', of: [progress, c] })), progress];
 }
 
 interface ActionInterval {
@@ -75,17 +79,11 @@ interface ActionInterval {
   readonly already: boolean;
 }
 
-interface Trigger {
-  readonly when: ScenarioCondition | null;
-  readonly since: Micros;
-  readonly then: number;
-}
-
 /** Picks the action's trigger: the first condition that became true once and still holds at the action, or else a fixed delay. */
 function* findTrigger(
   { start, from, entry, candidates, near, already }: ActionInterval,
   journal: readonly InputJournalEntry[],
-): Generator<EventNumber, Trigger> {
+): Generator<EventNumber, Pick<WhatIfStep, 'when' | 'after' | 'then'>> {
   const moment = start.clone();
   /** Number of events executed so far at the same virtual time as the action. */
   let instant = 0;
@@ -105,8 +103,8 @@ function* findTrigger(
   }
   const holding = remaining.filter((c) => c.is);
   const found = holding.find(({ when, since }) => !isLeadershipCondition(when) || entry.at - since <= near) ?? holding[0];
-  if (found === undefined) return { when: null, since: from, then: instant };
-  return { when: found.when, since: found.since, then: instant - found.instant };
+  if (found === undefined) return { when: null, after: entry.at - from, then: instant };
+  return { when: found.when, after: entry.at - found.since, then: instant - found.instant };
 }
 
 const isLeadershipCondition = ({ kind }: ScenarioCondition): boolean => kind === 'leader' || kind === 'no-leader';
@@ -144,12 +142,6 @@ function mergeMessageFaultInputs(
 // Candidate conditions that identify when an action happened, most distinctive first. They describe protocol activity, never time, and name
 // nodes only to identify a message, so they keep their meaning under other settings.
 
-interface TriggerCandidates {
-  readonly activity: readonly ScenarioCondition[];
-  /** A "has a leader" or "has no leader" condition, or null if leadership is irrelevant to the action. */
-  readonly leadership: ScenarioCondition | null;
-}
-
 const ACTIVITY_INDEPENDENT_INPUTS: readonly SimulationInput['kind'][] = [
   'restart',
   'resume',
@@ -165,27 +157,16 @@ const ACTIVITY_INDEPENDENT_INPUTS: readonly SimulationInput['kind'][] = [
   'reconfigure',
 ];
 
-/** `world` is the simulation state just before the action. */
-function findTriggerCandidates(action: ActionDirective, world: AnyWorld): TriggerCandidates {
-  if (action.kind === 'message') return { activity: [inFlight(action.pattern)], leadership: null };
-  if (action.input.kind === 'go-on') return { activity: [{ kind: 'violation', invariant: null }], leadership: null };
-  const hasLeader = world.nodes.some((n) => n.status !== 'crashed' && n.node.role === 'leader');
-  const leadership: ScenarioCondition = hasLeader ? { kind: 'leader', node: null, ballot: null } : { kind: 'no-leader' };
-  return { activity: ACTIVITY_INDEPENDENT_INPUTS.includes(action.input.kind) ? [] : activityConditions(world), leadership };
-}
-
-/** A condition on the number of client replies so far. That count never decreases, so the condition becomes true only once. */
-function replyCountCondition(world: AnyWorld): ScenarioCondition | null {
-  const count = world.sessions.reduce((sum, s) => sum + s.acknowledged, 0);
-  return count === 0 ? null : { kind: 'acknowledged', count };
-}
-
 // Message types in order of preference: elections before replication. Among several slots, the highest is used.
 const DISTINCTIVE_MESSAGE_TYPES = (['electionReply', 'electionRequest', 'replicate', 'replicateReply'] as const).flatMap(
   messageTypesWithRole,
 );
 
-function activityConditions(world: AnyWorld): ScenarioCondition[] {
+/** `world` is the simulation state just before the action. */
+function activityConditions(action: ActionDirective, world: AnyWorld): ScenarioCondition[] {
+  if (action.kind === 'message') return [inFlight(action.pattern)];
+  if (action.input.kind === 'go-on') return [{ kind: 'violation', invariant: null }];
+  if (ACTIVITY_INDEPENDENT_INPUTS.includes(action.input.kind)) return [];
   const flights = world.flights();
   const conditions: ScenarioCondition[] = [];
   for (const type of DISTINCTIVE_MESSAGE_TYPES) {

@@ -13,7 +13,7 @@ import { replayFlattenedRun, type FlattenedRun } from '../../../core/trace/expor
 import type { World } from '../../../core/sim/world.ts';
 import type { WriteOutcome } from './run-outcome.ts';
 import { changedConfigFields, applyConfigChange, type ConfigChange } from '../../../core/scenario/config-change.ts';
-import { describeWhatIfFinding, type WhatIfFinding } from './findings.ts';
+import type { WhatIfFinding } from './findings.ts';
 import { makeRandomWhatIfRun, runFromScenario, deriveWhatIfScriptSync } from './testing.ts';
 import { runWhatIf, type WhatIfResult } from './what-if.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
@@ -33,8 +33,8 @@ const CHANGES: readonly ConfigChange[] = [
   { electionTimeoutMicros: 300_000 },
 ];
 
-function runComparison(course: FlattenedRun, change: ConfigChange): WhatIfResult {
-  const answer = drainGenerator(runWhatIf({ course, story: deriveWhatIfScriptSync(course), change, from: 0, whens: new Map() }));
+function runComparison(run: FlattenedRun, change: ConfigChange): WhatIfResult {
+  const answer = drainGenerator(runWhatIf({ run, script: deriveWhatIfScriptSync(run), change, from: 0, triggers: new Map() }));
   if (!answer.ok) throw new Error(answer.error);
   return answer.value;
 }
@@ -107,7 +107,7 @@ function checkWriteOutcome(f: WriteOutcome, b: PlainReplay): void {
 function checkFinding(clause: WhatIfFinding, answer: WhatIfResult, both: readonly [PlainReplay, PlainReplay]): void {
   switch (clause.kind) {
     case 'ends':
-      return expect(answer.retold.done.every((d) => d.step < clause.step)).toBe(true);
+      return expect(answer.replayed.done.every((d) => d.step < clause.step)).toBe(true);
     case 'violation':
       return expect(clause.found.map((v) => v?.invariant ?? null)).toEqual(both.map((b) => b.violated));
     case 'fate':
@@ -134,16 +134,16 @@ describe('comparing two runs', () => {
   it('reports only true findings for random pairs of runs', { tags: ['soak'] }, () => {
     const findingCounts = new Map<WhatIfFinding['kind'], number>();
     for (let seed = 1; seed <= 60; seed++) {
-      const course = makeRandomWhatIfRun(seed);
+      const run = makeRandomWhatIfRun(seed);
       const change = pickRandom(makeRandomStream(seed, 'changes'), CHANGES);
-      if (changedConfigFields(course.header.config, change).length === 0) continue;
-      const answer = runComparison(course, change);
+      if (changedConfigFields(run.header.config, change).length === 0) continue;
+      const answer = runComparison(run, change);
       const both = [replayPlainly(answer, 0), replayPlainly(answer, 1)] as const;
-      expect(both[1].world.header.config).toEqual(applyConfigChange(course.header.config, change));
+      expect(both[1].world.header.config).toEqual(applyConfigChange(run.header.config, change));
       for (const clause of answer.verdict) {
         findingCounts.set(clause.kind, (findingCounts.get(clause.kind) ?? 0) + 1);
         checkFinding(clause, answer, both);
-        expect(describeWhatIfFinding(clause, answer.story), `seed ${seed}`).toMatch(/^[A-Z].*\.$/s);
+        expect(clause.text, `seed ${seed}`).toMatch(/^[A-Z].*\.$/s);
       }
     }
     // Check that the random runs produced every kind of comparison result at least once.
@@ -154,13 +154,13 @@ describe('comparing two runs', () => {
   it('explains why an acknowledged write survived a crash', () => {
     const answer = runComparison(runFromScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!.text), { syncMicros: 5_000 });
     const fate = answer.verdict.find((c) => c.kind === 'fate');
-    expect(fate === undefined ? '' : describeWhatIfFinding(fate, answer.story)).toMatch(/because n\d .*(reported|voted)/);
+    expect(fate === undefined ? '' : fate.text).toMatch(/because n\d .*(reported|voted)/);
     expect(formatOperation(fate!.found[0].operation)).not.toBe('');
   });
 
   it('names the bottleneck', { tags: ['slow'] }, () => {
-    const course = runFromScenario('title Busy\ncluster n1 n2 n3 clients=16 think=0 delay=1ms jitter=0 window=32 alpha=32\nrun 1s');
-    const pace = runComparison(course, { window: 1 }).verdict.find((c) => c.kind === 'pace');
-    expect(describeWhatIfFinding(pace!, [])).toMatch(/times slower.*the window is now the limit\.$/);
+    const run = runFromScenario('title Busy\ncluster n1 n2 n3 clients=16 think=0 delay=1ms jitter=0 window=32 alpha=32\nrun 1s');
+    const pace = runComparison(run, { window: 1 }).verdict.find((c) => c.kind === 'pace');
+    expect(pace!.text).toMatch(/times slower.*the window is now the limit\.$/);
   });
 });

@@ -4,59 +4,37 @@ import { formatDuration, pluralize, formatAddress, formatInteger, formatTime, ty
 import { findBottleneck, predictSteadyLoad, type ThroughputBottleneck } from '../../../core/metrics/performance-model.ts';
 import { formatNodeNames } from '../../../core/narration/narration-helpers.ts';
 import type { WorldConfig, Violation } from '../../../core/sim/types.ts';
-import { protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { formatOperation, formatEntry, NOOP } from '../../../protocols/common/index.ts';
 import { invariantNameOf } from '../../../protocols/help.ts';
 import { formatOneDecimal, type SeedRepetitions } from './seed-repetitions.ts';
-import { runMetricsOf, type RunMetricName, type RunOutcomeTracker, type WriteOutcome, type ChosenSlotRecord } from './run-outcome.ts';
+import type { ScriptReplayResult } from './replay-script.ts';
+import { runMetricsOf } from './run-outcome.ts';
+import type { ChosenSlotRecord, ElectionRecord, RunMetricName, RunOutcomeTracker, WriteOutcome } from './run-outcome.ts';
 import { describeStepAction, type WhatIfScript } from './what-if-script.ts';
 
 export interface CompletedRunResult {
   readonly config: WorldConfig;
-  readonly account: RunOutcomeTracker;
+  readonly outcomes: RunOutcomeTracker;
   readonly violation: Violation | null;
   /** True if the run halted before the end of the comparison. */
   readonly stopped: boolean;
 }
 
 /** One finding of a what-if comparison. In each pair, the first value belongs to the original run. */
-export type WhatIfFinding =
+export type WhatIfFinding = { readonly text: string } &
   /** The action at this script index cannot be performed in the alternative run. */
-  | { readonly kind: 'ends'; readonly step: number; readonly why: string }
-  /** The number of actions skipped because their target does not exist in the other protocol's run. */
-  | { readonly kind: 'skipped'; readonly acts: number }
-  /** Reported when the runs use different protocols: a summary of each run, even if the summaries are equal. */
-  | { readonly kind: 'protocols'; readonly found: RunPair<ProtocolRunSummary> }
-  /** An invariant is violated in only one run, or the two runs violate different invariants. */
-  | { readonly kind: 'violation'; readonly found: RunPair<Violation | null> }
-  | { readonly kind: 'fate'; readonly found: RunPair<WriteOutcome> }
-  /** Number of leaders elected. */
-  | { readonly kind: 'elections'; readonly found: RunPair<number> }
-  /** The longest period without replies to waiting clients, if it exceeds an election timeout. */
-  | { readonly kind: 'silence'; readonly found: RunPair<Micros> }
-  /** The number of client replies in each run over the same virtual time, and each run's bottleneck if it explains them. */
-  | { readonly kind: 'pace'; readonly found: RunPair<number>; readonly limits: RunPair<ThroughputBottleneck | null> }
-  /** Median latency. Reported when there are too few replies to compare throughput. */
-  | { readonly kind: 'latency'; readonly found: RunPair<Micros> }
-  /** Phase 1 and Phase 2 messages per command. */
-  | { readonly kind: 'messages'; readonly found: RunPair<number> };
-
-interface ProtocolRunSummary {
-  readonly protocol: ProtocolName;
-  readonly answered: number;
-  /** Median latency, or null if there were no replies. */
-  readonly latency: Micros | null;
-  readonly silence: Micros;
-  readonly elections: number;
-}
-
-const summaryOf = ({ config, account: { meter, silence } }: CompletedRunResult): ProtocolRunSummary => ({
-  protocol: config.protocol,
-  answered: meter.totals.acknowledged,
-  latency: meter.latency().p50Micros,
-  silence,
-  elections: meter.totals.elections,
-});
+  (
+    | { readonly kind: 'ends'; readonly step: number }
+    /** The number of actions skipped because their target does not exist in the other protocol's run. */
+    | { readonly kind: 'skipped'; readonly count: number }
+    /** Reported when the runs use different protocols: a summary of each run, even if the summaries are equal. */
+    | { readonly kind: 'protocols' }
+    /** An invariant is violated in only one run, or the two runs violate different invariants. */
+    | { readonly kind: 'violation'; readonly found: RunPair<Violation | null> }
+    | { readonly kind: 'fate'; readonly found: RunPair<WriteOutcome> }
+    | { readonly kind: RunMetricName; readonly found: RunPair<number> }
+  );
 
 export type RunPair<T> = readonly [T, T];
 
@@ -67,19 +45,28 @@ const NOTABLE_RATIO = 1.15;
 /** A bottleneck is named only if the performance model predicts the throughput ratio of the runs to within this factor. */
 const MODEL_TOLERANCE = 1.25;
 
+/** The texts call the original run "this run". They mention the alternative run first, because the user asked about it. */
 export function compareRunResults(
-  a: CompletedRunResult,
-  b: CompletedRunResult,
-  ends: { readonly step: number; readonly why: string } | null,
-  skipped: number,
+  [a, b]: RunPair<CompletedRunResult>,
+  script: WhatIfScript,
+  { ends, skipped }: ScriptReplayResult,
   repetitions: SeedRepetitions | null,
 ): readonly WhatIfFinding[] {
-  const findings: WhatIfFinding[] = ends === null ? [] : [{ kind: 'ends', ...ends }];
-  if (skipped > 0) findings.push({ kind: 'skipped', acts: skipped });
-  if (a.violation?.invariant !== b.violation?.invariant) findings.push({ kind: 'violation', found: [a.violation, b.violation] });
-  const fates = mostSignificantWrite(a.account, b.account);
-  const fate: WhatIfFinding[] = fates === null ? [] : [{ kind: 'fate', found: fates }];
-  if (a.config.protocol !== b.config.protocol) return [{ kind: 'protocols', found: [summaryOf(a), summaryOf(b)] }, ...findings, ...fate];
+  const findings: WhatIfFinding[] = [];
+  const changesProtocol = a.config.protocol !== b.config.protocol;
+  if (ends !== null) {
+    const text = `The other run cannot perform the action “${describeStepAction(script[ends.step]!)}”. ${ends.why}`;
+    findings.push({ kind: 'ends', step: ends.step, text });
+  }
+  if (changesProtocol && skipped.length > 0) {
+    const text = `The other run skipped ${pluralize(skipped.length, 'action')}, so the runs differ in more than the protocol. The list of actions gives the reasons.`;
+    findings.push({ kind: 'skipped', count: skipped.length, text });
+  }
+  if (a.violation?.invariant !== b.violation?.invariant)
+    findings.push({ kind: 'violation', found: [a.violation, b.violation], text: describeViolations(a.violation, b.violation) });
+  const fates = mostSignificantWrite(a.outcomes, b.outcomes);
+  const fate: WhatIfFinding[] = fates === null ? [] : [{ kind: 'fate', found: fates, text: describeWriteOutcomes(fates) }];
+  if (changesProtocol) return [{ kind: 'protocols', text: [a, b].map(summarizeRun).join('\n') }, ...findings, ...fate];
   const rest = a.stopped || b.stopped ? [] : [...metricFindings(a, b, repetitions)];
   const faster = rest.filter((c) => c.kind === 'pace' && Math.max(...c.found) >= 2 * Math.min(...c.found));
   // Report a twofold throughput difference before a client write whose outcome is the same in both runs.
@@ -90,33 +77,32 @@ export function compareRunResults(
 const haveSameOutcome = ([x, y]: RunPair<WriteOutcome>): boolean => x.end === y.end && (x.answeredAt === null) === (y.answeredAt === null);
 
 function* metricFindings(a: CompletedRunResult, b: CompletedRunResult, repetitions: SeedRepetitions | null): Generator<WhatIfFinding> {
-  const metrics = [runMetricsOf(a.account), runMetricsOf(b.account)] as const;
-  /** Returns the metric's values if they differ, and other seeds do not contradict the difference. */
-  const differing = (name: RunMetricName): RunPair<number> | null => {
-    const [x, y] = [metrics[0][name], metrics[1][name]];
-    if (x === null || y === null || x === y) return null;
-    if (repetitions?.kind !== 'measured') return ratioOf(x, y) > NOTABLE_RATIO ? [x, y] : null;
-    return repetitions.metrics.some((m) => m.name === name && m.order === (y > x ? 'higher' : 'lower')) ? [x, y] : null;
+  const hasEnough = (total: 'acknowledged' | 'commands'): boolean => [a, b].every((run) => run.outcomes.meter.totals[total] >= MIN_REPLIES);
+  const bothDurations = (x: Micros, y: Micros): string => `${formatDuration(y)} in the other run and ${formatDuration(x)} in this run`;
+  /** Describes each metric's values, in order of significance, or returns false if they are not worth reporting. */
+  const descriptions: Readonly<Record<RunMetricName, (x: number, y: number) => string | false>> = {
+    elections: (x, y) => `In the other run ${describeElections(y)}, in this run ${x === 0 ? 'none' : x}.`,
+    pace: (x, y) => hasEnough('acknowledged') && `${describeThroughput(x, y)}${describeBottleneck(a.config, b.config, y / x)}.`,
+    latency: (x, y) => !hasEnough('acknowledged') && `Median latency is ${bothDurations(x, y)}.`,
+    silence: (x, y) => Math.max(x, y) > a.config.electionTimeoutMicros && `The longest pause between replies is ${bothDurations(x, y)}.`,
+    messages: (x, y) =>
+      hasEnough('commands') &&
+      `A command costs ${formatOneDecimal(y)} messages between nodes in the other run and ${formatOneDecimal(x)} in this run.`,
   };
-  const [elections, pace, latency] = [differing('elections'), differing('pace'), differing('latency')];
-  const [silence, messages] = [differing('silence'), differing('messages')];
-  const hasEnough = (total: 'acknowledged' | 'commands'): boolean => [a, b].every((run) => run.account.meter.totals[total] >= MIN_REPLIES);
-  if (elections !== null) yield { kind: 'elections', found: elections };
-  if (pace !== null && hasEnough('acknowledged'))
-    yield { kind: 'pace', found: pace, limits: explainingBottlenecks(a.config, b.config, pace) };
-  if (latency !== null && !hasEnough('acknowledged')) yield { kind: 'latency', found: latency };
-  if (silence !== null && Math.max(...silence) > a.config.electionTimeoutMicros) yield { kind: 'silence', found: silence };
-  if (messages !== null && hasEnough('commands')) yield { kind: 'messages', found: messages };
+  const [original, alternative] = [runMetricsOf(a.outcomes), runMetricsOf(b.outcomes)];
+  for (const kind of Object.keys(descriptions) as RunMetricName[]) {
+    const [x, y] = [original[kind], alternative[kind]];
+    if (x === null || y === null || x === y) continue;
+    const isNotable =
+      repetitions?.kind === 'measured'
+        ? repetitions.metrics.some((m) => m.name === kind && m.order === (y > x ? 'higher' : 'lower'))
+        : ratioOf(x, y) > NOTABLE_RATIO;
+    const text = isNotable && descriptions[kind](x, y);
+    if (text !== false) yield { kind, found: [x, y], text };
+  }
 }
 
 const ratioOf = (a: number, b: number): number => Math.max(a, b) / Math.min(a, b);
-
-// The model ignores faults and elections, so it may not explain why the runs differ.
-function explainingBottlenecks(a: WorldConfig, b: WorldConfig, [x, y]: RunPair<number>): RunPair<ThroughputBottleneck | null> {
-  const [p, q] = [predictSteadyLoad(a).perSecond, predictSteadyLoad(b).perSecond];
-  const explains = p !== null && q !== null && Math.sign(q - p) === Math.sign(y - x) && ratioOf(q / p, y / x) <= MODEL_TOLERANCE;
-  return explains ? [findBottleneck(a), findBottleneck(b)] : [null, null];
-}
 
 /**
  * Picks the client write to report: a write whose outcomes differ (the user's own first), or that outlived its leader. Null if
@@ -143,51 +129,17 @@ function significanceOf(x: WriteOutcome, y: WriteOutcome): number {
   return weight === 0 ? 0 : weight + (x.own ? 1 : 0);
 }
 
-// Describes the findings of a what-if comparison. "This run" is the original run. The alternative run is mentioned first because the user
-// asked about it.
-
-export function describeWhatIfFinding(c: WhatIfFinding, script: WhatIfScript): string {
-  switch (c.kind) {
-    case 'ends':
-      return `The other run cannot perform the action “${describeStepAction(script[c.step]!)}”. ${c.why}`;
-    case 'skipped':
-      return `The other run skipped ${pluralize(c.acts, 'action')}, so the runs differ in more than the protocol. The list of actions gives the reasons.`;
-    case 'protocols':
-      return c.found.map(describeSummary).join('\n');
-    case 'violation':
-      return describeViolations(c.found);
-    case 'fate':
-      return describeWriteOutcomes(c.found);
-    case 'elections':
-      return `In the other run ${describeElections(c.found[1])}, in this run ${c.found[0] === 0 ? 'none' : c.found[0]}.`;
-    case 'silence':
-      return `The longest pause between replies is ${formatDuration(c.found[1])} in the other run and ${formatDuration(c.found[0])} in this run.`;
-    case 'pace':
-      return `${describeThroughput(c.found)}${describeBottleneck(c.limits)}.`;
-    case 'latency':
-      return `Median latency is ${formatDuration(c.found[1])} in the other run and ${formatDuration(c.found[0])} in this run.`;
-    case 'messages':
-      return `A command costs ${formatOneDecimal(c.found[1])} messages between nodes in the other run and ${formatOneDecimal(c.found[0])} in this run.`;
-  }
-}
-
-/** Describes the first difference between the runs. Times have microsecond precision because they may be close. */
-export function describeRunDifference({ in: kind, at: [original, alternative], says }: RunDifference): string {
-  const when = (at: number | null): string => (at === null ? '' : `, at ${formatTime(at)} ms`);
-  if (kind === 'when')
-    return `In both runs ${says[0]}: in this run at ${formatTime(original!)} ms, in the other at ${formatTime(alternative!)} ms.`;
-  return `In this run ${says[0]}${when(original)}; in the other ${says[1]}${when(alternative)}.`;
-}
-
 const describeElections = (n: number): string =>
   n === 0 ? 'no leader was elected' : n === 1 ? '1 leader was elected' : `${n} leaders were elected`;
 
-function describeSummary({ protocol, answered, latency, silence, elections }: ProtocolRunSummary): string {
+function summarizeRun({ config, outcomes: { meter, silence } }: CompletedRunResult): string {
+  const { acknowledged, elections } = meter.totals;
+  const latency = meter.latency().p50Micros;
   const times = latency === null ? '' : `, median latency ${formatDuration(latency)}, longest pause ${formatDuration(silence)}`;
-  return `${protocolUiTextsOf({ protocol }).title}: ${pluralize(answered, 'reply', 'replies')}${times}, ${pluralize(elections, 'leader')}.`;
+  return `${protocolUiTextsOf(config).title}: ${pluralize(acknowledged, 'reply', 'replies')}${times}, ${pluralize(elections, 'leader')}.`;
 }
 
-function describeViolations([original, alternative]: RunPair<Violation | null>): string {
+function describeViolations(original: Violation | null, alternative: Violation | null): string {
   if (alternative === null)
     return `In the other run all invariants hold. In this run ${invariantNameOf(original!.invariant)} is violated: ${original!.says}`;
   const also = original === null ? 'In this run all invariants hold.' : `In this run ${invariantNameOf(original.invariant)} is violated.`;
@@ -227,8 +179,8 @@ function describeRescue({ leader, reporters }: NonNullable<WriteOutcome['rescue'
   return `because ${reported} to ${formatAddress(leader)}, the new leader`;
 }
 
-function describeThroughput([original, alternative]: RunPair<number>): string {
-  const ratio = Math.max(original, alternative) / Math.min(original, alternative);
+function describeThroughput(original: number, alternative: number): string {
+  const ratio = ratioOf(original, alternative);
   const counts = `${pluralize(alternative, 'reply', 'replies')}, against ${formatInteger(original)} in this run`;
   if (ratio < 2) return `The other run has ${counts}`;
   return `The other run is ${formatOneDecimal(ratio)} times ${alternative > original ? 'faster' : 'slower'}: ${counts}`;
@@ -244,64 +196,62 @@ const BOTTLENECK_LABELS: Readonly<Record<ThroughputBottleneck, string>> = {
   load: 'client load',
 };
 
-const describeBottleneck = ([original, alternative]: RunPair<ThroughputBottleneck | null>): string =>
-  alternative === null
-    ? ''
-    : `. According to the performance model, ${BOTTLENECK_LABELS[alternative]} is ${original === alternative ? 'still' : 'now'} the limit`;
+// The model ignores faults and elections, so it may not explain the measured ratio of the throughputs.
+function describeBottleneck(a: WorldConfig, b: WorldConfig, measuredRatio: number): string {
+  const [p, q] = [predictSteadyLoad(a).perSecond, predictSteadyLoad(b).perSecond];
+  const explains =
+    p !== null && q !== null && Math.sign(q - p) === Math.sign(measuredRatio - 1) && ratioOf(q / p, measuredRatio) <= MODEL_TOLERANCE;
+  const limit = explains ? findBottleneck(b) : null;
+  if (limit === null) return '';
+  return `. According to the performance model, ${BOTTLENECK_LABELS[limit]} is ${findBottleneck(a) === limit ? 'still' : 'now'} the limit`;
+}
 
 // Finds where two runs first differ. A difference in outcome takes priority over a difference in timing. Leaders are compared in election
 // order, and chosen entries slot by slot.
 const NOOP_TEXT = formatEntry(NOOP);
 
 export interface RunDifference {
-  /** 'what' means that the two runs differ in outcome; 'when' means that they differ only in timing. */
-  readonly in: 'what' | 'when';
-  /** The time of the difference in each run, or null if the event does not occur in that run. */
-  readonly at: readonly [Micros | null, Micros | null];
-  /** Describes what happened at the point of difference, for each of the two compared runs. */
-  readonly says: readonly [string, string];
+  /** The time of the difference in each run, or null if the event does not occur in that run. `at` is the earlier time. */
+  readonly times: RunPair<Micros | null>;
+  readonly at: Micros;
+  readonly description: string;
 }
 
-/** Returns the earliest difference between two runs, using the earlier of its times in the two runs. Null if there is none. */
+/** What happened in one run at a point where the runs are compared, and when. `outcome` is equal if only the timing differs. */
+interface Milestone {
+  readonly at: Micros | null;
+  readonly outcome: string;
+  readonly text: string;
+}
+
+/** Returns null if the runs do not differ. Times have microsecond precision, because they may be close. */
 export function firstRunDifference(a: RunOutcomeTracker, b: RunOutcomeTracker): RunDifference | null {
-  const differences = [...checkDifferences(a, b), ...leaderDifferences(a, b), ...slotDifferences(a, b)];
-  const earliest = (kind: RunDifference['in']): RunDifference | null =>
-    differences
-      .filter((d) => d.in === kind)
-      .reduce<RunDifference | null>(
-        (first, d) => (first === null || earliestDifferenceTime(d) < earliestDifferenceTime(first) ? d : first),
-        null,
-      );
-  return earliest('what') ?? earliest('when');
+  const timeOf = ([x, y]: RunPair<Milestone>): Micros => Math.min(x.at ?? Infinity, y.at ?? Infinity);
+  const pairs = [...correspondingMilestones(a, b)].sort((p, q) => timeOf(p) - timeOf(q));
+  const pair = pairs.find(([x, y]) => x.outcome !== y.outcome) ?? pairs.find(([x, y]) => x.at !== y.at);
+  if (pair === undefined) return null;
+  const [x, y] = pair;
+  const withTime = ({ text, at }: Milestone): string => (at === null ? text : `${text}, at ${formatTime(at)} ms`);
+  const description =
+    x.outcome === y.outcome
+      ? `In both runs ${x.text}: in this run at ${formatTime(x.at!)} ms, in the other at ${formatTime(y.at!)} ms.`
+      : `In this run ${withTime(x)}; in the other ${withTime(y)}.`;
+  return { times: [x.at, y.at], at: timeOf(pair), description };
 }
 
-/** Returns the earlier of the times at which the difference appears in the two runs. */
-export const earliestDifferenceTime = ({ at: [a, b] }: RunDifference): Micros => Math.min(a ?? Infinity, b ?? Infinity);
-
-function* checkDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunDifference> {
-  const [x, y] = [a.violatedAt, b.violatedAt];
-  const describeChecks = (at: Micros | null): string => (at === null ? 'all invariants hold' : 'an invariant is violated');
-  if ((x === null) !== (y === null)) yield { in: 'what', at: [x, y], says: [describeChecks(x), describeChecks(y)] };
-}
-
-function* leaderDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunDifference> {
+function* correspondingMilestones(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunPair<Milestone>> {
+  const milestone = (at: Micros | null, text: string): Milestone => ({ at, text, outcome: text });
+  const checks = ({ violatedAt }: RunOutcomeTracker): Milestone =>
+    milestone(violatedAt, violatedAt === null ? 'all invariants hold' : 'an invariant is violated');
+  if ((a.violatedAt === null) !== (b.violatedAt === null)) yield [checks(a), checks(b)];
+  const election = (e: ElectionRecord | undefined): Milestone =>
+    e === undefined ? milestone(null, 'no further leader is elected') : milestone(e.at, `${formatAddress(e.node)} becomes leader`);
   for (let i = 0; i < Math.max(a.elected.length, b.elected.length); i++) {
-    const [x, y] = [a.elected[i], b.elected[i]];
-    const descriptions = [x, y].map((r) =>
-      r === undefined ? 'no further leader is elected' : `${formatAddress(r.node)} becomes leader`,
-    ) as [string, string];
-    if (x?.node !== y?.node) return yield { in: 'what', at: [x?.at ?? null, y?.at ?? null], says: descriptions };
-    if (x!.at !== y!.at) yield { in: 'when', at: [x!.at, y!.at], says: descriptions };
+    yield [election(a.elected[i]), election(b.elected[i])];
+    if (a.elected[i]?.node !== b.elected[i]?.node) break;
   }
-}
-
-// A slot that is chosen in only one run so far is not a difference.
-function* slotDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunDifference> {
-  for (const [[slotA, x], [slotB, y]] of correspondingChoices(a, b)) {
-    const descriptions: readonly [string, string] = [describeChoice(slotA, x), describeChoice(slotB, y)];
-    if (x.entry !== y.entry) yield { in: 'what', at: [x.at, y.at], says: descriptions };
-    else if (x.at !== y.at) yield { in: 'when', at: [x.at, y.at], says: descriptions };
-  }
+  // A slot that is chosen in only one run so far is not a difference.
+  for (const [x, y] of correspondingChoices(a, b)) yield [choiceMilestone(x), choiceMilestone(y)];
 }
 
 type Choice = readonly [Slot, ChosenSlotRecord];
@@ -317,7 +267,7 @@ function correspondingChoices(a: RunOutcomeTracker, b: RunOutcomeTracker): reado
   return xs.slice(0, ys.length).map((x, i) => [x, ys[i]!]);
 }
 
-function describeChoice(slot: Slot, { entry, protocol }: ChosenSlotRecord): string {
+function choiceMilestone([slot, { at, entry, protocol }]: Choice): Milestone {
   const t = protocolUiTextsOf({ protocol });
-  return `${entry === NOOP_TEXT ? 'a no-op' : entry} is ${t.chosen} ${t.inSlot} ${slot}`;
+  return { at, outcome: entry, text: `${entry === NOOP_TEXT ? 'a no-op' : entry} is ${t.chosen} ${t.inSlot} ${slot}` };
 }

@@ -99,8 +99,9 @@ class ScriptReplayer {
     const missing = findMissingNode(applyRoleMapping(step.act, this.roleMappingFor(step.leader)), this.moment.world);
     if (missing !== 0 && !this.replace(missing, step.act))
       return { why: `The other run has no n${missing}.`, skippable: isNetworkAction(step.act) };
-    const why = yield* this.wait(step);
+    const why = step.when === null ? null : yield* this.until(step, Math.max(MIN_WAIT_MICROS, TIMEOUT_FACTOR * step.waited));
     if (why !== null) return { why, skippable: false };
+    yield* this.waitForDelay(step);
     return this.perform(step);
   }
 
@@ -112,10 +113,8 @@ class ScriptReplayer {
     const timeoutMicros = (isMessage ? 1 : TIMEOUT_FACTOR) * this.moment.world.config.electionTimeoutMicros;
     if (step.when !== null && (yield* this.until(step, timeoutMicros)) !== null) {
       this.rewindTo(from.moment.event, from);
-      return {
-        why: isMessage ? 'The other protocol sends no such message at that time.' : 'The other run has no leader.',
-        skippable: true,
-      };
+      const why = isMessage ? 'The other protocol sends no such message at that time.' : 'The other run has no leader.';
+      return { why, skippable: true };
     }
     const outcome = this.perform(step);
     return 'why' in outcome ? { ...outcome, skippable: true } : outcome;
@@ -165,14 +164,8 @@ class ScriptReplayer {
     const leader = findCurrentLeader(this.moment.world)?.id;
     const free = this.moment.world.nodes.findLast((n) => n.status === 'up' && n.id !== leader);
     if (free === undefined || isNetworkAction(action)) return false;
-    this.roleMapping = withSubstituteNode(this.roleMapping, missing, free.id);
+    this.roleMapping = new Map(this.roleMapping).set(nodeMappedTo(this.roleMapping, missing), free.id);
     return true;
-  }
-
-  private *wait(step: WhatIfStep): Generator<EventNumber, string | null> {
-    const missing = step.when === null ? null : yield* this.until(step, Math.max(MIN_WAIT_MICROS, TIMEOUT_FACTOR * step.waited));
-    if (missing === null) yield* this.waitForDelay(step);
-    return missing;
   }
 
   /** Executes events until the step's condition holds; none if it already holds. Returns an error message if it never does. */
@@ -303,19 +296,11 @@ function shiftSlots(p: MessagePattern | null, shift: number): MessagePattern | n
   return p.lastSlot === undefined ? { ...p, slot } : { ...p, slot, lastSlot: Math.max(1, p.lastSlot + shift) };
 }
 
-/** Remaps node `missing`, which does not exist in the replay's cluster, to the existing node `by`. */
-function withSubstituteNode(mapping: NodeRoleMapping, missing: NodeId, by: NodeId): NodeRoleMapping {
-  const node = [...mapping].find(([, name]) => name === missing)?.[0] ?? missing;
-  return new Map(mapping).set(node, by);
-}
+/** Returns the node of the original run that maps to `target`. */
+const nodeMappedTo = (mapping: NodeRoleMapping, target: NodeId): NodeId => [...mapping].find(([, id]) => id === target)?.[0] ?? target;
 
 /** Returns a mapping in which `node` maps to `by`. The node that mapped to `by` gets the previous target of `node`. */
 export function swapNodeMapping(mapping: NodeRoleMapping, node: NodeId, by: NodeId): NodeRoleMapping {
   const before = mappedNodeId(mapping, node);
-  if (before === by) return mapping;
-  const next = new Map(mapping);
-  const other = [...mapping].find(([, name]) => name === by)?.[0] ?? by;
-  next.set(node, by);
-  next.set(other, before);
-  return next;
+  return before === by ? mapping : new Map(mapping).set(node, by).set(nodeMappedTo(mapping, by), before);
 }

@@ -1,21 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import type { ConfigChange } from '../../../core/scenario/config-change.ts';
-import { describeWhatIfFinding } from './findings.ts';
 import { describeSeedRepetitions } from './seed-repetitions.ts';
 import { deriveWhatIfScriptSync, runFromScenario } from './testing.ts';
 import { runWhatIf, type WhatIfOptions, type WhatIfResult } from './what-if.ts';
 
 function compare(scenario: string, change: ConfigChange, options: Partial<WhatIfOptions> = {}): WhatIfResult {
-  const course = runFromScenario(scenario);
-  const result = drainGenerator(
-    runWhatIf({ course, story: deriveWhatIfScriptSync(course), change, from: 0, whens: new Map(), ...options }),
-  );
+  const run = runFromScenario(scenario);
+  const result = drainGenerator(runWhatIf({ run, script: deriveWhatIfScriptSync(run), change, from: 0, triggers: new Map(), ...options }));
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }
 
-const describeVerdict = ({ verdict, story }: WhatIfResult): string => verdict.map((f) => describeWhatIfFinding(f, story)).join(' ');
+const describeVerdict = ({ verdict }: WhatIfResult): string => verdict.map((f) => f.text).join(' ');
 
 describe.each(['multi-paxos', 'raft'])('a write in %s whose leader crashes', (protocol) => {
   /** n1 proposes w=1 while it cannot reach the nodes in `cut`. n3 leads next. */
@@ -26,7 +23,7 @@ describe.each(['multi-paxos', 'raft'])('a write in %s whose leader crashes', (pr
       ...cut.map((node) => `cut n1 -> ${node}`),
       'command w=1\nrun 28ms\ncrash n1\ntimeout n3\nrun 2s',
     ].join('\n');
-  const lastWrite = ({ sides }: WhatIfResult) => [...sides[0].account.writes.values()].at(-1)!;
+  const lastWrite = ({ sides }: WhatIfResult) => [...sides[0].outcomes.writes.values()].at(-1)!;
 
   it('is retried if no other node has the entry', () => {
     const result = compare(scenario(['n2', 'n3', 'n4', 'n5']), { syncMicros: 900 });
@@ -65,7 +62,7 @@ describe('repeating a comparison with other seeds', () => {
     const scenario =
       'cluster 3 clients=0 jitter=0\ntimeout n1\nrun 200ms\nrun until in flight 1 HeartbeatAck\nrun 5ms\ndrop HeartbeatAck\nrun 200ms';
     const { verdict, repetitions } = compare(scenario, { protocol: 'raft' }, { repeat: true });
-    expect(verdict).toContainEqual({ kind: 'skipped', acts: 1 });
+    expect(verdict).toContainEqual(expect.objectContaining({ kind: 'skipped', count: 1 }));
     expect(repetitions).toMatchObject({ kind: 'measured', seeds: 10 });
   });
 

@@ -1,6 +1,6 @@
 // Collects the results by which two runs are compared: elections, the outcome of each write, the longest outage and message counts. The
 // invariant checks determine which entries are chosen.
-import { USER_CLIENT_ID, type EventNumber, type Micros, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
+import { USER_CLIENT_ID, type Micros, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
 import type { Moment } from '../../../core/history/moment.ts';
 import { clientOfSession, formatCommandId, formatEntry } from '../../../protocols/common/index.ts';
 import type { Command, Entry, Operation } from '../../../protocols/common/index.ts';
@@ -8,15 +8,13 @@ import type { ProtocolName } from '../../../protocols/catalog.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type NodeEvent } from '../../../core/sim/index.ts';
 import { RunMetricsCollector } from '../../../core/metrics/meter.ts';
 
-interface ElectionRecord {
-  readonly event: EventNumber;
+export interface ElectionRecord {
   readonly at: Micros;
   readonly node: NodeId;
 }
 
 /** A slot for which a quorum has voted on one entry. */
 export interface ChosenSlotRecord {
-  readonly event: EventNumber;
   readonly at: Micros;
   readonly entry: string;
   readonly protocol: ProtocolName;
@@ -80,12 +78,8 @@ export class RunOutcomeTracker {
     this.resolveOpenSlots(event, moment);
   }
 
-  /** Call when the run ends, to close the current period without replies. */
-  end(at: Micros): void {
-    this.closeSilentPeriod(at);
-  }
-
-  private closeSilentPeriod(at: Micros): void {
+  /** Ends the current period without replies. Call it when the run ends, too. */
+  closeSilentPeriod(at: Micros): void {
     const firstElectionAt = this.elected[0]?.at;
     if (this.quietSince !== null && firstElectionAt !== undefined)
       this.silence = Math.max(this.silence, at - Math.max(firstElectionAt, this.quietSince));
@@ -99,8 +93,8 @@ export class RunOutcomeTracker {
     if (this.writes.size > MAX_TRACKED_WRITES) this.writes.delete(this.writes.keys().next().value!);
   }
 
-  private note(n: NodeEvent, { number: event, at, actor: node }: AnyEventRecord, moment: Moment): void {
-    if (n.kind === 'elected') this.recordElection({ event, at, node }, moment);
+  private note(n: NodeEvent, { at, actor: node }: AnyEventRecord, moment: Moment): void {
+    if (n.kind === 'elected') this.recordElection({ at, node }, moment);
     if (n.kind !== 'propose') return;
     const proposed = this.open.get(n.slot) ?? [];
     this.open.set(n.slot, proposed);
@@ -123,12 +117,12 @@ export class RunOutcomeTracker {
   }
 
   // Resolves the writes proposed in slots that are now chosen.
-  private resolveOpenSlots({ number: event, at }: AnyEventRecord, { checks, world }: Moment): void {
+  private resolveOpenSlots({ at }: AnyEventRecord, { checks, world }: Moment): void {
     for (const [slot, proposed] of this.open) {
       const entry = checks.chosen(slot)?.entry;
       if (entry === undefined) continue;
       this.open.delete(slot);
-      if (!this.choices.has(slot)) this.choices.set(slot, { event, at, entry: formatEntry(entry), protocol: world.config.protocol });
+      if (!this.choices.has(slot)) this.choices.set(slot, { at, entry: formatEntry(entry), protocol: world.config.protocol });
       for (const write of proposed) {
         write.isFirstLost = write.first!.entry !== entry;
         if (write.isFirstLost) write.rescue = null;

@@ -10,6 +10,8 @@ import { adaptStepToOtherProtocol, type WhatIfScript, type WhatIfStep } from './
 import { replayWhatIfScript, type ReplayForkPoint, type ScriptReplayResult } from './replay-script.ts';
 import { RUN_METRIC_NAMES, runMetricsOf, RunOutcomeTracker, type RunMetricName, type RunMetrics } from './run-outcome.ts';
 
+type ForkEvent = Pick<WhatIfStep, 'event' | 'at'>;
+
 export interface RepetitionPlan {
   readonly header: RunHeader;
   readonly script: WhatIfScript;
@@ -17,7 +19,7 @@ export interface RepetitionPlan {
   /** Script indexes of the actions that the changed run omits. */
   readonly leftOut: readonly number[];
   /** The point of the original run from which the change applies, or null for the start. */
-  readonly fork: { readonly event: EventNumber; readonly at: Micros } | null;
+  readonly fork: ForkEvent | null;
   /** Both runs are measured up to `until`, and for at least `settleMicros` after their last action. */
   readonly until: Micros;
   readonly settleMicros: Micros;
@@ -96,15 +98,9 @@ function* measurePair(plan: RepetitionPlan, seed: number): Generator<EventNumber
   return a && b && [a, b];
 }
 
-function* replayUpToFork(
-  header: RunHeader,
-  script: WhatIfScript,
-  fork: NonNullable<RepetitionPlan['fork']>,
-): Generator<EventNumber, ReplayForkPoint | null> {
-  const { journal, ends } = yield* replayWhatIfScript(
-    header,
-    script.filter((step) => step.event < fork.event),
-  );
+function* replayUpToFork(header: RunHeader, script: WhatIfScript, fork: ForkEvent): Generator<EventNumber, ReplayForkPoint | null> {
+  const earlierSteps = script.filter((step) => step.event < fork.event);
+  const { journal, ends } = yield* replayWhatIfScript(header, earlierSteps);
   if (ends !== null) return null;
   const at = Math.max(fork.at, journal.at(-1)?.at ?? 0);
   const moment = Moment.first(header);
@@ -124,17 +120,11 @@ function* measureRun({ header, journal }: ScriptReplayResult, changedAt: Micros,
     if (moment.violation !== null || moment.event > EVENT_BUDGET) return null;
     if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
   }
-  tracker.end(until);
+  tracker.closeSilentPeriod(until);
   return runMetricsOf(tracker);
 }
 
 // Describes the results of repeating a what-if comparison with other seeds.
-export interface SeedTable {
-  readonly title: string;
-  /** Each row has the metric, its values without and with the change, and the result. */
-  readonly rows: readonly (readonly string[])[];
-  readonly method: string;
-}
 
 export const formatOneDecimal = (n: number): string => String(Math.round(n * 10) / 10);
 
@@ -168,7 +158,8 @@ export function describeSeedRepetitions(repetitions: SeedRepetitions): string {
   return `Over ${seeds} seeds, the change ${formatWordList(changes)}.${rest}`;
 }
 
-export function buildSeedTable(repetitions: SeedRepetitions | null): SeedTable | null {
+/** Each row has the metric, its values without and with the change, and the result. */
+export function buildSeedTable(repetitions: SeedRepetitions | null): { title: string; rows: string[][]; method: string } | null {
   if (repetitions?.kind !== 'measured') return null;
   const { seeds, tried, metrics } = repetitions;
   const rows = metrics.map(({ name, samples, order }) => {

@@ -53,7 +53,7 @@ function randomInput(stream: RandomStream, { shown: { world } }: Timeline): Simu
   ]);
 }
 
-export const deriveWhatIfScriptSync = (course: FlattenedRun): WhatIfScript => drainGenerator(deriveWhatIfScript(course));
+export const deriveWhatIfScriptSync = (run: FlattenedRun): WhatIfScript => drainGenerator(deriveWhatIfScript(run));
 
 /** Returns the run that a user gets by opening the scenario. */
 export function runFromScenario(text: string): FlattenedRun {

@@ -9,30 +9,30 @@ import { mappedNodeId, applyRoleMapping, swapNodeMapping, replayWhatIfScript } f
 import { describeStepAction, describeStepTrigger, printTriggerCondition, whatIfScriptToScenario } from './what-if-script.ts';
 import { makeRandomWhatIfRun, runFromScenario, deriveWhatIfScriptSync } from './testing.ts';
 
-const replay = ({ header, journal, events }: FlattenedRun, story = deriveWhatIfScriptSync({ header, journal, events })) =>
-  drainGenerator(replayWhatIfScript(header, story));
+const replay = ({ header, journal, events }: FlattenedRun, script = deriveWhatIfScriptSync({ header, journal, events })) =>
+  drainGenerator(replayWhatIfScript(header, script));
 describe('what-if script', () => {
   it('reproduces every built-in scenario when replayed with the same settings', { tags: ['slow'] }, () => {
     for (const world of BUILT_IN_SCENARIOS) {
-      const course = runFromScenario(world.text);
-      const replayed = replay(course);
+      const run = runFromScenario(world.text);
+      const replayed = replay(run);
       expect(replayed.ends, world.id).toBeNull();
-      expect(replayed.journal, world.id).toEqual(course.journal);
+      expect(replayed.journal, world.id).toEqual(run.journal);
     }
   });
 
   it('reproduces random runs when replayed with the same settings', { tags: ['slow'] }, () => {
     for (let seed = 1; seed <= 40; seed++) {
-      const course = makeRandomWhatIfRun(seed);
-      const replayed = replay(course);
+      const run = makeRandomWhatIfRun(seed);
+      const replayed = replay(run);
       expect(replayed.ends, `seed ${seed}`).toBeNull();
-      expect(replayed.journal, `seed ${seed}`).toEqual(course.journal);
+      expect(replayed.journal, `seed ${seed}`).toEqual(run.journal);
     }
   });
 
   it("describes each action's trigger and prints it in the scenario language", () => {
-    const course = runFromScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!.text);
-    for (const step of deriveWhatIfScriptSync(course)) {
+    const run = runFromScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!.text);
+    for (const step of deriveWhatIfScriptSync(run)) {
       expect(describeStepAction(step)).toMatch(/^[A-Z]/);
       expect(describeStepTrigger(step)).toMatch(/^When [^“]*$|later$|^At the same moment$/);
       if (printTriggerCondition(step) !== '')
@@ -49,9 +49,9 @@ describe('what-if script', () => {
   });
 
   it('gives the same scenario whatever the key order of the journal', () => {
-    const course = runFromScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'race')!.text);
-    const reordered = { ...course, journal: course.journal.map(({ event, at, input }) => ({ input, at, event })) };
-    expect(whatIfScriptToScenario(reordered, deriveWhatIfScriptSync(course), 'Race')).toEqual({
+    const run = runFromScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'race')!.text);
+    const reordered = { ...run, journal: run.journal.map(({ event, at, input }) => ({ input, at, event })) };
+    expect(whatIfScriptToScenario(reordered, deriveWhatIfScriptSync(run), 'Race')).toEqual({
       ok: true,
       value: expect.not.stringContaining('different time'),
     });
@@ -59,8 +59,8 @@ describe('what-if script', () => {
 
   it('converts to a scenario that runs', { tags: ['slow'] }, () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const course = makeRandomWhatIfRun(seed);
-      const text = whatIfScriptToScenario(course, deriveWhatIfScriptSync(course), 'What I did');
+      const run = makeRandomWhatIfRun(seed);
+      const text = whatIfScriptToScenario(run, deriveWhatIfScriptSync(run), 'What I did');
       if (!text.ok) throw new Error(`seed ${seed}: ${text.error}`);
       expect(text.value).toMatch(/^engine \d+$/m);
       expect(loadAndSetUpScenario(text.value)).toMatchObject({ ok: true });

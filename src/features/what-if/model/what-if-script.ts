@@ -138,14 +138,8 @@ export function adaptStepToOtherProtocol(step: WhatIfStep): WhatIfStep {
 
 /** Fails if the scenario language cannot express the run. */
 export function whatIfScriptToScenario({ header, journal, events }: FlattenedRun, script: WhatIfScript, title: string): Result<string> {
-  const written = tryParse('The run', () => [
-    `title ${title}`,
-    `engine ${header.config.engine}`,
-    ...printRunHeader(header),
-    '',
-    ...script.flatMap(linesOf),
-    '',
-  ]);
+  const heading = [`title ${title}`, `engine ${header.config.engine}`];
+  const written = tryParse('The run', () => [...heading, ...printRunHeader(header), '', ...script.flatMap(linesOf), '']);
   if (!written.ok) return written;
   const opened = loadAndSetUpScenario(written.value.join('\n'));
   if (!opened.ok) return errorResult(`The actions do not run as a scenario. ${opened.error}`);

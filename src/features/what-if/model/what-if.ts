@@ -1,38 +1,32 @@
 // Runs a what-if comparison incrementally: replays a run's script under other settings, executes both runs to the same virtual time and
 // compares the results.
 import { ok, errorResult, type Result, type EventNumber, type Micros } from '../../../base/index.ts';
-import type { Moment } from '../../../core/history/moment.ts';
 import { Timeline, type TimelineObserver } from '../../../core/history/timeline.ts';
-import type { ScenarioCondition } from '../../../core/scenario/condition.ts';
-import { maxLinkDelay, type InputJournalEntry, type RunHeader, type WorldConfig } from '../../../core/sim/index.ts';
+import { maxLinkDelay, type WorldConfig, type InputJournalEntry, type RunHeader } from '../../../core/sim/index.ts';
 import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
-import {
-  canApplyWithoutRestart,
-  changedConfigFields,
-  configChangeToInputs,
-  undoesConfigChange,
-  applyConfigChange,
-  type ConfigChange,
-} from '../../../core/scenario/config-change.ts';
+import { applyConfigChange, canApplyWithoutRestart } from '../../../core/scenario/config-change.ts';
+import { changedConfigFields, configChangeToInputs, undoesConfigChange } from '../../../core/scenario/config-change.ts';
+import type { WhatIfComparisonSpec } from './comparison-spec.ts';
 import { firstRunDifference, compareRunResults } from './findings.ts';
 import type { RunDifference, WhatIfFinding, RunPair, CompletedRunResult } from './findings.ts';
 import { adaptStepToOtherProtocol, type WhatIfScript, type WhatIfStep } from './what-if-script.ts';
-import { replayWhatIfScript, type ReplayForkPoint, type ScriptReplayResult } from './replay-script.ts';
+import { replayWhatIfScript, type ScriptReplayResult } from './replay-script.ts';
 import { repeatWithOtherSeeds, type SeedRepetitions } from './seed-repetitions.ts';
 import { describeImplementationDifferences } from '../../../protocols/differences.ts';
 import { findRunHeaderError } from '../../../core/sim/validate-input.ts';
 import { RunOutcomeTracker } from './run-outcome.ts';
 
 const EVENTS_PER_YIELD = 500;
+const RUNNING_LABEL = 'Running both clusters to the end';
 
 class ComparedRun {
   readonly timeline: Timeline;
-  readonly account = new RunOutcomeTracker();
+  readonly outcomes = new RunOutcomeTracker();
 
   /** `observer` also receives every event of the run. */
   constructor(header: RunHeader, journal: readonly InputJournalEntry[], observer?: Pick<TimelineObserver, 'onEvent'>) {
     const onEvent: TimelineObserver['onEvent'] = (branch, record, moment) => {
-      this.account.observe(record, moment);
+      this.outcomes.observe(record, moment);
       observer?.onEvent(branch, record, moment);
     };
     this.timeline = new Timeline(header, journal, { observer: { onEvent, onFork: () => undefined, onBranchDeleted: () => undefined } });
@@ -41,14 +35,15 @@ class ComparedRun {
   /** Executes the run up to time `at`, or until it ends. Optionally continues past a violation. Yields the event count. */
   *until(at: Micros, continuePastViolation: boolean): Generator<EventNumber, void> {
     const { timeline } = this;
-    const shouldContinue = (): boolean => (timeline.nextAt() ?? Infinity) <= at;
-    yield* this.runWhile(shouldContinue);
+    const isDue = (): boolean => (timeline.nextAt() ?? Infinity) <= at;
+    yield* this.runWhile(isDue);
     if (continuePastViolation && timeline.violation !== null && timeline.act({ kind: 'go-on' }, timeline.live.at).ok)
-      yield* this.runWhile(shouldContinue);
+      yield* this.runWhile(isDue);
+    this.outcomes.closeSilentPeriod(at);
   }
 
-  *upTo(event: EventNumber): Generator<EventNumber, void> {
-    yield* this.runWhile(() => this.timeline.tipEvent < event);
+  upTo(event: EventNumber): Generator<EventNumber, void> {
+    return this.runWhile(() => this.timeline.tipEvent < event);
   }
 
   private *runWhile(shouldContinue: () => boolean): Generator<EventNumber, void> {
@@ -57,15 +52,10 @@ class ComparedRun {
   }
 }
 
-export interface WhatIfOptions {
-  readonly course: FlattenedRun;
+export interface WhatIfOptions extends Omit<WhatIfComparisonSpec, 'to'> {
+  readonly run: FlattenedRun;
   /** The actions of the original run (see derive-script.ts). */
-  readonly story: WhatIfScript;
-  readonly change: ConfigChange;
-  /** The event from which the changed settings apply. 0 means from the start. */
-  readonly from: EventNumber;
-  /** User-written triggers that replace the derived ones, keyed by script index. The action is performed as soon as its trigger holds. */
-  readonly whens: ReadonlyMap<number, ScenarioCondition>;
+  readonly script: WhatIfScript;
   /** Whether to repeat the comparison with other seeds. */
   readonly repeat?: boolean;
   /** Additional observers of each run's events. */
@@ -73,10 +63,10 @@ export interface WhatIfOptions {
 }
 
 export interface WhatIfResult {
-  readonly story: WhatIfScript;
+  readonly script: WhatIfScript;
   /** Script indexes of the actions that are omitted because they would undo the changed settings. */
   readonly leftOut: readonly number[];
-  readonly retold: ScriptReplayResult;
+  readonly replayed: ScriptReplayResult;
   /** The original run and the alternative run. */
   readonly sides: RunPair<ComparedRun>;
   /** Virtual time up to which both the original and the alternative run are executed. */
@@ -90,26 +80,35 @@ export interface WhatIfResult {
 }
 
 /** The current phase of a comparison and the number of events executed in that phase. */
-export interface WhatIfPhaseProgress {
-  readonly part: 'replaying' | 'running' | 'repeating';
+export interface WhatIfProgress {
+  readonly label: string;
   readonly events: EventNumber;
 }
 
-export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfPhaseProgress, Result<WhatIfResult>> {
-  const { course, story: derived, change, from, whens, observers } = options;
-  const script = derived.map((step, i): WhatIfStep =>
-    whens.has(i) ? { ...step, when: whens.get(i)!, after: 0, then: 0, own: true } : step,
+export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfProgress, Result<WhatIfResult>> {
+  const { run, change, from, triggers, observers } = options;
+  const script = options.script.map((step, i): WhatIfStep =>
+    triggers.has(i) ? { ...step, when: triggers.get(i)!, after: 0, then: 0, own: true } : step,
   );
-  const original = new ComparedRun(course.header, course.journal, observers?.[0]);
-  const start = yield* withProgress('running', runOriginal(original, Math.min(from, course.events), course.events));
+  const original = new ComparedRun(run.header, run.journal, observers?.[0]);
+  const runOriginalTo = (event: EventNumber) => withProgress(RUNNING_LABEL, original.upTo(event));
+  const forkEvent = Math.min(from, run.events);
+  yield* runOriginalTo(forkEvent);
+  // Requests sent before the change do not count toward latency.
+  original.outcomes.meter.extendWarmUp(original.timeline.live.at);
+  yield* runOriginalTo(run.events);
+  const start = original.timeline.momentAt(forkEvent);
   const leftOut = script.flatMap(({ act, event }, i) =>
     event >= from && act.kind === 'input' && undoesConfigChange(act.input, change) ? [i] : [],
   );
   if (changedConfigFields(start.world.config, change).length === 0 && leftOut.length === 0)
     return errorResult('Both runs would be identical. Change at least one setting.');
-  const forkPoint = from === 0 ? undefined : forkPointAt(start, course, change);
-  if (typeof forkPoint === 'string') return errorResult(forkPoint);
-  const { header } = course;
+  if (from > 0 && !canApplyWithoutRestart(start.world.config, change))
+    return errorResult('This setting cannot change in a running cluster. Apply the change from the beginning.');
+  const journal = run.journal.filter((e) => e.event < start.event);
+  const forkPoint =
+    from === 0 ? undefined : { moment: start, journal, at: start.at, inputs: configChangeToInputs(start.world.config, change) };
+  const { header } = run;
   const otherHeader = forkPoint === undefined ? { ...header, config: applyConfigChange(header.config, change) } : header;
   const changesProtocol = otherHeader.config.protocol !== header.config.protocol;
   if (changesProtocol && header.disks !== undefined)
@@ -119,48 +118,28 @@ export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfPhaseProgres
   const steps = script.map((step, i) =>
     leftOut.includes(i) || step.event < from ? null : changesProtocol && step.own !== true ? adaptStepToOtherProtocol(step) : step,
   );
-  const retold = yield* withProgress('replaying', replayWhatIfScript(otherHeader, steps, forkPoint));
-  const alternative = new ComparedRun(retold.header, retold.journal, observers?.[1]);
-  alternative.account.meter.extendWarmUp(start.at);
-  const settleMicros = Math.max(settleTimeOf(original.timeline.live.world.config), settleTimeOf(retold.header.config));
-  const until = Math.max(original.timeline.live.at, Math.max(script.at(-1)?.at ?? 0, retold.done.at(-1)?.at ?? 0) + settleMicros);
-  for (const side of [original, alternative]) {
-    yield* withProgress('running', side.until(until, side === alternative));
-    side.account.end(until);
-  }
-  const [a, b] = [resultOf(original), resultOf(alternative)];
+  const replayed = yield* withProgress('Replaying the actions with the change', replayWhatIfScript(otherHeader, steps, forkPoint));
+  const alternative = new ComparedRun(replayed.header, replayed.journal, observers?.[1]);
+  alternative.outcomes.meter.extendWarmUp(start.at);
+  const settleMicros = Math.max(settleTimeOf(original.timeline.live.world.config), settleTimeOf(replayed.header.config));
+  const until = Math.max(original.timeline.live.at, Math.max(script.at(-1)?.at ?? 0, replayed.done.at(-1)?.at ?? 0) + settleMicros);
+  for (const side of [original, alternative]) yield* withProgress(RUNNING_LABEL, side.until(until, side === alternative));
   const fork = from === 0 ? null : { event: from, at: start.at };
   const events = original.timeline.tipEvent + alternative.timeline.tipEvent;
   const plan = { header, script, change, leftOut, fork, until, settleMicros, events };
-  const repetitions = options.repeat === true ? yield* withProgress('repeating', repeatWithOtherSeeds(plan)) : null;
-  const difference = firstRunDifference(original.account, alternative.account);
-  const verdict = compareRunResults(a, b, retold.ends, changesProtocol ? retold.skipped.length : 0, repetitions);
+  const repetitions = options.repeat === true ? yield* withProgress('Repeating with other seeds', repeatWithOtherSeeds(plan)) : null;
+  const difference = firstRunDifference(original.outcomes, alternative.outcomes);
+  const verdict = compareRunResults([resultOf(original), resultOf(alternative)], script, replayed, repetitions);
   const caveats = describeImplementationDifferences([original, alternative].map(effectiveConfigOf));
-  return ok({ story: script, leftOut, retold, sides: [original, alternative], until, difference, verdict, repetitions, caveats });
+  return ok({ script, leftOut, replayed, sides: [original, alternative], until, difference, verdict, repetitions, caveats });
 }
 
-/** Executes the original run, and returns its state at event `from`. Requests sent before that event do not count toward latency. */
-function* runOriginal(original: ComparedRun, from: EventNumber, events: EventNumber): Generator<EventNumber, Moment> {
-  yield* original.upTo(from);
-  original.account.meter.extendWarmUp(original.timeline.live.at);
-  yield* original.upTo(events);
-  return original.timeline.momentAt(from);
-}
-
-function* withProgress<T>(part: WhatIfPhaseProgress['part'], work: Generator<EventNumber, T>): Generator<WhatIfPhaseProgress, T> {
+function* withProgress<T>(label: string, work: Generator<EventNumber, T>): Generator<WhatIfProgress, T> {
   for (;;) {
     const next = work.next();
     if (next.done === true) return next.value;
-    yield { part, events: next.value };
+    yield { label, events: next.value };
   }
-}
-
-// A comparison that starts mid-run can only change settings that do not require restarting the simulation.
-function forkPointAt(moment: Moment, { journal }: FlattenedRun, change: ConfigChange): ReplayForkPoint | string {
-  const { config } = moment.world;
-  if (!canApplyWithoutRestart(config, change))
-    return 'This setting cannot change in a running cluster. Apply the change from the beginning.';
-  return { moment, journal: journal.filter((e) => e.event < moment.event), at: moment.at, inputs: configChangeToInputs(config, change) };
 }
 
 /** Returns a run's final settings. A cluster raises `alpha` to the window only when it starts. */
@@ -169,9 +148,9 @@ const effectiveConfigOf = ({ timeline: { live, header } }: ComparedRun): WorldCo
   alpha: Math.max(header.config.alpha, header.config.window),
 });
 
-const resultOf = ({ timeline, account }: ComparedRun): CompletedRunResult => ({
+const resultOf = ({ timeline, outcomes }: ComparedRun): CompletedRunResult => ({
   config: timeline.live.world.config,
-  account,
+  outcomes,
   violation: timeline.violation,
   stopped: timeline.stopped() !== null,
 });

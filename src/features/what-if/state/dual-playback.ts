@@ -3,9 +3,10 @@
 import { create } from 'zustand';
 import type { Micros } from '../../../base/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
+import { coalesceCalls } from '../../../ui/state/throttle.ts';
 import { FrameSource, makeBrowserPaintDeps, makePaintScheduler } from '../../../ui/state/frame-source.ts';
 import { reportDisplayError } from '../../../ui/state/run-state.ts';
-import type { ComparisonFrames, ComparisonFramesRequest } from '../job/what-if-types.ts';
+import type { ComparisonFrames, ComparisonFramesRequest } from '../job/what-if.ts';
 
 interface DualPlaybackState {
   /** View data of both runs for React components, which update less often than the animation. Null until loaded. */
@@ -27,22 +28,15 @@ const MICROS_PER_MILLI = 1000;
 /** `at` is the playhead's virtual time. During playback, `since` is the wall-clock time in ms when the playhead was at `at`. */
 const playhead = { at: 0, since: 0 };
 
-interface FrameProvider {
-  ask: ((question: ComparisonFramesRequest) => void) | null;
-  waits: boolean;
-  next: ComparisonFramesRequest | null;
-  last: ComparisonFrames | null;
-}
-const NO_PROVIDER: Readonly<FrameProvider> = { ask: null, waits: false, next: null, last: null };
-const provider: FrameProvider = { ...NO_PROVIDER };
+/** Requests the frames of the current comparison. Null if there is no comparison. */
+let sendRequest: ((request: ComparisonFramesRequest) => Promise<void>) | null = null;
+let latest: ComparisonFrames | null = null;
 
-/** Shows two runs from time `at`. The caller answers each `fetchFrames` call by calling `receiveComparisonFrames`. */
-export function startDualPlayback(
-  until: Micros,
-  at: Micros,
-  speed: number,
-  fetchFrames: (question: ComparisonFramesRequest) => void,
-): void {
+/** Resolves to null if it fails. */
+type FrameFetcher = (request: ComparisonFramesRequest) => Promise<ComparisonFrames | null>;
+
+/** Shows two runs from time `at`. */
+export function startDualPlayback(until: Micros, at: Micros, speed: number, fetchFrames: FrameFetcher): void {
   dualFrameSources.forEach((source, i) =>
     source.connect({
       schedule: makePaintScheduler(makeBrowserPaintDeps()),
@@ -52,27 +46,30 @@ export function startDualPlayback(
       onPaintError: reportDisplayError,
     }),
   );
-  Object.assign(provider, NO_PROVIDER, { ask: fetchFrames });
+  const send = coalesceCalls(async (request: ComparisonFramesRequest) => {
+    const pair = await fetchFrames(request);
+    if (sendRequest === send) receiveFrames(pair);
+  });
+  sendRequest = send;
+  latest = null;
   Object.assign(playhead, { at, since: 0 });
   useDualPlayback.setState({ ...INITIAL_STATE, until, speed });
   requestFrames({ type: 'show', at });
 }
 
 export function endDualPlayback(): void {
-  Object.assign(provider, NO_PROVIDER);
+  sendRequest = latest = null;
   useDualPlayback.setState(INITIAL_STATE);
 }
 
-export function receiveComparisonFrames(pair: ComparisonFrames): void {
-  if (provider.ask === null) return;
-  provider.waits = false;
-  provider.last = pair;
+const requestFrames = (request: ComparisonFramesRequest): void => void sendRequest?.(request);
+
+function receiveFrames(pair: ComparisonFrames | null): void {
+  latest = pair;
+  if (pair === null) return;
   if (!useDualPlayback.getState().playing) playhead.at = pair.at;
   useDualPlayback.setState({ at: pair.at });
   paint();
-  const { next } = provider;
-  provider.next = null;
-  if (next !== null) requestFrames(next);
 }
 
 function dualPlayheadTime(): Micros {
@@ -82,7 +79,7 @@ function dualPlayheadTime(): Micros {
 
 function playBothRuns(): void {
   const { until, playing } = useDualPlayback.getState();
-  if (playing || provider.last === null) return;
+  if (playing || latest === null) return;
   if (playhead.at >= until) playhead.at = 0;
   playhead.since = performance.now();
   useDualPlayback.setState({ playing: true });
@@ -116,31 +113,21 @@ export function setDualPlaybackSpeed(speed: number): void {
   paint();
 }
 
-/** Keeps at most one request for view data in flight. Of the requests made meanwhile, only the newest is queued. */
-function requestFrames(q: ComparisonFramesRequest): void {
-  if (provider.waits) provider.next = q;
-  else if (provider.ask !== null) {
-    provider.waits = true;
-    provider.ask(q);
-  }
-}
-
 function onAnimationFrame(): void {
   const { playing, until } = useDualPlayback.getState();
-  if (!playing || provider.last === null) return;
+  if (!playing || latest === null) return;
   const at = dualPlayheadTime();
   if (at >= until) {
     pauseBothRuns();
     return requestFrames({ type: 'show', at: until });
   }
-  if (!provider.waits && at >= (provider.last.nextAt ?? until)) requestFrames({ type: 'show', at: Math.floor(at) });
+  if (at >= (latest.nextAt ?? until)) requestFrames({ type: 'show', at: Math.floor(at) });
   requestAnimationFrame(onAnimationFrame);
 }
 
 function paint(): void {
-  const { last } = provider;
-  if (last === null) return;
+  if (latest === null) return;
   const { playing, speed } = useDualPlayback.getState();
-  const shownAt = Math.max(last.at, Math.min(dualPlayheadTime(), last.nextAt ?? last.at));
-  last.frames.forEach((frame, i) => dualFrameSources[i]!.accept({ type: 'frame', frame, shownAt, playing, speed, live: false }));
+  const shownAt = Math.max(latest.at, Math.min(dualPlayheadTime(), latest.nextAt ?? latest.at));
+  latest.frames.forEach((frame, i) => dualFrameSources[i]!.accept({ type: 'frame', frame, shownAt, playing, speed, live: false }));
 }

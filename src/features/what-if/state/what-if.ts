@@ -3,9 +3,10 @@
 import { create } from 'zustand';
 import { errorMessageOf, type EventNumber } from '../../../base/index.ts';
 import { printCondition, withDefaultNotation } from '../../../core/scenario/condition.ts';
-import { type ConfigChange } from '../../../core/scenario/config-change.ts';
+import type { ConfigChange } from '../../../core/scenario/config-change.ts';
 import { printComparisonSpec, parseComparisonSpec } from '../model/comparison-spec.ts';
-import type { ScriptActionDescription, WhatIfExportFile, WhatIfViewModel, WhatIfProgress } from '../job/what-if-types.ts';
+import type { WhatIfProgress } from '../model/what-if.ts';
+import type { ScriptActionDescription, WhatIfViewModel } from '../job/what-if.ts';
 import { closeDialog, setUrlParam, useUrlParams } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { downloadText, openTraceFile } from '../../../ui/state/run-files.ts';
@@ -13,37 +14,26 @@ import { scopeToRun } from '../../../ui/state/run-scope.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { JobWorker } from '../../../runtime/jobs/run-job.ts';
-import { startDualPlayback, endDualPlayback, receiveComparisonFrames } from './dual-playback.ts';
+import { startDualPlayback, endDualPlayback } from './dual-playback.ts';
 import { copyWithNotice } from '../../../ui/state/share.ts';
 
-export interface WhatIfState {
-  readonly change: ConfigChange;
+const INITIAL_STATE = {
+  change: {} as ConfigChange,
   /** Event at which the changed settings take effect. Null means the start of the run. */
-  readonly from: EventNumber | null;
+  from: null as EventNumber | null,
   /** Last event of the run when the comparison was requested. */
-  readonly to: EventNumber | null;
+  to: null as EventNumber | null,
   /** Trigger conditions edited by the user, as typed, keyed by the action's index in the script. */
-  readonly conditionOverrides: Readonly<Record<number, string>>;
-  readonly story: readonly ScriptActionDescription[] | null;
-  /** In the 'telling' state, the worker is extracting the actions to replay, such as crashes, from the current run. */
-  readonly stage: 'telling' | 'choosing' | 'comparing' | 'ready';
-  readonly progress: WhatIfProgress | null;
-  readonly frame: WhatIfViewModel | null;
+  conditionOverrides: {} as Readonly<Record<number, string>>,
+  script: null as readonly ScriptActionDescription[] | null,
+  /** While `loading`, the worker is extracting the actions to replay, such as crashes, from the current run. */
+  stage: 'loading' as 'loading' | 'choosing' | 'comparing' | 'ready',
+  progress: null as WhatIfProgress | null,
+  result: null as WhatIfViewModel | null,
   /** Error message, or ''. */
-  readonly error: string;
-}
-
-const INITIAL_STATE: WhatIfState = {
-  change: {},
-  from: null,
-  to: null,
-  conditionOverrides: {},
-  story: null,
-  stage: 'telling',
-  progress: null,
-  frame: null,
   error: '',
 };
+type WhatIfState = Readonly<typeof INITIAL_STATE>;
 
 export const useWhatIf = create<WhatIfState>()(() => INITIAL_STATE);
 
@@ -65,7 +55,7 @@ export function openWhatIf(): Promise<void> {
     useWhatIf.setState(({ to }) => ({ to: to ?? useRunState.getState().run!.tipEvent }));
     worker = new JobWorker(signal);
     const script = await worker.run('loadWhatIf', { trace, branch }, { onProgress });
-    useWhatIf.setState({ story: script, stage: 'choosing', progress: null });
+    useWhatIf.setState({ script, stage: 'choosing', progress: null });
     if (specInUrl() !== '' && useWhatIf.getState().error === '') startWhatIfComparison();
   }, fail);
 }
@@ -82,10 +72,15 @@ scopeToRun(() => {
   useWhatIf.setState(INITIAL_STATE);
 });
 
-/** Runs a task on the worker. Errors are ignored if the dialog has closed in the meantime. */
-function withWorker(task: (worker: JobWorker) => Promise<void>, onError: (message: string) => void = fail): void {
+/** Runs a task on the worker. Resolves to null if it fails. Errors are ignored if the dialog has closed in the meantime. */
+async function withWorker<T>(task: (worker: JobWorker) => Promise<T>, onError: (message: string) => void = fail): Promise<T | null> {
   const current = worker;
-  if (current !== null) task(current).catch((error: unknown) => worker === current && onError(errorMessageOf(error)));
+  try {
+    return current && (await task(current));
+  } catch (error) {
+    if (worker === current) onError(errorMessageOf(error));
+    return null;
+  }
 }
 
 const onProgress = (progress: WhatIfProgress): void => useWhatIf.setState({ progress });
@@ -103,7 +98,7 @@ export function updateWhatIfOptions(change: Partial<Pick<WhatIfState, 'change' |
 export function returnToWhatIfForm(): void {
   endDualPlayback();
   setUrlParam('what-if', null);
-  useWhatIf.setState({ stage: 'choosing', frame: null, error: '' });
+  useWhatIf.setState({ stage: 'choosing', result: null, error: '' });
 }
 
 export function startWhatIfComparison(): void {
@@ -112,52 +107,49 @@ export function startWhatIfComparison(): void {
   if (!read.ok) return useWhatIf.setState({ error: read.error });
   useWhatIf.setState({ stage: 'comparing', progress: null, error: '' });
   setUrlParam('what-if', requestText || null);
-  withWorker((w) => w.run('compareWhatIf', requestText, { onProgress }).then(showComparison));
+  void withWorker((w) => w.run('compareWhatIf', requestText, { onProgress }).then(showComparison));
 }
 
 /** Serializes the comparison for the URL. Empty or unchanged conditions are omitted and use the derived default. */
-function serializeRequest({ change, from, to, conditionOverrides, story }: WhatIfState): string {
+function serializeRequest({ change, from, to, conditionOverrides, script }: WhatIfState): string {
   const edited = Object.entries(conditionOverrides)
     .map(([index, text]) => [Number(index), withDefaultNotation(text)] as const)
-    .filter(([index, text]) => text.trim() !== '' && text.trim() !== story?.[index]?.when);
+    .filter(([index, text]) => text.trim() !== '' && text.trim() !== script?.[index]?.when);
   return printComparisonSpec(change, from, to, edited);
 }
 
-/** Exports the script as a scenario (to the clipboard or a file), or opens the alternative run as a separate run. */
-export const exportWhatIf = (format: 'trace' | 'scenario'): void =>
-  withWorker(
-    (w) => w.run('writeWhatIf', format).then(format === 'trace' ? openAlternativeRun : copyScenario),
+/** Copies the script as a scenario, or saves it if the clipboard is blocked, or opens the alternative run as a separate run. */
+export async function exportWhatIf(format: 'trace' | 'scenario'): Promise<void> {
+  const file = await withWorker(
+    (w) => w.run('writeWhatIf', format),
     (text) => showNotice({ id: 'what-if', tone: 'error', title: 'The export failed', text }),
   );
+  if (file === null) return;
+  if (format === 'trace') {
+    dismissWhatIfDialog();
+    await openTraceFile(file);
+  } else if (!(await copyWithNotice(file.text, 'what-if', 'The scenario is copied', 'Paste it into a file, or onto this page to run it.')))
+    downloadText(file.name, file.text, 'text/plain');
+}
 
 /** Opens the comparison at the first difference, or at the main view's playback position if the runs do not differ. */
-function showComparison(frame: WhatIfViewModel): void {
+function showComparison(result: WhatIfViewModel): void {
   const { frame: shown, speed } = useRunState.getState();
-  useWhatIf.setState({ frame, stage: 'ready', progress: null });
-  startDualPlayback(frame.until, frame.difference?.at ?? shown?.at ?? 0, speed, (request) =>
-    withWorker((w) => w.run('seekWhatIf', request).then(receiveComparisonFrames)),
+  useWhatIf.setState({ result, stage: 'ready', progress: null });
+  startDualPlayback(result.until, result.difference?.at ?? shown?.at ?? 0, speed, (request) =>
+    withWorker((w) => w.run('seekWhatIf', request)),
   );
 }
 
 function fail(error: string): void {
-  useWhatIf.setState(({ story }) => ({ stage: story === null ? 'telling' : 'choosing', progress: null, error }));
-}
-
-async function openAlternativeRun({ name, text }: WhatIfExportFile): Promise<void> {
-  dismissWhatIfDialog();
-  await openTraceFile({ name, text });
-}
-
-async function copyScenario({ name, text }: WhatIfExportFile): Promise<void> {
-  const copied = await copyWithNotice(text, 'what-if', 'The scenario is copied', 'Paste it into a file, or onto this page to run it.');
-  if (!copied) downloadText(name, text, 'text/plain');
+  useWhatIf.setState(({ script }) => ({ stage: script === null ? 'loading' : 'choosing', progress: null, error }));
 }
 
 function parseRequestOptions(requestText: string): Partial<WhatIfState> {
   const read = parseComparisonSpec(requestText);
   if (!read.ok) return { error: read.error };
-  const { change, from, to, whens } = read.value;
-  const conditionOverrides = Object.fromEntries([...whens].map(([i, when]) => [i, printCondition(when)]));
+  const { change, from, to, triggers } = read.value;
+  const conditionOverrides = Object.fromEntries([...triggers].map(([i, when]) => [i, printCondition(when)]));
   return { change, from: from === 0 ? null : from, to, conditionOverrides };
 }
 

@@ -1,7 +1,7 @@
 // Result of a what-if replay: a summary, both clusters on a shared timeline, and the time of each action in both runs.
 import { formatTime } from '../../../base/index.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { WhatIfViewModel } from '../job/what-if-types.ts';
+import type { WhatIfViewModel } from '../job/what-if.ts';
 import type { ConfigFieldName } from '../../../core/sim/types.ts';
 import { useWhatIf } from '../state/what-if.ts';
 import type { ConfigChange } from '../../../core/scenario/config-change.ts';
@@ -11,9 +11,8 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { protocolUiTextsOf, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
-import type { SeedTable } from '../model/seed-repetitions.ts';
 import { TableHead, TextList } from '../../../ui/kit/Lists.tsx';
-import { useState, type ReactNode } from 'react';
+import { useState } from 'react';
 import { dualFrameSources, useDualPlayback } from '../state/dual-playback.ts';
 import { describeLeadership } from '../../../core/view/describe-cluster.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
@@ -21,11 +20,11 @@ import { Segmented } from '../../../ui/kit/Field.tsx';
 import { clusterSizeCategory, useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { TrafficBoard } from '../../../ui/panels/cluster/TrafficBoard.tsx';
 
-export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfViewModel; readonly change: ConfigChange }) {
+export function WhatIfComparison({ result, change }: { readonly result: WhatIfViewModel; readonly change: ConfigChange }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
   const texts = [protocolUiTextsOf({ protocol }), protocolUiTextsOf({ protocol: change.protocol ?? protocol })] as const;
   const thisRun = change.protocol === undefined ? 'This run' : `This run: ${texts[0].title}`;
-  const [first, ...rest] = frame.verdict;
+  const [first, ...rest] = result.verdict;
   return (
     <>
       <Status as="div" className="kit-stack-tight what-if-verdict">
@@ -33,15 +32,15 @@ export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfView
         {rest.length > 0 && <TextList items={rest} />}
       </Status>
       <SideBySideClusters names={[thisRun, `What if: ${describeChange(change, texts[1])}`]} />
-      <ComparisonTimeline texts={texts} sides={frame.sides} until={frame.until} difference={frame.difference} />
-      {frame.seedTable !== null && <SeedResults table={frame.seedTable} />}
-      {frame.caveats.length > 0 && (
+      <ComparisonTimeline result={result} texts={texts} />
+      {result.seedTable !== null && <SeedResults table={result.seedTable} />}
+      {result.caveats.length > 0 && (
         <details className="what-if-done">
           <summary>Implementation differences that can affect the result</summary>
-          <TextList className="kit-stack-tight" items={frame.caveats} />
+          <TextList className="kit-stack-tight" items={result.caveats} />
         </details>
       )}
-      <ActionTimesTable frame={frame} />
+      <ActionTimesTable result={result} />
     </>
   );
 }
@@ -59,7 +58,7 @@ function describeChange(change: ConfigChange, t: ProtocolUiStrings): string {
     .join(', ');
 }
 
-function SeedResults({ table: { title, rows, method } }: { readonly table: SeedTable }) {
+function SeedResults({ table: { title, rows, method } }: { readonly table: NonNullable<WhatIfViewModel['seedTable']> }) {
   return (
     <details className="what-if-done">
       <summary>{title}</summary>
@@ -81,8 +80,8 @@ function SeedResults({ table: { title, rows, method } }: { readonly table: SeedT
   );
 }
 
-function ActionTimesTable({ frame }: { readonly frame: WhatIfViewModel }) {
-  const script = useWhatIf((s) => s.story) ?? [];
+function ActionTimesTable({ result }: { readonly result: WhatIfViewModel }) {
+  const script = useWhatIf((s) => s.script) ?? [];
   if (script.length === 0) return null;
   return (
     <details className="what-if-done">
@@ -90,30 +89,32 @@ function ActionTimesTable({ frame }: { readonly frame: WhatIfViewModel }) {
       <table>
         <TableHead columns={['Action', 'This run', 'The other run']} />
         <tbody>
-          {script.map((action, i) => {
-            const replayed = frame.acts[i];
-            return (
-              <tr key={i}>
-                <th scope="row">{action.act}</th>
-                <td className="mono">{formatTime(action.at)} ms</td>
-                <td className={(replayed?.at ?? null) === null ? undefined : 'mono'}>
-                  {replayed === undefined || replayed.at === null ? replayed?.not || 'Not reached' : `${formatTime(replayed.at)} ms`}
-                </td>
-              </tr>
-            );
-          })}
+          {script.map((action, i) => (
+            <tr key={i}>
+              <th scope="row">{action.description}</th>
+              <TimeCell outcome={action.at} />
+              <TimeCell outcome={result.actions[i]} />
+            </tr>
+          ))}
         </tbody>
       </table>
     </details>
   );
 }
 
+const TimeCell = ({ outcome }: { readonly outcome: WhatIfViewModel['actions'][number] | undefined }) =>
+  typeof outcome === 'number' ? <td className="mono">{formatTime(outcome)} ms</td> : <td>{outcome ?? 'Not reached'}</td>;
+
 // Shows two cluster diagrams or logs side by side, or one at a time on phones, at the same virtual time. Protocol-independent.
 type Side = 0 | 1;
+const RUN_NAMES = { '0': 'This run', '1': 'The other run' };
 
 function SideBySideClusters({ names }: { readonly names: readonly [string, string] }) {
   const phone = useLayoutMode() === 'phone';
-  const nodes = useDualPlayback((s) => Math.max(...s.frames.map((f) => f?.nodes.length ?? 0)));
+  const frames = useDualPlayback((s) => s.frames);
+  const playing = useDualPlayback((s) => s.playing);
+  const speed = useDualPlayback((s) => s.speed);
+  const nodes = Math.max(...frames.map((f) => f?.nodes.length ?? 0));
   const [shown, setShown] = useState<Side>(1);
   const [showsLog, setShowsLog] = useState(false);
   const sides: readonly Side[] = phone ? [shown] : [0, 1];
@@ -126,49 +127,29 @@ function SideBySideClusters({ names }: { readonly names: readonly [string, strin
     <>
       {phone && (
         <div className="two-clusters-choices">
-          <Segmented
-            label="Run to show"
-            bare
-            value={String(shown)}
-            options={[
-              { value: '0', label: 'This run' },
-              { value: '1', label: 'The other run' },
-            ]}
-            onChange={(value) => setShown(value === '0' ? 0 : 1)}
-          />
+          <Segmented label="Run to show" bare value={`${shown}`} options={RUN_NAMES} onChange={(side) => setShown(side === '0' ? 0 : 1)} />
           {logToggle}
         </div>
       )}
       <div className="two-clusters" data-nodes={clusterSizeCategory(nodes)}>
         {sides.map((side) => (
-          <Cluster key={side} side={side} name={names[side]} showsLog={showsLog} action={!phone && logToggle} />
+          <section key={side} className="two-clusters-one" aria-label={names[side]}>
+            <header>
+              <h3>{names[side]}</h3>
+              {frames[side] !== null && <span>{describeLeadership(frames[side])}</span>}
+              {!phone && logToggle}
+            </header>
+            {frames[side] !== null && (
+              <TrafficBoard
+                frame={frames[side]}
+                {...{ playing, speed }}
+                source={dualFrameSources[side]}
+                view={showsLog ? 'log' : 'cluster'}
+              />
+            )}
+          </section>
         ))}
       </div>
     </>
-  );
-}
-
-interface ClusterProps {
-  readonly side: Side;
-  readonly name: string;
-  readonly showsLog: boolean;
-  readonly action: ReactNode;
-}
-
-function Cluster({ side, name, showsLog, action }: ClusterProps) {
-  const frame = useDualPlayback((s) => s.frames[side]);
-  const playing = useDualPlayback((s) => s.playing);
-  const speed = useDualPlayback((s) => s.speed);
-  return (
-    <section className="two-clusters-one" aria-label={name}>
-      <header>
-        <h3>{name}</h3>
-        {frame !== null && <span>{describeLeadership(frame)}</span>}
-        {action}
-      </header>
-      {frame !== null && (
-        <TrafficBoard {...{ frame, playing, speed }} source={dualFrameSources[side]} view={showsLog ? 'log' : 'cluster'} />
-      )}
-    </section>
   );
 }

@@ -4,15 +4,8 @@ import { ClipboardCopy, FolderOpen, GitCompareArrows, Link, SlidersHorizontal } 
 import { copyRunLink } from '../../../ui/state/actions.ts';
 import { useFrozenEngine } from '../../../ui/state/run-state.ts';
 import { seekBothRuns, stepBothRuns, toggleDualPlayback, useDualPlayback } from '../state/dual-playback.ts';
-import {
-  returnToWhatIfForm,
-  disposeWhatIf,
-  startWhatIfComparison,
-  dismissWhatIfDialog,
-  openWhatIf,
-  useWhatIf,
-  exportWhatIf,
-} from '../state/what-if.ts';
+import { disposeWhatIf, dismissWhatIfDialog, openWhatIf, useWhatIf } from '../state/what-if.ts';
+import { exportWhatIf, returnToWhatIfForm, startWhatIfComparison } from '../state/what-if.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
@@ -38,14 +31,14 @@ export function WhatIfDialog() {
 }
 
 function WhatIfDialogContent() {
-  const { stage, frame, error, change } = useWhatIf();
+  const { stage, result, error, change } = useWhatIf();
   useEffect(() => {
     void openWhatIf();
     return disposeWhatIf;
   }, []);
   const phone = useLayoutMode() === 'phone';
   const shape = usePhoneLayout();
-  const ready = stage === 'ready' && frame !== null;
+  const ready = stage === 'ready' && result !== null;
   return (
     <Dialog
       onClose={dismissWhatIfDialog}
@@ -55,7 +48,7 @@ function WhatIfDialogContent() {
       actions={ready ? <ResultActions /> : <SetupActions />}
     >
       <div className="what-if" data-stage={stage} data-shape={ready && phone ? shape : undefined} onKeyDown={ready ? onKey : undefined}>
-        {ready ? <WhatIfComparison frame={frame} change={change} /> : <WhatIfForm />}
+        {ready ? <WhatIfComparison result={result} change={change} /> : <WhatIfForm />}
         {error !== '' && (
           <p className="what-if-error" role="alert">
             {error}
@@ -67,24 +60,24 @@ function WhatIfDialogContent() {
 }
 
 function SetupActions() {
-  const { stage, progress, change, story } = useWhatIf();
-  const busy = stage === 'comparing' || stage === 'telling';
+  const { stage, progress, change, script } = useWhatIf();
+  const busy = stage === 'comparing' || stage === 'loading';
   const unchanged = Object.keys(change).length === 0;
   return (
     <>
       <Status progress className="what-if-progress">
-        {busy && progress !== null && `${progress.says}: ${formatInteger(progress.events)} events`}
+        {busy && progress !== null && `${progress.label}: ${formatInteger(progress.events)} events`}
         {!busy && unchanged && 'Change a setting first.'}
       </Status>
       <Button
         icon={ClipboardCopy}
-        disabled={busy || story === null || story.length === 0}
+        disabled={busy || script === null || script.length === 0}
         tooltip="Copies the actions of this run as a scenario for the page or the command line"
-        onClick={() => exportWhatIf('scenario')}
+        onClick={() => void exportWhatIf('scenario')}
       >
         Copy as a scenario
       </Button>
-      <Button variant="primary" icon={GitCompareArrows} disabled={busy || story === null || unchanged} onClick={startWhatIfComparison}>
+      <Button variant="primary" icon={GitCompareArrows} disabled={busy || script === null || unchanged} onClick={startWhatIfComparison}>
         {stage === 'comparing' ? 'Comparing…' : 'Compare'}
       </Button>
     </>
@@ -97,7 +90,11 @@ function ResultActions() {
       <Button icon={Link} tooltip="Copies a link that opens this comparison" onClick={() => void copyRunLink()}>
         Copy a link
       </Button>
-      <Button icon={FolderOpen} tooltip="Opens the other run separately, so that you can change it" onClick={() => exportWhatIf('trace')}>
+      <Button
+        icon={FolderOpen}
+        tooltip="Opens the other run separately, so that you can change it"
+        onClick={() => void exportWhatIf('trace')}
+      >
         Open the other run
       </Button>
       <Button variant="primary" icon={SlidersHorizontal} onClick={returnToWhatIfForm}>

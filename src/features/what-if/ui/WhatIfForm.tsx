@@ -14,16 +14,11 @@ import { configFieldsInGroup, formatFieldValue, formatRuleName } from '../../../
 import type { ConfigFieldGroup, FieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { Segmented, Select, TextField } from '../../../ui/kit/Field.tsx';
 import { parseCondition } from '../../../core/scenario/condition.ts';
-import type { ScriptActionDescription } from '../job/what-if-types.ts';
+import type { ScriptActionDescription } from '../job/what-if.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 
 const COMMON_FIELDS: readonly ConfigFieldName[] = ['protocol', 'syncMicros', 'delayMicros', 'window', 'nodes'];
-const GROUPS: readonly (readonly [ConfigFieldGroup, string])[] = [
-  ['cluster', 'Cluster'],
-  ['network', 'Network'],
-  ['disks', 'Disks'],
-  ['clients', 'Clients'],
-];
+const GROUP_TITLES: Record<ConfigFieldGroup, string> = { cluster: 'Cluster', network: 'Network', disks: 'Disks', clients: 'Clients' };
 
 export function WhatIfForm() {
   const run = useRunState((s) => s.frame?.config) ?? DEFAULT_CONFIG;
@@ -50,7 +45,10 @@ export function WhatIfForm() {
         <AllSettings control={control} />
         <StartTimeSelect change={change} run={run} busy={busy} />
       </section>
-      <WhatIfScriptEditor busy={busy} />
+      <section className="kit-sections" aria-label="Actions">
+        <h3>Actions</h3>
+        <ActionList />
+      </section>
     </div>
   );
 }
@@ -103,7 +101,7 @@ function AllSettings({ control }: { readonly control: (name: ConfigFieldName) =>
         <h3>All settings</h3>
       </summary>
       {open &&
-        GROUPS.map(([group, title]) => (
+        (Object.entries(GROUP_TITLES) as [ConfigFieldGroup, string][]).map(([group, title]) => (
           <div key={group} className="controls-fold-body" role="group" aria-label={title}>
             <h4>{title}</h4>
             {[...configFieldsInGroup(group, true), ...configFieldsInGroup(group, false)]
@@ -143,24 +141,15 @@ function labelOfBlockingField(name: keyof ConfigChange | undefined): string {
   return name === 'switches' ? 'A rule' : `“${CONFIG_FIELDS[name].label}”`;
 }
 
-// Lists the run's actions with the condition that triggers each in the replay. The conditions are editable.
-function WhatIfScriptEditor({ busy }: { readonly busy: boolean }) {
-  const { story } = useWhatIf();
-  return (
-    <section className="kit-sections" aria-label="Actions">
-      <h3>Actions</h3>
-      {story === null ? (
-        <p className="kit-sentence">Replaying the run to find the trigger of each action.</p>
-      ) : (
-        <ActionList story={story} busy={busy} />
-      )}
-    </section>
-  );
-}
+const SMALL_BUTTON = { variant: 'quiet', size: 'sm' } as const;
 
-function ActionList({ story, busy }: { readonly story: readonly ScriptActionDescription[]; readonly busy: boolean }) {
-  const changesProtocol = useWhatIf((s) => s.change.protocol !== undefined);
-  if (story.length === 0)
+// Lists the run's actions with the condition that triggers each in the replay. The conditions are editable.
+function ActionList() {
+  const { script, change, stage, conditionOverrides } = useWhatIf();
+  const changesProtocol = change.protocol !== undefined;
+  const busy = stage === 'comparing';
+  if (script === null) return <p className="kit-sentence">Replaying the run to find the trigger of each action.</p>;
+  if (script.length === 0)
     return (
       <p className="kit-sentence">This run has no actions, so both clusters run undisturbed. To compare a failure, crash a node first.</p>
     );
@@ -171,72 +160,51 @@ function ActionList({ story, busy }: { readonly story: readonly ScriptActionDesc
         action on the leader applies to the leader of that run.
       </p>
       <ol className="what-if-acts">
-        {story.map((action, i) => (
-          <ActionItem key={i} act={action} index={i} busy={busy} />
+        {script.map((action, i) => (
+          <li key={i}>
+            <span className="what-if-act">
+              <b>{action.description}</b>
+              <span className="mono">{formatTime(action.at)} ms</span>
+            </span>
+            {conditionOverrides[i] === undefined ? (
+              <span className="what-if-when">
+                {changesProtocol ? 'At the same time' : action.timing}
+                <IconButton
+                  {...SMALL_BUTTON}
+                  icon={Pencil}
+                  label={`Edit the trigger of “${action.description}”`}
+                  disabled={busy}
+                  onClick={() => setCondition(i, notateSyntax(action.when))}
+                />
+              </span>
+            ) : (
+              <CustomCondition action={action} index={i} />
+            )}
+          </li>
         ))}
       </ol>
     </>
   );
 }
 
-interface ActionItemProps {
-  readonly act: ScriptActionDescription;
-  readonly index: number;
-  readonly busy: boolean;
-}
-
-function ActionItem({ act, index, busy }: ActionItemProps) {
-  const isCustom = useWhatIf((s) => s.conditionOverrides[index] !== undefined);
-  const changesProtocol = useWhatIf((s) => s.change.protocol !== undefined);
-  return (
-    <li>
-      <span className="what-if-act">
-        <b>{act.act}</b>
-        <span className="mono">{formatTime(act.at)} ms</span>
-      </span>
-      {isCustom ? (
-        <CustomCondition act={act} index={index} busy={busy} />
-      ) : (
-        <span className="what-if-when">
-          {changesProtocol ? 'At the same time' : act.says}
-          <IconButton
-            icon={Pencil}
-            variant="quiet"
-            size="sm"
-            label={`Edit the trigger of “${act.act}”`}
-            disabled={busy}
-            onClick={() => setCondition(index, notateSyntax(act.when))}
-          />
-        </span>
-      )}
-    </li>
-  );
-}
-
-function CustomCondition({ act, index, busy }: ActionItemProps) {
+function CustomCondition({ action, index }: { readonly action: ScriptActionDescription; readonly index: number }) {
+  const busy = useWhatIf((s) => s.stage === 'comparing');
   const text = useWhatIf((s) => s.conditionOverrides[index]) ?? '';
   const [first] = useState(text);
   const read = text.trim() === '' ? null : parseCondition(text, undefined, currentNotation());
   return (
     <span className="what-if-when">
       <TextField
-        label={`Trigger of “${act.act}”`}
+        label={`Trigger of “${action.description}”`}
         bare
-        autoFocus={first === notateSyntax(act.when)}
+        autoFocus={first === notateSyntax(action.when)}
         placeholder="acknowledged 3"
         value={text}
         disabled={busy}
         error={read === null || read.ok ? undefined : read.error}
         onChange={(e) => setCondition(index, e.target.value)}
       />
-      <IconButton
-        icon={Undo2}
-        variant="quiet"
-        size="sm"
-        label="Restore the trigger"
-        disabled={busy}
-        onClick={() => setCondition(index, null)}
-      />
+      <IconButton {...SMALL_BUTTON} icon={Undo2} label="Restore the trigger" disabled={busy} onClick={() => setCondition(index, null)} />
     </span>
   );
 }
