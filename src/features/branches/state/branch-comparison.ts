@@ -1,7 +1,7 @@
 // State of the current branch comparison. Only one runs at a time, and each update replaces the whole state.
 import { create } from 'zustand';
-import { errorMessageOf } from '../../../base/index.ts';
 import type { BranchComparison } from '../../../runtime/host/protocol.ts';
+import { LatestJobController, type TaskSignals } from '../../../runtime/jobs/job-slot.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { openDialog } from '../../../ui/state/ui-state.ts';
@@ -16,19 +16,16 @@ export const useBranchComparison = create<BranchComparisonState>()(() => ({ stat
 
 const set = (next: BranchComparisonState): void => useBranchComparison.setState(next, true);
 
-/** Identifies the latest comparison, so that stale results are ignored. */
-const latest = { generation: 0 };
+const slot = new LatestJobController();
 
 /** Compares two branches. The older branch is shown first. */
-export async function compareBranches(a: number, b: number): Promise<void> {
-  const generation = ++latest.generation;
+export function compareBranches(a: number, b: number): Promise<void> {
   set({ state: 'working', done: 0, total: 0 });
-  try {
+  const compare = async ({ signal }: TaskSignals): Promise<void> => {
     const comparison = await engine.request('compare-branches', { branches: [Math.min(a, b), Math.max(a, b)] });
-    if (generation === latest.generation) set({ state: 'done', comparison });
-  } catch (error) {
-    if (generation === latest.generation) set({ state: 'failed', why: errorMessageOf(error) });
-  }
+    if (!signal.aborted) set({ state: 'done', comparison });
+  };
+  return slot.run(compare, (why) => set({ state: 'failed', why }));
 }
 
 /** Opens the dialog with a comparison of the current branch and another branch. */
@@ -41,7 +38,7 @@ export function compareWithCurrentBranch(other?: number): void {
 
 /** Cancels any running comparison and clears the result. */
 export function stopBranchComparison(): void {
-  latest.generation++;
+  slot.cancel();
   if (useBranchComparison.getState().state === 'working') void engine.request('stop-comparing').catch(() => undefined);
   set({ state: 'idle' });
 }

@@ -1,6 +1,6 @@
 // Compares two branches: their common prefix, the action where they diverge, the first differing event, and their outcomes.
 import { ArrowLeft } from 'lucide-react';
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import { pluralize, capitalize, formatEventNumber, formatInteger, formatTime } from '../../../base/index.ts';
 import { showBranchEvent } from '../../../ui/state/actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
@@ -14,9 +14,7 @@ import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.t
 import { useProtocolTexts } from '../../../ui/state/run-state.ts';
 import { TableHead } from '../../../ui/kit/Lists.tsx';
 
-type ActiveComparison = Exclude<BranchComparisonState, { state: 'idle' }>;
-
-export function BranchComparisonView({ comparing }: { readonly comparing: ActiveComparison }) {
+export function BranchComparisonView({ comparing }: { readonly comparing: BranchComparisonState }) {
   return (
     <>
       <div className="compared-back">
@@ -86,9 +84,17 @@ function BranchColumn({ side, divergesAt }: { readonly side: ComparedBranch; rea
           : `Actions: ${acts.map((a) => a.text).join(', ')}${actCount > acts.length ? `, and ${formatInteger(actCount - acts.length)} more` : ''}.`}
       </p>
       {events.length === 0 && <p className="compared-none">This branch ends at the fork.</p>}
-      {events.map((event, i) => (
-        <SideEventLine key={event.event} event={event} before={events[i - 1]} side={side} divergesAt={divergesAt} />
-      ))}
+      {events.map((event, i) => {
+        const gap = i === 0 ? 0 : event.event - events[i - 1]!.event - 1;
+        const mark = event.event === divergesAt ? 'parts' : event.event === differs ? 'differs' : undefined;
+        return (
+          <Fragment key={event.event}>
+            {gap > 0 && <p className="compared-gap">{pluralize(gap, 'identical event')}</p>}
+            {mark === 'differs' && <p className="compared-mark">First difference in behavior:</p>}
+            <EventLine event={event} branch={branch} {...(mark && { mark })} />
+          </Fragment>
+        );
+      })}
       {differs === null && events.length > 0 && divergesAt !== null && (
         <p className="compared-none">No other differences before the shorter branch ends.</p>
       )}
@@ -98,25 +104,6 @@ function BranchColumn({ side, divergesAt }: { readonly side: ComparedBranch; rea
         </Button>
       )}
     </section>
-  );
-}
-
-interface SideEventLineProps {
-  readonly event: DescribedEvent;
-  readonly before: DescribedEvent | undefined;
-  readonly side: ComparedBranch;
-  readonly divergesAt: number | null;
-}
-
-function SideEventLine({ event, before, side, divergesAt }: SideEventLineProps) {
-  const gap = before === undefined ? 0 : event.event - before.event - 1;
-  const mark = event.event === divergesAt ? 'parts' : event.event === side.differs ? 'differs' : undefined;
-  return (
-    <>
-      {gap > 0 && <p className="compared-gap">{pluralize(gap, 'identical event')}</p>}
-      {mark === 'differs' && <p className="compared-mark">First difference in behavior:</p>}
-      <EventLine event={event} branch={side.branch} {...(mark === undefined ? {} : { mark })} />
-    </>
   );
 }
 
@@ -142,38 +129,26 @@ function jumpToEvent(branch: number, event: number): void {
   void showBranchEvent(branch, event);
 }
 
-type Pair = readonly [string, string];
-
 interface OutcomeRow {
   readonly label: string;
-  readonly sides: Pair;
+  readonly sides: readonly [string, string];
 }
 
 /** Table of two branches' outcomes, at a common time or at each branch's end. Differences are marked with text as well as color. */
 function OutcomeTable({ comparison }: { readonly comparison: BranchComparison }) {
   const t = useProtocolTexts();
-  const { sides, until } = comparison;
+  const { sides, until, slot } = comparison;
   const [when, setWhen] = useState<'meanwhile' | 'end'>('meanwhile');
+  const times = { meanwhile: `Both at ${formatTime(until)} ms`, end: 'End of each branch' };
   const unequal = sides[0].end.at !== sides[1].end.at;
   const rows = buildOutcomeRows(sides[0][when], sides[1][when], t);
-  if (when === 'end' && comparison.slot !== null)
-    rows.push({
-      label: `${capitalize(t.chosen)} ${t.inSlot} ${comparison.slot.slot} (first difference)`,
-      sides: comparison.slot.chosen,
-    });
+  if (when === 'end' && slot !== null)
+    rows.push({ label: `${capitalize(t.chosen)} ${t.inSlot} ${slot.slot} (first difference)`, sides: slot.chosen });
   return (
     <section className="kit-stack outcomes" aria-label="Outcome of each branch">
       <div className="kit-row-wrap outcomes-head">
         <h3>Outcome of each branch</h3>
-        {unequal && (
-          <Segmented
-            bare
-            label="Compare at"
-            value={when}
-            options={{ meanwhile: `Both at ${formatTime(until)} ms`, end: 'End of each branch' }}
-            onChange={setWhen}
-          />
-        )}
+        {unequal && <Segmented bare label="Compare at" value={when} options={times} onChange={setWhen} />}
       </div>
       <table className="kit-table">
         <TableHead columns={[null, ...sides.map((s) => s.name)]} />

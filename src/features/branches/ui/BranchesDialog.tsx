@@ -1,5 +1,5 @@
 // Dialog with the run's branch tree, actions on the selected branch, and a comparison of two branches.
-import { CornerDownLeft, GitCompareArrows, Pencil, Trash2, OctagonAlert, type LucideIcon } from 'lucide-react';
+import { CornerDownLeft, GitCompareArrows, Pencil, Trash2, OctagonAlert } from 'lucide-react';
 import { useEffect, useState, useRef, type KeyboardEvent, type RefObject } from 'react';
 import { removeBranch, renameBranch, switchBranch } from '../../../ui/state/actions.ts';
 import { compareBranches, stopBranchComparison, useBranchComparison } from '../state/branch-comparison.ts';
@@ -9,55 +9,53 @@ import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Button, Chip, type ButtonProps } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/Field.tsx';
 import { BranchComparisonView } from './BranchComparisonView.tsx';
-import {
-  defaultComparisonBranch,
-  layoutBranchTree,
-  countDescendants,
-  describeBranchRange,
-  findRowForNavigationKey,
-} from './tree-layout.ts';
+import { defaultComparisonBranch, layoutBranchTree } from './tree-layout.ts';
+import { countDescendants, describeBranchRange, findRowForNavigationKey } from './tree-layout.ts';
 import type { BranchTreeRow } from './tree-layout.ts';
-import { formatInteger, formatTime } from '../../../base/index.ts';
+import { formatTime, pluralize } from '../../../base/index.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
 import './branches.css';
 
-const ACTION_BUTTONS: Readonly<
-  Record<BranchAction['name'], { label: string; icon: LucideIcon; description: string; look: NonNullable<ButtonProps['variant']> }>
-> = {
-  go: { label: 'Go to branch', icon: CornerDownLeft, description: 'Shows the end of this branch', look: 'primary' },
-  rename: { label: 'Rename', icon: Pencil, description: 'Renames this branch', look: 'plain' },
-  compare: {
-    label: 'Compare',
-    icon: GitCompareArrows,
-    description: 'Shows where two branches diverge, and the outcome of each',
-    look: 'plain',
-  },
-  remove: { label: 'Delete', icon: Trash2, description: 'You can undo this until you delete another branch', look: 'danger' },
-};
-
-interface BranchActionsProps {
-  readonly selected: BranchViewModel;
-  readonly branches: readonly BranchViewModel[];
-  readonly actions: readonly BranchAction[];
+/** An action on the selected branch. `key` is its shortcut in the tree. `disabledReason` is null if the action is available. */
+interface BranchAction {
+  readonly key: string;
+  readonly disabledReason: string | null;
+  readonly run: () => void;
 }
 
-/** Action buttons for the branch selected in the tree. A disabled action gives the reason in its tooltip. */
-function BranchActions({ selected, branches, actions }: BranchActionsProps) {
+type BranchActions = Readonly<Record<'go' | 'rename' | 'compare' | 'remove', BranchAction>>;
+
+interface BranchButtonsProps {
+  readonly selected: BranchViewModel;
+  readonly branches: readonly BranchViewModel[];
+  readonly actions: BranchActions;
+}
+
+function BranchButtons({ selected, branches, actions: { go, rename, compare, remove } }: BranchButtonsProps) {
   const [other, setOther] = useState(() => defaultComparisonBranch(branches, selected.id));
-  const descendantCount = countDescendants(branches, selected.id);
-  const descendants = descendantCount === 1 ? '1 sub-branch' : `${descendantCount} sub-branches`;
-  const [go, rename, compare, remove] = actions as readonly [BranchAction, BranchAction, BranchAction, BranchAction];
+  const descendants = countDescendants(branches, selected.id);
   const comparable = branches.filter((b) => b.id !== selected.id);
   const compareTarget = comparable.some((b) => b.id === other) ? other : (comparable[0]?.id ?? null);
+  const compareWithTarget = { ...compare, run: () => void compareBranches(selected.id, compareTarget!) };
   return (
     <div className="kit-row-wrap" role="group" aria-label={`Actions for “${selected.name}”`}>
-      <BranchActionButton action={go} />
-      <BranchActionButton action={rename} />
-      <BranchActionButton action={remove} label={descendantCount > 0 ? `Delete with ${descendants}` : undefined} />
+      <ActionButton action={go} icon={CornerDownLeft} variant="primary" tooltip="Shows the end of this branch.">
+        Go to branch
+      </ActionButton>
+      <ActionButton action={rename} icon={Pencil} tooltip="Renames this branch.">
+        Rename
+      </ActionButton>
+      <ActionButton action={remove} icon={Trash2} variant="danger" tooltip="You can undo this until you delete another branch.">
+        {descendants > 0 ? `Delete with ${pluralize(descendants, 'sub-branch', 'sub-branches')}` : 'Delete'}
+      </ActionButton>
       <span className="tree-compare">
-        <BranchActionButton
-          action={compareTarget === null ? compare : { ...compare, run: () => void compareBranches(selected.id, compareTarget) }}
-        />
+        <ActionButton
+          action={compareWithTarget}
+          icon={GitCompareArrows}
+          tooltip="Shows where two branches diverge, and the outcome of each."
+        >
+          Compare
+        </ActionButton>
         {compareTarget !== null && (
           <Select
             bare
@@ -75,20 +73,10 @@ function BranchActions({ selected, branches, actions }: BranchActionsProps) {
   );
 }
 
-function BranchActionButton({ action, label }: { readonly action: BranchAction; readonly label?: string | undefined }) {
-  const { label: name, icon, description, look } = ACTION_BUTTONS[action.name];
-  return (
-    <Button
-      icon={icon}
-      variant={look}
-      size="sm"
-      aria-disabled={action.disabledReason !== null || undefined}
-      tooltip={action.disabledReason ?? `${description}.`}
-      onClick={() => action.disabledReason === null && action.run()}
-    >
-      {label ?? name}
-    </Button>
-  );
+/** A disabled action gives the reason in its tooltip. */
+function ActionButton({ action: { disabledReason, run }, tooltip, ...rest }: ButtonProps & { readonly action: BranchAction }) {
+  if (disabledReason !== null) return <Button {...rest} size="sm" aria-disabled tooltip={disabledReason} />;
+  return <Button {...rest} size="sm" tooltip={tooltip} onClick={run} />;
 }
 
 const NO_BRANCHES: readonly BranchViewModel[] = [];
@@ -108,6 +96,7 @@ export function BranchesDialog() {
   );
 }
 
+/** One row per branch, with a line from its fork time to its tip and a summary of its actions. */
 function BranchTreeView() {
   const branches = useRunState((s) => s.run?.branches ?? NO_BRANCHES);
   const readOnly = useRunState((s) => s.run?.readOnly ?? true);
@@ -122,122 +111,72 @@ function BranchTreeView() {
     setRenaming(false);
     if (name !== null) void renameBranch(selected.id, name);
   };
+  const select = (branch: BranchViewModel): void => {
+    setRenaming(false);
+    setSelectedId(branch.id);
+  };
+  const handleKeyDown = (event: KeyboardEvent): void => {
+    const next = findRowForNavigationKey(rows, rows.find((r) => r.branch === selected)!.row, event.key);
+    const action = Object.values(actions).find((a) => a.key === event.key);
+    if (next !== null) select(next.branch);
+    else if (action?.disabledReason === null) action.run();
+    if (next !== null || action !== undefined || event.key.startsWith('Arrow')) event.preventDefault();
+  };
   return (
     <>
-      <BranchTree
-        rows={rows}
-        selected={selected.id}
-        renaming={renaming}
-        onSelect={(id) => {
-          setRenaming(false);
-          setSelectedId(id);
-        }}
-        onKey={(key) => {
-          const action = actions.find((a) => a.key === key);
-          if (action !== undefined && action.disabledReason === null) action.run();
-          return action !== undefined;
-        }}
-        onRenamed={finishRename}
-      />
+      <div className="kit-table-frame tree">
+        <div className="tree-times mono" aria-hidden>
+          <span>0</span>
+          <span>{formatTime(Math.max(...branches.map((b) => b.tipAt)))} ms</span>
+        </div>
+        <div ref={focusSelectedRow} className="tree-rows" role="tree" aria-label="Branches" onKeyDown={handleKeyDown}>
+          <TreeLines rows={rows} selected={selected.id} />
+          {rows.map((row) => (
+            <BranchRow
+              key={row.branch.id}
+              row={row}
+              range={describeBranchRange(row, rows)}
+              selected={row.branch === selected}
+              onSelect={select}
+              onRenamed={renaming && row.branch === selected ? finishRename : null}
+            />
+          ))}
+        </div>
+      </div>
       {rows.length === 1 && (
         <p className="tree-alone">
           This run has only one branch. To create another, step back and perform an action, such as crashing a node.
         </p>
       )}
-      <BranchActions key={selected.id} selected={selected} branches={branches} actions={actions} />
+      <BranchButtons key={selected.id} selected={selected} branches={branches} actions={actions} />
     </>
   );
 }
 
-/** An action on a branch. `key` is its shortcut in the tree. `disabledReason` is null if the action is available. */
-interface BranchAction {
-  readonly name: 'go' | 'rename' | 'compare' | 'remove';
-  readonly key: string;
-  readonly disabledReason: string | null;
-  readonly run: () => void;
-}
-
-function actionsFor(
-  b: BranchViewModel,
-  branches: readonly BranchViewModel[],
-  readOnly: boolean,
-  rename: () => void,
-): readonly BranchAction[] {
+function actionsFor(b: BranchViewModel, branches: readonly BranchViewModel[], readOnly: boolean, rename: () => void): BranchActions {
   const locked = readOnly ? 'The run is open in another tab, so it is read-only in this tab.' : null;
   const other = defaultComparisonBranch(branches, b.id);
-  return [
-    { name: 'go', key: 'Enter', disabledReason: b.current ? 'This is the current branch.' : null, run: () => void switchBranch(b.id) },
-    { name: 'rename', key: 'F2', disabledReason: locked, run: rename },
-    {
-      name: 'compare',
-      key: 'c',
-      disabledReason: other === null ? 'There is no other branch to compare with.' : null,
-      run: () => void (other !== null && compareBranches(b.id, other)),
-    },
-    {
-      name: 'remove',
-      key: 'Delete',
-      disabledReason: locked ?? (b.parent === null ? 'The first branch cannot be deleted, because all others fork from it.' : null),
-      run: () => void removeBranch(b.id),
-    },
-  ];
-}
-
-// Draws the branch tree: one row per branch, with a line from its fork time to its tip and a summary of its actions. Arrow keys navigate,
-// and Enter switches to a branch.
-interface BranchTreeProps {
-  readonly rows: readonly BranchTreeRow[];
-  /** ID of the selected branch. */
-  readonly selected: number;
-  readonly renaming: boolean;
-  readonly onSelect: (branch: number) => void;
-  /** Handles the shortcuts of the action buttons. Returns whether the key was handled. */
-  readonly onKey: (key: string) => boolean;
-  readonly onRenamed: (name: string | null) => void;
-}
-
-function BranchTree({ rows, selected, renaming, onSelect, onKey, onRenamed }: BranchTreeProps) {
-  const end = Math.max(0, ...rows.map((r) => r.branch.tipAt));
-  const handleKeyDown = (event: KeyboardEvent): void => {
-    const selectedIndex = rows.findIndex((r) => r.branch.id === selected);
-    const next = findRowForNavigationKey(rows, selectedIndex, event.key);
-    if (next !== null) onSelect(next.branch.id);
-    if (next === null && !onKey(event.key) && !event.key.startsWith('Arrow')) return;
-    event.preventDefault();
+  const alone = other === null ? 'There is no other branch to compare with.' : null;
+  const first = b.parent === null ? 'The first branch cannot be deleted, because all others fork from it.' : null;
+  return {
+    go: { key: 'Enter', disabledReason: b.current ? 'This is the current branch.' : null, run: () => void switchBranch(b.id) },
+    rename: { key: 'F2', disabledReason: locked, run: rename },
+    compare: { key: 'c', disabledReason: alone, run: () => void compareBranches(b.id, other!) },
+    remove: { key: 'Delete', disabledReason: locked ?? first, run: () => void removeBranch(b.id) },
   };
-  const tree = useInitialFocus();
-  return (
-    <div className="kit-table-frame tree">
-      <div className="tree-times mono" aria-hidden>
-        <span>0</span>
-        <span>{formatTime(end)} ms</span>
-      </div>
-      <div ref={tree} className="tree-rows" role="tree" aria-label="Branches" onKeyDown={handleKeyDown}>
-        <TreeLines rows={rows} selected={selected} />
-        {rows.map((row) => (
-          <BranchRow
-            key={row.branch.id}
-            row={row}
-            rows={rows}
-            selected={row.branch.id === selected}
-            renaming={renaming && row.branch.id === selected}
-            onSelect={onSelect}
-            onRenamed={onRenamed}
-          />
-        ))}
-      </div>
-    </div>
-  );
 }
 
-interface BranchRowProps extends Pick<BranchTreeProps, 'rows' | 'onSelect' | 'renaming' | 'onRenamed'> {
+interface BranchRowProps {
   readonly row: BranchTreeRow;
+  readonly range: string;
   readonly selected: boolean;
+  readonly onSelect: (branch: BranchViewModel) => void;
+  /** Null unless the branch is being renamed. */
+  readonly onRenamed: ((name: string | null) => void) | null;
 }
 
-function BranchRow({ row, rows, selected, renaming, onSelect, onRenamed }: BranchRowProps) {
-  const { branch, depth } = row;
-  const element = useFocusWhenSelected(selected && !renaming);
+function BranchRow({ row: { branch, depth }, range, selected, onSelect, onRenamed }: BranchRowProps) {
+  const element = useFocusWhenSelected(selected && onRenamed === null);
   return (
     <div
       ref={element}
@@ -246,28 +185,27 @@ function BranchRow({ row, rows, selected, renaming, onSelect, onRenamed }: Branc
       aria-level={depth + 1}
       aria-selected={selected}
       aria-current={branch.current || undefined}
-      aria-label={`${branch.name}. ${branch.current ? 'Shown. ' : ''}${branch.did === '' ? '' : `${branch.did}. `}${describeBranchRange(row, rows)}`}
+      aria-label={`${branch.name}. ${branch.current ? 'Shown. ' : ''}${branch.did === '' ? '' : `${branch.did}. `}${range}`}
       tabIndex={selected ? 0 : -1}
       data-branch={branch.id}
-      onClick={() => onSelect(branch.id)}
+      onClick={() => onSelect(branch)}
       onDoubleClick={() => void switchBranch(branch.id)}
     >
       <span className="tree-words">
-        {renaming ? <RenameField name={branch.name} onDone={onRenamed} /> : <BranchLabel row={row} />}
-        <span className="kit-fine-print tree-note">{describeBranchRange(row, rows)}</span>
+        {onRenamed !== null ? <RenameField name={branch.name} onDone={onRenamed} /> : <BranchLabel branch={branch} />}
+        <span className="kit-fine-print tree-note">{range}</span>
       </span>
     </div>
   );
 }
 
-function BranchLabel({ row: { branch } }: { readonly row: BranchTreeRow }) {
-  const { name, did, acts, current, stops } = branch;
+function BranchLabel({ branch: { name, did, acts, current, stops } }: { readonly branch: BranchViewModel }) {
   return (
     <span className="tree-name">
       <b>{name}</b>
       {current && <Chip>current</Chip>}
       {did !== '' && did !== name && <span className="kit-note">{did}</span>}
-      {acts > 0 && <span className="kit-note">{acts === 1 ? '1 action' : `${formatInteger(acts)} actions`}</span>}
+      {acts > 0 && <span className="kit-note">{pluralize(acts, 'action')}</span>}
       {stops !== null && (
         <Chip tone="bad" icon={OctagonAlert}>
           {stops === 'violation' ? 'invariant violated' : 'halted'}
@@ -278,13 +216,9 @@ function BranchLabel({ row: { branch } }: { readonly row: BranchTreeRow }) {
 }
 
 /** Focuses the selected row one animation frame after mounting, once the dialog has set its own initial focus. */
-function useInitialFocus(): RefObject<HTMLDivElement | null> {
-  const tree = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    const frameId = requestAnimationFrame(() => tree.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus());
-    return () => cancelAnimationFrame(frameId);
-  }, []);
-  return tree;
+function focusSelectedRow(tree: HTMLDivElement): () => void {
+  const frameId = requestAnimationFrame(() => tree.querySelector<HTMLElement>('[tabindex="0"]')?.focus());
+  return () => cancelAnimationFrame(frameId);
 }
 
 /** Scrolls the selected row into view, and focuses it only if focus is already inside the tree. */

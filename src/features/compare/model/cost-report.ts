@@ -3,15 +3,7 @@ import { formatDuration } from '../../../base/index.ts';
 import { describeSampleDifferences, MIN_SEEDS, TOO_FEW_SEEDS_TEXT, type NamedSample } from '../../../core/metrics/seed-statistics.ts';
 import { COMPARED_PROTOCOLS } from './comparison.ts';
 import type { ProtocolComparison, ComparisonReport, ComparisonTable, MeasuredRun } from './comparison.ts';
-import {
-  resultCell,
-  sampleCell,
-  BLE_FOOTNOTE_TEXT,
-  latencyColumnHeader,
-  describeComparisonCluster,
-  describeSeeds,
-  describeCaveats,
-} from './report-parts.ts';
+import * as parts from './report-parts.ts';
 import { clientRegionsOf, measureSteadyState, measureEachSeed, FAILOVER_CLIENTS, measureFailover } from './trial.ts';
 import type { SteadyStateMeasurement, MeasurementTask, FailoverMeasurement } from './trial.ts';
 
@@ -24,10 +16,7 @@ interface Metric<Run> {
 /** One list of runs per protocol, in the order of `COMPARED_PROTOCOLS`. */
 type RunsByProtocol<Run> = readonly (readonly Run[])[];
 
-const withDecimals =
-  (digits: number) =>
-  (value: number): string =>
-    value.toFixed(digits);
+const withDecimals = (digits: number) => (value: number) => value.toFixed(digits);
 
 const COMMIT_LATENCY: Metric<SteadyStateMeasurement> = { name: 'Commit latency', select: (s) => s.commitMicros, format: formatDuration };
 const STEADY_METRICS: readonly Metric<SteadyStateMeasurement>[] = [
@@ -54,7 +43,7 @@ export function* protocolCostReport({ cluster, seeds }: ProtocolComparison): Mea
     failovers.push(yield* measureEachSeed(config, seeds, (c) => measureFailover(c, `The leader crashes: ${name}`)));
   }
   const clientLatencies = clientRegionsOf(cluster).map((region, i): Metric<SteadyStateMeasurement> => ({
-    name: latencyColumnHeader(region),
+    name: parts.latencyColumnHeader(region),
     select: (s) => s.latencyMicros[i]!,
     format: formatDuration,
   }));
@@ -67,11 +56,11 @@ export function* protocolCostReport({ cluster, seeds }: ProtocolComparison): Mea
       buildTable(`When the leader crashes, with ${FAILOVER_CLIENTS} clients`, failovers, [...FAILOVER_TIMES, ...REPAIR_COUNTS]),
     ],
     notes: [
-      `${describeComparisonCluster(cluster)} ${describeSeeds(seeds)}`,
+      `${parts.describeComparisonCluster(cluster)} ${parts.describeSeeds(seeds)}`,
       'A new Multi-Paxos leader proposes every open slot again, and fills gaps with no-ops. A new Raft leader sends only the entries that a follower lacks, and begins its term with one no-op.',
       `The time to the first reply includes the client timeout of ${formatDuration(cluster.clientTimeoutMicros)}, after which a client tries another node.`,
-      `“Round trips” is the commit latency, including fsync, divided by the round-trip time to the nearest majority. ${BLE_FOOTNOTE_TEXT}`,
-      ...describeCaveats(cluster),
+      `“Round trips” is the commit latency, including fsync, divided by the round-trip time to the nearest majority. ${parts.BLE_FOOTNOTE_TEXT}`,
+      ...parts.describeCaveats(cluster),
     ],
   };
 }
@@ -90,8 +79,11 @@ function buildTable<Run extends { readonly run: MeasuredRun }>(
 ): ComparisonTable {
   const rows = metrics.map((metric, row) => {
     const samples = samplesOf(runs, metric);
-    const cells = samples.map(({ sample }, i) => ({ ...sampleCell(sample, metric.format), ...(row === 0 && { run: runs[i]![0]!.run }) }));
-    return [{ text: metric.name }, ...cells, resultCell(samples)];
+    const cells = samples.map(({ sample }, i) => ({
+      ...parts.sampleCell(sample, metric.format),
+      ...(row === 0 && { run: runs[i]![0]!.run }),
+    }));
+    return [{ text: metric.name }, ...cells, parts.resultCell(samples)];
   });
   return { title, head: ['Metric', ...COMPARED_PROTOCOLS.map(({ name }) => name), 'Result'], rows };
 }

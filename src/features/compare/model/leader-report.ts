@@ -63,25 +63,21 @@ export function* leaderPlacementReport({ cluster, seeds }: ProtocolComparison): 
   };
 }
 
+type Placements = readonly LeaderPlacement[];
 type Metric = 'commit' | 'meanLatency';
 
 /** Returns the placements whose metric has the given order relative to `placement`. */
-const placementsThatAre = (
-  order: SampleOrder,
-  placement: LeaderPlacement,
-  all: readonly LeaderPlacement[],
-  metric: Metric,
-): readonly LeaderPlacement[] =>
+const placementsThatAre = (order: SampleOrder, placement: LeaderPlacement, all: Placements, metric: Metric): Placements =>
   all.filter((other) => other !== placement && compareSamples(other[metric], placement[metric], all.length) === order);
 
 /** Returns the placements that are measurably faster than some other placement, and slower than none. */
-const fastestOf = (all: readonly LeaderPlacement[], metric: Metric): readonly LeaderPlacement[] =>
+const fastestOf = (all: Placements, metric: Metric): Placements =>
   all.filter((p) => placementsThatAre('higher', p, all, metric).length > 0 && placementsThatAre('lower', p, all, metric).length === 0);
 
-const formatPlacements = (placements: readonly LeaderPlacement[], metric: Metric): string =>
+const formatPlacements = (placements: Placements, metric: Metric): string =>
   formatWordList(placements.map((p) => `${p.name} (${formatDuration(sampleMean(p[metric]))})`));
 
-function rowOf(placement: LeaderPlacement, all: readonly LeaderPlacement[]): readonly ReportCell[] {
+function rowOf(placement: LeaderPlacement, all: Placements): readonly ReportCell[] {
   const marked = (metric: Metric): ReportCell => ({
     ...sampleCell(placement[metric], formatDuration),
     tone: fastestOf(all, metric).includes(placement) ? 'good' : undefined,
@@ -94,24 +90,19 @@ function rowOf(placement: LeaderPlacement, all: readonly LeaderPlacement[]): rea
   ];
 }
 
-function describeCommitLatency(placements: readonly LeaderPlacement[]): string {
+function describeCommitLatency(placements: Placements): string {
   const middle = placements.find((p) => p.isMiddle);
   if (middle === undefined) return `No single region is central. ${describeFastest('Commit latency', placements, 'commit')}`;
   const slower = placementsThatAre('higher', middle, placements, 'commit');
   const faster = placementsThatAre('lower', middle, placements, 'commit');
   const equal = placementsThatAre('no-difference', middle, placements, 'commit');
   const verdict = faster.length > 0 || slower.length === 0 ? 'No' : equal.length > 0 ? 'Partly' : 'Yes';
-  const clause = (relation: string, others: readonly LeaderPlacement[]): string[] =>
-    others.length === 0 ? [] : [`${relation} ${formatPlacements(others, 'commit')}`];
-  const clauses = [
-    ...clause('slower than in', faster),
-    ...clause('faster than in', slower),
-    ...clause('no measurable difference from', equal),
-  ];
+  const relations = Object.entries({ 'slower than in': faster, 'faster than in': slower, 'no measurable difference from': equal });
+  const clauses = relations.flatMap(([relation, others]) => (others.length > 0 ? `${relation} ${formatPlacements(others, 'commit')}` : []));
   return `${verdict}. A leader in the central region, ${middle.name}, commits in ${formatDuration(sampleMean(middle.commit))}: ${clauses.join('; ')}.`;
 }
 
-function describeFastest(label: string, placements: readonly LeaderPlacement[], metric: Metric): string {
+function describeFastest(label: string, placements: Placements, metric: Metric): string {
   const fastest = fastestOf(placements, metric);
   if (fastest.length === 0) return `${label}: no measurable difference between the placements.`;
   const slower = placements.filter((p) => fastest.every((f) => placementsThatAre('higher', f, placements, metric).includes(p)));

@@ -106,7 +106,6 @@ export function* partialConnectivityReport({ seeds, cluster }: ProtocolCompariso
     const name = `${contender.name}${guards ? ' + PV/CQ' : ''}`;
     const config = { ...defaultConfigOf(cluster.engine), ...contender.settings, preVote: guards, checkQuorum: guards };
     const row: ReportCell[] = [{ text: name }];
-    let survives = true;
     for (const scenario of OUTAGE_SCENARIOS) {
       const outages = yield* measureEachSeed(config, seeds, (c) => measureOutage(c, scenario, `${scenario}: ${name}`));
       const stable = outages.every((o) => o.outcome === 'stable');
@@ -115,23 +114,16 @@ export function* partialConnectivityReport({ seeds, cluster }: ProtocolCompariso
       const differs = claim !== undefined && claim.stable !== stable;
       if (differs) differences.push(`${name} differs in “${scenario}”. ${claim.explanation ?? 'Open the run to see why.'}`);
       row.push(cellOf(outages, claim === undefined ? [] : [describeClaim(claim, differs)]));
-      survives &&= stable;
     }
     rows.push(row);
-    if (survives) survivors.push(name);
+    if (cases.slice(-OUTAGE_SCENARIOS.length).every((c) => c.stable)) survivors.push(name);
   }
+  const title = 'Partial connectivity (PV/CQ: pre-vote and check-quorum are on; T: one election timeout)';
   const claimed = OUTAGE_PROTOCOL_VARIANTS.filter((v) => v.claims !== null).length * OUTAGE_SCENARIOS.length;
   return {
     question: 'Which protocol recovers when only some links fail?',
     answer: `Stable in every run of all three scenarios: ${formatWordList(survivors) || 'none'}. Synod agrees with ${claimed - differences.length} of the ${claimed} claims of the Omni-Paxos paper that it can test.`,
-    tables: [
-      {
-        title: 'Partial connectivity (PV/CQ: pre-vote and check-quorum are on; T: one election timeout)',
-        head: ['Protocol', ...OUTAGE_SCENARIOS],
-        rows,
-      },
-      downtimeTable(cases),
-    ],
+    tables: [{ title, head: ['Protocol', ...OUTAGE_SCENARIOS], rows }, downtimeTable(cases)],
     notes: [
       'Quorum loss: five nodes, and only the links of one follower, the hub, still work. Constrained election: the same, but the hub has lost the leader too, and its log is behind. Chain: three nodes, and only the links of the hub work.',
       ...differences,

@@ -82,11 +82,7 @@ export class MeasurementTrial {
 const noStableLeaderError = (): MeasurementSetupError =>
   new MeasurementSetupError('No leader is stable with these settings. Try a longer election timeout or shorter delays.');
 
-export function* measureEachSeed<T>(
-  config: WorldConfig,
-  seeds: number,
-  measure: (config: WorldConfig) => T,
-): MeasurementTask<readonly T[]> {
+export function* measureEachSeed<T>(config: WorldConfig, seeds: number, measure: (config: WorldConfig) => T): MeasurementTask<T[]> {
   const results: T[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
     results.push(measure({ ...config, seed }));
@@ -136,20 +132,7 @@ export function measureFailover(cluster: WorldConfig, title: string): FailoverMe
 
 // Measures the cost of a command under a stable leader, with one client per client region.
 
-/** Mean values over one run with a stable leader. */
-export interface SteadyStateMeasurement {
-  /** Messages between nodes per command: entries and their acknowledgments. */
-  readonly messages: number;
-  /** Messages per second between nodes, excluding log entries and their acknowledgments. */
-  readonly othersPerSecond: number;
-  /** Time from proposing an entry to applying it, on the leader. */
-  readonly commitMicros: Micros;
-  /** Commit latency, as a multiple of the leader's round-trip time to its nearest majority. */
-  readonly roundTrips: number;
-  /** Request-to-reply latency per region, in the order of `clientRegionsOf`. */
-  readonly latencyMicros: readonly Micros[];
-  readonly run: MeasuredRun;
-}
+export type SteadyStateMeasurement = ReturnType<typeof measureSteadyState>;
 
 const MEASURED_TIMEOUTS = 20;
 
@@ -157,7 +140,8 @@ const MEASURED_TIMEOUTS = 20;
 export const clientRegionsOf = (cluster: WorldConfig): readonly string[] =>
   hasRegions(cluster) ? [...new Set(regionPlacementOf(cluster).clients)] : [''];
 
-export function measureSteadyState(cluster: WorldConfig, leader: NodeId, title: string): SteadyStateMeasurement {
+/** Returns mean values over one run. */
+export function measureSteadyState(cluster: WorldConfig, leader: NodeId, title: string) {
   const regions = clientRegionsOf(cluster);
   const config = {
     ...cluster,
@@ -188,10 +172,15 @@ export function measureSteadyState(cluster: WorldConfig, leader: NodeId, title: 
   if ([commits, ...latencies].some((times) => times.length === 0)) throw noStableLeaderError();
   const commitMicros = sampleMean(commits);
   return {
+    /** Messages between nodes per command: entries and their acknowledgments. */
     messages: phase2 / proposedAt.size,
+    /** All other messages between nodes. */
     othersPerSecond: ((phase1 + learning + heartbeat) * 1_000_000) / (trial.now - from),
+    /** Time from proposing an entry to applying it, on the leader. */
     commitMicros,
+    /** Commit latency, as a multiple of the leader's round-trip time to its nearest majority. */
     roundTrips: commitMicros / majorityRoundTrip(config, leader),
+    /** Request-to-reply latency per region, in the order of `clientRegionsOf`. */
     latencyMicros: latencies.map(sampleMean),
     run: trial.asRun(title),
   };

@@ -41,17 +41,17 @@ const runScope = scopeToRun(() => {
 });
 
 /** Opens a run from a report. The reports stay, so that their other runs can be opened. */
-export async function openComparedRun({ title, scenario, at }: NonNullable<ReportCell['run']>): Promise<void> {
-  await runScope.keepDuring(() => openScenarioAtTime(title, scenario, at));
+export function openComparedRun({ title, scenario, at }: NonNullable<ReportCell['run']>): void {
+  void runScope.keepDuring(() => openScenarioAtTime(title, scenario, at));
 }
 
 /** Returns the leader placement comparison for the open run, if the run has regions. */
-function leaderComparisonForRun(): { readonly comparison: ProtocolComparison | null; readonly text: string } {
+function leaderComparisonForRun(): ProtocolComparison | null {
   const run = useRunState.getState().frame?.config;
-  if (run === undefined || !hasRegions(run)) return { comparison: null, text: '' };
-  const comparison = { ...defaultProtocolComparison('leader'), cluster: toComparisonCluster(run) };
-  return { comparison, text: comparisonFragment(comparison) };
+  return run !== undefined && hasRegions(run) ? { ...defaultProtocolComparison('leader'), cluster: toComparisonCluster(run) } : null;
 }
+
+const keyOf = (comparison: ProtocolComparison | null): string => (comparison === null ? '' : comparisonFragment(comparison));
 
 /** Selects a tab and measures its comparison if needed. The leader tab is measured again when the run's regions have changed. */
 export function showComparisonTab(tab: CompareTab): void {
@@ -59,8 +59,7 @@ export function showComparisonTab(tab: CompareTab): void {
   if (tab === 'words') return;
   const { topics, measuring, seenCluster } = useProtocolComparison.getState();
   const runComparison = leaderComparisonForRun();
-  if (tab === 'leader' && runComparison.comparison !== null && runComparison.text !== seenCluster)
-    startComparison(runComparison.comparison);
+  if (tab === 'leader' && runComparison !== null && keyOf(runComparison) !== seenCluster) startComparison(runComparison);
   else if (topics[tab]?.report?.ok !== true && measuring?.topic !== tab)
     startComparison(topics[tab]?.comparison ?? defaultProtocolComparison(tab));
 }
@@ -73,7 +72,7 @@ export function startComparison(comparison: ProtocolComparison): void {
     topics: { ...topics, [topic]: { comparison, report: null } },
     measuring: comparison,
     runs: 0,
-    seenCluster: topic === 'leader' ? leaderComparisonForRun().text : seenCluster,
+    seenCluster: topic === 'leader' ? keyOf(leaderComparisonForRun()) : seenCluster,
   }));
   const finish = (report: Result<ComparisonReport>): void =>
     useProtocolComparison.setState(({ topics }) => ({ topics: { ...topics, [topic]: { comparison, report } }, measuring: null }));

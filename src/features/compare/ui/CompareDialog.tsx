@@ -1,13 +1,8 @@
 // Dialog that compares the protocols by live measurement, with one tab per question and a terminology tab.
 import { useLayoutEffect } from 'react';
 import { Download, GitCompareArrows, Link, Play } from 'lucide-react';
-import {
-  comparisonFragment,
-  defaultProtocolComparison,
-  MAX_COMPARISON_SEEDS,
-  reportAsMarkdown,
-  toComparisonCluster,
-} from '../model/comparison.ts';
+import { comparisonFragment, defaultProtocolComparison, reportAsMarkdown, toComparisonCluster } from '../model/comparison.ts';
+import { MAX_COMPARISON_SEEDS } from '../model/comparison.ts';
 import type { ComparisonReport, ComparisonTable, ComparisonTopicId, ProtocolComparison, ReportCell } from '../model/comparison.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
 import { copyMeasurementLink } from '../../sweep/state/measurement-links.ts';
@@ -28,7 +23,7 @@ import { TableHead, TextList } from '../../../ui/kit/Lists.tsx';
 import { formatTime, pluralize } from '../../../base/index.ts';
 import { notateAbout } from '../../../protocols/catalog.ts';
 import { measureProtocolDifferences, type ProtocolDifferenceMetric } from './topic-measurements.ts';
-import { PROTOCOL_DIFFERENCES, type ProtocolDifference } from './comparison-topics.ts';
+import { PROTOCOL_DIFFERENCES, type ProtocolDifferenceName } from './comparison-topics.ts';
 import './compare.css';
 import './raft.css';
 
@@ -105,13 +100,7 @@ function CellContent({ cell: { text, details = [], tone, run } }: { readonly cel
       <span className="protocols-cell" data-tone={tone}>
         {text}
         {run !== undefined && (
-          <IconButton
-            icon={Play}
-            size="sm"
-            variant="quiet"
-            label={`Open the run “${run.title}”`}
-            onClick={() => void openComparedRun(run)}
-          />
+          <IconButton icon={Play} size="sm" variant="quiet" label={`Open the run “${run.title}”`} onClick={() => openComparedRun(run)} />
         )}
       </span>
       {details.map((line) => (
@@ -233,6 +222,7 @@ const TERMINOLOGY_TABLE: ComparisonTable = {
 function RuleComparisonTable() {
   const frame = useRunState((s) => s.frame);
   const paxos = frame?.config.protocol === 'raft' ? null : frame;
+  const measured = paxos && measureProtocolDifferences(paxos);
   return (
     <>
       <h3>Rules that differ</h3>
@@ -241,7 +231,15 @@ function RuleComparisonTable() {
           The measurements cover this run up to the current event: {formatTime(paxos.at)} ms, {pluralize(paxos.event, 'event')}.
         </p>
       )}
-      <Table measured={paxos === null ? null : measureProtocolDifferences(paxos)} />
+      <table className="kit-table raft" role="table">
+        <caption className="unseen">Rules that differ</caption>
+        <TableHead columns={['Topic', 'Multi-Paxos', 'Raft']} />
+        <tbody role="rowgroup">
+          {(Object.keys(PROTOCOL_DIFFERENCES) as ProtocolDifferenceName[]).map((name) => (
+            <RuleRow key={name} name={name} measured={measured?.[name]} />
+          ))}
+        </tbody>
+      </table>
       <p className="raft-source">
         Raft by Ongaro and Ousterhout, <cite>In Search of an Understandable Consensus Algorithm</cite>, 2014, extended version. Identifiers
         such as L3 refer to Synod’s Multi-Paxos specification.
@@ -250,23 +248,10 @@ function RuleComparisonTable() {
   );
 }
 
-function Table({ measured }: { readonly measured: ReturnType<typeof measureProtocolDifferences> | null }) {
+function RuleRow({ name, measured }: { readonly name: ProtocolDifferenceName; readonly measured: ProtocolDifferenceMetric | undefined }) {
+  const topic = PROTOCOL_DIFFERENCES[name];
   return (
-    <table className="kit-table raft" role="table">
-      <caption className="unseen">Rules that differ</caption>
-      <TableHead columns={['Topic', 'Multi-Paxos', 'Raft']} />
-      <tbody role="rowgroup">
-        {PROTOCOL_DIFFERENCES.map((topic) => (
-          <Row key={topic.name} topic={topic} measured={measured?.[topic.name]} />
-        ))}
-      </tbody>
-    </table>
-  );
-}
-
-function Row({ topic, measured }: { readonly topic: ProtocolDifference; readonly measured: ProtocolDifferenceMetric | undefined }) {
-  return (
-    <tr role="row" data-topic={topic.name}>
+    <tr role="row" data-topic={name}>
       <th scope="row" role="rowheader">
         {topic.title}
       </th>

@@ -9,9 +9,11 @@ import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.
 import type { World } from '../../../core/sim/world.ts';
 import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import { measureProtocolDifferences } from './topic-measurements.ts';
-import { PROTOCOL_DIFFERENCES } from './comparison-topics.ts';
+import { PROTOCOL_DIFFERENCES, type ProtocolDifferenceName } from './comparison-topics.ts';
 import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
+
+const NAMES = Object.keys(PROTOCOL_DIFFERENCES) as ProtocolDifferenceName[];
 
 function measured(world: World<MultiPaxos>, records: readonly EventRecord<MultiPaxos>[]) {
   const counters = makeRunCounters();
@@ -76,12 +78,11 @@ describe('Rules that differ', () => {
     const world = makePaxosWorld({ config: DEFAULT_CONFIG });
     const m = measured(world, []);
     // Only the "disk" row has a value, because each disk starts with a record that identifies its node.
-    for (const { name } of PROTOCOL_DIFFERENCES) expect([name, m[name].figure]).toEqual([name, name === 'disk' ? '5 records' : null]);
-    for (const { name } of PROTOCOL_DIFFERENCES) expect(m[name].explanation).toMatch(/[.]$/);
+    for (const name of NAMES) expect([name, m[name].figure]).toEqual([name, name === 'disk' ? '5 records' : null]);
+    for (const name of NAMES) expect(m[name].explanation).toMatch(/[.]$/);
   });
 
   it('has a source for every row', () => {
-    expect(new Set(PROTOCOL_DIFFERENCES.map((t) => t.name)).size).toBe(PROTOCOL_DIFFERENCES.length);
-    for (const t of PROTOCOL_DIFFERENCES) expect(t.source).toMatch(/^(§\d|figure 2)/);
+    for (const t of Object.values(PROTOCOL_DIFFERENCES)) expect(t.source).toMatch(/^(§\d|figure 2)/);
   });
 });

@@ -18,6 +18,8 @@ export interface ProtocolDifferenceMetric {
 type MeasuredFrame = Pick<Frame, 'config' | 'counters' | 'nodes'>;
 
 const observed = (figure: string, explanation = ''): ProtocolDifferenceMetric => ({ figure, explanation });
+const observedCount = (count: number | undefined, noun: string, explanation: string): ProtocolDifferenceMetric | null =>
+  count === undefined || count === 0 ? null : observed(pluralize(count, noun), explanation);
 const notObserved = (explanation: string): ProtocolDifferenceMetric => ({ figure: null, explanation });
 
 const NO_ELECTION = 'No leader has been elected yet. Play the run.';
@@ -33,12 +35,16 @@ export function measureProtocolDifferences(frame: MeasuredFrame): Readonly<Recor
     who: election(measureEligibility),
     carries: election(measurePromises),
     repair: election(measureRepair),
-    holes: measureHoles(c),
-    chosen: measureReproposals(c),
+    holes:
+      observedCount(c.beside?.aboveHole, 'slot', 'chosen while a lower slot was still open.') ??
+      notObserved('Send two commands at once, pause, and drop the Accepts of the first (D).'),
+    chosen:
+      observedCount(c.beside?.adopted, 'slot', 'proposed again in a later leader’s ballot.') ??
+      notObserved('No leader has taken over with open slots. Crash the leader while commands are in flight (X).'),
     'no-op':
       c.elections === 0 ? notObserved(NO_ELECTION) : observed(pluralize(c.noops, 'no-op'), `in ${pluralize(c.elections, 'election')}.`),
     follower: measureCatchUp(c),
-    snapshots: measureCheckpoints(frame),
+    snapshots: observedCount(c.beside?.checkpoints, 'checkpoint', 'saved on the nodes’ disks.') ?? explainNoCheckpoints(frame),
     members:
       typeof c.pauseMicros === 'number'
         ? observed(c.pauseMicros === 0 ? 'no pause' : `${formatDuration(c.pauseMicros)} pause`, 'for commands, at the last change.')
@@ -94,18 +100,6 @@ const measureRepair = (t: LastElectionStats): ProtocolDifferenceMetric =>
     `proposed by n${t.node} when it took over; ${pluralize(t.fetched, 'entry', 'entries')} fetched.`,
   );
 
-function measureHoles({ beside }: Frame['counters']): ProtocolDifferenceMetric {
-  const above = beside?.aboveHole ?? 0;
-  if (above > 0) return observed(pluralize(above, 'slot'), 'chosen while a lower slot was still open.');
-  return notObserved('Send two commands at once, pause, and drop the Accepts of the first (D).');
-}
-
-function measureReproposals({ beside }: Frame['counters']): ProtocolDifferenceMetric {
-  const adopted = beside?.adopted ?? 0;
-  if (adopted > 0) return observed(pluralize(adopted, 'slot'), 'proposed again in a later leader’s ballot.');
-  return notObserved('No leader has taken over with open slots. Crash the leader while commands are in flight (X).');
-}
-
 function measureCatchUp({ beside }: Frame['counters']): ProtocolDifferenceMetric {
   const { copied = 0, copiedBytes = 0, checkpointsSent = 0, checkpointsSentBytes = 0 } = beside ?? {};
   if (copied + checkpointsSent === 0)
@@ -116,9 +110,7 @@ function measureCatchUp({ beside }: Frame['counters']): ProtocolDifferenceMetric
   );
 }
 
-function measureCheckpoints({ config, counters: { beside } }: MeasuredFrame): ProtocolDifferenceMetric {
-  const taken = beside?.checkpoints ?? 0;
-  if (taken > 0) return observed(pluralize(taken, 'checkpoint'), 'saved on the nodes’ disks.');
+function explainNoCheckpoints({ config }: MeasuredFrame): ProtocolDifferenceMetric {
   return notObserved(
     config.checkpointEvery === 0
       ? 'Checkpoints are turned off in this run (Cluster).'
@@ -126,22 +118,20 @@ function measureCheckpoints({ config, counters: { beside } }: MeasuredFrame): Pr
   );
 }
 
-const READ_MODE_LABELS: readonly (readonly [ReadMode, string])[] = [
-  ['log', 'through the log'],
-  ['quorum', 'by a round of heartbeats'],
-  ['leader-lease', 'by the leader’s lease'],
-  ['follower-lease', 'by a follower’s lease'],
-  ['stale', 'stale'],
-];
+const READ_MODE_LABELS: Readonly<Record<ReadMode, string>> = {
+  log: 'through the log',
+  quorum: 'by a round of heartbeats',
+  'leader-lease': 'by the leader’s lease',
+  'follower-lease': 'by a follower’s lease',
+  stale: 'stale',
+};
 
 function measureReads({ beside }: Frame['counters']): ProtocolDifferenceMetric {
-  const usedModes = READ_MODE_LABELS.flatMap(([mode, how]) => {
-    const n = beside?.reads[mode] ?? 0;
-    return n === 0 ? [] : [{ n, text: `${formatInteger(n)} ${how}` }];
-  });
-  if (usedModes.length === 0) return notObserved('There have been no reads. Enable reads and choose a read mode (Clients).');
-  const total = usedModes.reduce((sum, w) => sum + w.n, 0);
-  return observed(pluralize(total, 'read'), `${usedModes.map((w) => w.text).join(', ')}.`);
+  const countOf = (mode: ReadMode): number => beside?.reads[mode] ?? 0;
+  const modes = (Object.keys(READ_MODE_LABELS) as ReadMode[]).filter((mode) => countOf(mode) > 0);
+  if (modes.length === 0) return notObserved('There have been no reads. Enable reads and choose a read mode (Clients).');
+  const total = modes.reduce((sum, mode) => sum + countOf(mode), 0);
+  return observed(pluralize(total, 'read'), `${modes.map((m) => `${formatInteger(countOf(m))} ${READ_MODE_LABELS[m]}`).join(', ')}.`);
 }
 
 function measureDisk({ config, nodes }: MeasuredFrame): ProtocolDifferenceMetric {

@@ -80,63 +80,62 @@ export const SATURATING_WORKLOAD: Partial<WorldConfig> = { clients: 16, thinkMic
 export interface SweepPreset {
   readonly id: 'churn' | 'sync' | 'window' | 'nodes' | 'group';
   readonly title: string;
-  /** Subtitle of the sweep preset. */
-  readonly asks: (t: ProtocolUiStrings) => string;
-  /** Description shown until the sweep has results. */
-  readonly says: (t: ProtocolUiStrings, help: ProtocolHelp) => string;
+  readonly subtitle: (t: ProtocolUiStrings) => string;
+  /** Shown until the sweep has results. */
+  readonly description: (t: ProtocolUiStrings, help: ProtocolHelp) => string;
   readonly field: ConfigFieldName;
   readonly busy: boolean;
   /** Settings that override the current run's configuration. */
-  readonly also: Partial<WorldConfig>;
+  readonly overrides: Partial<WorldConfig>;
 }
 
 export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'churn',
     title: 'Election timeout',
-    asks: () => 'The cost of a timeout that is too short',
-    says: (_, help) =>
+    subtitle: () => 'The cost of a timeout that is too short',
+    description: (_, help) =>
       `If the timeout is too short for the network, followers can suspect a working leader. Throughput then falls, and ${help.churnCost}.`,
     field: 'electionTimeoutMicros',
     busy: false,
-    also: { election: 'eager', preVote: false },
+    overrides: { election: 'eager', preVote: false },
   },
   {
     id: 'sync',
     title: 'fsync latency',
-    asks: () => 'The cost of a slower disk',
-    says: (t) => `Every ${t.records.vote} waits for fsync. How does a slower disk affect latency and throughput?`,
+    subtitle: () => 'The cost of a slower disk',
+    description: (t) => `Every ${t.records.vote} waits for fsync. How does a slower disk affect latency and throughput?`,
     field: 'syncMicros',
     busy: true,
-    also: {},
+    overrides: {},
   },
   {
     id: 'window',
     title: 'Window',
-    asks: (t) => `The effect of more ${t.entries} in flight`,
-    says: (t) => `With more ${t.entries} in flight, fewer requests wait at the leader. At which window does throughput stop rising?`,
+    subtitle: (t) => `The effect of more ${t.entries} in flight`,
+    description: (t) => `With more ${t.entries} in flight, fewer requests wait at the leader. At which window does throughput stop rising?`,
     field: 'window',
     busy: true,
-    also: {},
+    overrides: {},
   },
   {
     id: 'nodes',
     title: 'Nodes',
-    asks: () => 'The cost of each additional node',
-    says: () => 'Each node adds two messages per command. Does it also add latency?',
+    subtitle: () => 'The cost of each additional node',
+    description: () => 'Each node adds two messages per command. Does it also add latency?',
     field: 'nodes',
     busy: true,
-    also: {},
+    overrides: {},
   },
   {
     id: 'group',
     title: 'Group commit',
-    asks: () => 'One fsync per record, or one per group',
-    says: () =>
+    subtitle: () => 'One fsync per record, or one per group',
+    description: () =>
       'Compares one fsync per record with one fsync per group, on a spinning disk and a fast network. Two unsafe policies show the data that a crash would lose.',
     field: 'syncPolicy',
     busy: true,
-    also: { syncMicros: 8_000, battery: false, delayMicros: 1_000, jitterMicros: 0 },
+    overrides: { syncMicros: 8_000, battery: false, delayMicros: 1_000, jitterMicros: 0 },
   },
 ];
 
@@ -170,14 +169,8 @@ export function parseSweepUrlHash(params: FragmentParams): Result<ParameterSweep
   if (!Number.isInteger(seeds) || seeds < min || seeds > max) return invalidUrlParamError(params, 'seeds', `${min} to ${max}`);
   const base = parseLinkSettings(params, defaultConfigOf);
   if (!base.ok) return base;
-  return ok({
-    base: base.value,
-    field,
-    values: values.value,
-    warmUpMicros: warmUp.value,
-    spanMicros: span.value,
-    ...(seeds > 1 && { seeds }),
-  });
+  const times = { warmUpMicros: warmUp.value, spanMicros: span.value };
+  return ok({ base: base.value, field, values: values.value, ...times, ...(seeds > 1 && { seeds }) });
 }
 
 function readTime(params: FragmentParams, name: string, { min, max }: { readonly min: number; readonly max: number }): Result<number> {

@@ -6,13 +6,16 @@ import { configWithSetting, type SettingValue, type ParameterSweep, type SweepPo
 import { SATURATING_WORKLOAD, defaultSweepValues, parseSweepUrlHash, type SweepPreset } from '../model/sweep-options.ts';
 import type { SweepUpdate } from '../job/sweep.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
-import { openNewCluster, type OpenRunResult } from '../../../ui/state/run-files.ts';
+import { openNewCluster } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { MIN_SEEDS } from '../../../core/metrics/seed-statistics.ts';
 import { scopeToRun } from '../../../ui/state/run-scope.ts';
 import { changedConfigFields } from '../../../core/scenario/config-change.ts';
+import { configFieldLabel } from '../../../core/narration/describe-input.ts';
+import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { formatSweepValue } from '../ui/values.ts';
 import { makeMeasurementLinkHandler } from './measurement-links.ts';
 
 /** Sweep options, applied on top of the open run's settings. */
@@ -23,7 +26,7 @@ export interface SweepRequest {
   /** Whether to replace the run's clients with a workload that keeps the cluster busy. */
   readonly busy: boolean;
   /** Overrides of the run's other settings. */
-  readonly also: Partial<WorldConfig>;
+  readonly overrides: Partial<WorldConfig>;
   readonly warmUpMicros: Micros;
   readonly spanMicros: Micros;
   readonly seeds: number;
@@ -35,31 +38,29 @@ export interface SweepResult {
   readonly points: readonly SweepPoint[];
 }
 
-export interface SweepState {
-  readonly request: SweepRequest;
-  readonly stage: 'idle' | 'working' | 'done' | 'stopped' | 'failed';
-  readonly now: SweepResult | null;
-  /** Previous sweep of the same setting, shown for comparison. */
-  readonly before: SweepResult | null;
-  /** Progress of the value being measured. */
-  readonly progress: { readonly value: SettingValue; readonly at: Micros; readonly end: Micros } | null;
-  /** Error message if the sweep failed. */
-  readonly error: string;
-  /** Value highlighted in all charts. */
-  readonly highlighted: SettingValue | null;
-}
-
 export const DEFAULT_SWEEP_REQUEST: SweepRequest = {
   field: 'electionTimeoutMicros',
   values: null,
   busy: false,
-  also: { election: 'eager' },
+  overrides: { election: 'eager' },
   warmUpMicros: 2_000_000,
   spanMicros: 4_000_000,
   seeds: MIN_SEEDS,
 };
 
-const NO_RESULTS = { stage: 'idle', now: null, before: null, progress: null, error: '', highlighted: null } as const;
+const NO_RESULTS = {
+  stage: 'idle' as 'idle' | 'working' | 'done' | 'stopped' | 'failed',
+  now: null as SweepResult | null,
+  /** Previous sweep of the same setting, shown for comparison. */
+  before: null as SweepResult | null,
+  /** Progress of the value being measured. */
+  progress: null as Extract<SweepUpdate, { type: 'progress' }> | null,
+  /** Error message if the sweep failed. */
+  error: '',
+  /** Value highlighted in all charts. */
+  highlighted: null as SettingValue | null,
+};
+type SweepState = Readonly<typeof NO_RESULTS & { request: SweepRequest }>;
 
 export const useSweepStore = create<SweepState>()(() => ({ request: DEFAULT_SWEEP_REQUEST, ...NO_RESULTS }));
 
@@ -68,13 +69,17 @@ export function updateSweepRequest(change: Partial<SweepRequest>): void {
 }
 
 /** Applies a preset to the sweep request, keeping the warm-up and measurement durations. */
-export const applySweepPreset = ({ field, busy, also }: SweepPreset): void => updateSweepRequest({ field, values: null, busy, also });
+export const applySweepPreset = ({ field, busy, overrides }: SweepPreset): void =>
+  updateSweepRequest({ field, values: null, busy, overrides });
 
 export const highlightSweepValue = (highlighted: SettingValue | null): void => useSweepStore.setState({ highlighted });
 
-export function buildSweep({ field, values, busy, also, warmUpMicros, spanMicros, seeds }: SweepRequest, run: WorldConfig): ParameterSweep {
+export function buildSweep(
+  { field, values, busy, overrides, warmUpMicros, spanMicros, seeds }: SweepRequest,
+  run: WorldConfig,
+): ParameterSweep {
   const engine = isFrozenEngine(run.engine) ? ENGINE_VERSION : run.engine;
-  const base = { ...run, engine, ...(busy ? SATURATING_WORKLOAD : {}), ...also };
+  const base = { ...run, engine, ...(busy ? SATURATING_WORKLOAD : {}), ...overrides };
   return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros, seeds };
 }
 
@@ -88,12 +93,10 @@ const runScope = scopeToRun(() => {
 /** Starts a sweep and cancels any sweep in progress. The previous result is kept if it varied the same setting. */
 export function startSweep(sweep: ParameterSweep): void {
   useSweepStore.setState(({ now, before }) => ({
+    ...NO_RESULTS,
     stage: 'working',
     now: { sweep, points: [] },
     before: [now, before].find((m) => m !== null && m.points.length > 1 && m.sweep.field === sweep.field) ?? null,
-    progress: null,
-    error: '',
-    highlighted: null,
   }));
   void slot.run(async ({ signal }) => {
     await runJob('sweep', sweep, { signal, onProgress: applyUpdate });
@@ -109,9 +112,13 @@ export function stopSweep(): void {
   useSweepStore.setState({ stage: 'stopped', progress: null });
 }
 
-/** Opens a measured point as a run, positioned at the end of the warm-up. The sweep stays, so that other points can be opened. */
-export function openSweepPoint({ base, field }: ParameterSweep, point: SweepPoint, title: string): Promise<OpenRunResult> {
-  return runScope.keepDuring(() => openNewCluster(title, configWithSetting(base, field, point.value), point.warmUpMicros, base.engine));
+/** Opens a measured value as a run, positioned at the end of the warm-up. The sweep stays, so that other values can be opened. */
+export function openSweepValue(value: SettingValue): void {
+  const { sweep, points } = useSweepStore.getState().now!;
+  const { base, field } = sweep;
+  const { warmUpMicros } = points.find((p) => p.value === value)!;
+  const title = `${configFieldLabel(field, protocolUiTextsOf(base))} ${formatSweepValue(field, value)}`;
+  void runScope.keepDuring(() => openNewCluster(title, configWithSetting(base, field, value), warmUpMicros, base.engine));
 }
 
 export const clearPreviousSweep = (): void => useSweepStore.setState({ before: null });
@@ -131,18 +138,11 @@ function notifyIfDialogClosed(tone: 'info' | 'error', title: string, text: strin
   showNotice({ id: 'measured', tone, title, text, action: { label: 'Show', run: () => openDialog('measure') } });
 }
 
-/** Returns the settings of the open run, on which sweeps are based. */
-export const useRunConfig = (): WorldConfig | null => useRunState((s) => s.frame?.config ?? null);
-
 export const openSweepLink = makeMeasurementLinkHandler(parseSweepUrlHash, (sweep) => {
   const { base, ...options } = sweep;
   const run = useRunState.getState().frame?.config ?? DEFAULT_CONFIG;
-  updateSweepRequest({
-    seeds: 1,
-    ...options,
-    busy: false,
-    also: Object.fromEntries(changedConfigFields(run, base).map((name) => [name, base[name]])),
-  });
+  const overrides = Object.fromEntries(changedConfigFields(run, base).map((name) => [name, base[name]]));
+  updateSweepRequest({ seeds: 1, ...options, busy: false, overrides });
   startSweep(sweep);
   openDialog('measure');
 });

@@ -2,11 +2,11 @@
 import { formatDuration } from '../../../base/index.ts';
 import { useRef, useState } from 'react';
 import { ChartSpline, Square } from 'lucide-react';
-import { CONFIG_FIELDS, type ConfigFieldName, type WorldConfig } from '../../../core/sim/index.ts';
-import type { SettingValue } from '../model/sweep.ts';
+import { CONFIG_FIELDS, type WorldConfig, type ConfigFieldName } from '../../../core/sim/index.ts';
 import { SWEEP_PRESETS, type SweepPreset } from '../model/sweep-options.ts';
 import * as sweepStore from '../state/sweep-store.ts';
-import { useSweepStore, useRunConfig, type SweepResult, type SweepState } from '../state/sweep-store.ts';
+import { useSweepStore, type SweepResult } from '../state/sweep-store.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { describeSetting, formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
@@ -20,29 +20,23 @@ import { SweepTable } from './SweepTable.tsx';
 import { MeasureForm } from './MeasureForm.tsx';
 import { SweepChart } from './SweepChart.tsx';
 import { formatSweepValue } from './values.ts';
-import './measure.css';
 import { SEED_RULE_TEXT } from '../../../core/metrics/seed-statistics.ts';
+import './measure.css';
 
 export function MeasureDialog() {
-  const run = useRunConfig();
-  if (run === null) return <Dialog title="Measure" text="The cluster is still starting. Open this dialog again in a moment." />;
-  return <MeasureDialogContent run={run} />;
-}
-
-function MeasureDialogContent({ run }: { readonly run: WorldConfig }) {
-  const state = useSweepStore();
+  const run = useRunState((s) => s.frame?.config);
+  const { stage, now, before } = useSweepStore();
   const [valid, setValid] = useState(true);
-  const { request, stage } = state;
-  const sweep = sweepStore.buildSweep(request, run);
-  const working = stage === 'working';
   const results = useRef<HTMLDivElement>(null);
+  if (run === undefined) return <Dialog title="Measure" text="The cluster is still starting. Open this dialog again in a moment." />;
+  const working = stage === 'working';
   const start = (): void => {
     sweepStore.startSweep(sweepStore.buildSweep(useSweepStore.getState().request, run));
     // On narrow screens the results are below the form, so scroll them into view.
     if (matchMedia('(max-width: 60rem)').matches) results.current?.scrollIntoView({ block: 'start' });
   };
-  const question = (q: SweepPreset): void => {
-    sweepStore.applySweepPreset(q);
+  const startPreset = (preset: SweepPreset): void => {
+    sweepStore.applySweepPreset(preset);
     setValid(true);
     start();
   };
@@ -52,7 +46,7 @@ function MeasureDialogContent({ run }: { readonly run: WorldConfig }) {
       width="full"
       actions={
         <>
-          <SweepProgressBar state={state} />
+          <SweepProgressBar />
           {/* A single button both starts and stops, so that it keeps focus. */}
           <Button
             variant={working ? 'plain' : 'primary'}
@@ -66,9 +60,9 @@ function MeasureDialogContent({ run }: { readonly run: WorldConfig }) {
       }
     >
       <div className="measure">
-        <MeasureForm ask={request} run={run} sweep={sweep} busy={working} onQuestion={question} onValidityChange={setValid} />
+        <MeasureForm run={run} onPreset={startPreset} onValidityChange={setValid} />
         <div ref={results} className="measure-results">
-          {state.now === null ? <NoResults /> : <Results state={state} now={state.now} />}
+          {now === null ? <NoResults /> : <Results now={now} before={before} />}
         </div>
       </div>
     </Dialog>
@@ -83,53 +77,31 @@ const NoResults = () => (
   />
 );
 
-function Results({ state, now }: { readonly state: SweepState; readonly now: SweepResult }) {
-  const { before, highlighted: looked } = state;
-  const { field } = now.sweep;
-  const formatSweptValue = (value: SettingValue): string => formatSweepValue(field, value);
-  const open = (value: SettingValue): void => {
-    const point = now.points.find((p) => p.value === value);
-    if (point !== undefined)
-      void sweepStore.openSweepPoint(
-        now.sweep,
-        point,
-        `${configFieldLabel(field, protocolUiTextsOf(now.sweep.base))} ${formatSweptValue(value)}`,
-      );
-  };
+function Results({ now, before }: { readonly now: SweepResult; readonly before: SweepResult | null }) {
   const values = [...now.sweep.values, ...(before?.points.map((p) => p.value) ?? [])];
   return (
     <>
       <ResultsSummary now={now} before={before} />
       <div className="measure-charts">
         {buildSweepCharts(now, before).map((chart) => (
-          <SweepChart
-            key={chart.id}
-            chart={chart}
-            field={field}
-            values={values}
-            highlightedValue={looked}
-            onHighlight={sweepStore.highlightSweepValue}
-            onOpen={open}
-          />
+          <SweepChart key={chart.id} chart={chart} field={now.sweep.field} values={values} />
         ))}
       </div>
-      {now.points.length > 0 && <SweepTable measured={now} highlightedValue={looked} onOpen={open} />}
+      {now.points.length > 0 && <SweepTable measured={now} />}
     </>
   );
 }
 
 function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly before: SweepResult | null }) {
   const { field, base, spanMicros, seeds = 1 } = now.sweep;
-  const question = SWEEP_PRESETS.find((q) => q.field === field);
+  const t = protocolUiTextsOf(base);
+  const preset = SWEEP_PRESETS.find((p) => p.field === field);
+  const description = preset?.description(t, protocolHelpOf(base)) ?? describeSetting(field, base.protocol);
   const findings = summarizeSweep(now, (value) => formatSweepValue(field, value));
   return (
     <div className="measure-lead">
-      <h3>{configFieldLabel(field, protocolUiTextsOf(base))}</h3>
-      <p>
-        {findings === ''
-          ? (question?.says(protocolUiTextsOf(base), protocolHelpOf(base)) ?? describeSetting(field, base.protocol))
-          : findings}
-      </p>
+      <h3>{configFieldLabel(field, t)}</h3>
+      <p>{findings === '' ? description : findings}</p>
       <p className="kit-sentence">
         {describeSettings(base, field)} {formatDuration(spanMicros)} per run. Click a point to open its run with the first seed.
       </p>
@@ -151,16 +123,7 @@ function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly b
 }
 
 const SUMMARY_FIELDS_IF_SET: readonly ConfigFieldName[] = ['protocol', 'regions'];
-const SUMMARY_FIELDS: readonly ConfigFieldName[] = [
-  'nodes',
-  'delayMicros',
-  'syncMicros',
-  'syncPolicy',
-  'clients',
-  'thinkMicros',
-  'window',
-  'lossPpm',
-];
+const SUMMARY_FIELDS = ['nodes', 'delayMicros', 'syncMicros', 'syncPolicy', 'clients', 'thinkMicros', 'window', 'lossPpm'] as const;
 
 /** Lists the most important settings, except the swept one. */
 const describeSettings = (base: WorldConfig, varied: ConfigFieldName): string =>
@@ -178,7 +141,8 @@ function describeDifference(then: WorldConfig, now: WorldConfig, varied: ConfigF
 }
 
 /** The progress bar updates continuously; screen readers get one announcement per value. */
-function SweepProgressBar({ state: { stage, now, progress, error } }: { readonly state: SweepState }) {
+function SweepProgressBar() {
+  const { stage, now, progress, error } = useSweepStore();
   if (stage === 'idle' || now === null) return <div className="measure-state" />;
   const total = now.sweep.values.length;
   const ready = now.points.length;

@@ -10,15 +10,23 @@ import { useElementMetrics } from '../../../ui/kit/observe-size.ts';
 import { formatInteger } from '../../../base/index.ts';
 import { describeSweepChart, type SweepChartData, type SweepChartPoint } from './sweep-charts.ts';
 import { formatSweepValue, displayUnitOf, serializeSweepValue } from './values.ts';
+import { highlightSweepValue, openSweepValue, useSweepStore } from '../state/sweep-store.ts';
 import { boxesOverlap, type TextBox } from '../../../core/view/drawing/text-width.ts';
 
-export interface SweepChartProps {
+interface SweepChartProps {
   readonly chart: SweepChartData;
   readonly field: ConfigFieldName;
   readonly values: readonly SettingValue[];
-  readonly highlightedValue: SettingValue | null;
-  readonly onHighlight: (value: SettingValue | null) => void;
-  readonly onOpen: (value: SettingValue) => void;
+}
+
+/** A chart with its size and scales. */
+interface Plot {
+  readonly chart: SweepChartData;
+  readonly xAxis: ChartXAxis;
+  readonly yAxis: ChartYAxis;
+  readonly frame: ChartDimensions;
+  /** Font size of the chart, in pixels. */
+  readonly em: number;
 }
 
 /** `HEIGHT` is in rem. The margins and character width are in em of the chart's font. */
@@ -27,47 +35,37 @@ const MARGINS = { left: 4.6, right: 1.1, top: 1.1, bottom: 1.8 } as const;
 const CHAR_WIDTH = 0.6;
 
 export function SweepChart(props: SweepChartProps) {
-  const { chart, highlightedValue } = props;
+  const { chart } = props;
+  const highlighted = useSweepStore((s) => s.highlighted);
   const box = useRef<HTMLDivElement>(null);
   const { width, rem, em } = useElementMetrics(box);
-  const at = highlightedValue === null ? undefined : chart.measured.find(([value]) => value === highlightedValue);
+  const { left, right, top, bottom } = MARGINS;
+  const frame = { width, height: HEIGHT * rem, left: left * em, right: right * em, top: top * em, bottom: bottom * em };
+  const highlightedY = (points: readonly SweepChartPoint[] | null) => points?.find(([value]) => value === highlighted)?.[1];
+  const [y, model = null] = [highlightedY(chart.measured), highlightedY(chart.model)];
   return (
     <figure className="sweep">
       <figcaption className="sweep-head">
         <b>{chart.title}</b>
-        {at !== undefined && <ValueReadout chart={chart} at={at} />}
+        {y !== undefined && (
+          <span className="sweep-reading mono">
+            {y === null ? 'no value' : chart.format(y)}
+            {model !== null && <small> model {chart.format(model)}</small>}
+          </span>
+        )}
       </figcaption>
       <div ref={box} className="sweep-box">
-        {width > 0 && <ChartSvg {...props} frame={frameOf(width, rem, em)} em={em} />}
+        {width > 0 && <ChartSvg {...props} frame={frame} em={em} />}
       </div>
     </figure>
   );
 }
 
-function frameOf(width: number, rem: number, em: number): ChartDimensions {
-  const { left, right, top, bottom } = MARGINS;
-  return { width, height: HEIGHT * rem, left: left * em, right: right * em, top: top * em, bottom: bottom * em };
-}
-
-function ValueReadout({ chart, at: [value, y] }: { readonly chart: SweepChartData; readonly at: SweepChartPoint }) {
-  const model = chart.model?.find(([v]) => v === value)?.[1] ?? null;
-  return (
-    <span className="sweep-reading mono">
-      {y === null ? 'no value' : chart.format(y)}
-      {model !== null && <small> model {chart.format(model)}</small>}
-    </span>
-  );
-}
-
-interface ChartSvgProps extends SweepChartProps {
-  readonly frame: ChartDimensions;
-  readonly em: number;
-}
-
-function ChartSvg({ chart, field, values, highlightedValue, onHighlight, onOpen, frame, em }: ChartSvgProps) {
+function ChartSvg({ chart, field, values, frame, em }: SweepChartProps & Pick<Plot, 'frame' | 'em'>) {
+  const highlighted = useSweepStore((s) => s.highlighted);
   const xAxis = makeSweepXAxis(values, frame, (v) => (serializeSweepValue(field, v).length + 2) * CHAR_WIDTH * em);
-  const yOf = makeYAxis(allYValues(chart), frame, chart.cap);
-  const highlightX = highlightedValue === null ? null : xAxis.x(highlightedValue);
+  const plot = { chart, xAxis, yAxis: makeYAxis(allYValues(chart), frame, chart.cap), frame, em };
+  const highlightX = highlighted === null ? null : xAxis.x(highlighted);
   const floor = frame.height - frame.bottom;
   const find = (event: MouseEvent<SVGSVGElement>): SettingValue | null => {
     const place = event.clientX - event.currentTarget.getBoundingClientRect().left;
@@ -81,17 +79,23 @@ function ChartSvg({ chart, field, values, highlightedValue, onHighlight, onOpen,
       height={frame.height}
       role="img"
       aria-label={describeSweepChart(chart, (v) => formatSweepValue(field, v))}
-      onPointerMove={(e) => onHighlight(find(e))}
-      onPointerLeave={() => onHighlight(null)}
+      onPointerMove={(e) => highlightSweepValue(find(e))}
+      onPointerLeave={() => highlightSweepValue(null)}
       onClick={(e) => {
         const value = find(e);
-        if (value !== null) onOpen(value);
+        if (value !== null) openSweepValue(value);
       }}
     >
-      <Axes chart={chart} field={field} xAxis={xAxis} yAxis={yOf} frame={frame} em={em} />
+      <Axes {...plot} field={field} />
       {highlightX !== null && <line className="sweep-looked" x1={highlightX} x2={highlightX} y1={frame.top} y2={floor} />}
-      <SweepLines chart={chart} xAxis={xAxis} yAxis={yOf} highlightedValue={highlightedValue} em={em} />
-      <SweepLineLabels chart={chart} xAxis={xAxis} yAxis={yOf} frame={frame} em={em} />
+      <SweepLines {...plot} />
+      <g aria-hidden>
+        {placeLineLabels(plot).map(({ of, text, x, y, anchor }) => (
+          <text key={of} className="sweep-label" data-of={of} x={x} y={y} textAnchor={anchor}>
+            {text}
+          </text>
+        ))}
+      </g>
     </svg>
   );
 }
@@ -101,7 +105,7 @@ const allYValues = ({ measured, ranges, model, before, reference }: SweepChartDa
   ...ranges.map(([, , max]) => max),
 ];
 
-function Axes({ chart, field, xAxis, yAxis: { y, ticks }, frame, em }: ScaledChartProps & Pick<ChartSvgProps, 'field' | 'frame'>) {
+function Axes({ chart, field, xAxis, yAxis: { y, ticks }, frame, em }: Plot & Pick<SweepChartProps, 'field'>) {
   const floor = frame.height - frame.bottom;
   const { unit } = displayUnitOf(field);
   return (
@@ -128,18 +132,9 @@ function Axes({ chart, field, xAxis, yAxis: { y, ticks }, frame, em }: ScaledCha
   );
 }
 
-interface ScaledChartProps {
-  readonly chart: SweepChartData;
-  readonly xAxis: ChartXAxis;
-  readonly yAxis: ChartYAxis;
-  /** Font size of the chart, in pixels. */
-  readonly em: number;
-}
-
-type LinesProps = ScaledChartProps & { readonly highlightedValue: SettingValue | null };
-
-/** Lines, points and line labels of a sweep chart. A value above the axis cap is drawn as an arrow, with its number if there is room. */
-function SweepLines({ chart, xAxis, yAxis, em, highlightedValue }: LinesProps) {
+/** A value above the axis cap is drawn as an arrow, with its number if there is room. */
+function SweepLines(plot: Plot) {
+  const { chart, xAxis, yAxis, em } = plot;
   const { x, kind } = xAxis;
   const { measured, model, before, reference } = chart;
   const path = line<SweepChartPoint>()
@@ -155,7 +150,7 @@ function SweepLines({ chart, xAxis, yAxis, em, highlightedValue }: LinesProps) {
       <path className="sweep-line" data-of="measured" d={d(measured)} />
       <path className="sweep-range" d={rangeBars(chart.ranges, x, yAxis, em)} />
       {kind === 'names' && <path className="sweep-dash" d={dashes(model ?? [], x, yAxis, em)} />}
-      <Points chart={chart} xAxis={xAxis} yAxis={yAxis} em={em} highlightedValue={highlightedValue} />
+      <Points {...plot} />
     </g>
   );
 }
@@ -181,11 +176,12 @@ const RADIUS = 0.32;
 const HIGHLIGHT_RADIUS = 0.5;
 const ARROW_LABEL_WIDTH = 3;
 
-function Points({ chart, xAxis: { x }, yAxis, em, highlightedValue }: LinesProps) {
+function Points({ chart, xAxis: { x }, yAxis, em }: Plot) {
+  const highlighted = useSweepStore((s) => s.highlighted);
   let lastLabelX = Number.NEGATIVE_INFINITY;
   return chart.measured.map(([value, v]) => {
     if (v === null) return null;
-    const r = (value === highlightedValue ? HIGHLIGHT_RADIUS : RADIUS) * em;
+    const r = (value === highlighted ? HIGHLIGHT_RADIUS : RADIUS) * em;
     const place = { x: x(value), y: clampedY(yAxis, v), r };
     if (yAxis.cap === null || v <= yAxis.cap) return <circle key={value} className="sweep-point" cx={place.x} cy={place.y} r={r} />;
     const showLabel = place.x - lastLabelX >= ARROW_LABEL_WIDTH * em;
@@ -201,18 +197,6 @@ function Arrow({ x, y, r, text, em }: Readonly<Record<'x' | 'y' | 'r' | 'em', nu
       <text className="sweep-tick" x={x} y={y + 1.7 * em} textAnchor="middle">
         {text}
       </text>
-    </g>
-  );
-}
-
-function SweepLineLabels({ chart, xAxis, yAxis, frame, em }: ScaledChartProps & { readonly frame: ChartDimensions }) {
-  return (
-    <g aria-hidden>
-      {placeLineLabels(chart, xAxis, yAxis, frame, em).map(({ of, text, x, y, anchor }) => (
-        <text key={of} className="sweep-label" data-of={of} x={x} y={y} textAnchor={anchor}>
-          {text}
-        </text>
-      ))}
     </g>
   );
 }
@@ -233,15 +217,9 @@ const LABEL_CHAR_WIDTH = 0.56;
 
 type Point = readonly [x: number, y: number];
 
-export function placeLineLabels(
-  chart: SweepChartData,
-  xAxis: ChartXAxis,
-  yAxis: ChartYAxis,
-  frame: ChartDimensions,
-  em: number,
-): readonly ChartLineLabel[] {
+export function placeLineLabels({ chart, xAxis, yAxis, frame, em }: Plot): readonly ChartLineLabel[] {
   const pointsOf = (places: readonly SweepChartPoint[] | null | undefined): readonly Point[] =>
-    (places ?? []).flatMap(([value, y]) => (y === null ? [] : [[xAxis.x(value), yAxis.y(Math.min(y, yAxis.cap ?? Infinity))] as const]));
+    (places ?? []).flatMap(([value, y]) => (y === null ? [] : [[xAxis.x(value), clampedY(yAxis, y)] as const]));
   const lines = [chart.measured, chart.model, chart.before, chart.reference?.places].map(pointsOf);
   const taken: (ChartLineLabel & { readonly box: TextBox })[] = [];
   const add = (of: ChartLineLabel['of'], text: string, points: readonly Point[], end: 'first' | 'last'): void => {

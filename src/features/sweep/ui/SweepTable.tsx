@@ -5,9 +5,9 @@ import { describeHowToRemeasure } from '../model/measurement-link.ts';
 import { formatSweepUrlHash } from '../model/sweep-options.ts';
 import { copyMeasurementLink } from '../state/measurement-links.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
-import { highlightSweepValue, type SweepResult } from '../state/sweep-store.ts';
+import { highlightSweepValue, openSweepValue, useSweepStore, type SweepResult } from '../state/sweep-store.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
-import type { SettingValue, SweepPoint } from '../model/sweep.ts';
+import type { SweepPoint } from '../model/sweep.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
@@ -18,12 +18,6 @@ import { formatSweepValue } from './values.ts';
 import { copyWithNotice } from '../../../ui/state/share.ts';
 import { sampleOfPoint } from './sweep-charts.ts';
 import { formatSampleRange, sampleMean } from '../../../core/metrics/seed-statistics.ts';
-
-interface SweepTableProps {
-  readonly measured: SweepResult;
-  readonly highlightedValue: SettingValue | null;
-  readonly onOpen: (value: SettingValue) => void;
-}
 
 interface Column {
   readonly header: string;
@@ -61,7 +55,8 @@ function MetricCell({ point, column: { of, model, format = formatRate } }: { rea
   );
 }
 
-export function SweepTable({ measured, highlightedValue: looked, onOpen }: SweepTableProps) {
+export function SweepTable({ measured }: { readonly measured: SweepResult }) {
+  const highlighted = useSweepStore((s) => s.highlighted);
   const { sweep, points } = measured;
   const t = protocolUiTextsOf(sweep.base);
   const columns = columnsFor(t);
@@ -104,7 +99,7 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
             {points.map((p) => (
               <tr
                 key={p.value}
-                data-looked={p.value === looked || undefined}
+                data-looked={p.value === highlighted || undefined}
                 onPointerEnter={() => highlightSweepValue(p.value)}
                 onPointerLeave={() => highlightSweepValue(null)}
                 onFocus={() => highlightSweepValue(p.value)}
@@ -115,7 +110,7 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
                     variant="quiet"
                     icon={Play}
                     aria-label={`Open the run with ${formatSweepValue(sweep.field, p.value)}`}
-                    onClick={() => onOpen(p.value)}
+                    onClick={() => openSweepValue(p.value)}
                   >
                     {formatSweepValue(sweep.field, p.value)}
                   </Button>

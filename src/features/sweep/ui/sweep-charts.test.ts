@@ -138,13 +138,7 @@ describe('the charts of a sweep', () => {
         FRAME,
         c.cap,
       );
-      const labels = placeLineLabels(
-        c,
-        makeSweepXAxis([5_000, 10_000], FRAME, () => 20),
-        y,
-        FRAME,
-        11,
-      );
+      const labels = placeLineLabels({ chart: c, xAxis: makeSweepXAxis([5_000, 10_000], FRAME, () => 20), yAxis: y, frame: FRAME, em: 11 });
       expect(labels[0]?.of).toBe('measured');
       for (const a of labels) for (const b of labels) if (a !== b && a.anchor === b.anchor) expect(Math.abs(a.y - b.y)).toBeGreaterThan(11);
     }

@@ -10,11 +10,7 @@ import type { SeedSample } from '../../../core/metrics/seed-statistics.ts';
 
 export type SweepChartPoint = readonly [value: SettingValue, y: number | null];
 
-export interface SweepChartData {
-  readonly id: string;
-  readonly title: string;
-  /** Formats a y value with its unit. */
-  readonly format: (y: number) => string;
+export interface SweepChartData extends Pick<MetricSpec, 'id' | 'title' | 'format' | 'integerTicks'> {
   /** The mean over seeds. */
   readonly measured: readonly SweepChartPoint[];
   /** The lowest and the highest value over seeds, where they differ. */
@@ -25,8 +21,6 @@ export interface SweepChartData {
   readonly reference: { readonly label: string; readonly places: readonly SweepChartPoint[] } | null;
   /** Upper limit of the y axis. Larger values are drawn at the top edge, labeled with their number. */
   readonly cap: number;
-  /** Whether the y axis shows only integer ticks. */
-  readonly integerTicks: boolean;
 }
 
 interface MetricSpec {
@@ -34,7 +28,9 @@ interface MetricSpec {
   readonly title: string;
   readonly of: (p: SweepPoint) => number | null;
   readonly model?: (p: SweepPoint) => number | null;
+  /** Formats a y value with its unit. */
   readonly format: (y: number) => string;
+  /** Whether the y axis shows only integer ticks. */
   readonly integerTicks?: boolean;
 }
 
@@ -82,11 +78,9 @@ const MESSAGE_CAP_FACTOR = 3;
 export function buildSweepCharts({ sweep, points }: SweepResult, before: SweepResult | null): readonly SweepChartData[] {
   const basic: readonly SweepChartPoint[] = points.map((p) => [p.value, basicMessages(nodesAt(sweep, p.value))]);
   const highest = Math.max(0, ...basic.map(([, y]) => y ?? 0));
-  return sweepMetrics(protocolUiTextsOf(sweep.base)).map(({ id, title, of, model, format, integerTicks = false }) => ({
+  return sweepMetrics(protocolUiTextsOf(sweep.base)).map(({ id, of, model, ...style }) => ({
     id,
-    title,
-    format,
-    integerTicks,
+    ...style,
     measured: points.map((p) => [p.value, meanOfPoint(p, of)] as const),
     ranges: points.flatMap((p) => rangeOfPoint(p, of)),
     model: model === undefined ? null : nullIfNoValues(points.map((p) => [p.value, model(p)] as const)),
@@ -126,11 +120,8 @@ export function summarizeSweep({ points }: SweepResult, format: (value: SettingV
 function describeThroughput(points: readonly SweepPoint[], format: (value: SettingValue) => string): string {
   const all = points.map((p) => ({ name: format(p.value), sample: sampleOfPoint(p, (run) => run.perSecond) }));
   const describeRates = (some: typeof all): string => {
-    const range = formatSampleRange(
-      some.map(({ sample }) => sampleMean(sample)),
-      formatRate,
-    );
-    return `${range.replace('always ', '')} replies per second`;
+    const means = some.map(({ sample }) => sampleMean(sample));
+    return `${formatSampleRange(means, formatRate).replace('always ', '')} replies per second`;
   };
   if (all[0]!.sample.length < MIN_SEEDS) return `Throughput: ${describeRates(all)}. ${TOO_FEW_SEEDS_TEXT}`;
   const top = all.reduce((a, b) => (sampleMean(b.sample) > sampleMean(a.sample) ? b : a));
