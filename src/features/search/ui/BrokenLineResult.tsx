@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { pluralize } from '../../../base/index.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { reveal } from '../../../ui/kit/reveal.ts';
+import { reveal } from '../../../ui/kit/focus.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 import { openBrokenRun, searchBrokenLine, type BrokenLineOutcome } from '../state/break-line.ts';

@@ -4,7 +4,7 @@ import * as searchStore from '../state/search.ts';
 import { useRandomSearch, MAX_RANDOM_SEARCH_SEED, MAX_SEEDS_PER_SEARCH, type RandomSearchState } from '../state/search.ts';
 import { ViolationCard, NoViolationCard } from './ViolationCard.tsx';
 import * as searchText from './describe-search.ts';
-import { reveal } from '../../../ui/kit/reveal.ts';
+import { reveal } from '../../../ui/kit/focus.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { useState, type SyntheticEvent } from 'react';
 import type { RandomSearchProgress, ViolationSearchRequest } from '../job/search.ts';

@@ -8,7 +8,7 @@ import * as searchStore from '../state/search.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { renumberEvents, formatInteger } from '../../../base/index.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
-import { reveal } from '../../../ui/kit/reveal.ts';
+import { reveal } from '../../../ui/kit/focus.ts';
 import * as searchText from './describe-search.ts';
 import { ErrorMessage } from '../../../ui/kit/Status.tsx';
 
