@@ -6,6 +6,7 @@ import { join, relative, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { Locator, Page } from '@playwright/test';
+import { strFromU8, unzipSync } from 'fflate';
 import { expect, findPageText, HEALTHY_SCENARIO, test as base, type LabPage } from './lab.ts';
 import { TestServer } from './test-server.ts';
 
@@ -134,26 +135,72 @@ test('a student opens an assignment by its short address, solves it in the cours
   await expect(lab.notice('“homework-9” was not opened')).toBeVisible();
 });
 
+test('no export that people read has a default node name', { tag: '@soak' }, async ({ lab, page, at, server, publish }) => {
+  test.slow();
+  await publish(COURSE);
+  await lab.open(`${server.address}#course=lecture`);
+  await lab.until('applied 1 everywhere');
+  const dialog = page.getByRole('dialog');
+  const choose = (name: string): Promise<void> => dialog.getByRole('radio', { name, exact: true }).click();
+  const expectCourseNames = async (button: string, what: string): Promise<void> => {
+    const bytes = await readFile(
+      fileURLToPath(await saveDownload(dialog.getByRole('button', { name: button, exact: true }), at('export'))),
+    );
+    const files = bytes.subarray(0, 2).toString() === 'PK' ? Object.values(unzipSync(bytes)) : [bytes];
+    // Embedded fonts and pictures are base64, and Mermaid displays only the alias of a participant.
+    const text = files.map((file) => strFromU8(file).replaceAll(/base64[^"')<]*/g, '')).join('\n');
+    const displayed = what === 'Mermaid diagram' ? text.match(/( as |: ).*/g)!.join('\n') : text;
+    expect.soft(displayed, what).toMatch(/\bS1\b/);
+    expect.soft(displayed.match(/.{0,40}\bn[1-5]\b.{0,40}/g), what).toBeNull();
+  };
+
+  await lab.command('Export…');
+  // PDF, PNG and video are drawn from the same shapes as SVG.
+  for (const choices of [
+    ['Picture', 'SVG'],
+    ['Figure for print', 'SVG'],
+    ['Figure for print', 'TikZ'],
+    ['Slides', 'SVG'],
+    ['Picture for each message', 'SVG'],
+    ['ShiViz log'],
+    ['Trace events'],
+    ['Mermaid diagram'],
+  ]) {
+    for (const choice of choices) await choose(choice);
+    await expectCourseNames('Export', choices.join(' '));
+  }
+  await page.keyboard.press('Escape');
+  await lab.command('Exams and handouts…');
+  for (const format of ['LaTeX', 'Moodle XML']) {
+    await choose(format);
+    await expectCourseNames('Save the exam', format);
+  }
+});
+
 test.describe('with the offline copy', () => {
   test.use({ serviceWorkers: 'allow' });
 
-  test('a republished course is current at once, and the last one opens without the server', async ({ page, server, publish }) => {
-    await publish(COURSE);
-    await page.goto(`${server.address}#course=majorities`);
-    await expect(lessonHeading(page, 'One leader')).toBeVisible();
-    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  test(
+    'a republished course is current at once, and the last one opens without the server',
+    { tag: '@soak' },
+    async ({ page, server, publish }) => {
+      await publish(COURSE);
+      await page.goto(`${server.address}#course=majorities`);
+      await expect(lessonHeading(page, 'One leader')).toBeVisible();
+      await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
 
-    await publish({ '02-majorities.md': LESSON.replace('One leader', 'A corrected step') });
-    await page.goto('about:blank');
-    await page.goto(`${server.address}#course=majorities`);
-    await expect(lessonHeading(page, 'A corrected step')).toBeVisible();
+      await publish({ '02-majorities.md': LESSON.replace('One leader', 'A corrected step') });
+      await page.goto('about:blank');
+      await page.goto(`${server.address}#course=majorities`);
+      await expect(lessonHeading(page, 'A corrected step')).toBeVisible();
 
-    await server.stop();
-    await page.goto('about:blank');
-    await page.goto(`${server.address}#course=homework-1`);
-    await expect(page.locator('.assignment')).toContainText('Make the fifth server the leader.');
-    await expect(findPageText(page, 'The course may be out of date')).toBeVisible();
-  });
+      await server.stop();
+      await page.goto('about:blank');
+      await page.goto(`${server.address}#course=homework-1`);
+      await expect(page.locator('.assignment')).toContainText('Make the fifth server the leader.');
+      await expect(findPageText(page, 'The course may be out of date')).toBeVisible();
+    },
+  );
 });
 
 test('an assignment that is saved as a web page opens ready to work, and its submission is graded', async ({ lab, page, at }) => {
@@ -172,7 +219,7 @@ test('an assignment that is saved as a web page opens ready to work, and its sub
   expect(await synod('grade', at('task.synod.json'), at('ada.synod.json'))).toContain('Every goal is reached');
 });
 
-test('a lesson that is saved as a web page opens at its first step, also after a reload', async ({ lab, page, at }) => {
+test('a lesson that is saved as a web page opens at its first step, also after a reload', { tag: '@soak' }, async ({ lab, page, at }) => {
   await lab.open('#notation=names=S1+ballots=2.5');
   const editor = await lab.openDrawer('Write a lesson');
   await editor.getByRole('button', { name: 'Start from an example' }).click();

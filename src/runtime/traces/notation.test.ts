@@ -84,8 +84,14 @@ describe('in a course’s notation', () => {
     expect(withNotation(COURSE_NOTATION, () => digestOf(course))).toBe(digestOf(plain));
   });
 
-  it.each(EXPORT_FORMATS.filter(({ id }) => id !== 'mermaid'))('the export $id is unchanged', ({ id }) => {
+  it.each(EXPORT_FORMATS.filter(({ id }) => !['mermaid', 'shiviz', 'chrome'].includes(id)))('the export $id is unchanged', ({ id }) => {
     expect(withNotation(COURSE_NOTATION, () => write(course, id))).toBe(write(plain, id));
+  });
+
+  it.each(['shiviz', 'chrome'])('the export %s has converted hosts and descriptions', (id) => {
+    const text = withNotation(COURSE_NOTATION, () => write(course, id));
+    expect(text).toContain('"S5"');
+    expect(findDefaultNotation(text.split('\n'))).toEqual([]);
   });
 
   it('a Mermaid diagram has converted labels', () => {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { withNotation } from '../../../base/index.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
-import { rightAnswerOf } from '../../lessons/model/lesson.ts';
+import { rightAnswerOf, type Lesson } from '../../lessons/model/lesson.ts';
 import { simulateToLessonStop } from '../../lessons/model/testing.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import { markdownToPrintBlocks } from './markup-to-print.ts';
@@ -32,6 +33,18 @@ it('draws the figure of a question without the caption and the global view', () 
   expect(toSvg(figure)).toContain('slot 5: no-op (2.n3, shaded)');
   expect(toSvg(figure)).not.toMatch(/global view|applied/);
   expect(toSvg(draw('See the “Chosen” row.'))).toContain('global view');
+});
+
+it('draws a figure in the course’s notation, unless the lesson’s text has the default names', () => {
+  const draw = (source: Lesson): string => {
+    const [frame] = generateLessonFrames(source);
+    const question = { step: { ...source.stops[0]!, worksheet: { details: [] } }, text: [], ask: 'Why?' };
+    return toSvg(withNotation({ names: 'S1' }, () => drawQuestionFigure(source, question, frame!, 'both')!));
+  };
+  for (const builtIn of LESSONS) expect(draw(builtIn), builtIn.id).not.toContain('S1');
+  const own = draw({ ...lesson, stops: [{ ...lesson.stops[0]!, prose: ['S1 leads.'], question: null }] });
+  expect(own).toContain('S1');
+  expect(own).not.toMatch(/\bn1\b/);
 });
 
 it('keeps the formatting, lists, tables, links and images of a lesson in a print document', () => {

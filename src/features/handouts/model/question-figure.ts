@@ -1,6 +1,6 @@
 // Draws the figure of a lesson question for students.
 import { declaredNotation } from '../../lessons/model/lesson-scenarios.ts';
-import { withNotation } from '../../../base/index.ts';
+import { currentNotation, withNotation } from '../../../base/index.ts';
 import { notationForProtocol } from '../../../protocols/catalog.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { defaultFigureSlots } from '../../../core/print/log-figure.ts';
@@ -46,7 +46,8 @@ export function drawQuestionFigure(
     slots: defaultFigureSlots(log, focus, count),
     hidesBallots: lesson.hidesBallots === true,
   } as const;
-  // A lesson's text is printed as it was written, so only a notation that the lesson declares matches it.
-  const notation = declaredNotation(lesson.scenario.split('\n'));
+  // A lesson's text is printed as it was written, so a text with default node names needs figures in the default notation.
+  const hasDefaultNames = lesson.stops.some(({ prose, question }) => /\bn[1-9]\b/.test([...prose, question?.ask].join(' ')));
+  const notation = { ...(hasDefaultNames ? {} : currentNotation()), ...declaredNotation(lesson.scenario.split('\n')) };
   return withNotation(notationForProtocol(notation, frame.config.protocol), () => drawRunFigure(frame, options));
 }
