@@ -143,7 +143,7 @@ test('the bookmark dialog, card and list', { tag: ['@shared', '@soak'] }, async 
   await expectNoViolations(lab, '.drawer');
 });
 
-test('the assignment editor, task sheet and grading table', async ({ lab, page }) => {
+test('the assignment editor, task sheet and grading table', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
   await lab.choose('Teach', 'Make an assignment');
   const dialog = page.getByRole('dialog');

@@ -121,7 +121,7 @@ test('exports an image of the current state as SVG and PNG', { tag: '@shared' },
   expect([png.bytes.readUInt32BE(16), png.bytes.readUInt32BE(20)]).toEqual([3840, 2160]);
 });
 
-test('exports a captioned image per message, and rejects a range with too many', async ({ lab }) => {
+test('exports a captioned image per message, and rejects a range with too many', { tag: '@soak' }, async ({ lab }) => {
   const dialog = await openDialog(lab);
   const { event } = await lab.frame();
   await chooseFormat(dialog, 'Picture for each message');

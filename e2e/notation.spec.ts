@@ -112,7 +112,7 @@ test('the notation survives a reload, and reaches a figure and the projector', a
   await expectConverted(projector, 'the projector');
 });
 
-test('a built-in lesson keeps the default notation', async ({ lab, page }) => {
+test('a built-in lesson keeps the default notation', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openWorld(FAILOVER);
   await chooseCourseNotation(lab, page);
   await page.goto('#lesson=leader-dies');

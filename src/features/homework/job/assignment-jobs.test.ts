@@ -82,7 +82,8 @@ describe.each([
     'crash n2; until applied 1 on n3',
   ],
 ])('variants of %s', (_, scenario, goal, solution) => {
-  it('are each solved by the renamed solution, and are graded with or without the teacher’s file', async () => {
+  const tags = scenario === PAXOS ? [] : ['soak'];
+  it('are each solved by the renamed solution, and are graded with or without the teacher’s file', { tags }, async () => {
     const { check, handout } = await share(scenario, goal, solution);
     expect(check.arrangements).toBeGreaterThanOrEqual(4);
     const runs: string[] = [];
@@ -93,7 +94,7 @@ describe.each([
   });
 });
 
-it('does not pass a student who repeats the actions of another arrangement', async () => {
+it('does not pass a student who repeats the actions of another arrangement', { tags: ['soak'] }, async () => {
   const { check, handout } = await share(PAXOS, PAXOS_GOAL, SOLUTION);
   const [friend, ...others] = studentsByArrangement(handout, check.arrangements);
   const runs: string[] = [];
