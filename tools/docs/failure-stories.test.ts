@@ -6,9 +6,10 @@ import { LESSON_TEXTS } from '../../src/features/lessons/model/texts.ts';
 
 /** Matches table rows, except for header rows and the separators below them. */
 const BODY_ROW = /^\| .*$(?!\n\|-)/gm;
-const rows = readFileSync('docs/guide/failure-stories.md', 'utf8').match(BODY_ROW) ?? [];
+const PAGES = ['docs/guide/failure-stories.md', 'docs/reference/misconceptions.md'];
+const rows = PAGES.flatMap((page) => readFileSync(page, 'utf8').match(BODY_ROW) ?? []);
 
-describe('docs/guide/failure-stories.md', () => {
+describe('the index of failure scenarios', () => {
   it('has all its rows', () => expect(rows).toHaveLength(38));
 
   it.each(rows)('%s', (row) => {
