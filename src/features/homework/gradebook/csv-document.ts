@@ -5,7 +5,6 @@ import { detectBinaryFormat } from '../../../ui/state/file-kinds.ts';
 import { detectEncoding } from '../../../ui/state/file-text.ts';
 import { isWorkbook, readWorkbook, sheetToCsv } from '../../../ui/state/workbook.ts';
 import { guessLegacyEncoding, decodeStrictly, type LegacyEncoding } from './legacy-encodings.ts';
-import { studentIdKey } from '../model/student-id.ts';
 
 export const MAX_CSV_BYTES = 10_000_000;
 const MAX_ROWS = 200_000;
@@ -189,29 +188,9 @@ export function parseGrade(cell: string, groupSign = ''): number | null {
   return grouped === null ? null : Number(`${grouped[1]!.replace(/\D/g, '')}.${grouped[3] ?? 0}`);
 }
 
-/** Returns the decimal sign of the first number that `fraction` matches, searching the columns in the order of `indexes`. */
-export function findDecimalSign(rows: readonly CsvRow[], indexes: readonly number[], fraction = /([.,])\d+(e.*)?$/i): DecimalSign | null {
-  for (const index of indexes) {
-    const found = rows.find((row) => fraction.test(cellAt(row, index)) && parseGrade(cellAt(row, index)) !== null);
-    if (found !== undefined) return fraction.exec(cellAt(found, index))![1] as DecimalSign;
-  }
-  return null;
-}
-
-export const isGradeOrBlank = (cell: string): boolean => /^-?[\d.,]*$/.test(cell) || parseGrade(cell) !== null;
-
-export const findColumns = ({ cells }: CsvRow, test: (header: string, index: number) => boolean): readonly number[] =>
-  cells.flatMap((header, index) => (test(header.normalize('NFKC'), index) ? [index] : []));
-
 /** Splits a header such as `Essay (Real)` or `Essay (7)`. The suffix is '' if the header does not end with parentheses. */
 export function splitHeader(header: string): { readonly name: string; readonly suffix: string } {
   const text = header.normalize('NFKC');
   const found = /\(([^()]+)\)$/.exec(text);
   return { name: text.slice(0, found?.index).trim(), suffix: found?.[1] ?? '' };
 }
-
-export const idKeysOf = (row: CsvRow, indexes: readonly number[]): readonly string[] =>
-  indexes
-    .flatMap((index) => [plainInteger(cellAt(row, index)), cellAt(row, index).split('@').slice(0, -1)].flat())
-    .map(studentIdKey)
-    .filter((id) => id !== '');

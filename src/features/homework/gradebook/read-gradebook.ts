@@ -1,20 +1,8 @@
 // Recognizes the files that Moodle and Canvas export and import again.
 import { indexBy, type Result } from '../../../base/index.ts';
-import {
-  cellAt,
-  findColumns,
-  findCsvTable,
-  findDecimalSign,
-  idKeysOf,
-  isGradeOrBlank,
-  parseGrade,
-  plainInteger,
-  splitHeader,
-  type CsvDocument,
-  type CsvFile,
-  type CsvRow,
-  type DecimalSign,
-} from './csv-document.ts';
+import { cellAt, findCsvTable, parseGrade, plainInteger, splitHeader } from './csv-document.ts';
+import type { CsvDocument, CsvFile, CsvRow, DecimalSign } from './csv-document.ts';
+import { studentIdKey } from '../model/student-id.ts';
 
 export interface GradebookStudent {
   readonly row: CsvRow;
@@ -78,6 +66,26 @@ export const readGradebook = (file: CsvFile, nameFields: readonly string[] = [])
     if (shifted !== undefined) return `has more cells in the row that starts with “${shifted.row.cells[0]}” than in the header`;
     return layout.students.length === 0 ? null : { ...layout, document, header, assignedRows: new Map() };
   });
+
+/** Returns the decimal sign of the first number that `fraction` matches, searching the columns in the order of `indexes`. */
+function findDecimalSign(rows: readonly CsvRow[], indexes: readonly number[], fraction = /([.,])\d+(e.*)?$/i): DecimalSign | null {
+  for (const index of indexes) {
+    const found = rows.find((row) => fraction.test(cellAt(row, index)) && parseGrade(cellAt(row, index)) !== null);
+    if (found !== undefined) return fraction.exec(cellAt(found, index))![1] as DecimalSign;
+  }
+  return null;
+}
+
+const isGradeOrBlank = (cell: string): boolean => /^-?[\d.,]*$/.test(cell) || parseGrade(cell) !== null;
+
+const findColumns = ({ cells }: CsvRow, test: (header: string, index: number) => boolean): readonly number[] =>
+  cells.flatMap((header, index) => (test(header.normalize('NFKC'), index) ? [index] : []));
+
+const idKeysOf = (row: CsvRow, indexes: readonly number[]): readonly string[] =>
+  indexes
+    .flatMap((index) => [plainInteger(cellAt(row, index)), cellAt(row, index).split('@').slice(0, -1)].flat())
+    .map(studentIdKey)
+    .filter((id) => id !== '');
 
 /** Canvas writes the headers of its student columns and totals in English in every language. */
 function readCanvas({ separator }: CsvDocument, header: CsvRow, body: readonly CsvRow[]): GradebookLayout | null {

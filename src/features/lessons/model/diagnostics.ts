@@ -1,4 +1,5 @@
 // Collects the errors and warnings found while parsing a lesson.
+import { truncateText } from '../../../base/index.ts';
 
 export interface LessonDiagnostic {
   /** One-based line number. */
@@ -7,6 +8,9 @@ export interface LessonDiagnostic {
 }
 
 export const MAX_DIAGNOSTICS = 50;
+
+/** Shortens a text to one line, for quoting in an error or warning. */
+export const truncateForDiagnostic = (text: string): string => truncateText(text, 60).replaceAll('\n', ' ');
 
 export class DiagnosticCollector {
   readonly errors: LessonDiagnostic[] = [];

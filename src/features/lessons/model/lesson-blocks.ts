@@ -1,22 +1,9 @@
 // Classifies the Markdown blocks of a lesson as titles, fields, scenarios, questions, options, replies or prose.
 import { FAILSAFE_SCHEMA, loadAll, YAMLException } from 'js-yaml';
 import { normalizeImportedText, NON_LF_LINE_ENDINGS } from '../../../core/scenario/clean-text.ts';
-import type { DiagnosticCollector } from './diagnostics.ts';
-import {
-  isFieldAllowedIn,
-  LESSON_HEADER_FIELDS,
-  listAllowedFields,
-  parseLessonField,
-  parseLessonSpeed,
-  parseOptionItem,
-  parseQuestionHeading,
-  splitHeading,
-  truncateForDiagnostic,
-  type LessonField,
-  type LessonSection,
-  type QuestionKind,
-  type SourceLine,
-} from './lesson-fields.ts';
+import { truncateForDiagnostic, type DiagnosticCollector } from './diagnostics.ts';
+import { isFieldAllowedIn, LESSON_HEADER_FIELDS, listAllowedFields, parseLessonField, parseLessonSpeed } from './lesson-fields.ts';
+import type { LessonField, LessonSection } from './lesson-fields.ts';
 import { titleToLessonId } from '../../../base/index.ts';
 import { isScenarioCode } from './lesson-scenarios.ts';
 import { indentOf, outdent, prepareLessonSource } from './lesson-source.ts';
@@ -29,6 +16,7 @@ import {
   type MarkdownTokenNode,
 } from '../../../core/markdown/markdown-parser.ts';
 import { inlineToPlainText, isEmbeddedImage, isSafeLink } from '../../../core/markdown/markup.ts';
+import { parseOptionItem, parseQuestionHeading, splitHeading, type QuestionKind, type SourceLine } from './lesson-lines.ts';
 
 export type LessonBlock = SourceLine &
   (

@@ -1,35 +1,8 @@
-// Parsers for the lesson syntax inside one heading or list item: titles, questions, options, and fields such as `- Speed: 10 ms a second`.
-import { parseNodeName, titleToLessonId, truncateText, USER_CLIENT_ID, type Notation } from '../../../base/index.ts';
+// Names and parsers for the fields of a lesson, which are list items such as `- Speed: 10 ms a second`.
+import { parseNodeName, USER_CLIENT_ID, type Notation } from '../../../base/index.ts';
 import { readMicros } from '../../../core/syntax/token-reader.ts';
 import { LESSON_PANELS, PANEL_BY_BOARD_VIEW, WORKSHEET_MODES, type LessonHighlight } from './lesson.ts';
-
-export interface SourceLine {
-  /** Line number in the lesson's file, counted from 1. */
-  readonly line: number;
-  readonly text: string;
-}
-
-/** Splits a heading such as `Title {#name}` into its text and ID. */
-export function splitHeading(heading: string): { readonly text: string; readonly id: string } {
-  const match = /(?<!\\)\{#([A-Za-z0-9-]{1,50})\}$/.exec(heading);
-  return match === null
-    ? { text: heading, id: titleToLessonId(heading) }
-    : { text: heading.slice(0, match.index).trimEnd(), id: match[1]! };
-}
-
-export type QuestionKind = 'predict' | 'question' | 'recall';
-
-/** Parses a question heading such as `Predict: Is x chosen?`. The keyword before the colon may be in bold. */
-export function parseQuestionHeading(heading: string): { readonly type: QuestionKind; readonly text: string } | null {
-  const match = /^([*_]{0,2})(predict|question|recall)(?:\s*:\1|\1\s*:)\s*(.*)$/is.exec(heading);
-  return match === null ? null : { type: match[2]!.toLowerCase() as QuestionKind, text: match[3]! };
-}
-
-/** Parses the list item `[x] On three nodes`. */
-export function parseOptionItem(item: string): { readonly text: string; readonly right: boolean } | null {
-  const match = /^\[\s*(?:([xX✓✔])\s*)?\]\s*(.*)$/s.exec(item);
-  return match === null ? null : { text: match[2]!, right: match[1] !== undefined };
-}
+import { truncateForDiagnostic } from './diagnostics.ts';
 
 const LESSON_FIELDS = {
   teaches: 'Teaches',
@@ -85,9 +58,6 @@ export function parseLessonField(item: string): ParsedLessonField | null {
   const text = item.slice(match[0].length);
   return FIELD_KEYWORDS[field]?.includes(text.trim()) === false ? null : { field, exact, text };
 }
-
-/** Shortens a text to one line, for quoting in an error or warning. */
-export const truncateForDiagnostic = (text: string): string => truncateText(text, 60).replaceAll('\n', ' ');
 
 /** Parses a lesson's `Look at` field, such as `log n2 n3 slot 2: no vote on n2, n3`. Returns an error message if invalid. */
 export function parseHighlightField(text: string, notation: Notation = {}): LessonHighlight | string {

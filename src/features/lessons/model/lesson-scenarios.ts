@@ -8,9 +8,9 @@ import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { parseScenario, isPlainCommandLine, parseScenarioWithoutDisks } from '../../../core/scenario/parse-scenario.ts';
 import { tryParse, TokenReader } from '../../../core/syntax/token-reader.ts';
 import type { LessonDiagnostic } from './diagnostics.ts';
-import type { SourceLine } from './lesson-fields.ts';
 import type { Lesson, LessonAction, LessonStop } from './lesson.ts';
 import { findGoalWarnings, findScenarioWarnings } from '../../../core/scenario/warnings.ts';
+import type { SourceLine } from './lesson-lines.ts';
 
 export type LessonStopTransition = Pick<LessonStop, 'actions' | 'until' | 'scenario' | 'script'>;
 

@@ -1,8 +1,9 @@
 // Prepares a lesson's lines for the Markdown parser: removes comments, so that no output can contain them, and rewrites the
 // lenient forms that lessons allow (docs/reference/lessons.md, "Differences from CommonMark") as CommonMark. Every line keeps its number.
 import type { DiagnosticCollector } from './diagnostics.ts';
-import { parseLessonField, parseOptionItem, parseQuestionHeading, type SourceLine } from './lesson-fields.ts';
+import { parseLessonField } from './lesson-fields.ts';
 import { isScenarioCode } from './lesson-scenarios.ts';
+import { parseOptionItem, parseQuestionHeading, type SourceLine } from './lesson-lines.ts';
 
 interface ScannedLine extends SourceLine {
   /** Set inside a fenced code block. */

@@ -4,15 +4,16 @@ import { toDefaultCondition } from '../../../core/scenario/condition.ts';
 import { pluralize, type Notation } from '../../../base/index.ts';
 import { parseCondition } from '../../../core/scenario/condition-syntax.ts';
 import { parseEngineVersion } from '../../../core/scenario/engine-line.ts';
-import { DiagnosticCollector, MAX_DIAGNOSTICS, type LessonDiagnostic } from './diagnostics.ts';
+import { DiagnosticCollector, MAX_DIAGNOSTICS, truncateForDiagnostic, type LessonDiagnostic } from './diagnostics.ts';
 import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
-import { LESSON_FIELD_LABELS, parseHighlightField, parseLessonSpeed, truncateForDiagnostic } from './lesson-fields.ts';
-import type { LessonField, QuestionKind, SourceLine } from './lesson-fields.ts';
+import { LESSON_FIELD_LABELS, parseHighlightField, parseLessonSpeed } from './lesson-fields.ts';
+import type { LessonField } from './lesson-fields.ts';
 import * as lessonScenarios from './lesson-scenarios.ts';
 import { WORKSHEET_MODES } from './lesson.ts';
 import type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
 import { blocksToPlainText } from '../../../core/markdown/markup.ts';
 import { lastLessonStopPerRun } from './stop-scenario.ts';
+import type { QuestionKind, SourceLine } from './lesson-lines.ts';
 
 export interface LessonParseResult {
   /** Null if the text defines no lesson stop. */

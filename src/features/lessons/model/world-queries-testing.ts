@@ -1,11 +1,6 @@
 // Queries on the simulated cluster that keep the assertions of the lesson tests short.
-import {
-  computeRecentMetrics,
-  makeRunCounters,
-  updateRunCounters,
-  type RecentMetrics,
-  type RunCounters,
-} from '../../../core/metrics/counters.ts';
+import { computeRecentMetrics, makeRunCounters, updateRunCounters } from '../../../core/metrics/counters.ts';
+import type { RecentMetrics, RunCounters } from '../../../core/metrics/counters.ts';
 import { formatBallot } from '../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { Message, MessageType } from '../../../protocols/paxos/algorithm/messages.ts';

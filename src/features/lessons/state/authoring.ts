@@ -1,11 +1,10 @@
-// Lesson editor support: the starter example, the lesson stop at the cursor, and the live preview, which reloads when that stop's scenario
-// changes.
+// Lesson editor support: the starter example, saving and sharing, and the live preview, which reloads when a stop's scenario changes.
 import doc from '../../../../docs/reference/lessons.md?raw';
 import { withEngineVersionField } from '../model/engine-field.ts';
 import { extractExampleLesson } from '../model/guide.ts';
 import { errorToDiagnostic } from '../model/lesson-scenarios.ts';
 import { titleToLessonId } from '../../../base/index.ts';
-import { parseLesson, type LessonParseResult } from '../model/parse-lesson.ts';
+import { parseLesson } from '../model/parse-lesson.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from './lesson-links.ts';
 import type { SharedItem } from '../../../ui/state/share.ts';
@@ -16,8 +15,6 @@ import { findUserLesson, useUserLessons } from './user-lessons.ts';
 import { dismissNotice } from '../../../ui/state/run-state.ts';
 import { lastLessonStopScenario, tryOpenLessonStop, useLesson } from './player.ts';
 import type { LessonDiagnostic } from '../model/diagnostics.ts';
-
-export { doc as HOW_TO_WRITE };
 
 /** The example lesson from the authoring guide. */
 const EXAMPLE_LESSON_TEXT = withEngineVersionField(extractExampleLesson(doc));
@@ -60,14 +57,6 @@ export const toSharedLesson = (id: string, text: string): SharedItem => ({
 /** Returns the lesson text to save or share, with the engine version that the lesson runs on. */
 const withLessonEngineVersion = async (id: string, text: string): Promise<string> =>
   withEngineVersionField(text, (await selectLessonEngine(id)).engine);
-
-/** Index of the lesson stop that contains the line, or 0 if the line is above all stops. */
-export function findLessonStopAtLine({ stopLines }: LessonParseResult, line: number): number {
-  const stop = stopLines.findLastIndex((l) => l <= line);
-  return Math.max(0, stop);
-}
-
-export const isLessonOpening = (id: string): boolean => useUiState.getState().lesson === id && useLesson.getState().phase === 'opening';
 
 /** Whether the preview shows the lesson stop with an up-to-date scenario, or is playing toward the next step. */
 export function isLessonStopPreviewed(id: string, stop: number): boolean {

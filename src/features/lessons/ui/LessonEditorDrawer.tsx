@@ -19,16 +19,14 @@ import { parseUserLesson } from '../state/parse-user-lesson.ts';
 import { useLesson } from '../state/player.ts';
 import {
   createLessonFromExample,
-  HOW_TO_WRITE,
-  isLessonOpening,
   isLessonStopPreviewed,
   lessonNameFromText,
   downloadLesson,
   previewLessonStop,
-  findLessonStopAtLine,
   toSharedLesson,
 } from '../state/authoring.ts';
 import type { LessonDiagnostic } from '../model/diagnostics.ts';
+import formatReference from '../../../../docs/reference/lessons.md?raw';
 import './writing.css';
 
 export function LessonEditorDrawer() {
@@ -84,7 +82,7 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
     setDraft(null);
   });
   const parsed = parseUserLesson(id)!;
-  const stop = findLessonStopAtLine(parsed, line);
+  const stop = Math.max(0, parsed.stopLines.filter((start) => start <= line).length - 1);
   const runResult = useLivePreview(id, parsed, stop);
   const errors = runResult === null ? parsed.errors : [...parsed.errors, runResult];
   const phone = useLayoutMode() === 'phone';
@@ -114,7 +112,7 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
           <FileText className="kit-icon" aria-hidden />
           Lesson format reference
         </summary>
-        <pre>{HOW_TO_WRITE}</pre>
+        <pre>{formatReference}</pre>
       </details>
     </div>
   );
@@ -131,7 +129,8 @@ function useLivePreview(id: string, parsed: LessonParseResult, stop: number): Le
     if (!readable || phone) return undefined;
     const show = (): void => {
       // Wait if the preview is still opening a run, because that run may come from an older version of the lesson text.
-      if (isLessonOpening(id)) timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);
+      const isOpening = useUiState.getState().lesson === id && useLesson.getState().phase === 'opening';
+      if (isOpening) timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);
       else if (!isLessonStopPreviewed(id, stop)) void previewLessonStop(id, stop).then((error) => setRunResult({ of: scenario, error }));
     };
     let timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);

@@ -6,17 +6,10 @@ import type { MessageType } from '../../../protocols/paxos/algorithm/messages.ts
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
 import { beginDiskReplay } from '../../../protocols/paxos/algorithm/recovery.ts';
-import {
-  labelEntry,
-  NONE_OF_THESE_CHOICE,
-  simulateNodeStep,
-  incomingMessage,
-  messagesToSend,
-  firstDiskRecordWritten,
-  incomingSender,
-} from './decision.ts';
+import { labelEntry, NONE_OF_THESE_CHOICE, simulateNodeStep, incomingMessage, messagesToSend, incomingSender } from './decision.ts';
 import type { PracticeChoice, QuestionLister, PracticeQuestion, MessageToSend, PracticeDecisionPoint } from './decision.ts';
 import { paxosAlgorithmOf } from '../../../protocols/paxos/simulation/multi-paxos.ts';
+import type { PaxosNodeEffect } from '../../../protocols/paxos/algorithm/effects.ts';
 
 /** Exercise questions that involve more log slots than this are omitted. */
 const MAX_SLOTS = 7;
@@ -104,6 +97,12 @@ function writeQuestion(s: PracticeDecisionPoint, records: Readonly<Partial<Recor
       recoveredState(s.node, records[chosen as 'promise' | 'vote'] ?? null) ===
         recoveredState(s.node, firstDiskRecordWritten(simulateNodeStep(s))),
   };
+}
+
+/** Returns the first disk record in a node's outputs, ignoring writes marked `lazy`, whose sync may be deferred. */
+export function firstDiskRecordWritten(effects: readonly PaxosNodeEffect[]): DiskRecord | null {
+  for (const e of effects) if (e.kind === 'write' && e.record !== null && e.lazy !== true) return e.record;
+  return null;
 }
 
 function recordText(r: DiskRecord): string {

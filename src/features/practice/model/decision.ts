@@ -53,12 +53,6 @@ export const messagesToSend = (effects: readonly PaxosNodeEffect[]): readonly Me
     return e.kind === 'write' ? e.then.map(({ to, message }) => ({ to, message, waitsForSync: true })) : [];
   });
 
-/** Returns the first disk record in a node's outputs, ignoring writes marked `lazy`, whose sync may be deferred. */
-export function firstDiskRecordWritten(effects: readonly PaxosNodeEffect[]): DiskRecord | null {
-  for (const e of effects) if (e.kind === 'write' && e.record !== null && e.lazy !== true) return e.record;
-  return null;
-}
-
 export interface PracticeChoice {
   readonly id: string;
   readonly text: string;
@@ -87,11 +81,6 @@ export const quoteCommand = (command: string): string => (command.includes(' ') 
 
 /** Spells out the symbol that messages use for a no-op. */
 export const labelEntry = (entry: Entry): string => (entry.type === 'noop' ? `${formatEntry(entry)} (no-op)` : formatEntry(entry));
-
-export const yesNoChoices = (noText: string): readonly PracticeChoice[] => [
-  { id: 'yes', text: 'Yes' },
-  { id: 'no', text: noText },
-];
 
 /** The selected choice IDs, keyed by question ID. */
 export type PracticeAnswers = Readonly<Record<string, readonly string[]>>;

@@ -14,7 +14,6 @@ import {
   NONE_OF_THESE_CHOICE,
   incomingMessage,
   simulateNodeStep,
-  firstDiskRecordWritten,
   recordFirstAttempt,
   rulesToPractice,
 } from './decision.ts';
@@ -22,6 +21,7 @@ import type { PracticeAnswers } from './decision.ts';
 import { PRACTICE_LEVELS, makeExercise, type ExerciseStep } from './exercise.ts';
 import { sameBallot } from '../../../protocols/common/ballot.ts';
 import { describeNodeKnowledge } from './node-knowledge.ts';
+import { firstDiskRecordWritten } from './acceptor.ts';
 
 const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
 const exercises = PRACTICE_LEVELS.flatMap((level) => SEEDS.map((seed) => makeExercise(level, seed)));

@@ -7,15 +7,7 @@ import { activeMembers } from '../../../protocols/paxos/algorithm/configuration.
 import type { PaxosNodeEffect } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { PromiseMessage, ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';
 import { slotsBetween, toSlotChoiceIds, makeSlotAnswerChoice } from './acceptor.ts';
-import {
-  yesNoChoices,
-  incomingMessage,
-  messagesToSend,
-  incomingSender,
-  quoteCommand,
-  labelEntry,
-  NONE_OF_THESE_CHOICE,
-} from './decision.ts';
+import { incomingMessage, messagesToSend, incomingSender, quoteCommand, labelEntry, NONE_OF_THESE_CHOICE } from './decision.ts';
 import type { QuestionLister, PracticeQuestion, PracticeDecisionPoint, PracticeChoice } from './decision.ts';
 import { paxosAlgorithmOf } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 import type { LeaderState } from '../../../protocols/paxos/algorithm/node.ts';
@@ -23,6 +15,11 @@ import type { LeaderState } from '../../../protocols/paxos/algorithm/node.ts';
 /** An exercise omits situations in which the new leader must propose in more slots than this. */
 const MAX_PROPOSED_SLOTS = 4;
 const MAX_APPLIED_SLOTS = 6;
+
+const yesNoChoices = (noText: string): readonly PracticeChoice[] => [
+  { id: 'yes', text: 'Yes' },
+  { id: 'no', text: noText },
+];
 
 /** (rules E1, D1) The election timer fires. */
 export const timeoutQuestions: QuestionLister = (s) => {

@@ -1,5 +1,5 @@
 // The Multi-Paxos question templates.
-import { formatWordList, majorityOf, pickRandom, randomBetween } from '../../../../base/index.ts';
+import { formatWordList, majorityOf, pickRandom, randomBetween, maxOf, pluralize } from '../../../../base/index.ts';
 import type { RandomStream, Slot } from '../../../../base/index.ts';
 import type { TableEntry, TableRow } from '../../../../core/table/log-table.ts';
 import { defineTemplate, firstItems, itemSetWhere, itemsIn } from '../question-template.ts';
@@ -7,15 +7,7 @@ import type { DraftItem, DraftRequest, ItemSet, QuestionTemplate } from '../ques
 import { formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
 import type { QuestionDifficulty, QuestionTopic, Misconception, QuestionEdition } from '../question.ts';
 import { PAXOS_ELECTED } from './elected.ts';
-import {
-  describeVoters,
-  explainChoice,
-  explainOutvoted,
-  explainPhase1,
-  MIXED_BALLOTS,
-  MOST_COMMON_VALUE,
-  CELL_LEGENDS,
-} from './wording.ts';
+import { describeVoters, explainOutvoted, explainPhase1, MIXED_BALLOTS, MOST_COMMON_VALUE, CELL_LEGENDS } from './wording.ts';
 import { PAXOS_POSSIBLE } from './possible.ts';
 import { drawPaxosVotes, type PaxosTableSize } from './random-table.ts';
 import { countSameBallot, countSameValue, highestVote, majorityVote, NO_OP, votesIn } from './votes.ts';
@@ -54,6 +46,17 @@ function formatSlots(slots: readonly number[]): string {
 }
 
 const commonValueOf = (votes: readonly TableEntry[]): string | null => mostCommon(votes.map((vote) => vote.value));
+
+function explainChoice(rows: readonly TableRow[], slot: Slot): string {
+  const votes = votesIn(rows, slot);
+  const chosen = majorityVote(votes, rows.length);
+  if (chosen !== undefined) return `A majority in one ballot: ${describeVoters(rows, slot, chosen)}.`;
+  const majority = majorityOf(rows.length);
+  const widespread = votes.find((vote) => countSameValue(votes, vote) >= majority);
+  if (widespread !== undefined)
+    return `${widespread.value!} has ${countSameValue(votes, widespread)} votes, but not ${majority} in the same ballot.`;
+  return `No ballot has votes from more than ${pluralize(maxOf(votes.map((vote) => countSameBallot(votes, vote))), 'acceptor')}, and a majority is ${majority}.`;
+}
 
 const CHOSEN = defineTemplate({
   form: 'subset',

@@ -1,9 +1,9 @@
 // The texts that the Multi-Paxos topics share: misconceptions, descriptions of the table, and the one-line reasons of solutions.
-import { formatNodeList, majorityOf, maxOf, pluralize, type NodeId, type Slot } from '../../../../base/index.ts';
+import { formatNodeList, type NodeId, type Slot } from '../../../../base/index.ts';
 import type { TableEntry, TableRow } from '../../../../core/table/log-table.ts';
 import { formatTableBallot } from '../../../../core/table/table-value.ts';
 import type { Misconception, QuestionEdition } from '../question.ts';
-import { countSameBallot, countSameValue, highestVote, majorityVote, nodesWhere, votesIn } from './votes.ts';
+import { highestVote, nodesWhere } from './votes.ts';
 
 export const MIXED_BALLOTS: Misconception = {
   belief: 'A majority in any ballots means chosen',
@@ -27,17 +27,6 @@ export const describeVote = ({ value, ballot }: TableEntry): string => `${value!
 export function describeVoters(rows: readonly TableRow[], slot: Slot, { value, ballot }: TableEntry): string {
   const voters = nodesWhere(rows, slot, (vote) => vote.value === value && vote.ballot.round === ballot.round);
   return `${formatNodeList(voters)} voted for ${describeVote({ value, ballot })}`;
-}
-
-export function explainChoice(rows: readonly TableRow[], slot: Slot): string {
-  const votes = votesIn(rows, slot);
-  const chosen = majorityVote(votes, rows.length);
-  if (chosen !== undefined) return `A majority in one ballot: ${describeVoters(rows, slot, chosen)}.`;
-  const majority = majorityOf(rows.length);
-  const widespread = votes.find((vote) => countSameValue(votes, vote) >= majority);
-  if (widespread !== undefined)
-    return `${widespread.value!} has ${countSameValue(votes, widespread)} votes, but not ${majority} in the same ballot.`;
-  return `No ballot has votes from more than ${pluralize(maxOf(votes.map((vote) => countSameBallot(votes, vote))), 'acceptor')}, and a majority is ${majority}.`;
 }
 
 /** Describes the outcome of Phase 1 in a slot, with the promises of `quorum`. */
