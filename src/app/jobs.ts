@@ -12,6 +12,7 @@ export const WORKER_JOB_LOADERS = {
   checkAssignment: async () => (await import('../features/homework/job/assignment-jobs.ts')).checkAssignment,
   checkVariants: async () => (await import('../features/homework/job/assignment-jobs.ts')).checkVariants,
   exportFile: async () => (await import('../features/export/job/export.ts')).exportFile,
+  replayFrame: async () => (await import('../features/export/job/export.ts')).replayFrame,
   createDocumentPdf: async () => (await import('../runtime/pdf/browser-pdf.ts')).createDocumentPdf,
   solveTable: async () => (await import('../features/log-table/job/table-jobs.ts')).solveTable,
   demonstrateTableClaim: async () => (await import('../features/log-table/job/table-jobs.ts')).demonstrateTableClaim,

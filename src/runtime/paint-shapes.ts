@@ -2,12 +2,11 @@
 import type { GroupShape, ImageShape, PathShape, RectShape, TextShape, VectorImage } from '../core/view/drawing/shapes.ts';
 import { IMAGE_FONT_FAMILY, shapePathData } from '../core/view/drawing/to-svg.ts';
 
-export type ExportCanvas = OffscreenCanvas;
 /** What the contexts of a page's canvas and of an offscreen canvas have in common. */
 type Context = Omit<OffscreenCanvasRenderingContext2D, 'canvas'>;
 
 /** Creates an offscreen canvas and its 2D context. Throws if the browser does not support them. */
-export function makeCanvas(width: number, height: number): { readonly canvas: ExportCanvas; readonly context: Context } {
+export function makeCanvas(width: number, height: number): { readonly canvas: OffscreenCanvas; readonly context: Context } {
   if (typeof OffscreenCanvas === 'undefined')
     throw new Error('This browser lacks OffscreenCanvas. Export the picture as SVG, or use another browser.');
   const canvas = new OffscreenCanvas(width, height);

@@ -2,6 +2,7 @@
 import { NODE_COLOR_COUNT, type ThemeColors } from '../view/drawing/colors.ts';
 import { textShape, type ImageShape, type ShapesWithHeight } from '../view/drawing/shapes.ts';
 import { wrapToWidth } from '../view/drawing/text-width.ts';
+import type { Slot } from '../../base/index.ts';
 
 export interface FigurePart {
   readonly width: number;
@@ -9,6 +10,11 @@ export interface FigurePart {
   readonly shapes: readonly ImageShape[];
   /** Alt text. It says no more than the shapes show. */
   readonly description: string;
+}
+
+export interface SlotRange {
+  readonly first: Slot;
+  readonly last: Slot;
 }
 
 /** The text width of an 11 pt LaTeX article. No figure is wider, so scaling a figure to the text width never shrinks its text. */

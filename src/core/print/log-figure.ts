@@ -6,7 +6,7 @@ import { isNodeDown, type BoardScene } from '../view/board/board-scene.ts';
 import { boardLogOf, cellAt } from '../view/board/log-content.ts';
 import type { LogCellViewModel, LogViewModel, NodeViewModel } from '../view/frame.ts';
 import { isKnownChosen, spellOutCell } from '../view/labels.ts';
-import type { FigurePart } from './figure-style.ts';
+import type { FigurePart, SlotRange } from './figure-style.ts';
 import { drawLogGridFigure, type GridCell, type GridRow } from './grid-figure.ts';
 
 /**
@@ -17,18 +17,14 @@ export type FigureAnswers = 'all' | 'known' | 'none';
 
 interface LogFigureOptions {
   readonly answers: FigureAnswers;
-  readonly slots?: { readonly first: Slot; readonly last: Slot };
+  readonly slots?: SlotRange;
 }
 
 /** This many slots usually fit side by side. */
 const DEFAULT_SLOTS = 8;
 
 /** Returns the whole log if it is not much longer than `count`, and otherwise `count` slots around `focus` or the end of the log. */
-export function defaultFigureSlots(
-  log: LogViewModel,
-  focus: readonly Slot[],
-  count = DEFAULT_SLOTS,
-): { readonly first: Slot; readonly last: Slot } {
+export function defaultFigureSlots(log: LogViewModel, focus: readonly Slot[], count = DEFAULT_SLOTS): SlotRange {
   const end = Math.min(log.first + log.count - 1, Math.max(log.first, log.last, ...focus));
   if (log.first === 1 && end >= log.last && end <= count * 1.5) return { first: 1, last: end };
   const [low, high] = [Math.min(...focus), Math.max(...focus)];

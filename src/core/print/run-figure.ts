@@ -1,5 +1,5 @@
 // Draws one moment of a run as a black-and-white figure for print.
-import { formatAddress, notate, verbatim, type Slot } from '../../base/index.ts';
+import { formatAddress, notate, verbatim } from '../../base/index.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { namedMessages, summarizeCluster, withoutAnswers, type BoardScene } from '../view/board/board-scene.ts';
 import { describeBoardChart, drawBoardChart } from '../view/board/draw-chart.ts';
@@ -8,7 +8,7 @@ import type { StepMessage } from '../view/board/step.ts';
 import { makeGroupShape, rectShape, textShape, type ImageShape, type VectorImage } from '../view/drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, wrapToWidth } from '../view/drawing/text-width.ts';
 import type { Frame } from '../view/frame.ts';
-import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart } from './figure-style.ts';
+import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart, type SlotRange } from './figure-style.ts';
 import { drawLogFigure, type FigureAnswers } from './log-figure.ts';
 import { drawSpaceTimeFigure } from './space-time-figure.ts';
 
@@ -20,7 +20,7 @@ interface RunFigureOptions {
   /** Printed below the figure. */
   readonly caption?: string;
   /** The slots of the log. They must be among the slots of the frame's board. */
-  readonly slots?: { readonly first: Slot; readonly last: Slot };
+  readonly slots?: SlotRange;
   /** Omits ballots, for a lesson that has not introduced them. */
   readonly hidesBallots?: boolean;
 }

@@ -23,8 +23,6 @@ export interface LectureSlideContent {
 
 export interface LectureSlideOptions {
   readonly theme: ImageTheme;
-  readonly width: number;
-  readonly height: number;
   /** Virtual time to draw, between the current event and the next. Defaults to the time of the current event. */
   readonly t?: Micros;
   readonly view: BoardView;
@@ -32,7 +30,7 @@ export interface LectureSlideOptions {
   readonly animate?: (destination: BoardScene) => BoardScene;
   /** The run's title and the slide's number, for a slide in a deck. */
   readonly footer?: { readonly title: string; readonly page: string };
-  /** Leaves out all text around the board, for a deck that has its own titles. The image is then shorter than `height`. */
+  /** Leaves out all text around the board, for a deck that has its own titles. The image is then shorter than a slide. */
   readonly isBoardOnly?: boolean;
 }
 
@@ -65,60 +63,56 @@ export function slideTexts(shown: LectureSlideContent, frame: Frame): { readonly
   return { headline: isGeneratedCaption(notate(sentence), frame) ? 'Question' : sentence, reason: '' };
 }
 
-/** Smallest text size as a fraction of the width: 24 px at a width of 1920 px. */
-const MIN_TEXT_FRACTION = 1 / 80;
-/** The footer's height, as a multiple of the smallest text size. */
-const FOOTER_HEIGHT = 0.8;
-/** The share of a slide's height that the board alone takes. The rest is for the title and footer of the deck. */
-const BOARD_ONLY_HEIGHT = 0.8;
+/** The size of a 16:9 slide. */
+export const SLIDE_SIZE = { width: 1280, height: 720 } as const;
+const { width, height } = SLIDE_SIZE;
+/** The smallest text size: 24 px at a width of 1920 px. */
+const SMALL_TEXT = width / 80;
+const MARGIN = SMALL_TEXT * 1.2;
+const TEXT_WIDTH = width - 2 * MARGIN;
+const FOOTER_HEIGHT = SMALL_TEXT * 0.8;
+/** The rest of a slide's height is for the title and footer of the deck. */
+const BOARD_ONLY_HEIGHT = height * 0.8;
 
 export function drawLectureSlide(
   frame: Frame,
   shown: LectureSlideContent,
-  { theme, width, height, view, t = frame.at, animate, footer, isBoardOnly = false }: LectureSlideOptions,
+  { theme, view, t = frame.at, animate, footer, isBoardOnly = false }: LectureSlideOptions,
 ): VectorImage {
   const c = THEME_COLORS[theme];
-  const size = width * MIN_TEXT_FRACTION;
   const { question, revealed } = shown;
   const { headline: sentence, reason } = slideTexts(shown, frame);
   // A question slide keeps the space of its hidden reason, so that nothing moves for the answer.
-  const headerHeight = size * ((shown.reason ?? '') === '' ? 5.2 : 7.6);
-  const margin = size * 1.2;
+  const headerHeight = SMALL_TEXT * ((shown.reason ?? '') === '' ? 5.2 : 7.6);
   const still = { frame, step: frame.board?.step ?? null, t, progress: 1, colors: c };
   const complete = animate?.(still) ?? still;
   const scene = isQuestionSlide(shown) && !refersToGlobalView(question!.ask) ? withoutAnswers(complete) : complete;
   const boardText = describeBoard({ ...scene, frame: { ...scene.frame, at: t } }, view);
-  if (isBoardOnly)
-    return { ...drawBoardAlone(scene, view, width, height * BOARD_ONLY_HEIGHT), title: sentence, description: boardText.join(' ') };
-  const bodyHeight = height - headerHeight - (footer === undefined ? 0 : size * FOOTER_HEIGHT);
-  const panel = question && drawQuestionPanel(question, revealed, { width, height: bodyHeight, text: size }, c);
+  const background = (h: number): ImageShape => rectShape(0, 0, width, h, 0, { fill: c.surface });
+  if (isBoardOnly) {
+    const area = { width: width - 2 * SMALL_TEXT, height: BOARD_ONLY_HEIGHT - 2 * SMALL_TEXT, text: SMALL_TEXT * 1.25 };
+    const shapes = [background(BOARD_ONLY_HEIGHT), makeGroupShape(SMALL_TEXT, SMALL_TEXT, drawBoard(scene, view, area).shapes)];
+    return { width, height: BOARD_ONLY_HEIGHT, title: sentence, description: boardText.join(' '), shapes };
+  }
+  const bodyHeight = height - headerHeight - (footer === undefined ? 0 : FOOTER_HEIGHT);
+  const panel = question && drawQuestionPanel(question, revealed, bodyHeight, c);
   const side = panel?.width ?? 0;
-  const board = drawBoard(scene, view, { width: width - side - 2 * margin, height: bodyHeight - 2 * margin, text: size * 1.15 });
+  const board = drawBoard(scene, view, { width: width - side - 2 * MARGIN, height: bodyHeight - 2 * MARGIN, text: SMALL_TEXT * 1.15 });
   const shapes: ImageShape[] = [
-    rectShape(0, 0, width, height, 0, { fill: c.surface }),
-    ...(reason === '' ? drawSentence(sentence, width, headerHeight, size, c) : drawExplanation(sentence, reason, width, size, c)),
+    background(height),
+    ...(reason === '' ? drawSentence(sentence, headerHeight, c) : drawExplanation(sentence, reason, c)),
     lineShape(0, headerHeight, width, headerHeight, { stroke: c.line, width: 1.25 }),
-    makeGroupShape(margin, headerHeight + margin, board.shapes),
+    makeGroupShape(MARGIN, headerHeight + MARGIN, board.shapes),
   ];
   if (panel !== null)
     shapes.push(
       makeGroupShape(width - side, headerHeight, [rectShape(0, 0, side, height - headerHeight, 0, { fill: c.sunken }), ...panel.shapes]),
     );
-  if (footer !== undefined) shapes.push(...drawFooter(footer, width, height, size, c));
+  if (footer !== undefined) shapes.push(...drawFooter(footer, c));
   const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerOptionLetter(i)}: ${a.text}`)];
   const answer = question === null || !revealed ? [] : [...question.answers.filter((a) => a.right).map((a) => a.text), question.why];
   const altText = [sentence, reason, ...questionTexts, ...answer, ...boardText].filter(Boolean).join(' ');
   return { width, height, title: notate(sentence), description: notate(altText), shapes };
-}
-
-function drawBoardAlone(scene: BoardScene, view: BoardView, width: number, height: number): Omit<VectorImage, 'title' | 'description'> {
-  const margin = width * MIN_TEXT_FRACTION;
-  const { shapes } = drawBoard(scene, view, { width: width - 2 * margin, height: height - 2 * margin, text: margin * 1.25 });
-  return {
-    width,
-    height,
-    shapes: [rectShape(0, 0, width, height, 0, { fill: scene.colors.surface }), makeGroupShape(margin, margin, shapes)],
-  };
 }
 
 /** A title shorter than this is not taken for the start of a caption. */
@@ -132,47 +126,32 @@ function isGeneratedCaption(title: string, { board, sentence }: Frame): boolean 
     .some((caption) => caption === title || (start.length >= MIN_CAPTION_PREFIX && caption.startsWith(start)));
 }
 
-function drawFooter(
-  { title, page }: NonNullable<LectureSlideOptions['footer']>,
-  width: number,
-  height: number,
-  size: number,
-  c: ThemeColors,
-): ImageShape[] {
-  const [margin, baseline] = [size * 1.2, height - size * 0.8];
-  const room = width - 2 * margin - size * 8;
-  return [
-    textShape(margin, baseline, truncateToWidth(verbatim(title), size, room), size, c.ink3),
-    textShape(width - margin, baseline, page, size, c.ink3, { anchor: 'end' }),
-  ];
-}
+const drawFooter = ({ title, page }: NonNullable<LectureSlideOptions['footer']>, c: ThemeColors): ImageShape[] => [
+  textShape(MARGIN, height - FOOTER_HEIGHT, truncateToWidth(verbatim(title), SMALL_TEXT, TEXT_WIDTH - SMALL_TEXT * 8), SMALL_TEXT, c.ink3),
+  textShape(width - MARGIN, height - FOOTER_HEIGHT, page, SMALL_TEXT, c.ink3, { anchor: 'end' }),
+];
 
-function drawSentence(sentence: string, width: number, height: number, size: number, c: ThemeColors): ImageShape[] {
-  const room = width - size * 2.4;
+function drawSentence(sentence: string, headerHeight: number, c: ThemeColors): ImageShape[] {
   // The largest font size at which the text fits is used. More lines need a smaller size.
-  const layouts = [1.9, 1.6, 1.2].map(
-    (scale, i) => [size * scale, wrapToWidth(sentence, size * scale * BOLD_WIDTH_FACTOR, room, i + 1)] as const,
-  );
-  const [fontSize, lines] = layouts.find(([, wrapped]) => wrapped.at(-1)?.endsWith('…') !== true) ?? layouts.at(-1)!;
-  const step = fontSize * 1.25;
-  const top = (height - lines.length * step) / 2 + fontSize * 0.95;
-  return lines.map((line, i) => textShape(size * 1.2, top + i * step, line, fontSize, c.ink, { weight: 600 }));
+  const sizes = [1.9, 1.6, 1.2].map((scale) => SMALL_TEXT * scale);
+  const layouts = sizes.map((size, i) => [size, wrapToWidth(sentence, size * BOLD_WIDTH_FACTOR, TEXT_WIDTH, i + 1)] as const);
+  const [size, lines] = layouts.find(([, wrapped]) => wrapped.at(-1)?.endsWith('…') !== true) ?? layouts.at(-1)!;
+  const step = size * 1.25;
+  const top = (headerHeight - lines.length * step) / 2 + size * 0.95;
+  return lines.map((line, i) => textShape(MARGIN, top + i * step, line, size, c.ink, { weight: 600 }));
 }
 
-function drawExplanation(headline: string, reason: string, width: number, size: number, c: ThemeColors): ImageShape[] {
-  const room = width - size * 2.4;
-  const fontSize = Math.max(size * 1.1, Math.min(size * 2.1, room / estimateTextWidth(headline, BOLD_WIDTH_FACTOR)));
+/** The reason below the headline has two lines, or up to three lines of smaller text if it is longer. */
+function drawExplanation(headline: string, reason: string, c: ThemeColors): ImageShape[] {
+  const large = Math.max(SMALL_TEXT * 1.1, Math.min(SMALL_TEXT * 2.1, TEXT_WIDTH / estimateTextWidth(headline, BOLD_WIDTH_FACTOR)));
+  const title = truncateToWidth(headline, large * BOLD_WIDTH_FACTOR, TEXT_WIDTH + 1);
+  const fitsTwoLines = wrapToWidth(reason, SMALL_TEXT * 1.25, TEXT_WIDTH, Infinity).length <= 2;
+  const [scale, top, step] = fitsTwoLines ? [1.25, 5, 1.6] : [1, 4.5, 1.25];
+  const lines = wrapToWidth(reason, SMALL_TEXT * scale, TEXT_WIDTH, 3);
   return [
-    textShape(size * 1.2, size * 2.9, truncateToWidth(headline, fontSize * BOLD_WIDTH_FACTOR, room + 1), fontSize, c.ink, { weight: 700 }),
-    ...drawReason(reason, room, size, c),
+    textShape(MARGIN, SMALL_TEXT * 2.9, title, large, c.ink, { weight: 700 }),
+    ...lines.map((line, i) => textShape(MARGIN, SMALL_TEXT * (top + i * step), line, SMALL_TEXT * scale, c.ink2)),
   ];
-}
-
-/** Draws the explanation below a slide's headline in two lines, or in up to three lines of smaller text if it is longer. */
-function drawReason(reason: string, room: number, size: number, c: ThemeColors): ImageShape[] {
-  const fitsTwoLines = wrapToWidth(reason, size * 1.25, room, Infinity).length <= 2;
-  const [fontSize, top, step] = fitsTwoLines ? [size * 1.25, size * 5, size * 1.6] : [size, size * 4.5, size * 1.25];
-  return wrapToWidth(reason, fontSize, room, 3).map((line, i) => textShape(size * 1.2, top + i * step, line, fontSize, c.ink2));
 }
 
 /**
@@ -191,37 +170,19 @@ const LAYOUTS = [
   [0.56, 0.7],
 ] as const;
 
-interface SlideBody {
-  readonly width: number;
-  readonly height: number;
-  /** The size of small text. */
-  readonly text: number;
-}
-
 /** The layout always has room for the answer, so that revealing it moves nothing. */
-function drawQuestionPanel(
-  question: BookmarkQuestion,
-  revealed: boolean,
-  { width, height, text }: SlideBody,
-  colors: ThemeColors,
-): { readonly width: number; readonly shapes: readonly ImageShape[] } {
-  const draw = ([share, scale]: (typeof LAYOUTS)[number]): ShapesWithHeight =>
-    drawQuestion(question, revealed, width * share, text * scale, colors);
-  const layout = LAYOUTS.find((candidate) => draw(candidate).height <= height - text * 2) ?? LAYOUTS.at(-1)!;
+function drawQuestionPanel(question: BookmarkQuestion, revealed: boolean, bodyHeight: number, c: ThemeColors) {
+  const draw = ([share, scale]: (typeof LAYOUTS)[number]) => drawQuestion(question, revealed, width * share, SMALL_TEXT * scale, c);
+  const layout = LAYOUTS.find((candidate) => draw(candidate).height <= bodyHeight - SMALL_TEXT * 2) ?? LAYOUTS.at(-1)!;
   const panel = draw(layout);
-  return { width: width * layout[0], shapes: [makeGroupShape(0, (height - panel.height) / 2, panel.shapes)] };
+  return { width: width * layout[0], shapes: [makeGroupShape(0, (bodyHeight - panel.height) / 2, panel.shapes)] };
 }
 
-function drawQuestion(
-  { ask, answers, why }: BookmarkQuestion,
-  revealed: boolean,
-  width: number,
-  size: number,
-  c: ThemeColors,
-): ShapesWithHeight {
+function drawQuestion(question: BookmarkQuestion, revealed: boolean, panelWidth: number, size: number, c: ThemeColors): ShapesWithHeight {
+  const { ask, answers, why } = question;
   const shapes: ImageShape[] = [];
   const pad = size * 0.9;
-  const room = width - 2 * pad;
+  const room = panelWidth - 2 * pad;
   const step = size * 1.28;
   let y = 0;
   for (const line of wrapToWidth(ask, size * 1.15 * BOLD_WIDTH_FACTOR, room, Infinity)) {
@@ -233,17 +194,17 @@ function drawQuestion(
     const isMarked = revealed && answer.right;
     // Every option is wrapped as if it were bold, so that its line breaks do not reveal the answer.
     const lines = wrapToWidth(answer.text, size * BOLD_WIDTH_FACTOR, room - size * 2.3, Infinity);
-    const height = lines.length * step + size * 0.75;
+    const boxHeight = lines.length * step + size * 0.75;
     const ink = revealed && !isMarked ? c.ink3 : c.ink;
     const baseline = y + size * 0.37 + step * 0.72;
     shapes.push(
-      rectShape(pad, y, room, height, size * 0.4, { fill: c.surface, stroke: isMarked ? c.ok : c.line, width: isMarked ? 3 : 1.5 }),
+      rectShape(pad, y, room, boxHeight, size * 0.4, { fill: c.surface, stroke: isMarked ? c.ok : c.line, width: isMarked ? 3 : 1.5 }),
       isMarked
         ? pathShape(checkPath(pad + size * 0.6, baseline - size * 0.72, size * 0.8), { stroke: c.ok, width: size * 0.16, round: true })
         : textShape(pad + size, baseline, answerOptionLetter(i), size, revealed ? c.ink3 : c.ink2, { weight: 700, anchor: 'middle' }),
       ...lines.map((line, k) => textShape(pad + size * 2, baseline + k * step, line, size, ink, { weight: isMarked ? 700 : 400 })),
     );
-    y += height + size * 0.5;
+    y += boxHeight + size * 0.5;
   }
   for (const line of wrapToWidth(why, size * 0.95, room, Infinity)) {
     y += step * 0.95;
@@ -254,9 +215,6 @@ function drawQuestion(
 
 const checkPath = (x: number, y: number, w: number): string =>
   `M${x.toFixed(1)} ${(y + w * 0.5).toFixed(1)}L${(x + w * 0.36).toFixed(1)} ${(y + w * 0.86).toFixed(1)}L${(x + w).toFixed(1)} ${(y + w * 0.14).toFixed(1)}`;
-
-/** The size of a 16:9 slide. */
-export const SLIDE_SIZE = { width: 1280, height: 720 } as const;
 
 export interface PictureOptions {
   /** The run's title, for the image's metadata. */
@@ -273,11 +231,8 @@ export function explainMoment(frame: Frame): { readonly headline: string; readon
     : { headline: step.headline, reason: step.sentences.join(' ') };
 }
 
-const nameMoment = (frame: Frame, title: string): string =>
-  `${title === '' ? 'Synod' : title}, ${formatTime(frame.at)} ms, ${pluralize(frame.event, 'event')}`;
-
 export function drawPicture(frame: Frame, { title, theme, view }: PictureOptions): VectorImage {
   const { headline, reason } = explainMoment(frame);
-  const slide = drawLectureSlide(frame, { sentence: headline, reason, question: null, revealed: false }, { ...SLIDE_SIZE, theme, view });
-  return { ...slide, title: nameMoment(frame, title) };
+  const slide = drawLectureSlide(frame, { sentence: headline, reason, question: null, revealed: false }, { theme, view });
+  return { ...slide, title: `${title === '' ? 'Synod' : title}, ${formatTime(frame.at)} ms, ${pluralize(frame.event, 'event')}` };
 }

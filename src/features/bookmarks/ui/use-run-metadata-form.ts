@@ -7,14 +7,7 @@ import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 
 export type RunMetadataFields = Pick<RunViewModel, 'title' | 'author' | 'notes'>;
 
-interface RunMetadataForm {
-  readonly values: RunMetadataFields;
-  readonly change: (fields: Partial<RunMetadataFields>) => void;
-  /** Saves pending edits immediately, then resets the form to the stored values. */
-  readonly commit: () => Promise<void>;
-}
-
-export function useRunMetadataForm(run: RunViewModel): RunMetadataForm {
+export function useRunMetadataForm(run: RunViewModel) {
   const [typed, setTyped] = useState<Partial<RunMetadataFields>>({});
   const save = async ({ title, author, notes }: Partial<RunMetadataFields>): Promise<boolean> => {
     const now = useRunState.getState().run;
@@ -25,11 +18,12 @@ export function useRunMetadataForm(run: RunViewModel): RunMetadataForm {
   useAutosave(typed, (fields) => void (isClean || save(fields)));
   return {
     values: { title: run.title, author: run.author, notes: run.notes, ...typed },
-    change: (fields) => {
+    change: (fields: Partial<RunMetadataFields>) => {
       // Save on the first keystroke: a run that the user has annotated is never evicted from storage.
       if (isClean) void save(fields);
       setTyped((before) => ({ ...before, ...fields }));
     },
+    /** Saves pending edits immediately, then resets the form to the stored values. */
     commit: async () => {
       if (!isClean && (await save(typed))) setTyped((now) => (now === typed ? {} : now));
     },

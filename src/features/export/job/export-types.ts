@@ -5,9 +5,10 @@ import type { BoardView, Bookmark } from '../../../core/history/run-annotations.
 import type { SlideEdits, SlidesAudience } from '../model/lecture-slides.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
+import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 
 interface ExportImageStyle {
-  readonly theme: 'light' | 'dark';
+  readonly theme: ImageTheme;
   /** Whether to draw the log next to the cluster. */
   readonly log: boolean;
 }
@@ -52,7 +53,7 @@ export type LectureSource = (
 export interface LectureSlidesJob {
   readonly kind: 'slides';
   readonly as: 'pdf' | 'svg' | 'png';
-  readonly theme: 'light' | 'dark';
+  readonly theme: ImageTheme;
   readonly source: LectureSource;
   readonly audience: SlidesAudience;
   readonly isBoardOnly?: boolean;
@@ -82,12 +83,13 @@ export interface TextExportJob {
   readonly every: Micros;
 }
 
-/** Exports the run and its bookmarks as lesson text. */
-interface LessonExportJob {
-  readonly kind: 'lesson';
-}
-
-export type ExportJob = ImageExportJob | MessagePicturesJob | LectureSlidesJob | VideoExportJob | TextExportJob | LessonExportJob;
+export type ExportJob =
+  | ImageExportJob
+  | MessagePicturesJob
+  | LectureSlidesJob
+  | VideoExportJob
+  | TextExportJob
+  | { readonly kind: 'lesson' };
 
 /** A font loaded by the page, needed for raster images. */
 export interface FontSource {
@@ -120,4 +122,10 @@ export interface ExportedFile {
 
 export interface ExportResult extends Omit<ExportedFile, 'extension'> {
   readonly name: string;
+}
+
+export interface VideoFrameEncoder {
+  /** Appends the current canvas contents, shown for `seconds`. */
+  add(seconds: number): Promise<void>;
+  end(): Promise<Blob>;
 }

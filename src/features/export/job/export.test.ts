@@ -13,9 +13,8 @@ import { writeRunExport } from '../../../runtime/traces/current-traces.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
 import { generateVideoFrames } from './video-job.ts';
 import { buildGifPalette } from './gif.ts';
-import { renderHtmlIndex, renderMarkdownIndex } from './index-pages.ts';
-import { exportMessagePictures } from './message-pictures-job.ts';
-import { exportTextFile } from './text-job.ts';
+import { exportMessagePictures, renderHtmlIndex, renderMarkdownIndex } from './message-pictures-job.ts';
+import { exportTextFile } from './export.ts';
 
 const quiet = (): void => undefined;
 const STYLE = { theme: 'light', log: true } as const;

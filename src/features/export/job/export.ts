@@ -1,25 +1,23 @@
+// The export job: creates the file of any kind of export.
+import { titleToFileName, type EventNumber } from '../../../base/index.ts';
+import { findExportFormat, type ExportChunk } from '../../../core/trace/exports/exports.ts';
+import type { Frame } from '../../../core/view/frame.ts';
 import type { ProgressCallback } from '../../../runtime/engines/engine.ts';
-import { titleToFileName } from '../../../base/index.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import type { ExportedFile, ExportProgress, ExportRequest, ExportResult, FontSource } from './export-types.ts';
 import { loadTraceOperations } from '../../../runtime/traces/load-trace-ops.ts';
-import { exportVideo } from './video-job.ts';
-import { makeGifEncoder } from './gif.ts';
-import { traceToLessonText } from './lesson.ts';
+import type { ExportedFile, ExportProgress, ExportRequest, ExportResult, FontSource, TextExportJob } from './export-types.ts';
 import { exportImageFile } from './image-job.ts';
+import { traceToLessonText } from './lesson.ts';
 import { exportMessagePictures } from './message-pictures-job.ts';
-import { exportTextFile } from './text-job.ts';
-import { exportLectureVideo } from './lecture-video-job.ts';
 import { exportLectureSlides } from './slides-job.ts';
-
-const scope = self as unknown as { readonly fonts?: FontFaceSet };
+import { exportVideo } from './video-job.ts';
 
 /**
  * Loads the page's fonts into the worker so that raster images match the page. If a font fails to load, the next one in the font stack is
  * used.
  */
 async function loadFonts(sources: readonly FontSource[]): Promise<void> {
-  const { fonts } = scope;
+  const { fonts } = self as unknown as { readonly fonts?: FontFaceSet };
   if (fonts === undefined || typeof FontFace === 'undefined') return;
   const loaded = await Promise.allSettled(
     sources.map(({ family, weight, address }) => new FontFace(family, `url(${JSON.stringify(address)})`, { weight }).load()),
@@ -49,10 +47,15 @@ async function createFile({ job, title, trace, fonts }: ExportRequest, report: P
   const cursor = (await loadTraceOperations(source)).walk(source);
   if (job.kind === 'messages') return exportMessagePictures(job, title, cursor, report);
   if (job.kind === 'slides') return exportLectureSlides(job, title, cursor, report);
-  const makeEncoder = job.as === 'gif' ? makeGifEncoder : (await import('./video.ts')).makeVideoEncoder;
-  return job.source === undefined
-    ? exportVideo(job, cursor, report, makeEncoder)
-    : exportLectureVideo(job, job.source, cursor, report, makeEncoder);
+  return exportVideo(job, cursor, report);
+}
+
+/** Replays a run to an event, for the preview of a run whose frozen engine can describe only the displayed event. */
+export async function replayFrame({ text, event }: { readonly text: string; readonly event: EventNumber }): Promise<Frame> {
+  const source = { name: 'The run', text };
+  const cursor = (await loadTraceOperations(source)).walk(source);
+  cursor.to(event, () => undefined);
+  return cursor.frame();
 }
 
 function exportFileName({ job, title }: ExportRequest): string {
@@ -61,4 +64,22 @@ function exportFileName({ job, title }: ExportRequest): string {
   if (job.kind === 'slides' && job.audience === 'students') return `${name}-student-copy`;
   if (job.kind === 'slides' || (job.kind === 'video' && job.source !== undefined)) return `${name}-lecture`;
   return job.kind === 'text' || job.kind === 'lesson' ? name : `${name}-events-${job.from}-${job.to}`;
+}
+
+const CHUNK_CHARS = 1_000_000;
+
+/** Output is streamed into a Blob in chunks, so the full text is never in the worker's memory. */
+export function exportTextFile({ format }: TextExportJob, parts: Iterable<ExportChunk>, report: ProgressCallback): ExportedFile {
+  const { extension, mime } = findExportFormat(format)!;
+  const chunks: Blob[] = [];
+  let text = '';
+  for (const part of parts) {
+    text += part.text;
+    if (text.length >= CHUNK_CHARS) {
+      chunks.push(new Blob([text]));
+      text = '';
+    }
+    report('Executing the run again, and writing it', part.done, part.total);
+  }
+  return { file: new Blob([...chunks, text], { type: mime }), extension, note: '' };
 }

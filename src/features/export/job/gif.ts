@@ -1,7 +1,7 @@
 // GIF encoder. All frames share one palette derived from the theme, which avoids flicker. Only changed pixels are written for each frame.
 import { applyPalette, GIFEncoder } from 'gifenc';
 import { mixColors, THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/colors.ts';
-import type { VideoEncoderFactory } from './video-job.ts';
+import type { VideoExportJob, VideoFrameEncoder } from './export-types.ts';
 
 type Rgb = [number, number, number];
 
@@ -21,21 +21,16 @@ export function buildGifPalette(theme: ImageTheme): Rgb[] {
   return [...colors, '#000000'].map((hex) => [1, 3, 5].map((i) => parseInt(hex.slice(i, i + 2), 16)) as Rgb);
 }
 
-export const makeGifEncoder: VideoEncoderFactory = (canvas, { theme }) => {
+export function makeGifEncoder(canvas: OffscreenCanvas, { theme }: VideoExportJob): VideoFrameEncoder {
   const { width, height } = canvas;
   const gif = makeGifWriter(width, height, theme);
-  return Promise.resolve({
+  return {
     add: (seconds) => Promise.resolve(gif.add(canvas.getContext('2d')!.getImageData(0, 0, width, height).data, seconds)),
     end: () => Promise.resolve(new Blob([gif.end() as Uint8Array<ArrayBuffer>], { type: 'image/gif' })),
-  });
-};
-
-interface GifWriter {
-  readonly add: (rgba: Uint8Array | Uint8ClampedArray, seconds: number) => void;
-  readonly end: () => Uint8Array;
+  };
 }
 
-export function makeGifWriter(width: number, height: number, theme: ImageTheme): GifWriter {
+export function makeGifWriter(width: number, height: number, theme: ImageTheme) {
   const palette = buildGifPalette(theme);
   const solid = palette.slice(0, TRANSPARENT_INDEX);
   const gif = GIFEncoder();
@@ -54,7 +49,7 @@ export function makeGifWriter(width: number, height: number, theme: ImageTheme):
     waiting = null;
   };
   return {
-    add(rgba, seconds) {
+    add(rgba: Uint8Array | Uint8ClampedArray, seconds: number): void {
       const now = applyPalette(rgba, solid);
       const index = last === null ? now : diffFrames(last, now);
       // GIF delays are in hundredths of a second, so carry the rounding error to the next frame.
@@ -68,7 +63,7 @@ export function makeGifWriter(width: number, height: number, theme: ImageTheme):
       }
       last = now;
     },
-    end() {
+    end(): Uint8Array {
       write();
       gif.finish();
       return gif.bytes();

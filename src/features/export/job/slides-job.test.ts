@@ -5,7 +5,7 @@ import { ANNOTATION_LIMITS, BOARD_VIEWS, type Bookmark } from '../../../core/his
 import { findTextCollisions, textsOf } from '../../../core/print/figure-testing.ts';
 import { flattenShapes } from '../../../core/print/flatten-shapes.ts';
 import { DEFAULT_SCENARIO } from '../../../core/scenario/built-in-scenarios.ts';
-import { drawLectureSlide, SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
+import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
 import type { TextShape } from '../../../core/view/drawing/shapes.ts';
 import type { RunCursor } from '../../../runtime/engines/engine.ts';
 import { makeRunCursor } from '../../../runtime/traces/run-walker.ts';
@@ -50,7 +50,7 @@ describe('a question slide', () => {
       const footer = { title: fill(ANNOTATION_LIMITS.title), page: '200 / 200' };
       const frame = openFailover().frame();
       const [asked, answered] = [false, true].map((revealed) =>
-        drawLectureSlide(frame, { ...content, revealed }, { ...SLIDE_SIZE, theme: 'light', view: 'log', footer }),
+        drawLectureSlide(frame, { ...content, revealed }, { theme: 'light', view: 'log', footer }),
       );
       expect(findTextCollisions(answered!)).toEqual([]);
       expect(textsOf(answered!).filter((text) => text.endsWith('…')).length).toBeLessThanOrEqual(1);
@@ -92,7 +92,7 @@ it('leaves the answer and the outcome of each question out of a student copy', a
 it.each([2, 4])('shows a reason of %i long sentences in full', (count) => {
   const reason = 'n1 receives Promise from n3, which reports its votes in slots 3 and 5. '.repeat(count).trim();
   const shown = { sentence: 'n1 is the leader.', reason, question: null, revealed: false };
-  const slide = drawLectureSlide(openFailover().frame(), shown, { ...SLIDE_SIZE, theme: 'light', view: 'both' });
+  const slide = drawLectureSlide(openFailover().frame(), shown, { theme: 'light', view: 'both' });
   expect(textsOf(slide).join(' ')).toContain(reason);
   expect(findTextCollisions(slide)).toEqual([]);
 });

@@ -1,64 +1,66 @@
-// Renders an event range as a video. The run is replayed to each frame's virtual time, so the result does not depend on rendering speed.
+// Exports a video: an event range at a fixed speed, or a lecture that pauses for reading at each bookmark or step. The run is replayed to
+// each frame's virtual time, so the result does not depend on rendering speed.
 import { formatInteger, formatTime } from '../../../base/index.ts';
-import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
-import { CaptionScheduler, MAX_VIDEO_FRAMES, videoFrameTime, countAnimatedFrames, countVideoFrames } from '../model/video-timing.ts';
-import type { VideoPlan } from '../model/video-timing.ts';
+import type { BoardScene } from '../../../core/view/board/board-scene.ts';
+import { drawLectureSlide, SLIDE_SIZE, type LectureSlideContent, type LectureSlideOptions } from '../../../core/view/board/draw-slide.ts';
+import { ENTRY_SECONDS, sceneDuringMotion, scheduleMotion, type MotionSchedule } from '../../../core/view/board/motion.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { drawLectureSlide, SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
-import type { ExportedFile, VideoExportJob } from './export-types.ts';
+import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
-import { makeCanvas, paintImage, type ExportCanvas } from '../../../runtime/paint-shapes.ts';
+import { makeCanvas, paintImage } from '../../../runtime/paint-shapes.ts';
+import {
+  CaptionScheduler,
+  countAnimatedFrames,
+  countMotionFrames,
+  countVideoFrames,
+  MAX_VIDEO_FRAMES,
+  videoFrameTime,
+} from '../model/video-timing.ts';
+import type { VideoPlan } from '../model/video-timing.ts';
+import type { ExportedFile, LectureSource, VideoExportJob } from './export-types.ts';
+import { describePauses, listPauses, seekToPause } from './slides-job.ts';
+import { makeGifEncoder } from './gif.ts';
 
-export interface VideoFrameEncoder {
-  /** Appends the current canvas contents, shown for `seconds`. */
-  add(seconds: number): Promise<void>;
-  end(): Promise<Blob>;
+export const exportVideo = (job: VideoExportJob, cursor: RunCursor, report: ProgressCallback): Promise<ExportedFile> =>
+  job.source === undefined ? exportAtFixedSpeed(job, cursor, report) : exportLecture(job, job.source, cursor, report);
+
+type BoardOptions = Pick<LectureSlideOptions, 'view' | 't' | 'animate'>;
+
+/** Returns a writer that draws each picture as a slide, and encodes it. */
+async function startVideo(job: VideoExportJob) {
+  const scale = job.width / SLIDE_SIZE.width;
+  // H.264 requires an even height.
+  const { canvas, context } = makeCanvas(job.width, 2 * Math.round((SLIDE_SIZE.height * scale) / 2));
+  const encoder = job.as === 'gif' ? makeGifEncoder(canvas, job) : await (await import('./video.ts')).makeVideoEncoder(canvas, job);
+  return {
+    add(frame: Frame, shown: LectureSlideContent, options: BoardOptions, seconds: number): Promise<void> {
+      paintImage(context, drawLectureSlide(frame, shown, { theme: job.theme, ...options }), scale);
+      return encoder.add(seconds);
+    },
+    end: async (note: string): Promise<ExportedFile> => ({ file: await encoder.end(), extension: `.${job.as}`, note }),
+  };
 }
 
-export type VideoEncoderFactory = (canvas: ExportCanvas, job: VideoExportJob) => Promise<VideoFrameEncoder>;
-
-/** The canvas has the proportions of a slide. Its height is even, as H.264 requires. */
-export const makeVideoCanvas = (width: number): ReturnType<typeof makeCanvas> =>
-  makeCanvas(width, 2 * Math.round((width * SLIDE_SIZE.height) / SLIDE_SIZE.width / 2));
-
-export async function exportVideo(
-  job: VideoExportJob,
-  cursor: RunCursor,
-  report: ProgressCallback,
-  makeEncoder: VideoEncoderFactory,
-): Promise<ExportedFile> {
+async function exportAtFixedSpeed(job: VideoExportJob, cursor: RunCursor, report: ProgressCallback): Promise<ExportedFile> {
+  const { fps, speed } = job;
   cursor.to(job.from, report);
-  const plan = planVideo(cursor, job, report);
-  const { canvas, context } = makeVideoCanvas(job.width);
-  const encoder = await makeEncoder(canvas, job);
-  const moving = countAnimatedFrames(plan);
-  const total = countVideoFrames(plan);
-  let k = 0;
-  for (const { frame, t } of generateVideoFrames(cursor, plan)) {
-    const shown = { sentence: frame.sentence, question: null, revealed: false };
-    const picture = drawLectureSlide(frame, shown, { ...SLIDE_SIZE, theme: job.theme, view: job.log ? 'both' : 'cluster', t });
-    paintImage(context, picture, job.width / SLIDE_SIZE.width);
-    k++;
-    const held = k < moving ? 0 : total - moving;
-    await encoder.add((1 + held) / plan.fps);
-    report('Drawing and encoding', k + held, total);
-  }
-  const note = `${(total / plan.fps).toFixed(1)} seconds, ${formatInteger(total)} frames.`;
-  return { file: await encoder.end(), extension: `.${job.as}`, note };
-}
-
-/** Computes the video's time range. Throws if it would exceed the frame limit. */
-function planVideo(cursor: RunCursor, job: VideoExportJob, report: ProgressCallback): VideoPlan {
   const ahead = cursor.fork();
   ahead.to(job.to, report);
-  const plan: VideoPlan = { from: cursor.at, to: ahead.at, speed: job.speed, fps: job.fps };
-  const count = countVideoFrames(plan);
-  const maxFrames = MAX_VIDEO_FRAMES[job.as];
-  if (count > maxFrames)
+  const plan = { from: cursor.at, to: ahead.at, speed, fps };
+  const [moving, total, limit] = [countAnimatedFrames(plan), countVideoFrames(plan), MAX_VIDEO_FRAMES[job.as]];
+  if (total > limit)
     throw new UserFacingError(
-      `The video would have ${formatInteger(count)} frames (${Math.round(count / job.fps)} seconds); the limit is ${formatInteger(maxFrames)}. Choose fewer events or a higher speed.`,
+      `The video would have ${formatInteger(total)} frames (${Math.round(total / fps)} seconds); the limit is ${formatInteger(limit)}. Choose fewer events or a higher speed.`,
     );
-  return plan;
+  const video = await startVideo(job);
+  let done = 0;
+  for (const { frame, t } of generateVideoFrames(cursor, plan)) {
+    const shown = { sentence: frame.sentence, question: null, revealed: false };
+    const held = ++done < moving ? 0 : total - moving;
+    await video.add(frame, shown, { view: job.log ? 'both' : 'cluster', t }, (1 + held) / fps);
+    report('Drawing and encoding', done + held, total);
+  }
+  return video.end(`${(total / fps).toFixed(1)} seconds, ${formatInteger(total)} frames.`);
 }
 
 /** Yields the video's frames in order, each with its virtual time and caption. No event after `end` is shown. */
@@ -83,4 +85,70 @@ export function* generateVideoFrames(
     const caption = captions.at(k / plan.fps);
     yield { frame: caption === null ? frame : { ...frame, sentence: `${formatTime(caption.at)} ms: ${caption.text}` }, t };
   }
+}
+
+/** Between bookmarks the run plays at the chosen speed. Steps follow each other with the motion of the guided view. */
+async function exportLecture(
+  job: VideoExportJob,
+  source: LectureSource,
+  cursor: RunCursor,
+  report: ProgressCallback,
+): Promise<ExportedFile> {
+  const { fps, speed } = job;
+  const pauses = listPauses(source, cursor, 'presenter');
+  const ahead = cursor.fork();
+  const times = 'bookmarks' in source ? pauses.map(({ event }) => (ahead.to(event, report), ahead.at)) : [];
+  const transitions = times.slice(1).map((to, i) => ({ from: times[i]!, to, speed, fps }));
+  const stills = pauses.flatMap((pause) => pause.stills);
+  const motionSeconds =
+    'bookmarks' in source
+      ? []
+      : pauses.map((pause, i) => {
+          const frame = seekToPause(ahead, pause, pause.stills[0]!.shown, report);
+          return scheduleArrival(ahead, pauses[i - 1]?.event, frame).seconds + ENTRY_SECONDS;
+        });
+  const motionFrames = countMotionFrames(motionSeconds, fps, MAX_VIDEO_FRAMES[job.as] - stills.length);
+  const moving = [...transitions.map(countAnimatedFrames), ...motionFrames].reduce((sum, frames) => sum + frames, 0);
+  const seconds = stills.reduce((sum, still) => sum + still.seconds, moving / fps);
+  // A still is encoded once, however long it lasts.
+  const count = moving + stills.length;
+  if (count > MAX_VIDEO_FRAMES[job.as])
+    throw new UserFacingError(
+      `The video would have ${formatInteger(count)} frames; the limit is ${formatInteger(MAX_VIDEO_FRAMES[job.as])}. Choose a higher speed, or remove bookmarks.`,
+    );
+  const video = await startVideo(job);
+  let done = 0;
+  const add = async (frame: Frame, shown: LectureSlideContent, options: BoardOptions, duration = 1 / fps): Promise<void> => {
+    await video.add(frame, shown, options, duration);
+    report('Drawing and encoding', ++done, count);
+  };
+  let previous: { readonly frame: Frame; readonly shown: LectureSlideContent } | undefined;
+  for (const [i, pause] of pauses.entries()) {
+    const { view } = pause;
+    for (const { shown, seconds: duration } of pause.stills) {
+      const frame = seekToPause(cursor, pause, shown, report);
+      const frames = shown.revealed ? 0 : (motionFrames[i] ?? 0);
+      const schedule = scheduleArrival(cursor, frames > 0 ? previous?.frame.event : undefined, frame);
+      for (let k = 0; k < frames; k++) {
+        const elapsed = (motionSeconds[i]! * k) / frames;
+        // The previous step's text stays until the board has shown the events.
+        const { sentence, reason = '' } = elapsed < schedule.seconds ? previous!.shown : shown;
+        const animate = (scene: BoardScene): BoardScene => sceneDuringMotion(schedule, previous?.frame ?? frame, scene, elapsed);
+        await add(frame, { ...shown, sentence, reason }, { view, animate });
+      }
+      await add(frame, shown, { view }, duration);
+      previous = { frame, shown };
+    }
+    const transition = transitions[i];
+    if (transition === undefined) continue;
+    for (const next of generateVideoFrames(cursor.fork(), transition, pauses[i + 1]!.event))
+      await add(next.frame, { ...previous!.shown, sentence: next.frame.sentence }, { view, t: next.t });
+  }
+  return video.end(`${seconds.toFixed(1)} seconds, from ${describePauses(pauses)}.`);
+}
+
+/** Returns the motion from the event `from` to `frame`, at which the cursor is. Without `from`, the motion is empty. */
+function scheduleArrival(cursor: RunCursor, from: number | undefined, frame: Frame): MotionSchedule {
+  const motion = from === undefined || frame.board === undefined ? undefined : cursor.motion?.(from, frame.board);
+  return scheduleMotion(motion ?? { from: frame.event, to: frame.event, frames: [] }, frame);
 }

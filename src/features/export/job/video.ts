@@ -2,12 +2,11 @@
 // This module is loaded lazily and imports the library by name. A dynamic import of the library would defeat tree shaking in the
 // standalone page.
 import { BufferTarget, canEncodeVideo, CanvasSource, Mp4OutputFormat, Output, WebMOutputFormat } from 'mediabunny';
-import type { VideoFrameEncoder, VideoEncoderFactory } from './video-job.ts';
+import type { VideoExportJob, VideoFrameEncoder } from './export-types.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 
 /** MP4 uses only H.264, which presentation software and players support everywhere. */
 const CODECS = { mp4: ['avc'], webm: ['vp9', 'vp8', 'av1'] } as const;
-const MIME = { mp4: 'video/mp4', webm: 'video/webm' } as const;
 const UNSUPPORTED_MESSAGES = {
   mp4: 'This browser cannot write MP4 (it has no encoder for H.264). Export the video as WebM, or use another browser.',
   webm: 'This browser has no encoder for WebM (VP9, VP8 or AV1). Export the video as GIF, or use another browser.',
@@ -16,7 +15,7 @@ const UNSUPPORTED_MESSAGES = {
 const BITS_PER_PIXEL = 4;
 const KEYFRAME_SECONDS = 2;
 
-export const makeVideoEncoder: VideoEncoderFactory = async (canvas, job): Promise<VideoFrameEncoder> => {
+export async function makeVideoEncoder(canvas: OffscreenCanvas, job: VideoExportJob): Promise<VideoFrameEncoder> {
   const as = job.as === 'mp4' ? 'mp4' : 'webm';
   const bitrate = Math.round(canvas.width * canvas.height * BITS_PER_PIXEL);
   const supported = await Promise.all(
@@ -42,7 +41,7 @@ export const makeVideoEncoder: VideoEncoderFactory = async (canvas, job): Promis
     },
     async end() {
       await output.finalize();
-      return new Blob([target.buffer!], { type: MIME[as] });
+      return new Blob([target.buffer!], { type: `video/${as}` });
     },
   };
-};
+}

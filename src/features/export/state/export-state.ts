@@ -15,45 +15,12 @@ import { downloadFile } from '../../../ui/state/run-files.ts';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { listPageFonts } from './page-fonts.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 
 export type ExportFormatId = 'picture' | 'figure' | 'slides' | 'messages' | 'video' | 'page' | 'lesson' | ExportId;
 
 /** `sequence`: the steps and bookmarks of an event range. `events`: an event range at a fixed speed, for video only. */
 export type ExportContent = 'sequence' | 'bookmarks' | 'steps' | 'events';
-
-/** Options chosen in the export dialog, retained while the page is open. */
-export interface ExportDialogOptions {
-  readonly format: ExportFormatId;
-  readonly pictureAs: 'svg' | 'png' | 'pdf';
-  readonly pictureView: BoardView;
-  readonly figureAs: ImageFileFormat;
-  readonly figureView: BoardView;
-  readonly figure: { readonly question: boolean; readonly title: boolean; readonly caption: boolean };
-  readonly slidesAudience: SlidesAudience;
-  readonly slidesView: BoardView;
-  readonly boardOnly: boolean;
-  /** Whether a standalone page includes the presenter notes. */
-  readonly teacherCopy: boolean;
-  readonly slidesAs: 'pdf' | 'svg' | 'png';
-  readonly videoAs: VideoFormat;
-  /** The preferred content of slides and video. The run and the format may not offer it. */
-  readonly content: ExportContent;
-  readonly scale: 1 | 2 | 3;
-  /** If null, the export uses the page's theme. */
-  readonly theme: 'light' | 'dark' | null;
-  readonly log: boolean;
-  /** Time range of the space-time diagram. Null means a few round trips up to the displayed time. */
-  readonly span: { readonly from: Micros; readonly to: Micros } | null;
-  readonly messages: 'arrive' | 'all';
-  /** If null, the video uses the page's playback speed. */
-  readonly speed: number | null;
-  readonly fps: Readonly<Record<VideoFormat, number>>;
-  readonly width: Readonly<Record<VideoFormat, number>>;
-  /** The interval that each row of a metrics export covers, in microseconds. */
-  readonly every: number;
-  readonly opensAt: 'shown' | 'start';
-  readonly embed: boolean;
-}
 
 export type ExportJobStatus =
   | { readonly stage: 'idle' }
@@ -61,42 +28,46 @@ export type ExportJobStatus =
   | { readonly stage: 'done'; readonly name: string; readonly bytes: number; readonly note: string }
   | { readonly stage: 'failed'; readonly error: string };
 
-export interface ExportState {
-  readonly options: ExportDialogOptions;
-  readonly status: ExportJobStatus;
-}
-
 /** A standalone page cannot create PDF files. */
 const VECTOR_FORMAT = standalonePageData === null ? 'pdf' : 'svg';
 
-const DEFAULT_OPTIONS: ExportDialogOptions = {
-  format: 'picture',
-  pictureAs: 'svg',
-  pictureView: 'both',
-  figureAs: VECTOR_FORMAT,
-  figureView: 'log',
+const DEFAULT_OPTIONS = {
+  format: 'picture' as ExportFormatId,
+  pictureAs: 'svg' as Exclude<ImageFileFormat, 'tikz'>,
+  pictureView: 'both' as BoardView,
+  figureAs: VECTOR_FORMAT as ImageFileFormat,
+  figureView: 'log' as BoardView,
   figure: { question: false, title: false, caption: false },
-  slidesAudience: 'presenter',
-  slidesView: 'both',
+  slidesAudience: 'presenter' as SlidesAudience,
+  slidesView: 'both' as BoardView,
   boardOnly: false,
+  /** Whether a standalone page includes the presenter notes. */
   teacherCopy: false,
-  slidesAs: VECTOR_FORMAT,
-  videoAs: 'mp4',
-  content: 'sequence',
+  slidesAs: VECTOR_FORMAT as Exclude<ImageFileFormat, 'tikz'>,
+  videoAs: 'mp4' as VideoFormat,
+  /** The preferred content of slides and video. The run and the format may not offer it. */
+  content: 'sequence' as ExportContent,
   scale: 2,
-  theme: null,
+  /** If null, the export uses the page's theme. */
+  theme: null as ImageTheme | null,
   log: true,
-  span: null,
-  messages: 'arrive',
-  speed: null,
+  /** Time range of the space-time diagram. Null means a few round trips up to the displayed time. */
+  span: null as { readonly from: Micros; readonly to: Micros } | null,
+  messages: 'arrive' as 'arrive' | 'all',
+  /** If null, the video uses the page's playback speed. */
+  speed: null as number | null,
   fps: { mp4: 30, webm: 30, gif: 10 },
   width: { mp4: 1280, webm: 1280, gif: 800 },
+  /** The interval that each row of a metrics export covers, in microseconds. */
   every: 100_000,
-  opensAt: 'shown',
+  opensAt: 'shown' as 'shown' | 'start',
   embed: false,
 };
 
-export const useExportState = create<ExportState>()(() => ({ options: DEFAULT_OPTIONS, status: { stage: 'idle' } }));
+/** Options chosen in the export dialog, retained while the page is open. */
+export type ExportDialogOptions = Readonly<typeof DEFAULT_OPTIONS>;
+
+export const useExportState = create(() => ({ options: DEFAULT_OPTIONS, status: { stage: 'idle' } as ExportJobStatus }));
 
 export function updateExportOptions(change: Partial<ExportDialogOptions>): void {
   useExportState.setState((s) => ({

@@ -1,6 +1,6 @@
 // Dialog that exports the run as images, a video, a standalone page or text for other tools.
-import { useMemo, useState } from 'react';
 import { RadioGroup } from 'radix-ui';
+import { useMemo, useState } from 'react';
 import { formatInteger } from '../../../base/index.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import { bookmarksOnBranchPath, useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
@@ -14,21 +14,70 @@ import { NumberField, Segmented, Select, ToggleSwitch } from '../../../ui/kit/Fi
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { contentOf, buildExportJob, buildStandaloneHtmlExport, type ExportSettings } from './export-job.ts';
-import { ContentField, SlideFields } from './LectureFields.tsx';
+import { ContentField, SlideFields, SlideList } from './LectureFields.tsx';
 import { MomentPreview } from './ImagePreview.tsx';
-import { SlideList } from './SlideList.tsx';
 import { useSlideEdits } from '../state/slide-edits.ts';
-import { VideoFields } from './VideoFields.tsx';
-import { ALL_EXPORT_FORMATS, VIDEO_SPEEDS, FULL_HISTORY_FORMATS, nearestOnLogScale, EXPORT_FORMAT_GROUPS } from './formats.ts';
-import { ThemeAndLogFields, ImageFormatFields } from './ImageStyleFields.tsx';
-import { EventRangeFields, eventRangeEndingAt, type EventRange } from './EventRangeFields.tsx';
+import { VideoFields, nearestVideoSpeed } from './VideoFields.tsx';
 import { resolvedPageTheme } from '../../../ui/kit/page-theme.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
+import { EXPORT_FORMATS } from '../../../core/trace/exports/formats.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
-import { FigureFields, PictureFields } from './ImageFields.tsx';
+import { FigureFields, ImageFormatFields, PictureFields, ThemeAndLogFields } from './ImageFields.tsx';
+import { eventRangeEndingAt, EventRangeFields, type EventRange } from './RangeFields.tsx';
 import { useExportImage, type ExportImage } from './use-export-image.ts';
 import './export.css';
+
+type FormatDescription = { readonly id: ExportFormatId; readonly title: string; readonly sentence: string };
+
+export const EXPORT_FORMAT_GROUPS: readonly { readonly title: string; readonly formats: readonly FormatDescription[] }[] = [
+  {
+    title: 'For teaching',
+    formats: [
+      {
+        id: 'picture',
+        title: 'Picture',
+        sentence: 'The current moment as a color slide: the cluster, the log, the space–time diagram or a chart.',
+      },
+      {
+        id: 'figure',
+        title: 'Figure for print',
+        sentence: 'A black-and-white figure for an exam or a paper, with text of at least 8 pt at text width.',
+      },
+      {
+        id: 'slides',
+        title: 'Slides',
+        sentence: 'One slide per step and bookmark, as a PDF or as images. Presenter notes are left out.',
+      },
+      {
+        id: 'messages',
+        title: 'Picture for each message',
+        sentence: 'A ZIP file with one captioned picture per message.',
+      },
+      {
+        id: 'video',
+        title: 'Video',
+        sentence: 'The run’s steps and bookmarks, or a range of events, as MP4, WebM or GIF.',
+      },
+      {
+        id: 'page',
+        title: 'Standalone page',
+        sentence: 'One HTML file that contains Synod and this run, and works offline.',
+      },
+      {
+        id: 'lesson',
+        title: 'Lesson',
+        sentence: 'A Markdown lesson with one step per bookmark. Open the file in Synod to take the lesson or to add questions.',
+      },
+    ],
+  },
+  { title: 'For other tools', formats: EXPORT_FORMATS },
+];
+
+/** Formats that must start at the first event, because the tools that read them need all earlier events. */
+export const FULL_HISTORY_FORMATS: ReadonlySet<string> = new Set(EXPORT_FORMATS.flatMap((e) => ('startsAnywhere' in e ? [] : [e.id])));
+
+export const ALL_EXPORT_FORMATS = EXPORT_FORMAT_GROUPS.flatMap((g) => g.formats);
 
 /** By default, an export by steps covers this many events on each side of the playhead, and all bookmarks. */
 const STEP_RANGE_EVENTS = 1_000;
@@ -42,7 +91,7 @@ export function ExportDialog() {
 function ExportForm({ frame }: { readonly frame: Frame }) {
   const options = useExportState((s) => s.options);
   const working = useExportState((s) => s.status.stage === 'working');
-  const speed = useRunState((s) => s.speed);
+  const playbackSpeed = useRunState((s) => s.speed);
   const run = useRunState((s) => s.run);
   const [title, tip] = [run?.title ?? '', run?.tipEvent ?? frame.event];
   const bookmarks = useMemo(() => (run === null ? [] : bookmarksOnBranchPath(run).map(pickBookmarkFields)), [run]);
@@ -62,17 +111,8 @@ function ExportForm({ frame }: { readonly frame: Frame }) {
   const theme = options.theme ?? resolvedPageTheme();
   const still = useExportImage(frame, title, theme);
   const edits = useSlideEdits();
-  const settings: ExportSettings = {
-    options,
-    range,
-    theme,
-    speed: options.speed ?? nearestOnLogScale(VIDEO_SPEEDS, speed),
-    frame,
-    image: still.image,
-    bookmarks,
-    edits,
-    hasSteps,
-  };
+  const speed = options.speed ?? nearestVideoSpeed(playbackSpeed);
+  const settings: ExportSettings = { options, range, theme, speed, frame, image: still.image, bookmarks, edits, hasSteps };
   const phone = useLayoutMode() === 'phone';
   const job = buildExportJob(settings);
   const start = (): void =>

@@ -1,14 +1,16 @@
-// Options of the two exports that show a single moment: the picture and the figure for print.
+// Options of the picture and of the figure for print, and the fields for the view, file format and theme that other exports share.
+import { formatInteger } from '../../../base/index.ts';
 import { BOARD_VIEWS, type BoardView } from '../../../core/history/run-annotations.ts';
+import { MAX_FIGURE_SLOTS } from '../../../core/print/figure-style.ts';
+import { SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
-import { Select, ToggleSwitch } from '../../../ui/kit/Field.tsx';
+import { Select, ToggleSwitch, Segmented } from '../../../ui/kit/Field.tsx';
 import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
 import { useProtocolTexts } from '../../../ui/state/run-state.ts';
+import type { ImageFileFormat } from '../job/export-types.ts';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { ImagePreview } from './ImagePreview.tsx';
-import { ExportThemeField, FileFormatField, ImageFormatFields } from './ImageStyleFields.tsx';
-import { SlotRangeFields } from './SlotRangeFields.tsx';
-import { MAX_FIGURE_SLOTS } from '../../../core/print/figure-style.ts';
+import { SlotRangeFields } from './RangeFields.tsx';
 import type { ExportImage } from './use-export-image.ts';
 
 export function PictureFields({ still, theme }: { readonly still: ExportImage; readonly theme: ImageTheme }) {
@@ -71,4 +73,62 @@ export const ViewField = ({ view, onChange }: { readonly view: BoardView; readon
 function StillPreview({ still: { image, isUnavailable }, className }: { readonly still: ExportImage; readonly className: string }) {
   if (isUnavailable) return <p role="alert">This run uses an earlier engine that has no data for this view. Choose another view.</p>;
   return image === null ? <div className="export-preview" /> : <ImagePreview picture={image} className={className} />;
+}
+
+const IMAGE_FORMAT_HINTS = {
+  svg: 'Sharp at every size, with editable text.',
+  png: 'For programs that cannot open SVG.',
+  pdf: 'Vector graphics with searchable text.',
+  tikz: 'LaTeX source for \\input.',
+} as const;
+
+interface FileFormatFieldProps<Format> {
+  readonly formats: readonly Format[];
+  readonly value: Format;
+  readonly sentence?: string;
+  readonly onChange: (format: Format) => void;
+}
+
+export function FileFormatField<Format extends ImageFileFormat>({ formats, ...field }: FileFormatFieldProps<Format>) {
+  const options = formats.map((value) => ({ value, label: value === 'tikz' ? 'TikZ' : value.toUpperCase() }));
+  return <Segmented label="File" options={options} sentence={IMAGE_FORMAT_HINTS[field.value]} {...field} />;
+}
+
+export function ImageFormatFields({ hasPdf }: { readonly hasPdf: boolean }) {
+  const { pictureAs: chosen, scale } = useExportState((s) => s.options);
+  const formats = hasPdf ? (['svg', 'png', 'pdf'] as const) : (['svg', 'png'] as const);
+  const pictureAs = formats.find((format) => format === chosen) ?? 'svg';
+  return (
+    <div className="export-pair">
+      <FileFormatField formats={formats} value={pictureAs} onChange={(as) => updateExportOptions({ pictureAs: as })} />
+      {pictureAs === 'png' && (
+        <Segmented
+          label="Size"
+          value={String(scale)}
+          options={{ 1: '1×', 2: '2×', 3: '3×' }}
+          sentence={`${formatInteger(SLIDE_SIZE.width * scale)} × ${formatInteger(SLIDE_SIZE.height * scale)} pixels.`}
+          onChange={(n) => updateExportOptions({ scale: Number(n) })}
+        />
+      )}
+    </div>
+  );
+}
+
+export const ExportThemeField = ({ theme }: { readonly theme: ImageTheme }) => (
+  <Segmented label="Theme" value={theme} options={{ light: 'Light', dark: 'Dark' }} onChange={(t) => updateExportOptions({ theme: t })} />
+);
+
+export function ThemeAndLogFields({ theme }: { readonly theme: ImageTheme }) {
+  const log = useExportState((s) => s.options.log);
+  return (
+    <div className="export-pair">
+      <ExportThemeField theme={theme} />
+      <Segmented
+        label="Content of the picture"
+        value={log ? 'both' : 'cluster'}
+        options={{ both: 'Cluster and log', cluster: 'Cluster' }}
+        onChange={(shown) => updateExportOptions({ log: shown === 'both' })}
+      />
+    </div>
+  );
 }

@@ -1,13 +1,25 @@
-// Options of slides and video: what they follow, and how they draw the board.
-import { Segmented, ToggleSwitch } from '../../../ui/kit/Field.tsx';
-import { useProtocolTexts } from '../../../ui/state/run-state.ts';
-import type { SlidesAudience } from '../model/lecture-slides.ts';
+// Options of slides and video: what they follow, how they draw the board, and their steps and bookmarks, each with a checkbox and a caption.
+import { useMemo, useState } from 'react';
+import { notate, pluralize } from '../../../base/index.ts';
+import { ANNOTATION_LIMITS, type Bookmark } from '../../../core/history/run-annotations.ts';
+import type { SlotRange } from '../../../core/print/figure-style.ts';
+import type { StepMarker } from '../../../core/view/board/board-frame.ts';
+import { drawLectureSlide } from '../../../core/view/board/draw-slide.ts';
+import type { SequenceItem } from '../../../core/view/board/sequence.ts';
+import { runJob } from '../../../runtime/jobs/run-job.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Segmented, ToggleSwitch, TextField } from '../../../ui/kit/Field.tsx';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { useLatestReply } from '../../../ui/state/use-reply.ts';
+import { listLectureItems, listStills, precedesProposals, slideKeyOf, type SlidesAudience } from '../model/lecture-slides.ts';
+import { MAX_EXPORTED_STEPS } from '../model/video-timing.ts';
 import { updateExportOptions, type ExportContent } from '../state/export-state.ts';
 import { MAX_SLIDE_SLOTS, updateSlideEdits } from '../state/slide-edits.ts';
-import { ViewField } from './ImageFields.tsx';
-import { SlotRangeFields, type SlotRange } from './SlotRangeFields.tsx';
-import { contentOf, listContents, offersStudentCopy, type ExportSettings } from './export-job.ts';
-import { ExportThemeField, FileFormatField } from './ImageStyleFields.tsx';
+import { audienceOf, contentOf, listContents, offersStudentCopy, type ExportSettings } from './export-job.ts';
+import { ExportThemeField, FileFormatField, ViewField } from './ImageFields.tsx';
+import { ImagePreview } from './ImagePreview.tsx';
+import { SlotRangeFields, type EventRange } from './RangeFields.tsx';
+import { useProtocolTexts } from '../../../ui/state/run-state.ts';
 
 const DEFAULT_SLOTS = 6;
 
@@ -37,7 +49,7 @@ const AUDIENCE_HINTS: Readonly<Record<SlidesAudience, string>> = {
     'Leaves out the answers. What follows a question usually shows the outcome, so it is left out too, through the next bookmark that asks nothing. Check the pictures, which can still hint at an answer.',
 };
 
-export function BoardFields({ settings: { options, edits, frame } }: { readonly settings: ExportSettings }) {
+function BoardFields({ settings: { options, edits, frame } }: { readonly settings: ExportSettings }) {
   const { slot } = useProtocolTexts();
   const range = edits.slots && { first: edits.slots.firstSlot ?? 1, last: (edits.slots.firstSlot ?? 1) + edits.slots.slots - 1 };
   const setRange = (next: SlotRange | null): void =>
@@ -89,4 +101,99 @@ export function SlideFields({ settings }: { readonly settings: ExportSettings })
       </div>
     </>
   );
+}
+
+type Item = SequenceItem<Bookmark>;
+
+export function SlideList({ settings }: { readonly settings: ExportSettings }) {
+  const { range, bookmarks, edits } = settings;
+  const content = contentOf(settings);
+  const { reply: steps, error } = useLatestReply(JSON.stringify([range, content === 'bookmarks']), async () =>
+    content === 'bookmarks' ? [] : loadSteps(range),
+  );
+  const [focusedKey, setFocusedKey] = useState('');
+  if (error !== '') return <p role="alert">{error}</p>;
+  if (steps === null) return null;
+  if (steps.length > MAX_EXPORTED_STEPS)
+    return <p role="alert">{`These events have more than ${MAX_EXPORTED_STEPS} steps. Choose fewer events.`}</p>;
+  const isInRange = ({ event }: Bookmark): boolean => content === 'bookmarks' || (event >= range.from && event <= range.to);
+  const items = listLectureItems(steps, content === 'steps' ? [] : bookmarks.filter(isInRange), audienceOf(settings));
+  const keys = items.map(slideKeyOf);
+  const focused = items[keys.indexOf(focusedKey)] ?? items[0];
+  if (focused === undefined) return <p role="alert">These events have no steps. Choose more events.</p>;
+  const setIncluded = (changed: readonly string[], isIncluded: boolean): void =>
+    updateSlideEdits({ skipped: [...edits.skipped.filter((key) => !changed.includes(key)), ...(isIncluded ? [] : changed)] });
+  const count = keys.filter((key) => !edits.skipped.includes(key)).length;
+  return (
+    <>
+      <div className="kit-actions">
+        <Button size="sm" onClick={() => setIncluded(keys, count < keys.length)}>
+          {count < keys.length ? 'Select all' : 'Select none'}
+        </Button>
+        <p className="kit-sentence">{`${count} of ${pluralize(keys.length, content === 'bookmarks' ? 'bookmark' : 'step')} selected. Empty a caption to restore it.`}</p>
+      </div>
+      <ol className="export-slides" aria-label="Steps to export">
+        {items.map((item, i) => {
+          const [key, original] = [keys[i]!, item.stop?.title ?? notate(item.step!.headline)];
+          return (
+            <li key={key} data-current={item === focused || undefined} onFocus={() => setFocusedKey(key)}>
+              <label>
+                <input
+                  type="checkbox"
+                  aria-label={`Include ${i + 1}: ${original}`}
+                  checked={!edits.skipped.includes(key)}
+                  onChange={(e) => setIncluded([key], e.target.checked)}
+                />
+                {i + 1}
+              </label>
+              <TextField
+                bare
+                label={`Caption ${i + 1}`}
+                maxLength={ANNOTATION_LIMITS.bookmarkTitle}
+                placeholder={original}
+                value={edits.captions[key] ?? original}
+                onChange={(e) => updateSlideEdits({ captions: { ...edits.captions, [key]: e.target.value } })}
+              />
+            </li>
+          );
+        })}
+      </ol>
+      <div className="export-figure">
+        <BoardFields settings={settings} />
+        <ItemPreview item={focused} settings={settings} />
+      </div>
+    </>
+  );
+}
+
+/** The engine lists the steps of a limited number of events per request. */
+const EVENTS_PER_REQUEST = 4096;
+
+async function loadSteps({ from, to }: EventRange): Promise<StepMarker[]> {
+  const steps: StepMarker[] = [];
+  for (let start = from; start <= to && steps.length <= MAX_EXPORTED_STEPS; start += EVENTS_PER_REQUEST)
+    steps.push(...(await engine.request('steps-between', { from: start, to: Math.min(to, start + EVENTS_PER_REQUEST - 1) })));
+  return steps;
+}
+
+/** Shows the item's first slide. A frozen engine has no request for the frame of another event, so a job replays its run. */
+function ItemPreview({ item, settings }: { readonly item: Item; readonly settings: ExportSettings }) {
+  const { edits, options, theme, hasSteps } = settings;
+  const view = item.stop?.view ?? options.slidesView;
+  const request = { event: item.event, stepIndex: item.index, view, ...(edits.slots && { log: edits.slots }) };
+  const { reply } = useLatestReply(JSON.stringify([request, item.stop]), async () => {
+    if (hasSteps) return { item, view, frame: await engine.request('frame-at', request) };
+    return { item, view, frame: await runJob('replayFrame', { text: (await engine.request('save')).text, event: item.event }) };
+  });
+  const isBoardOnly = options.format === 'slides' && options.boardOnly;
+  const picture = useMemo(() => {
+    if (reply === null) return null;
+    const { frame, item: loaded } = reply;
+    const [{ board }, { stop }] = [frame, loaded];
+    const { shown } = listStills({ ...loaded, step: loaded.step && board!.step }, edits)[0]!;
+    const hidesStep = board && stop !== null && stop.step === undefined && !(stop.question !== undefined && precedesProposals(board));
+    const shownFrame = hidesStep ? { ...frame, board: { ...board, step: null } } : frame;
+    return drawLectureSlide(shownFrame, shown, { theme, view: reply.view, isBoardOnly });
+  }, [reply, edits, theme, isBoardOnly]);
+  return picture && <ImagePreview picture={picture} />;
 }

@@ -5,18 +5,30 @@ import { MAX_VIDEO_FRAMES, countVideoFrames, videoDurationSeconds, type VideoFor
 import { Segmented, Select } from '../../../ui/kit/Field.tsx';
 import { formatTime, formatInteger, pluralize, type Micros } from '../../../base/index.ts';
 import { formatSpeed, formatTimePerSecond } from '../../../ui/kit/format.ts';
-import { VIDEO_FRAME_RATES, VIDEO_SPEEDS, VIDEO_WIDTHS } from './formats.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { useLatestReply } from '../../../ui/state/use-reply.ts';
 import { listLecturePauses } from '../model/lecture-slides.ts';
 import { contentOf, type ExportSettings } from './export-job.ts';
-import { ExportThemeField, ThemeAndLogFields } from './ImageStyleFields.tsx';
+import { ExportThemeField, ThemeAndLogFields } from './ImageFields.tsx';
+
+/** Video speeds, in virtual seconds per second. */
+const VIDEO_SPEEDS = [0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 100];
+
+const VIDEO_FRAME_RATES = { mp4: [24, 30, 60], webm: [24, 30, 60], gif: [5, 10, 20] } as const;
+/** Video widths in pixels, at 16:9. */
+const VIDEO_WIDTHS = { mp4: [1280, 1920, 2560], webm: [1280, 1920, 2560], gif: [640, 800, 1280] } as const;
+
+/** Returns the video speed that is closest to `target` on a logarithmic scale. */
+export const nearestVideoSpeed = (target: number): number =>
+  VIDEO_SPEEDS.reduce((best, speed) => (Math.abs(Math.log(speed / target)) < Math.abs(Math.log(best / target)) ? speed : best));
 
 const FORMAT_HINTS: Readonly<Record<VideoFormat, string>> = {
   mp4: 'For slides, players and learning platforms.',
   webm: 'A small, sharp file for browsers and players.',
   gif: 'Loops and plays everywhere, but has 256 colors and a larger file.',
 };
+
+const NO_ENCODER_WARNING = 'This browser has no video encoder (WebCodecs). Choose GIF instead.';
 
 export function VideoFields({ settings }: { readonly settings: ExportSettings }) {
   const { options, speed, theme, range, bookmarks } = settings;
@@ -37,7 +49,7 @@ export function VideoFields({ settings }: { readonly settings: ExportSettings })
           label="File"
           value={as}
           options={{ mp4: 'MP4', webm: 'WebM', gif: 'GIF' }}
-          sentence={as === 'gif' ? FORMAT_HINTS.gif : (missingEncoderWarning() ?? FORMAT_HINTS[as])}
+          sentence={as !== 'gif' && typeof VideoEncoder === 'undefined' ? NO_ENCODER_WARNING : FORMAT_HINTS[as]}
           onChange={(next) => updateExportOptions({ videoAs: next })}
         />
         {hasSpeed && (
@@ -95,10 +107,6 @@ function describeLength(times: { readonly from: Micros; readonly to: Micros }, s
     ? length
     : `${length} The limit is ${formatInteger(MAX_VIDEO_FRAMES[as])} frames. Choose fewer events or a higher speed.`;
 }
-
-/** Returns a warning if the browser has no video encoder, otherwise null. */
-const missingEncoderWarning = (): string | null =>
-  typeof VideoEncoder === 'undefined' ? 'This browser has no video encoder (WebCodecs). Choose GIF instead.' : null;
 
 /** H.264 configuration for the smallest video size. */
 const H264 = { codec: 'avc1.42001f', width: 1280, height: 720 } as const;

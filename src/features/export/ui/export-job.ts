@@ -5,13 +5,14 @@ import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ExportJob, ExportResult } from '../job/export-types.ts';
 import type { SlideEdits, SlidesAudience } from '../model/lecture-slides.ts';
-import type { EventRange } from './EventRangeFields.tsx';
+import type { EventRange } from './RangeFields.tsx';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
+import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 
 export interface ExportSettings {
   readonly options: ExportDialogOptions;
   readonly range: EventRange;
-  readonly theme: 'light' | 'dark';
+  readonly theme: ImageTheme;
   readonly speed: number;
   /** Cluster snapshot at the playhead when the export dialog opened. */
   readonly frame: Frame;
@@ -39,9 +40,7 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
     case 'picture':
       return image && { kind: 'image', as: pictureAs, scale, picture: image, name: `event-${frame.event}` };
     case 'figure': {
-      const name = [options.figureView === 'both' ? 'figure' : options.figureView, ...(options.figure.question ? ['question'] : [])].join(
-        '-',
-      );
+      const name = `${options.figureView === 'both' ? 'figure' : options.figureView}${options.figure.question ? '-question' : ''}`;
       return image && { kind: 'image', as: options.figureAs, scale: FIGURE_PNG_SCALE, picture: image, name };
     }
     case 'messages':
@@ -49,15 +48,8 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
     case 'slides':
       return { kind: 'slides', as: options.slidesAs, theme, source, audience: audienceOf(settings), isBoardOnly: options.boardOnly };
     case 'video': {
-      const video = {
-        kind: 'video',
-        as: videoAs,
-        speed,
-        fps: options.fps[videoAs],
-        width: options.width[videoAs],
-        ...range,
-        ...style,
-      } as const;
+      const [fps, width] = [options.fps[videoAs], options.width[videoAs]];
+      const video = { kind: 'video', as: videoAs, speed, fps, width, ...range, ...style } as const;
       return content === 'events' ? video : { ...video, source };
     }
     case 'page':

@@ -12,19 +12,12 @@ import { useLatestReply } from '../../../ui/state/use-reply.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useExportState, type ExportDialogOptions } from '../state/export-state.ts';
-import type { SlotRange } from './SlotRangeFields.tsx';
-import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
+import type { SlotRange } from '../../../core/print/figure-style.ts';
 
-export interface ExportImage {
-  /** Null until the data has loaded, and if the run's engine has no data for the view. */
-  readonly image: VectorImage | null;
-  readonly isUnavailable: boolean;
-  /** The slots of a figure's log. */
-  readonly slots: SlotRange;
-  readonly setSlots: (slots: SlotRange) => void;
-}
+export type ExportImage = ReturnType<typeof useExportImage>;
 
-export function useExportImage(shown: Frame, title: string, theme: ImageTheme): ExportImage {
+/** `image` is null until the data has loaded, and if the run's engine has no data for the view. `slots` are those of a figure's log. */
+export function useExportImage(shown: Frame, title: string, theme: ImageTheme) {
   const { format, pictureView, figureView, figure, span } = useExportState((s) => s.options);
   const [chosenSlots, setChosenSlots] = useState<SlotRange | null>(null);
   const view = format === 'picture' ? pictureView : format === 'figure' ? figureView : null;

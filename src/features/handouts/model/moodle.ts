@@ -5,9 +5,7 @@ import type { MoodleIdAllocator, MoodleQuestion } from '../../../core/print/mood
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { renderInlineHtml, renderBlocksHtml, renderFigureHtml, renderHtmlWithInlineStart, toBase64 } from './markup.ts';
-import { drawQuestionFigure } from './question-figure.ts';
-import { generateLessonFrames, type LessonFrameSource } from './step-frames.ts';
-import { listWorksheetQuestions } from './worksheet.ts';
+import { drawQuestionFigure, generateLessonFrames, listWorksheetQuestions, type LessonFrameSource } from './worksheet.ts';
 
 export function* generateMoodleXml(lessons: readonly Lesson[], frames: LessonFrameSource = generateLessonFrames): Generator<string> {
   yield moodle.MOODLE_XML_START;

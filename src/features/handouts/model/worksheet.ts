@@ -1,11 +1,24 @@
-// The content of a lesson's worksheet, which worksheet-html.ts and worksheet-document.ts render.
+// The content of a lesson's worksheet: its questions, and their figures from a simulation of the lesson.
 //
 // A step's title and text usually state the answer to the previous question, and the introduction summarizes the answers. A worksheet
 // therefore prints none of them, except for the text that the lesson player shows before the first question.
-import { optionDisplayOrder, type Lesson, type LessonQuestion, type LessonStop } from '../../lessons/model/lesson.ts';
-import { drawQuestionFigure } from './question-figure.ts';
-import type { LessonFrameSource } from './step-frames.ts';
+import { withNotation } from '../../../base/index.ts';
+import { Moment } from '../../../core/history/moment.ts';
+import type { BoardView } from '../../../core/history/run-annotations.ts';
+import { defaultFigureSlots } from '../../../core/print/log-figure.ts';
+import { drawRunFigure, hasFigureData } from '../../../core/print/run-figure.ts';
+import type { ScenarioInterpreter } from '../../../core/scenario/interpreter.ts';
+import { buildBoardFrame } from '../../../core/steps/project-board.ts';
+import { sequentialStepSource } from '../../../core/steps/step-index.ts';
+import { refersToGlobalView } from '../../../core/view/board/board-scene.ts';
+import { boardLogOf } from '../../../core/view/board/log-content.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { buildViewFrame } from '../../../core/view/project-frame.ts';
+import { notationForProtocol } from '../../../protocols/catalog.ts';
+import { declaredNotation } from '../../lessons/model/lesson-scenarios.ts';
+import { optionDisplayOrder, type Lesson, type LessonQuestion, type LessonStop } from '../../lessons/model/lesson.ts';
+import { lastLessonStopPerRun, visitLessonStops } from '../../lessons/model/stop-scenario.ts';
 
 export interface WorksheetOptions {
   readonly onePerPage: boolean;
@@ -87,4 +100,67 @@ export function findWorksheetWarning(lesson: Lesson): string | null {
     'If a question needs more than its figure, add “- Worksheet text: …” to its step.',
     'If a figure shows an earlier answer, add “- Worksheet: no figure”.',
   ].join(' ');
+}
+
+/** The number of slots in a figure, unless the step highlights more. */
+const FIGURE_SLOTS = 4;
+
+const highlightedSlots = ({ highlights }: LessonStop): number[] => highlights.flatMap(({ slots = [] }) => slots);
+const highlightedView = ({ highlights }: LessonStop): BoardView | undefined => highlights[0]?.view;
+
+interface PrintedQuestion {
+  readonly step: LessonStop;
+  /** The Markdown blocks that are printed with the question. */
+  readonly text: readonly string[];
+  readonly ask: string;
+}
+
+/**
+ * Returns null if the step asks for no figure. The figure has no caption, and has the global view only if the printed text refers to it,
+ * because both may give the answer. `defaultView` applies if the step names no view.
+ */
+export function drawQuestionFigure(
+  lesson: Lesson,
+  { step, text, ask }: PrintedQuestion,
+  frame: Frame,
+  defaultView: BoardView,
+): VectorImage | null {
+  if (step.worksheet?.mode === 'no figure') return null;
+  const namedView = highlightedView(step);
+  const log = boardLogOf({ frame });
+  const fallbackView = log.last === 0 ? 'cluster' : defaultView;
+  const focus = highlightedSlots(step);
+  const count = focus.length === 0 ? FIGURE_SLOTS : Math.max(FIGURE_SLOTS, Math.max(...focus) - Math.min(...focus) + 1);
+  const options = {
+    view: namedView !== undefined && hasFigureData(frame, namedView) ? namedView : fallbackView,
+    answers: [...text, ask].some((block) => refersToGlobalView(block)) ? 'all' : 'known',
+    slots: defaultFigureSlots(log, focus, count),
+    hidesBallots: lesson.hidesBallots === true,
+  } as const;
+  // A lesson's text is printed as it was written, so only a notation that the lesson declares matches it.
+  const notation = declaredNotation(lesson.scenario.split('\n'));
+  return withNotation(notationForProtocol(notation, frame.config.protocol), () => drawRunFigure(frame, options));
+}
+
+/** Returns a frame for each step of a lesson, in order. */
+export type LessonFrameSource = (lesson: Lesson) => Iterable<Frame>;
+
+/** The number of log slots in a frame. */
+const FRAME_SLOTS = 16;
+
+export function* generateLessonFrames(lesson: Lesson): Generator<Frame> {
+  let index = 0;
+  for (const last of lastLessonStopPerRun(lesson))
+    for (const script of visitLessonStops(lesson, index, last)) yield captureFrame(script, lesson.stops[index++]!);
+}
+
+function captureFrame({ runner }: ScenarioInterpreter, step: LessonStop): Frame {
+  const { world, checks, violation, header, journal, events } = runner;
+  const slots = highlightedSlots(step);
+  const firstSlot = slots.length === 0 ? null : Math.max(1, Math.min(...slots) - FIGURE_SLOTS);
+  const frame = buildViewFrame(world, { firstSlot, slots: FRAME_SLOTS }, checks, '', { violation });
+  const view = highlightedView(step);
+  if (view !== 'space-time' && view !== 'chart') return frame;
+  const source = sequentialStepSource(Moment.first(header), journal);
+  return { ...frame, board: buildBoardFrame(source.momentAt(events), source, null, { view, stepIndex: 0 }) };
 }

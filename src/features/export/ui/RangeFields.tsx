@@ -1,7 +1,9 @@
-// Inputs for the range of events to export, with three presets.
+// Inputs for the range of events to export, with three presets, and for the range of slots of an exported log.
+import { formatInteger, type EventNumber, type Slot } from '../../../base/index.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
-import { formatInteger, type EventNumber } from '../../../base/index.ts';
+import type { SlotRange } from '../../../core/print/figure-style.ts';
+import { useProtocolTexts } from '../../../ui/state/run-state.ts';
 
 export interface EventRange {
   readonly from: EventNumber;
@@ -16,8 +18,8 @@ export const eventRangeEndingAt = (shown: EventNumber): EventRange => ({ from: M
 
 /** Updates the range, clamped to the branch's events. If `from` would exceed `to`, the unchanged bound moves to match. */
 function updateEventRange(range: EventRange, change: Partial<EventRange>, tip: EventNumber): EventRange {
-  const from = Math.max(0, Math.min(change.from ?? range.from, tip));
-  const to = Math.max(0, Math.min(change.to ?? range.to, tip));
+  const from = clamp(change.from ?? range.from, 0, tip);
+  const to = clamp(change.to ?? range.to, 0, tip);
   if (from <= to) return { from, to };
   return change.from === undefined ? { from: to, to } : { from, to: from };
 }
@@ -59,5 +61,29 @@ export function EventRangeFields({ range, shown, tip, canEditStart, onChange }: 
           : `This format always starts at the first event. The current branch has ${formatInteger(tip)} events.`}
       </p>
     </fieldset>
+  );
+}
+
+interface SlotRangeFieldsProps {
+  readonly range: SlotRange;
+  /** The largest number of slots. */
+  readonly limit: number;
+  readonly onChange: (range: SlotRange) => void;
+}
+
+const MAX_SLOT = 999_999_999;
+
+const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(value, max));
+
+/** The bound that the user did not change follows, so that the range stays valid. */
+export function SlotRangeFields({ range, limit, onChange }: SlotRangeFieldsProps) {
+  const { slot } = useProtocolTexts();
+  const setFirst = (first: Slot): void => onChange({ first, last: clamp(range.last, first, first + limit - 1) });
+  const setLast = (last: Slot): void => onChange({ first: clamp(range.first, last - limit + 1, last), last });
+  return (
+    <div className="export-range-fields">
+      <NumberField label={`First ${slot}`} value={range.first} min={1} max={MAX_SLOT} onCommit={setFirst} />
+      <NumberField label={`Last ${slot}`} value={range.last} min={1} max={MAX_SLOT} onCommit={setLast} />
+    </div>
   );
 }
