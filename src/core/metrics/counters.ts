@@ -1,10 +1,10 @@
 // Cumulative run statistics, updated per event and stored in each state snapshot. Throughput and latency come from a sample of the latest
 // replies, so that they react quickly to setting changes. The sample is small enough to process on every UI update.
-import { appendAt, type Micros } from '../../base/index.ts';
+import { groupBy, type Micros } from '../../base/index.ts';
 import type { ReadMode } from '../../protocols/common/index.ts';
 import type { NodeEvent, NormalizedEventRecord } from '../sim/types.ts';
 import { addCatchUpStats, addNodeEventStats, addReadStats, addVoteReportStats, EMPTY_COMPARISON_STATS } from './protocol-stats.ts';
-import type { ProtocolComparisonStats } from './protocol-stats.ts';
+import type { ComparisonStats } from './protocol-stats.ts';
 import { addEventToTotals, type ClientReplyNote, type EventTotals, type EventTotalsObserver } from './totals.ts';
 
 export const MAX_REPLY_SAMPLES = 256;
@@ -42,7 +42,7 @@ export interface RunCounters extends EventTotals {
   /** Time of the first election or of the last setting change, whichever is later. */
   warmUpEnd: Micros;
   /** Statistics for comparing Multi-Paxos with Raft: the last leader change, log gaps and log repairs. */
-  beside: ProtocolComparisonStats;
+  beside: ComparisonStats;
 }
 
 // One object literal makes `updateRunCounters` about 20% faster in V8 than spreading the result of `makeEventTotals()`.
@@ -167,9 +167,8 @@ export function computeRecentMetrics(counters: { readonly answers: readonly Repl
 }
 
 function computeReadMetrics(answers: readonly ReplySample[]): ReadMetrics[] {
-  const byMode = new Map<ReadMode, ReplySample[]>();
-  for (const a of answers) if (a.read !== null) appendAt(byMode, a.read, a);
-  return [...byMode].map(([mode, samples]) => ({
+  const reads = answers.filter((a) => a.read !== null);
+  return [...groupBy(reads, (a) => a.read!)].map(([mode, samples]) => ({
     mode,
     answers: samples.length,
     p50Micros: percentilesOf(samples).p50Micros!,

@@ -3,7 +3,7 @@
 // not counted.
 import type { Slot } from '../../base/index.ts';
 import type { Command, Entry } from '../../protocols/common/index.ts';
-import { nodeStateReaderOf, type AnyProtocol, type AnySimNode, type AnyWorld, type NodeStateReader } from '../sim/index.ts';
+import { nodeStateReaderOf, type AnySimNode, type AnyWorld } from '../sim/index.ts';
 
 /** Numbers of client commands that a cluster-wide power failure would lose. */
 export interface PowerFailureLoss {
@@ -23,7 +23,7 @@ export function estimatePowerFailureLoss(world: AnyWorld): PowerFailureLoss {
   const cached = new Map<Slot, Map<string, Command>>();
   const inCache = world.nodes.map((n) => collectCachedVotes(world, n, cached));
   if (cached.size === 0) return NO_COST;
-  for (const [i, n] of world.nodes.entries()) excludeDurable(nodeStateReaderOf(world), n, inCache[i]!, cached);
+  for (const [i, n] of world.nodes.entries()) excludeDurable(world, n, inCache[i]!, cached);
   const answered = answeredUpTo(world);
   const cost = { acknowledged: 0, unacknowledged: 0 };
   for (const commands of cached.values())
@@ -50,12 +50,8 @@ function collectCachedVotes(world: AnyWorld, n: AnySimNode, cached: Map<Slot, Ma
 
 // Removes the commands that are durable on this node. A running node's last vote in a slot is durable unless it is in the write cache.
 // Otherwise, reads the disk.
-function excludeDurable(
-  read: NodeStateReader<AnyProtocol>,
-  n: AnySimNode,
-  inCache: ReadonlySet<Slot>,
-  cached: Map<Slot, Map<string, Command>>,
-): void {
+function excludeDurable(world: AnyWorld, n: AnySimNode, inCache: ReadonlySet<Slot>, cached: Map<Slot, Map<string, Command>>): void {
+  const read = nodeStateReaderOf(world);
   if (n.status !== 'crashed')
     for (const [slot, commands] of cached) {
       const vote = inCache.has(slot) ? undefined : read.vote(n.node, slot);

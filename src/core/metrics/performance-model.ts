@@ -6,7 +6,7 @@ import { transferMicros, acceptMessageBytes } from '../sim/sizes.ts';
 import { hasRegions } from '../sim/regions.ts';
 import { protocolInfoOf, protocolUiTextsOf } from '../../protocols/catalog.ts';
 
-export interface CapacityPrediction {
+interface CapacityPrediction {
   /** Time from proposal to commit on an idle cluster. Includes Phase 1 in Basic mode. */
   readonly commitMicros: Micros;
   /** Commands per second with one command outstanding. */
@@ -28,12 +28,8 @@ export function predictCapacity(c: WorldConfig): CapacityPrediction {
     return { commitMicros, onePerSecond, fullPerSecond: onePerSecond, leaderMessages: 4 * others + 2 };
   }
   const commitMicros = Math.round(phase);
-  return {
-    commitMicros,
-    onePerSecond: 1_000_000 / commitMicros,
-    fullPerSecond: Math.min(...Object.values(capacities(c))),
-    leaderMessages: 2 * others + 2,
-  };
+  const fullPerSecond = Math.min(...Object.values(capacities(c)));
+  return { commitMicros, onePerSecond: 1_000_000 / commitMicros, fullPerSecond, leaderMessages: 2 * others + 2 };
 }
 
 /** Returns the commands per second that each resource allows. */

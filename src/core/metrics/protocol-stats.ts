@@ -39,7 +39,7 @@ interface Candidacy {
   readonly promises: readonly (readonly [NodeId, VoteReport])[];
 }
 
-export interface ProtocolComparisonStats {
+export interface ComparisonStats {
   readonly takeOver: LastElectionStats | null;
   /** The latest unsuccessful or pending candidacy of each node. */
   readonly candidacies: readonly Candidacy[];
@@ -55,7 +55,7 @@ export interface ProtocolComparisonStats {
   readonly reads: Readonly<Partial<Record<ReadMode, number>>>;
 }
 
-export const EMPTY_COMPARISON_STATS: ProtocolComparisonStats = {
+export const EMPTY_COMPARISON_STATS: ComparisonStats = {
   takeOver: null,
   candidacies: [],
   aboveHole: 0,
@@ -68,42 +68,35 @@ export const EMPTY_COMPARISON_STATS: ProtocolComparisonStats = {
   reads: {},
 };
 
-export function addCatchUpStats(b: ProtocolComparisonStats, message: AnyMessage): ProtocolComparisonStats {
+export function addCatchUpStats(b: ComparisonStats, message: AnyMessage): ComparisonStats {
   const entries = messageSpecOf(message).copiedEntries?.(message);
   if (entries === undefined) return b;
   return { ...b, copied: b.copied + entries.length, copiedBytes: b.copiedBytes + bytesWithEnvelope(entries.map((entry) => ({ entry }))) };
 }
 
-export function addVoteReportStats(b: ProtocolComparisonStats, { happening: h, actor }: NormalizedEventRecord): ProtocolComparisonStats {
+export function addVoteReportStats(b: ComparisonStats, { happening: h, actor }: NormalizedEventRecord): ComparisonStats {
   if (h.kind !== 'deliver') return b;
   const report = messageSpecOf(h.flight.message).voteReport?.(h.flight.message);
-  return report === undefined ? b : addPromiseStats(b, actor, h.flight.from, report);
+  if (report === undefined) return b;
+  const { from } = h.flight;
+  const s = b.candidacies.find((x) => x.node === actor && sameBallot(x.ballot, report.ballot));
+  if (s === undefined || s.promises.some(([by]) => by === from)) return b;
+  const updated: Candidacy = { ...s, promises: [...s.promises, [from, report]] };
+  return { ...b, candidacies: b.candidacies.map((x) => (x === s ? updated : x)) };
 }
 
-export const addReadStats = (b: ProtocolComparisonStats, mode: ReadMode): ProtocolComparisonStats => ({
+export const addReadStats = (b: ComparisonStats, mode: ReadMode): ComparisonStats => ({
   ...b,
   reads: { ...b.reads, [mode]: (b.reads[mode] ?? 0) + 1 },
 });
 
-function addPromiseStats(b: ProtocolComparisonStats, to: NodeId, from: NodeId, m: VoteReport): ProtocolComparisonStats {
-  const s = b.candidacies.find((x) => x.node === to && sameBallot(x.ballot, m.ballot));
-  if (s === undefined || s.promises.some(([by]) => by === from)) return b;
-  const updated: Candidacy = { ...s, promises: [...s.promises, [from, m]] };
-  return { ...b, candidacies: b.candidacies.map((x) => (x === s ? updated : x)) };
-}
-
 /** Updates the protocol comparison statistics for a node event. `phase1` is the Phase 1 message count including this event. */
-export function addNodeEventStats(
-  b: ProtocolComparisonStats,
-  n: NodeEvent,
-  record: NormalizedEventRecord,
-  phase1: number,
-): ProtocolComparisonStats {
+export function addNodeEventStats(b: ComparisonStats, n: NodeEvent, record: NormalizedEventRecord, phase1: number): ComparisonStats {
   const { actor, at } = record;
   switch (n.kind) {
     case 'campaigned': {
-      const candidacies: Candidacy = { node: actor, ballot: n.ballot, at, phase1, asked: 1, promises: [] };
-      return { ...b, candidacies: [...b.candidacies.filter((s) => s.node !== actor), candidacies] };
+      const candidacy: Candidacy = { node: actor, ballot: n.ballot, at, phase1, asked: 1, promises: [] };
+      return { ...b, candidacies: [...b.candidacies.filter((s) => s.node !== actor), candidacy] };
     }
     case 'elected':
       return { ...b, takeOver: takeOver(b, actor, n, at, phase1), candidacies: b.candidacies.filter((s) => s.node !== actor) };
@@ -124,7 +117,7 @@ export function addNodeEventStats(
   }
 }
 
-function addProposalStats(b: ProtocolComparisonStats, node: NodeId, n: NodeEvent & { kind: 'propose' }): ProtocolComparisonStats {
+function addProposalStats(b: ComparisonStats, node: NodeId, n: NodeEvent & { kind: 'propose' }): ComparisonStats {
   const t = b.takeOver;
   if (n.why === 'new') return b;
   const own = t !== null && t.node === node && t.ballot === formatBallot(n.ballot);
@@ -134,24 +127,14 @@ function addProposalStats(b: ProtocolComparisonStats, node: NodeId, n: NodeEvent
 }
 
 // Rule R3: if a slot is chosen but not applied in the same event, an earlier log slot is still missing.
-function addChosenStats(
-  b: ProtocolComparisonStats,
-  n: NodeEvent & { kind: 'chosen' },
-  record: NormalizedEventRecord,
-): ProtocolComparisonStats {
+function addChosenStats(b: ComparisonStats, n: NodeEvent & { kind: 'chosen' }, record: NormalizedEventRecord): ComparisonStats {
   const { takeOver: t } = b;
   if (n.how === 'catch-up' && t?.node === record.actor) return { ...b, takeOver: { ...t, fetched: t.fetched + 1 } };
   if (n.how !== 'quorum' || record.notes.some((x) => x.kind === 'apply' && x.slot === n.slot)) return b;
   return { ...b, aboveHole: b.aboveHole + 1 };
 }
 
-function takeOver(
-  b: ProtocolComparisonStats,
-  node: NodeId,
-  n: NodeEvent & { kind: 'elected' },
-  at: Micros,
-  phase1: number,
-): LastElectionStats {
+function takeOver(b: ComparisonStats, node: NodeId, n: NodeEvent & { kind: 'elected' }, at: Micros, phase1: number): LastElectionStats {
   const s = b.candidacies.find((x) => x.node === node && sameBallot(x.ballot, n.ballot));
   const promises = s?.promises ?? [];
   const own = promises.find(([by]) => by === node)?.[1];

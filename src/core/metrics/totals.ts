@@ -1,16 +1,15 @@
 // Defines how events are counted. `RunCounters`, `RunMetricsCollector`, `TrendCollector` and the CSV export all aggregate these totals.
 import type { Slot } from '../../base/index.ts';
-import type { MessageKind } from '../sim/messages/spec.ts';
-import { messageKindOf } from '../sim/messages/table.ts';
+import { messageKindOf } from '../sim/index.ts';
 import type {
-  AnyEventRecord,
+  MessageKind,
   AnyInFlightMessage,
   AnyMessage,
   AnyProtocol,
   NodeEvent,
   NormalizedEventRecord,
   SimulatorNote,
-} from '../sim/types.ts';
+} from '../sim/index.ts';
 
 /** Mutable counts over a sequence of events. Stored state snapshots and simulation engine version 3 rely on the field names. */
 export interface EventTotals {
@@ -139,10 +138,7 @@ const CLASS_BY_KIND: Readonly<Record<MessageKind, MessageMetricsCategory>> = {
 };
 
 /** Returns null unless this event sent the message over the network. */
-function classifySentMessage(
-  f: AnyInFlightMessage,
-  { number, happening }: Pick<AnyEventRecord, 'number' | 'happening'>,
-): MessageMetricsCategory | null {
+function classifySentMessage(f: AnyInFlightMessage, { number, happening }: NormalizedEventRecord): MessageMetricsCategory | null {
   if (f.from === f.to || f.sentBy !== number) return null;
   return CLASS_BY_KIND[messageKindOf(f.message, happening.kind === 'deliver' ? happening.flight.message : undefined)];
 }

@@ -84,14 +84,8 @@ function leaderQueueLength(world: AnyWorld): number {
   return max;
 }
 
-function mergeAdjacentBins(bins: readonly Bin[]): Bin[] {
-  const out: Bin[] = [];
-  for (let i = 0; i < bins.length; i += 2) {
-    const [a, b] = [bins[i]!, bins[i + 1]];
-    out.push(b === undefined ? { ...a, latencies: [...a.latencies] } : mergeBins(a, b));
-  }
-  return out;
-}
+const mergeAdjacentBins = (bins: readonly Bin[]): Bin[] =>
+  bins.flatMap((bin, i) => (i % 2 === 1 ? [] : i + 1 < bins.length ? mergeBins(bin, bins[i + 1]!) : bin));
 
 function mergeBins(a: Bin, b: Bin): Bin {
   const both = [...a.latencies, ...b.latencies];

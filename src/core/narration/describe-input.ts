@@ -1,5 +1,5 @@
 // The label, description, event list topic and timeline marker of each kind of input.
-import { assertNever, capitalize, formatAddress, formatExactDuration, formatTime, type NodeId } from '../../base/index.ts';
+import { capitalize, formatAddress, formatExactDuration, formatTime, type NodeId } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { formatShortOperation, type ReadMode } from '../../protocols/common/index.ts';
 import { CONFIG_FIELDS, formatStandingLoss, nodeStateReaderOf } from '../sim/index.ts';
@@ -9,83 +9,51 @@ import { formatNodeNames, formatMessageWithSender, READ_MODE_LABELS } from './na
 import type { NarrationContext, EventDescriptionPart } from './narration-helpers.ts';
 import type { EventFilterCategory, TimelineMarkerKind } from './described-event.ts';
 
+type InputText<Input> = (input: Input, t: ProtocolUiStrings) => string;
+type InputTexts = { readonly [K in SimulationInput['kind']]: InputText<Extract<SimulationInput, { kind: K }>> };
+
+const INPUT_LABELS: InputTexts = {
+  set: ({ field, value }, t) => `Set ${lowercaseFirst(configFieldLabel(field, t))} to ${formatSettingValue(field, value)}`,
+  'set-node-sync': ({ micros, node }) =>
+    micros === null ? `Reset n${node}’s fsync latency` : `Set n${node}’s fsync latency to ${formatExactDuration(micros)}`,
+  'break-rule': ({ name }) => `Break the rule “${name}”`,
+  crash: ({ node }) => `Crash n${node}`,
+  restart: ({ node }) => `Restart n${node}`,
+  pause: ({ node }) => `Pause n${node}`,
+  resume: ({ node }) => `Resume n${node}`,
+  'lose-disk': ({ node }) => `Wipe n${node}’s disk`,
+  damage: ({ lsn, node }) => `Corrupt record ${lsn} of n${node}’s log`,
+  partition: ({ groups }) => `Partition the network: ${groupsText(groups)}`,
+  cut: ({ from, to }) => `Cut the link from ${formatAddress(from)} to ${formatAddress(to)}`,
+  mend: ({ from, to }) => `Heal the link from ${formatAddress(from)} to ${formatAddress(to)}`,
+  isolate: ({ node }) => `Isolate n${node}`,
+  'drop-every': (input) => `Drop every ${formatStandingLoss(input)}`,
+  'stop-dropping': (input) => `Stop dropping ${formatStandingLoss(input)}`,
+  heal: () => 'Heal all links',
+  drop: ({ flight }) => `Drop message ${flight}`,
+  delay: ({ flight, byMicros }) => `Delay message ${flight} by ${formatExactDuration(byMicros)}`,
+  duplicate: ({ flight }) => `Duplicate message ${flight}`,
+  hold: ({ flight }) => `Hold message ${flight}`,
+  deliver: ({ flight }) => `Deliver message ${flight}`,
+  command: ({ operation, to, mode }) =>
+    `Send ${formatShortOperation(operation)}${to === undefined ? '' : ` to ${formatAddress(to)}`}${modeText(mode)}`,
+  stall: ({ node, micros }) => `Stall n${node}’s fsync for ${formatExactDuration(micros)}`,
+  'fill-disk': ({ node }) => `Fill n${node}’s disk`,
+  'free-disk': ({ node }) => `Free space on n${node}’s disk`,
+  'battery-failure': ({ node }) => `Fail n${node}’s cache battery`,
+  'add-node': () => 'Add a node',
+  reconfigure: ({ members, policy }, t) =>
+    `Change the members to ${formatNodeNames(members)}${t.namesMembershipPolicy ? ` (${POLICIES[policy]})` : ''}`,
+  'cancel-reconfigure': () => 'Cancel the membership change',
+  transfer: ({ to }) => `Transfer leadership to n${to}`,
+  campaign: ({ node }) => `Start an election on n${node}`,
+  'election-timer': ({ node }) => `Fire n${node}’s election timer`,
+  'power-failure': () => 'Cut the power',
+  'go-on': () => 'Continue past the violation',
+};
+
 /** Returns an imperative label for an input, such as "Crash n1". Used for undo and branch names. */
-export function describeInput(input: SimulationInput, t: ProtocolUiStrings): string {
-  switch (input.kind) {
-    case 'set':
-      return `Set ${lowercaseFirst(configFieldLabel(input.field, t))} to ${formatSettingValue(input.field, input.value)}`;
-    case 'set-node-sync':
-      return input.micros === null
-        ? `Reset n${input.node}’s fsync latency`
-        : `Set n${input.node}’s fsync latency to ${formatExactDuration(input.micros)}`;
-    case 'break-rule':
-      return `Break the rule “${input.name}”`;
-    case 'crash':
-      return `Crash n${input.node}`;
-    case 'restart':
-      return `Restart n${input.node}`;
-    case 'pause':
-      return `Pause n${input.node}`;
-    case 'resume':
-      return `Resume n${input.node}`;
-    case 'lose-disk':
-      return `Wipe n${input.node}’s disk`;
-    case 'damage':
-      return `Corrupt record ${input.lsn} of n${input.node}’s log`;
-    case 'partition':
-      return `Partition the network: ${groupsText(input.groups)}`;
-    case 'cut':
-      return `Cut the link from ${formatAddress(input.from)} to ${formatAddress(input.to)}`;
-    case 'mend':
-      return `Heal the link from ${formatAddress(input.from)} to ${formatAddress(input.to)}`;
-    case 'isolate':
-      return `Isolate n${input.node}`;
-    case 'drop-every':
-      return `Drop every ${formatStandingLoss(input)}`;
-    case 'stop-dropping':
-      return `Stop dropping ${formatStandingLoss(input)}`;
-    case 'heal':
-      return 'Heal all links';
-    case 'drop':
-      return `Drop message ${input.flight}`;
-    case 'delay':
-      return `Delay message ${input.flight} by ${formatExactDuration(input.byMicros)}`;
-    case 'duplicate':
-      return `Duplicate message ${input.flight}`;
-    case 'hold':
-      return `Hold message ${input.flight}`;
-    case 'deliver':
-      return `Deliver message ${input.flight}`;
-    case 'command':
-      return `Send ${formatShortOperation(input.operation)}${input.to === undefined ? '' : ` to ${formatAddress(input.to)}`}${modeText(input.mode)}`;
-    case 'stall':
-      return `Stall n${input.node}’s fsync for ${formatExactDuration(input.micros)}`;
-    case 'fill-disk':
-      return `Fill n${input.node}’s disk`;
-    case 'free-disk':
-      return `Free space on n${input.node}’s disk`;
-    case 'battery-failure':
-      return `Fail n${input.node}’s cache battery`;
-    case 'add-node':
-      return 'Add a node';
-    case 'reconfigure':
-      return `Change the members to ${formatNodeNames(input.members)}${t.namesMembershipPolicy ? ` (${POLICIES[input.policy]})` : ''}`;
-    case 'cancel-reconfigure':
-      return 'Cancel the membership change';
-    case 'transfer':
-      return `Transfer leadership to n${input.to}`;
-    case 'campaign':
-      return `Start an election on n${input.node}`;
-    case 'election-timer':
-      return `Fire n${input.node}’s election timer`;
-    case 'power-failure':
-      return 'Cut the power';
-    case 'go-on':
-      return 'Continue past the violation';
-    default:
-      return assertNever(input);
-  }
-}
+export const describeInput: InputText<SimulationInput> = (input, t) => (INPUT_LABELS[input.kind] as InputText<SimulationInput>)(input, t);
 
 const POLICIES = { 'stop-the-world': 'stop-the-world', 'alpha-window': 'α-window' } as const;
 const modeText = (mode: ReadMode | undefined): string => (mode === undefined || mode === 'log' ? '' : ` (${READ_MODE_LABELS[mode]})`);
@@ -97,22 +65,10 @@ const modeText = (mode: ReadMode | undefined): string => (mode === undefined || 
 export function describeInputEvent(input: SimulationInput, c: NarrationContext<AnyProtocol>): EventDescriptionPart | null {
   const text = inputEventText(input, c);
   if (text === null) return null;
-  const interest = LANDMARKS.has(input.kind) ? 'landmark' : 'notable';
-  return { weight: 95, text: () => text, rules: [], topics: ['input', INPUT_KINDS[input.kind].topic], interest };
+  const { topic, isLandmark } = INPUT_KINDS[input.kind];
+  const interest = isLandmark === true ? 'landmark' : 'notable';
+  return { weight: 95, text: () => text, rules: [], topics: ['input', topic], interest };
 }
-
-const LANDMARKS: ReadonlySet<SimulationInput['kind']> = new Set<SimulationInput['kind']>([
-  'partition',
-  'isolate',
-  'heal',
-  'power-failure',
-  'go-on',
-  'lose-disk',
-  'damage',
-  'pause',
-  'resume',
-  'free-disk',
-]);
 
 function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>): string | null {
   const applied = describeAppliedInput(input, protocolUiTextsOf(c.world.config));
@@ -143,57 +99,39 @@ function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>
   }
 }
 
+const INPUT_EFFECTS: Partial<InputTexts> = {
+  set: ({ field, value }, t) =>
+    `“${configFieldLabel(field, t)}” is ${typeof value === 'boolean' ? 'turned' : 'set to'} ${formatSettingValue(field, value)}.`,
+  'set-node-sync': ({ micros, node }) =>
+    micros === null
+      ? `n${node}’s fsync latency is reset to the cluster’s setting.`
+      : `n${node}’s fsync latency is now ${formatExactDuration(micros)}.`,
+  'break-rule': ({ name }) => `From here on, the nodes skip one line of their rules (the switch “${name}”).`,
+  'election-timer': ({ node }) => `n${node}’s election timer is fired manually.`,
+  stall: ({ node, micros }) => `n${node}’s disk stalls. The next fsync to complete takes ${formatExactDuration(micros)} longer.`,
+  'fill-disk': ({ node }) => `n${node}’s disk is full, so its next write will fail.`,
+  'free-disk': ({ node }) => `n${node}’s disk has free space again.`,
+  'battery-failure': ({ node }) => `n${node}’s cache battery has failed. Its next crash can lose records that were reported as durable.`,
+  pause: ({ node }) => `n${node} is paused. Its messages and timers are queued until it resumes.`,
+  resume: ({ node }) => `n${node} resumes and processes its queued events.`,
+  'lose-disk': ({ node }, t) => `n${node}’s disk is wiped, so ${t.diskEmptied}.`,
+  damage: ({ lsn, node }) => `Record ${lsn} of n${node}’s log is corrupted on disk.`,
+  partition: ({ groups }) => `The network is partitioned: ${groupsText(groups)}. Messages pass only within a group.`,
+  cut: ({ from, to }) =>
+    `Messages from ${formatAddress(from)} to ${formatAddress(to)} are now dropped. The opposite direction is not affected.`,
+  mend: ({ from, to }) => `The link from ${formatAddress(from)} to ${formatAddress(to)} is healed.`,
+  isolate: ({ node }) => `n${node} is isolated. All messages to and from it are dropped.`,
+  'drop-every': (input) => `Every ${formatStandingLoss(input)} is now dropped. This does not affect other messages.`,
+  'stop-dropping': (input) => `The standing loss of ${formatStandingLoss(input)} ends.`,
+  heal: () => 'All links are healed.',
+  'power-failure': () =>
+    'The power fails. All memory, write caches and messages in flight are lost, and every node restarts from its disk.',
+  'go-on': () => 'The run continues past the violation. Later violations do not stop it.',
+};
+
 /** Describes what an input does, as far as that does not depend on the state of the run. */
-export function describeAppliedInput(input: SimulationInput, t: ProtocolUiStrings): string {
-  switch (input.kind) {
-    case 'set':
-      return `“${configFieldLabel(input.field, t)}” is ${typeof input.value === 'boolean' ? 'turned' : 'set to'} ${formatSettingValue(input.field, input.value)}.`;
-    case 'set-node-sync':
-      return input.micros === null
-        ? `n${input.node}’s fsync latency is reset to the cluster’s setting.`
-        : `n${input.node}’s fsync latency is now ${formatExactDuration(input.micros)}.`;
-    case 'break-rule':
-      return `From here on, the nodes skip one line of their rules (the switch “${input.name}”).`;
-    case 'election-timer':
-      return `n${input.node}’s election timer is fired manually.`;
-    case 'stall':
-      return `n${input.node}’s disk stalls. The next fsync to complete takes ${formatExactDuration(input.micros)} longer.`;
-    case 'fill-disk':
-      return `n${input.node}’s disk is full, so its next write will fail.`;
-    case 'free-disk':
-      return `n${input.node}’s disk has free space again.`;
-    case 'battery-failure':
-      return `n${input.node}’s cache battery has failed. Its next crash can lose records that were reported as durable.`;
-    case 'pause':
-      return `n${input.node} is paused. Its messages and timers are queued until it resumes.`;
-    case 'resume':
-      return `n${input.node} resumes and processes its queued events.`;
-    case 'lose-disk':
-      return `n${input.node}’s disk is wiped, so ${t.diskEmptied}.`;
-    case 'damage':
-      return `Record ${input.lsn} of n${input.node}’s log is corrupted on disk.`;
-    case 'partition':
-      return `The network is partitioned: ${groupsText(input.groups)}. Messages pass only within a group.`;
-    case 'cut':
-      return `Messages from ${formatAddress(input.from)} to ${formatAddress(input.to)} are now dropped. The opposite direction is not affected.`;
-    case 'mend':
-      return `The link from ${formatAddress(input.from)} to ${formatAddress(input.to)} is healed.`;
-    case 'isolate':
-      return `n${input.node} is isolated. All messages to and from it are dropped.`;
-    case 'drop-every':
-      return `Every ${formatStandingLoss(input)} is now dropped. This does not affect other messages.`;
-    case 'stop-dropping':
-      return `The standing loss of ${formatStandingLoss(input)} ends.`;
-    case 'heal':
-      return 'All links are healed.';
-    case 'power-failure':
-      return 'The power fails. All memory, write caches and messages in flight are lost, and every node restarts from its disk.';
-    case 'go-on':
-      return 'The run continues past the violation. Later violations do not stop it.';
-    default:
-      return `${describeInput(input, t)}.`;
-  }
-}
+export const describeAppliedInput: InputText<SimulationInput> = (input, t) =>
+  (INPUT_EFFECTS[input.kind] as InputText<SimulationInput> | undefined)?.(input, t) ?? `${describeInput(input, t)}.`;
 
 /** Explains why a node ignored a forced election or its election timer. */
 export function describeNoElection(node: NodeId, world: AnyWorld): string {
@@ -234,6 +172,7 @@ interface InputAppearance {
   readonly topic: EventFilterCategory;
   /** Null if the input has no marker, or if the events that it causes create the marker. */
   readonly marker: TimelineMarkerKind | null;
+  readonly isLandmark?: true;
 }
 
 export const INPUT_KINDS: Readonly<Record<SimulationInput['kind'], InputAppearance>> = {
@@ -242,17 +181,17 @@ export const INPUT_KINDS: Readonly<Record<SimulationInput['kind'], InputAppearan
   'break-rule': { topic: 'fault', marker: 'input' },
   crash: { topic: 'fault', marker: null },
   restart: { topic: 'fault', marker: 'restart' },
-  pause: { topic: 'fault', marker: 'input' },
-  resume: { topic: 'fault', marker: 'input' },
-  'lose-disk': { topic: 'fault', marker: 'input' },
-  damage: { topic: 'fault', marker: 'input' },
-  partition: { topic: 'network', marker: 'cut' },
+  pause: { topic: 'fault', marker: 'input', isLandmark: true },
+  resume: { topic: 'fault', marker: 'input', isLandmark: true },
+  'lose-disk': { topic: 'fault', marker: 'input', isLandmark: true },
+  damage: { topic: 'fault', marker: 'input', isLandmark: true },
+  partition: { topic: 'network', marker: 'cut', isLandmark: true },
   cut: { topic: 'network', marker: 'cut' },
   mend: { topic: 'network', marker: 'healed' },
-  isolate: { topic: 'network', marker: 'cut' },
+  isolate: { topic: 'network', marker: 'cut', isLandmark: true },
   'drop-every': { topic: 'network', marker: 'cut' },
   'stop-dropping': { topic: 'network', marker: 'healed' },
-  heal: { topic: 'network', marker: 'healed' },
+  heal: { topic: 'network', marker: 'healed', isLandmark: true },
   drop: { topic: 'network', marker: null },
   delay: { topic: 'network', marker: 'input' },
   duplicate: { topic: 'network', marker: 'input' },
@@ -264,11 +203,11 @@ export const INPUT_KINDS: Readonly<Record<SimulationInput['kind'], InputAppearan
   transfer: { topic: 'election', marker: 'input' },
   stall: { topic: 'disk', marker: 'input' },
   'fill-disk': { topic: 'disk', marker: 'input' },
-  'free-disk': { topic: 'disk', marker: 'restart' },
+  'free-disk': { topic: 'disk', marker: 'restart', isLandmark: true },
   'battery-failure': { topic: 'fault', marker: 'input' },
   'add-node': { topic: 'membership', marker: 'membership' },
   reconfigure: { topic: 'membership', marker: 'input' },
   'cancel-reconfigure': { topic: 'membership', marker: 'input' },
-  'power-failure': { topic: 'fault', marker: 'power-failure' },
-  'go-on': { topic: 'violation', marker: 'input' },
+  'power-failure': { topic: 'fault', marker: 'power-failure', isLandmark: true },
+  'go-on': { topic: 'violation', marker: 'input', isLandmark: true },
 };

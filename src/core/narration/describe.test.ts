@@ -6,10 +6,12 @@ import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { SimulationInput } from '../sim/inputs.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { DescribedEvent } from './described-event.ts';
-import { describeEvent, describeInput, timelineMarkersOf } from './describe.ts';
+import { describeEvent } from './describe.ts';
 import { DESCRIBED_DECISION_KINDS } from '../../protocols/paxos/presentation/describe-paxos.ts';
 import { makeNodeActionInput, runTestScript, SCRIPTED_TEST_RUNS, makePutCommandInput } from '../trace/testing.ts';
 import { PAXOS_UI_STRINGS } from '../../protocols/paxos/presentation/paxos-texts.ts';
+import { describeInput } from './describe-input.ts';
+import { timelineMarkersOf } from './timeline-markers.ts';
 
 const line = (d: DescribedEvent): string =>
   [

@@ -1,14 +1,13 @@
 // Describes an event in sentences, with its reason and protocol rules, for the event list, screen readers, exports and scenarios. The
 // sentences follow the order of what happened. Uses only the event record and the world state after the event.
-import { formatAddress, formatPossessive, groupBy, isClient, USER_CLIENT_ID } from '../../base/index.ts';
+import { formatAddress, formatPossessive, formatTime, groupBy, isClient, USER_CLIENT_ID } from '../../base/index.ts';
 import { clientOfSession, formatCommandId, type ClientRequest } from '../../protocols/common/index.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import { isConfiguredWitness, nodeStateReaderOf } from '../sim/index.ts';
 import type { AnyEventRecord, AnyInFlightMessage, AnyProtocol, AnyProtocolDecision, AnyWorld, EventTrigger } from '../sim/index.ts';
-import { causingEventOf, describeEventCause } from './cause.ts';
 import { describeInputEvent } from './describe-input.ts';
 import { describeWorldNote } from './describe-world-notes.ts';
-import { explainRequestId, type DescribedEvent } from './described-event.ts';
+import { causingEventOf, explainRequestId, type DescribedEvent } from './described-event.ts';
 import {
   ACTOR_PRONOUN_FORMS,
   actorSentence,
@@ -20,16 +19,10 @@ import {
   makeRoutineDescription,
   messageSlotAndCommand,
   subjectFormsForAddress,
-  type EventDescriptionPart,
-  type NarrationContext,
-  type ProtocolNarrator,
 } from './narration-helpers.ts';
+import type { EventDescriptionPart, NarrationContext, ProtocolNarrator } from './narration-helpers.ts';
 import { recoveredNodes } from './recovery.ts';
 
-export { describeInput } from './describe-input.ts';
-export { timelineMarkersOf } from './timeline-markers.ts';
-
-/** Maximum number of sentences per event. */
 const MAX_SENTENCES = 5;
 
 const narratorOf = (world: AnyWorld): ProtocolNarrator<AnyProtocol> => protocolPresentationOf(world.config).narrator;
@@ -42,10 +35,8 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
   const first = parts[0]!;
   const recovered = recoveredNodes(nodeStateReaderOf(world).common(record));
   const command = parts.find((s) => s.command)?.command ?? '';
-  const text = joinSentences(
-    inOrder.filter((part) => kept.includes(part)),
-    record,
-  );
+  const keptInOrder = inOrder.filter((part) => kept.includes(part));
+  const text = joinSentences(keptInOrder, record);
   // An ID with a session number, such as `you/2#1`, cannot be understood without an explanation.
   const explainsId = record.actor === USER_CLIENT_ID && command.includes('/') && text.includes(command);
   return {
@@ -81,7 +72,7 @@ function collectSentences(c: NarrationContext<AnyProtocol>): EventDescriptionPar
   // A node stops when a disk write fails, so the actions that it reported in this event are not described.
   const stopped = c.record.worldNotes.some((n) => n.kind === 'disk-full');
   const parts = [...c.record.worldNotes.flatMap((n) => describeWorldNote(n, c) ?? []), ...(stopped ? [] : describeNotes(c))];
-  const happening = describeEventTrigger(c.record.happening, c, narratorOf(c.world), parts.length > 0);
+  const happening = describeEventTrigger(c, parts.length > 0);
   if (happening !== null) parts.unshift(happening);
   return parts.length === 0 ? [NO_VISIBLE_EFFECT] : parts;
 }
@@ -121,15 +112,9 @@ function describeNotes(c: NarrationContext<AnyProtocol>): EventDescriptionPart[]
   return parts.sort((a, b) => a.position - b.position).map(({ part }) => part);
 }
 
-// Protocol-independent fallback sentences for an event's trigger, such as a client message, a message loss or a user input.
-
 /** `hasSentences` is true if other sentences already describe the event. Returns null if there is nothing to add. */
-function describeEventTrigger(
-  h: EventTrigger<AnyProtocol>,
-  c: NarrationContext<AnyProtocol>,
-  narrator: ProtocolNarrator<AnyProtocol>,
-  hasSentences: boolean,
-): EventDescriptionPart | null {
+function describeEventTrigger(c: NarrationContext<AnyProtocol>, hasSentences: boolean): EventDescriptionPart | null {
+  const [h, narrator] = [c.record.happening, narratorOf(c.world)];
   if (h.kind === 'lose') return describeLostMessage(h, c);
   if (h.kind === 'input') return c.record.worldNotes.some((n) => n.kind === 'refused') ? null : describeInputEvent(h.input, c);
   if (hasSentences) return null;
@@ -155,11 +140,10 @@ function describeClientRequest(receiver: string, m: ClientRequest, { record, wor
     return makeRoutineDescription(`${receiver} rejects ${command}, because its request queue is full.`, ['client'], [], { command });
   const client = formatAddress(clientOfSession(m.session));
   const action = redirect.leader === 0 ? `tells ${client} that it knows no leader` : `redirects ${client} to n${redirect.leader}`;
-  if (isConfiguredWitness(world.config, record.actor))
-    return makeRoutineDescription(`${receiver} is a witness and cannot answer ${command}, so it ${action}.`, ['client'], ['W1'], {
-      command,
-    });
-  return makeRoutineDescription(`${receiver} receives ${command} but is not the leader, so it ${action}.`, ['client'], ['L7'], { command });
+  const [reason, rule] = isConfiguredWitness(world.config, record.actor)
+    ? [`is a witness and cannot answer ${command}`, 'W1']
+    : [`receives ${command} but is not the leader`, 'L7'];
+  return makeRoutineDescription(`${receiver} ${reason}, so it ${action}.`, ['client'], [rule], { command });
 }
 
 type LossTrigger = Extract<EventTrigger<AnyProtocol>, { kind: 'lose' }>;
@@ -193,7 +177,31 @@ function describeDelivery({ from, to, message: m }: AnyInFlightMessage, c: Narra
   if (m.type === 'Request') return describeClientRequest(receiver, m, c);
   if (m.type !== 'Reply' && m.type !== 'Redirect') return null;
   const command = formatCommandId(m.session, m.sequence);
-  return makeRoutineDescription(`${formatClientAndVerb(to, 'ignores', 'ignore')} a late reply to ${command}.`, ['client'], ['S1'], {
-    command,
-  });
+  const text = `${formatClientAndVerb(to, 'ignores', 'ignore')} a late reply to ${command}.`;
+  return makeRoutineDescription(text, ['client'], ['S1'], { command });
 }
+
+/** Describes the earlier event that caused `record`, such as "n1's Prepare at 402.730", or returns '' if there is none. */
+function describeEventCause(record: AnyEventRecord, narrator: ProtocolNarrator<AnyProtocol>): string {
+  const { happening: h } = record;
+  const cause = causingEventOf(record);
+  if (cause === null) return '';
+  switch (h.kind) {
+    case 'deliver':
+      return h.flight.from === h.flight.to ? `its own fsync at ${formatTime(h.flight.sentAt)}` : sentText(h.flight);
+    case 'lose':
+      return sentText(h.flight);
+    case 'sync':
+      return `the fsync that started at ${formatTime(h.began)}`;
+    case 'group':
+      return 'an earlier disk write';
+    case 'timer':
+      return narrator.timerCause(h.timer);
+    case 'client':
+      return h.what === 'timeout' ? `${formatPossessive(h.client)} request timeout` : `${formatPossessive(h.client)} timer`;
+    case 'input':
+      return '';
+  }
+}
+
+const sentText = (f: AnyInFlightMessage): string => `${formatPossessive(f.from)} ${f.message.type} at ${formatTime(f.sentAt)}`;

@@ -1,5 +1,6 @@
 // An event description, as used by the event list, screen readers, exports and scenarios.
 import type { Address, EventNumber, Micros } from '../../base/index.ts';
+import type { AnyEventRecord } from '../sim/types.ts';
 
 export interface DescribedEvent {
   readonly event: EventNumber;
@@ -70,4 +71,10 @@ export function explainRequestId(id: string): string {
   if (client === undefined) return '';
   const sender = session === undefined ? client : `${client === 'you' ? 'your' : `${client}’s`} client session ${session}`;
   return `${id} is request ${sequence} from ${sender}.`;
+}
+
+/** Returns the number of the causing event. Null for inputs, and for timers and commands scheduled before the first event. */
+export function causingEventOf(record: AnyEventRecord): EventNumber | null {
+  const isScheduled = record.happening.kind === 'timer' || record.happening.kind === 'client';
+  return record.cause === null || (isScheduled && record.cause === 0) ? null : record.cause;
 }

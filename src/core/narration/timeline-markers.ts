@@ -24,18 +24,15 @@ export function timelineMarkersOf(source: AnyEventRecord, world: AnyWorld): Time
 }
 
 function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: ProtocolUiStrings): MarkerText[] {
+  const name = formatAddress(actor);
   const found: MarkerText[] = [];
-  for (const n of notes) if (n.kind === 'elected') found.push(['election', `${formatAddress(actor)} leads ${formatBallot(n.ballot)}`]);
+  for (const n of notes) if (n.kind === 'elected') found.push(['election', `${name} leads ${formatBallot(n.ballot)}`]);
   for (const n of notes) {
     if (n.kind === 'installed')
-      found.push([
-        'installed',
-        `${formatAddress(actor)} installs a ${t.checkpoint} from ${formatAddress(n.from)} (up to ${t.slot} ${n.index})`,
-      ]);
+      found.push(['installed', `${name} installs a ${t.checkpoint} from ${formatAddress(n.from)} (up to ${t.slot} ${n.index})`]);
     if (n.kind === 'configured' && isFirstToLearn(notes))
       found.push(['membership', `Members from ${t.slot} ${n.from}: ${formatNodeNames(n.members)}`]);
-    if (n.kind === 'membership' && n.stage === 'handed-over')
-      found.push(['membership', `${formatAddress(actor)} is removed and steps down`]);
+    if (n.kind === 'membership' && n.stage === 'handed-over') found.push(['membership', `${name} is removed and steps down`]);
   }
   const proposed = notes.filter((n) => n.kind === 'propose');
   const filled = proposed.filter((n) => n.why === 'filled');

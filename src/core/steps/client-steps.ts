@@ -6,7 +6,8 @@ import { isQuorum, type ClientCommand } from '../claims/parts.ts';
 import { isHeartbeat, isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';
 import type { AnyInFlightMessage, AnyMessage, AnyProtocol, AnyWorld, SimulatorNote } from '../sim/index.ts';
 import { claimOutranked, claimReach, reachOf, runningLeaders } from './connectivity.ts';
-import { claim, idea, isApplyNote, sentMessages, toMessageRef, type Claims, type StepContext } from './step-context.ts';
+import { claim, idea, isApplyNote, sentMessages, toMessageRef, isSameCommand, commandsOf, ballotOf } from './step-context.ts';
+import type { Claims, StepContext } from './step-context.ts';
 import { explainWait, findMissingReply, tallyOpenRound, type Exchange } from './waits.ts';
 
 /** Returns the command, if its client still waits for it. */
@@ -22,8 +23,7 @@ const findUserCommand = (world: AnyWorld, id: CommandId): ClientCommand | null =
   return command?.client === USER_CLIENT_ID ? command : null;
 };
 
-const isFor = (m: AnyMessage, { session, sequence }: CommandId): boolean =>
-  'session' in m && m.session === session && m.sequence === sequence;
+const isFor = (m: AnyMessage, command: CommandId): boolean => 'session' in m && isSameCommand(m, command);
 const topicOf = (name: string, { session, sequence }: CommandId): string => `client ${name} ${session} ${sequence}`;
 
 const exchangeOf = (command: ClientCommand): Exchange => ({
@@ -39,7 +39,7 @@ function findDecidingSlot({ world }: StepContext, leader: NodeId, command: Comma
   let isFound = false;
   for (let slot = node.commitIndex + 1; slot < node.log.last(); slot++) {
     const { entry, ballot } = reader.vote(node, slot)!;
-    isFound ||= entry.type === 'commands' && entry.commands.some(isCommand(command));
+    isFound ||= commandsOf([{ entry }]).some((x) => isSameCommand(x, command));
     if (isFound && sameBallot(ballot, reader.ballot(node))) return slot;
   }
   return node.log.last();
@@ -52,13 +52,9 @@ export function explainUnanswered(c: StepContext, command: ClientCommand, node: 
   if (finding !== null && finding.missing.reason !== 'lease')
     return [claim(c, 'unanswered', { ...command, missing: finding.missing }, [finding.event ?? c.record.number])];
   const state = c.world.node(node).node;
-  const reader = nodeStateReaderOf(c.world);
   if (state.role !== 'leader' || c.world.node(node).status !== 'up') return [];
-  const round = {
-    node,
-    ballot: reader.ballot(state),
-    slot: c.protocol.choosesPrefix ? findDecidingSlot(c, node, command) : state.commitIndex + 1,
-  };
+  const slot = c.protocol.choosesPrefix ? findDecidingSlot(c, node, command) : state.commitIndex + 1;
+  const round = { node, ballot: ballotOf(c.world, node), slot };
   const tally = tallyOpenRound(c, round);
   if (tally !== null && !isQuorum(tally)) return explainWait(c, round, tally);
   return isQuorum(reachOf(c, node)) ? [] : claimReach(c, node);
@@ -93,7 +89,7 @@ export function explainLostClientMessage(c: StepContext, { message }: AnyInFligh
 }
 
 const applies = ({ record }: StepContext, command: CommandId): boolean =>
-  record.notes.some((n) => isApplyNote(n) && n.entry.type === 'commands' && n.entry.commands.some(isCommand(command)));
+  commandsOf(record.notes.filter(isApplyNote)).some((x) => isSameCommand(x, command));
 
 /** Says how the command came to the node, if no step has shown that. */
 function claimUnshownRetry(c: StepContext, command: ClientCommand, node = c.record.actor): Claims {
@@ -123,12 +119,8 @@ export function findClientSteps(c: StepContext): Claims[] {
       steps.push([claim(c, 'redirect', { ...command, node: flight.from, leader: m.leader, message }), ...claimUnshownRetry(c, command)]);
       memory.expect(topicOf(`shown ${m.leader}`, command));
     }
-    if (
-      m.type === 'Reply' &&
-      world.node(flight.from).node.role !== 'leader' &&
-      memory.roleBefore(flight.from)?.role !== 'leader' &&
-      applies(c, command)
-    )
+    const leads = (node: NodeId): boolean => world.node(node).node.role === 'leader' || memory.roleBefore(node)?.role === 'leader';
+    if (m.type === 'Reply' && !leads(flight.from) && applies(c, command))
       steps.push([claim(c, 'late-reply', { ...command, node: flight.from, message })]);
     if (m.type !== 'Request') continue;
     const isAnnounced = memory.takeExpected(topicOf(`shown ${flight.to}`, command)) !== null || happening.kind === 'input';
@@ -138,12 +130,12 @@ export function findClientSteps(c: StepContext): Claims[] {
       const reply = world.flights().find((f) => f.message.type === 'Reply' && isFor(f.message, command));
       const target = reply?.from ?? memory.targets.get(command.session)!;
       const reason = [...claimUnshownRetry(c, command, target), ...explainUnanswered({ ...c, ignoresSent: true }, command, target)];
-      const sameNumber = idea(
-        c,
-        'retry',
-        reason.length < 2 && (m.mode === 'log' || m.operation.op !== 'get') && !world.config.switches.includes('no-dedup'),
-      );
-      steps.push([claim(c, 'retry', { commands: [{ ...command, message }] }), ...reason, ...sameNumber]);
+      const isDeduplicated = (m.mode === 'log' || m.operation.op !== 'get') && !world.config.switches.includes('no-dedup');
+      steps.push([
+        claim(c, 'retry', { commands: [{ ...command, message }] }),
+        ...reason,
+        ...idea(c, 'retry', reason.length < 2 && isDeduplicated),
+      ]);
     } else if (isAnnounced) continue;
     else if (goesToNewLeader) steps.push([claim(c, 'retry-at-leader', { ...command, message })]);
     else memory.expect(topicOf(`unshown ${flight.to}`, command));
@@ -157,21 +149,16 @@ const MAX_SEARCHED_SLOTS = 1024;
 function findChosenCommand({ checks }: StepContext, above: Slot, matches: (command: Command) => boolean) {
   for (let slot = above + 1; slot <= Math.min(checks.lastChosen(), above + MAX_SEARCHED_SLOTS); slot++) {
     const chosen = checks.chosen(slot);
-    const command = chosen?.entry.type === 'commands' ? chosen.entry.commands.find(matches) : undefined;
+    const command = chosen && commandsOf([chosen]).find(matches);
     if (command !== undefined) return { slot, command, event: chosen!.event };
   }
   return null;
 }
 
-const isCommand =
-  (id: CommandId) =>
-  (other: CommandId): boolean =>
-    other.session === id.session && other.sequence === id.sequence;
-
 /** Says where a command was chosen, if no step has shown its proposal. */
 function claimLogged(c: StepContext, command: ClientCommand, appliedIndex: Slot): Claims {
   if (c.memory.takeExpected(`reply ${command.session} ${command.sequence}`) !== null) return [];
-  const found = findChosenCommand(c, Math.max(0, appliedIndex - MAX_SEARCHED_SLOTS), isCommand(command));
+  const found = findChosenCommand(c, Math.max(0, appliedIndex - MAX_SEARCHED_SLOTS), (x) => isSameCommand(x, command));
   return found === null ? [] : [claim(c, 'logged', { ...command, slot: found.slot }, [found.event])];
 }
 
@@ -186,7 +173,7 @@ function explainAnswer(c: StepContext, note: Extract<SimulatorNote<AnyProtocol>,
     newest !== undefined &&
     reply.type === 'Reply' &&
     newest.version > result.version &&
-    findChosenCommand(c, reply.appliedIndex, isCommand(newest)) !== null;
+    findChosenCommand(c, reply.appliedIndex, (x) => isSameCommand(x, newest)) !== null;
   if (client !== USER_CLIENT_ID && !(isStale && c.memory.takeTopic('stale read'))) return [];
   const timeouts = c.world.session(session)!.attempt - 1;
   const answered = claim(c, 'answered', { ...read, result, micros, timeouts, message: toMessageRef(c.record.happening.flight) });
@@ -236,13 +223,7 @@ export function explainRead(c: StepContext, note: ReadNote): Claims {
   const hasLeases = world.config.leaseMicros > 0;
   if (note.stage === 'asked' && reply === undefined && memory.takeTopic(isUsers ? topicOf('read check', command) : 'read check')) {
     const messages = sentMessages(c, (f) => !leads || isHeartbeat(f.message));
-    const check = claim(c, 'read-check', {
-      ...command,
-      node,
-      mode,
-      needs: leads ? 'quorum' : 'lease',
-      messages,
-    });
+    const check = claim(c, 'read-check', { ...command, node, mode, needs: leads ? 'quorum' : 'lease', messages });
     if (!leads) return [check];
     const renewal = idea(c, 'lease-renewal', hasLeases && mode === 'leader-lease');
     return [check, ...renewal, ...(isQuorum(reachOf(c, node, 'read')) ? idea(c, 'read-check', !hasLeases) : claimReach(c, node, 'read'))];
@@ -259,11 +240,8 @@ export function explainRead(c: StepContext, note: ReadNote): Claims {
   const write = fields.isStale ? findChosenCommand(c, reply.message.appliedIndex, isWriteToKey) : null;
   return [
     claim(c, 'local-read', fields, [event ?? record.number, record.number]),
-    ...(write === null
-      ? isCurrent
-        ? [claim(c, 'state-current', { node })]
-        : []
-      : [claim(c, 'unapplied-write', { node, slot: write.slot, operation: write.command.operation }, [write.event])]),
+    ...(write === null && isCurrent ? [claim(c, 'state-current', { node })] : []),
+    ...(write === null ? [] : [claim(c, 'unapplied-write', { node, slot: write.slot, operation: write.command.operation }, [write.event])]),
     ...idea(c, leads ? 'leader-lease' : 'follower-lease', by === 'lease' && !isUnsafeConfig(world.config)),
   ];
 }

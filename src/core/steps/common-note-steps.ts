@@ -40,15 +40,8 @@ function explainCheckpoint(c: StepContext, slot: Slot): Claims {
   const own = world.node(record.actor);
   if (world.nodes.some((n) => n !== own && (checkpointOf(n)?.index ?? 0) >= slot) || !c.memory.takeTopic('checkpoint')) return [];
   const items = checkpointOf(own)?.index === slot ? checkpointOf(own)!.state?.items : undefined;
-  return [
-    claim(c, 'checkpoint', {
-      node: own.id,
-      slot,
-      values: items === undefined ? null : shownValues(items),
-      isTruncated: own.node.log.floor >= slot,
-    }),
-    ...idea(c, 'checkpoint', !world.config.switches.includes('forget-sessions')),
-  ];
+  const fields = { node: own.id, slot, values: items === undefined ? null : shownValues(items), isTruncated: own.node.log.floor >= slot };
+  return [claim(c, 'checkpoint', fields), ...idea(c, 'checkpoint', !world.config.switches.includes('forget-sessions'))];
 }
 
 const isCheckpointPart = ({ message: { type } }: AnyInFlightMessage): boolean =>
@@ -67,13 +60,9 @@ export function explainChangeStage(c: StepContext, fields: Omit<ClaimFields['cha
   const node = c.record.actor;
   // A later leader also learns that a change is complete.
   if (fields.stage === 'asked') c.memory.returnIdea('change done');
-  const [old] = c.protocol.electorates(c, node, 'phase1');
-  if (
-    fields.stage === 'caught-up' &&
-    old!.members.join() !== fields.members.join() &&
-    fields.members.every((m) => old!.members.includes(m))
-  )
-    return [];
+  const old = c.protocol.electorates(c, node, 'phase1')[0]!.members;
+  const onlyRemoves = old.join() !== fields.members.join() && fields.members.every((m) => old.includes(m));
+  if (fields.stage === 'caught-up' && onlyRemoves) return [];
   if (fields.stage === 'done' && !c.memory.takeIdea('change done')) return [];
   const [message] = fields.stage === 'removed' && c.memory.roleBefore(node)?.role !== 'leader' ? deliveredMessages(c) : [];
   return [claim(c, 'change', { node, ...fields }), ...(message === undefined ? [] : [claim(c, 'informed-by', { message })])];

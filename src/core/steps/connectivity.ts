@@ -4,17 +4,15 @@ import { compareBallots, type QuorumPhase } from '../../protocols/common/index.t
 import type { Goal } from '../claims/fault-claims.ts';
 import { isQuorum, makeTally, membersOf, type Tally } from '../claims/parts.ts';
 import { nodeStateReaderOf, type AnyWorld } from '../sim/index.ts';
-import { claim, type Claims, type StepContext } from './step-context.ts';
+import { claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
 import { dropsEvery, messageTypesOf } from './waits.ts';
 
 /** Returns the leaders that are up, highest ballot first. */
-export function runningLeaders(world: AnyWorld): NodeId[] {
-  const reader = nodeStateReaderOf(world);
-  return world.nodes
+export const runningLeaders = (world: AnyWorld): NodeId[] =>
+  world.nodes
     .filter((n) => n.status === 'up' && n.node.role === 'leader')
-    .sort((a, b) => compareBallots(reader.ballot(b.node), reader.ballot(a.node)))
-    .map((n) => n.id);
-}
+    .map((n) => n.id)
+    .sort((a, b) => compareBallots(ballotOf(world, b), ballotOf(world, a)));
 
 /** Whether `node` can exchange the messages of that goal with `other`. */
 export function reaches(world: AnyWorld, node: NodeId, other: NodeId, goal: Goal = 'write'): boolean {
@@ -36,17 +34,16 @@ export const claimReach = (c: StepContext, node: NodeId, goal: Goal = isLeader(c
 /** Says that the node, which leads, has been replaced. */
 export function claimOutranked(c: StepContext, node: NodeId): Claims {
   const [leader = node] = runningLeaders(c.world);
-  const [ballot, own] = [leader, node].map((id) => nodeStateReaderOf(c.world).ballot(c.world.node(id).node));
-  const isOutranked = c.world.node(node).node.role === 'leader' && compareBallots(ballot!, own!) > 0;
-  return isOutranked ? [claim(c, 'outranked', { node, leader, ballot: ballot! })] : [];
+  const ballot = ballotOf(c.world, leader);
+  const isOutranked = isLeader(c, node) && compareBallots(ballot, ballotOf(c.world, node)) > 0;
+  return isOutranked ? [claim(c, 'outranked', { node, leader, ballot })] : [];
 }
 
 /** Says that so many members are bound to a higher ballot that the leader `old` has no quorum left. `isSafe` adds why that is safe. */
 export function claimFenced(c: StepContext, old: NodeId, isSafe: boolean): Claims {
   const reader = nodeStateReaderOf(c.world);
   const electorates = c.protocol.electorates(c, old, 'phase2');
-  const isBound = (id: NodeId): boolean =>
-    compareBallots(reader.promised(c.world.node(id).node), reader.ballot(c.world.node(old).node)) > 0;
+  const isBound = (id: NodeId): boolean => compareBallots(reader.promised(c.world.node(id).node), ballotOf(c.world, old)) > 0;
   return isQuorum(makeTally(electorates, (id) => !isBound(id)))
     ? []
     : [claim(c, 'fenced', { old, tally: makeTally(electorates, isBound), isSafe })];

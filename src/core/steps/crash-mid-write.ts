@@ -14,10 +14,7 @@ const MAX_WAIT_EVENTS = 2_000;
  */
 export function planCrashMidWrite(start: AnyWorld): Result<readonly InputJournalEntry[]> {
   const world = start.clone();
-  const reader = nodeStateReaderOf(world);
-  const [leader] = runningLeaders(world).toSorted(
-    (a, b) => reader.ballot(world.node(b).node).round - reader.ballot(world.node(a).node).round,
-  );
+  const [leader] = runningLeaders(world);
   if (leader === undefined) return errorResult('There is no leader to crash. Wait for an election first.');
   const plan: InputJournalEntry[] = [];
   const apply = (input: SimulationInput): void => {
@@ -46,14 +43,10 @@ function runUntilProposal(world: AnyWorld, leader: NodeId, afterEvent: () => voi
   for (let n = 0; n < MAX_WAIT_EVENTS && world.node(leader).node.role === 'leader'; n++) {
     const record = world.step();
     if (record === null) break;
-    const proposal =
-      record.actor === leader
-        ? nodeStateReaderOf(world)
-            .common(record)
-            .notes.find((e) => e.kind === 'propose')
-        : undefined;
+    const { notes } = nodeStateReaderOf(world).common(record);
+    const proposal = notes.find((e) => e.kind === 'propose');
     afterEvent();
-    if (proposal !== undefined) return proposal.slot;
+    if (proposal !== undefined && record.actor === leader) return proposal.slot;
   }
   return null;
 }

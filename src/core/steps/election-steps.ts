@@ -4,22 +4,18 @@ import { formatBallot, sameBallot, type Ballot } from '../../protocols/common/in
 import type { ClaimFields } from '../claims/claim.ts';
 import type { ElectionTrigger, Occasion, VoteRefusal } from '../claims/election-claims.ts';
 import { isQuorum, makeTally, membersOf, type Round } from '../claims/parts.ts';
-import { isConfiguredWitness, isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';
+import { isConfiguredWitness, isUnsafeConfig } from '../sim/index.ts';
 import { claimRetryBehind } from './client-steps.ts';
 import { claimFenced, claimReach, claimUnawareOfRemoval, reachOf, runningLeaders } from './connectivity.ts';
-import { claim, deliveredMessages, idea, onePerLink, sentMessages, toMessageRef, type Claims, type StepContext } from './step-context.ts';
+import { claim, deliveredMessages, idea, onePerLink, sentMessages, toMessageRef, ballotOf } from './step-context.ts';
+import type { Claims, StepContext } from './step-context.ts';
 import { claimMissing, electoratesOf, findMissingReplies, findReplies } from './waits.ts';
 
 function occasionOf({ record: { happening } }: StepContext): Occasion {
   if (happening.kind === 'timer') return 'timeout';
   if (happening.kind === 'deliver') return happening.flight.message.type === 'Request' ? 'request' : null;
-  return happening.kind !== 'input'
-    ? null
-    : happening.input.kind === 'election-timer'
-      ? 'forced'
-      : happening.input.kind === 'campaign'
-        ? 'asked'
-        : null;
+  if (happening.kind !== 'input') return null;
+  return happening.input.kind === 'election-timer' ? 'forced' : happening.input.kind === 'campaign' ? 'asked' : null;
 }
 
 /** Says why the node's election is futile, or that a lease no longer prevents it. */
@@ -52,12 +48,8 @@ export function explainCampaign(c: StepContext, ballot: Ballot, trigger: Electio
   memory.takeExpected(`refusal ${node}`);
   // A node can repeat its election forever if it has no quorum, or if the others follow a leader that it does not hear.
   const isFutile = !canWin || runningLeaders(world).some((leader) => isQuorum(reachOf(c, leader)));
-  if (
-    isFutile &&
-    !memory.takeTopic(canWin ? `election against a leader ${node}` : 'election without a quorum') &&
-    record.happening.kind !== 'input'
-  )
-    return [];
+  const topic = canWin ? `election against a leader ${node}` : 'election without a quorum';
+  if (isFutile && !memory.takeTopic(topic) && record.happening.kind !== 'input') return [];
   for (const followUp of [`request ${node} ${formatBallot(ballot)}`, `outcome ${node}`, `refusal ${node}`]) memory.expect(followUp);
   const isBasicRun = c.protocol.modes(world.config).isBasic;
   const isBasic = trigger === 'request' && isBasicRun;
@@ -70,14 +62,9 @@ export function explainCampaign(c: StepContext, ballot: Ballot, trigger: Electio
   if (situation.length > 0) return [campaign, ...situation];
   const rivals = world.nodes
     .filter((n) => n.id !== node && n.status === 'up' && n.node.role === 'candidate')
-    .map((n) => ({ node: n.id, ballot: nodeStateReaderOf(world).ballot(n.node) }));
-  if (rivals.length === 0)
-    return [
-      campaign,
-      ...idea(c, 'basic-timeout', isBasicRun && trigger === 'timeout' && occasionOf(c) === 'timeout'),
-      ...idea(c, 'timeout', trigger === 'timeout' && occasionOf(c) === 'timeout' && !isBasicRun),
-      ...idea(c, basics),
-    ];
+    .map((n) => ({ node: n.id, ballot: ballotOf(world, n.id) }));
+  const isTimeout = trigger === 'timeout' && occasionOf(c) === 'timeout';
+  if (rivals.length === 0) return [campaign, ...idea(c, isBasicRun ? 'basic-timeout' : 'timeout', isTimeout), ...idea(c, basics)];
   return [campaign, claim(c, 'rival', { rivals }), ...idea(c, 'rivals', !isUnsafeConfig(world.config))];
 }
 
@@ -90,14 +77,8 @@ export function explainNoCampaign(c: StepContext, isBoundByLease = false): Claim
   const { id, node } = c.world.node(c.record.actor);
   const isMember = membersOf(c.protocol.electorates(c, id, 'phase1')).includes(id);
   const others = !isMember ? 'not-member' : isConfiguredWitness(c.world.config, id) ? 'witness' : null;
-  return [
-    claim(c, 'no-campaign', {
-      node: id,
-      occasion: occasionOf(c),
-      reason: isBoundByLease ? 'lease' : node.role === 'leader' ? 'leader' : others,
-    }),
-    ...(isBoundByLease ? explainLease(c) : []),
-  ];
+  const reason = isBoundByLease ? 'lease' : node.role === 'leader' ? 'leader' : others;
+  return [claim(c, 'no-campaign', { node: id, occasion: occasionOf(c), reason }), ...(isBoundByLease ? explainLease(c) : [])];
 }
 
 /** Explains the first requests of a candidate whose campaign had a step, unless it has given up while they waited for fsync. */
@@ -146,14 +127,8 @@ export function explainElected(c: StepContext, ballot: Ballot, quorum: readonly 
   const counted = makeTally(electoratesOf(c, round), (node) => quorum.includes(node));
   const tally = isQuorum(counted) ? counted : { ...counted, nodes: [] };
   const countsOldPromise = c.memory.takeExpected(`old promise ${leader} ${formatBallot(ballot)}`) !== null;
-  const fields = {
-    leader,
-    ballot,
-    tally,
-    countsOldPromise,
-    replies: replies.filter((m) => quorum.includes(m.from)),
-    late: late.map(toMessageRef),
-  };
+  const quorumReplies = replies.filter((m) => quorum.includes(m.from));
+  const fields = { leader, ballot, tally, countsOldPromise, replies: quorumReplies, late: late.map(toMessageRef) };
   const resent = countsOldPromise ? [] : claimAskedAgain(c, round, quorum);
   return [claim(c, 'elected', fields, countsOldPromise ? [] : [...events, c.record.number]), ...resent];
 }
@@ -172,10 +147,9 @@ function claimAskedAgain(c: StepContext, round: Round, quorum: readonly NodeId[]
 /** Explains that an earlier leader has not noticed the election of the acting node. */
 export function explainTwoLeaders(c: StepContext, ballot: Ballot): Claims {
   const { world, record } = c;
-  const reader = nodeStateReaderOf(world);
   const old = world.nodes.find((n) => n.id !== record.actor && (n.status === 'up' || n.status === 'paused') && n.node.role === 'leader');
   if (old === undefined || world.node(record.actor).node.role !== 'leader') return [];
-  const oldBallot = reader.ballot(old.node);
+  const oldBallot = ballotOf(world, old.id);
   const isSafe = !isUnsafeConfig(world.config);
   return [
     claim(c, 'two-leaders', { leader: record.actor, ballot, old: old.id, oldBallot }),

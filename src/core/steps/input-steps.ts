@@ -9,7 +9,7 @@ import type { StepContent } from '../view/board/step.ts';
 import { explainLostClientMessage, explainRequest } from './client-steps.ts';
 import { claimOutranked, claimUnawareOfRemoval, explainConnectivity, explainLag, runningLeaders } from './connectivity.ts';
 import { explainNoCampaign } from './election-steps.ts';
-import { claim, deliveredMessages, idea, toMessageRef, type Claims, type StepContext } from './step-context.ts';
+import { claim, deliveredMessages, idea, toMessageRef, isKnownAsChosen, type Claims, type StepContext } from './step-context.ts';
 import { isHandled, type FinishedMessage } from './step-memory.ts';
 import { messageTypesOf, tallyOpenRound, withExpectedReplies } from './waits.ts';
 
@@ -70,12 +70,8 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
       return [action, ...explainConnectivity(c)];
     case 'pause': {
       memory.expect('next command');
-      const leads = world.node(input.node).node.role === 'leader';
-      return [
-        action,
-        ...(leads && !c.protocol.modes(world.config).isBasic ? [claim(c, 'leader-paused', { node: input.node })] : []),
-        ...explainConnectivity(c),
-      ];
+      const stopsHeartbeats = world.node(input.node).node.role === 'leader' && !c.protocol.modes(world.config).isBasic;
+      return [action, ...(stopsHeartbeats ? [claim(c, 'leader-paused', { node: input.node })] : []), ...explainConnectivity(c)];
     }
     case 'resume': {
       memory.expect(`resumed ${input.node} ${record.at}`);
@@ -85,15 +81,9 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
     case 'power-failure': {
       for (const { id } of world.nodes) memory.restarts.set(id, { event: record.number, at: world.now });
       const nodes = record.worldNotes.flatMap((n) => (n.kind === 'crashed' && n.lost.length > 0 ? [n.node] : []));
-      return [
-        action,
-        ...(nodes.length === 0 ? [] : [findLostEntry(c, nodes) ?? claim(c, 'records-lost', { nodes })]),
-        ...idea(
-          c,
-          'lost-commit-index',
-          world.nodes.some((n) => n.node.commitIndex < n.node.log.last()),
-        ),
-      ];
+      const losses = nodes.length === 0 ? [] : [findLostEntry(c, nodes) ?? claim(c, 'records-lost', { nodes })];
+      const hasOpenSlots = world.nodes.some((n) => n.node.commitIndex < n.node.log.last());
+      return [action, ...losses, ...idea(c, 'lost-commit-index', hasOpenSlots)];
     }
     case 'add-node':
       return [claim(c, 'node-added', { node: world.nodes.length })];
@@ -144,30 +134,16 @@ export function explainCrash(c: StepContext, id: NodeId, cause: 'crash' | 'disk-
   const unfinished = slots.length > 0 ? [claim(c, 'unfinished', { node: id, slots })] : [];
   const votes = slots.flatMap((slot) => {
     const [chosen, { ballot, entry }] = [c.checks.chosen(slot), reader.vote(node, slot)!];
-    const isKnown = world.nodes.some(
-      (n) => n.status !== 'crashed' && (n.node.commitIndex >= slot || reader.chosen(n.node, slot) !== undefined),
-    );
-    return chosen !== undefined && sameEntry(chosen.entry, entry) && sameBallot(chosen.ballot ?? ballot, ballot) && !isKnown
-      ? [{ slot, ballot, entry }]
-      : [];
+    const isChosen = chosen !== undefined && sameEntry(chosen.entry, entry) && sameBallot(chosen.ballot ?? ballot, ballot);
+    return isChosen && !isKnownAsChosen(world, slot) ? [{ slot, ballot, entry }] : [];
   });
-  const decided =
-    votes.length === 0
-      ? []
-      : [
-          claim(
-            c,
-            'chosen-unknown',
-            { votes, isEarlier: true },
-            votes.map(({ slot }) => c.checks.chosen(slot)!.event),
-          ),
-        ];
+  const choiceEvents = votes.map(({ slot }) => c.checks.chosen(slot)!.event);
   const kept = cause === 'crash' && !world.config.battery ? memory.unsyncedBefore(id) - lostRecords : 0;
   return [
     claim(c, 'crash', { node: id, wasLeader, cause, lostRecords }),
     ...(kept > 0 && lostRecords === 0 ? [claim(c, 'records-kept', { node: id, records: kept })] : []),
     ...unfinished,
-    ...decided,
+    ...(votes.length > 0 ? [claim(c, 'chosen-unknown', { votes, isEarlier: true }, choiceEvents)] : []),
     ...(silence.length > 0 ? silence : connectivity),
     ...idea(c, 'crash', cause === 'crash' && unfinished.length === 0 && lostRecords === 0),
   ];
@@ -235,13 +211,9 @@ export function explainDropped(
   });
   const known = [...effects, ...explainLostClientMessage(c, flights.at(-1)!)];
   const areHeartbeats = flights.every((f) => toMessageRef(f).type.startsWith('Heartbeat'));
+  const events = dropped.map((d) => d.event);
   return [
-    claim(
-      c,
-      'dropped',
-      { messages: flights.map(toMessageRef) },
-      dropped.map((d) => d.event),
-    ),
+    claim(c, 'dropped', { messages: flights.map(toMessageRef) }, events),
     ...(flights.length === 1 ? claimResentCopy(c, flights[0]!) : []),
     ...(known.length > 0 ? known : idea(c, areHeartbeats ? 'lost-heartbeat' : 'lost-message')),
   ];
@@ -293,33 +265,21 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
   const action = memory.watched.get(happening.flight.id);
   memory.watched.delete(happening.flight.id);
   if (action === undefined || (isExplained && action === 'deliver')) return [];
-  const kinds = new Set(
-    nodeStateReaderOf(world)
-      .common(record)
-      .notes.map((e) => e.kind),
-  );
+  const { notes } = nodeStateReaderOf(world).common(record);
   const message = toMessageRef(happening.flight);
   const round = c.protocol.roundOf(happening.flight);
   const isReply = round?.node === message.to;
   // A reply can make its receiver write something else, and only its first copy counts.
-  const isCopy =
-    isReply &&
-    memory.messages.some(
-      (m) =>
-        m.flight.from === message.from &&
-        m.flight.id !== message.id &&
-        m.fate !== 'lost' &&
-        c.protocol.roleIn(round, m.flight.message) === 'reply',
-    );
+  const others = memory.messages.filter(({ flight, fate }) => flight.from === message.from && flight.id !== message.id && fate !== 'lost');
+  const isCopy = isReply && others.some(({ flight }) => c.protocol.roleIn(round, flight.message) === 'reply');
   const isRequestOf = (phase: 'election' | 'replication'): boolean => message.type === messageTypesOf(world, phase).request;
   // The receiver can also support its own election, or add an entry of its own.
-  const isExcluded = {
+  const isExcluded: Partial<Record<string, boolean>> = {
     supported: !isRequestOf('election'),
     vote: !isRequestOf('replication'),
     count: !isReply || isCopy || (round.slot === null && memory.roleBefore(message.to)?.role !== 'candidate'),
   };
-  const outcome =
-    OUTCOMES.find(([kind]) => kinds.has(kind) && !(kind in isExcluded && isExcluded[kind as keyof typeof isExcluded]))?.[1] ?? null;
+  const outcome = OUTCOMES.find(([kind]) => notes.some((n) => n.kind === kind) && isExcluded[kind] !== true)?.[1] ?? null;
   const isCurrent = round !== null && compareBallots(round.ballot, nodeStateReaderOf(world).promised(world.node(message.to).node)) >= 0;
   const isAccepted = outcome === 'voted' || outcome === 'promised' || (outcome === null && isRequestOf('replication') && isCurrent);
   return [claim(c, 'handled', { message, action, outcome: isAccepted && record.written.length === 0 ? 'repeated' : outcome })];

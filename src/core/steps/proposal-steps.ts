@@ -1,22 +1,31 @@
 // Follows selected proposals from the leader's first message until they are applied, and explains the repair of a log. All other
 // proposals are routine.
-import { USER_CLIENT_ID, type NodeId, type Slot } from '../../base/index.ts';
+import { USER_CLIENT_ID, type NodeId, type Slot, type EventNumber } from '../../base/index.ts';
 import { formatBallot, sameBallot, clientOfSession, sameEntry } from '../../protocols/common/index.ts';
 import type { Ballot, Command, Entry } from '../../protocols/common/index.ts';
 import type { Claim } from '../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, slotsOf, type MessageRef, type Round, type SlotEntry, type SlotVote } from '../claims/parts.ts';
 import { findChosenByQuorum, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage } from '../sim/index.ts';
 import { claimOutranked, reaches } from './connectivity.ts';
-import { claim, deliveredMessages, idea, isApplyNote, onePerLink, sentMessages, toMessageRef } from './step-context.ts';
+import {
+  claim,
+  deliveredMessages,
+  idea,
+  isApplyNote,
+  onePerLink,
+  sentMessages,
+  toMessageRef,
+  isSameCommand,
+  commandsOf,
+  ballotOf,
+  isKnownAsChosen,
+} from './step-context.ts';
 import type { Claims, StepContext } from './step-context.ts';
 import type { FollowedProposal } from './step-memory.ts';
 import { claimMissing, electoratesOf, explainWait, findMissingReplies, findReplies, queuedAt, tallyOpenRound } from './waits.ts';
 
 /** Limits the steps of a burst of commands, which would otherwise interleave. */
 const MAX_FOLLOWED = 6;
-
-const isFromUser = (entry: Entry): boolean =>
-  entry.type === 'commands' && entry.commands.some((command) => clientOfSession(command.session) === USER_CLIENT_ID);
 
 export const findFollowed = ({ memory }: StepContext, ballot: Ballot, slot: Slot): FollowedProposal | undefined =>
   memory.followed.find((p) => sameBallot(p.ballot, ballot) && p.entries.some((e) => e.slot === slot));
@@ -30,29 +39,23 @@ export function explainProposal(c: StepContext, ballot: Ballot, entries: readonl
   const { memory, world } = c;
   const leader = c.record.actor;
   memory.followed = memory.followed.filter((p) => isLeading(c, p));
+  const commands = commandsOf(entries);
+  const isFromUser = commands.some(({ session }) => clientOfSession(session) === USER_CLIENT_ID);
   const isNotable = isRecovery
     ? memory.takeTopic(`recovery ${leader} ${formatBallot(ballot)}`)
     : memory.followed.length < MAX_FOLLOWED &&
-      (memory.takeExpected('next command') !== null || entries.some(({ entry }) => entry.type === 'configuration' || isFromUser(entry)));
+      (memory.takeExpected('next command') !== null || isFromUser || entries.some(({ entry }) => entry.type === 'configuration'));
   if (entries.length === 0 || !isNotable) return [];
   const showsVote = !isRecovery && [memory.takeExpected('next fsync') !== null, memory.takeIdea('first vote')].includes(true);
   memory.followed.push({ leader, ballot, entries, showsVote, isLearned: false, choices: [] });
-  for (const { session, sequence } of commandsOf(entries)) memory.expect(`reply ${session} ${sequence}`);
+  for (const { session, sequence } of commands) memory.expect(`reply ${session} ${sequence}`);
   const messages = sentRequests(c, ballot, slotsOf(entries));
   const members = membersOf(electoratesOf(c, { node: leader, ballot, slot: entries[0]!.slot }));
   const isPartial = c.protocol.modes(world.config).isThrifty && members.some((id) => id !== leader && messages.every((m) => m.to !== id));
   return [
     claim(c, 'propose', { leader, ballot, entries, isRecovery, ...(isPartial && { isPartial }), messages }),
     ...idea(c, 'thrifty', isPartial),
-    ...idea(
-      c,
-      'log-read',
-      !isRecovery &&
-        entries.length === 1 &&
-        commandsOf(entries)
-          .map((x) => x.operation.op)
-          .join() === 'get',
-    ),
+    ...idea(c, 'log-read', !isRecovery && entries.length === 1 && commands.length === 1 && commands[0]!.operation.op === 'get'),
     ...claimOutranked(c, leader),
     ...(isRecovery ? [] : claimProposedAgain(c, entries[0]!)),
     ...claimConflict(c, entries),
@@ -73,7 +76,7 @@ function claimProposedAgain(c: StepContext, proposed: SlotEntry): Claims {
   const { id: leader, node } = c.world.node(c.record.actor);
   const [command, ...others] = commandsOf([proposed]);
   if (command === undefined || others.length > 0) return [];
-  const isSame = (x: Command): boolean => x.session === command.session && x.sequence === command.sequence;
+  const isSame = (x: Command): boolean => isSameCommand(x, command);
   const earlier = c.memory.followed.flatMap((p) => (p.leader === leader ? p.entries : []));
   const slot = earlier.find((e) => e.slot < proposed.slot && e.slot > node.appliedIndex && commandsOf([e]).some(isSame))?.slot;
   return slot === undefined ? [] : [claim(c, 'proposed-again', { ...command, client: clientOfSession(command.session), leader, slot })];
@@ -81,7 +84,7 @@ function claimProposedAgain(c: StepContext, proposed: SlotEntry): Claims {
 
 function isLeading({ world }: StepContext, { leader, ballot }: Pick<FollowedProposal, 'leader' | 'ballot'>): boolean {
   const { status, node } = world.node(leader);
-  return (status === 'up' || status === 'paused') && node.role === 'leader' && sameBallot(nodeStateReaderOf(world).ballot(node), ballot);
+  return (status === 'up' || status === 'paused') && node.role === 'leader' && sameBallot(ballotOf(world, leader), ballot);
 }
 
 /** Explains a vote that replaces another entry, and the first vote for a followed proposal. */
@@ -133,17 +136,13 @@ function syncedChoices({ record, world, checks }: StepContext): SlotVote[] {
  */
 export function findUnknownChoices(c: StepContext): SlotVote[] {
   const { record, world, memory } = c;
-  const reader = nodeStateReaderOf(world);
   const choices: SlotVote[] = [];
   let isNotable = false;
   for (const { slot, ballot, entry } of syncedChoices(c)) {
     const leader = world.nodes.find((n) => isLeading(c, { leader: n.id, ballot }));
     const isLost = leader === undefined || leader.status !== 'up' || !reaches(world, leader.id, record.actor);
     const isFirst = entry.type === 'commands' && findFollowed(c, ballot, slot) !== undefined && memory.takeIdea('first choice');
-    const isKnown = world.nodes.some(
-      (n) => n.status !== 'crashed' && (n.node.commitIndex >= slot || reader.chosen(n.node, slot) !== undefined),
-    );
-    if (isKnown) continue;
+    if (isKnownAsChosen(world, slot)) continue;
     choices.push({ slot, ballot, entry });
     // Where the last entry decides for all, only its leader matters.
     isNotable = isLost || isFirst || (isNotable && !c.protocol.choosesPrefix);
@@ -178,15 +177,10 @@ export function explainUnknownChoices(c: StepContext, votes: readonly SlotVote[]
   ];
 }
 
-const commandsOf = (entries: readonly SlotEntry[]): Command[] =>
-  entries.flatMap(({ entry }) => (entry.type === 'commands' ? entry.commands : []));
-
 /** Returns the replies that the event sends for the commands that it applies. */
 function sentReplies({ record }: StepContext): MessageRef[] {
   const commands = commandsOf(record.notes.filter(isApplyNote));
-  const replies = record.sent.filter(
-    ({ message: m }) => m.type === 'Reply' && commands.some((x) => x.session === m.session && x.sequence === m.sequence),
-  );
+  const replies = record.sent.filter(({ message: m }) => m.type === 'Reply' && commands.some((x) => isSameCommand(x, m)));
   return onePerLink(replies).map(toMessageRef);
 }
 
@@ -221,35 +215,23 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
   // Applying gets a step of its own only the first time, and a sentence of its own only if it covers other slots.
   const isFirst = isApplied && memory.takeIdea('first apply');
   const isMerged = isApplied && !isFirst && applied.join() === slotsOf(entries).join();
+  const chosenAt = (slot: Slot): EventNumber | undefined => c.checks.chosen(slot)?.event;
   const isPrefix =
     protocol.choosesPrefix &&
-    entries.some(
-      ({ slot }) => isFromEarlierBallot(c, slot, ballot) && c.checks.chosen(slot)?.event === c.checks.chosen(slots.at(-1)!)?.event,
-    );
+    entries.some(({ slot }) => isFromEarlierBallot(c, slot, ballot) && chosenAt(slot) === chosenAt(slots.at(-1)!));
+  const restartedAt = memory.restarts.get(leader)?.event ?? -Infinity;
+  const events = completed.flatMap((p) => p.choices.map(({ event }) => event));
   const learned = [
-    claim(
-      c,
-      'learned',
-      { leader, entries, isChosen, replies: isMerged ? sentReplies(c) : null },
-      completed.flatMap((p) => p.choices.map(({ event }) => event)),
-    ),
+    claim(c, 'learned', { leader, entries, isChosen, replies: isMerged ? sentReplies(c) : null }, events),
     ...claimConflict(c, entries),
     ...(isChosen ? explainQuorum : explainFalseQuorum)(c, { node: leader, ballot, slot: slots.at(-1)! }),
-    ...idea(
-      c,
-      'rebuild',
-      isApplied &&
-        entries.some(({ slot }) => (c.checks.chosen(slot)?.event ?? Infinity) < (memory.restarts.get(leader)?.event ?? -Infinity)),
-    ),
+    ...idea(c, 'rebuild', isApplied && entries.some(({ slot }) => (chosenAt(slot) ?? Infinity) < restartedAt)),
     ...idea(c, 'commit-prefix', isPrefix && !isUnsafeConfig(world.config)),
   ];
   if (!isApplied) return [learned];
   if (isMerged) return [[...learned, ...explainSkipped(c)]];
-  const application = claimApplied(
-    c,
-    protocol.choosesPrefix ? [] : applied.filter((slot) => !slotsOf(entries).includes(slot)),
-    earlier.length > 0,
-  );
+  const waited = protocol.choosesPrefix ? [] : applied.filter((slot) => !slotsOf(entries).includes(slot));
+  const application = claimApplied(c, waited, earlier.length > 0);
   if (!isFirst) return [[...learned, ...application]];
   const isAhead = world.nodes.some((n) => n.status === 'up' && n.node.appliedIndex < applied.at(-1)!);
   return [learned, [...application, ...idea(c, 'apply-order', !isUnsafeConfig(world.config)), ...idea(c, 'commit-index', isAhead)]];
@@ -273,16 +255,10 @@ function isFromEarlierBallot({ world, record }: StepContext, slot: Slot, ballot:
   return vote !== undefined && !sameBallot(vote.ballot, ballot);
 }
 
-const claimApplied = (c: StepContext, waited: readonly Slot[], isCumulative = false): Claims => [
-  claim(c, 'applied', {
-    node: c.record.actor,
-    slots: slotsOf(c.record.notes.filter(isApplyNote)),
-    waited,
-    isCumulative,
-    replies: sentReplies(c),
-  }),
-  ...explainSkipped(c),
-];
+function claimApplied(c: StepContext, waited: readonly Slot[], isCumulative = false): Claims {
+  const slots = slotsOf(c.record.notes.filter(isApplyNote));
+  return [claim(c, 'applied', { node: c.record.actor, slots, waited, isCumulative, replies: sentReplies(c) }), ...explainSkipped(c)];
+}
 
 /** Call when the acting node applies a slot. That needs a step if it completes a followed proposal without a new quorum. */
 export const explainApplied = (c: StepContext): Claims => (c.memory.followed.length > 0 && finishApplied(c) ? claimApplied(c, []) : []);
@@ -337,14 +313,7 @@ export function wasRequested({ memory, world, record, protocol }: StepContext, r
 export function followOpenRound(c: StepContext, { node: leader, ballot, slot }: Round & { readonly slot: Slot }): void {
   const vote = nodeStateReaderOf(c.world).vote(c.world.node(leader).node, slot);
   if (vote !== undefined && sameBallot(vote.ballot, ballot) && findFollowed(c, ballot, slot) === undefined)
-    c.memory.followed.push({
-      leader,
-      ballot,
-      entries: [{ slot, entry: vote.entry }],
-      showsVote: false,
-      isLearned: false,
-      choices: [],
-    });
+    c.memory.followed.push({ leader, ballot, entries: [{ slot, entry: vote.entry }], showsVote: false, isLearned: false, choices: [] });
 }
 
 /** Explains a resend of the open `slots`, with the reason for each missing reply in the first of them. */

@@ -8,7 +8,7 @@ import type { AnyWorld, Violation, WorldConfig } from '../sim/index.ts';
 import { findPendingCommand } from './client-steps.ts';
 import { shownValues } from './common-note-steps.ts';
 import { explainConnectivity, findNodeWithQuorum, runningLeaders } from './connectivity.ts';
-import { claim, type Claims, type StepContext } from './step-context.ts';
+import { claim, isSameCommand, ballotOf, type Claims, type StepContext } from './step-context.ts';
 
 /** The invariants that judge a reply. */
 const REPLY_INVARIANTS: ReadonlySet<string> = new Set(['I8', 'I9', 'I10', 'I11']);
@@ -28,10 +28,8 @@ export function explainStart({ config, nodes }: AnyWorld, protocol: StepContext[
   const { isBasic, hasWitnesses } = protocol.modes(config);
   const { members } = nodes[0]!.node.settings;
   const { lossPpm, duplicatePpm, clients } = config;
-  const [election, write] = [
-    configuredQuorumSize(config, 'phase1', members.length),
-    configuredQuorumSize(config, 'phase2', members.length),
-  ];
+  const election = configuredQuorumSize(config, 'phase1', members.length);
+  const write = configuredQuorumSize(config, 'phase2', members.length);
   const disks = nodes.flatMap(({ id: node }) => {
     const micros = config.nodeSyncMicros[node - 1] ?? config.syncMicros;
     return micros === config.syncMicros ? [] : [{ node, micros }];
@@ -70,9 +68,8 @@ function explainClientLoss(c: StepContext, { invariant, slot }: Violation): Clai
   const commands = entries.flatMap((entry) => (entry?.type === 'commands' ? entry.commands : []));
   const command = commands.find((x) => x.operation.op !== 'get' && isAcknowledged(x));
   if (command !== undefined) return [claim(c, 'acknowledged-at-risk', { ...command, client: clientOfSession(command.session) })];
-  const isAnswered = ({ session, sequence, operation }: Command): boolean =>
-    operation.op !== 'get' &&
-    world.flights().some(({ message: m }) => m.type === 'Reply' && m.session === session && m.sequence === sequence);
+  const isAnswered = (x: Command): boolean =>
+    x.operation.op !== 'get' && world.flights().some(({ message: m }) => m.type === 'Reply' && isSameCommand(m, x));
   const answered = commands.find(isAnswered);
   if (answered !== undefined) return [claim(c, 'reply-at-risk', { ...answered, client: clientOfSession(answered.session) })];
   const isUncertain = world.nodes.some((n) => n.node.log.floor >= slot) || commands.some(isAcknowledged);
@@ -94,9 +91,7 @@ export function summarizeRun(c: StepContext, violation: Violation | null): Claim
     s.client === USER_CLIENT_ID ? (findPendingCommand(world, { ...s, session: s.id }) ?? []) : [],
   );
   return [
-    claim(c, 'summary', {
-      leader: leader === undefined ? null : { node: leader, ballot: nodeStateReaderOf(world).ballot(world.node(leader).node) },
-    }),
+    claim(c, 'summary', { leader: leader === undefined ? null : { node: leader, ballot: ballotOf(world, leader) } }),
     claim(c, 'agreed', { nodes: current.map((n) => n.id), slot, values }),
     ...(violation === null ? [] : [claim(c, 'went-on', { invariant: violation.invariant, slot: violation.slot }, [violation.event])]),
     ...(behind.length + stopped.length === 0 ? [] : [claim(c, 'not-current', { behind, stopped })]),

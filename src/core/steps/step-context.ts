@@ -1,13 +1,24 @@
 // What the code that finds steps can see, and how it makes claims. A step is found as a list of claims, whose first is its headline.
 import type { EventNumber, NodeId, Slot } from '../../base/index.ts';
-import { NO_BALLOT, sameBallot, type CommonNodeDecision, type Configuration, type QuorumPhase } from '../../protocols/common/index.ts';
+import { NO_BALLOT, sameBallot } from '../../protocols/common/index.ts';
+import type { CommonNodeDecision, Configuration, QuorumPhase, Ballot, Command, CommandId } from '../../protocols/common/index.ts';
 import type { Claim, ClaimFields, ClaimKind } from '../claims/claim.ts';
 import type { QueueReason } from '../claims/client-claims.ts';
 import type { IdeaName } from '../claims/ideas.ts';
-import type { Electorate, MessageRef, Round, StepWords } from '../claims/parts.ts';
-import type { WorldConfig, AnyInFlightMessage, EventRecord, Flight, InvariantChecks, AnyProtocol, World } from '../sim/types.ts';
-import { messageBallotOf, messageSlotOf, messageSpecOf, type AnyMessageType } from '../sim/messages/table.ts';
+import type { Electorate, MessageRef, Round, StepWords, SlotEntry } from '../claims/parts.ts';
 import type { StepMemory } from './step-memory.ts';
+import { messageBallotOf, messageSlotOf, messageSpecOf, nodeStateReaderOf } from '../sim/index.ts';
+import type {
+  WorldConfig,
+  AnyInFlightMessage,
+  EventRecord,
+  Flight,
+  InvariantChecks,
+  AnyProtocol,
+  World,
+  AnyMessageType,
+  AnyWorld,
+} from '../sim/index.ts';
 
 export type Claims = readonly Claim[];
 
@@ -99,4 +110,17 @@ export const deliveredMessages = ({ record: { happening } }: Pick<StepContext, '
 /** Returns all the event's notes that match, if `note` is the first of them, and otherwise none. */
 export function groupAtFirst<Note, Match extends Note>(notes: readonly Note[], note: Note, matches: (n: Note) => n is Match): Match[] {
   return notes.find(matches) === note ? notes.filter(matches) : [];
+}
+
+export const isSameCommand = (a: CommandId, b: CommandId): boolean => a.session === b.session && a.sequence === b.sequence;
+
+export const commandsOf = (entries: readonly Pick<SlotEntry, 'entry'>[]): Command[] =>
+  entries.flatMap(({ entry }) => (entry.type === 'commands' ? entry.commands : []));
+
+export const ballotOf = (world: AnyWorld, node: NodeId): Ballot => nodeStateReaderOf(world).ballot(world.node(node).node);
+
+/** Whether a node that has not crashed knows the slot to be chosen. */
+export function isKnownAsChosen(world: AnyWorld, slot: Slot): boolean {
+  const reader = nodeStateReaderOf(world);
+  return world.nodes.some((n) => n.status !== 'crashed' && (n.node.commitIndex >= slot || reader.chosen(n.node, slot) !== undefined));
 }

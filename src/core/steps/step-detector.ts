@@ -6,8 +6,7 @@ import type { Claim } from '../claims/claim.ts';
 import { slotsOf, type SlotEntry, type SlotVote, type Vocabulary } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
 import { isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyEventRecord, AnyInFlightMessage, InputJournalEntry, NodeEvent, WorldConfig } from '../sim/index.ts';
-import type { SimulationInput } from '../sim/types.ts';
+import type { AnyEventRecord, AnyInFlightMessage, InputJournalEntry, NodeEvent, WorldConfig, SimulationInput } from '../sim/index.ts';
 import type { Step, StepContent } from '../view/board/step.ts';
 import { findClientSteps } from './client-steps.ts';
 import { explainConnectivity, findNodeWithQuorum } from './connectivity.ts';
@@ -16,7 +15,7 @@ import { claimQueued, explainCrash, explainDropped, explainInput, explainWatched
 import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyChosen } from './proposal-steps.ts';
 import { renderStep } from './render-step.ts';
 import { explainStart, explainViolation, summarizeRun } from './run-steps.ts';
-import { claim, type Claims, type StepContext } from './step-context.ts';
+import { claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
 import { StepMemory } from './step-memory.ts';
 
 const NORMAL_OPERATION = 'Normal operation';
@@ -252,8 +251,7 @@ export class StepDetector {
     for (const e of events) {
       if (e.kind !== 'chosen' || e.how !== 'quorum' || e.entry.type !== 'commands') continue;
       if (memory.followed.some((p) => p.leader === record.actor && p.entries.some(({ slot }) => slot === e.slot))) continue;
-      const ballot = nodeStateReaderOf(world).ballot(world.node(record.actor).node);
-      const isChosen = !isUnsafeConfig(world.config) || isReallyChosen(c, { ...e, ballot });
+      const isChosen = !isUnsafeConfig(world.config) || isReallyChosen(c, { ...e, ballot: ballotOf(world, record.actor) });
       this.routine.push({ ...this.position(), slot: e.slot, commands: e.entry.commands.length, isChosen });
       this.noteActivity();
     }

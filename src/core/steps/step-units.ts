@@ -48,9 +48,6 @@ function isFirstElectionReply({ id, from, to, message }: AnyInFlightMessage, wor
     m.type === protocolInfoOf(world.config).messageRoles.electionReply && !messageHasType(m, 'PreVoteReply');
   if (from === to || !isReply(message)) return false;
   const { promises } = frameBuilderOf(world).card(world, world.node(to));
-  return (
-    promises !== null &&
-    promises.from.every((n) => n === to) &&
-    !world.flights().some((f) => f.id !== id && f.to === to && isReply(f.message))
-  );
+  if (promises === null || promises.from.some((n) => n !== to)) return false;
+  return !world.flights().some((f) => f.id !== id && f.to === to && isReply(f.message));
 }

@@ -2,8 +2,7 @@
 import { isClient, type Address, type EventNumber, type NodeId } from '../../base/index.ts';
 import { protocolInfoOf } from '../../protocols/catalog.ts';
 import type { Claim } from '../claims/claim.ts';
-import { isOnItsWay, makeTally, membersOf } from '../claims/parts.ts';
-import type { Electorate, MessageRef, MissingReply, Round, Tally } from '../claims/parts.ts';
+import { isOnItsWay, makeTally, membersOf, type Electorate, type MissingReply, type Round, type Tally } from '../claims/parts.ts';
 import { lossAffectsLink } from '../sim/index.ts';
 import type { AnyInFlightMessage, AnyMessage, AnyMessageType, AnyProtocol, AnyWorld } from '../sim/index.ts';
 import { claim, onePerLink, toMessageRef, type Claims, type StepContext } from './step-context.ts';
@@ -16,7 +15,7 @@ export interface Exchange {
   readonly roleOf: (message: AnyMessage) => 'request' | 'reply' | null;
 }
 
-export interface Finding {
+interface Finding {
   readonly missing: MissingReply;
   /** The earlier event that shows the reason, if the state does not. */
   readonly event?: EventNumber;
@@ -101,18 +100,12 @@ export const electoratesOf = (c: StepContext, { node, slot }: Round): readonly E
   slot === null ? c.protocol.electorates(c, node, 'phase1') : c.protocol.electorates(c, node, 'phase2', slot);
 
 /** Returns the round's replies that its node has handled, as far as the memory reaches. */
-export function findReplies(
-  c: StepContext,
-  round: Round,
-): { readonly tally: Tally; readonly replies: readonly MessageRef[]; readonly events: readonly EventNumber[] } {
+export function findReplies(c: StepContext, round: Round) {
   const electorates = electoratesOf(c, round);
-  const handled = membersOf(electorates).flatMap(
-    (node) =>
-      c.memory.messages.find(
-        ({ flight: f, fate }) =>
-          fate !== 'lost' && f.from === node && f.to === round.node && c.protocol.roleIn(round, f.message) === 'reply',
-      ) ?? [],
+  const replies = c.memory.messages.filter(
+    ({ flight: f, fate }) => fate !== 'lost' && f.to === round.node && c.protocol.roleIn(round, f.message) === 'reply',
   );
+  const handled = membersOf(electorates).flatMap((node) => replies.find((m) => m.flight.from === node) ?? []);
   return {
     tally: makeTally(electorates, (node) => handled.some((m) => m.flight.from === node)),
     replies: onePerLink(handled.map((m) => toMessageRef(m.flight))),

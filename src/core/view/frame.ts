@@ -2,7 +2,7 @@
 // from `at` until `nextAt`, and rendering in that interval depends only on it and the virtual time.
 import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/index.ts';
 import type { RecentMetrics } from '../metrics/counters.ts';
-import type { ProtocolComparisonStats } from '../metrics/protocol-stats.ts';
+import type { ComparisonStats } from '../metrics/protocol-stats.ts';
 import type { ReadMode } from '../../protocols/common/index.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { WorldConfig, Violation, FollowerIndexes } from '../sim/types.ts';
@@ -307,7 +307,7 @@ export interface CountersViewModel {
   /** Statistics for the period before the settings change at `changedAt`, or null if there are none. */
   readonly before?: RecentMetrics | null;
   readonly changedAt?: Micros;
-  readonly beside?: ProtocolComparisonStats;
+  readonly beside?: ComparisonStats;
 }
 
 export interface Frame {

@@ -27,18 +27,10 @@ function describeKvResultForUser(o: Operation, r: OperationResult): string {
   }
 }
 
-export type { LogViewport } from './project-log.ts';
-
 /** The part of the invariant checker's state that is needed to build view data. */
-export interface InvariantCheckerState extends ChosenValueLookup {
+interface InvariantCheckerState extends ChosenValueLookup {
   readonly tried: Readonly<Record<string, number>>;
   readonly missed?: Violation | null;
-}
-
-/** Data about the run that is not part of the simulation state, supplied by the caller. */
-export interface ViolationAndCounters {
-  readonly violation?: Violation | null;
-  readonly counters?: Partial<CountersViewModel>;
 }
 
 /** Shows a node as a member once its votes count, even if it has not yet learned of the membership change. */
@@ -51,7 +43,7 @@ export function buildViewFrame(
   view: LogViewport,
   checks: InvariantCheckerState | null,
   sentence: string,
-  extras: ViolationAndCounters = {},
+  extras: { readonly violation?: Violation | null; readonly counters?: Partial<CountersViewModel> } = {},
 ): Frame {
   const flights = world.flights();
   const cuts = world.network.cuts();

@@ -4,17 +4,23 @@ import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { NO_BALLOT } from '../../protocols/common/index.ts';
 import type { StateMachine } from '../../protocols/common/state-machine.ts';
 import { wordWait, type Wait } from '../claims/wait-claims.ts';
-import { findCurrentLeader, nodeStateReaderOf } from '../sim/reader.ts';
-import { localTime } from '../sim/clock.ts';
-import { messageSlotOf } from '../sim/messages/table.ts';
-import { hasRegions, regionLabel, regionOfAddress } from '../sim/regions.ts';
-import { diskReplayMicros, diskRowsBetween } from '../sim/disk.ts';
-import type { DiskRow, AnyWorld } from '../sim/types.ts';
-import { hasOnlyDisk, type AnySimNode } from '../sim/sim-node.ts';
 import type { DiskRecordViewModel, DiskViewModel, Frame, NodeViewModel } from './frame.ts';
 import { toHeldMessageViewModel } from './project-flight.ts';
 import { frameBuilderOf } from './protocol-view.ts';
 import { toBallotViewModel } from './labels.ts';
+import {
+  findCurrentLeader,
+  nodeStateReaderOf,
+  localTime,
+  messageSlotOf,
+  hasRegions,
+  regionLabel,
+  regionOfAddress,
+  diskReplayMicros,
+  diskRowsBetween,
+  hasOnlyDisk,
+} from '../sim/index.ts';
+import type { DiskRow, AnyWorld, AnySimNode } from '../sim/index.ts';
 
 /** Maximum number of messages awaiting a sync that are listed individually. */
 const MAX_HELD = 12;

@@ -4,7 +4,7 @@ import { renumberEvents, type Micros } from '../../base/units.ts';
 import { computeRecentMetrics } from '../../core/metrics/counters.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Frame } from '../../core/view/frame.ts';
-import { buildViewFrame, type LogViewport } from '../../core/view/project-frame.ts';
+import { buildViewFrame } from '../../core/view/project-frame.ts';
 import { findDivergingInput, type Branch } from '../../core/history/branch.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
@@ -19,6 +19,7 @@ import type { KnownFault } from '../../protocols/common/known-faults.ts';
 import type { BoardOptions } from './step-cursor.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import type { EngineHostDeps } from './handler-context.ts';
+import type { LogViewport } from '../../core/view/project-log.ts';
 
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
 const summarizeBranchForUi = (t: Timeline, b: Branch): BranchViewModel => ({

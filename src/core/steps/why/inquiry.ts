@@ -50,8 +50,8 @@ type Watcher = (c: StepContext, events: readonly NodeEvent[]) => readonly Claims
 /** An answer is about a state, and not about what the last event did. */
 const NO_EFFECTS = { actor: 0, notes: [], worldNotes: [], sent: [], written: [] } as const;
 
-/** Replays the recent events, and those around `anchor`. Returns what `watch` found, in order, and the context of the present. */
-export function replay(inquiry: Inquiry, watch: Watcher, anchor?: EventNumber): { readonly c: StepContext; readonly found: Cause[] } {
+/** Replays the recent events, and those around `anchor`. Returns the context of the present, and what `watch` found, in order. */
+export function replay(inquiry: Inquiry, watch: Watcher, anchor?: EventNumber) {
   const { moment: present, source } = inquiry;
   const protocol = protocolStepsOf(present.world.config);
   const found: Cause[] = [];
@@ -76,7 +76,9 @@ export function replay(inquiry: Inquiry, watch: Watcher, anchor?: EventNumber): 
   if (isFar) scan(anchor - ANCHOR_EVENTS, anchor + ANCHOR_EVENTS);
   const memory = scan(isFar ? recent : Math.min(recent, (anchor ?? Infinity) - ANCHOR_EVENTS), present.event);
   const record = { ...present.record, ...NO_EFFECTS, number: present.event - 1 } as AnyEventRecord;
-  return { c: { record, world: present.world, checks: present.checks, memory, protocol }, found };
+  const c: StepContext = { record, world: present.world, checks: present.checks, memory, protocol };
+  const last = (...kinds: readonly Claim['kind'][]): Cause | undefined => found.findLast((f) => kinds.includes(f.claims[0]!.kind));
+  return { c, found, last };
 }
 
 /** Returns the matching claims of the last step that has any. */

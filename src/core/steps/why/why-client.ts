@@ -1,13 +1,12 @@
 // What has become of a client's command. Unless the question names one, that is its oldest one without a reply, or else its last one.
 import type { ClientId } from '../../../base/index.ts';
 import type { CommandId } from '../../../protocols/common/index.ts';
-import type { Claim } from '../../claims/claim.ts';
 import { isOnItsWay, type ClientCommand } from '../../claims/parts.ts';
 import type { NodeEvent } from '../../sim/types.ts';
 import { claimRetry, claimQueuedCommand, explainUnanswered } from '../client-steps.ts';
 import { claimOutranked, runningLeaders } from '../connectivity.ts';
-import { claim, toMessageRef, type Claims, type StepContext } from '../step-context.ts';
-import { replay, type Cause, type Findings, type Inquiry, type RecentCommand } from './inquiry.ts';
+import { claim, toMessageRef, isSameCommand, type Claims, type StepContext } from '../step-context.ts';
+import { replay, type Findings, type Inquiry, type RecentCommand } from './inquiry.ts';
 import { claimWait, explainLeadership } from './why-node.ts';
 import { claimProposal } from './why-slot.ts';
 
@@ -39,7 +38,8 @@ function listCommands(inquiry: Inquiry, client: ClientId): RecentCommand[] {
 
 export function explainClient(inquiry: Inquiry, client: ClientId, id?: CommandId): Findings {
   const commands = listCommands(inquiry, client);
-  const asked = commands.find((x) => id !== undefined && isSame(x, id)) ?? commands.find((x) => x.micros === null) ?? commands.at(-1);
+  const asked =
+    commands.find((x) => id !== undefined && isSameCommand(x, id)) ?? commands.find((x) => x.micros === null) ?? commands.at(-1);
   if (asked === undefined) return { claims: [{ kind: 'client-idle', client, events: [inquiry.moment.event - 1] }], causes: [] };
   return { ...explainCommand(inquiry, asked), commands: commands.map((x) => ({ ...x, isAsked: x === asked })) };
 }
@@ -47,8 +47,7 @@ export function explainClient(inquiry: Inquiry, client: ClientId, id?: CommandId
 function explainCommand(inquiry: Inquiry, { since, micros, ...command }: RecentCommand): Findings {
   const { moment, source } = inquiry;
   const sent = source.journal.findLast(({ event, at, input }) => event < moment.event && at === since && input.kind === 'command');
-  const { c, found } = replay(inquiry, (past, events) => watchCommand(past, events, command), sent?.event);
-  const last = (...kinds: readonly Claim['kind'][]): Cause | undefined => found.findLast((f) => kinds.includes(f.claims[0]!.kind));
+  const { c, last } = replay(inquiry, (past, events) => watchCommand(past, events, command), sent?.event);
   if (micros !== null)
     return {
       claims: [claim(c, 'replied', { ...command, micros })],
@@ -56,7 +55,7 @@ function explainCommand(inquiry: Inquiry, { since, micros, ...command }: RecentC
     };
   const session = c.world.session(command.session)!;
   const { to } = session;
-  const isRedirecting = c.world.flights().some(({ message: m }) => m.type === 'Redirect' && isSame(m, command));
+  const isRedirecting = c.world.flights().some(({ message: m }) => m.type === 'Redirect' && isSameCommand(m, command));
   // After a redirect that names no leader, the client waits for its own timer before it sends to the next node.
   const isAsked = !isRedirecting && c.memory.targets.get(session.id) === to;
   // A lease that blocked the request may have expired since, so only the node's current wait names one.
@@ -82,32 +81,30 @@ function explainCommand(inquiry: Inquiry, { since, micros, ...command }: RecentC
   };
 }
 
-const isSame = (a: CommandId, b: CommandId): boolean => a.session === b.session && a.sequence === b.sequence;
-
 function watchCommand(c: StepContext, events: readonly NodeEvent[], command: ClientCommand): Claims[] {
   const { actor: node, sent, worldNotes, happening, number } = c.record;
   const found: Claims[] = [];
   const response = sent.find(
-    ({ message: m, to, sentBy }) => to === command.client && sentBy === number && 'session' in m && isSame(m, command),
+    ({ message: m, to, sentBy }) => to === command.client && sentBy === number && 'session' in m && isSameCommand(m, command),
   );
   const isHandling =
-    happening.kind === 'deliver' && happening.flight.message.type === 'Request' && isSame(happening.flight.message, command);
+    happening.kind === 'deliver' && happening.flight.message.type === 'Request' && isSameCommand(happening.flight.message, command);
   if (isHandling && response?.message.type === 'Redirect')
     found.push([claim(c, 'redirect', { ...command, node, leader: response.message.leader, message: toMessageRef(response) })]);
   for (const e of events) {
-    if (e.kind === 'propose' && e.entry.type === 'commands' && e.entry.commands.some((x) => isSame(x, command)))
+    if (e.kind === 'propose' && e.entry.type === 'commands' && e.entry.commands.some((x) => isSameCommand(x, command)))
       found.push(claimProposal(c, e));
-    if (e.kind === 'queue' && isSame(e, command)) found.push(...claimQueuedCommand(c, command, e.why).map((queued) => [queued]));
-    if (e.kind === 'known' && e.why === 'answered' && isSame(e, command) && response !== undefined)
+    if (e.kind === 'queue' && isSameCommand(e, command)) found.push(...claimQueuedCommand(c, command, e.why).map((queued) => [queued]));
+    if (e.kind === 'known' && e.why === 'answered' && isSameCommand(e, command) && response !== undefined)
       found.push([claim(c, 'stored-reply', { ...command, node, message: toMessageRef(response) })]);
   }
-  const request = sent.find(({ message: m }) => m.type === 'Request' && isSame(m, command));
-  if (worldNotes.some((n) => n.kind === 'invoke' && isSame(n, command))) {
+  const request = sent.find(({ message: m }) => m.type === 'Request' && isSameCommand(m, command));
+  if (worldNotes.some((n) => n.kind === 'invoke' && isSameCommand(n, command))) {
     const isFirst = happening.kind === 'input' || (happening.kind === 'client' && happening.what === 'next');
     found.push([claim(c, 'sent', { ...command, message: toMessageRef(request!), isFirst })]);
   }
   for (const n of worldNotes) {
-    if (n.kind !== 'answered' || !isSame(n, command) || happening.kind !== 'deliver') continue;
+    if (n.kind !== 'answered' || !isSameCommand(n, command) || happening.kind !== 'deliver') continue;
     const timeouts = c.world.session(n.session)!.attempt - 1;
     found.push([
       claim(c, 'answered', { ...command, result: n.result, micros: n.afterMicros, timeouts, message: toMessageRef(happening.flight) }),

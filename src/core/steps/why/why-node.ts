@@ -3,19 +3,19 @@ import type { NodeId } from '../../../base/index.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../../protocols/common/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { isQuorum } from '../../claims/parts.ts';
-import { nodeStateReaderOf } from '../../sim/reader.ts';
 import { findWait } from '../../view/project-node.ts';
 import { claimOutranked, claimReach, explainConnectivity, findNodeWithQuorum, reaches, reachOf, runningLeaders } from '../connectivity.ts';
-import { claim, deliveredMessages, type Claims, type StepContext } from '../step-context.ts';
+import { claim, deliveredMessages, ballotOf, type Claims, type StepContext } from '../step-context.ts';
 import { explainWait, tallyOpenRound } from '../waits.ts';
 import { findStop, lastCauseIn, recentSteps, replay, type Findings, type Inquiry } from './inquiry.ts';
+import { nodeStateReaderOf } from '../../sim/index.ts';
 
 /** Says what the node is waiting for. A wait for replies comes with the reason for each missing one. */
 export function claimWait(c: StepContext, node: NodeId): Claims {
   const n = c.world.node(node);
   const wait = findWait(c.world, n);
   if (wait === null) return [];
-  const round = { node, ballot: nodeStateReaderOf(c.world).ballot(n.node), slot: wait.slot ?? null };
+  const round = { node, ballot: ballotOf(c.world, node), slot: wait.slot ?? null };
   const tally = wait.reason === 'election' || wait.reason === 'quorum' ? tallyOpenRound(c, round) : null;
   return tally === null || isQuorum(tally) ? [claim(c, 'waiting', { node, wait })] : explainWait(c, round, tally);
 }
@@ -46,9 +46,8 @@ export function explainNode(inquiry: Inquiry, node: NodeId): Findings {
   const { status, node: state } = c.world.node(node);
   const wait = claimWait(c, node);
   if (status !== 'up') return { claims: wait, causes: [findStop(inquiry, node)] };
-  const reader = nodeStateReaderOf(c.world);
   const { role, leader } = state;
-  const ballot = reader.ballot(state);
+  const ballot = ballotOf(c.world, node);
   // A follower's problem is that its leader is gone or does not reach it. That of any other node is that it reaches no quorum.
   const isFollowing = role === 'follower' && leader !== 0 && leader !== node;
   const isLeaderUp = isFollowing && c.world.node(leader).status === 'up';

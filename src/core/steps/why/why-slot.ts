@@ -7,15 +7,14 @@ import { hasOnlyDisk, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyIn
 import { frameBuilderOf } from '../../view/protocol-view.ts';
 import { runningLeaders } from '../connectivity.ts';
 import { explainUnknownChoices, sentRequests } from '../proposal-steps.ts';
-import { claim, deliveredMessages, toMessageRef, type Claims, type StepContext } from '../step-context.ts';
+import { claim, deliveredMessages, toMessageRef, ballotOf, type Claims, type StepContext } from '../step-context.ts';
 import { explainWait, findReplies, tallyOpenRound } from '../waits.ts';
 import { findStop, lastCauseIn, replay, type Cause, type Findings, type Inquiry } from './inquiry.ts';
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
 
 export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): Findings {
   const chosen = inquiry.moment.checks.chosen(slot);
-  const { c, found } = replay(inquiry, (past, events) => watchSlot(past, events, slot, node), chosen?.event);
-  const last = (...kinds: readonly Claim['kind'][]): Cause | undefined => found.findLast((f) => kinds.includes(f.claims[0]!.kind));
+  const { c, found, last } = replay(inquiry, (past, events) => watchSlot(past, events, slot, node), chosen?.event);
   const cells = c.world.nodes.map((n) => claimCell(c, n.id, slot));
   const cell = node === null ? null : cells[node - 1]!;
   const choice = last('on-disk');
@@ -93,15 +92,11 @@ function groupVotes(cells: Claims): Claims {
 /** Joins the cells that treat the same entry as chosen, although another was chosen first. */
 function groupConflicts(cells: Claims): Claims {
   const wrong = cells.filter((cell) => cell.kind === 'known').filter((cell) => !cell.isChosen);
-  return wrong
-    .filter((cell) => wrong.find((other) => sameEntry(other.entry, cell.entry)) === cell)
-    .map(({ slot, entry, events }) => ({
-      kind: 'conflicting',
-      slot,
-      entry,
-      nodes: wrong.filter((other) => sameEntry(other.entry, entry)).map((other) => other.node),
-      events,
-    }));
+  return wrong.flatMap((cell) => {
+    const { slot, entry, events } = cell;
+    const group = wrong.filter((other) => sameEntry(other.entry, entry));
+    return group[0] === cell ? { kind: 'conflicting', slot, entry, nodes: group.map(({ node }) => node), events } : [];
+  });
 }
 
 /** Says what keeps the slot from being chosen, or the leader from learning that it is. */
@@ -112,7 +107,7 @@ function explainOpenSlot(c: StepContext, cells: Claims, slot: Slot): Claims {
   const reader = nodeStateReaderOf(c.world);
   for (const node of runningLeaders(c.world)) {
     const state = c.world.node(node).node;
-    const round = { node, ballot: reader.ballot(state), slot };
+    const round = roundAt(c, node, slot);
     if (tallyOpenRound(c, round) === null) continue;
     // Only a Raft leader has an open round for a vote of an earlier ballot.
     const first = reader.lastRecoveredSlot?.(state) ?? 0;
@@ -140,11 +135,7 @@ function explainUnawareness(c: StepContext, node: NodeId, slot: Slot, hasVote: b
   return catchUp.length === 0 && hasVote && isKnown ? [claim(c, 'waiting', { node, wait: { reason: 'commit-index', slot } })] : catchUp;
 }
 
-const roundAt = ({ world }: StepContext, node: NodeId, slot: Slot): Round => ({
-  node,
-  ballot: nodeStateReaderOf(world).ballot(world.node(node).node),
-  slot,
-});
+const roundAt = ({ world }: StepContext, node: NodeId, slot: Slot): Round => ({ node, ballot: ballotOf(world, node), slot });
 
 /** Adds what the steps of the same event say about the slot. A refusal's reason replaces the bare refusal. */
 function addStepClaims({ steps }: Inquiry, cause: Cause, slot: Slot): Cause {
@@ -189,15 +180,10 @@ function watchSlot(c: StepContext, events: readonly NodeEvent[], slot: Slot, nod
   return found;
 }
 
-export const claimProposal = (c: StepContext, { slot, ballot, entry, why }: Extract<NodeEvent, { kind: 'propose' }>): Claims => [
-  claim(c, 'propose', {
-    leader: c.record.actor,
-    ballot,
-    entries: [{ slot, entry }],
-    isRecovery: why !== 'new',
-    messages: sentRequests(c, ballot, [slot]),
-  }),
-];
+export function claimProposal(c: StepContext, { slot, ballot, entry, why }: Extract<NodeEvent, { kind: 'propose' }>): Claims {
+  const messages = sentRequests(c, ballot, [slot]);
+  return [claim(c, 'propose', { leader: c.record.actor, ballot, entries: [{ slot, entry }], isRecovery: why !== 'new', messages })];
+}
 
 /** Names the quorum that has just made the slot chosen. In Raft, that can be the quorum for a later entry. */
 function explainChoice(c: StepContext, slot: Slot): Claims {

@@ -1,18 +1,12 @@
 // Exports a run as JSON lines for external tools (docs/reference/event-lines.md): a header, then one object per state change or message.
 // Output is streamed while the run executes.
-import { type EventNumber, formatAddress } from '../../../base/index.ts';
+import { formatAddress, type EventNumber } from '../../../base/index.ts';
 import { initialMembers, type AnyProtocol, type EventTrigger, type Flight, type RunHeader } from '../../sim/index.ts';
 import { protocolPresentationOf } from '../../../protocols/presentation.ts';
-import { causingEventOf } from '../../narration/cause.ts';
-import {
-  eventToExportLines,
-  inputToExportLines,
-  timeoutToExportLines,
-  toExternalJson,
-  type EventLineData,
-  type ProtocolEventLines,
-} from './event-line-data.ts';
+import { eventToExportLines, inputToExportLines, timeoutToExportLines, toExternalJson } from './event-line-data.ts';
+import type { EventLineData, ProtocolEventLines } from './event-line-data.ts';
 import { isEventDeferred, type ExecutedEvent, type ExportWriter } from './replay-events.ts';
+import { causingEventOf } from '../../narration/described-event.ts';
 
 const EVENTS_FORMAT = 'synod-events';
 const EVENTS_VERSION = 1;

@@ -4,10 +4,10 @@ import { appendAt, type EventNumber } from '../../../base/index.ts';
 import { formatCommandId, type Ballot } from '../../../protocols/common/index.ts';
 import type { Moment } from '../../history/moment.ts';
 import { messageKindOf, nodeStateReaderOf, type AnyEventRecord, type NodeEvent } from '../../sim/index.ts';
-import { causingEventOf } from '../../narration/cause.ts';
 import { timelineMarkersOf } from '../../narration/timeline-markers.ts';
 import type { LearnedSlot, DiagramEvent } from './model.ts';
 import { toBallotViewModel } from '../labels.ts';
+import { causingEventOf } from '../../narration/described-event.ts';
 
 /** Maximum number of quorums whose responses are tracked. The oldest is evicted first. */
 const MAX_TRACKED_QUORUMS = 2000;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
-import { describeEvent, describeInput } from '../../../core/narration/describe.ts';
+import { describeEvent } from '../../../core/narration/describe.ts';
 import { formatMessageWithSender } from '../../../core/narration/narration-helpers.ts';
 import { runScenario } from '../../../core/scenario/testing.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../../../core/search/run-seed.ts';
@@ -8,6 +8,7 @@ import { isClient } from '../../../base/units.ts';
 import { messageSpecOf } from '../../../core/sim/messages/table.ts';
 import { makeAnyWorld } from '../../../core/sim/world.ts';
 import { RAFT_UI_STRINGS } from './raft-texts.ts';
+import { describeInput } from '../../../core/narration/describe-input.ts';
 
 const PAXOS_WORDS = /\b(ballots?|slots?|chosen|promise[sd]?|checkpoints?)\b|α/i;
 const firstWord = (text: string): string => /^[\w-]+/.exec(text)![0].toLowerCase();
