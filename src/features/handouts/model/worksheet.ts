@@ -2,7 +2,7 @@
 //
 // A step's title and text usually state the answer to the previous question, and the introduction summarizes the answers. A worksheet
 // therefore prints none of them, except for the text that the lesson player shows before the first question.
-import { withNotation } from '../../../base/index.ts';
+import { withNotation, currentNotation } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { defaultFigureSlots } from '../../../core/print/log-figure.ts';
@@ -137,8 +137,9 @@ export function drawQuestionFigure(
     slots: defaultFigureSlots(log, focus, count),
     hidesBallots: lesson.hidesBallots === true,
   } as const;
-  // A lesson's text is printed as it was written, so only a notation that the lesson declares matches it.
-  const notation = declaredNotation(lesson.scenario.split('\n'));
+  // A lesson's text is printed as it was written, so a text with default node names needs figures in the default notation.
+  const hasDefaultNames = lesson.stops.some(({ prose, question }) => /\bn[1-9]\b/.test([...prose, question?.ask].join(' ')));
+  const notation = { ...(hasDefaultNames ? {} : currentNotation()), ...declaredNotation(lesson.scenario.split('\n')) };
   return withNotation(notationForProtocol(notation, frame.config.protocol), () => drawRunFigure(frame, options));
 }
 
