@@ -1,7 +1,7 @@
 // Exports a ZIP with one numbered, captioned image per message in an event range, plus two index pages, in which all user-written text is
 // escaped. Pictures are counted first so that an oversized export is rejected before drawing.
 import { strToU8 } from 'fflate';
-import { formatInteger, formatTime, type EventNumber, type Micros } from '../../../base/index.ts';
+import { formatInteger, formatTime, notate, type EventNumber, type Micros } from '../../../base/index.ts';
 import { isHeartbeat, type AnyEventRecord, type AnyInFlightMessage } from '../../../core/sim/index.ts';
 import { drawPicture } from '../../../core/view/board/draw-slide.ts';
 import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/colors.ts';
@@ -40,7 +40,7 @@ export async function exportMessagePictures(
     const frame = cursor.frame();
     const picture = drawPicture(frame, { title, theme: job.theme, view: job.log ? 'both' : 'cluster' });
     const name = await zip.addImage(picture, `-event-${frame.event}`);
-    entries.push({ name, event: frame.event, at: frame.at, sentence: frame.sentence });
+    entries.push({ name, event: frame.event, at: frame.at, sentence: notate(frame.sentence) });
     report('Drawing', entries.length, count);
   }
   zip.add('index.md', strToU8(renderMarkdownIndex(title, entries)), true);
