@@ -204,16 +204,16 @@ test('the teacher’s solution gives the variants of a table different nodes', a
   expect(file).not.toContain('campaign');
 });
 
-test('a built-in assignment refuses a locked setting from the slider and the console', async ({ lab, page }) => {
+test('a built-in assignment disables a locked setting, and refuses it from the console', async ({ lab, page }) => {
   await lab.open('#world=fill-a-slot-with-a-no-op&assignment');
   await page.getByRole('button', { name: 'Practice without an ID' }).click();
   await expect(page.getByRole('region', { name: 'Fill a slot' })).toContainText('All settings are locked, except “Manual delivery”.');
   const before = await lab.digest();
   const loss = (await lab.openDrawer('Network')).getByRole('slider', { name: 'Loss' });
-  await loss.press('End');
+  await expect(loss).toHaveAttribute('data-disabled');
+  await page.evaluate(() => window.synod.input({ kind: 'set', field: 'lossPpm', value: 400_000 }).catch(() => undefined));
   await expect(lab.notice('The action was not applied')).toContainText('does not allow you to change the setting “Loss”');
   await expect(loss).toHaveAttribute('aria-valuenow', '0');
-  await page.evaluate(() => window.synod.input({ kind: 'set', field: 'lossPpm', value: 400_000 }).catch(() => undefined));
   expect(await lab.digest()).toEqual(before);
   // Screen readers hear the question, but not the hints.
   await expect(page.getByText('Decide which three nodes must promise')).toHaveCount(0);

@@ -266,3 +266,35 @@ describe('asking why', () => {
     expect((await screen.findByRole('list', { name: 'What led to this' })).textContent).toContain('n3 crashes.');
   });
 });
+
+describe('an assignment’s allowed actions', () => {
+  it('disable the other controls from its bookmark on, with the reason as their tooltip', async () => {
+    const { event } = currentFrame();
+    const branch = useRunState.getState().run!.branches[0]!.id;
+    const text = 'Elect n2.\n\ngoal leader n2\nallow partitions sync';
+    await act(() => engine.request('put-bookmark', { bookmark: { branch, event, title: 'A task', text } }));
+    const cluster = await openDrawer('Experiment', 'Cluster');
+    const isLocked = (name: string) => cluster.getByRole('button', { name }).getAttribute('aria-disabled') === 'true';
+    expect(['Crash n1', 'Power failure', 'Add a node', 'Isolate n1'].map(isLocked)).toEqual([true, true, true, false]);
+    const crash = cluster.getByRole('button', { name: 'Crash n1' });
+    fireEvent.click(crash);
+    fireEvent.pointerEnter(crash);
+    await screen.findAllByText('This assignment does not allow you to crash, pause or restart nodes.');
+    expect([node(1).status, useRunState.getState().notices.filter(({ tone }) => tone === 'error')]).toEqual(['up', []]);
+
+    fireEvent.click(menuButton('Experiment'));
+    const item = await screen.findByRole('menuitem', { name: /^Crash the leader mid-write.*does not allow you to send commands/ });
+    expect(item.getAttribute('aria-disabled')).toBe('true');
+    press(item, 'Escape');
+
+    const reasonFor = (setting: string) => document.querySelector(`[data-setting="${setting}"]`)!.getAttribute('title');
+    await openDrawer('Experiment', 'Disks');
+    expect(reasonFor('syncMicros')).toBeNull();
+    const loss = (await openDrawer('Experiment', 'Network')).getByRole('slider', { name: 'Loss' });
+    expect(loss.hasAttribute('data-disabled')).toBe(true);
+    expect(reasonFor('lossPpm')).toBe('This assignment does not allow you to change the setting “Loss”.');
+
+    await act(() => engine.request('seek', { event: event - 1 }));
+    await waitFor(() => expect(reasonFor('lossPpm')).toBeNull());
+  });
+});

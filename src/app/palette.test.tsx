@@ -2,7 +2,9 @@
 // @module-tag slow
 // Tests the command palette with every feature registered.
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
+import { notate, setCurrentNotation } from '../base/index.ts';
+import { COURSE_NOTATION } from '../base/notation/testing.ts';
 import { rankMatches } from '../core/text-search/rank-matches.ts';
 import { listPaletteEntries } from '../features/palette/state/palette-entries.ts';
 import { featureRegistry } from '../ui/state/feature-registry.ts';
@@ -96,6 +98,15 @@ describe('the palette', { timeout: 60_000 }, () => {
     expect([screen.getByText('No results').isConnected, field.getAttribute('aria-expanded')]).toEqual([true, 'false']);
     fireEvent.keyDown(field, { key: 'Escape' });
     await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Another field')));
+  });
+
+  it('keeps the wording of built-in lessons in another notation', async () => {
+    const lesson = ENTRIES.find(({ kind, description = '' }) => kind === 'Lesson' && notate(description, COURSE_NOTATION) !== description)!;
+    setCurrentNotation(COURSE_NOTATION);
+    onTestFinished(() => setCurrentNotation({}));
+    await searchFor(lesson.title);
+    const texts = screen.getAllByRole('option').map(({ textContent }) => textContent);
+    expect(texts).toContain(`${lesson.title}Lesson${lesson.description}`);
   });
 
   it('stays open when a run finishes opening', async () => {

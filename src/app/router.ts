@@ -8,6 +8,7 @@ import { seekToEvent } from '../ui/state/actions.ts';
 import { isPhoneLayout } from '../ui/kit/layout-mode.ts';
 import { engine } from '../ui/state/engine-client.ts';
 import { openStoredRun, openTraceFile, openScenarioPaused } from '../ui/state/run-files.ts';
+import { keepDialogDuring } from '../ui/state/run-scope.ts';
 import { showNotice, useRunState } from '../ui/state/run-state.ts';
 import { isProjectorPage, standalonePageData } from '../ui/state/standalone.ts';
 import { isSafari } from '../ui/state/storage-persistence.ts';
@@ -20,7 +21,7 @@ import { findDrawer, listFeatureHooks, featureRegistry } from '../ui/state/featu
 import type { BuiltInScenario } from '../core/scenario/built-in-scenarios.ts';
 
 /** Navigates to the page's URL, then keeps the URL in sync. Returns true if the URL selected a different run or event. */
-export const startRouter = (): Promise<boolean> => startPageHistory({ load, followLink, restore });
+export const startRouter = (): Promise<boolean> => keepDialogDuring(() => startPageHistory({ load, followLink, restore }));
 
 /** A link that the user appends to the address of a lesson or an exercise replaces that address. */
 const parseAddress = (hash: string): FragmentParams => parseFragment(hash.replace(/^#(lesson|practise|question)=[^#]*(?=#)/, ''));

@@ -4,6 +4,7 @@ import './standalone-fonts.css';
 import { createRoot } from 'react-dom/client';
 import { parseFragment } from '../base/index.ts';
 import { assignedBookmark, dismissNotice, showNotice, useRunState } from '../ui/state/run-state.ts';
+import { keepDialogDuring } from '../ui/state/run-scope.ts';
 import { goToBookmark } from '../ui/state/step-playback.ts';
 import { DEFAULT_SCENARIO } from '../core/scenario/built-in-scenarios.ts';
 import { startPlayback } from '../ui/state/actions.ts';
@@ -50,7 +51,7 @@ async function startEngine(lecture: string | null = null): Promise<void> {
   } else if (event === null) await goToBookmark(assignment);
   const hasOwnLink = isSelfContainedLink(parseFragment(location.hash));
   await startRouter();
-  if (!hasOwnLink) await navigate(parseFragment(fragment));
+  if (!hasOwnLink) await keepDialogDuring(() => navigate(parseFragment(fragment)));
   if (!useUiState.getState().embed) showStandaloneNotice();
   warnOnUnsavedChanges();
   markStartupComplete();

@@ -3,7 +3,7 @@ import { Copy, Hand, HardDriveUpload, Hourglass, MailCheck, Pause, Power, PowerO
 import { focusWhenRendered } from '../../ui/kit/focus.ts';
 import * as actions from '../../ui/state/actions.ts';
 import { crashAtNextWrite } from '../../ui/state/actions.ts';
-import { isRunEditable, type AppCommand } from '../../ui/state/commands.ts';
+import type { AppCommand } from '../../ui/state/commands.ts';
 import { latestSimFrame } from '../../ui/state/frame-source.ts';
 import { showNotice, useRunState, type RunState } from '../../ui/state/run-state.ts';
 import { openDrawer, useUiState } from '../../ui/state/ui-state.ts';
@@ -11,38 +11,45 @@ import { VIEW_COMMANDS } from './view-commands.ts';
 import { crashLeaderMidWrite } from '../../ui/state/step-playback.ts';
 import { hasNetworkFault } from '../../core/view/describe-cluster.ts';
 
+const isolateNode = (node: number): Promise<void> => actions.sendSimInput({ kind: 'isolate', node });
+const hasLeader = ({ frame }: RunState): boolean => (frame?.leader ?? null) !== null;
+
 export const CLUSTER_COMMANDS = {
   crashLeader: {
     label: 'Crash the leader',
     icon: PowerOff,
     tooltip: 'Another node will start an election.',
     shortcut: { key: 'X', group: 'Actions' },
+    needs: 'crashes',
     run: onLeader(actions.crashNode),
   },
   crashMidWrite: {
     label: 'Crash the leader mid-write',
     tooltip: 'One of its last proposals is lost, which leaves a gap.',
     menu: { name: 'Experiment', order: 20 },
-    isEnabled: (state) => isRunEditable(state) && (state.frame?.leader ?? null) !== null,
+    isEnabled: hasLeader,
+    needs: ['commands', 'messages', 'crashes'],
     run: crashLeaderMidWrite,
   },
   isolateLeader: {
     label: 'Isolate the leader',
     tooltip: 'The leader keeps running, but its links are cut.',
-    isEnabled: (state) => isRunEditable(state) && (state.frame?.leader ?? null) !== null,
-    run: onLeader(actions.isolateNode),
+    isEnabled: hasLeader,
+    needs: 'partitions',
+    run: onLeader(isolateNode),
   },
   restartAll: {
     label: 'Restart crashed nodes',
     tooltip: 'Each node recovers its state from its disk.',
     menu: { name: 'Experiment', order: 21 },
-    isEnabled: (state) => isRunEditable(state) && listCrashedNodes(state).length > 0,
+    isEnabled: (state) => listCrashedNodes(state).length > 0,
+    needs: 'crashes',
     run: () => actions.sendSimInputs(listCrashedNodes(useRunState.getState()).map((node) => ({ kind: 'restart', node }))),
   },
   powerFailure: {
     label: 'Power failure',
     tooltip: 'Every node crashes, then restarts from its disk.',
-    isEnabled: isRunEditable,
+    needs: 'crashes',
     run: actions.triggerPowerFailure,
   },
   crash: {
@@ -50,6 +57,7 @@ export const CLUSTER_COMMANDS = {
     icon: PowerOff,
     tooltip: 'The node loses its memory and unsynced writes.',
     shortcut: { key: 'K', group: 'Actions', description: 'Crash the selected node' },
+    needs: 'crashes',
     run: onNode(actions.crashNode),
   },
   crashWrite: {
@@ -57,6 +65,7 @@ export const CLUSTER_COMMANDS = {
     icon: HardDriveUpload,
     tooltip: 'Runs until the node’s next write, and crashes the node before the fsync.',
     shortcut: { key: 'Shift+K', group: 'Actions', description: 'Crash the selected node at its next write, before the fsync' },
+    needs: 'crashes',
     run: onNode(crashAtNextWrite),
   },
   restart: {
@@ -64,6 +73,7 @@ export const CLUSTER_COMMANDS = {
     icon: Power,
     tooltip: 'The node recovers its state from its disk.',
     shortcut: { key: 'R', group: 'Actions', description: 'Restart the selected node' },
+    needs: 'crashes',
     run: onNode(actions.restartNode),
   },
   isolate: {
@@ -71,13 +81,15 @@ export const CLUSTER_COMMANDS = {
     icon: Unlink,
     tooltip: 'Cuts the node’s links to all other nodes and clients.',
     shortcut: { key: 'I', group: 'Actions', description: 'Isolate the selected node' },
-    run: onNode(actions.isolateNode),
+    needs: 'partitions',
+    run: onNode(isolateNode),
   },
   sleep: {
     label: 'Pause',
     icon: Pause,
     tooltip: 'The node stops until you resume it, and loses no state.',
     shortcut: { key: 'Z', group: 'Actions', description: 'Pause or resume the selected node' },
+    needs: 'crashes',
     run: onNode(toggleNodePause),
   },
   heal: {
@@ -87,34 +99,39 @@ export const CLUSTER_COMMANDS = {
     menu: { name: 'Experiment', order: 22 },
     shortcut: { key: 'E', group: 'Actions' },
     isEnabled: ({ frame }) => frame !== null && hasNetworkFault(frame),
-    run: actions.healNetwork,
+    needs: 'partitions',
+    run: () => actions.sendSimInput({ kind: 'heal' }),
   },
   drop: {
     label: 'Drop',
     icon: Trash2,
     tooltip: 'The message is never delivered.',
     shortcut: { key: 'D', group: 'Actions', description: 'Drop the selected message' },
-    run: onMessage(actions.dropInFlightMessage),
+    needs: 'messages',
+    run: onMessage((flight) => actions.sendSimInput({ kind: 'drop', flight })),
   },
   delay: {
     label: 'Delay by 20 ms',
     icon: Hourglass,
     tooltip: 'The message arrives 20 ms later.',
     shortcut: { key: 'Y', group: 'Actions', description: 'Delay the selected message by 20 ms' },
-    run: onMessage(actions.delayInFlightMessage),
+    needs: 'messages',
+    run: onMessage((flight) => actions.sendSimInput({ kind: 'delay', flight, byMicros: 20_000 })),
   },
   duplicate: {
     label: 'Duplicate',
     icon: Copy,
     tooltip: 'Sends a copy of the message now.',
     shortcut: { key: 'U', group: 'Actions', description: 'Duplicate the selected message' },
-    run: onMessage(actions.duplicateInFlightMessage),
+    needs: 'messages',
+    run: onMessage((flight) => actions.sendSimInput({ kind: 'duplicate', flight })),
   },
   deliver: {
     label: 'Deliver now',
     icon: MailCheck,
     tooltip: 'The message arrives before all other messages in flight.',
     shortcut: { key: 'Shift+D', group: 'Actions', description: 'Deliver the selected message now' },
+    needs: 'messages',
     run: onMessage(actions.deliverInFlightMessage),
   },
   hold: {
@@ -122,7 +139,8 @@ export const CLUSTER_COMMANDS = {
     icon: Hand,
     tooltip: 'The message waits until you deliver it.',
     shortcut: { key: 'Shift+Y', group: 'Actions', description: 'Hold the selected message until you deliver it' },
-    run: onMessage(actions.holdInFlightMessage),
+    needs: 'messages',
+    run: onMessage((flight) => actions.sendSimInput({ kind: 'hold', flight })),
   },
   command: {
     label: 'Send a client command',

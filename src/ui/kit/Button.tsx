@@ -4,7 +4,7 @@ import type { ComponentPropsWithRef, ReactNode } from 'react';
 import { findShortcut, formatShortcutKey, getCommand, isCharacterKey, resolveAppCommandText, runCommand } from '../state/commands.ts';
 import { toAriaKeyShortcuts, type ShortcutKey } from '../state/commands.ts';
 import type { CommandId } from '../state/feature-registry.ts';
-import { useProtocolTexts, useRunState } from '../state/run-state.ts';
+import { useLock, useProtocolTexts, useRunState, type Permissions } from '../state/run-state.ts';
 import { useUiState } from '../state/ui-state.ts';
 import { Tooltip } from './Tooltip.tsx';
 import './kit.css';
@@ -25,14 +25,18 @@ interface BaseButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'type'> 
 export interface ButtonProps extends BaseButtonProps {
   /** One sentence that describes the action. An `IconButton` shows its label by default. */
   readonly tooltip?: string | undefined;
+  /** Without these permissions, the button is disabled and its tooltip gives the reason. */
+  readonly needs?: Permissions | undefined;
 }
 
-export interface IconButtonProps extends ButtonProps {
+interface IconButtonProps extends ButtonProps {
   readonly label: string;
 }
 
-export function Button({ tooltip, tooltipSide = 'top', ...rest }: ButtonProps) {
-  const button = <BaseButton {...rest} />;
+export function Button({ tooltip: description, tooltipSide = 'top', needs, ...rest }: ButtonProps) {
+  const lock = useLock(needs);
+  const tooltip = lock ?? description;
+  const button = <BaseButton {...rest} {...(lock !== undefined && { 'aria-disabled': true, onClick: undefined })} />;
   if (tooltip === undefined) return button;
   return (
     <Tooltip text={tooltip} keys={rest.keys} side={tooltipSide}>
@@ -44,6 +48,9 @@ export function Button({ tooltip, tooltipSide = 'top', ...rest }: ButtonProps) {
 export function IconButton({ label, tooltip = label, ...rest }: IconButtonProps) {
   return <Button {...rest} tooltip={tooltip} aria-label={label} data-icon-only="" />;
 }
+
+/** A small, borderless icon button for toolbars and pagers. */
+export const ToolButton = (props: IconButtonProps) => <IconButton variant="quiet" size="sm" {...props} />;
 
 function BaseButton({ icon: Icon, variant = 'plain', size = 'md', pressed, keys, className, children, ...rest }: BaseButtonProps) {
   const key = useEnabledShortcut(keys);
@@ -70,7 +77,7 @@ interface CommandButtonProps extends Omit<ButtonProps, 'keys' | 'onClick'> {
 }
 
 function useButtonProps({ command, disabled = false, ...overrides }: CommandButtonProps): ButtonProps & { readonly label: string } {
-  const { label, icon, tooltip, isEnabled } = getCommand(command);
+  const { label, icon, tooltip, needs, isEnabled } = getCommand(command);
   const texts = useProtocolTexts();
   const enabled = useRunState((state) => isEnabled?.(state) ?? true);
   return {
@@ -78,6 +85,7 @@ function useButtonProps({ command, disabled = false, ...overrides }: CommandButt
     icon,
     tooltip: tooltip && resolveAppCommandText(tooltip, texts),
     keys: command,
+    needs,
     disabled: disabled || !enabled,
     onClick: () => runCommand(command),
     ...overrides,

@@ -3,6 +3,7 @@ import { Check, ChevronDown } from 'lucide-react';
 import { RadioGroup, Select as RadixSelect, Switch as RadixSwitch } from 'radix-ui';
 import { useId, useState, type ComponentPropsWithRef, type ReactNode } from 'react';
 import { formatInteger } from '../../base/index.ts';
+import { useLock, type Permissions } from '../state/run-state.ts';
 import './choose.css';
 import './field.css';
 
@@ -136,6 +137,8 @@ interface ChoiceControlProps<T extends string> {
   readonly sentence?: string | undefined;
   readonly note?: string | undefined;
   readonly disabled?: boolean;
+  /** Without these permissions, the control is disabled and its tooltip gives the reason. */
+  readonly needs?: Permissions | undefined;
   /** Hides the label visually, keeping it for screen readers. */
   readonly bare?: boolean;
 }
@@ -143,16 +146,17 @@ interface ChoiceControlProps<T extends string> {
 export const listOptions = <T extends string>(options: ChoiceControlProps<T>['options']): readonly ChoiceOption<T>[] =>
   Array.isArray(options) ? options : Object.entries(options).map(([value, label]) => ({ value: value as T, label: label as string }));
 
-export function Segmented<T extends string>({ value, options, onChange, disabled, ...frame }: ChoiceControlProps<T>) {
+export function Segmented<T extends string>({ value, options, onChange, disabled = false, needs, ...frame }: ChoiceControlProps<T>) {
   const id = useId();
+  const lock = useLock(needs);
   return (
-    <ChoiceFieldLayout {...frame} id={id}>
+    <ChoiceFieldLayout {...frame} id={id} lock={lock}>
       <RadioGroup.Root
         className="kit-segmented"
         orientation="horizontal"
         value={value}
         aria-labelledby={id}
-        disabled={disabled ?? false}
+        disabled={disabled || lock !== undefined}
         onValueChange={(v) => onChange(v as T)}
       >
         {listOptions(options).map((o) => (
@@ -168,12 +172,13 @@ export function Segmented<T extends string>({ value, options, onChange, disabled
 interface ChoiceFrameProps extends Pick<ChoiceControlProps<string>, 'label' | 'sentence' | 'note' | 'bare'> {
   /** ID of the label element, which gives the control its accessible name. */
   readonly id: string;
+  readonly lock: string | undefined;
   readonly children: ReactNode;
 }
 
-function ChoiceFieldLayout({ id, label, sentence, note, bare = false, children }: ChoiceFrameProps) {
+function ChoiceFieldLayout({ id, lock, label, sentence, note, bare = false, children }: ChoiceFrameProps) {
   return (
-    <div className="kit-choose">
+    <div className="kit-choose" title={lock}>
       <div id={id} className={bare ? 'unseen' : 'kit-choose-label'}>
         {label}
         {note !== undefined && <span className="kit-control-note">{note}</span>}
@@ -190,15 +195,17 @@ interface SelectProps<T extends string> extends ChoiceControlProps<T> {
   readonly defaultOpen?: boolean;
 }
 
-export function Select<T extends string>({ value, options, onChange, disabled, placeholder, defaultOpen, ...frame }: SelectProps<T>) {
+export function Select<T extends string>({ value, options, onChange, ...rest }: SelectProps<T>) {
+  const { disabled = false, needs, placeholder, defaultOpen = false, ...frame } = rest;
   const id = useId();
+  const lock = useLock(needs);
   return (
-    <ChoiceFieldLayout {...frame} id={id}>
+    <ChoiceFieldLayout {...frame} id={id} lock={lock}>
       <RadixSelect.Root
         value={value}
         onValueChange={(v) => onChange(v as T)}
-        disabled={disabled ?? false}
-        defaultOpen={defaultOpen ?? false}
+        disabled={disabled || lock !== undefined}
+        defaultOpen={defaultOpen}
       >
         <RadixSelect.Trigger className="kit-select" aria-labelledby={id}>
           <RadixSelect.Value placeholder={placeholder} />
@@ -227,17 +234,18 @@ export function Select<T extends string>({ value, options, onChange, disabled, p
   );
 }
 
-export interface SwitchProps extends Pick<ChoiceControlProps<string>, 'label' | 'sentence' | 'note' | 'disabled'> {
+export interface SwitchProps extends Pick<ChoiceControlProps<string>, 'label' | 'sentence' | 'note' | 'disabled' | 'needs'> {
   readonly checked: boolean;
   /** The name by which the command palette finds this switch. */
   readonly setting?: string;
   readonly onChange: (checked: boolean) => void;
 }
 
-export function ToggleSwitch({ label, checked, onChange, sentence, note, disabled, setting }: SwitchProps) {
+export function ToggleSwitch({ label, checked, onChange, sentence, note, disabled = false, needs, setting }: SwitchProps) {
   const id = useId();
+  const lock = useLock(needs);
   return (
-    <div className="kit-choose" data-setting={setting}>
+    <div className="kit-choose" data-setting={setting} title={lock}>
       <div className="kit-switch-row">
         <label id={`${id}-label`} htmlFor={id} className="kit-choose-label">
           {label}
@@ -248,7 +256,7 @@ export function ToggleSwitch({ label, checked, onChange, sentence, note, disable
           className="kit-switch"
           checked={checked}
           onCheckedChange={onChange}
-          disabled={disabled ?? false}
+          disabled={disabled || lock !== undefined}
           aria-describedby={sentence === undefined ? undefined : `${id}-does`}
         >
           <RadixSwitch.Thumb className="kit-switch-thumb" />

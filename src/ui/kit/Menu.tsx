@@ -5,17 +5,20 @@ import { Slot } from 'radix-ui';
 import { useRef, type KeyboardEvent, type MouseEvent, type PointerEvent, type ReactElement } from 'react';
 import { create } from 'zustand';
 import type { CommandId } from '../state/feature-registry.ts';
+import type { Permissions } from '../state/run-state.ts';
 
 export interface MenuAction {
   readonly label: string;
   readonly sentence?: string | undefined;
   readonly icon?: LucideIcon | undefined;
   readonly keys?: CommandId | undefined;
-  readonly danger?: boolean;
+  /** A menu shows only 'danger'. */
+  readonly look?: 'primary' | 'danger' | undefined;
+  readonly needs?: Permissions | undefined;
   readonly disabled?: boolean;
   /** Marks the selected item in a group of alternatives. */
   readonly checked?: boolean;
-  readonly run: () => void;
+  readonly run: () => unknown;
 }
 
 /** A menu item that runs a command. The other fields override the command's values. */

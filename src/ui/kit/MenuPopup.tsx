@@ -5,7 +5,7 @@ import { focusChainOf, restoreFocus, type FocusChain } from './focus.ts';
 import { KeyHint } from './Button.tsx';
 import { closeMenu, useMenu, type CommandMenuItem, type FocusableElement, type MenuAction, type MenuItem } from './Menu.tsx';
 import { getCommand, runCommand } from '../state/commands.ts';
-import { useRunState } from '../state/run-state.ts';
+import { findLock, useRunState } from '../state/run-state.ts';
 import './choose.css';
 
 export function MenuPopup() {
@@ -60,11 +60,12 @@ function menuLabel(items: readonly MenuItem[], from: FocusableElement | null): s
 }
 
 function toMenuAction({ command, ...overrides }: CommandMenuItem): MenuAction {
-  const { label, icon, isEnabled, isChecked } = getCommand(command);
+  const { label, icon, needs, isEnabled, isChecked } = getCommand(command);
   return {
     label,
     icon,
     keys: command,
+    needs,
     disabled: isEnabled?.(useRunState.getState()) === false,
     checked: isChecked?.(useRunState.getState()) === true,
     run: () => runCommand(command),
@@ -81,21 +82,23 @@ function Items({ items }: { readonly items: readonly MenuItem[] }) {
           {item.heading}
         </DropdownMenu.Label>
       );
-    const { label, sentence, icon: Icon, keys, danger, disabled, checked, run } = 'command' in item ? toMenuAction(item) : item;
+    const { label, sentence, icon: Icon, keys, look, needs, disabled, checked, run } = 'command' in item ? toMenuAction(item) : item;
+    const lock = findLock(useRunState.getState(), needs);
+    const note = lock ?? sentence;
     return (
       <DropdownMenu.Item
         key={i}
         className="kit-item"
-        data-danger={danger === true || undefined}
+        data-danger={look === 'danger' || undefined}
         data-checked={checked === true || undefined}
-        disabled={disabled ?? false}
+        disabled={disabled === true || lock !== undefined}
         onSelect={run}
       >
         {Icon !== undefined && <Icon className="kit-icon" aria-hidden />}
         <span className="kit-item-text">
           {label}
           {checked === true && <span className="unseen"> (selected)</span>}
-          {sentence !== undefined && <span className="kit-item-note">{sentence}</span>}
+          {note !== undefined && <span className="kit-item-note">{note}</span>}
         </span>
         {keys !== undefined && <KeyHint shortcut={keys} />}
       </DropdownMenu.Item>

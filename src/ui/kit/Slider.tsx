@@ -3,7 +3,8 @@
 import { useId, useMemo, useState } from 'react';
 import { RotateCcw } from 'lucide-react';
 import { Slider as Radix } from 'radix-ui';
-import { IconButton } from './Button.tsx';
+import { useLock, type Permissions } from '../state/run-state.ts';
+import { ToolButton } from './Button.tsx';
 import './slider.css';
 
 export interface SliderProps {
@@ -25,6 +26,7 @@ export interface SliderProps {
   /** Secondary text shown next to the label, such as a node name. */
   readonly note?: string | undefined;
   readonly disabled?: boolean;
+  readonly needs?: Permissions | undefined;
   readonly node?: number | undefined;
   readonly onChange?: (value: number) => void;
   readonly onCommit: (value: number) => void;
@@ -33,7 +35,9 @@ export interface SliderProps {
 const POSITIONS = 400;
 
 export function Slider(props: SliderProps) {
-  const { label, value, min, max, unit = '', sentence, note, disabled = false, node, onChange, onCommit, defaultValue } = props;
+  const { label, value, min, max, unit = '', sentence, note, node, onChange, onCommit, defaultValue } = props;
+  const lock = useLock(props.needs);
+  const disabled = props.disabled === true || lock !== undefined;
   const [drag, setDrag] = useState<number | null>(null);
   const id = useId();
   const { step = 1, scale = 'linear' } = props;
@@ -42,7 +46,7 @@ export function Slider(props: SliderProps) {
   const formatValue = (v: number): string => props.format?.(v) ?? `${v}${unit === '' ? '' : ` ${unit}`}`;
   const canReset = defaultValue !== undefined && defaultValue !== value && !disabled;
   return (
-    <div className="kit-slider" data-node={node} data-disabled={disabled || undefined}>
+    <div className="kit-slider" data-node={node} data-disabled={disabled || undefined} title={lock}>
       <div className="kit-slider-head">
         <span id={id} className="kit-slider-label">
           {label}
@@ -50,11 +54,9 @@ export function Slider(props: SliderProps) {
         {note !== undefined && <span className="kit-control-note">{note}</span>}
         <span className="kit-slider-space" />
         {defaultValue !== undefined && (
-          <IconButton
+          <ToolButton
             className="kit-slider-reset"
             icon={RotateCcw}
-            variant="quiet"
-            size="sm"
             label={`Reset ${label} to ${formatValue(defaultValue)}`}
             disabled={!canReset}
             onClick={() => onCommit(defaultValue)}

@@ -79,8 +79,6 @@ export async function stepBack(): Promise<void> {
   if (back === false) await stepPlayhead('event', -1);
 }
 
-export const stepToNextMajorEvent = (): Promise<void> => stepPlayhead('landmark', 1);
-
 const sendSeek = coalesceCalls((to: { event: EventNumber } | { at: Micros }) =>
   'event' in to ? engine.request('seek', to) : engine.request('seek-time', to),
 );
@@ -126,15 +124,7 @@ export function notifyForked(): void {
 
 export const crashNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'crash', node });
 export const restartNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'restart', node });
-export const resumeNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'resume', node });
-export const isolateNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'isolate', node });
 export const requestElection = (node: NodeId): Promise<void> => sendSimInput({ kind: 'campaign', node });
-export const healNetwork = (): Promise<void> => sendSimInput({ kind: 'heal' });
-export const dropInFlightMessage = (flight: number): Promise<void> => sendSimInput({ kind: 'drop', flight });
-/** Delays an in-flight message by 20 ms. */
-export const delayInFlightMessage = (flight: number): Promise<void> => sendSimInput({ kind: 'delay', flight, byMicros: 20_000 });
-export const duplicateInFlightMessage = (flight: number): Promise<void> => sendSimInput({ kind: 'duplicate', flight });
-export const holdInFlightMessage = (flight: number): Promise<void> => sendSimInput({ kind: 'hold', flight });
 /** Delivers an in-flight message now. If paused, also steps to its arrival. */
 export async function deliverInFlightMessage(flight: number): Promise<void> {
   await sendSimInput({ kind: 'deliver', flight });

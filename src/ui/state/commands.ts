@@ -2,7 +2,7 @@
 import type { LucideIcon } from 'lucide-react';
 import type { ProtocolUiStrings } from '../../core/narration/protocol-texts.ts';
 import { featureRegistry, type CommandId, type DrawerName } from './feature-registry.ts';
-import type { RunState } from './run-state.ts';
+import type { Permissions, RunState } from './run-state.ts';
 import { openDrawer } from './ui-state.ts';
 
 /** A fixed string, or a function that builds the string from the terminology of the open run's protocol. */
@@ -38,6 +38,8 @@ export interface AppCommand {
   readonly before?: CommandId;
   /** Returns false to disable the command's buttons and menu items. Its shortcut still works, so that `run` can explain why. */
   readonly isEnabled?: (state: RunState) => boolean;
+  /** Like `isEnabled`, for a read-only run or an assignment. */
+  readonly needs?: Permissions;
   /** `target` is the ID of the node, message or branch to act on, or the digit of a `1-9` key. */
   readonly run: (target?: number) => void | Promise<unknown>;
 }

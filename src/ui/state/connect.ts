@@ -1,12 +1,21 @@
 // Connects the engine to the stores and reports engine state changes as notices. View data goes through `FrameSource` to the paint
 // callbacks and `useRunState`; run updates and notices go directly to `useRunState`.
+import { sameJson } from '../../base/index.ts';
 import type { BoardView } from '../../core/history/run-annotations.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import type { EngineRequest, FallbackRun, RunLoadProgress } from '../../runtime/host/protocol.ts';
 import { engine, type WorkerLike } from './engine-client.ts';
 import { listFeatureHooks } from './feature-registry.ts';
 import { frameSource, makeBrowserPaintDeps, makePaintScheduler, PlaybackSpeedMeter, type ViewUpdateMessage } from './frame-source.ts';
-import { bookmarkAt, dismissNotice, reportDisplayError, showNotice, useRunState, type RunState } from './run-state.ts';
+import {
+  bookmarkAt,
+  bookmarksOnBranchPath,
+  dismissNotice,
+  reportDisplayError,
+  showNotice,
+  useRunState,
+  type RunState,
+} from './run-state.ts';
 import { updateMotion } from './step-playback.ts';
 import { currentPlaybackPosition, getEngineStartOptions, handleRunTakenOver, rememberOpenRun } from './tab-state.ts';
 import { useUiState, type UiState } from './ui-state.ts';
@@ -29,6 +38,7 @@ export function startRenderLoop(painted: () => void): void {
 /** Starts the engine and resolves once a run is ready. If startup fails, resolves after the user recovers from it. */
 export function connectEngine(makeWorker: () => WorkerLike, fallback: FallbackRun): Promise<void> {
   startRenderLoop(() => void engine.request('painted').catch(() => undefined));
+  watchAssignmentLocks();
   const started = new Promise<void>((resolve) => {
     const stop = useRunState.subscribe((runState) => {
       if (runState.engine !== 'ready') return;
@@ -138,4 +148,16 @@ export function startBoardRequests(): void {
   };
   useUiState.subscribe(update);
   useRunState.subscribe(update);
+}
+
+/** An assignment's `allow` line applies from its bookmark on, as in the engine. The parser loads only for a run that has such a line. */
+function watchAssignmentLocks(): void {
+  let current: readonly string[] = [];
+  useRunState.subscribe(({ run, frame }) => {
+    const passed = run === null ? [] : bookmarksOnBranchPath(run).filter(({ event }) => event <= (frame?.event ?? 0));
+    const texts = passed.map(({ text }) => text).filter((text) => /^allow /m.test(text));
+    if (sameJson(texts, current)) return;
+    current = texts;
+    void import('./solver-access.ts').then(({ listLocks }) => useRunState.setState({ locks: listLocks(current) }));
+  });
 }

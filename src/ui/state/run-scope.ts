@@ -1,6 +1,6 @@
 // Discards the results and notices of a run when another run replaces it. run-files.ts ends the scope after each successful open.
 import { useRunState, type PageNotice } from './run-state.ts';
-import { useUiState, useUrlParams } from './ui-state.ts';
+import { closeDialog, useUiState, useUrlParams } from './ui-state.ts';
 
 export interface RunScope {
   /** Keeps the state while `open` runs. For a result that opens a run itself, such as a counterexample. */
@@ -27,11 +27,19 @@ const DATA_NOTICE_IDS =
 const outlivesRun = ({ id, tone }: PageNotice): boolean =>
   DATA_NOTICE_IDS.test(id) || (tone === 'error' && (id === 'saved' || id === 'backup'));
 
+let keepsDialog = false;
+
+/** For opening the page's own address. A dialog that the user opens before that run has loaded belongs to no run, and stays open. */
+export function keepDialogDuring<T>(open: () => Promise<T>): Promise<T> {
+  keepsDialog = true;
+  return open().finally(() => (keepsDialog = false));
+}
+
 /** `oldNotices` were visible before the new run began to open. Any later notice is about the new run and stays. */
 export function endRunScope(oldNotices: readonly PageNotice[]): void {
   // The palette stays open, because the rest of a query that is being typed would otherwise trigger letter shortcuts.
-  const dialog = useUiState.getState().dialog === 'palette' ? 'palette' : null;
-  useUiState.setState({ selection: null, hoverCommand: '', hoverFlight: null, logFirst: null, dialog });
+  if (useUiState.getState().dialog !== 'palette' && !keepsDialog) closeDialog();
+  useUiState.setState({ selection: null, hoverCommand: '', hoverFlight: null, logFirst: null });
   useUrlParams.setState({}, true);
   useRunState.setState(({ notices }) => ({ notices: notices.filter((n) => outlivesRun(n) || !oldNotices.includes(n)) }));
   for (const reset of resets) reset();

@@ -1,5 +1,7 @@
 // Latest state reported by the engine worker, and queries on it. Animations at 60 Hz read `frame-source.ts` instead.
 import { create } from 'zustand';
+import type { ACTION_GROUPS } from '../../core/scenario/allowed-actions.ts';
+import type { ConfigFieldName } from '../../core/sim/types.ts';
 import type { EventNumber } from '../../base/index.ts';
 import type { ProtocolUiStrings } from '../../core/narration/protocol-texts.ts';
 import { isFrozenEngine } from '../../core/sim/engines.ts';
@@ -26,6 +28,10 @@ export interface PageNotice extends Notice {
   readonly showsInDialog?: boolean;
 }
 
+/** What a control needs to be usable: an assignment's group of actions, a setting, or only a run that is not read-only. */
+type Permission = keyof typeof ACTION_GROUPS | ConfigFieldName | 'editing';
+export type Permissions = Permission | readonly Permission[];
+
 export interface RunState {
   /** View of the simulation at the playhead. Null until the engine sends its first update. */
   readonly frame: Frame | null;
@@ -48,6 +54,8 @@ export interface RunState {
   readonly engine: 'starting' | 'ready' | 'lost' | 'stopped';
   /** Reason that the engine is lost or stopped. */
   readonly why: string;
+  /** What the assignment at the playhead does not allow, with the reasons. */
+  readonly locks?: Readonly<Partial<Record<Permission, string>>>;
   /** The way back to the run from which “Break this line” derived the run with the ID `of`. */
   readonly original?: { readonly of: string; readonly open: () => void };
 }
@@ -78,6 +86,18 @@ export const useFrozenEngine = (): number | null => useRunState(({ earlierEngine
 
 export const isOnFrozenEngine = ({ earlierEngine } = useRunState.getState()): boolean =>
   earlierEngine !== null && isFrozenEngine(earlierEngine);
+
+/** Returns the reason why a control must be disabled, if there is one. */
+export function findLock({ run, locks }: RunState, needs: Permissions | undefined): string | undefined {
+  if (needs === undefined) return undefined;
+  if (run?.readOnly === true) return 'This run is read-only because it is open in another tab.';
+  return [needs]
+    .flat()
+    .map((permission) => locks?.[permission])
+    .find(Boolean);
+}
+
+export const useLock = (needs: Permissions | undefined): string | undefined => useRunState((s) => findLock(s, needs));
 
 /** Shows a notice, replacing any notice with the same ID. */
 export function showNotice(notice: PageNotice): void {

@@ -1,10 +1,11 @@
-// Decides whether a solver may run while an assignment is open, and records its use in the run, so that the grade can mention it.
+// Decides which controls and solvers an assignment allows. The use of a solver is recorded in the run, so that the grade can mention it.
 import { capitalize } from '../../base/index.ts';
 import { pickBookmarkFields } from '../../core/history/run-annotations.ts';
+import { ALLOW_WORDS, describeAllowWord, LIVE_SETTINGS } from '../../core/scenario/allowed-actions.ts';
 import { parseAssignment, printAssignment, SOLVER_NAMES, type SolverId } from '../../core/scenario/assignment.ts';
 import { requestOrShowError } from './actions.ts';
 import { engine } from './engine-client.ts';
-import { showNotice, useRunState } from './run-state.ts';
+import { showNotice, useRunState, type RunState } from './run-state.ts';
 
 export const isAssignmentOpen = (): boolean =>
   useRunState.getState().run?.bookmarks.some(({ text }) => parseAssignment(text) !== null) ?? false;
@@ -30,4 +31,13 @@ export async function requestSolver(solver: SolverId): Promise<boolean> {
   if (stored === null) return false;
   showNotice({ id: 'solver', tone: 'info', title: 'Solver use recorded', text: `Your submission will say that you used ${name}.` });
   return true;
+}
+
+/** Returns what the assignments in these bookmark texts do not allow, with the reasons. */
+export function listLocks(texts: readonly string[]): NonNullable<RunState['locks']> {
+  const allowLists = texts.map((text) => parseAssignment(text)?.allowed ?? ALLOW_WORDS);
+  const locked = ALLOW_WORDS.filter((word) => allowLists.some((allowed) => !allowed.includes(word)));
+  return Object.fromEntries(
+    locked.map((word) => [LIVE_SETTINGS.get(word) ?? word, `This assignment does not allow you to ${describeAllowWord(word)}.`]),
+  );
 }

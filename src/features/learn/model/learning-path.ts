@@ -1,5 +1,5 @@
 // The learning path: the course's lessons, each followed by the exercises and assignments that practice it.
-import { assert } from '../../../base/index.ts';
+import { assert, verbatim } from '../../../base/index.ts';
 import { BUILT_IN_ASSIGNMENTS, type BuiltInAssignment } from '../../homework/model/assignments.ts';
 import { COURSE_UNITS, type Lesson } from '../../lessons/model/index.ts';
 import { PRACTICE_LEVELS, type PracticeLevel } from '../../practice/model/exercise.ts';
@@ -72,6 +72,9 @@ export const PATH_UNITS: readonly { readonly title: string; readonly items: read
 ];
 
 export const PATH_ITEMS: readonly PathItem[] = PATH_UNITS.flatMap((unit) => unit.items);
+
+/** Prepares an item's title or description for display. A lesson keeps its own wording in every notation. */
+export const inOwnWording = ({ kind }: { readonly kind: string }, text: string): string => (kind === 'Lesson' ? verbatim(text) : text);
 
 type ProgressById = Readonly<Record<string, { readonly done: boolean }>>;
 

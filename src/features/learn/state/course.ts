@@ -12,8 +12,8 @@ import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { resumeLesson } from '../../lessons/state/player.ts';
 import { queueLessonImport, useUserLessons, type UserLesson } from '../../lessons/state/user-lessons.ts';
 import { COURSE_FILE, CourseSchema, type Course, type CourseItem } from '../model/course.ts';
-import { applyCourseNotation } from './announced-course.ts';
-import { showAssignment } from './path-progress.ts';
+import { announcedCourse, applyCourseNotation } from './announced-course.ts';
+import { markPathItemDone, showAssignment } from './path-progress.ts';
 
 /** After this time, the browser's cached copy is used. */
 const SERVER_TIMEOUT_MS = 10_000;
@@ -61,6 +61,17 @@ export async function openCourseLink(id: string, params: FragmentParams = new Ma
 /** Returns the student's copy of a lesson of the course, if it is the current version. */
 export const findStoredLesson = ({ text }: CourseItem): UserLesson | undefined =>
   useUserLessons.getState().lessons.find((lesson) => lesson.text === text);
+
+/** The key of an item's stored progress. A lesson shares it with the student's copy. */
+export const progressIdOf = (item: CourseItem): string =>
+  item.kind === 'Lesson' ? (findStoredLesson(item)?.id ?? '') : `course:${item.id}`;
+
+/** Does nothing unless the site's course has an assignment with this title. */
+export async function markCourseAssignmentDone(title: string): Promise<void> {
+  const course = useCourse.getState().course ?? (announcedCourse && (await loadCourse()));
+  const item = course?.items.find((each) => each.kind === 'Assignment' && each.title === title);
+  if (item !== undefined) markPathItemDone({ id: progressIdOf(item) });
+}
 
 async function openCourseItem(item: CourseItem, event: number): Promise<boolean> {
   const { kind, title, text } = item;

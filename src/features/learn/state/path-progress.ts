@@ -31,7 +31,7 @@ export function showAssignment(): void {
   closeDrawer();
 }
 
-export function markPathItemDone({ id }: PathItem): void {
+export function markPathItemDone({ id }: Pick<PathItem, 'id'>): void {
   useUiState.setState((c) => {
     c.lessons[id] ??= { ...EMPTY_LESSON_PROGRESS };
     c.lessons[id].done = true;

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { CircleCheck, Link } from 'lucide-react';
 import { formatFragment, verbatim } from '../../../base/index.ts';
-import { IconButton } from '../../../ui/kit/Button.tsx';
+import { ToolButton } from '../../../ui/kit/Button.tsx';
 import { ListCard } from '../../../ui/kit/Lists.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import { copyShareLink } from '../../../ui/state/share.ts';
@@ -10,7 +10,7 @@ import { useUiState } from '../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from '../../lessons/state/lesson-links.ts';
 import type { CourseItem } from '../model/course.ts';
 import { announcedCourse } from '../state/announced-course.ts';
-import { findStoredLesson, loadCourse, openCourseLink, useCourse } from '../state/course.ts';
+import { loadCourse, openCourseLink, progressIdOf, useCourse } from '../state/course.ts';
 
 export function CourseSection() {
   const { course, error } = useCourse();
@@ -32,7 +32,7 @@ export function CourseSection() {
 
 function CourseCard({ item }: { readonly item: CourseItem }) {
   const { id, kind, title, description } = item;
-  const isDone = useUiState((c) => c.lessons[findStoredLesson(item)?.id ?? '']?.done === true);
+  const isDone = useUiState((c) => c.lessons[progressIdOf(item)]?.done === true);
   return (
     <ListCard
       title={verbatim(title)}
@@ -40,14 +40,7 @@ function CourseCard({ item }: { readonly item: CourseItem }) {
       status={isDone ? <CircleCheck className="kit-icon path-done" role="img" aria-label="Done" /> : kind}
       onOpen={() => void openCourseLink(id)}
     >
-      <IconButton
-        icon={Link}
-        label={`Copy a link: ${title}`}
-        tooltip="Copy a link"
-        variant="quiet"
-        size="sm"
-        onClick={() => void copyLink(item)}
-      />
+      <ToolButton icon={Link} label={`Copy a link: ${title}`} tooltip="Copy a link" onClick={() => void copyLink(item)} />
     </ListCard>
   );
 }

@@ -19,7 +19,7 @@ import { findMissedReviewQuestions, type ReviewQuestionCard } from '../../lesson
 import { useUserLessons, type UserLesson } from '../../lessons/state/user-lessons.ts';
 import { BlockMarkdown } from '../../lessons/ui/LessonProse.tsx';
 import { ReviewQuestions } from '../../lessons/ui/LessonSummary.tsx';
-import { findUnfinishedItem, lessonToPathItem, PATH_ITEMS, PATH_UNITS, type PathItem } from '../model/learning-path.ts';
+import { findUnfinishedItem, inOwnWording, lessonToPathItem, PATH_ITEMS, PATH_UNITS, type PathItem } from '../model/learning-path.ts';
 import { announcedCourse } from '../state/announced-course.ts';
 import { findStoredLesson, useCourse } from '../state/course.ts';
 import { openPathItem, showAssignment } from '../state/path-progress.ts';
@@ -51,7 +51,7 @@ export function PathDrawer() {
         <p>You have finished the path. Learn &gt; Practice always has new exam questions and exercises.</p>
       ) : (
         <CommandButton command="continuePath" className="path-next" variant="primary" icon={Play}>
-          {`${countDone(PATH_ITEMS) === 0 && progress[next.id] === undefined ? 'Start' : 'Continue'}: ${next.title}`}
+          {`${countDone(PATH_ITEMS) === 0 && progress[next.id] === undefined ? 'Start' : 'Continue'}: ${inOwnWording(next, next.title)}`}
         </CommandButton>
       )}
       <MissedQuestions />
@@ -112,12 +112,12 @@ function PathCard({ item, isNext = false, children }: PathCardProps) {
   let status: string = item.kind === 'Assignment' && item.assignment.isWarmUp ? 'Warm-up' : item.kind;
   if (item.kind === 'Lesson')
     status = isBegun ? formatLessonProgress(item.lesson, progress) : `Lesson, ${estimateLessonMinutes(item.lesson)} min`;
-  const [title, description] = [item.title, item.description].map((text) => (item.kind === 'Lesson' ? verbatim(text) : text));
+  const title = inOwnWording(item, item.title);
   return (
     <ListCard
-      title={title!}
+      title={title}
       label={`${isDone ? 'Repeat' : isBegun ? 'Continue' : 'Start'} ${title}`}
-      description={children === undefined ? description! : ''}
+      description={children === undefined ? inOwnWording(item, item.description) : ''}
       status={isDone ? <CircleCheck className="kit-icon path-done" role="img" aria-label="Done" /> : status}
       isCompact={!isNext && !isBegun && children === undefined}
       isCurrent={isNext || isOpen}

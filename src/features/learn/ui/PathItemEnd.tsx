@@ -4,7 +4,8 @@ import { ArrowRight } from 'lucide-react';
 import { Button } from '../../../ui/kit/Button.tsx';
 import type { FinishedWork } from '../../../ui/state/feature-registry.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { findUnfinishedItem, PATH_ITEMS, type PathItem } from '../model/learning-path.ts';
+import { findUnfinishedItem, inOwnWording, PATH_ITEMS, type PathItem } from '../model/learning-path.ts';
+import { markCourseAssignmentDone } from '../state/course.ts';
 import { markPathItemDone, openPathItem } from '../state/path-progress.ts';
 import './path.css';
 
@@ -14,10 +15,11 @@ export function PathItemEnd({ kind, name }: FinishedWork) {
   const item = PATH_ITEMS.find((each) => each.kind === kind && nameOf(each) === name);
   const next = useUiState((c) => item && findUnfinishedItem(c.lessons, item));
   useEffect(() => item && markPathItemDone(item), [item]);
+  useEffect(() => void (kind === 'Assignment' && markCourseAssignmentDone(name)), [kind, name]);
   if (next === undefined) return null;
   return (
     <Button className="path-next" variant="primary" icon={ArrowRight} onClick={() => void openPathItem(next)}>
-      Next: {next.title}
+      Next: {inOwnWording(next, next.title)}
     </Button>
   );
 }

@@ -8,7 +8,9 @@ import { useUiState } from '../../../ui/state/ui-state.ts';
 import { restartLesson, resumeLesson } from '../../lessons/state/player.ts';
 import { learnManifest } from '../feature.ts';
 import { PATH_ITEMS } from '../model/learning-path.ts';
+import { useCourse } from '../state/course.ts';
 import { continuePath, markPathItemDone } from '../state/path-progress.ts';
+import { CourseSection } from './CourseSection.tsx';
 import { PathDrawer } from './PathDrawer.tsx';
 import { PathItemEnd } from './PathItemEnd.tsx';
 
@@ -55,4 +57,15 @@ it('records a solved assignment and offers the next item, but ignores work that 
   );
   expect(useUiState.getState().lessons).toEqual({ 'assignment:first-leader': { stop: 0, answers: {}, done: true } });
   expect(container.textContent).toBe('Next: Deliver every message yourself');
+});
+
+it('marks a solved assignment of the site’s course as done', async () => {
+  const items = ['First', 'Second'].map(
+    (title) => ({ id: title.toLowerCase(), kind: 'Assignment', title, description: '', text: '' }) as const,
+  );
+  useCourse.setState({ course: { title: 'Distributed systems', notation: '', items } });
+  render(<CourseSection />);
+  render(<PathItemEnd kind="Assignment" name="Second" />);
+  expect((await screen.findByLabelText('Done')).closest('li')!.textContent).toBe('Second');
+  expect(Object.keys(useUiState.getState().lessons)).toEqual(['course:second']);
 });

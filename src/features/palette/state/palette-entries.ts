@@ -6,7 +6,7 @@ import { toSearchableScenario } from '../../../ui/panels/start/find-scenarios.ts
 import { openScenarioPaused } from '../../../ui/state/actions.ts';
 import { getCommand, listMenuSections, resolveAppCommandText, runCommand, TASK_MENUS } from '../../../ui/state/commands.ts';
 import { featureRegistry, type CommandId } from '../../../ui/state/feature-registry.ts';
-import { currentProtocolTexts, useRunState } from '../../../ui/state/run-state.ts';
+import { currentProtocolTexts, findLock, useRunState } from '../../../ui/state/run-state.ts';
 import { PATH_ITEMS } from '../../learn/model/learning-path.ts';
 import { openPathItem } from '../../learn/state/path-progress.ts';
 import { LESSON_TEXTS } from '../../lessons/model/texts.ts';
@@ -46,18 +46,19 @@ export const listPaletteEntries = (): readonly PaletteEntry[] => [
 /** Lists the commands of the task menus first, in menu order. Every drawer has a command. */
 function listCommandEntries(): readonly PaletteEntry[] {
   const texts = currentProtocolTexts();
+  const state = useRunState.getState();
   const inMenus = TASK_MENUS.flatMap((name) => listMenuSections(name).flat());
   return [...new Set([...inMenus, ...featureRegistry.commands.keys()])]
     .map((id) => [id, getCommand(id)] as const)
     .filter(([id, { shortcut }]) => !KEYBOARD_ONLY_COMMANDS.includes(id) && shortcut?.key.endsWith('1-9') !== true)
-    .map(([id, { label, tooltip = '', shortcut, menu, isEnabled }]) => ({
+    .map(([id, { label, tooltip = '', shortcut, menu, needs, isEnabled }]) => ({
       id,
       kind: 'Command',
       title: menu === undefined ? resolveAppCommandText(shortcut?.description ?? label, texts) : label,
       keywords: `${label} ${menu?.name ?? ''}`,
-      description: resolveAppCommandText(tooltip, texts),
+      description: findLock(state, needs) ?? resolveAppCommandText(tooltip, texts),
       command: id,
-      disabled: isEnabled?.(useRunState.getState()) === false,
+      disabled: isEnabled?.(state) === false || findLock(state, needs) !== undefined,
       run: () => runCommand(id),
     }));
 }

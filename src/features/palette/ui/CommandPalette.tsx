@@ -2,7 +2,7 @@
 import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { Search, X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
-import { pluralize } from '../../../base/index.ts';
+import { pluralize, verbatim } from '../../../base/index.ts';
 import { rankMatches } from '../../../core/text-search/rank-matches.ts';
 import { IconButton, KeyHint } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/Panel.tsx';
@@ -116,14 +116,16 @@ function PaletteSearch({ onChoose }: { readonly onChoose: (entry: PaletteEntry) 
 }
 
 function EntrySummary({ entry: { title, description = '', kind, command, disabled } }: { readonly entry: PaletteEntry }): ReactNode {
+  // Lessons and the user guide keep their own wording in every notation.
+  const display = (text: string): string => (kind === 'Lesson' || kind === 'Guide' ? verbatim(text) : text);
   return (
     <>
-      <span className="palette-title">{title}</span>
+      <span className="palette-title">{display(title)}</span>
       <span className="palette-kind">
         {command !== undefined && <KeyHint shortcut={command} />}
         <span>{disabled === true ? 'Unavailable' : kind}</span>
       </span>
-      {description !== '' && description !== title && <span className="palette-description">{description}</span>}
+      {description !== '' && description !== title && <span className="palette-description">{display(description)}</span>}
     </>
   );
 }

@@ -10,20 +10,20 @@ import { Button } from '../../kit/Button.tsx';
 import { Segmented, Select, TextField } from '../../kit/Field.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { sendCommand } from '../../state/actions.ts';
-import { useRunState, type RunState } from '../../state/run-state.ts';
+import { useLock, useRunState, type RunState } from '../../state/run-state.ts';
 import { isConfigOptionAvailable, fieldChoiceLabel, describeFieldChoice } from '../controls/field-values.ts';
 import { engine } from '../../state/engine-client.ts';
 import type { ClientViewModel, Frame } from '../../../core/view/frame.ts';
 import './clients.css';
 
-const OPERATIONS: readonly { readonly value: Operation['op']; readonly label: string; readonly says: string }[] = [
-  { value: 'put', label: 'put', says: 'Sets the key to the value.' },
-  { value: 'get', label: 'get', says: 'Reads the key, using the read mode below.' },
-  { value: 'delete', label: 'delete', says: 'Removes the key.' },
+const OPERATIONS: readonly { readonly value: Operation['op']; readonly label: string; readonly description: string }[] = [
+  { value: 'put', label: 'put', description: 'Sets the key to the value.' },
+  { value: 'get', label: 'get', description: 'Reads the key, using the read mode below.' },
+  { value: 'delete', label: 'delete', description: 'Removes the key.' },
   {
     value: 'cas',
     label: 'compare-and-set',
-    says: 'Sets the key only if it has the expected version. Version 0 means that the key must not exist.',
+    description: 'Sets the key only if it has the expected version. Version 0 means that the key must not exist.',
   },
 ];
 
@@ -41,14 +41,8 @@ export function CommandForm() {
 
 const READ_MODES = CONFIG_FIELDS.readMode.type === 'choice' ? (CONFIG_FIELDS.readMode.choices as readonly ReadMode[]) : [];
 
-interface ReadModeSelectProps {
-  readonly mode: ReadMode;
-  readonly disabled: boolean;
-  readonly onChange: (mode: ReadMode) => void;
-}
-
 /** Read mode selector (rules Q1–Q5). Leases cannot be enabled mid-run, so the help text explains how reads work without leases. */
-function ReadModeSelect({ mode, disabled, onChange }: ReadModeSelectProps) {
+function ReadModeSelect({ mode, onChange }: { readonly mode: ReadMode; readonly onChange: (mode: ReadMode) => void }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
   const leader = useRunState((s) => s.frame?.config.leaseMicros ?? 0) > 0;
   const follower = useRunState((s) => s.frame?.config.followerLeaseMicros ?? 0) > 0;
@@ -56,7 +50,7 @@ function ReadModeSelect({ mode, disabled, onChange }: ReadModeSelectProps) {
     <Select
       label="Read mode"
       value={mode}
-      disabled={disabled}
+      needs="commands"
       options={READ_MODES.filter((m) => isConfigOptionAvailable(m, mode, protocol)).map((m) => ({
         value: m,
         label: fieldChoiceLabel('readMode', m),
@@ -73,7 +67,7 @@ function Form() {
   const [to, setTo] = useState(0);
   const [mode, setMode] = useState<ReadMode>('log');
   const [submitted, setSubmitted] = useState(false);
-  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
+  const lock = useLock('commands');
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
   const leader = useRunState((s) => s.frame?.leader?.node ?? 0);
   const target = to <= nodes ? to : 0;
@@ -87,7 +81,8 @@ function Form() {
   const visibleError = (text: string, error: string): string => (text === '' && !submitted ? '' : error);
   const fieldProps = (name: 'key' | 'value' | 'expect', validate: (text: string) => string) => ({
     value: fields[name],
-    disabled: readOnly,
+    disabled: lock !== undefined,
+    title: lock,
     error: visibleError(fields[name], validate(fields[name])),
     onChange: (e: ChangeEvent<HTMLInputElement>) => change({ [name]: e.target.value }),
   });
@@ -107,8 +102,8 @@ function Form() {
         label="Operation"
         value={fields.op}
         options={OPERATIONS}
-        disabled={readOnly}
-        sentence={OPERATIONS.find((o) => o.value === fields.op)?.says}
+        needs="commands"
+        sentence={OPERATIONS.find((o) => o.value === fields.op)?.description}
         onChange={(op) => {
           setSubmitted(false);
           change({ op });
@@ -119,24 +114,24 @@ function Form() {
         {operationNeedsValue(fields.op) && <TextField label="Value" {...fieldProps('value', validateValue)} />}
         {fields.op === 'cas' && <TextField label="If version" inputMode="numeric" {...fieldProps('expect', validateCasVersion)} />}
       </div>
-      {fields.op === 'get' && <ReadModeSelect mode={mode} disabled={readOnly} onChange={setMode} />}
+      {fields.op === 'get' && <ReadModeSelect mode={mode} onChange={setMode} />}
       <div className="command-send">
         <Select
           bare
           label="Target node"
           value={String(target)}
-          disabled={readOnly}
+          needs="commands"
           options={[
             { value: '0', label: leader === 0 ? 'to any node' : `to the leader, n${leader}` },
             ...Array.from({ length: nodes }, (_, i) => ({ value: String(i + 1), label: `to n${i + 1}` })),
           ]}
           onChange={(v) => setTo(Number(v))}
         />
-        <Button variant="primary" icon={Send} disabled={readOnly || nodes === 0} onClick={send}>
+        <Button variant="primary" icon={Send} needs="commands" disabled={nodes === 0} onClick={send}>
           Send
         </Button>
       </div>
-      {readOnly && <p className="kit-sentence">This run is open in another tab. Send commands from that tab.</p>}
+      {lock !== undefined && <p className="kit-sentence">{lock}</p>}
     </form>
   );
 }

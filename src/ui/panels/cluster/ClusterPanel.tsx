@@ -61,11 +61,7 @@ function ClusterBody({ frame, hidesAnswers }: { readonly frame: Frame; readonly 
     slots: [],
   };
   return (
-    <ContextMenu
-      itemsOf={(target) =>
-        buildClusterContextMenu(findClusterClickTarget(target), latestSimFrame(), useRunState.getState().run?.readOnly === true)
-      }
-    >
+    <ContextMenu itemsOf={(target) => buildClusterContextMenu(findClusterClickTarget(target), latestSimFrame())}>
       <div
         className="cluster-body"
         role="presentation"

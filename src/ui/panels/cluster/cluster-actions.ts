@@ -1,7 +1,7 @@
 // Actions on a node, its disk or a message, for the inspector's buttons and the cluster diagram's context menu. An action that does not
 // apply is omitted, or disabled with a reason.
 import { BatteryWarning, Crown, DatabaseZap, Eraser, FunnelX, HardDriveDownload, Play, Snail, Timer, Vote } from 'lucide-react';
-import type { LucideIcon } from 'lucide-react';
+import type { MenuAction } from '../../kit/Menu.tsx';
 import * as actions from '../../state/actions.ts';
 import { canStartElection } from '../../../core/view/node-card.ts';
 import { type MessageViewModel, type Frame, type NodeViewModel } from '../../../core/view/frame.ts';
@@ -12,23 +12,22 @@ import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { formatStandingLoss, type StandingLoss } from '../../../core/sim/standing-loss.ts';
 
-export interface ClusterAction {
-  readonly label: string;
-  readonly icon: LucideIcon | undefined;
-  /** One sentence that says what the action does, or why it is disabled. */
-  readonly description: string;
-  readonly run: () => void | Promise<unknown>;
-  readonly look?: 'primary' | 'danger' | undefined;
-  readonly keys?: CommandId;
-  readonly disabled?: boolean;
+export function clusterActionForCommand(command: CommandId, target?: number, look?: MenuAction['look']): MenuAction {
+  const { label, icon, tooltip = label, needs, run } = getCommand(command);
+  return {
+    label,
+    icon,
+    sentence: resolveAppCommandText(tooltip, currentProtocolTexts()),
+    keys: command,
+    look,
+    needs,
+    run: () => run(target),
+  };
 }
 
-export function clusterActionForCommand(command: CommandId, target?: number, look?: ClusterAction['look']): ClusterAction {
-  const { label, icon, tooltip = label, run } = getCommand(command);
-  return { label, icon, description: resolveAppCommandText(tooltip, currentProtocolTexts()), keys: command, look, run: () => run(target) };
-}
+export const disableAction = (action: MenuAction, reason: string): MenuAction => ({ ...action, disabled: true, sentence: reason });
 
-export const disableAction = (action: ClusterAction, reason: string): ClusterAction => ({ ...action, disabled: true, description: reason });
+const RESUME_TEXTS = { label: 'Resume', icon: Play, sentence: 'The node continues and handles its queued events in order.' };
 
 const STALL_MICROS = 100_000;
 
@@ -39,7 +38,7 @@ const STATUS_LABELS: Readonly<Record<NodeViewModel['status'], string>> = {
   damaged: 'stopped by a disk fault',
 };
 
-export function getNodeActions(node: NodeViewModel, frame: Frame): readonly ClusterAction[] {
+export function getNodeActions(node: NodeViewModel, frame: Frame): readonly MenuAction[] {
   const { id, status } = node;
   const up = status === 'up';
   const sleep = clusterActionForCommand('sleep', id);
@@ -47,7 +46,7 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): readonly Clus
     status === 'crashed' ? clusterActionForCommand('restart', id, 'primary') : clusterActionForCommand('crash', id, 'danger'),
     ...(up ? [clusterActionForCommand('crashWrite', id, 'danger')] : []),
     ...(status === 'damaged' && node.disk.full === true ? [fillOrFreeDisk(node)] : []),
-    status === 'paused' ? resume(id) : up ? sleep : disableAction(sleep, `n${id} is ${STATUS_LABELS[status]}.`),
+    status === 'paused' ? { ...sleep, ...RESUME_TEXTS } : up ? sleep : disableAction(sleep, `n${id} is ${STATUS_LABELS[status]}.`),
     clusterActionForCommand('isolate', id),
     ...(hasNetworkFault(frame) ? [clusterActionForCommand('heal')] : []),
     election(node),
@@ -59,42 +58,46 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): readonly Clus
 const canTakeOver = (node: NodeViewModel, { leader }: Frame): boolean =>
   leader !== null && leader.node !== node.id && node.status === 'up' && canStartElection(node);
 
-const transfer = (to: number): ClusterAction => ({
+const transfer = (to: number): MenuAction => ({
   label: 'Make it the leader',
   icon: Crown,
-  description: 'The current leader transfers leadership to this node.',
+  sentence: 'The current leader transfers leadership to this node.',
+  needs: 'elections',
   run: () => actions.sendSimInput({ kind: 'transfer', to }),
 });
 
-const election = (node: NodeViewModel): ClusterAction =>
+const election = (node: NodeViewModel): MenuAction =>
   disableUnlessElectable(node, {
     label: 'Start an election',
     icon: Vote,
-    description: 'Forces an election, without a pre-vote.',
+    sentence: 'Forces an election, without a pre-vote.',
+    needs: 'elections',
     run: () => actions.requestElection(node.id),
   });
 
-const electionTimer = (node: NodeViewModel): ClusterAction =>
+const electionTimer = (node: NodeViewModel): MenuAction =>
   disableUnlessElectable(node, {
     label: 'Fire its election timer',
     icon: Timer,
-    description: 'The node times out now, with a pre-vote if that is on.',
+    sentence: 'The node times out now, with a pre-vote if that is on.',
+    needs: 'elections',
     run: () => actions.sendSimInput({ kind: 'election-timer', node: node.id }),
   });
 
-function disableUnlessElectable(node: NodeViewModel, action: ClusterAction): ClusterAction {
+function disableUnlessElectable(node: NodeViewModel, action: MenuAction): MenuAction {
   const { id, status, role } = node;
   if (status !== 'up') return disableAction(action, `n${id} is ${STATUS_LABELS[status]}.`);
   if (role === 'leader') return disableAction(action, `n${id} is already the leader.`);
   return canStartElection(node) ? action : disableAction(action, `n${id} is ${node.witness === true ? 'a witness' : 'not a member'}.`);
 }
 
-export const getDiskActions = (node: NodeViewModel): readonly ClusterAction[] => [
+export const getDiskActions = (node: NodeViewModel): readonly MenuAction[] => [
   {
     label: 'Stall fsync by 100 ms',
     icon: Snail,
     disabled: node.status === 'crashed',
-    description: 'The current or next fsync takes 100 ms longer.',
+    sentence: 'The current or next fsync takes 100 ms longer.',
+    needs: 'disks',
     run: () => actions.sendSimInput({ kind: 'stall', node: node.id, micros: STALL_MICROS }),
   },
   fillOrFreeDisk(node),
@@ -102,7 +105,7 @@ export const getDiskActions = (node: NodeViewModel): readonly ClusterAction[] =>
   loseDisk(node),
 ];
 
-export const getMessageActions = ({ id, type, from, to, waits }: MessageViewModel, frame: Frame): readonly ClusterAction[] => [
+export const getMessageActions = ({ id, type, from, to, waits }: MessageViewModel, frame: Frame): readonly MenuAction[] => [
   clusterActionForCommand('deliver', id),
   ...(waits !== undefined ? [] : [clusterActionForCommand('hold', id)]),
   clusterActionForCommand('drop', id, 'danger'),
@@ -111,55 +114,52 @@ export const getMessageActions = ({ id, type, from, to, waits }: MessageViewMode
   clusterActionForCommand('duplicate', id),
 ];
 
-const dropEvery = (loss: StandingLoss): ClusterAction => ({
+const dropEvery = (loss: StandingLoss): MenuAction => ({
   label: `Drop every ${loss.type} on this link`,
   icon: FunnelX,
-  description: `Drops every ${formatStandingLoss(loss)} until you heal the links.`,
+  sentence: `Drops every ${formatStandingLoss(loss)} until you heal the links.`,
+  needs: 'messages',
   run: () => actions.sendSimInput({ kind: 'drop-every', ...loss }),
 });
 
-const resume = (id: number): ClusterAction => ({
-  label: 'Resume',
-  icon: Play,
-  keys: 'sleep',
-  description: 'The node continues and handles its queued events in order.',
-  run: () => actions.resumeNode(id),
-});
-
-export const fillOrFreeDisk = ({ id, disk }: NodeViewModel): ClusterAction =>
+export const fillOrFreeDisk = ({ id, disk }: NodeViewModel): MenuAction =>
   disk.full === true
     ? {
         label: 'Free disk space',
         icon: Eraser,
         look: 'primary',
-        description: 'Writes succeed again. If the node had stopped, it recovers from its disk.',
+        sentence: 'Writes succeed again. If the node had stopped, it recovers from its disk.',
+        needs: 'disks',
         run: () => actions.sendSimInput({ kind: 'free-disk', node: id }),
       }
     : {
         label: 'Fill disk',
         icon: HardDriveDownload,
-        description: 'The node’s next write fails, and the node stops.',
+        sentence: 'The node’s next write fails, and the node stops.',
+        needs: 'disks',
         run: () => actions.sendSimInput({ kind: 'fill-disk', node: id }),
       };
 
-export function failBattery({ id, disk }: NodeViewModel): ClusterAction {
-  const action: ClusterAction = {
+export function failBattery({ id, disk }: NodeViewModel): MenuAction {
+  const action: MenuAction = {
     label: 'Fail battery',
     icon: BatteryWarning,
     look: 'danger',
-    description: 'The next crash loses the records that are only in the write cache, even if fsync reported success.',
+    sentence: 'The next crash loses the records that are only in the write cache, even if fsync reported success.',
+    needs: 'disks',
     run: () => actions.sendSimInput({ kind: 'battery-failure', node: id }),
   };
   if (disk.battery === undefined) return disableAction(action, 'The battery-backed cache is turned off.');
-  return disk.battery === 'works' ? action : disableAction(action, `The battery has failed. ${action.description}`);
+  return disk.battery === 'works' ? action : disableAction(action, `The battery has failed. ${action.sentence}`);
 }
 
-export function loseDisk(node: NodeViewModel): ClusterAction {
-  const action: ClusterAction = {
+export function loseDisk(node: NodeViewModel): MenuAction {
+  const action: MenuAction = {
     label: 'Lose disk',
     icon: DatabaseZap,
     look: 'danger',
-    description: `Erases every record. The node must not vote again (rule ${protocolUiTextsOf(node).rules.lostDisk}), but can rejoin under a new identity.`,
+    sentence: `Erases every record. The node must not vote again (rule ${protocolUiTextsOf(node).rules.lostDisk}), but can rejoin under a new identity.`,
+    needs: 'disks',
     run: () => actions.sendSimInput({ kind: 'lose-disk', node: node.id }),
   };
   return node.status === 'crashed' ? action : disableAction(action, 'Crash the node first to erase its disk.');

@@ -6,7 +6,6 @@ import { hasNetworkFault, describeInFlightMessage, describeNodeStatus } from '..
 import type { MenuItem } from '../../kit/Menu.tsx';
 import { openDiskDialog } from '../../state/ui-state.ts';
 import { getDiskActions, getMessageActions, clusterActionForCommand, disableAction, getNodeActions } from './cluster-actions.ts';
-import type { ClusterAction } from './cluster-actions.ts';
 
 export type ClusterClickTarget =
   | { readonly kind: 'node'; readonly node: number }
@@ -30,20 +29,8 @@ export function findClusterClickTarget(element: EventTarget | null): ClusterClic
   return client === undefined ? null : { kind: 'client', client: Number(client) };
 }
 
-/** The only item that does not change the run. */
-const SHOW_DISK = 'Show the stored rows';
-
-export function buildClusterContextMenu(target: ClusterClickTarget, frame: Frame | null, readOnly: boolean): readonly MenuItem[] {
+export function buildClusterContextMenu(target: ClusterClickTarget, frame: Frame | null): readonly MenuItem[] {
   if (frame === null) return [];
-  const items = itemsFor(target, frame);
-  if (!readOnly) return items;
-  return [
-    ...items.map((i) => (typeof i === 'object' && 'run' in i && i.label !== SHOW_DISK ? { ...i, disabled: true } : i)),
-    { heading: 'This run is read-only because it is open in another tab.' },
-  ];
-}
-
-function itemsFor(target: ClusterClickTarget, frame: Frame): readonly MenuItem[] {
   if (target?.kind === 'node') {
     const node = frame.nodes.find((n) => n.id === target.node);
     if (node !== undefined) return nodeItems(node, frame);
@@ -58,25 +45,22 @@ const clusterItems = (frame: Frame): readonly MenuItem[] => [
   { heading: 'Cluster' },
   crashLeaderItem(frame),
   healItem(frame),
-  {
-    label: 'Add a node',
-    sentence: 'The node starts with an empty disk, as a learner.',
-    icon: Plus,
-    run: () => void addNode(),
-  },
+  { label: 'Add a node', sentence: 'The node starts with an empty disk, as a learner.', icon: Plus, needs: 'membership', run: addNode },
 ];
 
 // Menu items for a network link, with cutting both directions first. Cutting one direction can make a live leader seem down.
 function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
+  const needs = 'partitions';
   const cut = (from: number, to: number): boolean => frame.cuts.some(([x, y]) => x === from && y === to);
   const oneWay = (from: number, to: number): MenuItem =>
     cut(from, to)
-      ? { label: `Heal n${from} to n${to}`, icon: Waypoints, run: () => void sendSimInput({ kind: 'mend', from, to }) }
+      ? { label: `Heal n${from} to n${to}`, icon: Waypoints, needs, run: () => sendSimInput({ kind: 'mend', from, to }) }
       : {
           label: `Cut n${from} to n${to} ${cut(to, from) ? 'too' : 'only'}`,
           sentence: `Messages from n${from} to n${to} are dropped.`,
           icon: Unlink,
-          run: () => void sendSimInput({ kind: 'cut', from, to }),
+          needs,
+          run: () => sendSimInput({ kind: 'cut', from, to }),
         };
   const fullyCut = cut(a, b) && cut(b, a);
   const both = (kind: 'cut' | 'mend'): Promise<void> =>
@@ -87,8 +71,8 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
   return [
     { heading: `Link between n${a} and n${b}` },
     fullyCut
-      ? { label: 'Heal the link', icon: Waypoints, run: () => void both('mend') }
-      : { label: 'Cut both directions', icon: Unlink, danger: true, run: () => void both('cut') },
+      ? { label: 'Heal the link', icon: Waypoints, needs, run: () => both('mend') }
+      : { label: 'Cut both directions', icon: Unlink, look: 'danger', needs, run: () => both('cut') },
     oneWay(a, b),
     oneWay(b, a),
     'line',
@@ -96,38 +80,26 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
   ];
 }
 
-const toMenuItem = ({ label, description, icon, keys, look, disabled, run }: ClusterAction): MenuItem => ({
-  label,
-  sentence: description,
-  icon,
-  keys,
-  danger: look === 'danger',
-  disabled: disabled === true,
-  run: () => void run(),
-});
-
 const nodeItems = (node: NodeViewModel, frame: Frame): readonly MenuItem[] => [
   { heading: `n${node.id}, ${describeNodeStatus(node)}` },
-  ...getNodeActions(node, frame).map(toMenuItem),
+  ...getNodeActions(node, frame),
   { heading: 'Disk' },
-  { label: SHOW_DISK, sentence: 'Lists the rows that this disk stores.', icon: HardDrive, run: () => openDiskDialog(node.id) },
-  ...getDiskActions(node).map(toMenuItem),
+  { label: 'Show the stored rows', sentence: 'Lists the rows that this disk stores.', icon: HardDrive, run: () => openDiskDialog(node.id) },
+  ...getDiskActions(node),
 ];
 
 function crashLeaderItem({ leader }: Frame): MenuItem {
   const action = clusterActionForCommand('crashLeader');
-  return toMenuItem(
-    leader === null
-      ? disableAction(action, 'There is no leader.')
-      : { ...action, label: `${action.label}, n${leader.node}`, look: 'danger' },
-  );
+  return leader === null
+    ? disableAction(action, 'There is no leader.')
+    : { ...action, label: `${action.label}, n${leader.node}`, look: 'danger' };
 }
 
 const healItem = (frame: Frame): MenuItem =>
-  toMenuItem(hasNetworkFault(frame) ? clusterActionForCommand('heal') : disableAction(clusterActionForCommand('heal'), 'No link is cut.'));
+  hasNetworkFault(frame) ? clusterActionForCommand('heal') : disableAction(clusterActionForCommand('heal'), 'No link is cut.');
 
 function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);
   if (f === undefined) return [{ heading: 'This message is no longer in flight.' }];
-  return [{ heading: describeInFlightMessage(f) }, ...getMessageActions(f, frame).map(toMenuItem)];
+  return [{ heading: describeInFlightMessage(f) }, ...getMessageActions(f, frame)];
 }

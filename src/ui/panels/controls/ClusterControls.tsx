@@ -18,7 +18,7 @@ import { DraftConfigField, FieldSections, LiveFields, REQUIRES_NEW_RUN_HINT, APP
 import { MembershipControls } from './MembershipControls.tsx';
 import { formatAddress } from '../../../base/index.ts';
 import type { NodeViewModel } from '../../../core/view/frame.ts';
-import { getCommand, isRunEditable, runCommand } from '../../state/commands.ts';
+import { getCommand, runCommand } from '../../state/commands.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import './node-faults.css';
 import { openNewCluster } from '../../state/actions.ts';
@@ -28,7 +28,6 @@ import { ErrorMessage } from '../../kit/Status.tsx';
 /** Switches that disable safety rules, to show their purpose. They apply only to a new simulation, which is labeled as broken. */
 function RuleSwitches() {
   const config = useRunState((s) => s.frame?.config);
-  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
   const draft = useConfigDraft();
   const [searched, setSearched] = useState<string | null>(null);
   if (config === undefined) return null;
@@ -68,7 +67,7 @@ function RuleSwitches() {
                   : undefined
                 : 'needs a new run'
             }
-            disabled={readOnly}
+            needs="editing"
             onChange={(on) => worldDraft.setDraftRuleSwitch(name, on, running)}
           />
         ))}
@@ -110,17 +109,16 @@ export function RuleControls() {
 /** Crashes, restarts, isolates or pauses any node, or cuts the power to all nodes. */
 function NodeFaults() {
   const frame = useRunState((s) => s.frame);
-  const editable = useRunState(isRunEditable);
   if (frame === null) return null;
   return (
     <Section title="Node faults" setting="node-faults" note={APPLIES_IMMEDIATELY_HINT}>
       <ul className="kit-stack">
         {frame.nodes.map((node) => (
-          <NodeRow key={node.id} node={node} isLeader={frame.leader?.node === node.id} editable={editable} />
+          <NodeRow key={node.id} node={node} isLeader={frame.leader?.node === node.id} />
         ))}
       </ul>
       <div className="kit-actions">
-        <CommandButton command="heal" size="sm" disabled={!editable} />
+        <CommandButton command="heal" size="sm" />
         <CommandButton command="powerFailure" size="sm" variant="danger" />
       </div>
       <p className="kit-sentence">
@@ -131,11 +129,17 @@ function NodeFaults() {
   );
 }
 
-function NodeRow({ node, isLeader, editable }: { readonly node: NodeViewModel; readonly isLeader: boolean; readonly editable: boolean }) {
+function NodeRow({ node, isLeader }: { readonly node: NodeViewModel; readonly isLeader: boolean }) {
   const name = formatAddress(node.id);
   const isRunning = node.status === 'up' || node.status === 'paused';
   const renderButton = (command: CommandId, enabled = true, label = getCommand(command).label) => (
-    <Button size="sm" aria-label={`${label} ${name}`} disabled={!editable || !enabled} onClick={() => runCommand(command, node.id)}>
+    <Button
+      size="sm"
+      aria-label={`${label} ${name}`}
+      needs={getCommand(command).needs}
+      disabled={!enabled}
+      onClick={() => runCommand(command, node.id)}
+    >
       {label}
     </Button>
   );

@@ -21,7 +21,6 @@ const SYNC_POLICY_FIELDS: readonly ConfigFieldName[] = ['syncPolicy', 'groupSize
 
 export function DiskControls() {
   const config = useRunState((s) => s.frame?.config) ?? DEFAULT_CONFIG;
-  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
   const nodes = useRunState((s) => s.frame?.nodes.length) ?? config.nodes;
   const [device, choose] = useDevice(config);
   const others = unsectionedFields('disks', true).filter((n) => !LATENCY_FIELDS.includes(n) && !SYNC_POLICY_FIELDS.includes(n));
@@ -32,13 +31,13 @@ export function DiskControls() {
           <Segmented
             label="Device"
             value={device}
-            disabled={readOnly}
+            needs={DISK_PRESET_FIELDS}
             options={DISK_PRESETS.map((d) => ({ value: d.value, label: <DeviceName device={d} /> }))}
             onChange={choose}
           />
         </div>
         <LiveConfigField name="syncMicros" />
-        <PerNodeLatency config={config} nodes={nodes} disabled={readOnly} />
+        <PerNodeLatency config={config} nodes={nodes} />
         {others.map((name) => (
           <LiveConfigField key={name} name={name} />
         ))}
@@ -82,13 +81,7 @@ function DeviceName({ device: { label, settings } }: { readonly device: DiskPres
   );
 }
 
-interface PerNodeLatencyProps {
-  readonly config: WorldConfig;
-  readonly nodes: number;
-  readonly disabled: boolean;
-}
-
-function PerNodeLatency({ config, nodes, disabled }: PerNodeLatencyProps) {
+function PerNodeLatency({ config, nodes }: { readonly config: WorldConfig; readonly nodes: number }) {
   const syncs = nodeSyncLatencies(config, nodes);
   const differs = syncs.some((s) => s.own);
   const [expanded, setExpanded] = useState(false);
@@ -99,7 +92,7 @@ function PerNodeLatency({ config, nodes, disabled }: PerNodeLatencyProps) {
         bare
         label="Set fsync latency for"
         value={perNode ? 'each' : 'all'}
-        disabled={disabled}
+        needs="syncMicros"
         options={{ all: 'All nodes', each: 'Each node' }}
         onChange={(value) => {
           setExpanded(value === 'each');
@@ -110,7 +103,7 @@ function PerNodeLatency({ config, nodes, disabled }: PerNodeLatencyProps) {
       {perNode && (
         <div className="kit-stack controls-nodes">
           {syncs.map((s) => (
-            <NodeSync key={s.node} {...s} common={config.syncMicros} disabled={disabled} />
+            <NodeSync key={s.node} {...s} common={config.syncMicros} />
           ))}
         </div>
       )}
@@ -123,11 +116,10 @@ interface NodeSyncProps {
   readonly micros: number;
   readonly own: boolean;
   readonly common: number;
-  readonly disabled: boolean;
 }
 
 /** Per-node latency slider. Setting it to the shared value removes the override. */
-function NodeSync({ node, micros, own, common, disabled }: NodeSyncProps) {
+function NodeSync({ node, micros, own, common }: NodeSyncProps) {
   const [shown, send] = useOptimisticValue(micros);
   return (
     <Slider
@@ -137,7 +129,7 @@ function NodeSync({ node, micros, own, common, disabled }: NodeSyncProps) {
       value={shown}
       note={own ? undefined : 'cluster default'}
       defaultValue={common}
-      disabled={disabled}
+      needs="syncMicros"
       format={(v) => formatFieldNumber('syncMicros', v)}
       onCommit={(v) => send(v, () => setNodeSyncLatency(node, v === common ? null : v))}
     />

@@ -5,8 +5,8 @@ import { sendSimInput } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { clusterActionForCommand, disableAction, failBattery, fillOrFreeDisk, loseDisk } from '../cluster/cluster-actions.ts';
-import type { ClusterAction } from '../cluster/cluster-actions.ts';
-import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
+import type { MenuAction } from '../../kit/Menu.tsx';
+import type { NodeViewModel } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Segmented, Select } from '../../kit/Field.tsx';
 import { Section } from '../../kit/Panel.tsx';
@@ -14,12 +14,12 @@ import { APPLIES_IMMEDIATELY_HINT } from './FieldSections.tsx';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { useLatestReply } from '../../state/use-reply.ts';
 
-export function listDiskFaults(node: NodeViewModel): readonly ClusterAction[] {
+export function listDiskFaults(node: NodeViewModel): readonly MenuAction[] {
   const { id, status, disk } = node;
   const unsynced = disk.written - disk.synced || 'none';
   const crash = {
     ...clusterActionForCommand('crash', id, 'danger'),
-    description: `The node loses its memory and some or all of its unsynced records (currently ${unsynced}).`,
+    sentence: `The node loses its memory and some or all of its unsynced records (currently ${unsynced}).`,
   };
   const crashAtWrite = { ...clusterActionForCommand('crashWrite', id, 'danger'), label: 'Crash at a write' };
   return [
@@ -41,12 +41,8 @@ export function formatRecordLabel({ lsn, text }: { readonly lsn: number; readonl
 
 export function DiskFaults() {
   const frame = useRunState((s) => s.frame);
-  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
-  return frame === null ? null : <NodeDiskFaults frame={frame} disabled={readOnly} />;
-}
-
-function NodeDiskFaults({ frame, disabled }: { readonly frame: Frame; readonly disabled: boolean }) {
   const [selected, setSelected] = useState<NodeId>(1);
+  if (frame === null) return null;
   const node = frame.nodes.find((n) => n.id === selected) ?? frame.nodes[0]!;
   return (
     <Section title="Disk faults" setting="disk-faults" note={APPLIES_IMMEDIATELY_HINT}>
@@ -58,34 +54,30 @@ function NodeDiskFaults({ frame, disabled }: { readonly frame: Frame; readonly d
         onChange={(v) => setSelected(Number(v))}
       />
       <ul className="kit-stack-loose controls-faults" aria-label={`Disk faults for ${formatAddress(node.id)}`}>
-        <StallControl node={node} disabled={disabled} />
+        <StallControl node={node} />
         {listDiskFaults(node).map((fault) => (
           <li key={fault.label}>
-            <p>{fault.description}</p>
+            <p>{fault.sentence}</p>
             <Button
               size="sm"
               variant={fault.look ?? 'plain'}
-              disabled={disabled || fault.disabled === true}
+              needs={fault.needs}
+              disabled={fault.disabled}
               onClick={() => void fault.run()}
             >
               {fault.label}
             </Button>
           </li>
         ))}
-        <DamageControl key={node.id} node={node} disabled={disabled} />
+        <DamageControl key={node.id} node={node} />
       </ul>
     </Section>
   );
 }
 
-interface NodeProps {
-  readonly node: NodeViewModel;
-  readonly disabled: boolean;
-}
-
 const STALL_OPTIONS_MICROS = [100_000, 500_000, 2_000_000];
 
-function StallControl({ node, disabled }: NodeProps) {
+function StallControl({ node }: { readonly node: NodeViewModel }) {
   const [micros, setMicros] = useState(STALL_OPTIONS_MICROS[1]!);
   const stall = (): void => void sendSimInput({ kind: 'stall', node: node.id, micros });
   return (
@@ -97,10 +89,10 @@ function StallControl({ node, disabled }: NodeProps) {
           label="Stall duration"
           value={String(micros)}
           options={STALL_OPTIONS_MICROS.map((m) => ({ value: String(m), label: formatDuration(m) }))}
-          disabled={disabled}
+          needs="disks"
           onChange={(v) => setMicros(Number(v))}
         />
-        <Button size="sm" disabled={disabled || node.status === 'crashed'} onClick={stall}>
+        <Button size="sm" needs="disks" disabled={node.status === 'crashed'} onClick={stall}>
           Stall fsync
         </Button>
       </div>
@@ -112,7 +104,7 @@ function StallControl({ node, disabled }: NodeProps) {
 const MAX_RECORD_OPTIONS = 24;
 
 /** Rule D7: corrupts a record of a crashed node only, because a running node would not read the record again. */
-function DamageControl({ node, disabled }: NodeProps) {
+function DamageControl({ node }: { readonly node: NodeViewModel }) {
   const down = node.status === 'crashed';
   const rows = useNewestRows(node, down);
   const [selected, setSelected] = useState<number | null>(null);
@@ -131,14 +123,15 @@ function DamageControl({ node, disabled }: NodeProps) {
             label="Record to corrupt"
             value={String(row.lsn)}
             options={rows.map((r) => ({ value: String(r.lsn), label: formatRecordLabel(r) }))}
-            disabled={disabled}
+            needs="disks"
             onChange={(v) => setSelected(Number(v))}
           />
         )}
         <Button
           size="sm"
           variant="danger"
-          disabled={disabled || !down || row === undefined}
+          needs="disks"
+          disabled={!down || row === undefined}
           onClick={() => row !== undefined && void sendSimInput({ kind: 'damage', node: node.id, lsn: row.lsn })}
         >
           Corrupt record

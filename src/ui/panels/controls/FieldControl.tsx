@@ -3,9 +3,9 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { Dices, RotateCcw } from 'lucide-react';
 import { CONFIG_FIELDS, DEFAULT_CONFIG, validateConfigField, type ConfigFieldName } from '../../../core/sim/index.ts';
 import { setConfigField } from '../../state/actions.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useLock, useRunState, type Permissions } from '../../state/run-state.ts';
 import { IconButton } from '../../kit/Button.tsx';
-import { NumberField, Segmented, Select, TextField, ToggleSwitch } from '../../kit/Field.tsx';
+import { NumberField, Segmented, Select, TextField, ToggleSwitch, type NumberFieldProps } from '../../kit/Field.tsx';
 import { Slider } from '../../kit/Slider.tsx';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import {
@@ -29,6 +29,7 @@ interface FieldControlProps {
   /** A sentence that precedes the description. */
   readonly warning?: string | undefined;
   readonly disabled?: boolean;
+  readonly needs?: Permissions;
   /** Protocol of the simulation being configured; defaults to the running one. Fields that the protocol ignores are hidden. */
   readonly protocol?: ProtocolName | undefined;
   readonly onCommit: (value: FieldValue) => void;
@@ -39,9 +40,10 @@ const MAX_SHORT_LABEL_LENGTH = 5;
 
 /** `data-setting` lets the command palette find the control. */
 export function FieldControl(props: FieldControlProps) {
+  const lock = useLock(props.needs);
   return (
-    <div className="controls-setting" data-setting={props.name}>
-      <FieldInput {...props} />
+    <div className="controls-setting" data-setting={props.name} title={lock}>
+      <FieldInput {...props} disabled={props.disabled === true || lock !== undefined} />
     </div>
   );
 }
@@ -76,7 +78,7 @@ function FieldInput({ name, value, note, warning, disabled = false, protocol: pr
     return <Segmented {...shared} value={String(value)} options={options} onChange={onCommit} />;
   }
   if (spec.type === 'text') return <TextSetting key={String(value)} name={name} value={value} disabled={disabled} onCommit={onCommit} />;
-  if (name === 'seed') return <SeedField {...shared} value={Number(value)} max={spec.max} onCommit={onCommit} />;
+  if (name === 'seed') return <SeedField {...shared} value={Number(value)} min={0} max={spec.max} onCommit={onCommit} />;
   return (
     <Slider
       {...shared}
@@ -113,34 +115,17 @@ function TextSetting({ name, value, disabled, onCommit }: FieldControlProps) {
   );
 }
 
-interface SeedFieldProps {
-  readonly label: string;
-  readonly sentence: string;
-  readonly note: string | undefined;
-  readonly disabled: boolean;
-  readonly value: number;
-  readonly max: number;
-  readonly onCommit: (value: number) => void;
-}
-
 /** Seeds use a number field instead of a slider, because they are copied and compared exactly. */
-function SeedField({ value, max, onCommit, disabled, ...rest }: SeedFieldProps) {
+function SeedField({ value, onCommit, disabled = false, ...rest }: NumberFieldProps) {
   const initial = DEFAULT_CONFIG.seed;
   return (
     <div className="controls-seed">
-      <NumberField {...rest} value={value} min={0} max={max} disabled={disabled} onCommit={onCommit} />
-      <IconButton
-        icon={Dices}
-        label="Random seed"
-        size="md"
-        disabled={disabled}
-        onClick={() => onCommit(Math.floor(Math.random() * 100_000))}
-      />
+      <NumberField {...rest} value={value} disabled={disabled} onCommit={onCommit} />
+      <IconButton icon={Dices} label="Random seed" disabled={disabled} onClick={() => onCommit(Math.floor(Math.random() * 100_000))} />
       <IconButton
         icon={RotateCcw}
         label={`Reset Seed to ${initial}`}
         variant="quiet"
-        size="md"
         disabled={disabled || value === initial}
         onClick={() => onCommit(initial)}
       />
@@ -191,7 +176,6 @@ function findLiveWarning({ config, nodes, initialWindow = config.window }: Frame
 /** A field that sends its change to the running simulation when the control is released. Hidden if the engine lacks the setting. */
 export function LiveConfigField({ name }: { readonly name: ConfigFieldName }) {
   const value = useRunState((s) => s.frame?.config[name]);
-  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
   const isKnown = useRunState((s) => s.frame?.unknownSettings?.includes(name) !== true);
   const [shown, send] = useOptimisticValue(value ?? DEFAULT_CONFIG[name]);
   const warning = useRunState((s) => (s.frame === null ? undefined : findLiveWarning(s.frame, name)));
@@ -201,7 +185,8 @@ export function LiveConfigField({ name }: { readonly name: ConfigFieldName }) {
       name={name}
       value={shown}
       warning={warning}
-      disabled={readOnly || value === undefined}
+      needs={name}
+      disabled={value === undefined}
       onCommit={(v) => send(v as typeof shown, () => setConfigField(name, v))}
     />
   );

@@ -58,7 +58,6 @@ export function summarizeChangedFields(config: WorldConfig, fields: readonly Con
 /** A config field whose changes take effect only when a new simulation starts. */
 export function DraftConfigField({ name }: { readonly name: ConfigFieldName }) {
   const running = useRunState((s) => s.frame?.config[name]) ?? DEFAULT_CONFIG[name];
-  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
   const drafted = useConfigDraft((d) => d.fields[name]);
   const protocol = useConfigDraft((d) => d.fields.protocol) as ProtocolName | undefined;
   const value = drafted ?? running;
@@ -67,7 +66,7 @@ export function DraftConfigField({ name }: { readonly name: ConfigFieldName }) {
       name={name}
       value={value}
       protocol={protocol}
-      disabled={readOnly}
+      needs="editing"
       note={value === running ? undefined : 'needs a new run'}
       onCommit={(v) => setDraftField(name, v)}
     />

@@ -12,7 +12,7 @@ import { Segmented } from '../../kit/Field.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { addNode, replaceDamagedNode, sendSimInput } from '../../state/actions.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useLock, useRunState } from '../../state/run-state.ts';
 import { APPLIES_IMMEDIATELY_HINT } from './FieldSections.tsx';
 
 /** The cluster size is limited because votes are counted in a bit mask (core/sim/apply-input.ts). */
@@ -34,11 +34,11 @@ const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: str
 /** The form is keyed by the member list, so the selection resets when the membership changes. */
 export function MembershipControls() {
   const frame = useRunState((s) => s.frame);
-  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
-  return frame === null ? null : <MembershipForm key={currentMembers(frame).join()} frame={frame} disabled={readOnly} />;
+  return frame === null ? null : <MembershipForm key={currentMembers(frame).join()} frame={frame} />;
 }
 
-function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly disabled: boolean }) {
+function MembershipForm({ frame }: { readonly frame: Frame }) {
+  const lock = useLock('membership');
   const [edited, setEdited] = useState<readonly NodeId[] | null>(null);
   const [policy, setPolicy] = useState<MembershipPolicy>('alpha-window');
   const current = currentMembers(frame);
@@ -52,11 +52,11 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
       <ul className="controls-members" aria-label="Members of the new configuration">
         {frame.nodes.map((n) => (
           <li key={n.id} data-node={n.id}>
-            <label>
+            <label title={lock}>
               <input
                 type="checkbox"
                 checked={selected.includes(n.id)}
-                disabled={disabled}
+                disabled={lock !== undefined}
                 onChange={(e) => toggle(n.id, e.currentTarget.checked)}
               />
               <b>{formatAddress(n.id)}</b>
@@ -65,7 +65,7 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
           </li>
         ))}
       </ul>
-      <LostMembers frame={frame} policy={policy} disabled={disabled} />
+      <LostMembers frame={frame} policy={policy} />
       {protocolHelpOf(frame.config).membershipChanges !== null ? (
         <p className="kit-sentence">{protocolHelpOf(frame.config).membershipChanges}</p>
       ) : (
@@ -73,7 +73,7 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
           label="Reconfiguration method"
           value={policy}
           options={POLICIES}
-          disabled={disabled}
+          needs="membership"
           sentence={POLICIES.find((p) => p.value === policy)!.description}
           onChange={setPolicy}
         />
@@ -82,7 +82,8 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
         <Button
           size="sm"
           icon={CirclePlus}
-          disabled={disabled || frame.nodes.length >= MAX_NODES}
+          needs="membership"
+          disabled={frame.nodes.length >= MAX_NODES}
           tooltip="Adds a learner with an empty disk. To make it a member, select it and press Change members."
           onClick={() => void addNode()}
         >
@@ -92,13 +93,14 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
           size="sm"
           variant="primary"
           icon={UserCheck}
-          disabled={disabled || error !== ''}
+          needs="membership"
+          disabled={error !== ''}
           onClick={() => void sendSimInput({ kind: 'reconfigure', members: selected, policy })}
         >
           Change members
         </Button>
         {change !== '' && (
-          <Button size="sm" variant="quiet" disabled={disabled} onClick={() => void sendSimInput({ kind: 'cancel-reconfigure' })}>
+          <Button size="sm" variant="quiet" needs="membership" onClick={() => void sendSimInput({ kind: 'cancel-reconfigure' })}>
             Cancel the change
           </Button>
         )}
@@ -115,16 +117,10 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
   );
 }
 
-interface LostMembersProps {
-  readonly frame: Frame;
-  readonly policy: MembershipPolicy;
-  readonly disabled: boolean;
-}
-
 /**
  * Rule D8: offers to replace members that lost their disks. Without its promises and votes, a node must not vote under its old identity.
  */
-function LostMembers({ frame, policy, disabled }: LostMembersProps) {
+function LostMembers({ frame, policy }: { readonly frame: Frame; readonly policy: MembershipPolicy }) {
   const t = protocolUiTextsOf(frame.config);
   const changing = describePendingMemberChange(frame) !== '';
   const stuck = frame.leader === null || changing || frame.nodes.length >= MAX_NODES;
@@ -136,7 +132,7 @@ function LostMembers({ frame, policy, disabled }: LostMembersProps) {
           ? 'A membership change is in progress.'
           : `It can rejoin as n${frame.nodes.length + 1} and copy the log from the other nodes.`}
       </p>
-      <Button size="sm" icon={Replace} disabled={disabled || stuck} onClick={() => void replaceDamagedNode(id, policy)}>
+      <Button size="sm" icon={Replace} needs="membership" disabled={stuck} onClick={() => void replaceDamagedNode(id, policy)}>
         Rejoin {formatAddress(id)} under a new identity
       </Button>
     </div>

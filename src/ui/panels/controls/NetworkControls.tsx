@@ -7,12 +7,11 @@ import type { ConfigFieldName, SimulationInput, StandingLoss, WorldConfig } from
 import { suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import { describeStandingLosses } from '../../../core/view/describe-cluster.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { Button, CommandButton } from '../../kit/Button.tsx';
+import { Button, CommandButton, ToolButton } from '../../kit/Button.tsx';
 import { Select } from '../../kit/Field.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { sendSimInput, sendSimInputs } from '../../state/actions.ts';
-import { useRunState } from '../../state/run-state.ts';
-import { ToolButton } from '../ToolButton.tsx';
+import { useLock, useRunState } from '../../state/run-state.ts';
 import { RegionEditor } from '../regions/RegionEditor.tsx';
 import { applyRegionPreset } from '../regions/edits.ts';
 import { APPLIES_IMMEDIATELY_HINT, FieldSections, LiveFields } from './FieldSections.tsx';
@@ -26,7 +25,6 @@ const ANY = 'any';
 /** Controls for cutting a link in one direction, and for a standing loss of one message type. */
 function LinkFaultControls() {
   const frame = useRunState((s) => s.frame);
-  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
   const [ends, setEnds] = useState<readonly [string, string]>(['1', '2']);
   const [typeName, setTypeName] = useState(ANY);
   if (frame === null || frame.nodes.length < 2) return null;
@@ -45,7 +43,7 @@ function LinkFaultControls() {
         label="Messages"
         value={type ?? ANY}
         options={[{ value: ANY, label: 'All types' }, ...messageTypes.map((t) => ({ value: t, label: t }))]}
-        disabled={readOnly}
+        needs="editing"
         onChange={setTypeName}
       />
       <div className="kit-row controls-link">
@@ -54,7 +52,7 @@ function LinkFaultControls() {
           label="From"
           value={from}
           options={options}
-          disabled={readOnly}
+          needs="editing"
           onChange={(v) => setEnds([v, v === to && v !== ANY ? from : to])}
         />
         <ArrowRight className="kit-icon" aria-label="to" />
@@ -63,13 +61,13 @@ function LinkFaultControls() {
           label="To"
           value={to}
           options={options}
-          disabled={readOnly}
+          needs="editing"
           onChange={(v) => setEnds([v === from && v !== ANY ? to : from, v])}
         />
         <Button
           size="sm"
           icon={isActive ? Link2 : Scissors}
-          disabled={readOnly}
+          needs={fault.needs}
           onClick={() => void sendSimInput(isActive ? fault.end : fault.start)}
         >
           {isActive ? 'Heal' : type === undefined ? 'Cut' : 'Drop'}
@@ -78,10 +76,10 @@ function LinkFaultControls() {
       <p className="kit-sentence">{fault.description}</p>
       {listed.length > 0 && (
         <ul className="controls-links">
-          {listed.map(({ status, endLabel, end }) => (
+          {listed.map(({ status, endLabel, end, needs }) => (
             <li key={status}>
               {status}
-              <ToolButton icon={Link2} label={endLabel} disabled={readOnly} onClick={() => void sendSimInput(end)} />
+              <ToolButton icon={Link2} label={endLabel} needs={needs} onClick={() => void sendSimInput(end)} />
             </li>
           ))}
         </ul>
@@ -94,6 +92,7 @@ interface LinkFault {
   readonly description: string;
   readonly status: string;
   readonly endLabel: string;
+  readonly needs: 'partitions' | 'messages';
   readonly start: SimulationInput;
   readonly end: SimulationInput;
 }
@@ -102,6 +101,7 @@ const linkCut = (from: NodeId, to: NodeId): LinkFault => ({
   description: `Messages from n${from} to n${to} are dropped. The opposite direction is not affected.`,
   status: `n${from} → n${to} is cut`,
   endLabel: `Heal n${from} to n${to}`,
+  needs: 'partitions',
   start: { kind: 'cut', from, to },
   end: { kind: 'mend', from, to },
 });
@@ -110,15 +110,18 @@ const typeLoss = (loss: StandingLoss): LinkFault => ({
   description: `Drops every ${formatStandingLoss(loss)} until you heal it. Other messages are not affected.`,
   status: `Every ${formatStandingLoss(loss)} is dropped`,
   endLabel: `Stop dropping ${formatStandingLoss(loss)}`,
+  needs: 'messages',
   start: { kind: 'drop-every', ...loss },
   end: { kind: 'stop-dropping', ...loss },
 });
+
+const REGION_FIELDS = ['regions', 'clientRegions', 'roundTrips'] as const;
 
 /** Geographic region settings of the running simulation. Hidden if the run's engine does not support regions. */
 function RegionControls() {
   const config = useRunState((s) => s.frame?.config);
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
-  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
+  const lock = useLock(REGION_FIELDS);
   const unknown = useRunState((s) => s.frame?.unknownSettings?.includes('regions') === true);
   if (!config || unknown) return null;
   const set = (change: Partial<WorldConfig>): void => {
@@ -130,14 +133,15 @@ function RegionControls() {
     <Section title="Regions" note={APPLIES_IMMEDIATELY_HINT}>
       <RegionEditor
         config={{ ...config, nodes }}
-        disabled={readOnly}
+        disabled={lock !== undefined}
+        title={lock}
         onPreset={(regions) => set(applyRegionPreset(config, regions))}
         onChange={set}
       />
       {Object.keys(longer).length > 0 && (
         <>
           <p className="kit-sentence">Some timeouts are too short for these distances, which can cause needless retries and elections.</p>
-          <Button disabled={readOnly} onClick={() => set(longer)}>
+          <Button needs={Object.keys(longer) as ConfigFieldName[]} onClick={() => set(longer)}>
             Increase the timeouts
           </Button>
         </>
@@ -162,14 +166,9 @@ export function NetworkControls() {
 /** Creates and heals a network partition. Clicking a node moves it to the other side, and each side shows whether it has a quorum. */
 function PartitionControls() {
   const frame = useRunState((s) => s.frame);
-  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
-  if (frame === null) return null;
-  return <PartitionEditor frame={frame} disabled={readOnly} />;
-}
-
-function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly disabled: boolean }) {
-  const nodes = frame.nodes.map((n) => n.id);
   const [selected, setSelected] = useState<readonly NodeId[] | null>(null);
+  if (frame === null) return null;
+  const nodes = frame.nodes.map((n) => n.id);
   const secondSide = (selected ?? findPartitionSides(frame.cuts, nodes)?.at(-1) ?? []).filter((n) => nodes.includes(n));
   const firstSide = nodes.filter((n) => !secondSide.includes(n));
   const cuts = `${describeCutLinks(frame.cuts, nodes)} ${describeStandingLosses(frame)}`.trim();
@@ -182,14 +181,14 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
         Select a node to move it to the other side. A partition drops all messages between the sides. Clients can still reach every node.
       </p>
       <div className="kit-stack controls-sides">
-        <Side title="Side A" nodes={firstSide} frame={frame} disabled={disabled} onMove={move} />
-        <Side title="Side B" nodes={secondSide} frame={frame} disabled={disabled} onMove={move} />
+        <Side title="Side A" nodes={firstSide} frame={frame} onMove={move} />
+        <Side title="Side B" nodes={secondSide} frame={frame} onMove={move} />
       </div>
       <div className="kit-actions controls-quick">
-        <Button size="sm" disabled={disabled || leader === null} onClick={() => leader !== null && setSelected([leader])}>
+        <Button size="sm" needs="partitions" disabled={leader === null} onClick={() => leader !== null && setSelected([leader])}>
           Leader alone
         </Button>
-        <Button size="sm" disabled={disabled} onClick={() => setSelected(minorityWith(leader, nodes))}>
+        <Button size="sm" needs="partitions" onClick={() => setSelected(minorityWith(leader, nodes))}>
           Leader in the minority
         </Button>
       </div>
@@ -198,12 +197,13 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
           size="sm"
           icon={Scissors}
           variant="danger"
-          disabled={disabled || firstSide.length === 0 || secondSide.length === 0}
+          needs="partitions"
+          disabled={firstSide.length === 0 || secondSide.length === 0}
           onClick={() => void sendSimInput({ kind: 'partition', groups: [firstSide, secondSide] })}
         >
           Partition the network
         </Button>
-        <CommandButton command="heal" label="Heal all" size="sm" icon={Link2} tooltip="Restore all links" disabled={disabled} />
+        <CommandButton command="heal" label="Heal all" size="sm" icon={Link2} tooltip="Restore all links" />
       </div>
       <p className="kit-fine-print controls-now" data-cut={cuts !== '' || undefined}>
         {cuts === '' ? 'All links are up.' : cuts}
@@ -223,11 +223,11 @@ interface SideProps {
   readonly title: string;
   readonly nodes: readonly NodeId[];
   readonly frame: Frame;
-  readonly disabled: boolean;
   readonly onMove: (node: NodeId) => void;
 }
 
-function Side({ title, nodes, frame, disabled, onMove }: SideProps) {
+function Side({ title, nodes, frame, onMove }: SideProps) {
+  const lock = useLock('partitions');
   const members = currentMembers(frame);
   return (
     <div className="kit-stack controls-side" role="group" aria-label={title}>
@@ -238,7 +238,8 @@ function Side({ title, nodes, frame, disabled, onMove }: SideProps) {
             type="button"
             className="controls-node"
             data-node={n}
-            disabled={disabled}
+            title={lock}
+            disabled={lock !== undefined}
             onClick={() => onMove(n)}
             aria-label={`${formatAddress(n)}: move to the other side`}
           >

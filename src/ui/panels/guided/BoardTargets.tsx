@@ -131,7 +131,7 @@ function openItemMenu(event: MouseEvent<HTMLElement>, target: Item, canAsk: bool
   event.preventDefault();
   const from = event.currentTarget;
   const { left, top, width, height } = from.getBoundingClientRect();
-  const items = buildClusterContextMenu(target, latestSimFrame(), useRunState.getState().run?.readOnly === true);
+  const items = buildClusterContextMenu(target, latestSimFrame());
   const sentence = 'Explains its state, and what it is waiting for.';
   const why =
     canAsk && target.kind === 'node' ? [{ label: 'Why?', sentence, icon: CircleQuestionMark, run: () => void askWhy(target, null) }] : [];

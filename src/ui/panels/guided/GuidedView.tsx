@@ -1,5 +1,5 @@
 // The guided view: the board, a few actions, and the explanation of the current step. `StepBar` moves between the steps.
-import { Suspense, useEffect, useState } from 'react';
+import { Suspense, useState } from 'react';
 import { NoticeBoundary } from '../../kit/Panel.tsx';
 import { lazyComponent, listFeatureHooks, type InstructionPanelSpec } from '../../state/feature-registry.ts';
 import { useRunState, useFrozenEngine } from '../../state/run-state.ts';
@@ -19,6 +19,8 @@ import { Button } from '../../kit/Button.tsx';
 import { Menu } from '../../kit/Menu.tsx';
 import { Slider } from '../../kit/Slider.tsx';
 import { crashNode, restartNode, sendCommand, setConfigField } from '../../state/actions.ts';
+import { getCommand } from '../../state/commands.ts';
+import { useLatestReply } from '../../state/use-reply.ts';
 import { engine } from '../../state/engine-client.ts';
 import { BOARD_VIEW_LABELS } from './board-view-labels.ts';
 import './guided.css';
@@ -95,7 +97,6 @@ const KEYS = ['x', 'y', 'z'];
 const FSYNC_RANGE_MICROS = { min: 100, max: 100_000, step: 100 } as const;
 
 function Experiments({ frame, short }: { readonly frame: Frame; readonly short: boolean }) {
-  const isReadOnly = useRunState((s) => s.run?.readOnly !== false);
   const isFrozen = useFrozenEngine() !== null;
   const { leader, log } = frame;
   const crashed = frame.nodes.find((n) => n.status === 'crashed');
@@ -103,27 +104,30 @@ function Experiments({ frame, short }: { readonly frame: Frame; readonly short: 
   return (
     <div className="experiments" role="group" aria-label="Try it">
       <Button
-        disabled={isReadOnly || leader === null}
+        needs={getCommand(isFrozen ? 'crashLeader' : 'crashMidWrite').needs}
+        disabled={leader === null}
         aria-label={isFrozen ? 'Crash the leader' : 'Crash the leader mid-write'}
         tooltip="The leader proposes two commands, the first is lost, and the leader crashes. Click a node for a plain crash."
         onClick={() => void (isFrozen ? crashNode(leader!.node) : crashLeaderMidWrite())}
       >
         {isFrozen ? 'Crash the leader' : short ? 'Crash mid-write' : 'Crash the leader mid-write'}
       </Button>
-      <Button disabled={isReadOnly || crashed === undefined} onClick={() => void restartNode(crashed!.id)}>
+      <Button needs="crashes" disabled={crashed === undefined} onClick={() => void restartNode(crashed!.id)}>
         {crashed === undefined || short ? 'Restart' : `Restart n${crashed.id}`}
       </Button>
-      <Button disabled={isReadOnly} aria-label="Send a command" onClick={() => void sendCommand(operation, leader?.node)}>
+      <Button needs="commands" aria-label="Send a command" onClick={() => void sendCommand(operation, leader?.node)}>
         {short ? 'Send' : 'Send a command'}
       </Button>
-      <FsyncControl config={frame.config} disabled={isReadOnly} />
+      <FsyncControl config={frame.config} />
     </div>
   );
 }
 
-function FsyncControl({ config, disabled }: { readonly config: WorldConfig; readonly disabled: boolean }) {
+function FsyncControl({ config }: { readonly config: WorldConfig }) {
   const [dragged, setDragged] = useState<Micros | null>(null);
-  const latency = useCommitLatency(config, dragged ?? config.syncMicros);
+  const syncMicros = dragged ?? config.syncMicros;
+  // Every frame carries a new copy of the configuration. An engine that cannot measure the latency rejects the request.
+  const { reply, error } = useLatestReply(JSON.stringify([config, syncMicros]), () => engine.request('commit-latency', { syncMicros }));
   return (
     <div className="fsync">
       <Slider
@@ -132,35 +136,17 @@ function FsyncControl({ config, disabled }: { readonly config: WorldConfig; read
         {...FSYNC_RANGE_MICROS}
         scale="log"
         format={formatDuration}
-        disabled={disabled}
+        needs="syncMicros"
         onChange={setDragged}
         onCommit={(micros) => void setConfigField('syncMicros', micros).then(() => setDragged(null))}
       />
-      {latency !== undefined && (
+      {reply !== null && error === '' && (
         <p className="fsync-effect" title="The median of nine commands in a healthy, idle cluster with these settings">
-          {latency === null ? 'No commit succeeds' : `Commit if healthy: ${formatDuration(latency)}`}
+          {reply.micros === null ? 'No commit succeeds' : `Commit if healthy: ${formatDuration(reply.micros)}`}
         </p>
       )}
     </div>
   );
-}
-
-/** Returns undefined until the engine has measured the latency, and for an engine that cannot. */
-function useCommitLatency(config: WorldConfig, syncMicros: Micros): Micros | null | undefined {
-  const [latency, setLatency] = useState<Micros | null>();
-  // Every frame carries a new copy of the configuration.
-  const settings = JSON.stringify(config);
-  useEffect(() => {
-    let isStale = false;
-    engine.request('commit-latency', { syncMicros }).then(
-      ({ micros }) => !isStale && setLatency(micros),
-      () => !isStale && setLatency(undefined),
-    );
-    return () => {
-      isStale = true;
-    };
-  }, [settings, syncMicros]);
-  return latency;
 }
 
 function BoardViewMenu({ frame }: { readonly frame: Frame }) {

@@ -3,18 +3,16 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { DEFAULT_PROTOCOL, PROTOCOL_CATALOG } from '../../../protocols/catalog.ts';
 import { Button, CommandButton } from '../../kit/Button.tsx';
 import { crashNode, restartNode } from '../../state/actions.ts';
-import { useRunState } from '../../state/run-state.ts';
 
 export function StoryEnding({ frame }: { readonly frame: Frame }) {
-  const isReadOnly = useRunState((s) => s.run?.readOnly !== false);
   const crashed = frame.nodes.find(({ status }) => status === 'crashed')!.id;
   const leader = frame.leader!.node;
   const isPaxos = (frame.config.protocol ?? DEFAULT_PROTOCOL) === DEFAULT_PROTOCOL;
   const other = PROTOCOL_CATALOG[isPaxos ? 'raft' : DEFAULT_PROTOCOL].texts.title;
   return (
     <div className="story-ending" role="group" aria-label="What to try next">
-      <Button disabled={isReadOnly} onClick={() => void restartNode(crashed)}>{`Restart n${crashed}: does it catch up?`}</Button>
-      <Button disabled={isReadOnly} onClick={() => void crashNode(leader)}>{`Crash n${leader} too: is one node enough?`}</Button>
+      <Button needs="crashes" onClick={() => void restartNode(crashed)}>{`Restart n${crashed}: does it catch up?`}</Button>
+      <Button needs="crashes" onClick={() => void crashNode(leader)}>{`Crash n${leader} too: is one node enough?`}</Button>
       <CommandButton command={isPaxos ? 'useRaft' : 'usePaxos'} label={`See the same story in ${other}`} />
       <CommandButton command="continuePath" label="Go on to the lessons" variant="primary" />
     </div>

@@ -12,19 +12,13 @@ import { ballotCssColor } from '../../../core/view/drawing/colors.ts';
 
 const SYNC_RANGE = CONFIG_FIELDS.syncMicros.type === 'number' ? CONFIG_FIELDS.syncMicros : { min: 1, max: 5_000_000 };
 
-interface DiskDetailsProps {
-  readonly node: NodeViewModel;
-  readonly config: WorldConfig;
-  readonly disabled: boolean;
-}
-
-export function DiskDetails({ node, config, disabled }: DiskDetailsProps) {
+export function DiskDetails({ node, config }: { readonly node: NodeViewModel; readonly config: WorldConfig }) {
   const { disk } = node;
   return (
     <Section title="Disk" note={`${pluralize(disk.written, 'record')}, ${formatInteger(disk.synced)} synced`}>
       <PropertyList entries={diskFacts(node)} />
       {disk.heldCount > 0 && <HeldMessages node={node} />}
-      <InspectorActions label={`Actions on the disk of n${node.id}`} actions={getDiskActions(node)} disabled={disabled} />
+      <InspectorActions label={`Actions on the disk of n${node.id}`} actions={getDiskActions(node)} />
       <Slider
         label="fsync latency"
         note={`n${node.id}`}
@@ -35,7 +29,7 @@ export function DiskDetails({ node, config, disabled }: DiskDetailsProps) {
         format={formatDuration}
         defaultValue={config.syncMicros}
         sentence="The time that fsync takes on this disk. Reset it to use the cluster default."
-        disabled={disabled}
+        needs="syncMicros"
         onCommit={(micros) => void setNodeSyncLatency(node.id, micros === config.syncMicros ? null : micros)}
       />
     </Section>

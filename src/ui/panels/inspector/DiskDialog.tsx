@@ -10,7 +10,6 @@ import './inspector.css';
 export function DiskDialog() {
   const id = useUiState((c) => c.diskNode);
   const frame = useRunState((s) => s.frame);
-  const readOnly = useRunState((s) => s.run?.readOnly === true);
   const node = frame?.nodes.find((n) => n.id === id);
   return (
     <Dialog title={`Disk of n${id}`} width="wide">
@@ -18,7 +17,7 @@ export function DiskDialog() {
         {frame !== null && node !== undefined && (
           <div className="kit-sections">
             <StoredLog node={id} written={node.disk.written} synced={node.disk.synced} />
-            <DiskDetails node={node} config={frame.config} disabled={readOnly} />
+            <DiskDetails node={node} config={frame.config} />
           </div>
         )}
       </HiddenByQuestion>

@@ -5,7 +5,6 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import { seekToEvent } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
 import { useMessageDetails, type MessageDetails } from '../../state/use-reply.ts';
-import { useRunState } from '../../state/run-state.ts';
 import type { MessageViewModel, Frame } from '../../../core/view/frame.ts';
 import { messageProgress } from '../../../core/view/flight-motion.ts';
 import { messageShapeLabel, messageShapePath } from '../../../core/view/symbols.ts';
@@ -28,7 +27,6 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   const found = frame.flights.find((f) => f.id === id);
   const [lastSeen, setLastSeen] = useState<MessageViewModel | null>(found ?? null);
   if (found !== undefined && found !== lastSeen) setLastSeen(found);
-  const readOnly = useRunState((s) => s.run?.readOnly === true);
   const f = found ?? past?.flight ?? lastSeen;
   if (f === null) return <InspectorSummary>This message is not in flight at the current event.</InspectorSummary>;
   const notInFlight = found === undefined;
@@ -50,7 +48,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
         </p>
         {notInFlight ? <NotInFlightNote flight={f} at={frame.at} ended={past?.ended ?? null} /> : <FlightProgress flight={f} />}
         <SeekButtons sentBy={f.sentBy ?? sentBy} endedBy={past?.ended?.event ?? null} />
-        <InspectorActions label="Actions on this message" actions={getMessageActions(f, frame)} disabled={notInFlight || readOnly} />
+        <InspectorActions label="Actions on this message" actions={getMessageActions(f, frame)} disabled={notInFlight} />
       </div>
       <Section title="Contents">
         <PropertyList entries={f.fields} />

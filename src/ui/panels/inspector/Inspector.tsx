@@ -96,7 +96,6 @@ function CellSummary({ cell }: { readonly cell: LogCellViewModel }) {
 
 function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame }) {
   const node = frame.nodes.find((n) => n.id === id);
-  const readOnly = useRunState((s) => s.run?.readOnly === true);
   if (node === undefined)
     return (
       <InspectorSummary>
@@ -115,14 +114,14 @@ function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame
           frame={frame}
           fallback={<InspectorSummary>{node.waitsFor || 'Idle.'}</InspectorSummary>}
         />
-        <InspectorActions label={`Actions on n${id}`} actions={getNodeActions(node, frame)} disabled={readOnly} />
+        <InspectorActions label={`Actions on n${id}`} actions={getNodeActions(node, frame)} />
       </div>
       <Section title="Node state" note={node.status === 'crashed' ? 'read from disk; memory was lost' : undefined}>
         <PropertyList entries={protocolStateEntries(node, frame)} />
       </Section>
       {node.followers !== undefined && node.followers.length > 0 && <FollowerTable followers={node.followers} />}
       <LastRecovery node={id} event={frame.event} />
-      <DiskDetails node={node} config={frame.config} disabled={readOnly} />
+      <DiskDetails node={node} config={frame.config} />
       <StoredLog node={id} written={node.disk.written} synced={node.disk.synced} />
     </div>
   );

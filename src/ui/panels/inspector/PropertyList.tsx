@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { BallotViewModel } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Fact } from '../../kit/Lists.tsx';
-import type { ClusterAction } from '../cluster/cluster-actions.ts';
+import type { MenuAction } from '../../kit/Menu.tsx';
 
 export type PropertyEntry = readonly [name: ReactNode, value: ReactNode];
 
@@ -46,11 +46,11 @@ export function InspectorSummary({ tone = 'plain', children }: { readonly tone?:
 
 interface InspectorActionsProps {
   readonly label: string;
-  readonly actions: readonly ClusterAction[];
-  readonly disabled: boolean;
+  readonly actions: readonly MenuAction[];
+  readonly disabled?: boolean;
 }
 
-export function InspectorActions({ label, actions, disabled }: InspectorActionsProps) {
+export function InspectorActions({ label, actions, disabled = false }: InspectorActionsProps) {
   return (
     <div className="kit-actions-tight" role="group" aria-label={label}>
       {actions.map((action) => (
@@ -61,7 +61,8 @@ export function InspectorActions({ label, actions, disabled }: InspectorActionsP
           variant={action.look ?? 'plain'}
           keys={action.keys}
           disabled={disabled || action.disabled === true}
-          tooltip={action.description}
+          needs={action.needs}
+          tooltip={action.sentence}
           onClick={() => void action.run()}
         >
           {action.label}

@@ -5,8 +5,7 @@ import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-rea
 import { Fact } from '../../kit/Lists.tsx';
 import { seekToEvent, selectItem, showRecovery } from '../../state/actions.ts';
 import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
-import { Button } from '../../kit/Button.tsx';
-import { ToolButton } from '../ToolButton.tsx';
+import { Button, ToolButton } from '../../kit/Button.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { formatInteger, formatTime } from '../../../base/index.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';

@@ -5,7 +5,7 @@ import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-rea
 import { engine } from '../../state/engine-client.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
-import { ToolButton } from '../ToolButton.tsx';
+import { ToolButton } from '../../kit/Button.tsx';
 import { formatInteger, formatNodeList, pluralize } from '../../../base/index.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { useLatestReply } from '../../state/use-reply.ts';

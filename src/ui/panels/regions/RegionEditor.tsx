@@ -155,16 +155,17 @@ const CUSTOM = 'own';
 
 interface RegionEditorProps extends RegionSettingsProps {
   readonly required?: boolean;
+  readonly title?: string | undefined;
   readonly onPreset: (regions: string) => void;
 }
 
-export function RegionEditor({ required = false, onPreset, ...props }: RegionEditorProps) {
+export function RegionEditor({ required = false, title, onPreset, ...props }: RegionEditorProps) {
   const { config, disabled } = props;
   const presets = [...(required ? [] : [NO_REGIONS]), ...DEPLOYMENT_PRESETS].map(({ label, regions }) => ({ label, value: regions }));
   const isEdited = config.clientRegions !== DEFAULT_CONFIG.clientRegions || config.roundTrips !== DEFAULT_CONFIG.roundTrips;
   const isCustom = hasRegions(config) && (isEdited || !presets.some((p) => p.value === config.regions));
   return (
-    <div className="regions" data-setting="regions">
+    <div className="regions" data-setting="regions" title={title}>
       <Select
         label="Deployment"
         value={isCustom ? CUSTOM : config.regions}

@@ -8,7 +8,7 @@ import { findSelectedDiagramItem, resetDiagramView, exportDiagram, zoomDiagram, 
 import { diagramItemEventNumber, describeDiagramItem, useEventDescription, DiagramCanvas } from './DiagramCanvas.tsx';
 import { Status } from '../../kit/Status.tsx';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
-import { ToolButton } from '../ToolButton.tsx';
+import { ToolButton } from '../../kit/Button.tsx';
 import type { DiagramController } from './diagram-controller.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { visibleTimeRange } from '../../../core/view/space-time/layout.ts';

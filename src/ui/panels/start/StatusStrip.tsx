@@ -5,8 +5,7 @@ import { Lightbulb, X } from 'lucide-react';
 import * as actions from '../../state/actions.ts';
 import { useUiState, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { Button, KeyHint } from '../../kit/Button.tsx';
-import { ToolButton } from '../ToolButton.tsx';
+import { Button, KeyHint, ToolButton } from '../../kit/Button.tsx';
 import { formatSimulationStatus, describeOpeningProgress } from './describe-status.ts';
 import { suggestNextAction, type SuggestedAction } from './suggest.ts';
 import { useInstructionPanel } from '../../state/feature-registry.ts';
@@ -70,7 +69,7 @@ function SuggestionHint() {
         icon={X}
         label="Hide suggestions"
         tooltip="Hide suggestions. You can turn them on again under Help > Theme, panels and notation."
-        onClick={hideSuggestions}
+        onClick={() => useUiState.setState({ hints: false })}
       />
     </div>
   );
@@ -79,14 +78,8 @@ function SuggestionHint() {
 function perform(action: SuggestedAction): void {
   if ('node' in action) void actions.sendSimInput(action);
   else if (action.kind === 'deliver') void actions.deliverInFlightMessage(action.flight);
-  else if (action.kind === 'heal') void actions.healNetwork();
-  else if (action.kind === 'hurry') void actions.stepToNextMajorEvent();
+  else if (action.kind === 'heal') void actions.sendSimInput({ kind: 'heal' });
+  else if (action.kind === 'hurry') void actions.stepPlayhead('landmark', 1);
   else if (action.kind === 'tip') void actions.seekToBranchTip();
   else openDrawer(action.kind === 'command' ? 'clients' : action.kind);
-}
-
-function hideSuggestions(): void {
-  useUiState.setState((c) => {
-    c.hints = false;
-  });
 }

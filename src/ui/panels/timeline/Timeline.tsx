@@ -19,7 +19,7 @@ import { TimelineAxis } from './TimelineAxis.tsx';
 import { visiblePlayheadX, TimelineTrack } from './TimelineTrack.tsx';
 import { useTimelineZoom, TIMELINE_ZOOM_STEP, type TimelineZoom } from './use-timeline-zoom.ts';
 import { useElementMetrics } from '../../kit/observe-size.ts';
-import { ToolButton } from '../ToolButton.tsx';
+import { ToolButton } from '../../kit/Button.tsx';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import './timeline.css';
 import { Menu, type MenuItem } from '../../kit/Menu.tsx';
@@ -320,7 +320,7 @@ function BranchMenu({ branch, onRename }: { readonly branch: BranchViewModel; re
       label: 'Remove',
       sentence: 'Also removes the branches that fork from it.',
       icon: Trash2,
-      danger: true,
+      look: 'danger',
       run: () => void removeBranch(branch.id),
     },
   ];
