@@ -60,9 +60,6 @@ export function isKeyHandledByElement(target: Pick<Element, 'closest'>, key: str
 export function installShortcuts(): () => void {
   const focus = { byPointer: false };
   const held = new Set<string>();
-  const onPointer = (): void => {
-    focus.byPointer = true;
-  };
   const onKeyDown = (event: KeyboardEvent): void => {
     const clicked = focus.byPointer;
     if (event.key === 'Tab' || event.key === 'F6') focus.byPointer = false;
@@ -84,17 +81,12 @@ export function installShortcuts(): () => void {
     if (event.key === ' ') held.add(' ');
     runShortcut(match);
   };
-  const onKeyUp = (event: KeyboardEvent): void => {
-    if (held.delete(event.key)) event.preventDefault();
-  };
-  window.addEventListener('pointerdown', onPointer, true);
-  window.addEventListener('keydown', onKeyDown);
-  window.addEventListener('keyup', onKeyUp, true);
-  return () => {
-    window.removeEventListener('pointerdown', onPointer, true);
-    window.removeEventListener('keydown', onKeyDown);
-    window.removeEventListener('keyup', onKeyUp, true);
-  };
+  const listeners = new AbortController();
+  const { signal } = listeners;
+  window.addEventListener('pointerdown', () => (focus.byPointer = true), { capture: true, signal });
+  window.addEventListener('keydown', onKeyDown, { signal });
+  window.addEventListener('keyup', (event) => held.delete(event.key) && event.preventDefault(), { capture: true, signal });
+  return () => listeners.abort();
 }
 
 function runShortcut({ command, digit }: ShortcutMatch): void {

@@ -1,22 +1,11 @@
 // Commands that move the playhead or change the playback speed.
 import { ChevronsRight, CornerUpRight, FastForward, Goal, SkipBack, StepBack, Undo2 } from 'lucide-react';
-import { nextSpeed } from '../../ui/panels/transport/SpeedControls.tsx';
-import {
-  continuePastViolation,
-  seekToEvent,
-  seekToBranchTip,
-  setSpeed,
-  stepPlayhead,
-  stepBack,
-  togglePlay,
-  undoLastAction,
-} from '../../ui/state/actions.ts';
+import { changeSpeed, seekToBranchTip, seekToEvent, sendSimInput, stepBack, stepPlayhead } from '../../ui/state/actions.ts';
+import { togglePlay, undoLastAction } from '../../ui/state/actions.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
-import { isOnFrozenEngine, useRunState } from '../../ui/state/run-state.ts';
+import { isOnFrozenEngine } from '../../ui/state/run-state.ts';
 import { openDialog, useUiState } from '../../ui/state/ui-state.ts';
 import { showStep, toggleStepPlayback, useStepPlayback } from '../../ui/state/step-playback.ts';
-
-const changeSpeed = (direction: 1 | -1): Promise<void> => setSpeed(nextSpeed(useRunState.getState().speed, direction));
 
 /** In the guided view and in a lecture, the arrow keys move by steps instead of events. */
 const movesBySteps = (): boolean => useStepPlayback.getState().hasControls || useUiState.getState().lecture !== 'off';
@@ -113,7 +102,7 @@ export const PLAYBACK_COMMANDS = {
     icon: FastForward,
     tooltip: 'Continue the run to see the consequences of the violation',
     shortcut: { key: 'Shift+G', group: 'Time', description: 'Continue past a violation' },
-    run: continuePastViolation,
+    run: () => sendSimInput({ kind: 'go-on' }),
   },
   start: {
     label: 'Go to the start',

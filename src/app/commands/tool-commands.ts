@@ -1,11 +1,7 @@
 // Commands that open the built-in drawers and dialogs.
 import { opensDrawer, type AppCommand } from '../../ui/state/commands.ts';
-import type { DrawerName } from '../../ui/state/feature-registry.ts';
+import { revealSetting } from '../../ui/kit/focus.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
-
-/** Opens a drawer at the section that has this `setting` name. */
-const revealsSection = (drawer: DrawerName, section: string) => async (): Promise<void> =>
-  (await import('../../features/palette/state/reveal-setting.ts')).revealSetting(drawer, section);
 
 export const TOOL_COMMANDS = {
   cluster: {
@@ -41,14 +37,14 @@ export const TOOL_COMMANDS = {
   nodeFaults: {
     label: 'Node faults',
     tooltip: 'Crash, restart, isolate or pause any node.',
-    run: revealsSection('cluster', 'node-faults'),
+    run: () => revealSetting('cluster', 'node-faults'),
   },
   networkFaults: {
     label: 'Network faults',
     tooltip: 'Partition the cluster, cut one link, or drop every message of one type.',
-    run: revealsSection('network', 'partition'),
+    run: () => revealSetting('network', 'partition'),
   },
-  diskFaults: { label: 'Disk faults', tooltip: 'Stall, fill, corrupt or lose a disk.', run: revealsSection('disks', 'disk-faults') },
+  diskFaults: { label: 'Disk faults', tooltip: 'Stall, fill, corrupt or lose a disk.', run: () => revealSetting('disks', 'disk-faults') },
   appearance: { label: 'Theme, panels and notation…', run: () => openDialog('appearance') },
   invariants: {
     label: 'Invariants',

@@ -1,7 +1,7 @@
 // One full-width status banner.
 import { ChevronDown, ChevronUp, type LucideIcon } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
-import { IconButton } from '../../ui/kit/Button.tsx';
+import { ToolButton } from '../../ui/kit/Button.tsx';
 
 interface BannerProps {
   readonly tone: 'warn' | 'bad';
@@ -27,12 +27,10 @@ export function Banner({ tone, icon: Icon, title, shortTitle = title, broken = f
       </p>
       {action}
       {children !== undefined && (
-        <IconButton
+        <ToolButton
           icon={expanded ? ChevronUp : ChevronDown}
           className="band-more"
           label={expanded ? 'Show less' : 'Show more'}
-          variant="quiet"
-          size="sm"
           aria-expanded={expanded}
           onClick={() => setExpanded(!expanded)}
         />

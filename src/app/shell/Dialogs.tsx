@@ -1,8 +1,8 @@
 // Shows the open dialog. Each dialog is loaded on first use, and closes if it fails.
 import { createElement, type ReactNode } from 'react';
 import { closeDialog, useUiState } from '../../ui/state/ui-state.ts';
-import { NoticeBoundary } from '../../ui/kit/Panel.tsx';
-import { featureRegistry, lazyComponent, listFeatureHooks } from '../../ui/state/feature-registry.ts';
+import { FeatureSlot, NoticeBoundary } from '../../ui/kit/Panel.tsx';
+import { featureRegistry, lazyComponent } from '../../ui/state/feature-registry.ts';
 import { useLinkDialog } from '../../ui/state/share.ts';
 
 const LinkDialog = lazyComponent(async () => (await import('./LinkDialog.tsx')).LinkDialog);
@@ -22,9 +22,7 @@ export function Dialogs(): ReactNode {
           <LinkDialog link={link} />
         </NoticeBoundary>
       )}
-      {listFeatureHooks('Overlay').map((Overlay, i) => (
-        <Overlay key={i} />
-      ))}
+      <FeatureSlot slot="Overlay" />
     </>
   );
 }

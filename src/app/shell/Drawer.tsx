@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 import { ChartSpline, X } from 'lucide-react';
 import { closeDrawer, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
 import { PanelBoundary } from '../../ui/kit/Panel.tsx';
-import { CommandButton, IconButton } from '../../ui/kit/Button.tsx';
+import { CommandButton, ToolButton } from '../../ui/kit/Button.tsx';
 import { captureFocusChain, restoreFocus } from '../../ui/kit/focus.ts';
 import { Segmented } from '../../ui/kit/Field.tsx';
 import { type DrawerName, featureRegistry } from '../../ui/state/feature-registry.ts';
@@ -44,7 +44,7 @@ function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
         <h2 className={tabs.length > 1 ? 'unseen' : undefined}>{title}</h2>
         {tabs.length > 1 && <Tabs name={name} among={tabs} />}
         {name === 'numbers' && <CommandButton command="measure" size="sm" icon={ChartSpline} tooltipSide="bottom" />}
-        <IconButton icon={X} label={`Close ${title}`} variant="quiet" size="sm" keys="clear" onClick={closeDrawer} />
+        <ToolButton icon={X} label={`Close ${title}`} keys="clear" onClick={closeDrawer} />
       </header>
       {/* Keyed by name, so that a newly opened drawer starts scrolled to the top. Focusable, so that it can be scrolled by keyboard even without focusable content. */}
       <div key={name} className="drawer-body" tabIndex={0} role="group" aria-label={`${title}, contents`}>

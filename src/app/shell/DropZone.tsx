@@ -41,16 +41,12 @@ function listen(setOver: (over: boolean) => void): () => void {
     const payload = readDataTransfer(event.clipboardData);
     void import('../drop-and-paste.ts').then(({ importPastedContent }) => importPastedContent(payload));
   };
-  window.addEventListener('dragover', over);
-  window.addEventListener('dragleave', leave);
-  window.addEventListener('drop', drop);
-  window.addEventListener('paste', paste);
-  return () => {
-    window.removeEventListener('dragover', over);
-    window.removeEventListener('dragleave', leave);
-    window.removeEventListener('drop', drop);
-    window.removeEventListener('paste', paste);
-  };
+  const listeners = new AbortController();
+  window.addEventListener('dragover', over, { signal: listeners.signal });
+  window.addEventListener('dragleave', leave, { signal: listeners.signal });
+  window.addEventListener('drop', drop, { signal: listeners.signal });
+  window.addEventListener('paste', paste, { signal: listeners.signal });
+  return () => listeners.abort();
 }
 
 /** Copies the data synchronously, because the browser exposes it only during the event. */

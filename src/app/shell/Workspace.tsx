@@ -1,15 +1,15 @@
 // Main area on larger screens: the lesson, assignment or lecture notes, then the cluster diagram, then the log above the events. On a
 // portrait tablet the diagram is on top. The inspector sits next to the events if there is room, replaces them otherwise, and floats in a
 // corner if they are closed, so selecting never shifts the layout. Panels can be resized, closed, and reopened from the right edge.
-import { useMemo, type ReactNode } from 'react';
-import { Panel, Separator, Group, type Layout, type LayoutChangedMeta } from 'react-resizable-panels';
+import { Fragment, useMemo, type ComponentType } from 'react';
+import { Panel, Separator, Group, type Layout, type LayoutChangedMeta, type PanelProps } from 'react-resizable-panels';
 import { selectItem } from '../../ui/state/actions.ts';
 import { setPanelOpen, useUiState, type PanelName } from '../../ui/state/ui-state.ts';
-import { NoticeBoundary, PanelBoundary, PanelCloseContext } from '../../ui/kit/Panel.tsx';
+import { FeatureSlot, NoticeBoundary, PanelBoundary, PanelCloseContext } from '../../ui/kit/Panel.tsx';
 import { ClusterPanel } from '../../ui/panels/cluster/ClusterPanel.tsx';
 import { StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
-import { lazyComponent, listFeatureHooks, useInstructionPanel, type InstructionPanelSpec } from '../../ui/state/feature-registry.ts';
+import { lazyComponent, useInstructionPanel, type InstructionPanelSpec } from '../../ui/state/feature-registry.ts';
 import { TeachingPanel } from './TeachingPanel.tsx';
 import './workspace.css';
 
@@ -72,68 +72,41 @@ const hasSidePanels = (open: OpenPanels): boolean => open.log || open.events || 
 function SideBySide({ guide, open }: PanelsProps) {
   const showSide = hasSidePanels(open);
   const lesson = guide !== null;
-  return (
-    <PanelGroup name="main" panels={[lesson && 'lesson', 'stage', showSide && 'side']} orientation="horizontal">
-      {lesson && (
-        <Panel id="lesson" minSize="20%" defaultSize={showSide ? '33%' : '44%'}>
-          <TeachingPanel guide={guide} />
-        </Panel>
-      )}
-      {lesson && <ResizeHandle orientation="horizontal" label="Lesson and cluster" />}
-      <Panel id="stage" minSize="28%" defaultSize={!showSide ? (lesson ? '56%' : '100%') : lesson ? '36%' : '57%'}>
-        <ClusterColumn />
-      </Panel>
-      {showSide && <ResizeHandle orientation="horizontal" label="Cluster and panels" />}
-      {showSide && (
-        <Panel id="side" minSize="22%" defaultSize={lesson ? '31%' : '43%'}>
-          <SidePanels open={open} orientation="vertical" />
-        </Panel>
-      )}
-    </PanelGroup>
-  );
+  const stageSize = !showSide ? (lesson ? '56%' : '100%') : lesson ? '36%' : '57%';
+  const side = <SidePanels open={open} orientation="vertical" />;
+  const panels = [
+    lesson && { id: 'lesson', minSize: '20%', defaultSize: showSide ? '33%' : '44%', children: <TeachingPanel guide={guide} /> },
+    { id: 'stage', handle: 'Lesson and cluster', minSize: '28%', defaultSize: stageSize, children: <ClusterColumn /> },
+    showSide && { id: 'side', handle: 'Cluster and panels', minSize: '22%', defaultSize: lesson ? '31%' : '43%', children: side },
+  ];
+  return <PanelGroup name="main" panels={panels} orientation="horizontal" />;
 }
 
 /** Tablet layout: the cluster diagram on top, with the lesson panel, log and events below it. */
 function Stacked({ guide, open }: PanelsProps) {
-  const below = guide !== null || hasSidePanels(open);
-  return (
-    <PanelGroup name="stack" panels={['stage', below && 'below']} orientation="vertical">
-      <Panel id="stage" minSize="28%" defaultSize={below ? '52%' : '100%'}>
-        <ClusterColumn />
-      </Panel>
-      {below && <ResizeHandle orientation="vertical" label="Cluster and panels" />}
-      {below && (
-        <Panel id="below" minSize="22%">
-          {guide === null ? <SidePanels open={open} orientation="horizontal" /> : <GuideWithPanels guide={guide} open={open} />}
-        </Panel>
-      )}
-    </PanelGroup>
-  );
+  const hasBelow = guide !== null || hasSidePanels(open);
+  const below = guide === null ? <SidePanels open={open} orientation="horizontal" /> : <GuideWithPanels guide={guide} open={open} />;
+  const panels = [
+    { id: 'stage', minSize: '28%', defaultSize: hasBelow ? '52%' : '100%', children: <ClusterColumn /> },
+    hasBelow && { id: 'below', handle: 'Cluster and panels', minSize: '22%', children: below },
+  ];
+  return <PanelGroup name="stack" panels={panels} orientation="vertical" />;
 }
 
 function GuideWithPanels({ guide, open }: PanelsProps & { readonly guide: InstructionPanelSpec }) {
   const showSide = hasSidePanels(open);
-  return (
-    <PanelGroup name="read" panels={['lesson', showSide && 'side']} orientation="horizontal">
-      <Panel id="lesson" minSize="30%" defaultSize={showSide ? '50%' : '100%'}>
-        <TeachingPanel guide={guide} />
-      </Panel>
-      {showSide && <ResizeHandle orientation="horizontal" label="Lesson and panels" />}
-      {showSide && (
-        <Panel id="side" minSize="30%">
-          <SidePanels open={open} orientation="vertical" log="58%" />
-        </Panel>
-      )}
-    </PanelGroup>
-  );
+  const side = <SidePanels open={open} orientation="vertical" logSize="58%" />;
+  const panels = [
+    { id: 'lesson', minSize: '30%', defaultSize: showSide ? '50%' : '100%', children: <TeachingPanel guide={guide} /> },
+    showSide && { id: 'side', handle: 'Lesson and panels', minSize: '30%', children: side },
+  ];
+  return <PanelGroup name="read" panels={panels} orientation="horizontal" />;
 }
 
 export function ClusterDiagramHints() {
   return (
     <NoticeBoundary>
-      {listFeatureHooks('BoardHint').map((Hint, i) => (
-        <Hint key={i} />
-      ))}
+      <FeatureSlot slot="BoardHint" />
       <StatusStrip />
     </NoticeBoundary>
   );
@@ -157,63 +130,36 @@ interface SidePanelsProps {
   readonly open: OpenPanels;
   readonly orientation: 'horizontal' | 'vertical';
   /** Default size of the log when it shares the area with other panels. */
-  readonly log?: string;
+  readonly logSize?: string;
 }
 
-function SidePanels({ open, orientation, log = '45%' }: SidePanelsProps) {
-  const lower = open.events || open.inspector;
-  return (
-    <PanelGroup name={`side-${orientation}`} panels={[open.log && 'log', lower && 'lower']} orientation={orientation}>
-      {open.log && (
-        <Panel id="log" minSize="20%" defaultSize={lower ? log : '100%'}>
-          <Closable name="log">
-            <LogPanel />
-          </Closable>
-        </Panel>
-      )}
-      {open.log && lower && <ResizeHandle orientation={orientation} label="Log and events" />}
-      {lower && (
-        <Panel id="lower" minSize="20%">
-          <EventsAndInspector open={open} />
-        </Panel>
-      )}
-    </PanelGroup>
-  );
-}
-
-function EventsAndInspector({ open }: { readonly open: OpenPanels }) {
-  return (
-    <PanelGroup name="lower" panels={[open.events && 'events', open.inspector && 'inspector']} orientation="horizontal">
-      {open.events && (
-        <Panel id="events" minSize="30%">
-          <Closable name="events">
-            <EventList />
-          </Closable>
-        </Panel>
-      )}
-      {open.events && open.inspector && <ResizeHandle orientation="horizontal" label="Events and inspector" />}
-      {open.inspector && (
-        <Panel id="inspector" minSize="30%">
-          <DockedInspector />
-        </Panel>
-      )}
-    </PanelGroup>
-  );
-}
-
-function DockedInspector() {
-  return (
-    <PanelSlot name="inspector" onClose={closeInspector}>
-      <PanelBoundary>
-        <Inspector />
-      </PanelBoundary>
-    </PanelSlot>
-  );
+function SidePanels({ open, orientation, logSize = '45%' }: SidePanelsProps) {
+  const hasLower = open.events || open.inspector;
+  const lowerPanels = [
+    open.events && { id: 'events', minSize: '30%', children: <Closable name="events" Content={EventList} /> },
+    open.inspector && {
+      id: 'inspector',
+      handle: 'Events and inspector',
+      minSize: '30%',
+      children: <Closable name="inspector" Content={Inspector} />,
+    },
+  ];
+  const lower = <PanelGroup name="lower" panels={lowerPanels} orientation="horizontal" />;
+  const panels = [
+    open.log && {
+      id: 'log',
+      minSize: '20%',
+      defaultSize: hasLower ? logSize : '100%',
+      children: <Closable name="log" Content={LogPanel} />,
+    },
+    hasLower && { id: 'lower', handle: 'Log and events', minSize: '20%', children: lower },
+  ];
+  return <PanelGroup name={`side-${orientation}`} panels={panels} orientation={orientation} />;
 }
 
 /** Closing the inspector only clears the selection, so a new selection reopens it. With no selection, closing hides it. */
-function closeInspector(): void {
-  if (useUiState.getState().selection === null) setPanelOpen('inspector', false);
+function closePanel(name: PanelName): void {
+  if (name !== 'inspector' || useUiState.getState().selection === null) setPanelOpen(name, false);
   else selectItem(null);
 }
 
@@ -222,24 +168,16 @@ export function PanelPlaceholder() {
   return <div className="kit-panel" aria-hidden />;
 }
 
-function Closable({ name, children }: { readonly name: PanelName; readonly children: ReactNode }) {
-  return (
-    <PanelSlot name={name} onClose={() => setPanelOpen(name, false)}>
-      <PanelBoundary loading={<PanelPlaceholder />}>{children}</PanelBoundary>
-    </PanelSlot>
-  );
-}
-
-function PanelSlot({ name, onClose, children }: { readonly name: string; readonly onClose: () => void; readonly children: ReactNode }) {
+function Closable({ name, Content }: { readonly name: PanelName; readonly Content: ComponentType }) {
   return (
     <div className="workspace-part" data-part={name}>
-      <PanelCloseContext value={onClose}>{children}</PanelCloseContext>
+      <PanelCloseContext value={() => closePanel(name)}>
+        <PanelBoundary loading={name !== 'inspector' && <PanelPlaceholder />}>
+          <Content />
+        </PanelBoundary>
+      </PanelCloseContext>
     </div>
   );
-}
-
-function ResizeHandle({ orientation, label }: { readonly orientation: 'horizontal' | 'vertical'; readonly label: string }) {
-  return <Separator className="workspace-grip" data-across={orientation} aria-label={`Resize: ${label}`} />;
 }
 
 /** Buttons at the right edge that reopen closed panels. */
@@ -259,15 +197,15 @@ function ClosedPanels() {
 
 interface PanelGroupProps {
   readonly name: string;
-  /** The ID of each open panel, or false for a closed panel. The group remounts when this list changes. */
-  readonly panels: readonly (string | false)[];
+  /** False stands for a closed panel. `handle` names the separator before a panel. The group remounts when a panel opens or closes. */
+  readonly panels: readonly ((PanelProps & { readonly handle?: string }) | false)[];
   readonly orientation: 'horizontal' | 'vertical';
-  readonly children: ReactNode;
 }
 
 /** A group of resizable panels. Its sizes are persisted separately for each combination of open panels. */
-function PanelGroup({ name, panels, ...rest }: PanelGroupProps) {
-  const key = `${name}:${panels.filter(Boolean).join('+')}`;
+function PanelGroup({ name, panels, orientation }: PanelGroupProps) {
+  const open = panels.filter((panel) => panel !== false);
+  const key = `${name}:${open.map(({ id }) => id).join('+')}`;
   const sizes = useMemo(() => {
     const stored = useUiState.getState().layout[key];
     const onLayoutChanged = (layout: Layout, meta: LayoutChangedMeta): void => {
@@ -275,5 +213,14 @@ function PanelGroup({ name, panels, ...rest }: PanelGroupProps) {
     };
     return { defaultLayout: stored === undefined ? undefined : { ...stored }, onLayoutChanged };
   }, [key]);
-  return <Group key={key} {...sizes} {...rest} className="workspace-group" />;
+  return (
+    <Group key={key} {...sizes} orientation={orientation} className="workspace-group">
+      {open.map(({ handle, ...panel }, i) => (
+        <Fragment key={panel.id}>
+          {i > 0 && <Separator className="workspace-grip" data-across={orientation} aria-label={`Resize: ${handle}`} />}
+          <Panel {...panel} />
+        </Fragment>
+      ))}
+    </Group>
+  );
 }

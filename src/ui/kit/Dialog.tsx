@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import { dismissNotice, useRunState } from '../state/run-state.ts';
-import { IconButton } from './Button.tsx';
+import { ToolButton } from './Button.tsx';
 import { captureFocusChain, restoreFocus, type FocusChain } from './focus.ts';
 import { NoticeList } from './Notices.tsx';
 import { closeDialog, useCloseOnBack } from '../state/ui-state.ts';
@@ -50,7 +50,7 @@ export function Dialog({ onClose = closeDialog, title, text, width = 'narrow', c
               <h2>{title}</h2>
             </Radix.Title>
             <Radix.Close asChild>
-              <IconButton icon={X} label="Close" variant="quiet" size="sm" keys="clear" />
+              <ToolButton icon={X} label="Close" keys="clear" />
             </Radix.Close>
           </header>
           {/* Without action buttons, the body must be focusable so that it can be scrolled by keyboard. */}

@@ -1,7 +1,7 @@
 // Dismissible notice cards. app/shell/LiveRegion.tsx announces new ones to screen readers.
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { CircleAlert, Info, TriangleAlert, X } from 'lucide-react';
-import { Button, IconButton } from './Button.tsx';
+import { Button, ToolButton } from './Button.tsx';
 import type { PageNotice } from '../state/run-state.ts';
 import './notices.css';
 
@@ -43,16 +43,12 @@ function NoticeCard({ notice, autoDismiss, onDismiss }: NoticeCardProps) {
   const { tone, title, text, action, otherActions = [] } = notice;
   const actions = action === undefined ? otherActions : [action, ...otherActions];
   const [expanded, setExpanded] = useState(false);
-  // Keep the latest callback in a ref, so that a new callback does not restart the timer.
-  const onDismissRef = useRef(onDismiss);
-  useEffect(() => {
-    onDismissRef.current = onDismiss;
-  });
+  const dismiss = useEffectEvent(onDismiss);
   // Allow extra time for a warning or an action button.
   const timeoutMs = (BASE_READ_MS + text.length * READ_MS_PER_CHARACTER) * (tone === 'info' && actions.length === 0 ? 1 : 3);
   useEffect(() => {
     if (!autoDismiss || expanded) return undefined;
-    const timer = setTimeout(() => onDismissRef.current(), timeoutMs);
+    const timer = setTimeout(() => dismiss(), timeoutMs);
     return () => clearTimeout(timer);
   }, [autoDismiss, expanded, text, timeoutMs]);
   const Icon = ICONS[tone];
@@ -73,7 +69,7 @@ function NoticeCard({ notice, autoDismiss, onDismiss }: NoticeCardProps) {
           </div>
         )}
       </div>
-      <IconButton icon={X} label={`Dismiss: ${title}`} tooltip="Dismiss" variant="quiet" size="sm" onClick={onDismiss} />
+      <ToolButton icon={X} label={`Dismiss: ${title}`} tooltip="Dismiss" onClick={onDismiss} />
     </article>
   );
 }

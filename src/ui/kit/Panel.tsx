@@ -1,9 +1,11 @@
 // Panels and sections, their placeholders, and the boundaries that keep a part that is loading or has failed from affecting the others.
 import { EyeOff, X, type LucideIcon } from 'lucide-react';
 import { Component, createContext, Suspense, use, useId, type ReactNode } from 'react';
+import type { ComponentProps, ComponentType } from 'react';
+import { listFeatureHooks, type FeatureHooks } from '../state/feature-registry.ts';
 import { useIsHiddenByQuestion, type AnswerSource } from '../state/open-question.ts';
 import { reportDisplayError } from '../state/run-state.ts';
-import { Button, IconButton } from './Button.tsx';
+import { Button, ToolButton } from './Button.tsx';
 import './panel.css';
 
 /** Callback that closes the enclosing panel, provided by the shell. Null if the panel cannot be closed. */
@@ -36,7 +38,7 @@ export function Panel({ title, heading, note, actions, flush = false, className,
         {note !== undefined && <div className="kit-panel-note">{note}</div>}
         <div className="kit-panel-actions">
           {actions}
-          {close !== null && <IconButton icon={X} label={`Close ${title}`} variant="quiet" size="sm" onClick={close} />}
+          {close !== null && <ToolButton icon={X} label={`Close ${title}`} onClick={close} />}
         </div>
       </header>
       <div className="kit-panel-body" data-flush={flush || undefined}>
@@ -176,4 +178,21 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundarySt
     const { error } = this.state;
     return error === null ? this.props.children : this.props.fallback(error, () => this.setState({ error: null }));
   }
+}
+
+type SlotName = 'BoardHint' | 'BrokenLineResult' | 'Overlay' | 'PathItemEnd';
+
+/** Renders the components that features provide under the name `slot`. */
+export function FeatureSlot<Name extends SlotName>({
+  slot,
+  ...props
+}: { readonly slot: Name } & ComponentProps<NonNullable<FeatureHooks[Name]>>) {
+  const components = listFeatureHooks(slot) as readonly ComponentType[];
+  return (
+    <Suspense>
+      {components.map((Content, i) => (
+        <Content key={i} {...props} />
+      ))}
+    </Suspense>
+  );
 }

@@ -70,37 +70,65 @@ export function installFocusRecovery(): void {
 const FOCUS_TIMEOUT_MS = 10_000;
 const FOCUSABLE = 'a[href], button:not(:disabled), input:not(:disabled, .unseen), textarea, select, [tabindex="0"]';
 
-/**
- * Focuses the element with this `data-key-target` as soon as it is rendered. Text typed in the meantime is forwarded to a field. Esc or a
- * click cancels.
- */
-export function focusWhenRendered(name: string, kind: 'field' | 'button'): void {
-  const typed: string[] = [];
-  const bufferKey = (event: KeyboardEvent): void => {
-    if (event.key === 'Escape' || kind === 'button') return stop();
-    if (event.key.length > 1 || event.ctrlKey || event.metaKey || event.altKey) return;
-    typed.push(event.key);
-    event.preventDefault();
-    event.stopPropagation();
-  };
-  const tryFocus = (): void => {
-    const target = document.querySelector<HTMLElement>(`[data-key-target="${name}"]`);
-    if (target === null) return;
+/** Calls `onFound` as soon as `find` returns an element. A click cancels the wait, and so does a key that `keepsWaiting` rejects. */
+function waitForElement(
+  find: () => HTMLElement | null,
+  onFound: (element: HTMLElement) => void,
+  keepsWaiting?: (event: KeyboardEvent) => boolean,
+): void {
+  const listeners = new AbortController();
+  const check = (): void => {
+    const element = find();
+    if (element === null) return;
     stop();
-    focusAndType(target, typed.join(''));
+    onFound(element);
   };
   const stop = (): void => {
     clearTimeout(timer);
     observer.disconnect();
-    window.removeEventListener('keydown', bufferKey, true);
-    window.removeEventListener('pointerdown', stop, true);
+    listeners.abort();
   };
   const timer = setTimeout(stop, FOCUS_TIMEOUT_MS);
-  const observer = new MutationObserver(tryFocus);
+  const observer = new MutationObserver(check);
   observer.observe(document.body, { childList: true, subtree: true });
-  window.addEventListener('keydown', bufferKey, true);
-  window.addEventListener('pointerdown', stop, true);
-  tryFocus();
+  window.addEventListener('keydown', (event) => keepsWaiting?.(event) === true || stop(), { capture: true, signal: listeners.signal });
+  window.addEventListener('pointerdown', stop, { capture: true, signal: listeners.signal });
+  check();
+}
+
+/** Focuses the element with this `data-key-target` once it is rendered. A field gets the text typed in the meantime, unless Esc cancels. */
+export function focusWhenRendered(name: string, kind: 'field' | 'button'): void {
+  let typed = '';
+  const bufferKey = (event: KeyboardEvent): boolean => {
+    if (event.key === 'Escape' || kind === 'button') return false;
+    if (event.key.length > 1 || event.ctrlKey || event.metaKey || event.altKey) return true;
+    typed += event.key;
+    event.preventDefault();
+    event.stopPropagation();
+    return true;
+  };
+  const find = (): HTMLElement | null => document.querySelector(`[data-key-target="${name}"]`);
+  waitForElement(find, (target) => focusAndType(target, typed), bufferKey);
+}
+
+/** Excludes secondary buttons, such as a slider's reset button. */
+const CONTROL_SELECTOR = '[role=slider], [role=switch], [role=combobox], [role=radio][aria-checked=true], input:not([aria-hidden])';
+
+/** Opens a drawer and focuses the control with this `data-setting`. A collapsed section lists its settings in `data-settings`. */
+export function revealSetting(drawer: DrawerName, name: string): void {
+  const expandAndFind = (): HTMLElement | null => {
+    document.querySelector(`#drawer details[data-settings~="${name}"]:not([open])`)?.setAttribute('open', '');
+    return document.querySelector(`#drawer [data-setting="${name}"]`);
+  };
+  openDrawer(drawer);
+  // A slider's thumb is hidden until it has been positioned, so it cannot take focus at once.
+  waitForElement(expandAndFind, (setting) =>
+    requestAnimationFrame(() => {
+      const control = setting.querySelector<HTMLElement>(CONTROL_SELECTOR) ?? setting.querySelector<HTMLElement>('button:enabled');
+      control?.scrollIntoView({ block: 'center' });
+      control?.focus({ preventScroll: true });
+    }),
+  );
 }
 
 /** Opens a drawer and focuses the button whose `data-key-target` is the drawer's name. */

@@ -11,8 +11,8 @@ import { standalonePageData } from './standalone.ts';
 import { coalesceCalls } from './throttle.ts';
 import { setPanelOpen, useUiState, type SelectedItem } from './ui-state.ts';
 
-export const MIN_SPEED = 0.01;
-export const MAX_SPEED = 100;
+const MIN_SPEED = 0.01;
+const MAX_SPEED = 100;
 /** Limits pending steps, so that holding down a key does not build a long queue. */
 const MAX_STEPS_WAITING = 2;
 
@@ -57,15 +57,30 @@ export async function setSpeed(speed: number): Promise<void> {
   await requestOrShowError('Could not change the speed', () => sendSpeed(clamped));
 }
 
+/** Round speed values that the slider and the [ and ] keys snap to. */
+export const PLAYBACK_SPEEDS = [MIN_SPEED, 0.02, 0.03, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, MAX_SPEED] as const;
+
+export function nearestSpeedIndex(speed: number): number {
+  const distance = (i: number): number => Math.abs(Math.log(PLAYBACK_SPEEDS[i]! / speed));
+  return PLAYBACK_SPEEDS.reduce((best, _, i) => (distance(i) < distance(best) ? i : best), 0);
+}
+
+/** Selects the next faster (1) or slower (-1) speed. */
+export function changeSpeed(direction: 1 | -1): Promise<void> {
+  const index = nearestSpeedIndex(useRunState.getState().speed);
+  return setSpeed(PLAYBACK_SPEEDS[index + direction] ?? PLAYBACK_SPEEDS[index]!);
+}
+
 const steps = { waiting: 0 };
 
 export async function stepPlayhead(unit: StepGranularity, direction: 1 | -1): Promise<void> {
   if (steps.waiting >= MAX_STEPS_WAITING) return;
   steps.waiting++;
   try {
-    if (direction === -1) clearStepHistory();
+    if (direction === -1) stepHistory.length = 0;
     const from = await requestOrShowError('Cannot step any further', () => engine.request('step', { unit, direction }), 'info');
-    if (direction === 1) pushStepHistory(from);
+    if (direction === 1 && from !== null) stepHistory.push(from);
+    if (stepHistory.length > MAX_STEP_HISTORY) stepHistory.shift();
   } finally {
     steps.waiting--;
   }
@@ -137,8 +152,6 @@ export const sendCommand = (operation: Operation, to?: NodeId, mode?: ReadMode):
     ...(to === undefined ? {} : { to }),
     ...(mode === undefined || mode === 'log' ? {} : { mode }),
   });
-/** Continues a run that was stopped by a violation. */
-export const continuePastViolation = (): Promise<void> => sendSimInput({ kind: 'go-on' });
 export const setConfigField = (field: ConfigFieldName, value: number | string | boolean): Promise<void> =>
   sendSimInput({ kind: 'set', field, value });
 export const setNodeSyncLatency = (node: NodeId, micros: Micros | null): Promise<void> =>
@@ -202,11 +215,11 @@ export async function removeBranch(branch: number): Promise<void> {
     tone: 'info',
     title: `“${name}” was removed`,
     text: `${alsoGone}You can restore the branch until you remove another one.`,
-    action: { label: 'Restore', run: () => void restoreBranches() },
+    action: {
+      label: 'Restore',
+      run: () => void requestOrShowError('Could not restore the branch', () => engine.request('restore-branches')),
+    },
   });
-}
-async function restoreBranches(): Promise<void> {
-  await requestOrShowError('Could not restore the branch', () => engine.request('restore-branches'));
 }
 /** Switches to a branch and seeks to just after `event`. */
 export async function showBranchEvent(branch: number, event: EventNumber): Promise<void> {
@@ -247,15 +260,9 @@ export function setHoveredCommand(command: string, flight: number | null = null)
 export { copyRunLink } from './share.ts';
 export { openNewCluster, openAndPlayScenario, openScenarioPaused, openTraceFile, saveRunAsFile, type OpenRunResult } from './run-files.ts';
 
-/** An event and the playhead's exact time, which may lie between two events. */
-export interface PlayheadPosition {
-  readonly event: EventNumber;
-  readonly at: Micros;
-}
-
 const MAX_STEP_HISTORY = 500;
 /** The playhead position before each step, so that one key press undoes a step of any kind. Any other movement clears it. */
-const stepHistory: PlayheadPosition[] = [];
+const stepHistory: { readonly event: EventNumber; readonly at: Micros }[] = [];
 
 const PLAYHEAD_REQUESTS: ReadonlySet<EngineRequest['type']> = new Set([
   'start',
@@ -282,17 +289,8 @@ engine.onRequest = (type) => {
   if (PLAYHEAD_REQUESTS.has(type)) stepHistory.length = 0;
 };
 
-export function pushStepHistory(from: PlayheadPosition | null): void {
-  if (from !== null) stepHistory.push(from);
-  if (stepHistory.length > MAX_STEP_HISTORY) stepHistory.shift();
-}
-
-export function clearStepHistory(): void {
-  stepHistory.length = 0;
-}
-
 /** Seeks to the playhead position before the last step. Returns false if no step is recorded. */
-export async function undoLastStep(): Promise<boolean> {
+async function undoLastStep(): Promise<boolean> {
   const to = stepHistory.pop();
   if (to === undefined) return false;
   const before = [...stepHistory];

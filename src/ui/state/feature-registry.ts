@@ -123,7 +123,7 @@ export interface FinishedWork {
 }
 
 /** The optional fields of a manifest, through which the rest of the page calls the feature. */
-interface FeatureHooks {
+export interface FeatureHooks {
   /** Runs while the engine starts. The router handles the page's URL only after the returned promise resolves. */
   readonly start?: () => void | Promise<void>;
   /** URL parameters whose handlers open a run themselves. If one is present, `trace`, `world` and `event` are ignored. */
@@ -138,7 +138,7 @@ interface FeatureHooks {
   readonly guide?: InstructionPanelSpec;
   /** Rendered below the cluster diagram. */
   readonly BoardHint?: ComponentType;
-  /** Rendered by `NextOnPath`. */
+  /** If the finished work is on the learning path or in the course, marks it as done. Shows a button for the path's next item. */
   readonly PathItemEnd?: ComponentType<FinishedWork>;
   /** Rendered as a sibling of the open dialog. */
   readonly Overlay?: ComponentType;

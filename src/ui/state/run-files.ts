@@ -1,6 +1,7 @@
 // Opens scenarios, configurations and trace files as runs, and saves the open run to a file.
 import { create } from 'zustand';
-import { errorResult, formatInteger, formatWordList, MAX_TEXT_FILE_BYTES, verbatim, type Micros, type Result } from '../../base/index.ts';
+import { errorMessageOf, errorResult, formatInteger, formatWordList, MAX_TEXT_FILE_BYTES, verbatim } from '../../base/index.ts';
+import type { Micros, Result } from '../../base/index.ts';
 import { newestEngineWith } from '../../core/sim/engines.ts';
 import type { WorldConfig } from '../../core/sim/types.ts';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
@@ -36,7 +37,7 @@ async function replaceRun(
   try {
     await request();
   } catch (error) {
-    const text = error instanceof Error ? error.message : String(error);
+    const text = errorMessageOf(error);
     if (!(error instanceof EngineLostError)) showNotice({ id: 'open', tone: 'error', title: `${label} was not opened`, text });
     return { ok: false, error: text };
   } finally {
@@ -57,31 +58,25 @@ export const startsPaused = (ui = useUiState.getState()): boolean => isPresentin
 const playOrPause = (paused = startsPaused()): Promise<null> =>
   paused ? engine.request('pause') : engine.request('play', { speed: useRunState.getState().speed, mayStand: true });
 
+const openScenario = (
+  title: string,
+  scenario: string,
+  afterOpening: () => Promise<unknown>,
+  options?: OpenRunOptions,
+): Promise<OpenRunResult> =>
+  replaceRun(`“${verbatim(title)}”`, () => engine.request('open-scenario', { title, scenario }).then(afterOpening), options);
+
 /** Opens a scenario and plays it at the selected speed. It stays paused when presenting and in the guided view. */
-export async function openAndPlayScenario(title: string, text: string, paused?: boolean): Promise<OpenRunResult> {
-  return replaceRun(`“${verbatim(title)}”`, async () => {
-    await engine.request('open-scenario', { title, scenario: text });
-    await playOrPause(paused);
-  });
-}
+export const openAndPlayScenario = (title: string, text: string, paused?: boolean): Promise<OpenRunResult> =>
+  openScenario(title, text, () => playOrPause(paused));
 
 /** Opens a scenario, seeks back to virtual time `at` and plays toward its end. */
-export async function openScenarioAtTime(title: string, text: string, at: Micros): Promise<OpenRunResult> {
-  return replaceRun(`“${verbatim(title)}”`, async () => {
-    await engine.request('open-scenario', { title, scenario: text });
-    await engine.request('seek-time', { at });
-    await playOrPause();
-  });
-}
+export const openScenarioAtTime = (title: string, text: string, at: Micros): Promise<OpenRunResult> =>
+  openScenario(title, text, () => engine.request('seek-time', { at }).then(() => playOrPause()));
 
 /** Opens a built-in scenario, or a lesson's run up to a lesson stop, and leaves it paused. */
-export async function openScenarioPaused(title: string, text: string, options?: OpenRunOptions): Promise<OpenRunResult> {
-  const open = async (): Promise<void> => {
-    await engine.request('open-scenario', { title, scenario: text });
-    await engine.request('pause');
-  };
-  return replaceRun(`“${verbatim(title)}”`, open, options);
-}
+export const openScenarioPaused = (title: string, text: string, options?: OpenRunOptions): Promise<OpenRunResult> =>
+  openScenario(title, text, () => engine.request('pause'), options);
 
 /** Opens a stored run, paused where it was left. */
 export const openStoredRun = (run: string, title: string, options?: OpenRunOptions): Promise<OpenRunResult> =>
@@ -146,7 +141,7 @@ async function readText(file: ImportedFile): Promise<Result<string>> {
       : cleanImportedText(file.text, file.name);
   } catch (error) {
     // The file was moved or deleted, or is not readable.
-    return errorResult(error instanceof Error ? error.message : String(error));
+    return errorResult(errorMessageOf(error));
   }
 }
 
@@ -176,8 +171,7 @@ export async function saveRunAsFile(): Promise<void> {
       text: 'The file contains the run’s settings and all your actions. Opening it on any device reproduces exactly the same run.',
     });
   } catch (error) {
-    const text = error instanceof Error ? error.message : String(error);
-    showNotice({ id: 'saved', tone: 'error', title: 'The run was not saved', text });
+    showNotice({ id: 'saved', tone: 'error', title: 'The run was not saved', text: errorMessageOf(error) });
   }
 }
 

@@ -1,6 +1,7 @@
 export interface Throttle {
   /** Schedules a call, unless a call is already scheduled. */
   readonly schedule: () => void;
+  readonly scheduleIn: (delayMs: number) => void;
   readonly cancel: () => void;
 }
 
@@ -11,13 +12,13 @@ export function makeThrottle(call: () => void, delayMs: number): Throttle {
     clearTimeout(timer);
     timer = undefined;
   };
-  const schedule = (): void => {
+  const scheduleIn = (ms: number): void => {
     timer ??= setTimeout(() => {
       timer = undefined;
       call();
-    }, delayMs);
+    }, ms);
   };
-  return { schedule, cancel };
+  return { schedule: () => scheduleIn(delayMs), scheduleIn, cancel };
 }
 
 /**

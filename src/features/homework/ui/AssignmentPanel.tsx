@@ -14,7 +14,7 @@ import { useGrading, openSubmission } from '../state/grading.ts';
 import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
 import { Button, CommandButton, IconButton } from '../../../ui/kit/Button.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
-import { NextOnPath } from '../../../ui/kit/NextOnPath.tsx';
+import { FeatureSlot } from '../../../ui/kit/Panel.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { focusLessonIfAllowed } from '../../../ui/kit/focus.ts';
 import { useRunMetadataForm } from '../../bookmarks/ui/use-run-metadata-form.ts';
@@ -183,7 +183,7 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
         )}
         <GoalChecklist assignment={assignment} progress={progress} />
         {!isReviewing && !isOffBranch && countReachedGoals(progress) === assignment.goals.length && (
-          <NextOnPath kind="Assignment" name={bookmark.title} />
+          <FeatureSlot slot="PathItemEnd" kind="Assignment" name={bookmark.title} />
         )}
         {assignment.allowed !== undefined && <p className="kit-sentence">{describeAllowed(assignment.allowed)}</p>}
         {!isReviewing && (

@@ -3,7 +3,7 @@ import { GraduationCap, X } from 'lucide-react';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useUserLessons } from '../../lessons/state/user-lessons.ts';
-import { CommandButton, IconButton } from '../../../ui/kit/Button.tsx';
+import { CommandButton, ToolButton } from '../../../ui/kit/Button.tsx';
 import { useInstructionPanel } from '../../../ui/state/feature-registry.ts';
 import { announcedCourse } from '../state/announced-course.ts';
 import './getting-started.css';
@@ -23,7 +23,7 @@ export function GettingStartedHint() {
       ) : (
         <CommandButton command="lessons" label="Open the course" size="sm" />
       )}
-      <IconButton icon={X} label="Dismiss" variant="quiet" size="sm" onClick={() => useUiState.setState({ knowsStart: true })} />
+      <ToolButton icon={X} label="Dismiss" onClick={() => useUiState.setState({ knowsStart: true })} />
     </div>
   );
 }

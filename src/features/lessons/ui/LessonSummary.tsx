@@ -11,7 +11,7 @@ import { writeAnswersFile } from '../state/answers.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { NextOnPath } from '../../../ui/kit/NextOnPath.tsx';
+import { FeatureSlot } from '../../../ui/kit/Panel.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { focusLessonIfAllowed } from '../../../ui/kit/focus.ts';
 import { restartLesson } from '../state/player.ts';
@@ -82,7 +82,7 @@ export function LessonSummary({ lesson, progress }: LessonSummaryProps) {
           <ReviewQuestions cards={cards} onDone={() => setReviewing(false)} />
         ) : (
           <div className="kit-actions lesson-finish-actions">
-            <NextOnPath kind="Lesson" name={lesson.id} />
+            <FeatureSlot slot="PathItemEnd" kind="Lesson" name={lesson.id} />
             <Button onClick={leaveLesson}>Explore this cluster</Button>
             <Button onClick={() => void restartLesson(lesson)}>Restart lesson</Button>
             <Button onClick={() => toggleDrawer('lessons')}>Learning path</Button>

@@ -18,7 +18,7 @@ import { CONFIG_FIELDS, describeRuleSwitch, ENGINE_VERSION, REGION_SETTINGS_HEAD
 import type { ConfigFieldName } from '../../../core/sim/index.ts';
 import { DEFAULT_PROTOCOL, protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 import { describeSetting, formatRuleName } from '../../../ui/panels/controls/field-values.ts';
-import { revealSetting } from './reveal-setting.ts';
+import { revealSetting } from '../../../ui/kit/focus.ts';
 import type { Searchable } from '../../../core/text-search/rank-matches.ts';
 
 export interface PaletteEntry extends Searchable {

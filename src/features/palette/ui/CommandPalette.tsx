@@ -4,7 +4,7 @@ import { Search, X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import { pluralize, verbatim } from '../../../base/index.ts';
 import { rankMatches } from '../../../core/text-search/rank-matches.ts';
-import { IconButton, KeyHint } from '../../../ui/kit/Button.tsx';
+import { ToolButton, KeyHint } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/Panel.tsx';
 import { captureFocusChain, restoreFocus } from '../../../ui/kit/focus.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
@@ -87,7 +87,7 @@ function PaletteSearch({ onChoose }: { readonly onChoose: (entry: PaletteEntry) 
           onChange={(event) => setSearch({ query: event.target.value, activeIndex: 0 })}
           onKeyDown={onKeyDown}
         />
-        <IconButton icon={X} label="Close" variant="quiet" size="sm" onClick={closeDialog} />
+        <ToolButton icon={X} label="Close" onClick={closeDialog} />
       </div>
       <ul id={listId} role="listbox" aria-label="Results" className="palette-results" tabIndex={-1} hidden={active === undefined}>
         {results.map((entry, index) => (

@@ -15,7 +15,7 @@ import { usePracticeStore } from '../state/practice-store.ts';
 import { ExerciseStepView } from './ExerciseStepView.tsx';
 import './practice.css';
 import { capitalize, formatWordList } from '../../../base/index.ts';
-import { NextOnPath } from '../../../ui/kit/NextOnPath.tsx';
+import { FeatureSlot } from '../../../ui/kit/Panel.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 
 const MAX_RULES_SHOWN = 3;
@@ -149,7 +149,7 @@ function ExerciseSummary({ exercise }: { readonly exercise: PracticeExercise }) 
         </>
       )}
       <p className="kit-row-wrap">
-        {!showingSolution && <NextOnPath kind="Exercise" name={exercise.level.id} />}
+        {!showingSolution && <FeatureSlot slot="PathItemEnd" kind="Exercise" name={exercise.level.id} />}
         <Button onClick={() => void practiceStore.startExercise(exercise.level, practiceStore.randomExerciseSeed())}>New exercise</Button>
         <Button icon={RotateCcw} onClick={() => practiceStore.restartExercise(false)}>
           Try again

@@ -14,7 +14,7 @@ import {
 } from '../state/stored-runs.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
-import { Button, CommandButton, IconButton } from '../../../ui/kit/Button.tsx';
+import { Button, CommandButton, ToolButton } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/Panel.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
@@ -177,30 +177,24 @@ function RunCard({ run, open, onDelete }: RunCardProps) {
       </button>
       {renaming && <RenameField name={run.title} subject="run" onDone={rename} />}
       <span className="run-acts">
-        <IconButton
+        <ToolButton
           icon={Pencil}
           label={`Rename “${verbatim(title)}”`}
           tooltip="Rename"
-          variant="quiet"
-          size="sm"
           disabled={busy || (openInOtherTab && !open)}
           onClick={() => setRenaming(true)}
         />
-        <IconButton
+        <ToolButton
           icon={Download}
           label={`Save “${verbatim(title)}” as a file`}
           tooltip="Save as a file"
-          variant="quiet"
-          size="sm"
           disabled={busy}
           onClick={() => void downloadRunFromList(run)}
         />
-        <IconButton
+        <ToolButton
           icon={Trash2}
           label={`Delete “${verbatim(title)}”`}
           tooltip={deleteBlockedReason ?? 'Delete'}
-          variant="quiet"
-          size="sm"
           disabled={busy}
           aria-disabled={deleteBlockedReason !== null || undefined}
           onClick={() => deleteBlockedReason === null && onDelete()}

@@ -4,7 +4,7 @@ import { Hammer, Search, Play } from 'lucide-react';
 import { useState } from 'react';
 import { describeRuleSwitch, describeUnsafeQuorums, isUnsafeConfig, repliesBeforeSync, ruleSwitchesOf } from '../../../core/sim/index.ts';
 import type { ConfigFieldName, WorldConfig } from '../../../core/sim/index.ts';
-import { Section } from '../../kit/Panel.tsx';
+import { Section, FeatureSlot } from '../../kit/Panel.tsx';
 import { useRunState } from '../../state/run-state.ts';
 import { Button, CommandButton } from '../../kit/Button.tsx';
 import { ToggleSwitch } from '../../kit/Field.tsx';
@@ -13,7 +13,6 @@ import { protocolHelpOf } from '../../../protocols/help.ts';
 import * as worldDraft from './world-draft.ts';
 import { useConfigDraft } from './world-draft.ts';
 import { formatRuleName, unsectionedFields } from './field-values.ts';
-import { BrokenLine } from './BrokenLine.tsx';
 import { DraftConfigField, FieldSections, LiveFields, REQUIRES_NEW_RUN_HINT, APPLIES_IMMEDIATELY_HINT } from './FieldSections.tsx';
 import { MembershipControls } from './MembershipControls.tsx';
 import { formatAddress } from '../../../base/index.ts';
@@ -51,7 +50,7 @@ function RuleSwitches() {
           Find what “{formatRuleName(added)}” breaks in this run
         </Button>
       )}
-      {added === searched && <BrokenLine key={added} ruleSwitch={added} />}
+      {added === searched && <FeatureSlot slot="BrokenLineResult" key={added} ruleSwitch={added} />}
       <div className="kit-stack-loose controls-switches">
         {ruleSwitchesOf(protocol, config.engine).map((name) => (
           <ToggleSwitch

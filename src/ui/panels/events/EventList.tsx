@@ -1,6 +1,6 @@
 // Lists the branch's events, newest first. The list follows the playhead until the user scrolls, then holds its position and offers a
 // button to return.
-import { memo, useMemo, useState, useEffect, useRef, useSyncExternalStore } from 'react';
+import { memo, useMemo, useState, useEffect, useEffectEvent, useSyncExternalStore } from 'react';
 import { History, ListX, SlidersHorizontal, X } from 'lucide-react';
 import { formatAddress, formatEventNumber, formatInteger, USER_CLIENT_ID, type Address } from '../../../base/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -23,13 +23,14 @@ import {
   eventFilterKey,
 } from './filter.ts';
 import { useFollowPlayhead } from './use-list-scroll.ts';
+import { makeThrottle } from '../../state/throttle.ts';
 import { engine } from '../../state/engine-client.ts';
 import { ANIMATION_CUTOFF_SPEED } from '../../state/frame-source.ts';
 import './events.css';
 
 export function EventList() {
   const follow = useFollowPlayhead();
-  const { feed, stretch: range } = useEventFeed(follow.follows);
+  const { feed, range } = useEventFeed(follow.follows);
   const scrollTarget = useEventScrollTarget();
   return (
     <Panel className="events-panel" title="Events" note="newest first" actions={<EventSearchField />} flush>
@@ -243,41 +244,33 @@ const REFRESH_MS = 300;
 const VERY_FAST_REFRESH_MS = 1000;
 const FILTER_DEBOUNCE_MS = 120;
 
-function useEventFeed(follows: boolean): { readonly feed: EventFeed; readonly stretch: LoadedEventRange } {
+function useEventFeed(follows: boolean): EventFeedProps {
   const [feed] = useState(() => new EventFeed((filter, before, limit) => engine.request('find-events', { filter, before, limit })));
   const range = useSyncExternalStore(
     (changed) => feed.subscribe(changed),
-    () => feed.stretch,
+    () => feed.range,
   );
-  const following = useRef(follows);
+  const updateTarget = useEffectEvent(() => {
+    const target = buildEventFeedQuery(useRunState.getState(), useUiState.getState().eventFilter, follows);
+    if (target !== null) feed.setTarget(target);
+  });
   useEffect(() => {
-    following.current = follows;
-  }, [follows]);
-  useEffect(() => {
-    const timing = { last: 0, timer: null as ReturnType<typeof setTimeout> | null };
+    let sentAt = 0;
     const send = (): void => {
-      timing.timer = null;
-      timing.last = performance.now();
-      const target = buildEventFeedQuery(useRunState.getState(), useUiState.getState().eventFilter, following.current);
-      if (target !== null) feed.setTarget(target);
+      sentAt = performance.now();
+      updateTarget();
     };
-    const schedule = (wait: number): void => {
-      if (timing.timer === null) timing.timer = setTimeout(send, wait);
-    };
-    const cancel = (): void => {
-      if (timing.timer !== null) clearTimeout(timing.timer);
-      timing.timer = null;
-    };
+    const { schedule, scheduleIn, cancel } = makeThrottle(send, FILTER_DEBOUNCE_MS);
     const unsubscribeRun = useRunState.subscribe((now, before) => {
       if (now.frame === before.frame && now.run === before.run && now.engine === before.engine) return;
       if (before.playing && !now.playing) cancel();
       const intervalMs = now.speed >= ANIMATION_CUTOFF_SPEED ? VERY_FAST_REFRESH_MS : REFRESH_MS;
-      schedule(now.playing ? Math.max(0, intervalMs - (performance.now() - timing.last)) : 0);
+      scheduleIn(now.playing ? Math.max(0, intervalMs - (performance.now() - sentAt)) : 0);
     });
     const unsubscribeFilter = useUiState.subscribe((now, before) => {
       if (now.eventFilter === before.eventFilter) return;
       cancel();
-      schedule(FILTER_DEBOUNCE_MS);
+      schedule();
     });
     send();
     return () => {
@@ -285,12 +278,9 @@ function useEventFeed(follows: boolean): { readonly feed: EventFeed; readonly st
       unsubscribeFilter();
       cancel();
     };
-  }, [feed]);
-  useEffect(() => {
-    const target = buildEventFeedQuery(useRunState.getState(), useUiState.getState().eventFilter, follows);
-    if (target !== null && follows) feed.setTarget(target);
-  }, [feed, follows]);
-  return { feed, stretch: range };
+  }, []);
+  useEffect(() => void (follows && updateTarget()), [follows]);
+  return { feed, range };
 }
 
 /** Returns null until the engine is ready and has sent a frame. */

@@ -27,23 +27,8 @@ interface EventListItemProps extends EventFeedProps {
 }
 
 export function EventListItem({ row, tabStop, range, feed, messagePath, onOpen }: EventListItemProps) {
-  const item = row.type === 'event' ? row.item : null;
-  const highlighted = useUiState((c) => item !== null && item.command !== '' && item.command === c.hoverCommand);
-  const selected = useUiState((c) => item !== null && c.selection?.kind === 'event' && c.selection.event === item.event);
-  const query = useUiState((c) => c.eventFilter.text.trim());
   if (row.type === 'event')
-    return (
-      <EventRow
-        item={row.item}
-        shown={row.shown}
-        later={row.later}
-        selected={selected}
-        highlighted={highlighted}
-        messageRole={describeRelationToMessage(messagePath, row.item)}
-        isTabStop={tabStop === row.item.event}
-        query={query}
-      />
-    );
+    return <EventRow {...row} messageRole={describeRelationToMessage(messagePath, row.item)} isTabStop={tabStop === row.item.event} />;
   if (row.type === 'more')
     return (
       <div className="events-more">
@@ -108,17 +93,16 @@ interface EventRowProps {
   readonly item: DescribedEvent;
   readonly shown: boolean;
   readonly later: boolean;
-  readonly selected: boolean;
-  readonly highlighted: boolean;
   /** The event's relation to the selected message, or ''. */
   readonly messageRole: string;
   readonly isTabStop: boolean;
-  readonly query: string;
 }
 
 /** One row of the event list. Memoized; the list handles clicks by delegation. */
-const EventRow = memo(function EventRow(props: EventRowProps) {
-  const { item, shown, later, selected, highlighted, messageRole, isTabStop, query } = props;
+const EventRow = memo(function EventRow({ item, shown, later, messageRole, isTabStop }: EventRowProps) {
+  const highlighted = useUiState((c) => item.command !== '' && item.command === c.hoverCommand);
+  const selected = useUiState((c) => c.selection?.kind === 'event' && c.selection.event === item.event);
+  const query = useUiState((c) => c.eventFilter.text.trim());
   const { event, at, actor, interest, rules, cause, causeText } = item;
   const tabIndex = isTabStop ? 0 : -1;
   return (

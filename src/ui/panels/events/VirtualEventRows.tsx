@@ -32,12 +32,12 @@ function handleEventRowClick(actions: EventRowActions, e: MouseEvent): void {
   const row = target.closest<HTMLElement>('[data-event]');
   if (row === null) return;
   const event = Number(row.dataset['event']);
-  const control = target.closest<HTMLElement>('[data-act]');
+  const { act, cause, rules, of } = target.closest<HTMLElement>('[data-act]')?.dataset ?? {};
   actions.activate(event);
-  if (control?.dataset['act'] === 'cause') jumpToEvent(actions, Number(control.dataset['cause']));
-  else if (control?.dataset['act'] === 'rules') openRulesDialog(control.dataset['rules']!.split(' '));
-  else if (control?.dataset['act'] === 'recovery') showRecovery(Number(control.dataset['of']), event);
-  else if (control?.dataset['act'] === 'seek' || e.shiftKey) jumpToEvent(actions, event);
+  if (act === 'cause') jumpToEvent(actions, Number(cause));
+  else if (act === 'rules') openRulesDialog(rules!.split(' '));
+  else if (act === 'recovery') showRecovery(Number(of), event);
+  else if (act === 'seek' || e.shiftKey) jumpToEvent(actions, event);
   else selectItem({ kind: 'event', event });
 }
 
@@ -68,7 +68,7 @@ export function VirtualEventRows({ feed, range, follow, scrollTarget }: VirtualE
   useKeepPlayheadVisible(virtual, box, shownAt, follow.follows, `${total} ${shownAt} ${range.high}`);
   useLoadMoreEvents(virtual, feed, range, rows.length, follow.follows);
   const jumpedToRef = useRef<number | null>(null);
-  useScrollToTargetEvent(scrollTarget, { virtual, rows, feed, stretch: range, follow, jumpedToRef });
+  useScrollToTargetEvent(scrollTarget, { virtual, rows, feed, loaded: range, follow, jumpedToRef });
   const messagePath = useSelectedMessageEvents();
   const digits = useRunState((s) => formatTime(s.run?.tipAt ?? s.frame?.at ?? 0).length);
   const tabStop = activeAt >= 0 ? active : firstEvent(rows, Math.max(0, shownAt));
@@ -201,7 +201,7 @@ interface EventListHandles {
   readonly virtual: EventListVirtualizer;
   readonly rows: readonly EventListRow[];
   readonly feed: EventFeed;
-  readonly stretch: LoadedEventRange;
+  readonly loaded: LoadedEventRange;
   readonly follow: FollowPlayheadState;
   /** Event that the user jumped to from within the list. The list follows the playhead there, so no extra scroll is needed. */
   readonly jumpedToRef: RefObject<EventNumber | null>;
@@ -209,14 +209,14 @@ interface EventListHandles {
 
 function useScrollToTargetEvent(
   { event, set }: EventScrollTarget,
-  { virtual, rows, feed, stretch, follow, jumpedToRef }: EventListHandles,
+  { virtual, rows, feed, loaded, follow, jumpedToRef }: EventListHandles,
 ): void {
   useEffect(() => {
-    if (event === null || stretch.loading !== 'none' || !matchesFilter(stretch, useUiState.getState().eventFilter)) return;
-    const at = rows.findIndex((r) => r.type === 'event' && r.item.event === event);
+    if (event === null || loaded.loading !== 'none' || !matchesFilter(loaded, useUiState.getState().eventFilter)) return;
+    const at = indexOfEvent(rows, event);
     const { range } = virtual;
     const isVisible = at >= 0 && range !== null && at >= range.startIndex && at <= range.endIndex;
-    if (jumpedToRef.current === event || isVisible || isHiddenByFilter(stretch, event)) {
+    if (jumpedToRef.current === event || isVisible || isHiddenByFilter(loaded, event)) {
       jumpedToRef.current = null;
       return set(null);
     }
@@ -224,5 +224,5 @@ function useScrollToTargetEvent(
     if (at < 0) return feed.loadAround(event);
     virtual.scrollToIndex(at, { align: 'center' });
     set(null);
-  }, [event, set, virtual, rows, feed, stretch, follow, jumpedToRef]);
+  }, [event, set, virtual, rows, feed, loaded, follow, jumpedToRef]);
 }

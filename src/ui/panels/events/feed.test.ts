@@ -52,7 +52,7 @@ const makeTarget = (part: Partial<EventFeedQuery>): EventFeedQuery => ({
 
 /** Asserts that the feed holds exactly the matches in [low, high), newest first. */
 function expectComplete(feed: EventFeed, every: number): void {
-  const { items, low, high } = feed.stretch;
+  const { items, low, high } = feed.range;
   const expected: number[] = [];
   for (let n = high - 1; n >= low; n--) if (n % every === 0) expected.push(n);
   expect(items.map((i) => i.event)).toEqual(expected);
@@ -65,7 +65,7 @@ describe('event feed', () => {
     await settle();
     feed.loadAround(200);
     await settle();
-    expect(feed.stretch.items.some((i) => i.event === 200)).toBe(true);
+    expect(feed.range.items.some((i) => i.event === 200)).toBe(true);
     expectComplete(feed, 1);
     const before = queries.length;
     feed.loadAround(201);
@@ -77,10 +77,10 @@ describe('event feed', () => {
     const { feed } = makeRun(1);
     feed.setTarget(makeTarget({}));
     await settle();
-    expect(feed.stretch).toMatchObject({ high: 1000, low: 1000 - EVENT_PAGE_SIZE, loading: 'none' });
+    expect(feed.range).toMatchObject({ high: 1000, low: 1000 - EVENT_PAGE_SIZE, loading: 'none' });
     feed.loadEarlierPage();
     await settle();
-    expect(feed.stretch.low).toBe(1000 - 2 * EVENT_PAGE_SIZE);
+    expect(feed.range.low).toBe(1000 - 2 * EVENT_PAGE_SIZE);
     expectComplete(feed, 1);
   });
 
@@ -91,7 +91,7 @@ describe('event feed', () => {
     for (const tip of [1010, 1400, 2900]) {
       feed.setTarget(makeTarget({ tip, shown: tip - 1 }));
       await settle();
-      expect(feed.stretch.high).toBe(tip);
+      expect(feed.range.high).toBe(tip);
       expectComplete(feed, 3);
     }
   });
@@ -102,7 +102,7 @@ describe('event feed', () => {
     await settle();
     feed.setTarget(makeTarget({ tip: 1000 + MAX_EVENT_GAP_TO_FILL * 4, shown: 999 + MAX_EVENT_GAP_TO_FILL * 4 }));
     await settle();
-    expect(feed.stretch.high).toBe(1000 + MAX_EVENT_GAP_TO_FILL * 4);
+    expect(feed.range.high).toBe(1000 + MAX_EVENT_GAP_TO_FILL * 4);
     expectComplete(feed, 1);
   });
 
@@ -110,11 +110,11 @@ describe('event feed', () => {
     const { feed } = makeRun(1);
     feed.setTarget(makeTarget({ shown: 300 }));
     await settle();
-    expect(feed.stretch.high).toBe(301 + LOOKAHEAD_EVENTS);
-    expect(feed.stretch.items.some((i) => i.event === 300)).toBe(true);
+    expect(feed.range.high).toBe(301 + LOOKAHEAD_EVENTS);
+    expect(feed.range.items.some((i) => i.event === 300)).toBe(true);
     feed.loadLaterPage();
     await settle();
-    expect(feed.stretch.high).toBeGreaterThan(301 + LOOKAHEAD_EVENTS);
+    expect(feed.range.high).toBeGreaterThan(301 + LOOKAHEAD_EVENTS);
     expectComplete(feed, 1);
   });
 
@@ -122,10 +122,10 @@ describe('event feed', () => {
     const { feed } = makeRun(1);
     feed.setTarget(makeTarget({}));
     await settle();
-    const before = feed.stretch.items;
+    const before = feed.range.items;
     feed.setTarget(makeTarget({ tip: 1500, shown: 1499, follows: false }));
     await settle();
-    expect(feed.stretch.items).toBe(before);
+    expect(feed.range.items).toBe(before);
   });
 
   test('reloads when the filter or branch changes or the run gets shorter', async () => {
@@ -137,7 +137,7 @@ describe('event feed', () => {
     feed.setTarget(makeTarget({ key: 'b', tip: 500, shown: 499 }));
     await settle();
     expect(queries).toEqual([1000, 1000, 500]);
-    expect(feed.stretch.high).toBe(500);
+    expect(feed.range.high).toBe(500);
   });
 
   test('counts consecutive empty pages, and resets the count on retry', async () => {
@@ -146,10 +146,10 @@ describe('event feed', () => {
     await settle();
     feed.loadEarlierPage();
     await settle();
-    expect(feed.stretch).toMatchObject({ items: [], emptyPages: 2, low: 800 });
+    expect(feed.range).toMatchObject({ items: [], emptyPages: 2, low: 800 });
     feed.loadEarlierPage(true);
     await settle();
-    expect(feed.stretch).toMatchObject({ emptyPages: 1, low: 700 });
+    expect(feed.range).toMatchObject({ emptyPages: 1, low: 700 });
   });
 
   test('stays within its size limit in both directions', async () => {
@@ -160,11 +160,11 @@ describe('event feed', () => {
       feed.loadEarlierPage();
       await settle();
     }
-    expect(feed.stretch.items.length).toBe(MAX_LOADED_EVENTS);
+    expect(feed.range.items.length).toBe(MAX_LOADED_EVENTS);
     expectComplete(feed, 1);
     feed.loadLaterPage();
     await settle();
-    expect(feed.stretch.items.length).toBe(MAX_LOADED_EVENTS);
+    expect(feed.range.items.length).toBe(MAX_LOADED_EVENTS);
     expectComplete(feed, 1);
   });
 
@@ -176,10 +176,10 @@ describe('event feed', () => {
     });
     feed.setTarget(makeTarget({ tip: 4, shown: 3 }));
     await settle();
-    expect(feed.stretch.error).toBe('The engine was stopped before it answered.');
+    expect(feed.range.error).toBe('The engine was stopped before it answered.');
     fails = false;
     feed.setTarget(makeTarget({ tip: 4, shown: 3 }));
     await settle();
-    expect(feed.stretch).toMatchObject({ error: '', low: 0, high: 4 });
+    expect(feed.range).toMatchObject({ error: '', low: 0, high: 4 });
   });
 });

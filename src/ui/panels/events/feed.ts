@@ -55,7 +55,7 @@ export class EventFeed {
     this.#find = find;
   }
 
-  get stretch(): LoadedEventRange {
+  get range(): LoadedEventRange {
     return this.#range;
   }
 

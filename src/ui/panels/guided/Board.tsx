@@ -9,6 +9,7 @@ import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { EmptyState } from '../../kit/Panel.tsx';
 import { lazyComponent } from '../../state/feature-registry.ts';
+import { TextList } from '../../kit/Lists.tsx';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { frameSource } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -93,11 +94,11 @@ function BoardPicture(props: BoardProps & { readonly frame: Frame }) {
       </svg>
       {drawing.cluster && <BoardTargets frame={frame} cluster={drawing.cluster} canAsk={canAsk} />}
       <Suspense>{canAsk && drawing.cells && <CellTargets cells={drawing.cells} />}</Suspense>
-      <ul className="unseen" aria-label="The board in sentences">
-        {describeBoard(conceal({ ...scene, frame: published }), view).map((sentence, i) => (
-          <li key={i}>{sentence}</li>
-        ))}
-      </ul>
+      <TextList
+        className="unseen"
+        aria-label="The board in sentences"
+        items={describeBoard(conceal({ ...scene, frame: published }), view)}
+      />
     </div>
   );
 }

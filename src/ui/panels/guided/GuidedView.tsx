@@ -1,7 +1,7 @@
 // The guided view: the board, a few actions, and the explanation of the current step. `StepBar` moves between the steps.
 import { Suspense, useState } from 'react';
-import { NoticeBoundary } from '../../kit/Panel.tsx';
-import { lazyComponent, listFeatureHooks, type InstructionPanelSpec } from '../../state/feature-registry.ts';
+import { FeatureSlot, NoticeBoundary } from '../../kit/Panel.tsx';
+import { lazyComponent, type InstructionPanelSpec } from '../../state/feature-registry.ts';
 import { useRunState, useFrozenEngine } from '../../state/run-state.ts';
 import { toggleRule, useShownRule, crashLeaderMidWrite } from '../../state/step-playback.ts';
 import { useUiState } from '../../state/ui-state.ts';
@@ -51,9 +51,7 @@ export function GuidedView({ short, panel, isReading }: GuidedViewProps) {
   const view = showsRule || (isHalf && !isLogHighlighted) ? 'cluster' : isHalf ? 'log' : undefined;
   const hints = !embed && (
     <NoticeBoundary>
-      {listFeatureHooks('BoardHint').map((Hint, i) => (
-        <Hint key={i} />
-      ))}
+      <FeatureSlot slot="BoardHint" />
     </NoticeBoundary>
   );
   return (

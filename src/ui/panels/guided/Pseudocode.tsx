@@ -8,7 +8,7 @@ import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { Button } from '../../kit/Button.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { openRulesDialog, useUiState } from '../../state/ui-state.ts';
-import { BrokenLine } from '../controls/BrokenLine.tsx';
+import { FeatureSlot } from '../../kit/Panel.tsx';
 import './pseudocode.css';
 
 export function Pseudocode({ claims, config }: { readonly claims: readonly Claim[]; readonly config: WorldConfig }) {
@@ -37,7 +37,7 @@ export function Pseudocode({ claims, config }: { readonly claims: readonly Claim
           </li>
         ))}
       </ol>
-      {broken !== null && <BrokenLine key={broken} ruleSwitch={broken} />}
+      {broken !== null && <FeatureSlot slot="BrokenLineResult" key={broken} ruleSwitch={broken} />}
       {codes.length > 0 && !isReadOnly && (
         <Button size="sm" variant="quiet" onClick={() => openRulesDialog(codes)}>
           Specification: {codes.join(', ')}

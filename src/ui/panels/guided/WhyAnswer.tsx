@@ -5,7 +5,7 @@ import { formatTime } from '../../../base/units.ts';
 import type { WhyAnswer } from '../../../core/steps/why/answer-why.ts';
 import type { StepPosition } from '../../../core/view/board/step.ts';
 import { formatShortOperation } from '../../../protocols/common/entry.ts';
-import { Button, IconButton } from '../../kit/Button.tsx';
+import { Button, ToolButton } from '../../kit/Button.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { queueAnnouncement } from '../../state/announcements.ts';
 import { askWhy, closeWhy, useWhyQuestion, visitCause } from '../../state/why-question.ts';
@@ -31,7 +31,7 @@ export function WhyCard({ answer }: { readonly answer: WhyAnswer }) {
         <CommandChoice answer={answer} />
       </div>
       <CauseList answer={answer} onVisit={visitCause} />
-      <IconButton className="why-close" icon={X} variant="quiet" size="sm" label="Close the answer" onClick={closeWhy} />
+      <ToolButton className="why-close" icon={X} label="Close the answer" onClick={closeWhy} />
     </section>
   );
 }

@@ -1,6 +1,7 @@
 // Grid of slots by nodes, with delegated event handlers and memoized cells. Arrow keys move a roving tab stop and scroll the visible slots
 // at the edges.
-import { useRef, useEffect, useState, memo, type KeyboardEvent } from 'react';
+import { useRef, useEffect, useEffectEvent, useState, memo, type KeyboardEvent } from 'react';
+import { shallow } from 'zustand/shallow';
 import { setHoveredCommand, selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import type { LogCellViewModel, Frame } from '../../../core/view/frame.ts';
@@ -57,17 +58,8 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   );
 }, arePropsEqual);
 
-function arePropsEqual(a: LogCellProps, b: LogCellProps): boolean {
-  return (
-    areCellsEqual(a.cell, b.cell) &&
-    a.slot === b.slot &&
-    a.row === b.row &&
-    a.node === b.node &&
-    a.highlighted === b.highlighted &&
-    a.selected === b.selected &&
-    a.isTabStop === b.isTabStop &&
-    a.texts === b.texts
-  );
+function arePropsEqual({ cell: a, ...restA }: LogCellProps, { cell: b, ...restB }: LogCellProps): boolean {
+  return areCellsEqual(a, b) && shallow(restA, restB);
 }
 
 /** Compares cells by value, because every view update from the worker contains new objects. */
@@ -118,13 +110,10 @@ function useGridFocus(grid: { readonly current: HTMLElement | null }, rows: numb
 /** Stops the grid from following the end of the log during playback while the user navigates it by keyboard. */
 function usePauseFollowing(reading: boolean, first: number): void {
   const holds = useRunState((s) => s.playing) && reading;
-  const from = useRef(first);
-  useEffect(() => {
-    from.current = first;
-  });
+  const currentFirst = useEffectEvent(() => first);
   useEffect(() => {
     if (!holds || useUiState.getState().logFirst !== null) return undefined;
-    const held = from.current;
+    const held = currentFirst();
     scrollLogTo(held);
     return () => {
       if (useUiState.getState().logFirst === held) scrollLogTo(null);

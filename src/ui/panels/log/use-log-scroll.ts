@@ -13,23 +13,34 @@ export function useLogScrollGestures(box: RefObject<HTMLDivElement | null>, colu
   useEffect(() => {
     const element = box.current?.parentElement ?? null;
     if (element === null) return undefined;
-    const scroller = makeScroller(columns);
+    let remainder = 0;
+    let touchX = 0;
+    /** Converts pixels to whole slots, carrying the remainder over to the next event. */
+    const move = (pixels: number): void => {
+      remainder += pixels;
+      const by = Math.trunc(remainder / PIXELS_PER_SLOT);
+      if (by === 0) return;
+      remainder -= by * PIXELS_PER_SLOT;
+      const log = useRunState.getState().frame?.log;
+      if (log !== undefined) scrollLogTo(firstSlotAfterScroll(useUiState.getState().logFirst ?? log.first, by, log.last, columns));
+    };
     const onWheel = (e: WheelEvent): void => {
       const pixels = wheelPixels(e, element.scrollHeight > element.clientHeight + 1);
       if (pixels === 0 || e.ctrlKey) return;
       e.preventDefault();
-      scroller.move(pixels);
+      move(pixels);
     };
-    const onStart = (e: TouchEvent): void => scroller.grab(e.touches[0]?.clientX ?? 0);
-    const onMove = (e: TouchEvent): void => scroller.dragTo(e.touches[0]?.clientX ?? 0);
-    element.addEventListener('wheel', onWheel, { passive: false });
-    element.addEventListener('touchstart', onStart, { passive: true });
-    element.addEventListener('touchmove', onMove, { passive: true });
-    return () => {
-      element.removeEventListener('wheel', onWheel);
-      element.removeEventListener('touchstart', onStart);
-      element.removeEventListener('touchmove', onMove);
+    const onTouch = (e: TouchEvent): void => {
+      const x = e.touches[0]?.clientX ?? 0;
+      if (e.type === 'touchstart') remainder = 0;
+      else move(touchX - x);
+      touchX = x;
     };
+    const listeners = new AbortController();
+    element.addEventListener('wheel', onWheel, { passive: false, signal: listeners.signal });
+    for (const type of ['touchstart', 'touchmove'] as const)
+      element.addEventListener(type, onTouch, { passive: true, signal: listeners.signal });
+    return () => listeners.abort();
   }, [box, columns]);
 }
 
@@ -37,31 +48,6 @@ function wheelPixels(e: WheelEvent, rowsScroll: boolean): number {
   const sideways = e.shiftKey && e.deltaX === 0 ? e.deltaY : e.deltaX;
   const delta = sideways !== 0 ? sideways : rowsScroll ? 0 : e.deltaY;
   return delta * (e.deltaMode === WheelEvent.DOM_DELTA_LINE ? PIXELS_PER_LINE : 1);
-}
-
-/** Converts pixels to whole slots, carrying the remainder over to the next event. */
-function makeScroller(columns: number) {
-  let remainder = 0;
-  let touchX = 0;
-  const move = (pixels: number): void => {
-    remainder += pixels;
-    const by = Math.trunc(remainder / PIXELS_PER_SLOT);
-    if (by === 0) return;
-    remainder -= by * PIXELS_PER_SLOT;
-    const log = useRunState.getState().frame?.log;
-    if (log !== undefined) scrollLogTo(firstSlotAfterScroll(useUiState.getState().logFirst ?? log.first, by, log.last, columns));
-  };
-  return {
-    move,
-    grab(x: number): void {
-      touchX = x;
-      remainder = 0;
-    },
-    dragTo(x: number): void {
-      move(touchX - x);
-      touchX = x;
-    },
-  };
 }
 
 // Sends the visible slot range to the worker when the range changes or the worker restarts, for use in the next view update.
@@ -78,8 +64,5 @@ export function useSyncLogView(columns: number): void {
 
 /** Sets the first visible slot. Null follows the end of the log. */
 export function scrollLogTo(first: number | null): void {
-  if (useUiState.getState().logFirst === first) return;
-  useUiState.setState((c) => {
-    c.logFirst = first;
-  });
+  if (useUiState.getState().logFirst !== first) useUiState.setState({ logFirst: first });
 }

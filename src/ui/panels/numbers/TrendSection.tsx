@@ -1,9 +1,10 @@
 // Charts and a table of leader, throughput, latency, queue length and messages per time bin. The engine replays the run on demand to
 // compute them. Clicking a chart seeks to that time.
-import { formatDuration, formatTime, formatAddress } from '../../../base/index.ts';
+import { errorMessageOf, formatDuration, formatTime, formatAddress } from '../../../base/index.ts';
 import { useEffect, useState } from 'react';
 import { useRunState } from '../../state/run-state.ts';
-import { subscribeToMetricsTrend, useMetricsTrend } from '../../state/trend.ts';
+import { engine } from '../../state/engine-client.ts';
+import { coalesceCalls } from '../../state/throttle.ts';
 import type { LeaderSpan, TrendViewModel } from '../../../runtime/host/protocol.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { trendBinAt, lastLeaderInRange, formatTrendBin, TREND_CHARTS } from './trend-rows.ts';
@@ -14,10 +15,34 @@ import './over-time.css';
 
 const NO_LEADER_SPANS: readonly LeaderSpan[] = [];
 
+/** Minimum real time between fetches, to keep the charts from flickering. */
+const REFRESH_INTERVAL_MS = 700;
+
+/** Fetches the metrics again as the run advances. The last ones stay after an error. */
+function useMetricsTrend() {
+  const [trend, setTrend] = useState<TrendViewModel | null>(null);
+  const [error, setError] = useState('');
+  useEffect(() => {
+    let isMounted = true;
+    const refresh = coalesceCalls<void>(async () => {
+      if (!isMounted) return;
+      const fetched = engine.request('trend').then(setTrend);
+      setError(await fetched.then(() => '', errorMessageOf));
+      await new Promise((resolve) => setTimeout(resolve, REFRESH_INTERVAL_MS));
+    });
+    const unsubscribe = useRunState.subscribe((now, before) => void (now.run !== before.run && refresh()));
+    void refresh();
+    return () => {
+      isMounted = false;
+      unsubscribe();
+    };
+  }, []);
+  return { trend, error };
+}
+
 export function TrendSection() {
   const { trend, error } = useMetricsTrend();
   const leaderSpans = useRunState((s) => s.run?.leaderSpans ?? NO_LEADER_SPANS);
-  useEffect(subscribeToMetricsTrend, []);
   return (
     <Section title="Over time" note={trend === null ? '' : `bins of ${formatDuration(trend.binMicros)}`}>
       <ErrorMessage text={error} />

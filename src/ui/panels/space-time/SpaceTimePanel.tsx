@@ -2,7 +2,7 @@
 // user moves the view.
 import { useEffect, useState, type ReactNode } from 'react';
 import { Waypoints, ArrowRightToLine, HeartPulse, ImageDown, Maximize2, Users, ZoomIn, ZoomOut } from 'lucide-react';
-import { currentProtocolTexts, useProtocolTexts, useRunState } from '../../state/run-state.ts';
+import { currentBranchKey, currentProtocolTexts, useProtocolTexts, useRunState } from '../../state/run-state.ts';
 import { EmptyState, HiddenByQuestion, Panel } from '../../kit/Panel.tsx';
 import { findSelectedDiagramItem, resetDiagramView, exportDiagram, zoomDiagram, DIAGRAM_ZOOM_STEP } from './diagram-actions.ts';
 import { diagramItemEventNumber, describeDiagramItem, useEventDescription, DiagramCanvas } from './DiagramCanvas.tsx';
@@ -10,7 +10,7 @@ import { Status } from '../../kit/Status.tsx';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { ToolButton } from '../../kit/Button.tsx';
 import type { DiagramController } from './diagram-controller.ts';
-import { useUiState } from '../../state/ui-state.ts';
+import { useUiState, type UiState } from '../../state/ui-state.ts';
 import { visibleTimeRange } from '../../../core/view/space-time/layout.ts';
 import { describeDiagramRange, describeCausalPast, describeTruncatedRange } from '../../../core/view/space-time/describe-diagram.ts';
 import type { DiagramDescription } from '../../../core/view/space-time/describe-diagram.ts';
@@ -20,11 +20,7 @@ import './space-time.css';
 
 function DiagramToolbar({ diagram }: { readonly diagram: DiagramController }) {
   const { heartbeats, clients } = useUiState((c) => c.diagram);
-  const set = (change: Partial<{ heartbeats: boolean; clients: boolean }>): void => {
-    useUiState.setState((c) => {
-      c.diagram = { ...c.diagram, ...change };
-    });
-  };
+  const set = (change: Partial<UiState['diagram']>): void => useUiState.setState({ diagram: { heartbeats, clients, ...change } });
   return (
     <>
       <ToolButton
@@ -77,14 +73,14 @@ function DiagramToolbar({ diagram }: { readonly diagram: DiagramController }) {
 /** Footer of the space-time diagram. Shows the selection and its causes, a warning about omitted data, or the legend. */
 function DiagramFooter({ diagram, feed }: UseDiagramResult) {
   const selection = useUiState((c) => c.selection);
-  const run = useRunState((s) => `${s.run?.session ?? ''} ${s.run?.branches.find((b) => b.current)?.id ?? 0}`);
+  const run = useRunState((s) => currentBranchKey(s.run));
   const hit = selection === null ? null : findSelectedDiagramItem(diagram);
   const sentence = useEventDescription(diagramItemEventNumber(hit), run);
   const item = hit?.kind === 'node' ? null : hit;
-  const highlight = item === null || feed.stretch === null ? null : diagram.highlightFor(item);
+  const highlight = item === null || feed.loaded === null ? null : diagram.highlightFor(item);
   const causes = highlight === null ? '' : describeCausalPast(highlight);
   const description = item === null ? '' : `${describeDiagramItem(item, sentence)} ${causes}`.trim();
-  const warning = diagram.fast ? TOO_FAST_WARNING : feed.stretch === null ? '' : describeTruncatedRange(feed.stretch);
+  const warning = diagram.fast ? TOO_FAST_WARNING : feed.loaded === null ? '' : describeTruncatedRange(feed.loaded);
   return (
     <div className="space-time-foot" data-says={description !== '' || undefined}>
       <Status className="space-time-said" title={description === '' ? undefined : description}>
@@ -130,7 +126,7 @@ function DiagramTextAlternative({ diagram, feed }: UseDiagramResult) {
   const event = useRunState((s) => (s.playing ? 0 : (s.frame?.event ?? 0)));
   const { heartbeats } = useUiState((c) => c.diagram);
   const [description, setDescription] = useState<DiagramDescription | null>(null);
-  const { stretch } = feed;
+  const { loaded } = feed;
   useEffect(() => {
     if (playing) return undefined;
     const timer = setTimeout(() => {
@@ -140,7 +136,7 @@ function DiagramTextAlternative({ diagram, feed }: UseDiagramResult) {
       setDescription(describeDiagramRange(scene.data, from, Math.min(to, scene.now), heartbeats, currentProtocolTexts()));
     }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
-  }, [diagram, playing, event, stretch, heartbeats]);
+  }, [diagram, playing, event, loaded, heartbeats]);
   if (description === null) return null;
   return (
     <div className="unseen" role="group" aria-label="Diagram description">
@@ -173,7 +169,7 @@ export function SpaceTimePanel({ heading }: { readonly heading?: ReactNode }) {
         <HiddenByQuestion source="events">
           {started ? (
             <>
-              <DiagramCanvas diagram={diagram} error={feed.stretch === null ? feed.error : ''} />
+              <DiagramCanvas diagram={diagram} error={feed.loaded === null ? feed.error : ''} />
               <DiagramFooter diagram={diagram} feed={feed} />
               <DiagramTextAlternative diagram={diagram} feed={feed} />
             </>

@@ -160,7 +160,7 @@ export class DiagramController {
     const size = this.#size;
     if (size === null || size.width <= 0) return null;
     if (this.#view === null || this.#view.x === 0) this.#begin(frame);
-    const loaded = this.#feed.stretch;
+    const loaded = this.#feed.loaded;
     const data = this.#memo.present(loaded ?? emptyDiagramData(frame), frame);
     const layout = this.#memo.layout(data.nodes.join(' '), data.clients.join(' '), size, options.unfolded);
     this.#look(layout, frame, t, options, playback, loaded !== null && loaded !== this.#data ? loaded : null);
@@ -207,7 +207,7 @@ export class DiagramController {
     let view = before;
     if (fast) view = fresh === null ? view : geometry.panToRangeEnd(layout, view, fresh.to);
     else if (this.follows) view = geometry.followPlayhead(layout, view, t, playback.playing, options.reducedMotion);
-    view = geometry.clampViewportToRun(layout, view, Math.max(frame.at, t, this.#feed.stretch?.to ?? 0));
+    view = geometry.clampViewportToRun(layout, view, Math.max(frame.at, t, this.#feed.loaded?.to ?? 0));
     if (view !== before) this.#move(view);
   }
 

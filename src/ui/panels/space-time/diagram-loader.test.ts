@@ -74,7 +74,7 @@ describe('the data loader', () => {
     pendingReplies[1]!(late);
     pendingReplies[0]!(loaded());
     await settle();
-    expect(feed.stretch).toBe(late);
+    expect(feed.loaded).toBe(late);
   });
 
   it('throttles updates as the run advances, and refetches for another run', async () => {
@@ -89,7 +89,7 @@ describe('the data loader', () => {
     expect(pendingReplies).toHaveLength(2);
     clock.now = 600;
     feed.need({ ...NEED, key: 'a 2' });
-    expect(feed.stretch).toBeNull();
+    expect(feed.loaded).toBeNull();
     expect(pendingReplies).toHaveLength(3);
   });
 });

@@ -59,7 +59,7 @@ export class DiagramDataLoader {
   }
 
   /** The loaded time range of the most recently requested run, or null if no data has arrived. */
-  get stretch(): LoadedDiagramRange | null {
+  get loaded(): LoadedDiagramRange | null {
     return this.#data;
   }
 
@@ -133,23 +133,23 @@ export class DiagramDataLoader {
 export function getDiagramFetchReason(
   need: DiagramRangeRequest,
   requested: DiagramRangeRequest | null,
-  stretch: LoadedDiagramRange | null,
+  loaded: LoadedDiagramRange | null,
 ): 'not' | 'on' | 'elsewhere' {
   if (requested === null || (need.heartbeats && !requested.heartbeats)) return 'elsewhere';
   if (need.fast) return 'on';
   const from = Math.max(0, need.from);
   if (from < requested.from) return 'elsewhere';
-  if (stretch === null) return need.to > requested.to ? 'elsewhere' : 'not';
+  if (loaded === null) return need.to > requested.to ? 'elsewhere' : 'not';
   // There is nothing to load beyond the end of the run.
-  const hasAdvanced = need.tip > stretch.end;
-  const { leftOut } = stretch;
+  const hasAdvanced = need.tip > loaded.end;
+  const { leftOut } = loaded;
   if (leftOut.earlier || leftOut.later) {
-    const outside = (need.about < stretch.from && leftOut.earlier) || (need.about > stretch.to && leftOut.later);
+    const outside = (need.about < loaded.from && leftOut.earlier) || (need.about > loaded.to && leftOut.later);
     if (outside && Math.abs(need.about - requested.about) > (need.to - need.from) * 0.1) return 'elsewhere';
     if (leftOut.later) return need.to > requested.to && hasAdvanced ? 'elsewhere' : 'not';
   }
   if (!hasAdvanced) return 'not';
   if (need.to > requested.to) return 'elsewhere';
   const soon = need.to + (need.to - need.from) * PREFETCH_THRESHOLD > requested.to;
-  return soon || (need.tip > requested.tip && need.to > stretch.to) ? 'on' : 'not';
+  return soon || (need.tip > requested.tip && need.to > loaded.to) ? 'on' : 'not';
 }

@@ -4,9 +4,8 @@ import { createStore, useStore, type StoreApi } from 'zustand';
 import { useUiState, type UiState, type SelectedItem } from '../../state/ui-state.ts';
 import { engine } from '../../state/engine-client.ts';
 import { requestRepaint, onPaint } from '../../state/frame-source.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { currentBranchKey, useRunState } from '../../state/run-state.ts';
 import { themeColorsFromTokens, type ThemeColors } from '../../../core/view/drawing/colors.ts';
-import type { DiagramSelection } from '../../../core/view/space-time/scene.ts';
 import { DiagramController, memoizeLast, type DiagramPlayback, type DiagramOptions } from './diagram-controller.ts';
 import { DiagramDataLoader } from './diagram-loader.ts';
 
@@ -37,16 +36,6 @@ export function useDiagram(): UseDiagramResult {
   const [handles] = useState(createDiagram);
   useStore(handles.changeCount);
   return handles;
-}
-
-function toDiagramSelection(selection: SelectedItem | null, hoverCommand: string): DiagramSelection {
-  return {
-    event: selection?.kind === 'event' || selection?.kind === 'recovery' ? selection.event : null,
-    flight: selection?.kind === 'flight' ? selection.flight : null,
-    slot: selection?.kind === 'slot' ? selection.slot : null,
-    node: selection?.kind === 'node' ? selection.node : selection?.kind === 'slot' ? selection.node : null,
-    command: hoverCommand,
-  };
 }
 
 /** Draws the diagram on every animation frame in which something moved or changed. */
@@ -94,7 +83,13 @@ const toOptions = (
   diagram: UiState['diagram'],
   reducedMotion: boolean,
 ): DiagramOptions => ({
-  chosen: toDiagramSelection(selection, command),
+  chosen: {
+    event: selection?.kind === 'event' || selection?.kind === 'recovery' ? selection.event : null,
+    flight: selection?.kind === 'flight' ? selection.flight : null,
+    slot: selection?.kind === 'slot' ? selection.slot : null,
+    node: selection?.kind === 'node' || selection?.kind === 'slot' ? selection.node : null,
+    command,
+  },
   heartbeats: diagram.heartbeats,
   unfolded: diagram.clients,
   reducedMotion,
@@ -102,8 +97,7 @@ const toOptions = (
 
 function currentPlayback(): DiagramPlayback {
   const { run, frame, playing, speed } = useRunState.getState();
-  const branch = run?.branches.find((b) => b.current)?.id ?? 0;
-  return { key: `${run?.session ?? ''} ${branch}`, playing, speed, tip: Math.max(run?.tipEvent ?? 0, frame?.event ?? 0) };
+  return { key: currentBranchKey(run), playing, speed, tip: Math.max(run?.tipEvent ?? 0, frame?.event ?? 0) };
 }
 
 /** Resolves the CSS color tokens for canvas drawing, reflecting the current theme, contrast and forced colors. */

@@ -56,12 +56,12 @@ function SuggestionHint() {
   if (guide !== null || !hints || frame === null || run === null) return null;
   const suggestion = suggestNextAction(frame, run, live);
   if (suggestion === null) return null;
-  const { act, label, keys, says } = suggestion;
+  const { act, label, keys, reason } = suggestion;
   return (
     <div className="now-try" role="group" aria-label="Something to try">
       <Lightbulb className="kit-icon now-bulb" aria-hidden />
-      <span className="now-says">{says}</span>
-      <Button keys={keys} tooltip={says} onClick={() => perform(act)}>
+      <span className="now-says">{reason}</span>
+      <Button keys={keys} tooltip={reason} onClick={() => perform(act)}>
         {label}
         {keys !== undefined && <KeyHint shortcut={keys} />}
       </Button>

@@ -16,7 +16,7 @@ export interface NextActionSuggestion {
   readonly act: SuggestedAction;
   readonly label: string;
   /** One sentence on why the action is worth trying. */
-  readonly says: string;
+  readonly reason: string;
   readonly keys?: CommandId;
 }
 
@@ -31,7 +31,7 @@ export function suggestNextAction(frame: Frame, run: RunHistory, live: boolean):
 const INSPECT_VIOLATION: NextActionSuggestion = {
   act: { kind: 'checks' },
   label: 'Inspect the violation',
-  says: 'See which invariant is violated, and on which nodes.',
+  reason: 'See which invariant is violated, and on which nodes.',
 };
 
 /** If the cluster has a fault, suggests watching the consequences and then repairing the fault. */
@@ -43,7 +43,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
     return {
       act: { kind: 'deliver', flight: waiting.id },
       label: `Deliver ${waiting.label}`,
-      says: `This message is waiting at ${formatAddress(waiting.to)}. You can deliver messages in any order.`,
+      reason: `This message is waiting at ${formatAddress(waiting.to)}. You can deliver messages in any order.`,
     };
   // Rules E3, E4: lazy and basic election modes never start on a timeout. Suggest a node that can exceed all promised ballots.
   const electable = members
@@ -54,18 +54,18 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
     return {
       act: { kind: 'campaign', node: electable.id },
       label: `Start an election on n${electable.id}`,
-      says: protocolUiTextsOf(frame.config).electionHint,
+      reason: protocolUiTextsOf(frame.config).electionHint,
     };
   if (canElect)
     return {
       act: { kind: 'hurry' },
       label: 'Skip to the election',
-      says: 'The first follower to time out starts an election.',
+      reason: 'The first follower to time out starts an election.',
       keys: 'hurry',
     };
   if (hasNetworkFault(frame)) {
-    const says = frame.cuts.length > 0 ? 'Watch the isolated nodes catch up.' : 'Messages of every type arrive again.';
-    return { act: { kind: 'heal' }, label: 'Heal the network', says, keys: 'heal' };
+    const reason = frame.cuts.length > 0 ? 'Watch the isolated nodes catch up.' : 'Messages of every type arrive again.';
+    return { act: { kind: 'heal' }, label: 'Heal the network', reason, keys: 'heal' };
   }
   // Check cluster members first, because a removed node does not need to be restarted.
   const out = [...members, ...frame.nodes].find((n) => n.status === 'crashed' || n.status === 'damaged');
@@ -75,7 +75,7 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
     return {
       act: { kind: 'resume', node: paused.id },
       label: `Resume n${paused.id}`,
-      says: 'The node handles the messages that arrived during the pause.',
+      reason: 'The node handles the messages that arrived during the pause.',
     };
   return null;
 }
@@ -91,18 +91,18 @@ function suggestRecovery(node: NodeViewModel): NextActionSuggestion {
     return {
       act: { kind: 'free-disk', node: id },
       label: `Free n${id}’s disk`,
-      says: 'The node can write again, and recovers from its disk.',
+      reason: 'The node can write again, and recovers from its disk.',
     };
   if (status === 'damaged')
     return {
       act: { kind: 'cluster' },
       label: `Replace n${id}`,
-      says: `The node’s disk cannot be trusted (rule ${protocolUiTextsOf(node).rules.lostDisk}). Replace the node under Members.`,
+      reason: `The node’s disk cannot be trusted (rule ${protocolUiTextsOf(node).rules.lostDisk}). Replace the node under Members.`,
     };
   return {
     act: { kind: 'restart', node: id },
     label: `Restart n${id}`,
-    says: 'The node recovers its synced records and catches up.',
+    reason: 'The node recovers its synced records and catches up.',
   };
 }
 
@@ -115,7 +115,7 @@ function suggestUntried(frame: Frame, run: RunHistory): NextActionSuggestion {
     return {
       act: { kind: 'crash', node: leader.node },
       label: 'Crash the leader',
-      says:
+      reason:
         getActiveMembership(frame).members.length > getActiveMembership(frame).quorum
           ? 'Another node takes over and completes the unfinished entries.'
           : 'The other nodes are not a quorum, so the cluster stalls until the leader restarts.',
@@ -125,20 +125,20 @@ function suggestUntried(frame: Frame, run: RunHistory): NextActionSuggestion {
     return {
       act: { kind: 'isolate', node: leader.node },
       label: 'Isolate the leader',
-      says: `The node still acts as the leader, but its new entries cannot be ${t.chosen}.`,
+      reason: `The node still acts as the leader, but its new entries cannot be ${t.chosen}.`,
     };
   if (!seen('input') && frame.config.nodeSyncMicros.every((m) => m === null))
     return {
       act: { kind: 'disks' },
       label: 'Slow down a disk',
-      says: 'Nodes reply only after the fsync. See how that affects the commit latency.',
+      reason: 'Nodes reply only after the fsync. See how that affects the commit latency.',
     };
   if (frame.clients.every((c) => c.name !== 'you' || c.sequence === 0))
-    return { act: { kind: 'command' }, label: 'Send a command', says: 'Follow your own command from request to reply.', keys: 'command' };
+    return { act: { kind: 'command' }, label: 'Send a command', reason: 'Follow your own command from request to reply.', keys: 'command' };
   return {
     act: { kind: 'worlds' },
     label: 'Open another scenario',
-    says: 'Each scenario starts just before an interesting event.',
+    reason: 'Each scenario starts just before an interesting event.',
     keys: 'worlds',
   };
 }
@@ -149,13 +149,13 @@ function suggestForPast(frame: Frame): NextActionSuggestion {
     return {
       act: { kind: 'tip' },
       label: 'Return to now',
-      says: 'You are viewing the past. An action here starts a new branch.',
+      reason: 'You are viewing the past. An action here starts a new branch.',
       keys: 'tip',
     };
   return {
     act: { kind: 'crash', node: leader.node },
     label: 'Crash the leader here',
-    says: 'This starts a new branch and keeps the original history.',
+    reason: 'This starts a new branch and keeps the original history.',
     keys: 'crashLeader',
   };
 }

@@ -2,15 +2,15 @@
 // static parts that fit the width; a paint callback moves the playhead.
 import { Maximize2, ZoomIn, ZoomOut, CornerDownLeft, Ellipsis, GitCompareArrows, Pencil, Trash2 } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { scaleLinear } from 'd3-scale';
+import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import { bookmarksOnBranchPath, currentProtocolTexts, useProtocolTexts, useRunState } from '../../state/run-state.ts';
 import { virtualNow } from '../../state/frame-source.ts';
-import type { RunViewModel, BookmarkViewModel, BranchViewModel } from '../../../runtime/host/protocol.ts';
+import type { RunViewModel, BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { formatTime, formatInteger, pluralize, verbatim, notate } from '../../../base/index.ts';
 import { goToBookmark } from '../../state/step-playback.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import * as geometry from './layout.ts';
-import type { TimeToPixels, BookmarkFlagGroup, TimelineMarkerGroup, BranchBarLayout } from './layout.ts';
+import type { BookmarkFlagGroup, TimelineMarkerGroup, BranchBarLayout } from './layout.ts';
 import { useLinearizabilityCheck, nonlinearizableWindowFor } from '../../state/history-check.ts';
 import { operationTimeRange } from '../checks/history-report.ts';
 import { seekToEvent, removeBranch, renameBranch, switchBranch } from '../../state/actions.ts';
@@ -26,18 +26,7 @@ import { Menu, type MenuItem } from '../../kit/Menu.tsx';
 import { RenameField } from './RenameField.tsx';
 import { runCommand } from '../../state/commands.ts';
 
-/** Icons above the timeline that mark notable events. Hovering describes the event, and clicking seeks to it. */
-function TimelineMarkers({ groups, omitted }: { readonly groups: readonly TimelineMarkerGroup[]; readonly omitted: number }) {
-  return (
-    <div className="marks">
-      {groups.map((group) => (
-        <MarkButton key={group.mark.event} group={group} />
-      ))}
-      {omitted > 0 && <span className="marks-omitted">{formatInteger(omitted)} markers hidden</span>}
-    </div>
-  );
-}
-
+/** An icon above the timeline that marks notable events. Hovering describes them, and clicking seeks to the most important one. */
 function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
   const { mark, marks, x } = group;
   const colorIndex = useRunState((s) => geometry.markerColorIndex(mark, s.run?.leaderSpans ?? []));
@@ -60,14 +49,14 @@ function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
   );
 }
 
-interface ZoomButtonsProps {
+interface TimelineView {
+  readonly x: ScaleLinear<number, number>;
+  readonly width: number;
   readonly zoom: TimelineZoom;
-  /** Returns the playhead's x coordinate, or undefined if it is out of view. */
-  readonly getPlayheadX: () => number | undefined;
 }
 
 /** Timeline zoom buttons, for users without a mouse wheel. */
-function ZoomButtons({ zoom, getPlayheadX }: ZoomButtonsProps) {
+function ZoomButtons({ zoom, x, width }: TimelineView) {
   return (
     <div className="timeline-zoom" role="group" aria-label="Timeline zoom">
       <ToolButton
@@ -75,24 +64,21 @@ function ZoomButtons({ zoom, getPlayheadX }: ZoomButtonsProps) {
         label="Zoom out the timeline"
         tooltip="Zoom out"
         disabled={!zoom.zoomed}
-        onClick={() => zoom.by(1 / TIMELINE_ZOOM_STEP, getPlayheadX())}
+        onClick={() => zoom.by(1 / TIMELINE_ZOOM_STEP, visiblePlayheadX(x, width))}
       />
       <ToolButton
         icon={ZoomIn}
         label="Zoom in the timeline"
         tooltip="Zoom in (or drag along the time axis)"
-        onClick={() => zoom.by(TIMELINE_ZOOM_STEP, getPlayheadX())}
+        onClick={() => zoom.by(TIMELINE_ZOOM_STEP, visiblePlayheadX(x, width))}
       />
       <ToolButton icon={Maximize2} label="Whole run" tooltip="Show the whole run" disabled={!zoom.zoomed} onClick={zoom.reset} />
     </div>
   );
 }
 
-/** Bookmarks on the timeline, each a line with a ribbon below. Hovering shows the title, and clicking seeks to it. */
-const BookmarkFlags = ({ groups }: { readonly groups: readonly BookmarkFlagGroup[] }) =>
-  groups.map(({ x, bookmarks }) => <Flag key={bookmarks[0]!.event} left={x} bookmarks={bookmarks} />);
-
-function Flag({ left, bookmarks }: { readonly left: number; readonly bookmarks: readonly BookmarkViewModel[] }) {
+/** A line with a ribbon below. Hovering shows the titles of its bookmarks, and clicking seeks to the first. */
+function BookmarkFlag({ x: left, bookmarks }: BookmarkFlagGroup) {
   const text = bookmarks.map((b) => `${formatTime(b.at)} ms · ${verbatim(b.title)}`).join('; ');
   return (
     <Tooltip text={text}>
@@ -113,14 +99,8 @@ function Flag({ left, bookmarks }: { readonly left: number; readonly bookmarks: 
   );
 }
 
-interface NonLinearizableRangeProps {
-  readonly x: TimeToPixels;
-  readonly width: number;
-  readonly zoom: TimelineZoom;
-}
-
 /** Highlights the time range of a non-linearizable part of the client history, if one was found, and zooms to it on request. */
-function NonLinearizableRange({ x, width, zoom }: NonLinearizableRangeProps) {
+function NonLinearizableRange({ x, width, zoom }: TimelineView) {
   const run = useRunState((s) => s.run);
   const checkState = useLinearizabilityCheck();
   const window = nonlinearizableWindowFor(checkState, run);
@@ -143,15 +123,18 @@ export function Timeline() {
   const box = useRef<HTMLDivElement>(null);
   const { width, rem } = useElementMetrics(box);
   const zoom = useTimelineZoom(box, width);
-  const headRef = useRef<() => number | undefined>(() => undefined);
+  const last = run?.branches.reduce((latest, b) => Math.max(latest, b.tipAt), run.tipAt) ?? 0;
+  // If the playhead is at the branch's end, extend the timeline to the next scheduled event, or to the playhead if there is none.
+  const end = useRunState((s) => geometry.timelineEndTime(Math.max(last, s.live ? (s.frame?.nextAt ?? virtualNow()) : 0)));
+  const x = useMemo(() => zoom.transform.rescaleX(scaleLinear([0, end], [0, width])), [zoom.transform, end, width]);
   return (
     <section className="timeline" aria-label="Timeline" data-zoomed={zoom.zoomed || undefined}>
       <div className="timeline-clip">
         <div ref={box} className="timeline-box" style={{ '--lanes': run === null ? 0 : lanesOf(run) }}>
-          {run !== null && width > 0 && <TimelineContent run={run} width={width} rem={rem} zoom={zoom} headRef={headRef} />}
+          {run !== null && width > 0 && <TimelineContent run={run} width={width} rem={rem} zoom={zoom} x={x} />}
         </div>
       </div>
-      <ZoomButtons zoom={zoom} getPlayheadX={() => headRef.current()} />
+      <ZoomButtons zoom={zoom} x={x} width={width} />
       {run !== null && <TimelineTextAlternative run={run} />}
     </section>
   );
@@ -163,26 +146,9 @@ const lanesOf = (run: RunViewModel): number => Math.min(geometry.MAX_BRANCH_LANE
 /** Width reserved for the "All branches" button to the right of the timeline's branch lanes. */
 const ALL_BRANCHES_PX = 100;
 
-interface TimelineContentProps {
-  readonly run: RunViewModel;
-  readonly width: number;
-  readonly rem: number;
-  readonly zoom: TimelineZoom;
-  /** Receives a function that returns the playhead position, which the zoom buttons use as their center. */
-  readonly headRef: { current: () => number | undefined };
-}
-
-function TimelineContent({ run, width, rem, zoom, headRef }: TimelineContentProps) {
+function TimelineContent({ run, width, rem, zoom, x }: TimelineView & { readonly run: RunViewModel; readonly rem: number }) {
   const scale = rem / 16;
-  const last = run.branches.reduce((latest, b) => Math.max(latest, b.tipAt), run.tipAt);
-  // If the playhead is at the branch's end, extend the timeline to the next scheduled event, or to the playhead if there is none.
-  const end = useRunState((s) => geometry.timelineEndTime(Math.max(last, s.live ? (s.frame?.nextAt ?? virtualNow()) : 0)));
-  const fullScale = useMemo(() => scaleLinear([0, end], [0, width]), [end, width]);
-  const x = useMemo(() => zoom.transform.rescaleX(fullScale), [zoom.transform, fullScale]);
   useFollow(zoom.reveal, x, width);
-  useEffect(() => {
-    headRef.current = () => visiblePlayheadX(x, width);
-  }, [headRef, x, width]);
   const marks = useMemo(() => geometry.layoutTimelineMarkers(run.marks, x, width, scale), [run.marks, x, width, scale]);
   const texts = useProtocolTexts();
   const leaderSpans = useMemo(
@@ -196,11 +162,18 @@ function TimelineContent({ run, width, rem, zoom, headRef }: TimelineContentProp
   const flags = useMemo(() => geometry.layoutBookmarkFlags(bookmarksOnBranchPath(run), x, width, scale), [run, x, width, scale]);
   return (
     <>
-      <TimelineMarkers groups={marks} omitted={run.marksOmitted} />
+      <div className="marks">
+        {marks.map((group) => (
+          <MarkButton key={group.mark.event} group={group} />
+        ))}
+        {run.marksOmitted > 0 && <span className="marks-omitted">{formatInteger(run.marksOmitted)} markers hidden</span>}
+      </div>
       <TimelineTrack x={x} width={width} leaderSpans={leaderSpans} tipX={x(run.tipAt)} zoom={zoom} />
       <NonLinearizableRange x={x} width={width} zoom={zoom} />
       <TimelineAxis x={x} width={width} rem={rem} flags={flags} zoomed={zoom.zoomed} onSelectRange={zoom.to} />
-      <BookmarkFlags groups={flags} />
+      {flags.map((flag) => (
+        <BookmarkFlag key={flag.bookmarks[0]!.event} {...flag} />
+      ))}
       <BranchBars boxes={branches} readOnly={run.readOnly} />
     </>
   );

@@ -1,6 +1,6 @@
 import { brushX } from 'd3-brush';
 import { select } from 'd3-selection';
-import { useRef, useEffect, type RefObject } from 'react';
+import { useRef, useEffect, useEffectEvent, type RefObject } from 'react';
 import type { ScaleLinear } from 'd3-scale';
 import { formatTick } from '../../../core/view/ticks.ts';
 import { isTickCoveredByBookmark, type BookmarkFlagGroup } from './layout.ts';
@@ -18,10 +18,7 @@ function useTimelineBrush(
   height: number,
   to: (left: number, right: number) => void,
 ): void {
-  const zoomTo = useRef(to);
-  useEffect(() => {
-    zoomTo.current = to;
-  }, [to]);
+  const zoomTo = useEffectEvent(to);
   useEffect(() => {
     const group = ref.current;
     if (group === null || width === 0 || height === 0) return undefined;
@@ -34,7 +31,7 @@ function useTimelineBrush(
         if (event.selection === null) return;
         const [left, right] = event.selection;
         target.call(brush.clear);
-        if (right - left >= MIN_DRAG_PX) zoomTo.current(left, right);
+        if (right - left >= MIN_DRAG_PX) zoomTo(left, right);
       });
     const target = select<SVGGElement, unknown>(group);
     target.call(brush);

@@ -18,24 +18,32 @@ import { ErrorMessage } from '../../kit/Status.tsx';
 /** Preset targets of the "Run until" dialog, and their conditions in the scenario language. */
 export const runUntilTargets = (t: ProtocolUiStrings) =>
   [
-    { name: 'leader', label: 'A new leader is elected', says: `A candidate receives ${t.promises} from a quorum.` },
-    { name: 'next', label: `The next ${t.entry} is ${t.chosen}`, says: `This is the first ${t.entry} after the current commit index.` },
-    { name: 'slot', label: `A specific ${t.entry} is ${t.chosen}`, says: `Some node learns that the ${t.entry} you enter is ${t.chosen}.` },
+    { name: 'leader', label: 'A new leader is elected', description: `A candidate receives ${t.promises} from a quorum.` },
+    {
+      name: 'next',
+      label: `The next ${t.entry} is ${t.chosen}`,
+      description: `This is the first ${t.entry} after the current commit index.`,
+    },
+    {
+      name: 'slot',
+      label: `A specific ${t.entry} is ${t.chosen}`,
+      description: `Some node learns that the ${t.entry} you enter is ${t.chosen}.`,
+    },
     {
       name: 'gap',
       label: 'A gap in a log',
-      says: `${capitalize(t.anEntry)} is known to be ${t.chosen} while an earlier ${t.entry} is still open.`,
+      description: `${capitalize(t.anEntry)} is known to be ${t.chosen} while an earlier ${t.entry} is still open.`,
     },
-    { name: 'unknown', label: 'A client times out', says: 'The client does not know the outcome of its request, so it retries.' },
+    { name: 'unknown', label: 'A client times out', description: 'The client does not know the outcome of its request, so it retries.' },
     {
       name: 'violation',
       label: 'An invariant is violated',
-      says: 'This happens only if a safety rule is turned off or a setting is unsafe.',
+      description: 'This happens only if a safety rule is turned off or a setting is unsafe.',
     },
     {
       name: 'own',
       label: 'Custom condition',
-      says: 'Type a condition, such as “leader n3”. Combine conditions with “and” and “or”.',
+      description: 'Type a condition, such as “leader n3”. Combine conditions with “and” and “or”.',
     },
   ] as const;
 
@@ -127,7 +135,7 @@ export function RunUntilDialog() {
               />
               <span>
                 {a.label}
-                <small>{a.says}</small>
+                <small>{a.description}</small>
               </span>
             </label>
           ))}
