@@ -12,7 +12,7 @@ import type { ExplorerFinding, ExplorerOutcome } from '../features/explore/model
 import * as verdicts from '../features/explore/model/verdict.ts';
 import type { SearchCoverage } from '../features/explore/model/verdict.ts';
 import { prepareExploration, type PreparedExploration } from '../features/explore/model/start-exploration.ts';
-import { describeExplorerAction } from '../features/explore/model/describe-action.ts';
+import { describeExplorerAction } from '../features/explore/model/actions.ts';
 import type { FlattenedRun } from '../core/trace/exports/replay-events.ts';
 import { writeTrace } from '../core/trace/trace-file.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';

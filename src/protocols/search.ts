@@ -1,6 +1,5 @@
 // Registry of each protocol's support for the randomized bug search and the model checker. Only those tools load it.
-import type { ProtocolVerificationHooks } from '../core/search/protocol-search.ts';
-import type { ModelCheckerAdapter } from '../core/search/protocol-adapter.ts';
+import type { ModelCheckerAdapter, ProtocolVerificationHooks } from '../core/search/protocol-search.ts';
 import type { AnyProtocol, AnyWorld } from '../core/sim/types.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName, type HasProtocolName } from './catalog.ts';
 import { PAXOS_BUG_SEARCH_ADAPTER } from './paxos/search.ts';

@@ -1,7 +1,7 @@
-import { makeInvariantChecks, type InvariantChecks } from '../sim/invariant-checks.ts';
+import { makeInvariantChecks, makeAnyWorld } from '../sim/index.ts';
+import type { InvariantChecks, WorldConfig, AnyEventRecord, Violation } from '../sim/index.ts';
+import type { InputJournalEntry, SimulationInput, AnyProtocol, AnyWorld } from '../sim/index.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
-import type { WorldConfig, AnyEventRecord, Violation, InputJournalEntry, SimulationInput, AnyProtocol } from '../sim/types.ts';
-import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
 import { LeaderProgressCheck } from './liveness/leader-progress.ts';
 import type { CoverageCounter } from './protocol-search.ts';

@@ -1,10 +1,9 @@
 // One random run: a random cluster, a fault phase, then the liveness check. The outcome includes the input journal, so any failure replays
 // exactly.
 import { AssertionFailure, makeRandomStream, randomBelow } from '../../base/index.ts';
-import { makeInvariantChecks } from '../sim/invariant-checks.ts';
-import { settingsAddedAfter, type WorldConfig } from '../sim/config.ts';
-import type { Violation, SimulationInput, InputJournalEntry, RunHeader } from '../sim/types.ts';
-import { makeAnyWorld } from '../sim/world.ts';
+import { makeInvariantChecks, settingsAddedAfter, makeAnyWorld } from '../sim/index.ts';
+import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, newestEngineWith } from '../sim/index.ts';
+import type { WorldConfig, Violation, SimulationInput, InputJournalEntry, RunHeader } from '../sim/index.ts';
 import { CheckedRun } from './checked-run.ts';
 import type { FaultInjector } from './fault-injector.ts';
 import { randomSearchConfig } from './random-config.ts';
@@ -13,9 +12,8 @@ import { TraceValidation, type IllegalAction } from './trace-validation.ts';
 import { StallError } from './liveness/leader-progress.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
-import { type ProtocolName, DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName } from '../../protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
-import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, newestEngineWith } from '../sim/engines.ts';
 
 export interface FuzzOptions {
   /** Defaults to Multi-Paxos. */
@@ -128,11 +126,7 @@ export function injectFaults(
 }
 
 /** Replays a journal with invariant checks, up to `events` events or the first violation. */
-export function replayRun(
-  header: RunHeader,
-  journal: readonly InputJournalEntry[],
-  events: number,
-): Pick<FuzzSeedOutcome, 'violation' | 'illegalAction' | 'digest'> {
+export function replayRun(header: RunHeader, journal: readonly InputJournalEntry[], events: number) {
   const world = makeAnyWorld(header);
   const checks = makeInvariantChecks(world);
   const validation = new TraceValidation(world);

@@ -1,12 +1,10 @@
 // Minimizes a failing run by removing inputs and simplifying settings while the same invariant still fails. Removal shifts later events, so
 // the remaining inputs are replayed on a best-effort basis. The result has its own journal, which replays exactly.
 import { AssertionFailure, sameJson, type EventNumber } from '../../base/index.ts';
-import { makeInvariantChecks, type InvariantChecks } from '../sim/invariant-checks.ts';
-import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import type { AnyEventRecord, Violation, InputJournalEntry, RunHeader, SimulationInput } from '../sim/types.ts';
-import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
+import { makeInvariantChecks, DEFAULT_CONFIG, CONFIG_FIELD_NAMES, makeAnyWorld } from '../sim/index.ts';
+import type { InvariantChecks, WorldConfig, AnyEventRecord, Violation } from '../sim/index.ts';
+import type { InputJournalEntry, RunHeader, SimulationInput, AnyWorld } from '../sim/index.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
-import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { findHistoryViolation } from './checked-run.ts';
 
 /** A run that ends in an invariant violation. Immutable. */
@@ -20,10 +18,7 @@ export interface FailingRun {
   readonly start?: RunStart;
 }
 
-export interface RunStart {
-  readonly world: AnyWorld;
-  readonly checks: InvariantChecks;
-}
+export type RunStart = Pick<Replay, 'world' | 'checks'>;
 
 type RunBase = Omit<FailingRun, 'journal' | 'violation'>;
 
@@ -157,7 +152,7 @@ export class Replay {
   readonly world: AnyWorld;
   readonly history = new ClientHistory();
   violation: Violation | null = null;
-  private readonly checks: InvariantChecks;
+  readonly checks: InvariantChecks;
   private readonly done: InputJournalEntry[] = [];
   private readonly journal: readonly InputJournalEntry[];
   private readonly alignment: Alignment;

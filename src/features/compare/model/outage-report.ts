@@ -1,13 +1,68 @@
-// Reports which protocols recover in each partial-connectivity scenario, next to the claims of the Omni-Paxos paper.
-import { formatDuration, formatWordList, pluralize } from '../../../base/index.ts';
-import { DEFAULT_CONFIG, defaultConfigOf } from '../../../core/sim/config.ts';
-import { COMPARED_MULTI_PAXOS, COMPARED_RAFT, COMPARED_PAXOS_BLE } from './comparison.ts';
-import type { ComparedProtocol, ComparisonTable, ReportCell, ProtocolComparison, ComparisonReport } from './comparison.ts';
-import { measureOutage, OUTAGE_LENGTH_IN_TIMEOUTS, OUTAGE_OUTCOMES, OUTAGE_SCENARIOS } from './outage.ts';
-import type { OutageMeasurement, OutageOutcome, OutageScenario } from './outage.ts';
-import { BLE_FOOTNOTE_TEXT, describeSeeds, describeCaveats, resultCell } from './report-parts.ts';
-import { measureEachSeed, type MeasurementTask } from './trial.ts';
+// Measures which protocols recover in the three partial-connectivity scenarios of the Omni-Paxos paper, and reports the results next to
+// the paper's claims. In each scenario, at least one node still reaches a majority.
+import { formatDuration, formatWordList, pluralize, type NodeId } from '../../../base/index.ts';
 import { formatSampleRange, sampleMean } from '../../../core/metrics/seed-statistics.ts';
+import { DEFAULT_CONFIG, defaultConfigOf, initialMembers, type SimulationInput, type WorldConfig } from '../../../core/sim/index.ts';
+import { COMPARED_MULTI_PAXOS, COMPARED_PAXOS_BLE, COMPARED_RAFT } from './comparison.ts';
+import type { ComparedProtocol, ComparisonReport, ComparisonTable, ProtocolComparison, ReportCell } from './comparison.ts';
+import { BLE_FOOTNOTE_TEXT, describeCaveats, describeSeeds, resultCell } from './report-parts.ts';
+import { measureEachSeed, MeasurementTrial, type MeasurementTask } from './trial.ts';
+
+const OUTAGE_SCENARIOS = ['Quorum loss', 'Constrained election', 'Chain'] as const;
+type OutageScenario = (typeof OUTAGE_SCENARIOS)[number];
+
+/**
+ * Outcome in the second half of the outage. `stable`: replies under one leader. `unstable`: replies, but also leader changes.
+ * `unavailable`: no replies.
+ */
+const OUTAGE_OUTCOMES = ['stable', 'unstable', 'unavailable'] as const;
+type OutageOutcome = (typeof OUTAGE_OUTCOMES)[number];
+
+type OutageMeasurement = ReturnType<typeof measureOutage>;
+
+const OUTAGE_LENGTH_IN_TIMEOUTS = 60;
+
+const cutBoth = (a: NodeId, b: NodeId): readonly SimulationInput[] => [
+  { kind: 'cut', from: a, to: b },
+  { kind: 'cut', from: b, to: a },
+];
+const cutAmong = (nodes: readonly NodeId[]): readonly SimulationInput[] =>
+  nodes.flatMap((a, i) => nodes.slice(i + 1).flatMap((b) => cutBoth(a, b)));
+
+function measureOutage(cluster: WorldConfig, scenario: OutageScenario, title: string) {
+  const nodes = scenario === 'Chain' ? 3 : 5;
+  const timeout = cluster.electionTimeoutMicros;
+  // Use a short client timeout, so that the result reflects the protocol's recovery time and not the clients' retry delay.
+  const trial = new MeasurementTrial({ ...cluster, nodes, clients: 2, clientTimeoutMicros: timeout >> 1 });
+  const leader = trial.warmUp();
+  const followers = initialMembers(nodes).filter((n) => n !== leader);
+  // The hub is the node that keeps its links. Node IDs break ties between ballots, so each seed picks another hub.
+  const hub = followers[cluster.seed % followers.length]!;
+  if (scenario === 'Constrained election') {
+    // Disconnect `hub` from the leader long enough to miss log entries, but for less than its election timeout.
+    trial.apply(...cutBoth(leader, hub));
+    trial.run(0.5);
+  }
+  trial.apply(...cutAmong(initialMembers(nodes).filter((n) => n !== hub)));
+
+  const half = trial.now + (OUTAGE_LENGTH_IN_TIMEOUTS * timeout) / 2;
+  let [answeredAt, electedAt, down, leaders] = [trial.now, 0, 0, 0];
+  trial.run(OUTAGE_LENGTH_IN_TIMEOUTS, (r) => {
+    if (r.notes.some((n) => n.kind === 'lead')) {
+      leaders++;
+      electedAt = r.at;
+    }
+    if (r.worldNotes.some((n) => n.kind === 'answered')) {
+      down = Math.max(down, r.at - answeredAt);
+      answeredAt = r.at;
+    }
+  });
+  const silentAtEnd = trial.now - answeredAt;
+  const outcome: OutageOutcome = answeredAt < half ? 'unavailable' : electedAt > half || silentAtEnd > timeout ? 'unstable' : 'stable';
+  /** The longest time without a reply, in election timeouts. */
+  const downTimeouts = Math.max(down, silentAtEnd) / timeout;
+  return { outcome, downTimeouts, leaders, run: trial.asRun(title) };
+}
 
 // The results that the Omni-Paxos paper reports for each protocol and scenario. None of these are measured by Synod.
 const OMNI_PAXOS_CITATION =

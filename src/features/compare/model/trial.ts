@@ -2,13 +2,11 @@
 import type { Micros, NodeId, Slot } from '../../../base/index.ts';
 import { printClusterDirective, printInputDirective } from '../../../core/scenario/print-directive.ts';
 import { printMicros } from '../../../core/syntax/token-reader.ts';
-import type { WorldConfig, AnyEventRecord, SimulationInput } from '../../../core/sim/types.ts';
-import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
+import { makeAnyWorld, initialMembers, nodeStateReaderOf } from '../../../core/sim/index.ts';
+import { hasRegions, linkDelay, regionPlacementOf, regionOfAddress } from '../../../core/sim/index.ts';
+import type { WorldConfig, AnyEventRecord, SimulationInput, AnyWorld } from '../../../core/sim/index.ts';
 import type { MeasuredRun } from './comparison.ts';
-import { initialMembers } from '../../../core/sim/config.ts';
 import { RunMetricsCollector } from '../../../core/metrics/meter.ts';
-import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
-import { hasRegions, linkDelay, regionPlacementOf, regionOfAddress } from '../../../core/sim/regions.ts';
 import { sampleMean } from '../../../core/metrics/seed-statistics.ts';
 
 /** Thrown when the settings make a measurement impossible. The message is shown to the user. */

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { EXPLORATION_BOUND_NAMES, MODEL_CHECKER_FAULTS, type ExplorationBoundName } from '../../../core/search/bounds.ts';
 import type { ExplorationResult } from '../model/explore.ts';
 import { prepareExploration, type PreparedExploration } from '../model/start-exploration.ts';
-import { describeExplorerAction } from '../model/describe-action.ts';
+import { describeExplorerAction } from '../model/actions.ts';
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { validateWithSchema } from '../../../core/trace/schema.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';

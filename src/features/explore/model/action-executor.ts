@@ -7,7 +7,7 @@ import { cloneSimNode, localTime } from '../../../core/sim/index.ts';
 import type { AnyEventRecord, AnyInFlightMessage, AnyProtocol, AnySimNode, AnyWorld, WorldConfig } from '../../../core/sim/index.ts';
 import { toReconfigureInput } from './actions.ts';
 import type { ExplorerClientAction, ExplorerMessage, ExplorerNodeAction, ElapsedTimes } from './actions.ts';
-import type { TimestampMapper } from '../../../core/search/protocol-adapter.ts';
+import type { TimestampMapper } from '../../../core/search/protocol-search.ts';
 import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 
 // Covers every timing of a node's timeouts without storing time in the state. Before an action, each timestamp is replaced by an object

@@ -3,11 +3,10 @@
 import type { EventNumber, Micros, NodeId } from '../../../base/index.ts';
 import { formatEntry } from '../../../protocols/common/index.ts';
 import { conditionHolds } from '../../../core/scenario/condition.ts';
-import type { InvariantChecks, AnyEventRecord, AnyInFlightMessage, Violation, AnyWorld } from '../../../core/sim/types.ts';
-import type { SimulationInput, InputJournalEntry } from '../../../core/sim/inputs.ts';
+import { localTime, localToGlobalDuration, nodeStateReaderOf } from '../../../core/sim/index.ts';
+import type { InvariantChecks, AnyEventRecord, AnyInFlightMessage } from '../../../core/sim/index.ts';
+import type { Violation, AnyWorld, SimulationInput, InputJournalEntry } from '../../../core/sim/index.ts';
 import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
-import { localTime, localToGlobalDuration } from '../../../core/sim/clock.ts';
-import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
 import { toReconfigureInput, type ExplorerAction, type ExplorerMessage, type ExplorerStep } from './actions.ts';
 import { isStructurallyEqual } from './structural.ts';
 import type { ExplorerOutcome } from './findings.ts';

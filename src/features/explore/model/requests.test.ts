@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import type { ExplorationBounds } from '../../../core/search/bounds.ts';
 import { violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
-import { describeExplorerAction } from './describe-action.ts';
+import { describeExplorerAction } from './actions.ts';
 import { listMembershipChanges, listReads } from './requests.ts';
 import { exploreScenario, momentOf } from './testing.ts';
 

@@ -7,7 +7,7 @@ import type { InvariantChecks, InputJournalEntry, RunHeader, AnyWorld } from '..
 import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import { checkExplorationBounds, MODEL_CHECKER_FAULT_LABELS, type ExplorationBounds } from '../../../core/search/bounds.ts';
-import { exploreStates, type ExplorationResult } from './explore.ts';
+import { exploreStates } from './explore.ts';
 import { ReachabilityQuery } from './reachability-query.ts';
 import { violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
 import type { ReproducedFinding } from './replay.ts';
@@ -41,7 +41,7 @@ export interface PreparedExploration {
   readonly condition: string | null;
   /** Warnings about a condition that can never hold, and about bounds without effect. */
   readonly warnings: readonly string[];
-  readonly work: Generator<ExplorationResult, ExplorationResult, boolean | undefined>;
+  readonly work: ReturnType<typeof exploreStates>;
   /** Writes the run and its continuation to a violation as a scenario. */
   readonly toScenario: (replayed: ReproducedFinding) => Result<string>;
 }

@@ -3,7 +3,7 @@
 import { isClient, type NodeId, type Slot } from '../../../base/index.ts';
 import { formatEntry } from '../../../protocols/common/index.ts';
 import type { InvariantChecks, Violation, AnySimNode, AnyWorld, WorldConfig } from '../../../core/sim/types.ts';
-import type { ExplorationScope, StateAbstraction } from '../../../core/search/protocol-adapter.ts';
+import type { ExplorationScope, StateAbstraction } from '../../../core/search/protocol-search.ts';
 import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 import type { SimClientSession } from '../../../core/sim/clients.ts';
 import type { ElapsedTimes, ExplorerAction, ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './actions.ts';

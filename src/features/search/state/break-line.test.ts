@@ -9,7 +9,7 @@ import type { Step } from '../../../core/view/board/step.ts';
 import { protocolNames } from '../../../protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
-import { ruleExampleOf } from './rule-examples.ts';
+import { ruleExampleOf } from './break-line.ts';
 import { breakLine, runRuleExample, type BrokenRun } from '../job/break-line.ts';
 import { writeLinearTrace } from '../job/search-findings.ts';
 import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';

@@ -1,6 +1,8 @@
 // Runs the search of "Break this line" on the open run, and opens its result.
+import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { isFrozenEngine, unsupportedSwitchError } from '../../../core/sim/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
+import { DEFAULT_PROTOCOL, protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
 import { protocolHelpOf, type AnyRuleSwitch } from '../../../protocols/help.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
@@ -10,7 +12,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { requestSolver } from '../../../ui/state/solver-access.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import type { BrokenRun } from '../job/break-line.ts';
-import { ruleExampleOf } from './rule-examples.ts';
+import EXAMPLES from './rule-examples.txt?raw';
 
 export interface BrokenLineOutcome extends BrokenRun {
   /** Why the result is a stored example, or null if it continues the open run. */
@@ -63,4 +65,13 @@ export async function openBrokenRun({ trace, start }: BrokenRun): Promise<void> 
   useUiState.setState({ view: 'guided', drawer: null });
   await seekToEvent(start);
   useRunState.setState((s) => ({ original: { of: s.run!.id, open: () => void reopen() } }));
+}
+
+/** Returns the stored example of a rule switch: a short scenario that ends in a violation. */
+export function ruleExampleOf(protocol: ProtocolName, ruleSwitch: AnyRuleSwitch): string {
+  const matches = (text: string): boolean =>
+    text.split(/\s/).includes(`break=${ruleSwitch}`) && (/protocol=(\S+)/.exec(text)?.[1] ?? DEFAULT_PROTOCOL) === protocol;
+  const own = EXAMPLES.split('\n\n').find(matches);
+  const title = `title ${protocolUiTextsOf({ protocol }).title} with the switch “${ruleSwitch}”`;
+  return `${own === undefined ? BUILT_IN_SCENARIOS.find((s) => matches(s.text))!.text : `${title}\n${own}`}\nrun until violation\n`;
 }

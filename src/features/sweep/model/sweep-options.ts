@@ -86,7 +86,7 @@ export interface SweepPreset {
   readonly field: ConfigFieldName;
   readonly busy: boolean;
   /** Settings that override the current run's configuration. */
-  readonly overrides: Partial<WorldConfig>;
+  readonly overrides?: Partial<WorldConfig>;
 }
 
 export const SWEEP_PRESETS: readonly SweepPreset[] = [
@@ -107,7 +107,6 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     description: (t) => `Every ${t.records.vote} waits for fsync. How does a slower disk affect latency and throughput?`,
     field: 'syncMicros',
     busy: true,
-    overrides: {},
   },
   {
     id: 'window',
@@ -116,7 +115,6 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     description: (t) => `With more ${t.entries} in flight, fewer requests wait at the leader. At which window does throughput stop rising?`,
     field: 'window',
     busy: true,
-    overrides: {},
   },
   {
     id: 'nodes',
@@ -125,7 +123,6 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     description: () => 'Each node adds two messages per command. Does it also add latency?',
     field: 'nodes',
     busy: true,
-    overrides: {},
   },
   {
     id: 'group',

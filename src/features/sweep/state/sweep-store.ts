@@ -69,7 +69,7 @@ export function updateSweepRequest(change: Partial<SweepRequest>): void {
 }
 
 /** Applies a preset to the sweep request, keeping the warm-up and measurement durations. */
-export const applySweepPreset = ({ field, busy, overrides }: SweepPreset): void =>
+export const applySweepPreset = ({ field, busy, overrides = {} }: SweepPreset): void =>
   updateSweepRequest({ field, values: null, busy, overrides });
 
 export const highlightSweepValue = (highlighted: SettingValue | null): void => useSweepStore.setState({ highlighted });
