@@ -1,6 +1,5 @@
 // Registry of each protocol's implementation, checks, messages and disk records.
-import type { ProtocolSimulation } from '../core/sim/protocol.ts';
-import type { AnyProtocol } from '../core/sim/types.ts';
+import type { ProtocolSimulation, AnyProtocol } from '../core/sim/types.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName, type HasProtocolName } from './catalog.ts';
 import { PAXOS_SIMULATION } from './paxos/simulation.ts';
 import { RAFT_SIMULATION } from '#on-demand/protocols/raft/simulation.ts';

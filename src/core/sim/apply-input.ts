@@ -3,15 +3,11 @@
 import { assertNever, USER_CLIENT_ID, type Address, type Micros, type NodeId } from '../../base/index.ts';
 import type { Operation, ReadMode } from '../../protocols/common/index.ts';
 import { sendNewRequest } from './clients.ts';
-import type { WorldConfig } from './config.ts';
+import type { WorldConfig, Flight, InFlightMessageAction, SimulationInput, AnyProtocol, AnyWorld } from './types.ts';
 import { crashDisk, makeDisk } from './disk.ts';
 import { EVENT_TIE_BREAK_ORDER } from './event-queue.ts';
-import type { Flight } from './events.ts';
-import type { InFlightMessageAction, SimulationInput } from './inputs.ts';
 import { fireTimerEarly, stepNodeAndRunEffects, rescheduleDeferredEvents, stallSync } from './node-host.ts';
-import type { AnyProtocol } from './protocol.ts';
 import { bootNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
-import type { AnyWorld } from './world.ts';
 import { nodeStateReaderOf } from './reader.ts';
 import { formatStandingLoss, isSameLoss, type StandingLoss } from './standing-loss.ts';
 import { validateInput } from './validate-input.ts';

@@ -4,8 +4,7 @@ import { randomBelow, randomChance, pickRandom, USER_CLIENT_ID } from '../../bas
 import type { RandomStream, ClientId, Micros, NodeId, SessionId } from '../../base/index.ts';
 import { makeSessionId } from '../../protocols/common/index.ts';
 import type { Operation, OperationResult, ReadMode, RedirectMessage, ClientReply } from '../../protocols/common/index.ts';
-import type { WorldConfig } from './config.ts';
-import type { AnyWorld } from './world.ts';
+import type { WorldConfig, AnyWorld } from './types.ts';
 
 export interface ClientAnswer {
   readonly operation: Operation;

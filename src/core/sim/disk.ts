@@ -5,10 +5,8 @@ import { randomBelow, randomBetween, randomChance } from '../../base/index.ts';
 import type { RandomStream, EventNumber, Lsn, Micros, Slot } from '../../base/index.ts';
 import { sessionIndexOf, type Vote } from '../../protocols/common/index.ts';
 import { BATTERY_CACHE_SYNC_MICROS, type WorldConfig } from './config.ts';
-import type { DiskRow } from './inputs.ts';
-import type { AnyProtocol, OutgoingMessage, Protocol } from './protocol.ts';
+import type { DiskRow, AnyProtocol, OutgoingMessage, Protocol, NodeStateReader } from './types.ts';
 import { transferMicros } from './sizes.ts';
-import type { NodeStateReader } from './reader.ts';
 
 /** A disk sync (fsync) in progress. */
 export interface DiskSync {

@@ -3,9 +3,7 @@
 import { Heap } from '../../base/heap.ts';
 import type { ClientId, EventNumber, Micros, NodeId } from '../../base/index.ts';
 import type { SimClientSession } from './clients.ts';
-import type { Flight } from './events.ts';
-import type { AnyProtocol } from './protocol.ts';
-import type { World } from './world.ts';
+import type { Flight, AnyProtocol, World } from './types.ts';
 
 /** An event queue entry. It is stale once its node, session or client stores a newer `sequence` for the same kind of event. */
 export interface ScheduledEvent<P extends AnyProtocol> {

@@ -1,9 +1,7 @@
 // Collects the results of the current event for its `EventRecord`. Lists are allocated lazily, because most events do little and the
 // allocations would cost more than the event itself.
 import { addIntegerToDigest, type Digest, type NodeId } from '../../base/index.ts';
-import type { EventRecord, Flight, SimulatorNote } from './events.ts';
-import type { DiskRow } from './inputs.ts';
-import type { AnyProtocol } from './protocol.ts';
+import type { EventRecord, Flight, SimulatorNote, DiskRow, AnyProtocol } from './types.ts';
 
 // Not frozen: V8 allocates an object for each iteration over a frozen array, and every event has several such loops.
 const EMPTY_LIST: readonly never[] = [];

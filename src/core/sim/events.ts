@@ -2,8 +2,7 @@
 // them; any range of a run can be recreated by re-execution.
 import type { Address, ClientId, EventNumber, Lsn, Micros, NodeId, SessionId } from '../../base/index.ts';
 import type { Operation, OperationResult, ReadMode } from '../../protocols/common/index.ts';
-import type { DiskRow, SimulationInput } from './inputs.ts';
-import type { AnyProtocol } from './protocol.ts';
+import type { DiskRow, SimulationInput, AnyProtocol } from './types.ts';
 
 /** An in-flight message. */
 export interface Flight<P extends AnyProtocol> {

@@ -3,8 +3,8 @@
 import type { EventNumber, Lsn, Micros, NodeId } from '../../base/index.ts';
 import type { MembershipPolicy, Operation, ReadMode } from '../../protocols/common/index.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
-import type { WorldConfig, ConfigFieldName } from './config.ts';
-import type { AnyProtocol } from './protocol.ts';
+import type { WorldConfig, AnyProtocol } from './types.ts';
+import type { ConfigFieldName } from './config.ts';
 import type { StandingLoss } from './standing-loss.ts';
 
 export type SimulationInput =

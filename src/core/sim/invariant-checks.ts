@@ -1,8 +1,7 @@
 import type { EventNumber, NodeId, Slot } from '../../base/index.ts';
 import type { Ballot, Entry } from '../../protocols/common/index.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
-import type { AnyEventRecord, Violation } from './events.ts';
-import type { AnyWorld } from './world.ts';
+import type { AnyEventRecord, Violation, AnyWorld } from './types.ts';
 
 /** The protocol-independent interface of the invariant checks. Mutable; clone it whenever the world is cloned. */
 export interface InvariantChecks {

@@ -2,9 +2,7 @@
 // its network card and then the link. A lost message travels part of the way, so that the loss is a separate event.
 import { randomBetween, randomChance, cloneRandomStream, makeRandomStream, pickRandom, isClient } from '../../base/index.ts';
 import type { RandomStream, Address, EventNumber, Micros } from '../../base/index.ts';
-import type { WorldConfig } from './config.ts';
-import type { Flight } from './events.ts';
-import type { AnyProtocol, Protocol } from './protocol.ts';
+import type { WorldConfig, Flight, AnyProtocol, Protocol } from './types.ts';
 import { linkDelay } from './regions.ts';
 import { transferMicros } from './sizes.ts';
 import { messageHasType } from './messages/table.ts';

@@ -2,8 +2,7 @@
 // timeline markers, diagrams and exports consume.
 import type { NodeId, Slot } from '../../base/index.ts';
 import type { Ballot, CommonNodeDecision, Entry } from '../../protocols/common/index.ts';
-import type { AnyEventRecord, EventRecord } from './events.ts';
-import type { AnyProtocol } from './protocol.ts';
+import type { AnyEventRecord, EventRecord, AnyProtocol } from './types.ts';
 
 /**
  * The frequent events (`propose`, `vote`, `count`, `chosen` and `apply`) are named as in the UI and the scenario language. A

@@ -4,11 +4,8 @@ import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { EVENT_TIE_BREAK_ORDER, type ScheduledEvent as ScheduledOf } from './event-queue.ts';
 import { repliesBeforeSync } from './config.ts';
 import * as diskModel from './disk.ts';
-import type { EventTrigger } from './events.ts';
+import type { EventTrigger, SimNode as NodeOf, AnyWorld, AnyProtocol, NodeEffect, NodeInput, OutgoingMessage } from './types.ts';
 import { localTime, localToGlobalDuration } from './clock.ts';
-import type { SimNode as NodeOf } from './sim-node.ts';
-import type { AnyWorld } from './world.ts';
-import type { AnyProtocol, NodeEffect, NodeInput, OutgoingMessage } from './protocol.ts';
 
 type SimNode = NodeOf<AnyProtocol>;
 type Scheduled = ScheduledOf<AnyProtocol>;

@@ -5,13 +5,10 @@ import type { Digest, Micros, NodeId, SessionId, Slot } from '../../base/index.t
 import type { AddressedMessage, GenericNodeInput, HostEffect } from '../../protocols/common/index.ts';
 import type { CommonSettings, DisabledRules } from '../../protocols/common/settings.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
-import type { WorldConfig } from './config.ts';
-import type { InvariantChecks } from './invariant-checks.ts';
+import type { WorldConfig, InvariantChecks, NodeStateReader, World } from './types.ts';
 import type { MessageSpec } from './messages/spec.ts';
-import type { NodeStateReader } from './reader.ts';
 import type { DiskRecordFormat } from './record-format.ts';
 import type { TableDiskCodec } from './table-disks.ts';
-import type { World } from './world.ts';
 
 /**
  * The node, message, trace event, disk record and timer types of each protocol. A protocol adds its entry by module augmentation, so shared

@@ -5,13 +5,17 @@ import { compareBallots, type Ballot, type Entry, type Vote } from '../../protoc
 import type { StateMachineDump } from '../../protocols/common/state-machine.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { localTime } from './clock.ts';
-import type { WorldConfig } from './config.ts';
-import type { EventRecord } from './events.ts';
-import type { ChosenValueLookup } from './invariant-checks.ts';
-import type { NormalizedEventRecord } from './node-event.ts';
-import type { AnyProtocol } from './protocol.ts';
-import type { AnySimNode, SimNode } from './sim-node.ts';
-import type { AnyWorld, World } from './world.ts';
+import type {
+  WorldConfig,
+  EventRecord,
+  ChosenValueLookup,
+  NormalizedEventRecord,
+  AnyProtocol,
+  AnySimNode,
+  SimNode,
+  AnyWorld,
+  World,
+} from './types.ts';
 
 export type MembershipStatus = 'member' | 'learner' | 'removed';
 

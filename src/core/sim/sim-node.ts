@@ -2,11 +2,9 @@ import type { EventNumber, Micros, NodeId } from '../../base/index.ts';
 import { makeRandomClock, type NodeClock } from './clock.ts';
 import { initialMembers, type WorldConfig } from './config.ts';
 import { cloneDisk, removeTornTail, describeDiskDamage, makeDisk, diskRecords, diskReplayMicros, type SimDisk } from './disk.ts';
-import type { DiskRow } from './inputs.ts';
+import type { DiskRow, AnyProtocol, Protocol, NodeSettings, AnyWorld } from './types.ts';
 import type { ScheduledEvent } from './event-queue.ts';
 import { stepNodeAndRunEffects } from './node-host.ts';
-import type { AnyProtocol, Protocol, NodeSettings } from './protocol.ts';
-import type { AnyWorld } from './world.ts';
 
 interface SimTimer {
   setAt: Micros;

@@ -4,10 +4,9 @@ import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { validateConfigField } from './config.ts';
 import { CONFIG_FIELDS } from './fields.ts';
-import type { RunHeader, SimulationInput } from './inputs.ts';
+import type { RunHeader, SimulationInput, AnyWorld } from './types.ts';
 import { nodeStateReaderOf } from './reader.ts';
 import { unsupportedSwitchError, validateNewSwitch } from './switches.ts';
-import type { AnyWorld } from './world.ts';
 
 /** Maximum manual message delay or disk stall: ten minutes. */
 const MAX_DELAY_MICROS: Micros = 600_000_000;

@@ -15,14 +15,8 @@ import {
   cloneDigest,
   digestValue,
   makeDigest,
-  type RandomStream,
-  type Address,
-  type ClientId,
-  type EventNumber,
-  type Micros,
-  type NodeId,
-  type Digest,
 } from '../../base/index.ts';
+import type { RandomStream, Address, ClientId, EventNumber, Micros, NodeId, Digest } from '../../base/index.ts';
 import { makeSessionId } from '../../protocols/common/index.ts';
 import { EventQueue, EVENT_TIE_BREAK_ORDER, type ScheduledEvent } from './event-queue.ts';
 import * as clientModel from './clients.ts';
@@ -30,14 +24,12 @@ import type { SimClientSession } from './clients.ts';
 import { initialMembers, type WorldConfig } from './config.ts';
 import { maxSessionsPerClient } from './disk.ts';
 import { EventRecorder, mixEventIntoDigest } from './event-recorder.ts';
-import type { EventRecord, Flight, EventTrigger, SimulatorNote } from './events.ts';
+import type { EventRecord, Flight, EventTrigger, SimulatorNote, SimulationInput, RunHeader, AnyProtocol, Protocol } from './types.ts';
 import { applyWorldInput } from './apply-input.ts';
-import type { SimulationInput, RunHeader } from './inputs.ts';
 import { Network } from './network.ts';
 import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNodeWake } from './node-host.ts';
 import { bootNode, cloneSimNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
-import type { AnyProtocol, Protocol } from './protocol.ts';
 import { addKnownFaults, ENGINE_VERSION, type KnownFaultOccurrence } from './engines.ts';
 
 /** One simulated cluster with its network and clients. Mutable; `clone()` returns an independent copy that shares immutable data. */

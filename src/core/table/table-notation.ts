@@ -1,6 +1,5 @@
 // Keeps the notation in which a table was typed. The table, its answers and its scenarios use the default notation until they are displayed.
-import { currentNotation, maxOf, nodeNamesToField, printNotation } from '../../base/index.ts';
-import type { NodeId, Notation } from '../../base/index.ts';
+import { currentNotation, maxOf, nodeNamesToField, printNotation, type NodeId, type Notation } from '../../base/index.ts';
 import { notationForProtocol, DEFAULT_PROTOCOL, type HasProtocolName } from '../../protocols/catalog.ts';
 
 export interface NamedNode {

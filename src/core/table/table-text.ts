@@ -1,6 +1,5 @@
 // Reads a table of logs from pasted text or a file, and prints a table as Markdown. docs/reference/tables.md describes the formats.
-import { maxOf, errorResult, formatInteger, nodeNameIn, nodeNamesToField, notate } from '../../base/index.ts';
-import type { Notation, Result } from '../../base/index.ts';
+import { maxOf, errorResult, formatInteger, nodeNameIn, nodeNamesToField, notate, type Notation, type Result } from '../../base/index.ts';
 import { protocolNames, protocolUiTextsOf, type ProtocolName } from '../../protocols/catalog.ts';
 import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, type LogTable, hasTerms } from './log-table.ts';
 import { readPrintedLogs } from './printed-state.ts';

@@ -13,9 +13,8 @@ import {
   makeInvariantFinding,
   formatNodesOrNobody,
   formatOperationResult,
-  type InvariantFinding,
-  type InvariantCheckCounts,
 } from '../../../core/checks/findings.ts';
+import type { InvariantFinding, InvariantCheckCounts } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** A client session's last chosen command. Immutable. */

@@ -14,12 +14,11 @@ import {
   lastTerm,
   prefixBeforeTerm,
   prefixOf,
-  type TableServer,
   termAt,
-  type TermLog,
   commonPrefix,
   otherServers,
 } from './table-logs.ts';
+import type { TableServer, TermLog } from './table-logs.ts';
 
 /** The user can have 64 unanswered commands, and a leader can have 64 uncommitted entries. */
 const MAX_SCRIPTED_ENTRIES = 64;

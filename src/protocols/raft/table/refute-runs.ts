@@ -11,9 +11,8 @@ import {
   mostUpToDate,
   prefixBeforeTerm,
   startsWith,
-  type TableServer,
-  type TermLog,
 } from './table-logs.ts';
+import type { TableServer, TermLog } from './table-logs.ts';
 import { distinctByLog, MAX_STATES, markVisited, startSearch, undoTerm } from './undo-terms.ts';
 import { possibleLeaders } from './vote-rules.ts';
 

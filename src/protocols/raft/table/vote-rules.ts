@@ -11,10 +11,9 @@ import {
   mostUpToDate,
   prefixBeforeTerm,
   startsWith,
-  type TableServer,
-  type TermLog,
   voteInTerm,
 } from './table-logs.ts';
+import type { TableServer, TermLog } from './table-logs.ts';
 
 /** Returns the servers for which a majority may have voted in the term, whatever the logs were (rules RE1, RE5). */
 export function possibleLeaders(servers: readonly TableServer[], term: number): TableServer[] {
