@@ -67,6 +67,9 @@ interface LeadershipRecord {
 /** Maximum election wins remembered per node. No lease lasts through this many elections. */
 const MAX_REMEMBERED_BALLOTS = 4;
 
+const IMPOSSIBLE_READ = 'A read returns a state that the log never produced.';
+const STALE_READ = 'A read returns stale data. A client had already seen a newer state before the read was sent.';
+
 /** Mutable; copy with `clone()`. */
 export class ReadChecker {
   private versions = new Map<string, KeyVersion[]>();
@@ -127,12 +130,22 @@ export class ReadChecker {
     const { key, since } = request;
     const list = this.versionsOf(key);
     const shown = m.appliedIndex < firstKnown ? 'forgotten' : stateAt(list, m.appliedIndex);
-    if (shown !== 'forgotten' && !matchesState(m.result, shown)) return impossibleState(node, m, event, key, shown, position);
+    const describeReply = (): string =>
+      `${formatEventPrefix(event)} n${node} answers ${formatCommandId(m.session, m.sequence)} with ${formatOperationResult(m.result)}, from its state at ${position} ${m.appliedIndex}.`;
+    if (shown !== 'forgotten' && !matchesState(m.result, shown)) {
+      const state = shown?.value === undefined ? 'absent' : `${shown.value}, version ${shown.version}`;
+      const fact = `After ${position} ${m.appliedIndex}, ${key} is ${state}.`;
+      return makeInvariantFinding('I10', [node], m.appliedIndex, IMPOSSIBLE_READ, describeReply(), fact);
+    }
     if (m.mode === 'stale' || since === undefined || m.appliedIndex >= since.state.slot || m.result.version >= since.state.version)
       return null;
     // A key that was absent in an old state may be absent again, and then the result is correct.
     const isExempt = this.asReleased ? shown === 'forgotten' : m.result.version === 0 && findDeleteSince(list, since) !== undefined;
-    return isExempt ? null : staleRead(node, replyFact(node, m, event, position), key, since, position);
+    if (isExempt) return null;
+    const { value, version, slot } = since.state;
+    const seen = value === undefined ? `that ${key} is deleted` : `version ${version} of ${key}`;
+    const fact = `${formatEventPrefix(since.event)} a client saw ${seen} (${position} ${slot}).`;
+    return makeInvariantFinding('I10', [node], slot, STALE_READ, fact, describeReply());
   }
 
   /**
@@ -235,33 +248,3 @@ function stateAt(list: readonly KeyVersion[], slot: Slot): KeyVersion | undefine
 
 const matchesState = (r: OperationResult, state: KeyVersion | undefined): boolean =>
   state === undefined || state.value === undefined ? r.version === 0 : r.version === state.version && r.value === state.value;
-
-const replyFact = (node: NodeId, m: ClientReply, event: EventNumber, position: string): string =>
-  `${formatEventPrefix(event)} n${node} answers ${formatCommandId(m.session, m.sequence)} with ${formatOperationResult(m.result)}, from its state at ${position} ${m.appliedIndex}.`;
-
-function impossibleState(
-  node: NodeId,
-  m: ClientReply,
-  event: EventNumber,
-  key: string,
-  shown: KeyVersion | undefined,
-  position: string,
-): InvariantFinding {
-  const state = shown?.value === undefined ? 'is absent' : `is ${shown.value}, version ${shown.version}`;
-  const says = 'A read returns a state that the log never produced.';
-  return makeInvariantFinding(
-    'I10',
-    [node],
-    m.appliedIndex,
-    says,
-    replyFact(node, m, event, position),
-    `After ${position} ${m.appliedIndex}, ${key} ${state}.`,
-  );
-}
-
-function staleRead(node: NodeId, reply: string, key: string, { state, event }: SeenVersion, position: string): InvariantFinding {
-  const seen = state.value === undefined ? `that ${key} is deleted` : `version ${state.version} of ${key}`;
-  const summary = 'A read returns stale data. A client had already seen a newer state before the read was sent.';
-  const fact = `${formatEventPrefix(event)} a client saw ${seen} (${position} ${state.slot}).`;
-  return makeInvariantFinding('I10', [node], state.slot, summary, fact, reply);
-}

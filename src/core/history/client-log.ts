@@ -2,7 +2,7 @@
 import { clientOfSession, type Command } from '../../protocols/common/index.ts';
 import type { DiskRow, RunHeader } from '../sim/types.ts';
 import { checkOperationsLinearizable, type LinearizabilityResult } from '../checks/linearizability/check.ts';
-import { ABSENT_KEY_STATE } from '../checks/linearizability/key-model.ts';
+import { ABSENT_KEY_STATE } from '../checks/linearizability/linearize.ts';
 import { ClientHistory, MAX_HISTORY_OPERATIONS, toUnansweredOperation } from '../checks/linearizability/client-history.ts';
 import type { ClientOperation } from '../checks/linearizability/client-history.ts';
 import { replayEventRange } from './searching.ts';

@@ -141,8 +141,8 @@ function checkPattern(pattern: MessagePattern, configs: Configs, seesOwnMessages
 
 function findWrongEnd({ type, from, to }: MessagePattern): Limitation | null {
   if (type === 'any') return null;
-  const { kind, answers } = messageSpecOf({ type });
-  const [isFromClient, isToClient] = [kind === 'client' && !answers, kind === 'client' && answers];
+  const { kind, isReply = false } = messageSpecOf({ type });
+  const [isFromClient, isToClient] = [kind === 'client' && !isReply, kind === 'client' && isReply];
   const isWrong = (from !== null && isClient(from) !== isFromClient) || (to !== null && isClient(to) !== isToClient);
   return noEffectIf(isWrong, `${type} messages go from a ${isFromClient ? 'client' : 'node'} to a ${isToClient ? 'client' : 'node'}`);
 }

@@ -312,7 +312,7 @@ const deliverInput = ({ id }: AnyInFlightMessage): SimulationInput => ({ kind: '
 function proposedSlotOf({ message: m }: AnyInFlightMessage): number | null {
   const spec = messageSpecOf(m);
   if (spec.startsElection === true) return 0;
-  return messageKindOf(m) === 'phase2' && !spec.answers ? messageSlotOf(m) : null;
+  return messageKindOf(m) === 'phase2' && spec.isReply !== true ? messageSlotOf(m) : null;
 }
 
 function pickNodeWithStatus(world: AnyWorld, status: AnySimNode['status'], s: RandomStream): readonly NodeId[] {

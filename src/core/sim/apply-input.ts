@@ -15,16 +15,9 @@ import { validateInput } from './validate-input.ts';
 /** Applies the input and returns the address of the node or client that the event is attributed to. */
 export function applyWorldInput(world: AnyWorld, input: SimulationInput): Address {
   const rejection = validateInput(world, input);
-  return rejection === null ? dispatchInput(world, input) : refuse(world, rejection, 'node' in input ? input.node : 0);
-}
-
-/** Records why the input was rejected, and returns `actor`, the address that the event is attributed to. */
-function refuse(world: AnyWorld, why: string, actor: Address = 0): Address {
-  world.note({ kind: 'refused', why });
-  return actor;
-}
-
-function dispatchInput(world: AnyWorld, input: SimulationInput): Address {
+  if (rejection !== null) return refuse(world, rejection, 'node' in input ? input.node : 0);
+  const { network } = world;
+  const ids = world.nodes.map((n) => n.id);
   switch (input.kind) {
     case 'set':
       return setField(world, input.field, input.value);
@@ -39,11 +32,18 @@ function dispatchInput(world: AnyWorld, input: SimulationInput): Address {
     case 'cancel-reconfigure':
       return sendToLeader(world, input);
     case 'partition':
+      for (const a of ids) for (const b of ids) network.setCut(a, b, !input.groups.some((g) => g.includes(a) && g.includes(b)));
+      return 0;
     case 'cut':
     case 'mend':
+      network.setCut(input.from, input.to, input.kind === 'cut');
+      return input.from;
     case 'isolate':
+      network.isolate(input.node, [...ids, ...new Set(world.sessions.map((s) => s.client))]);
+      return input.node;
     case 'heal':
-      return applyLinkInput(world, input);
+      network.heal();
+      return 0;
     case 'drop-every':
     case 'stop-dropping':
       return applyLossInput(world, input);
@@ -62,6 +62,12 @@ function dispatchInput(world: AnyWorld, input: SimulationInput): Address {
     default:
       return applyNodeInput(world, input, world.node(input.node));
   }
+}
+
+/** Records why the input was rejected, and returns `actor`, the address that the event is attributed to. */
+function refuse(world: AnyWorld, why: string, actor: Address = 0): Address {
+  world.note({ kind: 'refused', why });
+  return actor;
 }
 
 function setField(world: AnyWorld, field: keyof WorldConfig, value: WorldConfig[keyof WorldConfig]): Address {
@@ -168,31 +174,6 @@ function powerFailure(world: AnyWorld): Address {
     n.disk.lost = lost;
   }
   return 0;
-}
-
-function applyLinkInput(
-  world: AnyWorld,
-  input: Extract<SimulationInput, { kind: 'partition' | 'cut' | 'mend' | 'isolate' | 'heal' }>,
-): Address {
-  const { network } = world;
-  const ids = world.nodes.map((n) => n.id);
-  switch (input.kind) {
-    case 'partition':
-      for (const a of ids) for (const b of ids) network.setCut(a, b, !input.groups.some((g) => g.includes(a) && g.includes(b)));
-      return 0;
-    case 'cut':
-    case 'mend':
-      network.setCut(input.from, input.to, input.kind === 'cut');
-      return input.from;
-    case 'isolate':
-      network.isolate(input.node, [...ids, ...new Set(world.sessions.map((s) => s.client))]);
-      return input.node;
-    case 'heal':
-      network.heal();
-      return 0;
-    default:
-      return assertNever(input);
-  }
 }
 
 function applyLossInput(world: AnyWorld, { kind, ...loss }: Extract<SimulationInput, StandingLoss>): Address {

@@ -123,7 +123,7 @@ export function sendNewRequest(world: AnyWorld, s: SimClientSession, operation: 
   s.attempt = 1;
   s.since = world.now;
   s.turn = s.to;
-  send(world, s);
+  sendRequest(world, s);
 }
 
 /** Retries a timed-out request at the next node. Its outcome is unknown. */
@@ -132,7 +132,7 @@ export function onClientTimeout(world: AnyWorld, s: SimClientSession): void {
   s.state = 'unknown';
   s.attempt++;
   rotateTarget(world, s);
-  send(world, s);
+  sendRequest(world, s);
 }
 
 export function onClientReply(world: AnyWorld, s: SimClientSession, m: ClientReply): void {
@@ -160,17 +160,13 @@ export function onClientRedirect(world: AnyWorld, s: SimClientSession, m: Redire
     return;
   }
   s.to = m.leader;
-  send(world, s);
+  sendRequest(world, s);
 }
 
-/** Resends the request after a redirect that named no leader. */
-export function resendClientRequest(world: AnyWorld, s: SimClientSession): void {
-  if (s.operation !== null) send(world, s);
-}
-
-function send(world: AnyWorld, s: SimClientSession): void {
-  const operation = s.operation!;
-  const { client, id: session, sequence, to, attempt } = s;
+/** Sends the outstanding request, if there is one. */
+export function sendRequest(world: AnyWorld, s: SimClientSession): void {
+  const { client, id: session, sequence, operation, to, attempt } = s;
+  if (operation === null) return;
   world.note({ kind: 'invoke', client, session, sequence, operation, to, attempt });
   world.send(client, to, { type: 'Request', session, sequence, operation, mode: s.mode });
   world.scheduleClient(s, 'timeout', world.config.clientTimeoutMicros);

@@ -245,6 +245,16 @@ export function* diskRecords<P extends AnyProtocol>(disk: SimDisk<P>): Generator
   for (let i = 0; i < disk.rows.length; i++) yield disk.rows.get(i)!.record;
 }
 
+/** Yields the records that are neither torn nor damaged, in write order. */
+export function* intactRecords<P extends AnyProtocol>({ rows }: SimDisk<P>): Generator<P['record']> {
+  for (let i = 0; i < rows.length; i++) if (rows.get(i)!.flaw === undefined) yield rows.get(i)!.record;
+}
+
+/** Yields the intact records of the rows from `start` to just before `end`, newest first. */
+export function* newestRecords<P extends AnyProtocol>({ rows }: SimDisk<P>, end = rows.length, start = 0): Generator<P['record']> {
+  for (let i = end - 1; i >= Math.max(0, start); i--) if (rows.get(i)!.flaw === undefined) yield rows.get(i)!.record;
+}
+
 /** Returns the highest number of sessions that any client has opened, according to the commands and checkpoints on these disks. */
 export function maxSessionsPerClient(rules: AnyRules, disks: readonly (readonly DiskRow<AnyProtocol>[])[]): number {
   let used = 0;

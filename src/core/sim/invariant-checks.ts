@@ -14,10 +14,12 @@ export interface InvariantChecks {
   readonly missed?: Violation | null;
   /** Checks the event just executed in `world` and returns the first violation, if any. */
   observe(record: AnyEventRecord, world: AnyWorld): Violation | null;
+  /** Returns all violations of the last event, in the order found. */
   allFound(event: EventNumber): readonly Violation[];
   /** The entry chosen in a slot, with its ballot or term, even if no node knows it yet. */
   chosen(slot: Slot): { readonly entry: Entry; readonly event: EventNumber; readonly ballot?: Ballot; readonly term?: number } | undefined;
   lastChosen(): Slot;
+  /** The applied index that the node has reported since it started, or -1 if it is unknown. */
   appliedBy(node: NodeId): Slot;
   clone(): InvariantChecks;
 }

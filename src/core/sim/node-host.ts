@@ -4,18 +4,17 @@ import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { EVENT_TIE_BREAK_ORDER, type ScheduledEvent as ScheduledOf } from './event-queue.ts';
 import { repliesBeforeSync } from './config.ts';
 import * as diskModel from './disk.ts';
-import type { EventTrigger, SimNode as NodeOf, AnyWorld, AnyProtocol, NodeEffect, NodeInput, OutgoingMessage } from './types.ts';
+import type { EventTrigger, AnySimNode, AnyWorld, AnyProtocol, NodeEffect, NodeInput, OutgoingMessage } from './types.ts';
 import { localTime, localToGlobalDuration } from './clock.ts';
 
-type SimNode = NodeOf<AnyProtocol>;
 type Scheduled = ScheduledOf<AnyProtocol>;
 type TimerName = AnyProtocol['timer'];
 
 /** Earliest time at which the node can act: now, or when it finishes replaying its log. */
-const actsAt = (n: SimNode, now: Micros): Micros => Math.max(now, n.readyAt);
+const actsAt = (n: AnySimNode, now: Micros): Micros => Math.max(now, n.readyAt);
 
 /** Passes one input to a node, performs the sends, writes and timer changes that it requests, and accounts for the CPU time. */
-export function stepNodeAndRunEffects(world: AnyWorld, n: SimNode, input: NodeInput<AnyProtocol>): void {
+export function stepNodeAndRunEffects(world: AnyWorld, n: AnySimNode, input: NodeInput<AnyProtocol>): void {
   if (input.kind === 'message') n.busyUntil = Math.max(n.busyUntil, world.now) + world.config.receiveMicros;
   for (const effect of world.rules.step(n.node, input, localTime(n.clock, actsAt(n, world.now)))) {
     if (n.status === 'damaged' && n.disk.full) break; // A full disk stopped the node partway through its effects.
@@ -24,7 +23,7 @@ export function stepNodeAndRunEffects(world: AnyWorld, n: SimNode, input: NodeIn
   maybeSync(world, n);
 }
 
-function executeEffect(world: AnyWorld, n: SimNode, e: NodeEffect<AnyProtocol>): void {
+function executeEffect(world: AnyWorld, n: AnySimNode, e: NodeEffect<AnyProtocol>): void {
   switch (e.kind) {
     case 'send':
       return sendFrom(world, n, e);
@@ -49,7 +48,7 @@ function executeEffect(world: AnyWorld, n: SimNode, e: NodeEffect<AnyProtocol>):
   }
 }
 
-function holdOrSend(world: AnyWorld, n: SimNode, sends: readonly OutgoingMessage<AnyProtocol>[]): void {
+function holdOrSend(world: AnyWorld, n: AnySimNode, sends: readonly OutgoingMessage<AnyProtocol>[]): void {
   const { disk } = n;
   // Unsafe sync policies send promises and votes before the sync. A checkpoint notification delays no client, so it always waits.
   const early = repliesBeforeSync(world.config) && !sends.some((o) => world.rules.isOwnCheckpoint(o.message));
@@ -62,13 +61,13 @@ function holdOrSend(world: AnyWorld, n: SimNode, sends: readonly OutgoingMessage
 }
 
 // Sending costs CPU time. The message leaves when the CPU is done.
-function sendFrom(world: AnyWorld, n: SimNode, { to, message }: OutgoingMessage<AnyProtocol>): void {
+function sendFrom(world: AnyWorld, n: AnySimNode, { to, message }: OutgoingMessage<AnyProtocol>): void {
   if (to !== n.id) n.busyUntil = Math.max(n.busyUntil, world.now) + world.config.sendMicros;
   world.send(n.id, to, message, Math.max(n.busyUntil, world.now));
 }
 
 // Stops a node after a failed write. Its memory is ahead of its disk, so no action that depends on the write may run.
-function stopOnFullDisk(world: AnyWorld, n: SimNode): void {
+function stopOnFullDisk(world: AnyWorld, n: AnySimNode): void {
   n.status = 'damaged';
   n.node = { ...n.node, damage: `its disk is full: ${protocolUiTextsOf(world.config).diskFull}` };
   n.timers.clear();
@@ -78,7 +77,7 @@ function stopOnFullDisk(world: AnyWorld, n: SimNode): void {
   world.note({ kind: 'crashed', node: n.id, lost, torn: false });
 }
 
-function maybeSync(world: AnyWorld, n: SimNode): void {
+function maybeSync(world: AnyWorld, n: AnySimNode): void {
   const ready = diskModel.decideWhenToSync(n.disk, world.config);
   if (ready === 'no') return;
   if (ready === 'now') startSync(world, n);
@@ -88,7 +87,7 @@ function maybeSync(world: AnyWorld, n: SimNode): void {
   }
 }
 
-function startSync(world: AnyWorld, n: SimNode): void {
+function startSync(world: AnyWorld, n: AnySimNode): void {
   const { config } = world;
   const latency = diskModel.sampleSyncLatency(world.rules, n.disk, config, n.id, world.diskStream);
   const stall = randomChance(world.stallStream, config.stallPpm) ? config.stallMicros : 0;
@@ -98,14 +97,14 @@ function startSync(world: AnyWorld, n: SimNode): void {
 }
 
 /** Starts a sync when the group commit interval expires. */
-export function onGroupCommitDue(world: AnyWorld, n: SimNode, s: Scheduled): void {
+export function onGroupCommitDue(world: AnyWorld, n: AnySimNode, s: Scheduled): void {
   if (deferIfPaused(world, n, s)) return;
   n.disk.groupDueAt = null;
   if (n.disk.sync === null && n.disk.durable < n.disk.rows.length) startSync(world, n);
 }
 
 /** Completes a sync and sends the messages that were waiting for it. */
-export function onSyncComplete(world: AnyWorld, n: SimNode, s: Scheduled): Extract<EventTrigger<AnyProtocol>, { kind: 'sync' }> {
+export function onSyncComplete(world: AnyWorld, n: AnySimNode, s: Scheduled): Extract<EventTrigger<AnyProtocol>, { kind: 'sync' }> {
   const { upTo, began } = n.disk.sync!;
   if (deferIfPaused(world, n, s)) return { kind: 'sync', node: n.id, upTo, rows: 0, began };
   const { rows, released } = diskModel.completeDiskSync(n.disk);
@@ -115,7 +114,7 @@ export function onSyncComplete(world: AnyWorld, n: SimNode, s: Scheduled): Extra
 }
 
 /** Delays the sync in progress, or the next sync, by `micros`. */
-export function stallSync(world: AnyWorld, n: SimNode, micros: Micros): void {
+export function stallSync(world: AnyWorld, n: AnySimNode, micros: Micros): void {
   const { sync } = n.disk;
   if (sync === null) {
     n.disk.stall += micros;
@@ -127,7 +126,7 @@ export function stallSync(world: AnyWorld, n: SimNode, micros: Micros): void {
 }
 
 // Postponing a timer keeps its queue entry, which is rescheduled when it becomes due (see `EventQueue.settle`).
-function setTimer(world: AnyWorld, n: SimNode, timer: TimerName, after: Micros): void {
+function setTimer(world: AnyWorld, n: AnySimNode, timer: TimerName, after: Micros): void {
   dropFiredTimer(n, timer);
   const { events: cause } = world;
   const now = actsAt(n, world.now);
@@ -144,30 +143,30 @@ function setTimer(world: AnyWorld, n: SimNode, timer: TimerName, after: Micros):
 }
 
 // Drops a fired timer that is still waiting for the CPU, because it was reset or canceled.
-function dropFiredTimer(n: SimNode, timer: TimerName): void {
+function dropFiredTimer(n: AnySimNode, timer: TimerName): void {
   if (n.inbox.length > 0) n.inbox = n.inbox.filter((s) => s.what.kind !== 'timer' || s.what.timer !== timer);
 }
 
-export function onNodeTimer(world: AnyWorld, n: SimNode, timer: TimerName, s: Scheduled): void {
+export function onNodeTimer(world: AnyWorld, n: AnySimNode, timer: TimerName, s: Scheduled): void {
   if (deferIfPaused(world, n, s)) return;
   n.timers.delete(timer);
   if (!queueIfBusy(world, n, s)) stepNodeAndRunEffects(world, n, { kind: 'timer', timer });
 }
 
 /** Fires a running timer before it is due. Its entry in the event queue becomes stale. */
-export function fireTimerEarly(world: AnyWorld, n: SimNode, timer: TimerName): void {
+export function fireTimerEarly(world: AnyWorld, n: AnySimNode, timer: TimerName): void {
   n.timers.delete(timer);
   stepNodeAndRunEffects(world, n, { kind: 'timer', timer });
 }
 
 /** Handles an arriving message, or queues it if the node is busy or paused. */
-export function onMessageArrived(world: AnyWorld, n: SimNode, s: Scheduled): void {
+export function onMessageArrived(world: AnyWorld, n: AnySimNode, s: Scheduled): void {
   if (s.what.kind !== 'deliver' || deferIfPaused(world, n, s) || queueIfBusy(world, n, s)) return;
   stepNodeAndRunEffects(world, n, { kind: 'message', from: s.what.flight.from, message: s.what.flight.message });
 }
 
 // Queues the event in FIFO order if the node's CPU is busy. Returns true if it was queued.
-function queueIfBusy(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
+function queueIfBusy(world: AnyWorld, n: AnySimNode, s: Scheduled): boolean {
   if (n.busyUntil <= world.now && n.inbox.length === 0) return false;
   n.inbox.push(s);
   world.note({ kind: 'busy', node: n.id, waiting: n.inbox.length });
@@ -175,7 +174,7 @@ function queueIfBusy(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
   return true;
 }
 
-function scheduleWake(world: AnyWorld, n: SimNode): void {
+function scheduleWake(world: AnyWorld, n: AnySimNode): void {
   n.wakeTag = world.agenda.schedule(Math.max(world.now, n.busyUntil), EVENT_TIE_BREAK_ORDER.other, world.events, {
     kind: 'wake',
     node: n.id,
@@ -183,7 +182,7 @@ function scheduleWake(world: AnyWorld, n: SimNode): void {
 }
 
 /** Handles the oldest message or timer that is waiting for the node's CPU, and returns it as the event's trigger. */
-export function onNodeWake(world: AnyWorld, n: SimNode): EventTrigger<AnyProtocol> {
+export function onNodeWake(world: AnyWorld, n: AnySimNode): EventTrigger<AnyProtocol> {
   const s = n.inbox.shift()!;
   const { what } = s;
   if (!deferIfPaused(world, n, s)) {
@@ -195,7 +194,7 @@ export function onNodeWake(world: AnyWorld, n: SimNode): EventTrigger<AnyProtoco
 }
 
 // Defers the event until resume if the node is paused. Returns true if it was deferred.
-function deferIfPaused(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
+function deferIfPaused(world: AnyWorld, n: AnySimNode, s: Scheduled): boolean {
   if (n.status !== 'paused') return false;
   n.deferred.push(s);
   world.note({ kind: 'deferred', node: n.id });
@@ -203,7 +202,7 @@ function deferIfPaused(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
 }
 
 /** Reschedules the events that were deferred while the node was paused. */
-export function rescheduleDeferredEvents(world: AnyWorld, n: SimNode, deferred: readonly Scheduled[]): void {
+export function rescheduleDeferredEvents(world: AnyWorld, n: AnySimNode, deferred: readonly Scheduled[]): void {
   for (const d of deferred) {
     const sequence = world.agenda.schedule(world.now, d.rank, d.cause, d.what);
     if (d.what.kind === 'timer') retag(world, n, d.what.timer, sequence, d.cause);
@@ -213,7 +212,7 @@ export function rescheduleDeferredEvents(world: AnyWorld, n: SimNode, deferred: 
 }
 
 // Links a timer to its new event queue entry. Recreates the timer if it had already fired and was waiting for the CPU.
-function retag(world: AnyWorld, n: SimNode, timer: TimerName, tag: number, cause: EventNumber): void {
+function retag(world: AnyWorld, n: AnySimNode, timer: TimerName, tag: number, cause: EventNumber): void {
   const t = n.timers.get(timer);
   if (t !== undefined) t.tag = tag;
   else n.timers.set(timer, { setAt: world.now, dueAt: world.now, cause, tag, queuedAt: world.now });

@@ -293,7 +293,7 @@ export class World<P extends AnyProtocol> {
     s.timer = -1;
     if (what === 'next') clientModel.sendNextCommand(this, s);
     else if (what === 'timeout') clientModel.onClientTimeout(this, s);
-    else clientModel.resendClientRequest(this, s);
+    else clientModel.sendRequest(this, s);
     return { kind: 'client', client: s.client, session: id, what };
   }
 

@@ -39,7 +39,7 @@ export function toMessageAppearance(world: AnyWorld, f: AnyInFlightMessage): Mes
     to: f.to,
     type: m.type,
     shape: frameBuilderOf(world).flightShape?.(world, f) ?? SHAPE_BY_KIND[messageKindOf(m)],
-    answer: messageSpecOf(m).answers,
+    answer: messageSpecOf(m).isReply === true,
     ballot: messageBallot(m),
     label: messageSpecOf(m).label(m).replace(/ ∅$/, ' no-op'),
     sentAt: f.sentAt,

@@ -4,6 +4,8 @@ import type { Slot } from '../../base/index.ts';
 import type { AnySimNode, AnyWorld, ChosenValueLookup } from '../sim/types.ts';
 import type { Frame, CheckpointContents, LogCellViewModel, LogViewModel } from './frame.ts';
 import { frameBuilderOf } from './protocol-view.ts';
+import { findChosenByQuorum } from '../sim/reader.ts';
+import { toBallotViewModel, CHECKPOINTED_CELL, EMPTY_CELL, makeLogCell } from './labels.ts';
 
 export const MAX_VISIBLE_SLOTS = 200;
 
@@ -44,7 +46,7 @@ export function buildLogFrame(
   const log: LogViewModel = {
     first,
     count,
-    truth: frameBuilderOf(world).truth(world, slots, checks),
+    truth: slots.map((slot) => truthCell(world, slot, checks)),
     rows: rowsOf(world, slots).map((row, i) => (endsEarlier(world, world.nodes[i]!, row.cells) ? { ...row, endsEarlier: true } : row)),
     ...extent,
     windowEnd: commitIndex + world.config.window,
@@ -52,6 +54,14 @@ export function buildLogFrame(
   };
   const stripFirst = Math.max(1, Math.min(commitIndex - 2, last + 3 - STRIP_SLOTS));
   return { log, strip: { first: stripFirst, rows: rowsOf(world, slotsFrom(stripFirst, STRIP_SLOTS)) } };
+}
+
+/** Returns the cell that all disks together imply. */
+function truthCell(world: AnyWorld, slot: Slot, checks: ChosenValueLookup | null): LogCellViewModel {
+  const chosen = findChosenByQuorum(world, slot, checks);
+  if (chosen === null) return world.nodes.some((n) => slot <= n.node.log.floor) ? CHECKPOINTED_CELL : EMPTY_CELL;
+  const state = world.nodes.some((n) => n.node.appliedIndex >= slot) ? 'applied' : 'chosen';
+  return makeLogCell(state, chosen.entry, toBallotViewModel(chosen.ballot));
 }
 
 // Rule M1: returns the cluster memberships for slots `first` to `last`, or nothing if membership has never changed.

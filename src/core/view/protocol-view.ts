@@ -3,7 +3,7 @@ import type { NodeId, Slot } from '../../base/index.ts';
 import type { Configuration } from '../../protocols/common/index.ts';
 import type { StateMachineDump } from '../../protocols/common/state-machine.ts';
 import type { Wait } from '../claims/wait-claims.ts';
-import type { AnyProtocol, SimNode, AnyWorld, World, ChosenValueLookup, Flight } from '../sim/types.ts';
+import type { AnyProtocol, SimNode, AnyWorld, World, Flight } from '../sim/types.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import type { Electorate } from '../claims/parts.ts';
 import type { DiskRecordViewModel, LogCellViewModel, LogViewModel, NodeViewModel, MessageShape } from './frame.ts';
@@ -18,9 +18,8 @@ export interface ProtocolFrameBuilder<P extends AnyProtocol> {
   electorates(n: SimNode<P>, phase: 'phase1' | 'phase2'): readonly Electorate[];
   /** Returns the last slot, the commit index and the missing slots. */
   extent(world: World<P>): Pick<LogViewModel, 'last' | 'commitIndex' | 'gaps' | 'lacking'>;
-  /** `row` returns one node's log cells; `truth` returns the cells implied by all disks. `slots` must be consecutive. */
+  /** Returns one node's log cells. `slots` must be consecutive. */
   row(n: SimNode<P>, slots: readonly Slot[]): readonly LogCellViewModel[];
-  truth(world: World<P>, slots: readonly Slot[], checks: ChosenValueLookup | null): readonly LogCellViewModel[];
   /** Returns the checkpoint that the node is installing, or else its newest one. */
   checkpoint?(n: SimNode<P>): { readonly index: Slot; readonly state: StateMachineDump; readonly isUnsynced: boolean } | null;
   /** Returns configurations sorted by starting slot. The initial configuration has `slot` 0. */

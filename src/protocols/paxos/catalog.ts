@@ -1,5 +1,61 @@
-import type { ProtocolInfo } from '../../core/narration/protocol-texts.ts';
-import { PAXOS_UI_STRINGS } from './presentation/paxos-texts.ts';
+import type { ProtocolInfo, ProtocolUiStrings } from '../../core/narration/protocol-texts.ts';
+
+export const PAXOS_UI_STRINGS: ProtocolUiStrings = {
+  title: 'Multi-Paxos',
+  family: 'Paxos',
+  storyId: 'intro',
+  linkedTerms: 'Accept:Accept(?:s|ed)?,ballot,checkpoint,chosen,gap,Prepare,promise:[Pp]romise[sd]?,slot,witness',
+  namesMembershipPolicy: true,
+
+  ballot: 'ballot',
+  slot: 'slot',
+  inSlot: 'in slot',
+  inAnySlot: 'in a slot',
+  entry: 'slot',
+  anEntry: 'a slot',
+  entries: 'slots',
+  chosen: 'chosen',
+  checkpoint: 'checkpoint',
+  checkpoints: 'checkpoints',
+  checkpointAbbreviation: 'cp',
+  promise: 'promise',
+  promises: 'promises',
+  vote: 'vote',
+  votes: 'votes',
+  voted: 'voted',
+  phase1: 'Phase 1',
+  phase2: 'Phase 2',
+  inPhase1: 'in Phase 1',
+  inPhase2: 'in Phase 2',
+
+  exampleBallot: '3.n1',
+  nameBallot: (label) => `ballot ${label}`,
+  describeEntryBallot: ({ text }) => `in ballot ${text}`,
+  promised: {
+    label: 'promised',
+    none: 'nothing promised',
+    status: 'has promised',
+    noneStatus: 'has promised nothing',
+    condition: 'has promised ballot',
+    restart: 'restarts with promise',
+  },
+  stored: { noun: 'vote for', status: 'voted for', ballot: 'vote in' },
+  goals: {
+    promises: 'promises a ballot',
+    votes: 'casts a vote',
+    votesInBallot: 'votes for a command, in a ballot',
+    hasVoted: (entry, slot) => `has voted${entry === null ? '' : ` for ${entry}`} in slot ${slot}`,
+  },
+  records: { promise: 'promise', vote: 'vote', votes: 'votes' },
+  rules: { lease: 'Q3', staleRead: 'Q5', lostDisk: 'D8', oneChangeAtATime: 'M7' },
+
+  colorLegend: 'color: ballot owner',
+  noopsLabel: 'Slots filled with a no-op',
+  phaseChanges: 'Prepare is sent, Promise is sent, Accept is sent, or the open slots are chosen',
+  electionHint: 'The node asks the others for promises, and must adopt the values that they report.',
+  diskFull: 'what it would promise cannot be written',
+  diskEmptied: 'its promises and votes are lost',
+};
 
 export const PAXOS_CATALOG_ENTRY: ProtocolInfo = {
   texts: PAXOS_UI_STRINGS,

@@ -1,5 +1,62 @@
-import type { ProtocolInfo } from '../../core/narration/protocol-texts.ts';
-import { RAFT_UI_STRINGS } from './presentation/raft-texts.ts';
+import type { ProtocolInfo, ProtocolUiStrings } from '../../core/narration/protocol-texts.ts';
+
+export const RAFT_UI_STRINGS: ProtocolUiStrings = {
+  title: 'Raft',
+  family: 'Raft',
+  storyId: 'raft-intro',
+  linkedTerms: 'committed:commits?(?! index)|committed,index,joint consensus:joint (?:consensus|configuration),snapshot,term',
+  namesMembershipPolicy: false,
+
+  ballot: 'term',
+  slot: 'index',
+  inSlot: 'at index',
+  inAnySlot: 'at an index',
+  entry: 'entry',
+  anEntry: 'an entry',
+  entries: 'entries',
+  chosen: 'committed',
+  checkpoint: 'snapshot',
+  checkpoints: 'snapshots',
+  checkpointAbbreviation: 'snap',
+  promise: 'vote',
+  promises: 'votes',
+  vote: 'copy',
+  votes: 'copies',
+  voted: 'stored',
+  phase1: 'Election',
+  phase2: 'Replication',
+  inPhase1: 'for elections',
+  inPhase2: 'for replication',
+
+  exampleBallot: 't3',
+  nameBallot: (label) => `term ${label.slice(1)}`,
+  // The term in which the entry was created. The entry may have been committed in a later term.
+  describeEntryBallot: ({ round }) => `(an entry of term ${round})`,
+  promised: {
+    label: 'term',
+    none: 'no term yet',
+    status: 'in term',
+    noneStatus: 'in no term yet',
+    condition: 'has reached term',
+    restart: 'restarts in term',
+  },
+  stored: { noun: 'copy of', status: 'stores', ballot: 'of term' },
+  goals: {
+    promises: 'votes for a candidate',
+    votes: 'stores an entry',
+    votesInBallot: 'stores a command of a term',
+    hasVoted: (entry, index) => `stores ${entry ?? 'an entry'} at index ${index}`,
+  },
+  records: { promise: 'term', vote: 'entry', votes: 'entries' },
+  rules: { lease: 'RR2', staleRead: 'RR3', lostDisk: 'RP2', oneChangeAtATime: 'RM4' },
+
+  colorLegend: 'color: term',
+  noopsLabel: 'No-ops from new leaders',
+  phaseChanges: 'RequestVote is sent, a vote is sent, a leader is elected, or its first entry is committed',
+  electionHint: 'The node asks the others for votes, and gets them only if its log is up to date.',
+  diskFull: 'votes and entries cannot be written',
+  diskEmptied: 'its term, its vote and its log are lost',
+};
 
 export const RAFT_CATALOG_ENTRY: ProtocolInfo = {
   texts: RAFT_UI_STRINGS,

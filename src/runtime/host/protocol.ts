@@ -13,7 +13,7 @@ import type { EngineRequest } from './check-request.ts';
 import type { StepMarker } from '../../core/view/board/board-frame.ts';
 import type { Motion } from '../../core/view/board/motion.ts';
 import type { CheckedClientHistory } from '../../core/history/client-log.ts';
-import type { NonLinearizableWindow } from '../../core/checks/linearizability/counterexample.ts';
+import type { NonLinearizableWindow } from '../../core/checks/linearizability/check.ts';
 import type { ClientOperation } from '../../core/checks/linearizability/client-history.ts';
 import type { BookmarkWithTime } from '../../core/history/annotation-store.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';

@@ -2,8 +2,9 @@
 // field order, so disks can be compared as text. Decoding reports damage and never repairs it.
 import { digestText, formatDigest, type Lsn } from '../../base/index.ts';
 import { NO_BALLOT } from '../../protocols/common/index.ts';
+import { inSchemaOrder } from '../../core/sim/record-format.ts';
 import type { DiskRow } from '../../core/sim/types.ts';
-import { diskRecordFormatOf, diskRecordSchema, parseJsonWithSchema } from '../../core/trace/schema.ts';
+import { diskRecordSchema, parseJsonWithSchema } from '../../core/trace/schema.ts';
 import type { StoredRow } from './run-database.ts';
 
 /** Returns the checksum of a text and its position, as 14 hexadecimal digits. */
@@ -11,7 +12,7 @@ export const storageChecksum = (position: string, text: string): string => forma
 
 /** Serializes a row's record followed by its flaw, if any: `{"type":"promise",…}` or `{"type":"vote",…} torn`. */
 export const serializeDiskRow = (row: DiskRow): string =>
-  JSON.stringify(canonical(row.record)) + (row.flaw === undefined ? '' : ` ${row.flaw}`);
+  JSON.stringify(inSchemaOrder(diskRecordSchema, row.record)) + (row.flaw === undefined ? '' : ` ${row.flaw}`);
 
 /** Encodes a row for storage. `node` is zero-based, as everywhere in the store. */
 export function encodeStoredRow(node: number, after: Lsn, row: DiskRow): StoredRow {
@@ -42,6 +43,3 @@ export function decodeStoredRow(stored: StoredRow): { readonly row: DiskRow; rea
 }
 
 const rowPosition = (node: number, lsn: Lsn, after: Lsn): string => `row ${node} ${lsn} ${after}`;
-
-const canonical = (r: DiskRow['record']): DiskRow['record'] =>
-  r.type === 'identity' ? { type: r.type, node: r.node, incarnation: r.incarnation } : diskRecordFormatOf(r).canonical(r);

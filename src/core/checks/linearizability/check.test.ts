@@ -6,8 +6,7 @@ import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switche
 import { DEFAULT_CONFIG } from '../../sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { checkLinearizability, checkOperationsLinearizable } from './check.ts';
-import { linearize } from './linearize.ts';
-import { ABSENT_KEY_STATE, applyToKeyState, type KeyState } from './key-model.ts';
+import { ABSENT_KEY_STATE, applyToKeyState, linearize, type KeyState } from './linearize.ts';
 import { ClientHistory, type ClientOperation } from './client-history.ts';
 
 type OperationRow = readonly [

@@ -7,7 +7,6 @@ import { formatSlotProgress, type MessageTable } from './spec.ts';
 export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
   Request: {
     kind: 'client',
-    answers: false,
     label: (m) => (m.operation.op === 'put' ? `set ${formatOperation(m.operation)}` : formatOperation(m.operation)),
     name: (m) => `Request (${formatCommandId(m.session, m.sequence)})`,
     line: (m) => `Request ${formatCommandId(m.session, m.sequence)} ${formatOperation(m.operation)}${modeSuffix(m.mode)}`,
@@ -20,7 +19,7 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
   },
   Reply: {
     kind: 'client',
-    answers: true,
+    isReply: true,
     label: (m) => replyText(m.result),
     name: (m) => `Reply (${formatCommandId(m.session, m.sequence)})`,
     line: (m) =>
@@ -40,7 +39,7 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
   },
   Redirect: {
     kind: 'client',
-    answers: true,
+    isReply: true,
     label: (m) => (m.leader === 0 ? 'Redirect: no leader' : `Redirect to n${m.leader}`),
     name: (m) => `Redirect (${formatCommandId(m.session, m.sequence)})`,
     line: (m) => `Redirect ${formatCommandId(m.session, m.sequence)} to ${m.leader === 0 ? 'nobody' : formatAddress(m.leader)}`,

@@ -10,8 +10,8 @@ export type MessageFields = (readonly [string, string])[];
 
 export interface MessageSpec<M> {
   readonly kind: MessageKind;
-  /** True for responses. Diagrams draw responses filled and requests hollow. */
-  readonly answers: boolean;
+  /** Diagrams draw replies filled and requests hollow. */
+  readonly isReply?: true;
   /** True if the message has no payload and therefore counts as a heartbeat. */
   isEmpty?(m: M): boolean;
   /** Short label for diagrams: `Accept 14 x=4`. */

@@ -3,6 +3,7 @@ import { useEffect, useId, useMemo, useState } from 'react';
 import { Download, Play, ChevronDown, ClipboardPaste, Eraser, FolderOpen, Minus, Plus, Undo2 } from 'lucide-react';
 import { hasTerms, quorumOptionsOf, MAX_TABLE_NODES, MAX_TABLE_SLOTS } from '../../../core/table/log-table.ts';
 import { gridToTable, type TableGrid } from '../../../core/table/table-grid.ts';
+import { displayNotationOf } from '../../../core/table/table-notation.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/Panel.tsx';
@@ -12,23 +13,12 @@ import { isAssignmentOpen, requestSolver } from '../../../ui/state/solver-access
 import { isGridEmpty, changeGridProtocol, makeEmptyGrid, resizeGrid, slotCountOf } from '../model/edit-grid.ts';
 import { readMessageRows } from '../model/messages/message-rows.ts';
 import { printMessageRows } from '../model/messages/print-messages.ts';
-import { saveMarkdown, saveScenario, saveTableFigure, startRunFromTable, playFinding, tableScenarioText } from '../state/table-actions.ts';
-import {
-  adoptRunProtocol,
-  importTableText,
-  showTableMessage,
-  useTableEditor,
-  setPastedText,
-  importRunLogs,
-  replaceGrid,
-  undoTableEdit,
-  withCurrentNames,
-} from '../state/table-editor.ts';
+import { playFinding, saveMarkdown, saveScenario, saveTableFigure, startRunFromTable, tableScenarioText } from '../state/table-actions.ts';
 import { useTableAnswers } from '../state/use-table-answers.ts';
+import * as editor from '../state/table-editor.ts';
 import { Segmented, TextArea } from '../../../ui/kit/Field.tsx';
 import { printMarkdownTable } from '../../../core/table/table-text.ts';
 import type { TableFinding } from '../../../core/table/table-answers.ts';
-import { displayNotationOf } from '../../../core/table/table-notation.ts';
 import { DialogMenu } from './DialogMenu.tsx';
 import { GridEditor } from './GridEditor.tsx';
 import { MessageEditor } from './MessageEditor.tsx';
@@ -39,7 +29,7 @@ import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { TABLE_EXAMPLES } from '../model/examples.ts';
 
 export function LogTableDialog() {
-  const { grid, reading: gridReading, messageText, pastedText, message } = useTableEditor();
+  const { grid, reading: gridReading, messageText, pastedText, message } = editor.useTableEditor();
   const hintId = useId();
   // An assignment records or forbids the use of a solver, so the student must ask for the answers.
   const [maySolve, setMaySolve] = useState(() => !isAssignmentOpen());
@@ -54,12 +44,12 @@ export function LogTableDialog() {
   const finding = possibility?.findings[0];
   const [ownNotation, reading] = [messages?.notation ?? grid.notation ?? {}, messages?.reading ?? gridReading];
   const notation = displayNotationOf({ protocol: grid.protocol, notation: ownNotation });
-  useEffect(adoptRunProtocol, []);
+  useEffect(editor.adoptRunProtocol, []);
   useEffect(listenForPastedTables, []);
   const askForAnswers = async (): Promise<void> => {
     const allowed = await requestSolver('table-solver');
     setMaySolve(allowed);
-    if (!allowed) showTableMessage('The table solver is not available in this assignment.', true);
+    if (!allowed) editor.showTableMessage('The table solver is not available in this assignment.', true);
   };
   const play = (played: TableFinding): Promise<void> => playFinding(table, played, ownNotation);
   // The grid's answers could be mistaken for those of the text in the paste form.
@@ -188,8 +178,8 @@ function listenForPastedTables(): () => void {
     if (event.target instanceof HTMLInputElement || event.target instanceof HTMLTextAreaElement || text === '') return;
     // A spreadsheet also copies an image of its cells, which the page would try to open as a file.
     event.stopPropagation();
-    const error = importTableText(text);
-    if (error !== '') showTableMessage(error, true);
+    const error = editor.importTableText(text);
+    if (error !== '') editor.showTableMessage(error, true);
   };
   document.addEventListener('paste', paste);
   return () => document.removeEventListener('paste', paste);
@@ -199,9 +189,9 @@ function listenForPastedTables(): () => void {
 function PasteForm({ text }: { readonly text: string }) {
   const [error, setError] = useState('');
   const submit = (): void => {
-    const problem = importTableText(text);
+    const problem = editor.importTableText(text);
     setError(problem);
-    if (problem === '') setPastedText(null);
+    if (problem === '') editor.setPastedText(null);
   };
   return (
     <div className="log-table-paste">
@@ -212,7 +202,7 @@ function PasteForm({ text }: { readonly text: string }) {
         spellCheck={false}
         autoFocus
         value={text}
-        onChange={(event) => setPastedText(event.target.value)}
+        onChange={(event) => editor.setPastedText(event.target.value)}
       />
       <ErrorMessage text={error} />
       <Button size="sm" variant="primary" disabled={text.trim() === ''} onClick={submit}>
@@ -225,12 +215,12 @@ function PasteForm({ text }: { readonly text: string }) {
 const EXAMPLE_ITEMS = TABLE_EXAMPLES.map(({ title, description, text }) => ({
   label: title,
   sentence: description,
-  run: () => void importTableText(text),
+  run: () => void editor.importTableText(text),
 }));
 
 /** The controls above the grid: the sources of a table, its protocol and its size. */
 function TableToolbar() {
-  const { grid, undoStack, messageText, pastedText } = useTableEditor();
+  const { grid, undoStack, messageText, pastedText } = editor.useTableEditor();
   const [nodes, slots] = [grid.cells.length, slotCountOf(grid)];
   return (
     <>
@@ -244,24 +234,24 @@ function TableToolbar() {
           size="sm"
           icon={ClipboardPaste}
           pressed={pastedText !== null}
-          onClick={() => setPastedText(pastedText === null ? '' : null)}
+          onClick={() => editor.setPastedText(pastedText === null ? '' : null)}
         >
           Paste a table
         </Button>
         <Button size="sm" icon={FolderOpen} onClick={openFilePicker}>
           Open a file
         </Button>
-        <Button size="sm" onClick={() => void importRunLogs()}>
+        <Button size="sm" onClick={() => void editor.importRunLogs()}>
           Use the current run’s logs
         </Button>
-        <IconButton size="sm" variant="quiet" icon={Undo2} label="Undo" disabled={undoStack.length === 0} onClick={undoTableEdit} />
+        <IconButton size="sm" variant="quiet" icon={Undo2} label="Undo" disabled={undoStack.length === 0} onClick={editor.undoTableEdit} />
         <IconButton
           size="sm"
           variant="quiet"
           icon={Eraser}
           label="Clear the table"
           disabled={isGridEmpty(grid) && messageText === null}
-          onClick={() => replaceGrid(withCurrentNames(makeEmptyGrid(grid.protocol, nodes, slots)), null)}
+          onClick={() => editor.replaceGrid(editor.withCurrentNames(makeEmptyGrid(grid.protocol, nodes, slots)), null)}
         />
       </div>
       {messageText === null && (
@@ -271,21 +261,21 @@ function TableToolbar() {
             label="Protocol"
             value={grid.protocol}
             options={protocolNames().map((protocol) => ({ value: protocol, label: protocolUiTextsOf({ protocol }).title }))}
-            onChange={(protocol) => replaceGrid(changeGridProtocol(grid, protocol))}
+            onChange={(protocol) => editor.replaceGrid(changeGridProtocol(grid, protocol))}
           />
           <Stepper
             label="Nodes"
             noun="node"
             value={nodes}
             max={MAX_TABLE_NODES}
-            onChange={(n) => replaceGrid(resizeGrid(grid, n, slots))}
+            onChange={(n) => editor.replaceGrid(resizeGrid(grid, n, slots))}
           />
           <Stepper
             label={hasTerms(grid) ? 'Entries' : 'Slots'}
             noun="column"
             value={slots}
             max={MAX_TABLE_SLOTS}
-            onChange={(n) => replaceGrid(resizeGrid(grid, nodes, n))}
+            onChange={(n) => editor.replaceGrid(resizeGrid(grid, nodes, n))}
           />
         </div>
       )}

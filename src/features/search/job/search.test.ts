@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
-import { PAXOS_COVERAGE_POINTS } from '../../../protocols/paxos/search/paxos-coverage.ts';
+import { PAXOS_COVERAGE } from '../../../protocols/paxos/search/paxos-coverage.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { searchForViolation, type RandomSearchResult, type RandomSearchUpdate } from './search.ts';
@@ -50,7 +50,9 @@ describe('a search with all rules enabled', () => {
     expect({ stopped, found, play }).toEqual({ stopped: false, found: null, play: null });
     expect(progress.seeds).toBe(8);
     expect(progress.events).toBeGreaterThan(2_000);
-    expect(progress.marks.map(([mark]) => mark).sort()).toEqual([...PAXOS_COVERAGE_POINTS, ...Object.values(SHARED_COVERAGE)].sort());
+    expect(progress.marks.map(([mark]) => mark).sort()).toEqual(
+      [...PAXOS_COVERAGE.coveragePoints, ...Object.values(SHARED_COVERAGE)].sort(),
+    );
     const counts = progress.marks.map(([, n]) => n);
     expect(counts).toEqual([...counts].sort((a, b) => a - b));
     expect(updates.filter((m) => m.type === 'progress').length).toBeGreaterThan(1);

@@ -112,24 +112,13 @@ export class ApplyChecker {
     if (slot !== before + 1 && before !== UNKNOWN) return outOfOrderFinding(node, slot, before);
     const c = choices.get(slot);
     if (c !== undefined && (c.entry === entry || sameEntry(c.entry, entry))) return null;
+    const [problem, cause] =
+      c === undefined
+        ? ['is not chosen', `Slot ${slot} has no quorum`]
+        : ['differs from the chosen entry', `A different entry is chosen in slot ${slot}`];
+    const summary = `n${node} applies an entry that ${problem}.`;
     const applies = `n${node} applies ${formatEntry(entry)} in slot ${slot}.`;
-    if (c === undefined)
-      return makeInvariantFinding(
-        'I6',
-        [node],
-        slot,
-        `n${node} applies an entry that is not chosen.`,
-        applies,
-        `Slot ${slot} has no quorum: ${choices.describeVotes(slot)}.`,
-      );
-    return makeInvariantFinding(
-      'I6',
-      [node],
-      slot,
-      `n${node} applies an entry that differs from the chosen entry.`,
-      applies,
-      `A different entry is chosen in slot ${slot}: ${choices.describeVotes(slot)}.`,
-    );
+    return makeInvariantFinding('I6', [node], slot, summary, applies, `${cause}: ${choices.describeVotes(slot)}.`);
   }
 
   private checkSlotResult(node: NodeId, note: PaxosDecisionOfKind<'apply'>, tried: InvariantCheckCounts): InvariantFinding | null {

@@ -6,13 +6,11 @@ import type { ChosenEntryTracker } from './choice-tracker.ts';
 import { makeInvariantFinding, type InvariantFinding, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
+import { newestRecords } from '../../../core/sim/disk.ts';
 
 /** Returns the index of the newest readable checkpoint in the first `rows` rows of the node's disk, or 0 if there is none. */
 export function checkpointIndexOnDisk(n: SimNode<MultiPaxos>, rows: number): Slot {
-  for (let i = rows - 1; i >= 0; i--) {
-    const row = n.disk.rows.get(i)!;
-    if (row.flaw === undefined && row.record.type === 'checkpoint') return row.record.checkpoint.index;
-  }
+  for (const record of newestRecords(n.disk, rows)) if (record.type === 'checkpoint') return record.checkpoint.index;
   return 0;
 }
 
@@ -34,10 +32,27 @@ export class CheckpointChecker {
   ): InvariantFinding | null {
     tried.I12!++;
     const { index, digest } = note;
-    if (index > choices.chosenPrefix()) return pastChosenFinding(node, index, choices);
+    const open = choices.chosenPrefix() + 1;
+    if (index >= open)
+      return makeInvariantFinding(
+        'I12',
+        [node],
+        open,
+        `n${node} has a checkpoint that includes a slot that is not chosen.`,
+        `n${node}’s checkpoint covers slots up to ${index}.`,
+        `Slot ${open} has no quorum: ${choices.describeVotes(open)}.`,
+      );
     if (expectedDigest === undefined) return null;
     tried.I7!++;
-    return expectedDigest === digest ? null : digestMismatchFinding(node, index, digest, expectedDigest);
+    if (expectedDigest === digest) return null;
+    return makeInvariantFinding(
+      'I7',
+      [node],
+      index,
+      `n${node}’s checkpoint differs from the state that the log produces.`,
+      `The first node to apply slot ${index} had state digest ${formatDigest(expectedDigest)}.`,
+      `n${node}’s checkpoint at slot ${index} has digest ${formatDigest(digest)}.`,
+    );
   }
 
   /** Invariant I12: checks a log truncation that a node reports. */
@@ -76,27 +91,4 @@ export class CheckpointChecker {
     copy.floors = this.floors.slice();
     return copy;
   }
-}
-
-function pastChosenFinding(node: NodeId, index: Slot, choices: ChosenEntryTracker): InvariantFinding {
-  const slot = choices.chosenPrefix() + 1;
-  return makeInvariantFinding(
-    'I12',
-    [node],
-    slot,
-    `n${node} has a checkpoint that includes a slot that is not chosen.`,
-    `n${node}’s checkpoint covers slots up to ${index}.`,
-    `Slot ${slot} has no quorum: ${choices.describeVotes(slot)}.`,
-  );
-}
-
-function digestMismatchFinding(node: NodeId, index: Slot, digest: number, expectedDigest: number): InvariantFinding {
-  return makeInvariantFinding(
-    'I7',
-    [node],
-    index,
-    `n${node}’s checkpoint differs from the state that the log produces.`,
-    `The first node to apply slot ${index} had state digest ${formatDigest(expectedDigest)}.`,
-    `n${node}’s checkpoint at slot ${index} has digest ${formatDigest(digest)}.`,
-  );
 }

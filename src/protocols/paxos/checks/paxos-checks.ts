@@ -3,7 +3,7 @@
 import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
-import type { EventRecord, Flight, Violation, SimNode, World } from '../../../core/sim/types.ts';
+import type { EventRecord, Flight, Violation, SimNode, World, InvariantChecks } from '../../../core/sim/types.ts';
 import { isConfiguredWitness, quorumSettings } from '../../../core/sim/quorums.ts';
 import { initialMembers } from '../../../core/sim/config.ts';
 import { ReplyChecker } from './reply-checker.ts';
@@ -22,7 +22,7 @@ import { nodeBitmask, type Ballot, type Vote } from '../../common/index.ts';
 const IGNORED_COUNTS = emptyInvariantCounts();
 
 /** All Multi-Paxos invariant checks for one run. Create before the first event. Mutable; clone with the simulation state. */
-export class PaxosChecks {
+export class PaxosChecks implements InvariantChecks {
   private counts: InvariantCheckCounts = emptyInvariantCounts();
   /** The entries that the invariants treat as chosen. A vote counts once it is synced or its Accepted is sent. */
   private choices: ChosenEntryTracker;
@@ -57,12 +57,10 @@ export class PaxosChecks {
     if (world.events === 0) this.before = initialViolation;
   }
 
-  /** Number of times that each invariant has been checked: `{ I1: 812, … }`. */
   get tried(): Readonly<Record<string, number>> {
     return this.counts;
   }
 
-  /** Checks the event just executed in `world` and returns the first safety violation, if any. */
   observe(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): Violation | null {
     if (this.found.length > 0) this.found = [];
     this.report(this.before);
@@ -71,7 +69,6 @@ export class PaxosChecks {
     return this.found.length === 0 ? null : { ...this.found[0]!, event: record.number };
   }
 
-  /** Returns all violations of the last event, in the order found. */
   allFound(event: EventNumber): readonly Violation[] {
     return this.found.map((f) => ({ ...f, event }));
   }
@@ -85,7 +82,6 @@ export class PaxosChecks {
     return (this.syncedChoices ?? this.choices).last();
   }
 
-  /** Returns the applied index that the node has reported since it started, or -1 if unknown. */
   appliedBy(node: NodeId): Slot {
     return this.applied.appliedIndexOf(node);
   }

@@ -3,7 +3,7 @@
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
 import { compareBallots, NO_BALLOT, formatBallot, sameBallot, type Ballot } from '../../common/index.ts';
-import type { SimDisk } from '../../../core/sim/disk.ts';
+import { intactRecords, type SimDisk } from '../../../core/sim/disk.ts';
 import {
   formatEventPrefix,
   encodeBallot,
@@ -150,7 +150,12 @@ export class AcceptorPromiseChecker {
     tried.I3!++;
     const w = this.words[node]!;
     const order = compareBallots(ballot, w.ballot);
-    if (order < 0) return brokenPromiseFinding(node, ballot, what, slot, event, w);
+    if (order < 0) {
+      const summary = `n${node} ${what === 'vote' ? 'votes' : 'promises'} in a ballot lower than a promise that it has sent.`;
+      const action = `${what === 'vote' ? `votes in slot ${slot} in` : 'promises'} ballot ${formatBallot(ballot)}`;
+      const fact = `${formatEventPrefix(event)} it ${action}, which is lower than ${formatBallot(w.ballot)}.`;
+      return makeInvariantFinding('I3', [node], what === 'vote' ? slot : null, summary, sentFact(node, w), fact);
+    }
     if (w.harmedAt !== null) return lostDiskFinding(node, ballot, what, event, w.harmedAt);
     if (order > 0) {
       w.ballot = ballot;
@@ -170,10 +175,7 @@ export function summarizeDisk(disk: SimDisk<MultiPaxos>): {
   const votes = new Map<Slot, number>();
   let promised = 0;
   let covered = 0;
-  for (let i = 0; i < disk.rows.length; i++) {
-    const row = disk.rows.get(i)!;
-    if (row.flaw !== undefined) continue;
-    const { record } = row;
+  for (const record of intactRecords(disk)) {
     if (record.type === 'identity' || record.type === 'learned') continue;
     const code = encodeBallot(record.ballot);
     if (code > promised) promised = code;
@@ -187,26 +189,6 @@ const sentFact = (node: NodeId, w: NodeCommitments): string =>
   w.what === 'promise'
     ? `${formatEventPrefix(w.event)} n${node} sent its promise for ballot ${formatBallot(w.ballot)}.`
     : `${formatEventPrefix(w.event)} n${node} sent its vote in ballot ${formatBallot(w.ballot)}, which also counts as a promise.`;
-
-function brokenPromiseFinding(
-  node: NodeId,
-  ballot: Ballot,
-  what: Commitment,
-  slot: Slot,
-  event: EventNumber,
-  w: NodeCommitments,
-): InvariantFinding {
-  const low = formatBallot(ballot);
-  const action = what === 'promise' ? `promises ballot ${low}` : `votes in slot ${slot} in ballot ${low}`;
-  return makeInvariantFinding(
-    'I3',
-    [node],
-    what === 'vote' ? slot : null,
-    `n${node} ${what === 'vote' ? 'votes' : 'promises'} in a ballot lower than a promise that it has sent.`,
-    sentFact(node, w),
-    `${formatEventPrefix(event)} it ${action}, which is lower than ${formatBallot(w.ballot)}.`,
-  );
-}
 
 function lostDiskFinding(node: NodeId, ballot: Ballot, what: Commitment, event: EventNumber, harmedAt: EventNumber): InvariantFinding {
   return makeInvariantFinding(

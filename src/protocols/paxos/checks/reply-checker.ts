@@ -45,13 +45,21 @@ export class ReplyChecker {
   /** Invariants I9, I8: checks a reply to a client when it is sent. */
   onReply(node: NodeId, m: ClientReply, event: EventNumber, applied: ApplyChecker, tried: InvariantCheckCounts): InvariantFinding | null {
     tried.I9!++;
+    const name = (): string => formatCommandId(m.session, m.sequence);
+    const report = (invariant: string, slot: Slot | null, problem: string, fact: string): InvariantFinding => {
+      const reply = `${formatEventPrefix(event)} n${node} answers ${name()} with ${formatOperationResult(m.result)}.`;
+      return makeInvariantFinding(invariant, [node], slot, `${name()} is acknowledged${problem}.`, reply, fact);
+    };
     const c = this.chosen.get(m.session);
-    if (c === undefined || c.sequence < m.sequence) return notChosenFinding(node, m, event, c);
+    if (c === undefined) return report('I9', null, ', but is not chosen', 'No command of that session is chosen in any slot.');
+    if (c.sequence < m.sequence)
+      return report('I9', null, ', but is not chosen', `The session’s last chosen command is number ${c.sequence}, in slot ${c.slot}.`);
     if (c.sequence === m.sequence) this.answered.set(m.session, { sequence: m.sequence, slot: c.slot, event });
     tried.I8!++;
     const e = applied.effect(m.session);
-    if (e === undefined || e.sequence < m.sequence) return noEffectFinding(node, m, event);
-    return e.sequence > m.sequence || sameResult(e.result, m.result) ? null : wrongResultFinding(node, m, event, e.slot, e.result);
+    if (e === undefined || e.sequence < m.sequence) return report('I8', null, ', but was never executed', `No node has applied ${name()}.`);
+    if (e.sequence > m.sequence || sameResult(e.result, m.result)) return null;
+    return report('I8', e.slot, ' with the wrong result', `Its execution in slot ${e.slot} returned ${formatOperationResult(e.result)}.`);
   }
 
   /**
@@ -105,39 +113,3 @@ export class ReplyChecker {
 
 const sameResult = (a: OperationResult, b: OperationResult): boolean =>
   a === b || (a.version === b.version && a.value === b.value && a.ok === b.ok);
-
-const replyFact = (node: NodeId, m: ClientReply, event: EventNumber): string =>
-  `${formatEventPrefix(event)} n${node} answers ${formatCommandId(m.session, m.sequence)} with ${formatOperationResult(m.result)}.`;
-
-function notChosenFinding(node: NodeId, m: ClientReply, event: EventNumber, c: ChosenCommand | undefined): InvariantFinding {
-  const name = formatCommandId(m.session, m.sequence);
-  const known =
-    c === undefined
-      ? 'No command of that session is chosen in any slot.'
-      : `The session’s last chosen command is number ${c.sequence}, in slot ${c.slot}.`;
-  return makeInvariantFinding('I9', [node], null, `${name} is acknowledged, but is not chosen.`, replyFact(node, m, event), known);
-}
-
-function noEffectFinding(node: NodeId, m: ClientReply, event: EventNumber): InvariantFinding {
-  const name = formatCommandId(m.session, m.sequence);
-  return makeInvariantFinding(
-    'I8',
-    [node],
-    null,
-    `${name} is acknowledged, but was never executed.`,
-    replyFact(node, m, event),
-    `No node has applied ${name}.`,
-  );
-}
-
-function wrongResultFinding(node: NodeId, m: ClientReply, event: EventNumber, slot: Slot, result: OperationResult): InvariantFinding {
-  const name = formatCommandId(m.session, m.sequence);
-  return makeInvariantFinding(
-    'I8',
-    [node],
-    slot,
-    `${name} is acknowledged with the wrong result.`,
-    replyFact(node, m, event),
-    `Its execution in slot ${slot} returned ${formatOperationResult(result)}.`,
-  );
-}

@@ -14,10 +14,7 @@ import type { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { emptyInvariantCounts } from './titles.ts';
 import type { InvariantFinding } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-
-function* intactRecords({ rows }: SimNode<MultiPaxos>['disk']): Generator<MultiPaxos['record']> {
-  for (let i = 0; i < rows.length; i++) if (rows.get(i)!.flaw === undefined) yield rows.get(i)!.record;
-}
+import { intactRecords } from '../../../core/sim/disk.ts';
 
 /** Event number for anything that happened before the run. */
 const BEFORE_RUN = -1;

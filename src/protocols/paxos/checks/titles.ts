@@ -17,18 +17,4 @@ export const PAXOS_CHECK_TITLES: Readonly<Record<string, string>> = {
   I13: 'Valid quorums: a quorum for a slot counts only the members for that slot.',
 };
 
-export const emptyInvariantCounts = (): InvariantCheckCounts => ({
-  I1: 0,
-  I2: 0,
-  I3: 0,
-  I4: 0,
-  I5: 0,
-  I6: 0,
-  I7: 0,
-  I8: 0,
-  I9: 0,
-  I10: 0,
-  I11: 0,
-  I12: 0,
-  I13: 0,
-});
+export const emptyInvariantCounts = (): InvariantCheckCounts => Object.fromEntries(Object.keys(PAXOS_CHECK_TITLES).map((id) => [id, 0]));

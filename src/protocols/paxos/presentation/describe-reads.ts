@@ -94,7 +94,7 @@ const describeReadAnswered: ReadDescriber = (n, _c, reads) => {
   return `answers ${reads} from its own copy (applied index ${n.index}), which ${behind}.`;
 };
 
-// Rules Q4, H1: the conditions of `followerLeaseExpiry`.
+// Names the first condition for granting a follower lease that does not hold (rules Q4, H1).
 function followerLeaseRefusal({ node: follower }: PaxosDecisionOfKind<'lease'>, c: PaxosEventContext): string {
   const { node, clock } = c.world.node(c.record.actor);
   const l = node.leadership;

@@ -1,7 +1,7 @@
 // Describes a Multi-Paxos node's recovery (rule D7): each disk record, then the reapplied slots, then the final state. It uses the engine's
 // own replay code (`protocols/paxos/algorithm/recovery.ts`) and the rows that the node actually read, so it cannot diverge from the real
 // recovery.
-import { pluralize, formatAddress, type Lsn, type Slot } from '../../../base/index.ts';
+import { pluralize, formatAddress, maxOf, type Lsn, type Slot } from '../../../base/index.ts';
 import { compareBallots, formatBallot } from '../../common/index.ts';
 import { beginDiskReplay, type DiskReplayState } from '../algorithm/recovery.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
@@ -16,41 +16,20 @@ export function describePaxosRecovery(
   after: SimNode<MultiPaxos>,
   record: EventRecord<MultiPaxos>,
 ): readonly RecoveryStep[] {
-  const builder = new RecoveryStepBuilder(after);
-  const remainder = builder.cutTail(rows);
-  const damaged = remainder.findIndex((row) => row.flaw !== undefined);
-  if (damaged >= 0) {
-    builder.records(remainder.slice(0, damaged));
-    builder.damage(remainder[damaged]!, remainder.length - damaged - 1);
-  } else {
-    builder.records(remainder);
-    builder.applied(record);
-  }
-  builder.end();
-  return builder.steps;
-}
-
-class RecoveryStepBuilder {
-  readonly steps: RecoveryStep[] = [];
-  private readonly replay: DiskReplayState = beginDiskReplay();
-  private readonly voted = new Set<Slot>();
-  private readonly after: SimNode<MultiPaxos>;
-  private readonly nodeName: string;
-  private appliedUpTo: Slot = 0;
-
-  constructor(after: SimNode<MultiPaxos>) {
-    this.after = after;
-    this.nodeName = formatAddress(after.id);
-  }
+  const steps: RecoveryStep[] = [];
+  const replay = beginDiskReplay();
+  const voted = new Set<Slot>();
+  const nodeName = formatAddress(after.id);
+  let appliedUpTo: Slot = 0;
 
   /** Describes the torn tail and returns the rows without it. Checksums are verified before any record is replayed. */
-  cutTail(rows: readonly DiskRow<MultiPaxos>[]): readonly DiskRow<MultiPaxos>[] {
+  function cutTail(): readonly DiskRow<MultiPaxos>[] {
     let end = rows.length;
     while (end > 0 && rows[end - 1]!.flaw === 'torn') end--;
     for (const row of rows.slice(end).reverse())
-      this.addStep(
+      addStep(
         'cut',
-        `Record ${row.lsn} (${formatDiskRecord(row.record)}) fails its checksum and has no completion mark, so ${this.nodeName} crashed before the fsync completed. The torn record is discarded.`,
+        `Record ${row.lsn} (${formatDiskRecord(row.record)}) fails its checksum and has no completion mark, so ${nodeName} crashed before the fsync completed. The torn record is discarded.`,
         ['D7'],
         row.lsn,
       );
@@ -58,96 +37,91 @@ class RecoveryStepBuilder {
   }
 
   /** Describes the disk's node identity record, the newest checkpoint, and then the other records in order. */
-  records(rows: readonly DiskRow<MultiPaxos>[]): void {
-    const newest = newestCheckpoint(rows);
-    const first = rows.filter((r) => r.record.type === 'identity');
-    if (first.length === 0) this.noIdentity();
-    for (const row of [...first, ...(newest === null ? [] : [newest]), ...rows.filter((r) => r !== newest && r.record.type !== 'identity')])
-      this.record(row);
+  function replayRows(intact: readonly DiskRow<MultiPaxos>[]): void {
+    const newest = newestCheckpoint(intact);
+    const first = intact.filter((r) => r.record.type === 'identity');
+    if (first.length === 0) describeMissingIdentity();
+    for (const row of [
+      ...first,
+      ...(newest === null ? [] : [newest]),
+      ...intact.filter((r) => r !== newest && r.record.type !== 'identity'),
+    ])
+      replayRow(row);
   }
 
-  damage(row: DiskRow<MultiPaxos>, behind: number): void {
+  function describeDamage(row: DiskRow<MultiPaxos>, behind: number): void {
     const remainder =
       behind === 0
         ? 'but has its completion mark. It may have been durable, so other nodes may rely on it'
         : `and ${pluralize(behind, 'record')} follow${behind === 1 ? 's' : ''} it. A crash cannot cause that, so the disk is corrupted`;
-    this.addStep(
+    addStep(
       'damage',
-      `Record ${row.lsn} fails its checksum, ${remainder}. ${this.nodeName} cannot know what it promised.`,
+      `Record ${row.lsn} fails its checksum, ${remainder}. ${nodeName} cannot know what it promised.`,
       ['D7', 'D8'],
       row.lsn,
     );
   }
 
   /** Describes the chosen slots being reapplied in order (rule R3). */
-  applied(record: EventRecord<MultiPaxos>): void {
+  function describeApplied(): void {
     record.notes.forEach((n, i) => {
-      if (n.kind !== 'apply' || (record.noteActors?.[i] ?? record.actor) !== this.after.id) return;
-      this.appliedUpTo = n.slot;
+      if (n.kind !== 'apply' || (record.noteActors?.[i] ?? record.actor) !== after.id) return;
+      appliedUpTo = n.slot;
       const results = n.results.map((r) => (r.repeated ? 'a duplicate' : `version ${r.result.version}`));
       const outcome = results.length === 0 ? '' : ` (${[...new Set(results)].join(', ')})`;
-      this.addStep(
-        'applied',
-        `Slot ${n.slot} is known to be chosen, so ${formatEntryPhrase(n.entry)} is applied again${outcome}.`,
-        ['R3'],
-        0,
-      );
+      addStep('applied', `Slot ${n.slot} is known to be chosen, so ${formatEntryPhrase(n.entry)} is applied again${outcome}.`, ['R3']);
     });
   }
 
-  end(): void {
-    const { node } = this.after;
+  function describeEnd(): void {
+    const { node } = after;
     if (node.damage !== null)
-      return this.addStep(
+      return addStep(
         'end',
-        `${this.nodeName} cannot participate, because ${summarizeDamage(node.damage)}. It must not vote under its old identity.`,
+        `${nodeName} cannot participate, because ${summarizeDamage(node.damage)}. It must not vote under its old identity.`,
         ['D7', 'D8'],
-        0,
       );
     const promised = node.promised.round === 0 ? 'It has made no promise' : `It has promised ballot ${formatBallot(node.promised)}`;
-    const open = [...this.voted].filter((s) => s > node.commitIndex).sort((a, b) => a - b);
+    const open = [...voted].filter((s) => s > node.commitIndex).sort((a, b) => a - b);
     const unknown = open.length === 0 ? '' : ` It has voted in ${formatSlotRanges(open)}, but does not know the outcome yet.`;
     const bound = node.barredUntil > 0 ? ' It rejects all candidates for one lease period.' : '';
-    this.addStep(
+    addStep(
       'end',
-      `${this.nodeName} has recovered. ${promised}. Its commit index is ${node.commitIndex} and its applied index is ${node.appliedIndex}. It does not know the leader.${unknown}${bound}`,
+      `${nodeName} has recovered. ${promised}. Its commit index is ${node.commitIndex} and its applied index is ${node.appliedIndex}. It does not know the leader.${unknown}${bound}`,
       bound === '' ? ['D7'] : ['D7', 'Q3'],
-      0,
     );
   }
 
-  private noIdentity(): void {
-    const continues = this.after.node.damage === null;
-    this.addStep(
+  function describeMissingIdentity(): void {
+    const continues = after.node.damage === null;
+    addStep(
       'identity',
-      `The disk has no identity record, so it was lost or wiped, along with the node’s promises.${continues ? ` ${this.nodeName} rejoins anyway, because rule D8 is disabled.` : ''}`,
+      `The disk has no identity record, so it was lost or wiped, along with the node’s promises.${continues ? ` ${nodeName} rejoins anyway, because rule D8 is disabled.` : ''}`,
       ['D8'],
-      0,
     );
   }
 
-  private record({ lsn, record: r }: DiskRow<MultiPaxos>): void {
-    const { replay: fold } = this;
-    const before = { promised: fold.promised, chosenUpTo: fold.commitIndex };
-    const covered = isCovered(r, fold);
-    const replaced = r.type === 'vote' ? fold.log.vote(r.slot) : undefined;
-    paxosAlgorithmOf(this.after.node.settings).replayRecord(fold, r);
-    if (r.type === 'vote' && !covered) this.voted.add(r.slot);
-    if (r.type === 'checkpoint' && !covered) this.appliedUpTo = r.checkpoint.index;
-    const raised = compareBallots(fold.promised, before.promised) > 0 ? formatBallot(fold.promised) : '';
+  function replayRow({ lsn, record: r }: DiskRow<MultiPaxos>): void {
+    const before = { promised: replay.promised, chosenUpTo: replay.commitIndex };
+    const covered = isCovered(r, replay);
+    const replaced = r.type === 'vote' ? replay.log.vote(r.slot) : undefined;
+    paxosAlgorithmOf(after.node.settings).replayRecord(replay, r);
+    if (r.type === 'vote' && !covered) voted.add(r.slot);
+    if (r.type === 'checkpoint' && !covered) appliedUpTo = r.checkpoint.index;
+    const raised = compareBallots(replay.promised, before.promised) > 0 ? formatBallot(replay.promised) : '';
     const chosen = r.type !== 'identity' && r.type !== 'checkpoint' && r.commitIndex > before.chosenUpTo;
-    const known = chosen ? ` The record also stores commit index ${fold.commitIndex}.` : '';
-    const { kind, text, rules } = covered ? this.describeCovered(r, raised) : this.describeRecord(r, raised, replaced !== undefined);
-    this.addStep(kind, `Record ${lsn}: ${text}${known}`, known === '' ? rules : [...rules, 'R2'], lsn);
+    const known = chosen ? ` The record also stores commit index ${replay.commitIndex}.` : '';
+    const { kind, text, rules } = covered ? describeCovered(r, raised) : describeRecord(r, raised, replaced !== undefined);
+    addStep(kind, `Record ${lsn}: ${text}${known}`, known === '' ? rules : [...rules, 'R2'], lsn);
   }
 
-  private describeRecord(r: DiskRecord, raised: string, replaces: boolean): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
+  function describeRecord(r: DiskRecord, raised: string, replaces: boolean): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
     switch (r.type) {
       case 'identity': {
-        const own = r.node === this.after.id;
+        const own = r.node === after.id;
         return {
           kind: 'identity',
-          text: own ? `this is ${this.nodeName}’s own disk.` : `this disk belongs to ${formatAddress(r.node)}.`,
+          text: own ? `this is ${nodeName}’s own disk.` : `this disk belongs to ${formatAddress(r.node)}.`,
           rules: ['D8'],
         };
       }
@@ -179,41 +153,43 @@ class RecoveryStepBuilder {
       case 'learned':
         return {
           kind: 'learned',
-          text: `${formatEntryPhrase(r.entry)} is chosen in slot ${r.slot}. ${this.nodeName} had learned this from another node.`,
+          text: `${formatEntryPhrase(r.entry)} is chosen in slot ${r.slot}. ${nodeName} had learned this from another node.`,
           rules: ['D7', 'R2'],
         };
     }
   }
 
-  private describeCovered(r: DiskRecord, raised: string): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
+  function describeCovered(r: DiskRecord, raised: string): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
     const promise = raised === '' ? '' : ` Its ballot still raises the promise to ${raised}.`;
     return { kind: 'covered', text: `${formatDiskRecord(r)} is skipped, because the checkpoint covers it.${promise}`, rules: ['D7', 'D6'] };
   }
 
-  private addStep(kind: RecoveryStep['kind'], text: string, rules: readonly string[], lsn: Lsn): void {
-    const { replay: fold, after } = this;
+  function addStep(kind: RecoveryStep['kind'], text: string, rules: readonly string[], lsn: Lsn = 0): void {
     const end = kind === 'end' && after.node.damage === null;
-    const checkpoint = fold.checkpoint?.index ?? 0;
+    const checkpoint = replay.checkpoint?.index ?? 0;
     const then: RecoveredState = {
-      promised: fold.promised.round === 0 ? '' : formatBallot(fold.promised),
+      promised: replay.promised.round === 0 ? '' : formatBallot(replay.promised),
       checkpoint,
-      votes: this.voted.size,
-      chosenUpTo: end ? after.node.commitIndex : Math.max(fold.commitIndex, checkpoint),
-      appliedUpTo: end ? after.node.appliedIndex : this.appliedUpTo,
+      votes: voted.size,
+      chosenUpTo: end ? after.node.commitIndex : Math.max(replay.commitIndex, checkpoint),
+      appliedUpTo: end ? after.node.appliedIndex : appliedUpTo,
     };
-    this.steps.push({ kind, lsn, text, rules, then });
+    steps.push({ kind, lsn, text, rules, then });
   }
+
+  const remainder = cutTail();
+  const damaged = remainder.findIndex((row) => row.flaw !== undefined);
+  replayRows(damaged < 0 ? remainder : remainder.slice(0, damaged));
+  if (damaged < 0) describeApplied();
+  else describeDamage(remainder[damaged]!, remainder.length - damaged - 1);
+  describeEnd();
+  return steps;
 }
 
 function newestCheckpoint(rows: readonly DiskRow<MultiPaxos>[]): DiskRow<MultiPaxos> | null {
-  let newest: DiskRow<MultiPaxos> | null = null;
-  let index = 0;
-  for (const row of rows) {
-    if (row.record.type !== 'checkpoint' || row.record.checkpoint.index < index) continue;
-    newest = row;
-    index = row.record.checkpoint.index;
-  }
-  return newest;
+  const indexOf = ({ record }: DiskRow<MultiPaxos>): Slot => (record.type === 'checkpoint' ? record.checkpoint.index : -1);
+  const newest = Math.max(0, maxOf(rows.map(indexOf)));
+  return rows.findLast((row) => indexOf(row) === newest) ?? null;
 }
 
 // The newest checkpoint is loaded first, and supersedes older checkpoints and all slots up to its index.

@@ -1,13 +1,13 @@
-// Multi-Paxos implementation of `ProtocolFrameBuilder` (protocol-view.ts): node cards, each node's log, and the ground truth. Cost is
+// Multi-Paxos implementation of `ProtocolFrameBuilder` (protocol-view.ts): node cards and each node's log. Cost is
 // proportional to the visible slots, not to the log length.
 import { configurationForSlot, sameEntry, isWitness, formatBallot, sameBallot, type Entry } from '../../common/index.ts';
 import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
-import { findChosenByQuorum, hasOnlyDisk, isConfiguredWitness, localTime, localToGlobalDuration } from '../../../core/sim/index.ts';
-import type { ChosenValueLookup, Flight, SimNode, World } from '../../../core/sim/index.ts';
-import { CHECKPOINTED_CELL, EMPTY_CELL, LOG_GAP_CELL, makeLogCell, toBallotViewModel, toEntryRecord } from '../../../core/view/labels.ts';
+import { hasOnlyDisk, isConfiguredWitness, localTime, localToGlobalDuration, newestRecords } from '../../../core/sim/index.ts';
+import type { Flight, SimNode, World } from '../../../core/sim/index.ts';
+import { makeLogCell, toEntryRecord, EMPTY_CELL, CHECKPOINTED_CELL, LOG_GAP_CELL, toBallotViewModel } from '../../../core/view/labels.ts';
 import { clusterLastSlot, collectConfigurations, findLeaderOrMostCaughtUp, membersAtSlot, nodeLastSlot } from './paxos-extent.ts';
+import { lastSlotOnDisk, readRecoverableState, readStoredVotes, type StoredVote, type StoredVotes } from './stored-votes.ts';
 import { membershipStatusOf } from '../simulation/paxos-reader.ts';
-import { readRecoverableState, lastSlotOnDisk, readStoredVotes, type StoredVote, type StoredVotes } from './stored-votes.ts';
 import type { ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
 import { findChangeWait, findPaxosWait } from './paxos-waits.ts';
 import { wordWait } from '../../../core/claims/wait-claims.ts';
@@ -108,7 +108,6 @@ export const PAXOS_FRAME_BUILDER: ProtocolFrameBuilder<MultiPaxos> = {
     };
   },
   row: (n, slots) => rowOf(n, votesIn(n, slots), slots),
-  truth: (world, slots, checks) => slots.map((slot) => truthCell(world, slot, checks)),
   checkpoint({ node, disk, status }) {
     const index = status === 'crashed' ? undefined : node.installing?.index;
     for (let i = disk.rows.length - 1; index !== undefined && i >= 0; i--) {
@@ -197,14 +196,6 @@ function findMissingSlots(world: World<MultiPaxos>): readonly Slot[] {
   return [...lacking].sort((a, b) => a - b);
 }
 
-function truthCell(world: World<MultiPaxos>, slot: Slot, checks: ChosenValueLookup | null): LogCellViewModel {
-  const truth = findChosenByQuorum(world, slot, checks);
-  if (truth === null) return world.nodes.some((n) => slot <= n.node.log.floor) ? CHECKPOINTED_CELL : EMPTY_CELL;
-  const state = world.nodes.some((n) => n.node.appliedIndex >= slot) ? 'applied' : 'chosen';
-  // An entry that the initial disks hold only as a learned record has no ballot.
-  return makeLogCell(state, truth.entry, truth.ballot.node === 0 ? null : toBallotViewModel(truth.ballot));
-}
-
 function rowOf(n: SimNode<MultiPaxos>, votes: StoredVotes, slots: readonly Slot[]): LogCellViewModel[] {
   if (hasOnlyDisk(n)) {
     const { commitIndex } = readRecoverableState(n);
@@ -221,10 +212,7 @@ const effectiveLastSlot = (n: SimNode<MultiPaxos>): Slot => (n.status === 'damag
 const gapsEnd = (n: SimNode<MultiPaxos>, lastSlot: Slot): Slot => Math.max(lastSlot - 1, n.node.behind?.upTo ?? 0);
 
 function hasLearnedRecord({ disk }: SimNode<MultiPaxos>, slot: Slot): boolean {
-  for (let i = disk.rows.length - 1; i >= 0; i--) {
-    const { record, flaw } = disk.rows.get(i)!;
-    if (record.type === 'learned' && record.slot === slot && flaw === undefined) return true;
-  }
+  for (const record of newestRecords(disk)) if (record.type === 'learned' && record.slot === slot) return true;
   return false;
 }
 

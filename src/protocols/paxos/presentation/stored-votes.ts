@@ -4,7 +4,7 @@ import { appendAt, type Slot } from '../../../base/index.ts';
 import { compareBallots, NO_BALLOT, type Ballot, type Vote } from '../../common/index.ts';
 import type { SimNode } from '../../../core/sim/types.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import { configurationField } from '../simulation/record-format.ts';
+import { newestRecords } from '../../../core/sim/disk.ts';
 
 /** Number of rows scanned from the end of the disk. */
 const LOOK_BACK = 768;
@@ -50,14 +50,14 @@ function addOlder(n: SimNode<MultiPaxos>, first: Slot, last: Slot, found: Map<Sl
   }
 }
 
+const recentRecords = ({ disk }: SimNode<MultiPaxos>) => newestRecords(disk, disk.rows.length, disk.rows.length - STATE_LOOK_BACK);
+
 /** Rule D7: reads the commit index and promise from the newest records. Both are monotonic across rows. */
 export function readRecoverableState(n: SimNode<MultiPaxos>): RecoverableState {
-  const { rows } = n.disk;
   let commitIndex: Slot | null = null;
   let promised = NO_BALLOT;
-  for (let i = rows.length - 1; i >= Math.max(0, rows.length - STATE_LOOK_BACK); i--) {
-    const { record, flaw } = rows.get(i)!;
-    if (flaw !== undefined || record.type === 'identity') continue;
+  for (const record of recentRecords(n)) {
+    if (record.type === 'identity') continue;
     commitIndex ??= record.commitIndex;
     if (record.type === 'learned') continue;
     if (compareBallots(record.ballot, promised) > 0) promised = record.ballot;
@@ -68,11 +68,10 @@ export function readRecoverableState(n: SimNode<MultiPaxos>): RecoverableState {
 
 /** Returns the highest slot mentioned in the last rows of the disk. */
 export function lastSlotOnDisk(n: SimNode<MultiPaxos>): Slot {
-  const { rows } = n.disk;
   let last: Slot = 0;
-  for (let i = rows.length - 1; i >= Math.max(0, rows.length - STATE_LOOK_BACK); i--) {
-    const { record, flaw } = rows.get(i)!;
-    if (flaw === undefined && (record.type === 'vote' || record.type === 'learned') && record.slot > last) last = record.slot;
-  }
+  for (const record of recentRecords(n)) if (record.type === 'vote' || record.type === 'learned') last = Math.max(last, record.slot);
   return last;
 }
+
+/** A vote of engine 5 names its configuration, unless that is the initial one. */
+const configurationField = ({ configuration }: Vote): Pick<Vote, 'configuration'> => (configuration ? { configuration } : {});

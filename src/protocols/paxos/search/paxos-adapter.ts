@@ -1,7 +1,7 @@
 import { NO_BALLOT, sameBallot, responsiveMicros } from '../../common/index.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { LeaderState, PaxosNode } from '../algorithm/node.ts';
-import { diskRecords } from '../../../core/sim/disk.ts';
+import { diskRecords, newestRecords } from '../../../core/sim/disk.ts';
 import type { SimNode, World } from '../../../core/sim/types.ts';
 import {
   DEADLINE_AGES,
@@ -102,10 +102,7 @@ function staysIneffective(n: SimNode<MultiPaxos>, m: Message, scope: PaxosScope)
 
 // Returns a round that survives every crash, or 0 if a failed battery can lose synced records.
 function durableRound({ disk }: SimNode<MultiPaxos>): number {
-  for (let i = disk.batteryFailed ? -1 : disk.durable - 1; i >= 0; i--) {
-    const { record, flaw } = disk.rows.get(i)!;
-    if (flaw === undefined && 'ballot' in record) return record.ballot.round;
-  }
+  for (const record of newestRecords(disk, disk.batteryFailed ? 0 : disk.durable)) if ('ballot' in record) return record.ballot.round;
   return 0;
 }
 

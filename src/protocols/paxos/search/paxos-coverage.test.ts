@@ -1,6 +1,6 @@
 // A few hundred seeds should reach nearly all coverage points. `npm run fuzz` runs all 20,000.
 import { describe, expect, it } from 'vitest';
-import { PaxosCoverage, PAXOS_COVERAGE_POINTS } from './paxos-coverage.ts';
+import { PAXOS_COVERAGE } from './paxos-coverage.ts';
 import { replayRun, runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
@@ -8,14 +8,14 @@ import { SHARED_COVERAGE } from '../../../core/search/shared-coverage.ts';
 
 describe('coverage points', () => {
   it('have unique names', () => {
-    expect(new Set(PAXOS_COVERAGE_POINTS).size).toBe(PAXOS_COVERAGE_POINTS.length);
-    expect(PAXOS_COVERAGE_POINTS.length).toBeGreaterThan(50);
+    expect(new Set(PAXOS_COVERAGE.coveragePoints).size).toBe(PAXOS_COVERAGE.coveragePoints.length);
+    expect(PAXOS_COVERAGE.coveragePoints.length).toBeGreaterThan(50);
   });
 
   it('are counted deterministically, and a fault-free run reaches few of them', () => {
     const counts = (): Readonly<Record<string, number>> => {
       const world = makePaxosWorld({ config: DEFAULT_CONFIG });
-      const coverage = new PaxosCoverage();
+      const coverage = PAXOS_COVERAGE.makeCoverageCounter();
       for (let i = 0; i < 3_000; i++) coverage.observe(world.step()!, world);
       return coverage.counts;
     };
@@ -31,7 +31,7 @@ describe('coverage points', () => {
       for (const mark of Object.keys(outcome.coverage)) seen.add(mark);
       if (seed === 1) expect(replayRun(outcome.header, outcome.journal, outcome.events).digest).toBe(outcome.digest);
     }
-    expect([...seen].filter((mark) => ![...PAXOS_COVERAGE_POINTS, ...Object.values(SHARED_COVERAGE)].includes(mark))).toEqual([]);
-    expect(PAXOS_COVERAGE_POINTS.filter((mark) => !seen.has(mark)).length).toBeLessThan(10);
+    expect([...seen].filter((mark) => ![...PAXOS_COVERAGE.coveragePoints, ...Object.values(SHARED_COVERAGE)].includes(mark))).toEqual([]);
+    expect(PAXOS_COVERAGE.coveragePoints.filter((mark) => !seen.has(mark)).length).toBeLessThan(10);
   });
 });

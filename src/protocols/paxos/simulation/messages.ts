@@ -10,7 +10,6 @@ const ballotField = (m: { readonly ballot: Ballot }): MessageFields[number] => [
 export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage>> = {
   PreVote: {
     kind: 'phase1',
-    answers: false,
     label: (m) => `Pre-vote ${formatBallot(m.ballot)}`,
     name: (m) => `Pre-vote request for ballot ${formatBallot(m.ballot)}`,
     line: (m) => `PreVote ${formatBallot(m.ballot)}`,
@@ -18,7 +17,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   PreVoteReply: {
     kind: 'phase1',
-    answers: true,
+    isReply: true,
     label: (m) => (m.granted ? 'Pre-vote: yes' : 'Pre-vote: no'),
     name: (m) => `Pre-vote reply (${m.granted ? 'yes' : 'no'}) for ballot ${formatBallot(m.ballot)}`,
     line: (m) =>
@@ -31,7 +30,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   TakeOver: {
     kind: 'phase1',
-    answers: false,
     label: () => 'TakeOver',
     line: (m) => `TakeOver ${formatBallot(m.ballot)}`,
     fields: (m) => [
@@ -41,7 +39,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Prepare: {
     kind: 'phase1',
-    answers: false,
     startsElection: true,
     label: (m) => `Prepare ${formatBallot(m.ballot)}`,
     name: (m) => `Prepare for ballot ${formatBallot(m.ballot)}`,
@@ -50,7 +47,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Promise: {
     kind: 'phase1',
-    answers: true,
+    isReply: true,
     voteReport: (m) => m,
     label: (m) => (m.votes.length === 0 ? 'Promise' : `Promise, ${pluralize(m.votes.length, 'vote')}`),
     name: (m) => `Promise for ballot ${formatBallot(m.ballot)}`,
@@ -63,7 +60,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   // Reject can also answer an Accept or a heartbeat. The message does not record which type it answers.
   Reject: {
     kind: 'phase1',
-    answers: true,
+    isReply: true,
     inheritsKind: true,
     label: (m) => `Reject ${formatBallot(m.refused)}`,
     line: (m) => `Reject ${formatBallot(m.refused)}, promised ${formatBallot(m.promised)}`,
@@ -75,7 +72,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Accept: {
     kind: 'phase2',
-    answers: false,
     label: (m) => `Accept ${m.slot} ${formatEntry(m.entry)}`,
     name: (m) => `Accept (${m.slot}, ${formatBallot(m.ballot)}, ${formatShortEntry(m.entry)})`,
     line: (m) => `Accept ${m.slot} ${formatBallot(m.ballot)} ${formatEntry(m.entry)}`,
@@ -90,7 +86,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Accepted: {
     kind: 'phase2',
-    answers: true,
+    isReply: true,
     label: (m) => `Accepted ${m.slot}`,
     name: (m) => `Accepted for slot ${m.slot} (ballot ${formatBallot(m.ballot)})`,
     line: (m) => `Accepted ${m.slot} ${formatBallot(m.ballot)}`,
@@ -99,7 +95,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Heartbeat: {
     kind: 'heartbeat',
-    answers: false,
     label: () => 'Heartbeat',
     name: (m) => `heartbeat (ballot ${formatBallot(m.ballot)})`,
     line: (m) =>
@@ -113,7 +108,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   HeartbeatAck: {
     kind: 'heartbeat',
-    answers: true,
+    isReply: true,
     label: () => 'Heartbeat reply',
     name: () => 'heartbeat reply',
     line: (m) => `HeartbeatAck ${formatBallot(m.ballot)}`,
@@ -121,14 +116,13 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Probe: {
     kind: 'heartbeat',
-    answers: false,
     label: () => 'Probe',
     line: () => 'Probe',
     fields: () => [],
   },
   ProbeReply: {
     kind: 'heartbeat',
-    answers: true,
+    isReply: true,
     label: () => 'ProbeReply',
     line: (m) => `ProbeReply ${formatBallot(m.ballot)}${m.connected ? ' connected' : ''}`,
     fields: (m) => {
@@ -142,14 +136,13 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   LeaseRequest: {
     kind: 'lease',
-    answers: false,
     label: () => 'LeaseRequest',
     line: (m) => `LeaseRequest ${formatBallot(m.ballot)}`,
     fields: (m) => [ballotField(m), ['Sent at', `${formatDuration(m.sentAt)} on the follower’s clock`]],
   },
   LeaseGrant: {
     kind: 'lease',
-    answers: true,
+    isReply: true,
     label: () => 'LeaseGrant',
     line: (m) =>
       m.lastsMicros === 0 ? `LeaseGrant ${formatBallot(m.ballot)} refused` : `LeaseGrant ${formatBallot(m.ballot)} up to ${m.upTo}`,
@@ -162,7 +155,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   CatchUpRequest: {
     kind: 'catch-up',
-    answers: false,
     label: (m) => `CatchUpRequest ${m.fromSlot}`,
     line: (m) => `CatchUpRequest from slot ${m.fromSlot}`,
     fields: (m) => [['From slot', String(m.fromSlot)]],
@@ -170,7 +162,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   CatchUpReply: {
     kind: 'catch-up',
-    answers: true,
+    isReply: true,
     copiedEntries: (m) => m.entries,
     label: (m) =>
       m.entries.length === 1 ? `CatchUpReply ${m.fromSlot}` : `CatchUpReply ${m.fromSlot}–${m.fromSlot + m.entries.length - 1}`,
@@ -184,7 +176,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   InstallCheckpoint: {
     kind: 'checkpoint',
-    answers: false,
     label: (m) => `Checkpoint ${m.checkpoint.index}`,
     name: (m) => `checkpoint at slot ${m.checkpoint.index}`,
     line: (m) => `InstallCheckpoint ${formatCheckpointSummary(m.checkpoint)}`,
@@ -193,7 +184,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Installed: {
     kind: 'checkpoint',
-    answers: true,
+    isReply: true,
     label: (m) => `Installed ${m.index}`,
     name: (m) => `Installed for slot ${m.index}`,
     line: (m) => `Installed ${m.index}`,
@@ -202,7 +193,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   CheckpointAt: {
     kind: 'checkpoint',
-    answers: false,
     label: (m) => `Checkpoint at ${m.index}`,
     name: (m) => `CheckpointAt for slot ${m.index}`,
     line: (m) => `CheckpointAt ${m.index} ${formatBallot(m.ballot)}`,
@@ -211,7 +201,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   CheckpointDone: {
     kind: 'checkpoint',
-    answers: true,
+    isReply: true,
     label: (m) => `Checkpoint ${m.index} done`,
     name: (m) => `CheckpointDone for slot ${m.index}`,
     line: (m) => `CheckpointDone ${m.index}`,
@@ -220,7 +210,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   CheckpointSaved: {
     kind: 'checkpoint',
-    answers: false,
     toSelf: true,
     label: (m) => `Checkpoint ${m.checkpoint.index} saved`,
     name: (m) => `checkpoint at slot ${m.checkpoint.index}`,
@@ -230,7 +219,6 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Truncate: {
     kind: 'checkpoint',
-    answers: false,
     label: (m) => `Truncate ${m.index}`,
     name: (m) => `Truncate for slot ${m.index}`,
     line: (m) => `Truncate ${m.index} ${formatBallot(m.ballot)}`,
@@ -239,7 +227,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   },
   Members: {
     kind: 'membership',
-    answers: true,
+    isReply: true,
     inheritsKind: true,
     label: (m) => formatMembers(m.members),
     line: (m) => `Members ${formatMembers(m.members)} of slot ${m.slot}`,

@@ -64,12 +64,17 @@ export class MultiPaxosProtocol implements Protocol<MultiPaxos> {
     addIntegerToDigest(d, node.machine.digest());
   }
 
-  messageBytes(message: Message): number {
-    return messageBytes(message);
+  messageBytes(m: Message): number {
+    if (m.type === 'Accept') return ENVELOPE_BYTES + entryBytes(m.entry);
+    if (m.type === 'Promise') return bytesWithEnvelope(m.votes);
+    if (m.type === 'CatchUpReply') return m.entries.reduce((sum, e) => sum + entryBytes(e), ENVELOPE_BYTES);
+    if (m.type === 'InstallCheckpoint') return ENVELOPE_BYTES + m.checkpoint.bytes;
+    return m.type === 'Request' || m.type === 'Reply' ? clientMessageBytes(m) : ENVELOPE_BYTES;
   }
 
-  recordBytes(record: DiskRecord): number {
-    return recordBytes(record);
+  recordBytes(r: DiskRecord): number {
+    if (r.type === 'checkpoint') return ENVELOPE_BYTES + r.checkpoint.bytes;
+    return r.type === 'vote' || r.type === 'learned' ? ENVELOPE_BYTES + entryBytes(r.entry) : ENVELOPE_BYTES;
   }
 
   isOwnCheckpoint(message: Message): boolean {
@@ -150,27 +155,4 @@ export function paxosAlgorithmOf({ engine }: Pick<PaxosSettings, 'engine'>): Pax
   if (!usesReleasedAlgorithm(engine)) return CURRENT_ALGORITHM;
   const released: PaxosAlgorithm<SharedNode, SharedLeader, SharedChange> = releasedAlgorithms().paxos;
   return released as PaxosAlgorithm;
-}
-
-export function messageBytes(m: Message): number {
-  switch (m.type) {
-    case 'InstallCheckpoint':
-      return ENVELOPE_BYTES + m.checkpoint.bytes;
-    case 'Promise':
-      return bytesWithEnvelope(m.votes);
-    case 'CatchUpReply':
-      return m.entries.reduce((sum, e) => sum + entryBytes(e), ENVELOPE_BYTES);
-    case 'Accept':
-      return ENVELOPE_BYTES + entryBytes(m.entry);
-    case 'Request':
-    case 'Reply':
-      return clientMessageBytes(m);
-    default:
-      return ENVELOPE_BYTES;
-  }
-}
-
-function recordBytes(r: DiskRecord): number {
-  if (r.type === 'checkpoint') return ENVELOPE_BYTES + r.checkpoint.bytes;
-  return r.type === 'vote' || r.type === 'learned' ? ENVELOPE_BYTES + entryBytes(r.entry) : ENVELOPE_BYTES;
 }

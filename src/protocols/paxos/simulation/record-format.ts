@@ -1,75 +1,47 @@
 import * as v from 'valibot';
-import { formatBallot, formatEntry, type Ballot, type Vote } from '../../common/index.ts';
-import type { Checkpoint } from '../algorithm/checkpoint.ts';
+import { formatBallot, formatEntry } from '../../common/index.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
-import { canonicalLogEntry, canonicalMachineState, type DiskRecordFormat } from '../../../core/sim/record-format.ts';
-import {
-  bytesSchema,
-  digestSchema,
-  logEntrySchema,
-  logIndexSchema,
-  integerSchema,
-  machineStateSchema,
-  memberIdsSchema,
-  nodeIdSchema,
-  ballotRoundSchema,
-  RUN_DATA_LIMITS,
-  slotSchema,
-} from '../../../core/trace/value-schemas.ts';
+import type { DiskRecordFormat } from '../../../core/sim/record-format.ts';
+import * as schemas from '../../../core/trace/value-schemas.ts';
 import { formatCheckpointSummary } from './messages.ts';
 import { usesReleasedAlgorithm } from '../../../core/sim/engines.ts';
 import { pluralize } from '../../../base/index.ts';
 
-const ballot = v.strictObject({ round: ballotRoundSchema, node: integerSchema(0, RUN_DATA_LIMITS.nodes) });
+const ballot = v.strictObject({ round: schemas.ballotRoundSchema, node: schemas.integerSchema(0, schemas.RUN_DATA_LIMITS.nodes) });
 
 // Rule C2: the checkpoint schema. The digest is verified later, during recovery.
 const checkpoint = v.strictObject({
-  index: logIndexSchema,
-  state: machineStateSchema,
-  digest: digestSchema,
+  index: schemas.logIndexSchema,
+  state: schemas.machineStateSchema,
+  digest: schemas.digestSchema,
   configurations: v.pipe(
-    v.array(v.strictObject({ from: slotSchema, slot: logIndexSchema, members: memberIdsSchema })),
+    v.array(v.strictObject({ from: schemas.slotSchema, slot: schemas.logIndexSchema, members: schemas.memberIdsSchema })),
     v.minLength(1),
     v.maxLength(64),
   ),
-  retired: v.pipe(v.array(nodeIdSchema), v.maxLength(RUN_DATA_LIMITS.nodes)),
-  bytes: bytesSchema,
+  retired: v.pipe(v.array(schemas.nodeIdSchema), v.maxLength(schemas.RUN_DATA_LIMITS.nodes)),
+  bytes: schemas.bytesSchema,
 });
 
 export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
   schemas: [
-    v.strictObject({ type: v.literal('promise'), ballot, commitIndex: logIndexSchema }),
+    v.strictObject({ type: v.literal('promise'), ballot, commitIndex: schemas.logIndexSchema }),
     v.strictObject({
       type: v.literal('vote'),
       ballot,
-      slot: slotSchema,
-      entry: logEntrySchema,
-      commitIndex: logIndexSchema,
-      configuration: v.exactOptional(slotSchema),
+      slot: schemas.slotSchema,
+      entry: schemas.logEntrySchema,
+      commitIndex: schemas.logIndexSchema,
+      configuration: v.exactOptional(schemas.slotSchema),
     }),
-    v.strictObject({ type: v.literal('learned'), slot: slotSchema, entry: logEntrySchema, commitIndex: logIndexSchema }),
-    v.strictObject({ type: v.literal('checkpoint'), checkpoint, ballot, commitIndex: logIndexSchema }),
+    v.strictObject({
+      type: v.literal('learned'),
+      slot: schemas.slotSchema,
+      entry: schemas.logEntrySchema,
+      commitIndex: schemas.logIndexSchema,
+    }),
+    v.strictObject({ type: v.literal('checkpoint'), checkpoint, ballot, commitIndex: schemas.logIndexSchema }),
   ],
-  canonical(r) {
-    const { commitIndex } = r;
-    switch (r.type) {
-      case 'promise':
-        return { type: r.type, ballot: canonicalBallot(r.ballot), commitIndex };
-      case 'vote':
-        return {
-          type: r.type,
-          ballot: canonicalBallot(r.ballot),
-          slot: r.slot,
-          entry: canonicalLogEntry(r.entry),
-          commitIndex,
-          ...configurationField(r),
-        };
-      case 'learned':
-        return { type: r.type, slot: r.slot, entry: canonicalLogEntry(r.entry), commitIndex };
-      case 'checkpoint':
-        return { type: r.type, checkpoint: canonicalCheckpoint(r.checkpoint), ballot: canonicalBallot(r.ballot), commitIndex };
-    }
-  },
   print(r) {
     switch (r.type) {
       case 'promise':
@@ -100,19 +72,3 @@ function configurationDelays(r: DiskRecord): readonly number[] {
   if (r.type === 'checkpoint') return r.checkpoint.configurations.filter(({ slot }) => slot > 0).map(({ from, slot }) => from - slot);
   return (r.type === 'vote' || r.type === 'learned') && r.entry.type === 'configuration' ? [r.entry.after] : [];
 }
-
-const canonicalBallot = ({ round, node }: Ballot): Ballot => ({ round, node });
-
-function canonicalCheckpoint(c: Checkpoint): Checkpoint {
-  return {
-    index: c.index,
-    state: canonicalMachineState(c.state),
-    digest: c.digest,
-    configurations: c.configurations.map(({ from, slot, members }) => ({ from, slot, members })),
-    retired: c.retired,
-    bytes: c.bytes,
-  };
-}
-
-/** A vote of engine 5 names its configuration, unless that is the initial one. */
-export const configurationField = ({ configuration }: Vote): Pick<Vote, 'configuration'> => (configuration ? { configuration } : {});

@@ -1,4 +1,5 @@
-// Maps the notes of a Multi-Paxos node to steps.
+// Maps the notes of a Multi-Paxos node to steps, and its messages to rounds of voting.
+import { nodesInBitmask } from '../../../core/checks/findings.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { explainRead } from '../../../core/steps/client-steps.ts';
 import { explainChangeStage, explainCommonNote, explainInstall, explainTransferStage } from '../../../core/steps/common-note-steps.ts';
@@ -6,11 +7,12 @@ import * as electionSteps from '../../../core/steps/election-steps.ts';
 import { explainVote, findFollowed } from '../../../core/steps/proposal-steps.ts';
 import { claim, deliveredMessages, groupAtFirst, idea, sentMessages, toMessageRef } from '../../../core/steps/step-context.ts';
 import type { Claims, NoteOfKind, ProtocolSteps, StepContext } from '../../../core/steps/step-context.ts';
-import { compareBallots, formatBallot } from '../../common/index.ts';
+import { compareBallots, configurationForSlot, formatBallot, sameBallot } from '../../common/index.ts';
+import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
 import type { PaxosDecision } from '../algorithm/effects.ts';
+import { collectConfigurations } from '../presentation/paxos-extent.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import * as logSteps from './log-steps.ts';
-import { PAXOS_ROUNDS } from './paxos-rounds.ts';
 import { explainLead, explainRecovery } from './takeover-steps.ts';
 
 type Context = StepContext<MultiPaxos>;
@@ -187,7 +189,35 @@ function findElectionRequest(c: Context): Claims {
 }
 
 export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
-  ...PAXOS_ROUNDS,
+  configurations: collectConfigurations,
+  electorates({ world, memory }, id, phase, slot) {
+    const { node } = world.node(id);
+    // A node forgets a configuration as soon as the next one takes effect, so a slot's members come from the memory.
+    const configurations = phase === 'phase2' ? [configurationForSlot(memory, slot ?? node.commitIndex + 1)] : activeConfigurations(node);
+    return configurations.map((c) => {
+      const needed = requiredVotes(node, c, phase);
+      const [first, second] = [requiredVotes(node, c, 'phase1'), requiredVotes(node, c, 'phase2')];
+      return { members: c.members, needed, ...(first !== second && { phase: needed === first ? 1 : 2 }) };
+    });
+  },
+  roundOf({ from, to, message: m }) {
+    if (m.type === 'Prepare' || m.type === 'Promise') return { node: m.type === 'Prepare' ? from : to, ballot: m.ballot, slot: null };
+    return m.type === 'Accept' || m.type === 'Accepted' ? { node: m.type === 'Accept' ? from : to, ballot: m.ballot, slot: m.slot } : null;
+  },
+  roleIn({ ballot, slot }, m) {
+    const belongs =
+      slot === null ? m.type === 'Prepare' || m.type === 'Promise' : (m.type === 'Accept' || m.type === 'Accepted') && m.slot === slot;
+    if (!belongs || !('ballot' in m) || !sameBallot(m.ballot, ballot)) return null;
+    return m.type === 'Prepare' || m.type === 'Accept' ? 'request' : 'reply';
+  },
+  refuses: ({ promised }, { ballot }) => compareBallots(promised, ballot) > 0,
+  counted(world, { node: id, ballot, slot }) {
+    const { status, node } = world.node(id);
+    if (status === 'crashed' || status === 'damaged' || !sameBallot(node.ballot, ballot)) return null;
+    if (slot === null) return node.candidacy === null ? null : [...node.candidacy.promises.keys()];
+    const proposal = node.leadership?.proposals.get(slot);
+    return proposal === undefined ? null : nodesInBitmask(proposal.votes);
+  },
   choosesPrefix: false,
   queueReason({ leadership, queue, settings }, reported) {
     if (reported === 'membership' && leadership?.resumeSlot === null) return null;

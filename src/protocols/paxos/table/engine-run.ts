@@ -7,8 +7,8 @@
 import type { Slot } from '../../../base/index.ts';
 import { operationToValue } from '../../../core/table/table-value.ts';
 import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from '../../common/index.ts';
-import { countNodes, hasNode, listNodes, nodesWhere, setOfNode, type NodeSet } from './node-sets.ts';
 import { nextBallot, NO_RANK, type Rank, type TableModel } from './table-model.ts';
+import { countNodes, hasNode, listNodes, nodesWhere, setOfNode, type NodeSet } from './node-sets.ts';
 import { findTableHistory, type TableHistory } from './table-history.ts';
 
 /** The largest window of the engine. A planned leader makes all its proposals at once. */

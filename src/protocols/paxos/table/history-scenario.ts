@@ -5,8 +5,8 @@ import { entryCommandText } from '../../../core/table/table-value.ts';
 import { formatBallot, NO_BALLOT, type Ballot } from '../../common/index.ts';
 import { lastReportedSlot, nextRound, reportedValue } from './decide-future.ts';
 import { planEngineRun, type PlannedBallot } from './engine-run.ts';
-import { countNodes, hasNode, listNodes, type NodeSet } from './node-sets.ts';
 import { nodeIds, votesInSlot, type TableModel } from './table-model.ts';
+import { countNodes, hasNode, listNodes, type NodeSet } from './node-sets.ts';
 
 const DEFAULT_WINDOW = 8;
 /** Leaves room for further lines within a scenario's limit of 2,000 directives. */

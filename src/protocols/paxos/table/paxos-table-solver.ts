@@ -6,12 +6,11 @@ import { no, undecided, type TableClaim, type TableDecision, type TableSolver } 
 import { NO_BALLOT, type Ballot } from '../../common/index.ts';
 import { decideChosen, findVisibleChoice } from './decide-chosen.ts';
 import { decideElected, decideLost, decideProposed } from './decide-future.ts';
-import { decidePossible, type Possibility } from './decide-possible.ts';
+import { checkWitnesses, decidePossible, describeSeparateProposer, findBrokenRule, type Possibility } from './decide-possible.ts';
 import { clusterOptions, commandText, electionLines, expectTableLines, historyLines, proposalLines } from './history-scenario.ts';
-import { hasNode, listNodes, nodesWhere, setOfNode, type NodeSet } from './node-sets.ts';
 import { buildTableModel, NO_RANK, votersAt, votesInSlot, type Rank, type TableModel } from './table-model.ts';
+import { hasNode, listNodes, nodesWhere, setOfNode, type NodeSet } from './node-sets.ts';
 import type { TableHistory } from './table-history.ts';
-import { checkWitnesses, describeSeparateProposer, findBrokenRule } from './table-rules.ts';
 
 export const PAXOS_TABLE_SOLVER: TableSolver = { decide, demonstrate, complete };
 

@@ -1,8 +1,8 @@
 // Phrases that the solver's reasons share.
 import { formatNodeList, formatWordList, majorityOf } from '../../../base/index.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
-import { listNodes, type NodeSet } from './node-sets.ts';
 import { valueAt, votedRanks, votersAt, type Rank, type SlotVotes, type TableModel } from './table-model.ts';
+import { listNodes, type NodeSet } from './node-sets.ts';
 import type { SlotHistory } from './slot-history.ts';
 
 /** Rule L3 in words. */

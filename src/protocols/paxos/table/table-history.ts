@@ -1,10 +1,10 @@
 // Searches for a history of all slots. The slots depend on each other only through Phase 1, because a leader uses one set of promises for
 // every slot. The search fixes that set for one ballot after another, and repeats the search of each slot that used a different set.
 import { memoizeByObject } from '../../../base/index.ts';
-import { countNodes, isSubset, nodesWhere, setOfNode, type NodeSet } from './node-sets.ts';
 import { votersAt, type Rank, type SlotVotes, type TableModel } from './table-model.ts';
-import { proposalFilterOf } from './proposal-filter.ts';
-import { findSlotHistory, type SearchBudget, type SlotConstraints, type SlotHistory, type SlotProposal } from './slot-history.ts';
+import { countNodes, isSubset, nodesWhere, setOfNode, type NodeSet } from './node-sets.ts';
+import { findSlotHistory, proposalFilterOf } from './slot-history.ts';
+import type { SearchBudget, SlotConstraints, SlotHistory, SlotProposal } from './slot-history.ts';
 
 /** Each slot's claims get an equal share of these steps, so that a long table is answered in time. */
 const TABLE_STEPS = 60_000;

@@ -7,7 +7,7 @@ import { formatEntry, sameEntry, type Entry } from '../../common/index.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import type { RaftLogEntry } from '../algorithm/log.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';
-import type { EventRecord, Flight, Violation, World } from '../../../core/sim/types.ts';
+import type { EventRecord, Flight, Violation, World, InvariantChecks } from '../../../core/sim/types.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { CommitTracker, lastLogIndex, logEntryAt, logTermAt, readableRecords } from './commit-tracker.ts';
 import type { CommittedEntry, ReconstructedLog } from './commit-tracker.ts';
@@ -57,7 +57,7 @@ const VIOLATION_SUMMARIES = {
 const describeEntry = ({ term, entry }: RaftLogEntry): string => `${formatEntry(entry)} (term ${term})`;
 
 /** All Raft invariant checks for one run. Create before the first event. Mutable; clone with the simulation state. */
-export class RaftChecks {
+export class RaftChecks implements InvariantChecks {
   private counts: InvariantCheckCounts = { R1: 0, R2: 0, R3: 0, R4: 0, R5: 0, I10: 0 };
   private servers: ObservedServer[];
   private elections = new ChunkedArray<ElectionResult>();
@@ -90,12 +90,10 @@ export class RaftChecks {
     this.reads.assumeState(snapshot.index, snapshot.state.items);
   }
 
-  /** Number of times that each check has run: `{ R1: 812, … }`. */
   get tried(): Readonly<Record<string, number>> {
     return this.counts;
   }
 
-  /** Checks the event just executed in `world` and returns the first violation, if any. */
   observe(record: EventRecord<Raft>, world: World<Raft>): Violation | null {
     const { number, actor, happening, notes, noteActors, worldNotes } = record;
     // Violations already present on the initial disks are reported at the first event.
@@ -122,7 +120,6 @@ export class RaftChecks {
     return this.found.length === 0 ? null : { ...this.found[0]!, event: number };
   }
 
-  /** Returns all violations of the last event, in the order found. */
   allFound(event: EventNumber): readonly Violation[] {
     return this.found.map((f) => ({ ...f, event }));
   }
@@ -137,7 +134,6 @@ export class RaftChecks {
     return this.commits.last();
   }
 
-  /** Returns the applied index that the server has reported since it started. */
   appliedBy(node: NodeId): Slot {
     return this.server(node).applied;
   }

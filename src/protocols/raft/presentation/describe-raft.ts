@@ -4,23 +4,13 @@ import { formatCommandId, type CommandId } from '../../common/index.ts';
 import type { Flight } from '../../../core/sim/types.ts';
 import type { Raft } from '../simulation/raft.ts';
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
-import * as election from './describe-raft-election.ts';
+import { ELECTION_DESCRIBERS, type SingleNoteDescribers } from './describe-raft-election.ts';
 import type { RaftEventContext, RaftDecisionOfKind } from './describe-raft-election.ts';
 import * as narration from '../../../core/narration/narration-helpers.ts';
 import type { ProtocolNarrator, EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
 import type { RaftDecision, RaftTimer } from '../algorithm/effects.ts';
 import { describeNoElection } from '../../../core/narration/describe-input.ts';
 import { summarizeDamage } from '../../../core/narration/recovery.ts';
-
-type NoteDescriber<K extends RaftDecision['kind']> = (
-  notes: readonly RaftDecisionOfKind<K>[],
-  c: RaftEventContext,
-) => EventDescriptionPart | readonly EventDescriptionPart[];
-
-const perNote =
-  <N extends RaftDecision>(toSentence: (n: N, c: RaftEventContext) => EventDescriptionPart) =>
-  (notes: readonly N[], c: RaftEventContext): readonly EventDescriptionPart[] =>
-    notes.map((note) => ({ note, ...toSentence(note, c) }));
 
 /** Builds a sentence with the server as its subject, followed by `phrase`. */
 const serverSentence = (
@@ -35,69 +25,65 @@ const NOTABLE = { interest: 'notable' } as const;
 const LANDMARK = { interest: 'landmark' } as const;
 const entries = (n: number): string => pluralize(n, 'entry', 'entries');
 
-const NOTE_DESCRIBERS: { readonly [K in RaftDecision['kind']]: NoteDescriber<K> } = {
-  restart: describeRestart,
-  'start-election': perNote(election.describeRaftElectionStart),
-  ballot: perNote(election.describeRaftVoteDecision),
-  voted: (notes, c) => (c.record.notes.some((n) => n.kind === 'lead') ? [] : perNote(election.describeRaftVoteCounted)(notes, c)),
-  lead: perNote(election.describeRaftLeaderElected),
-  resign: perNote(election.describeRaftStepDown),
-  hear: perNote(election.describeRaftNewLeaderSeen),
-  'hand-over': perNote(election.describeRaftTransfer),
-  'use-configuration': perNote(election.describeRaftConfiguration),
-  change: perNote(election.describeRaftMemberChange),
-  append: describeAppend,
-  mismatch: perNote(({ prevIndex }) => {
+const SINGLE_NOTE_DESCRIBERS = {
+  ...ELECTION_DESCRIBERS,
+  mismatch: ({ prevIndex }) => {
     const phrase = `rejects AppendEntries, because its log does not match the leader’s at index ${prevIndex}`;
     return serverSentence(70, 'catch-up', ['RL3', 'RL4'], phrase, { ...NOTABLE, slot: prevIndex });
-  }),
-  'back-up': perNote(({ to, next }) => {
+  },
+  'back-up': ({ to, next }) => {
     const phrase = `lowers the next index for n${to} to ${next} and retries from there`;
     return serverSentence(70, 'catch-up', ['RL4'], phrase, { ...NOTABLE, slot: next });
-  }),
-  resend: (notes) =>
-    serverSentence(
-      50,
-      'phase2',
-      ['RL2'],
-      `resends entries to ${narration.formatNodeNames(notes.map((n) => n.to))}, because no reply has arrived`,
-    ),
-  commit: perNote(describeCommit),
-  apply: describeApply,
-  checkpoint: perNote((n) => {
+  },
+  commit: describeCommit,
+  checkpoint: (n) => {
     const verb = { begun: 'starts', written: 'writes', saved: 'completes the fsync of' }[n.stage];
     return serverSentence(42, 'checkpoint', ['RS1'], `${verb} a snapshot at index ${n.index}`);
-  }),
-  truncate: perNote((n) => serverSentence(41, 'checkpoint', ['RS1'], `truncates its log up to index ${n.index}`)),
-  offer: perNote((n) => {
+  },
+  truncate: (n) => serverSentence(41, 'checkpoint', ['RS1'], `truncates its log up to index ${n.index}`),
+  offer: (n) => {
     const phrase = `sends n${n.to} InstallSnapshot (index ${n.index}), because it has truncated the entries that n${n.to} needs`;
     return serverSentence(72, 'checkpoint', ['RS2'], phrase, NOTABLE);
-  }),
-  install: perNote((n) =>
+  },
+  install: (n) =>
     serverSentence(80, 'checkpoint', ['RS2'], `replaces its state with n${n.from}’s snapshot up to index ${n.index}`, LANDMARK),
-  ),
-  queue: perNote((n, { world, record }) => {
+  queue: (n, { world, record }) => {
     const reason = world.node(record.actor).node.leadership?.transfer
       ? 'a leadership transfer is in progress'
       : `its window of ${pluralize(world.config.window, 'entry', 'entries')} past the commit index is full`;
     const waiting = `${pluralize(n.length, 'request is', 'requests are')} waiting`;
     return requestSentence(n, 'client', 'RL1', (id) => `queues ${id}, because ${reason}. ${waiting}`);
-  }),
-  known: perNote((n) => {
+  },
+  known: (n) => {
     const verb = n.why === 'answered' ? 'applied' : 'received';
     return requestSentence(n, 'client', 'RQ2', (id) => `has already ${verb} ${id}, so it does not append it again`);
-  }),
-  read: perNote(describeReadStage),
-  'known-fault': () => [],
-  ignore: perNote((n, { record: { happening: h } }) =>
+  },
+  read: describeReadStage,
+  'known-fault': () => null,
+  ignore: (n, { record: { happening: h } }) =>
     serverSentence(
       30,
       narration.eventFilterForMessageType(n.what),
       [n.why === 'damaged' ? 'RP2' : n.why === 'backing-off' ? 'RT4' : 'RE3'],
       `ignores ${h.kind === 'deliver' && h.flight.from !== h.flight.to ? narration.formatMessageWithSender(h.flight.message, h.flight.from).replace(/^Your/, 'your') : `its own ${n.what}`}, because ${IGNORE_REASONS[n.why]}`,
     ),
-  ),
-};
+} satisfies SingleNoteDescribers;
+
+/** Describes all state changes of one kind. Only restarts, appends, applied entries and resends share a sentence. */
+function describeNotes(notes: readonly RaftDecision[], c: RaftEventContext): EventDescriptionPart | readonly EventDescriptionPart[] {
+  const { kind } = notes[0]!;
+  if (kind === 'restart') return describeRestart(notes as RaftDecisionOfKind<'restart'>[], c);
+  if (kind === 'append') return describeAppend(notes as RaftDecisionOfKind<'append'>[]);
+  if (kind === 'apply') return describeApply(notes as RaftDecisionOfKind<'apply'>[]);
+  if (kind === 'resend') {
+    const receivers = narration.formatNodeNames((notes as RaftDecisionOfKind<'resend'>[]).map((n) => n.to));
+    return serverSentence(50, 'phase2', ['RL2'], `resends entries to ${receivers}, because no reply has arrived`);
+  }
+  return notes.flatMap((note) => {
+    const sentence = SINGLE_NOTE_DESCRIBERS[kind](note as never, c);
+    return sentence === null ? [] : { note, ...sentence };
+  });
+}
 
 const IGNORE_REASONS = {
   stale: 'the message is outdated',
@@ -226,7 +212,7 @@ const SHARED_RULES: Readonly<Record<string, string>> = {
 
 export const RAFT_NARRATOR: ProtocolNarrator<Raft> = {
   timerCause: (timer) => TIMER_CAUSES[timer],
-  notes: (notes, c) => (NOTE_DESCRIBERS[notes[0]!.kind] as ProtocolNarrator<Raft>['notes'])(notes, c),
+  notes: describeNotes,
   delivered: describeDelivery,
   sync({ node, rows }, { record }) {
     const leaving = record.sent.filter((f) => f.to !== node);

@@ -1,7 +1,43 @@
+// The long texts of Raft, and the settings, rule switches, messages and conditions that Raft, or some of its configurations, do not use.
+import { READ_INVARIANT_TITLE } from '../../../core/checks/findings.ts';
 import type { ProtocolHelp } from '../../../core/narration/protocol-texts.ts';
+import { needsLeases, noEffectIf, partialEffectIf, type LimitationRule, type ProtocolLimitations } from '../../../core/sim/limitation.ts';
 import { RAFT_RULE_SWITCHES } from '../algorithm/settings.ts';
-import { RAFT_CHECK_TITLES } from '../checks/titles.ts';
-import { RAFT_LIMITATIONS } from './raft-limitations.ts';
+
+const needsPreVote: LimitationRule = (c) => noEffectIf(!c.preVote, 'pre-vote is off');
+const never =
+  (reason: string): LimitationRule =>
+  () => ({ effect: 'none', reason });
+const noCatchUp = never('a Raft follower never asks for entries, because the leader resends them');
+const noNewPromises = never('a Raft leader needs no votes from new members, and does not pause for them');
+
+const RAFT_LIMITATIONS: ProtocolLimitations = {
+  settings: {
+    checkpointMode: (c) => partialEffectIf(c.checkpointMode === 'idle', 'Raft treats it as checkpoint-mode=background'),
+    readMode: (c) => partialEffectIf(c.readMode === 'follower-lease', 'Raft has no follower leases, so the leader serves the reads'),
+  },
+  switches: { 'lease-after-transfer': needsLeases },
+  messages: { PreVote: needsPreVote, PreVoteReply: needsPreVote },
+  conditions: {
+    'back-off': never('a Raft candidate does not back off'),
+    adoption: never('a Raft leader keeps its own log, and adopts no entries'),
+    'catch-up': noCatchUp,
+    asking: noCatchUp,
+    resumption: noNewPromises,
+    'late-promises': noNewPromises,
+    'lease-refusal': never('Raft reports a vote that a lease prevents as “refusal”'),
+  },
+};
+
+/** Titles of the Raft invariants, which must hold after every event. */
+const RAFT_CHECK_TITLES: Readonly<Record<string, string>> = {
+  R1: 'Election Safety: a term has at most one leader.',
+  R2: 'Leader Append-Only: a leader never overwrites or deletes an entry in its own log.',
+  R3: 'Log Matching: if two logs have an entry with the same index and term, they are identical up to that index.',
+  R4: 'Leader Completeness: a committed entry is in the log of every leader of a later term.',
+  R5: 'State Machine Safety: no two servers apply different entries at the same index.',
+  I10: READ_INVARIANT_TITLE,
+};
 
 export const RAFT_HELP: ProtocolHelp = {
   specFile: 'raft/SPEC.md',

@@ -1,18 +1,17 @@
-// Builds Raft view data (`ProtocolFrameBuilder`): server cards, each server's log, and the entries actually committed. Colors identify
-// terms.
+// Builds Raft view data (`ProtocolFrameBuilder`): server cards and each server's log. Colors identify terms.
 import { majorityOf, type Slot } from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../catalog.ts';
 import { raftTermToBallot, type Configuration } from '../../common/index.ts';
 import { countVotes, votersOf } from '../algorithm/configuration.ts';
 import type { RaftServer } from '../algorithm/server.ts';
-import { findChosenByQuorum, findCurrentLeader } from '../../../core/sim/reader.ts';
+import { findCurrentLeader } from '../../../core/sim/reader.ts';
 import { localTime, localToGlobalDuration } from '../../../core/sim/clock.ts';
 import { diskRecords } from '../../../core/sim/disk.ts';
 import { raftAlgorithmOf, type Raft } from '../simulation/raft.ts';
 import { RAFT_STATE_READER } from '../simulation/raft-reader.ts';
 import { hasOnlyDisk, type SimNode } from '../../../core/sim/sim-node.ts';
-import type { World, ChosenValueLookup } from '../../../core/sim/types.ts';
-import { CHECKPOINTED_CELL, EMPTY_CELL, makeLogCell, toBallotViewModel, toEntryRecord } from '../../../core/view/labels.ts';
+import type { World } from '../../../core/sim/types.ts';
+import { makeLogCell, toEntryRecord, EMPTY_CELL, CHECKPOINTED_CELL, toBallotViewModel } from '../../../core/view/labels.ts';
 import type { BallotViewModel, LogCellViewModel } from '../../../core/view/frame.ts';
 import type { ProtocolNodeFields, ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
 import { wordWait, type Wait } from '../../../core/claims/wait-claims.ts';
@@ -55,13 +54,6 @@ function row(n: RaftNode, slots: readonly Slot[]): readonly LogCellViewModel[] {
     if (held === undefined) return index <= log.floor ? CHECKPOINTED_CELL : EMPTY_CELL;
     return makeLogCell(index <= appliedIndex ? 'applied' : index < unsynced ? 'voted' : 'written', held.entry, termFrame(held.term));
   });
-}
-
-function truthAt(world: World<Raft>, index: Slot, checks: ChosenValueLookup | null): LogCellViewModel {
-  const committed = findChosenByQuorum(world, index, checks);
-  const isApplied = world.nodes.some((n) => n.node.appliedIndex >= index);
-  if (committed !== null) return makeLogCell(isApplied ? 'applied' : 'chosen', committed.entry, toBallotViewModel(committed.ballot));
-  return world.nodes.some((n) => index <= n.node.log.floor) ? CHECKPOINTED_CELL : EMPTY_CELL;
 }
 
 function card(world: World<Raft>, n: RaftNode): ProtocolNodeFields {
@@ -158,7 +150,6 @@ export const RAFT_FRAME_BUILDER: ProtocolFrameBuilder<Raft> = {
     lacking: [],
   }),
   row,
-  truth: (world, slots, checks) => slots.map((index) => truthAt(world, index, checks)),
   checkpoint(n) {
     const { snapshot } = serverOf(n);
     const { rows, durable } = n.disk;

@@ -28,7 +28,6 @@ const snapshotFields = ({ snapshot }: { readonly snapshot: RaftSnapshot }): Mess
 export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMessage>> = {
   RequestVote: {
     kind: 'phase1',
-    answers: false,
     startsElection: true,
     alias: { type: 'PreVote', applies: (m) => m.pre },
     label: (m) => `${m.pre ? 'Pre-vote' : 'RequestVote'} t${m.term}`,
@@ -41,7 +40,7 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
   },
   Vote: {
     kind: 'phase1',
-    answers: true,
+    isReply: true,
     alias: { type: 'PreVoteReply', applies: (m) => m.pre },
     label: (m) => `${m.pre ? 'Pre-vote' : 'Vote'}: ${m.granted ? 'yes' : 'no'}`,
     name: (m) => `${m.pre ? 'Pre-vote reply' : 'Vote'} (${m.granted ? 'yes' : 'no'}) for term ${m.election}`,
@@ -55,14 +54,12 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
   },
   TimeoutNow: {
     kind: 'phase1',
-    answers: false,
     label: () => 'TimeoutNow',
     line: (m) => `TimeoutNow t${m.term}`,
     fields: (m) => [['Term', String(m.term)]],
   },
   AppendEntries: {
     kind: 'phase2',
-    answers: false,
     isEmpty: (m) => m.entries.length === 0,
     alias: { type: 'Heartbeat', applies: (m) => m.entries.length === 0 },
     label: (m) => (m.entries.length === 0 ? 'Heartbeat' : `AppendEntries ${formatEntries(m)}`),
@@ -80,7 +77,7 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
   },
   AppendReply: {
     kind: 'phase2',
-    answers: true,
+    isReply: true,
     isEmpty: (m) => m.match === 0 && m.refused === null,
     label: (m) =>
       m.refused !== null ? `AppendReply: no match at ${m.refused.prevIndex}` : m.match === 0 ? 'AppendReply' : `AppendReply ${m.match}`,
@@ -98,7 +95,7 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
   },
   Appended: {
     kind: 'phase2',
-    answers: true,
+    isReply: true,
     toSelf: true,
     label: (m) => `Appended ${m.index}`,
     line: (m) => `Appended ${m.index} t${m.term}`,
@@ -107,7 +104,6 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
   },
   InstallSnapshot: {
     kind: 'checkpoint',
-    answers: false,
     label: (m) => `InstallSnapshot ${m.snapshot.index}`,
     name: (m) => `InstallSnapshot (index ${m.snapshot.index})`,
     line: (m) => `InstallSnapshot t${m.term} ${m.snapshot.index} (${m.snapshot.bytes} bytes)`,
@@ -116,7 +112,6 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
   },
   SnapshotSaved: {
     kind: 'checkpoint',
-    answers: false,
     toSelf: true,
     label: (m) => `SnapshotSaved ${m.snapshot.index}`,
     line: (m) => `SnapshotSaved ${m.snapshot.index}`,

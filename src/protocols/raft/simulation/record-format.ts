@@ -2,8 +2,7 @@ import * as v from 'valibot';
 import { formatAddress } from '../../../base/index.ts';
 import { formatEntry } from '../../common/index.ts';
 import { findRaftLogGap, type RaftRecord } from '../algorithm/records.ts';
-import type { RaftSnapshot } from '../algorithm/snapshot.ts';
-import { canonicalLogEntry, canonicalMachineState, type DiskRecordFormat } from '../../../core/sim/record-format.ts';
+import type { DiskRecordFormat } from '../../../core/sim/record-format.ts';
 import * as schemas from '../../../core/trace/value-schemas.ts';
 
 const term = schemas.ballotRoundSchema;
@@ -27,16 +26,6 @@ export const RAFT_RECORD_FORMAT: DiskRecordFormat<RaftRecord> = {
     v.strictObject({ type: v.literal('append'), index: schemas.slotSchema, term, entry: schemas.logEntrySchema }),
     v.strictObject({ type: v.literal('snapshot'), snapshot, last: schemas.logIndexSchema, term, votedFor }),
   ],
-  canonical(r) {
-    switch (r.type) {
-      case 'term':
-        return { type: r.type, term: r.term, votedFor: r.votedFor };
-      case 'append':
-        return { type: r.type, index: r.index, term: r.term, entry: canonicalLogEntry(r.entry) };
-      case 'snapshot':
-        return { type: r.type, snapshot: canonicalSnapshot(r.snapshot), last: r.last, term: r.term, votedFor: r.votedFor };
-    }
-  },
   print(r) {
     switch (r.type) {
       case 'term':
@@ -52,14 +41,3 @@ export const RAFT_RECORD_FORMAT: DiskRecordFormat<RaftRecord> = {
     return gap === 0 ? null : `found a gap at index ${gap}; expected a log without gaps`;
   },
 };
-
-function canonicalSnapshot({ index, term, configuration: c, state, digest, bytes }: RaftSnapshot): RaftSnapshot {
-  return {
-    index,
-    term,
-    configuration: { index: c.index, members: c.members, old: c.old },
-    state: canonicalMachineState(state),
-    digest,
-    bytes,
-  };
-}

@@ -9,7 +9,7 @@ import { claim, idea, type Claims, type NoteOfKind, type StepContext } from '../
 import { raftTermToBallot } from '../../common/index.ts';
 import type { RequestVote } from '../algorithm/messages.ts';
 import { hasLeader } from '../algorithm/server.ts';
-import { findOutdatedVoteRequest, logComparisonOf } from '../presentation/vote-reasons.ts';
+import { findOutdatedVoteRequest, logComparisonOf } from '../presentation/describe-raft-election.ts';
 import type { Raft } from '../simulation/raft.ts';
 
 type Context = StepContext<Raft>;

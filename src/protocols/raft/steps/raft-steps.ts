@@ -1,15 +1,10 @@
-// Maps the notes of a Raft server to steps.
+// Maps the notes of a Raft server to steps, and its messages to rounds of voting.
+import { majorityOf } from '../../../base/index.ts';
+import { nodesInBitmask } from '../../../core/checks/findings.ts';
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
 import { explainRead } from '../../../core/steps/client-steps.ts';
 import { explainChangeStage, explainCommonNote, explainInstall, explainTransferStage } from '../../../core/steps/common-note-steps.ts';
-import {
-  explainCampaign,
-  explainElected,
-  explainFailedElection,
-  explainPreVote,
-  explainStepDown,
-  explainTwoLeaders,
-} from '../../../core/steps/election-steps.ts';
+import * as electionSteps from '../../../core/steps/election-steps.ts';
 import { claim, groupAtFirst, idea, sentMessages } from '../../../core/steps/step-context.ts';
 import type { Claims, NoteOfKind, ProtocolSteps, StepContext } from '../../../core/steps/step-context.ts';
 import { raftTermToBallot } from '../../common/index.ts';
@@ -17,7 +12,6 @@ import type { RaftDecision } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { explainForgottenVote, explainVoteDecision, findElectionRequest } from './election-steps.ts';
 import { explainCommit, explainCopiedEntries, explainMismatch, explainOwnEntries, explainResends } from './log-steps.ts';
-import { RAFT_ROUNDS } from './raft-rounds.ts';
 
 type Context = StepContext<Raft>;
 type Note<K extends RaftDecision['kind']> = NoteOfKind<Raft, K>;
@@ -28,9 +22,12 @@ function findSteps(c: Context, note: RaftDecision): readonly Claims[] {
   const { notes, actor: node } = c.record;
   switch (note.kind) {
     case 'start-election': {
-      const failure = note.why === 'timeout' ? explainFailedElection(c) : [];
+      const failure = note.why === 'timeout' ? electionSteps.explainFailedElection(c) : [];
       const trigger = c.record.happening.kind === 'deliver' && notes.some((n) => n.kind === 'voted' && n.pre) ? 'pre-vote' : note.why;
-      return [failure, note.pre ? explainPreVote(c) : explainCampaign(c, raftTermToBallot(note.term), trigger, 'term')];
+      return [
+        failure,
+        note.pre ? electionSteps.explainPreVote(c) : electionSteps.explainCampaign(c, raftTermToBallot(note.term), trigger, 'term'),
+      ];
     }
     case 'ballot':
       return explainVoteDecision(c, note);
@@ -39,7 +36,10 @@ function findSteps(c: Context, note: RaftDecision): readonly Claims[] {
     case 'lead': {
       const ballot = raftTermToBallot(note.term);
       const isComplete = !isUnsafeConfig(c.world.config) && c.world.node(node).node.leadership?.first !== 1;
-      return [[...explainElected(c, ballot, note.quorum), ...idea(c, 'complete-log', isComplete)], explainTwoLeaders(c, ballot)];
+      return [
+        [...electionSteps.explainElected(c, ballot, note.quorum), ...idea(c, 'complete-log', isComplete)],
+        electionSteps.explainTwoLeaders(c, ballot),
+      ];
     }
     case 'resign':
       return [explainResignation(c, note)];
@@ -82,11 +82,47 @@ function explainResignation(c: Context, { term, why }: Note<'resign'>): Claims {
   if (why === 'removed')
     return [claim(c, 'change', { node: id, stage: 'handed-over', members: node.log.configuration().members, why: null })];
   const cause = why === 'higher-term' ? ({ why: 'higher-ballot', seen: raftTermToBallot(node.term) } as const) : { why, seen: null };
-  return explainStepDown(c, { was: 'leader', ballot: raftTermToBallot(term), ...cause });
+  return electionSteps.explainStepDown(c, { was: 'leader', ballot: raftTermToBallot(term), ...cause });
 }
 
 export const RAFT_STEPS: ProtocolSteps<Raft> = {
-  ...RAFT_ROUNDS,
+  configurations: () => [],
+  electorates({ world, record }, id, _phase, slot) {
+    const { log } = world.node(id).node;
+    // A commit can make the leader append the next configuration, which had no part in that commit.
+    const commit = slot === undefined || id !== record.actor ? -1 : record.notes.findIndex((n) => n.kind === 'commit');
+    const appended = commit < 0 ? undefined : record.notes.slice(commit).find((n) => n.kind === 'append');
+    const { old, members } = appended === undefined ? log.configuration() : log.configurationAt(appended.index - 1);
+    return (old === null ? [members] : [old, members]).map((side) => ({ members: side, needed: majorityOf(side.length) }));
+  },
+  roundOf({ from, to, message: m }) {
+    if (m.type === 'RequestVote' && !m.pre) return { node: from, ballot: raftTermToBallot(m.term), slot: null };
+    if (m.type === 'Vote' && m.granted && !m.pre) return { node: to, ballot: raftTermToBallot(m.election), slot: null };
+    if (m.type === 'AppendEntries' && m.entries.length > 0) return { node: from, ballot: raftTermToBallot(m.term), slot: m.prevIndex + 1 };
+    return m.type === 'AppendReply' && m.match > 0 ? { node: to, ballot: raftTermToBallot(m.term), slot: m.match } : null;
+  },
+  roleIn({ ballot: { round: term }, slot }, m) {
+    if (slot === null) {
+      if (m.type === 'RequestVote') return !m.pre && m.term === term ? 'request' : null;
+      return m.type === 'Vote' && m.granted && !m.pre && m.election === term ? 'reply' : null;
+    }
+    if (!('term' in m) || m.term !== term) return null;
+    if (m.type === 'AppendEntries') return m.prevIndex < slot && slot <= m.prevIndex + m.entries.length ? 'request' : null;
+    return (m.type === 'AppendReply' && m.match >= slot) || (m.type === 'Appended' && m.index >= slot) ? 'reply' : null;
+  },
+  refuses: ({ term, votedFor }, { node, ballot, slot }) =>
+    term > ballot.round || (slot === null && term === ballot.round && votedFor !== 0 && votedFor !== node),
+  counted(world, { node: id, ballot, slot }) {
+    const { status, node } = world.node(id);
+    const { candidacy, leadership } = node;
+    if (status === 'crashed' || status === 'damaged' || node.term !== ballot.round) return null;
+    if (slot === null) return candidacy === null || candidacy.pre ? null : nodesInBitmask(candidacy.votes);
+    if (leadership === null || slot <= node.commitIndex || slot > node.log.last()) return null;
+    return [
+      ...(leadership.synced >= slot ? [id] : []),
+      ...[...leadership.followers].flatMap(([other, f]) => (f.match >= slot ? [other] : [])),
+    ];
+  },
   choosesPrefix: true,
   queueReason: ({ leadership }, reported) => (reported === 'window' && (leadership?.transfer ?? null) !== null ? 'transfer' : reported),
   modes: () => ({ isBasic: false, isThrifty: false, hasWitnesses: false }),

@@ -2,14 +2,13 @@
 // entry that can no longer be lost is not always known to be committed.
 import { majorityOf, memoizeByObject, type NodeId } from '../../../base/index.ts';
 import { dependsOnHistory, formatNodesWithVerb, no, undecided, yes, type TableDecision } from '../../../core/table/table-solver.ts';
-import { explainLoss } from './decide-future.ts';
-import { analyzeLoss } from './future-leaders.ts';
+import { analyzeLoss, explainLoss } from './decide-future.ts';
 import { findHistoryWithVotes } from './history-search.ts';
 import { addCopies, finalTermOf, type History } from './history.ts';
-import { formatEntry } from './phrases.ts';
-import { isCommittedInEveryRun } from './refute-runs.ts';
 import { commitsInTerm, entryTermsOf, highestTermOf, holdersOf, lastTerm, prefixBeforeTerm, prefixOf, startsWith } from './table-logs.ts';
 import type { TableServer, TermLog } from './table-logs.ts';
+import { formatEntry } from './phrases.ts';
+import { isCommittedInEveryRun } from './refute-runs.ts';
 
 /** Rules RC1 and RC2 in words. */
 const COMMIT_RULE = 'A leader commits only entries of its own term by counting copies, and earlier entries are committed along with them.';

@@ -2,12 +2,11 @@
 import { formatNodeList, formatWordList, majorityOf } from '../../../base/index.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { dependsOnVariant, no, undecided, yes, type TableDecision } from '../../../core/table/table-solver.ts';
-import { findHistory, findHistoryWithVotes } from './history-search.ts';
+import { findHistory, findHistoryWithVotes, MAX_ENTRY_TERMS } from './history-search.ts';
 import type { History } from './history.ts';
+import { entryTermsOf, idsOf, lastTerm, mayHaveReached, termAt, type TableServer } from './table-logs.ts';
 import { describeLogEnd, VOTING_RULE } from './phrases.ts';
 import { type FailedElection, findFailedElection } from './refute-runs.ts';
-import { entryTermsOf, idsOf, lastTerm, mayHaveReached, termAt, type TableServer } from './table-logs.ts';
-import { MAX_ENTRY_TERMS } from './undo-terms.ts';
 import { checkLeadersKeepOlderEntries, checkLeadersKeepOwnEntries, checkTermsHaveCandidates, checkVote } from './vote-rules.ts';
 
 const MAX_LISTED_LEADERS = 8;

@@ -4,21 +4,21 @@ import { tableToScenario, type LogTable } from '../../../core/table/log-table.ts
 import { entryCommandText, entryOperation } from '../../../core/table/table-value.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
 import { raftTermToBallot } from '../../common/index.ts';
-import { electableServers, electableServersWith, findLossPlan } from './future-leaders.ts';
+import { electableServers, electableServersWith, findLossPlan } from './decide-future.ts';
 import { finalTermOf, type History, type ElectedLeadership } from './history.ts';
-import { formatEntry } from './phrases.ts';
 import {
+  commonPrefix,
   compareLogs,
   EMPTY_LOG,
   highestTermOf,
   lastTerm,
+  otherServers,
   prefixBeforeTerm,
   prefixOf,
   termAt,
-  commonPrefix,
-  otherServers,
 } from './table-logs.ts';
 import type { TableServer, TermLog } from './table-logs.ts';
+import { formatEntry } from './phrases.ts';
 
 /** The user can have 64 unanswered commands, and a leader can have 64 uncommitted entries. */
 const MAX_SCRIPTED_ENTRIES = 64;

@@ -1,8 +1,20 @@
 // Searches for a run that reaches a table. A search without a result proves nothing; see `refute-runs.ts`.
-import { executeHistory, finalTermOf, type History, holdElection, type Leadership, type RaftVariant, replicateEarly } from './history.ts';
-import { commitsInTerm, compareLogs, mayHaveVotedFor, mostUpToDate, prefixBeforeTerm, startsWith, voteInTerm } from './table-logs.ts';
+import { majorityOf, type NodeId } from '../../../base/index.ts';
+import { executeHistory, finalTermOf, holdElection, replicateEarly, type History, type Leadership, type RaftVariant } from './history.ts';
+import {
+  commitsInTerm,
+  compareLogs,
+  EMPTY_LOG,
+  entryTermsOf,
+  logKey,
+  mayHaveReached,
+  mayHaveVotedFor,
+  mostUpToDate,
+  prefixBeforeTerm,
+  startsWith,
+  voteInTerm,
+} from './table-logs.ts';
 import type { TableServer, TermLog } from './table-logs.ts';
-import { distinctByLog, markVisited, MAX_STATES, startSearch, undoTerm } from './undo-terms.ts';
 
 type LeaderChoice = Pick<Leadership, 'leader' | 'log' | 'logAfterCrash'>;
 
@@ -86,3 +98,60 @@ export function findHistory(servers: readonly TableServer[], variant: RaftVarian
 /** Rule RE4: gives each candidate whose log was undone the most up-to-date log among its known voters. */
 const refillCandidates = (servers: readonly TableServer[], logs: readonly TermLog[], term: number): TermLog[] =>
   logs.map((log, i) => (log.length > 0 ? log : mostUpToDate([log, ...logs.filter((_, j) => voteInTerm(servers[j]!, term) === i + 1)])));
+
+// The steps shared by both searches over a table's past, which undo the terms from the highest to the lowest. Undoing a term assumes that
+// each follower whose log is a prefix of the leader's log received all of it in that term. The follower's log was then empty before, which
+// is the best case for all earlier elections. A term without entries in the table may have had a leader that only copied older entries.
+
+/** Limits the depth of the recursion. */
+export const MAX_ENTRY_TERMS = 150;
+export const MAX_STATES = 40_000;
+
+/** The state of one search. The search adds to `visited`. */
+interface Search {
+  readonly servers: readonly TableServer[];
+  readonly entryTerms: ReadonlySet<number>;
+  /** The terms that the table shows or that may have had a leader, in descending order. */
+  readonly terms: readonly number[];
+  readonly visited: Set<string>;
+}
+
+const hasQuorumIn = (servers: readonly TableServer[], term: number): boolean =>
+  servers.filter((s) => mayHaveReached(s, term)).length >= majorityOf(servers.length);
+
+export function startSearch(servers: readonly TableServer[]): Search {
+  const entryTerms = new Set(entryTermsOf(servers));
+  const shown = [...entryTerms, ...servers.map((s) => s.term ?? 0)];
+  // A leader without entries is useful only if it fills a follower's log, so one gap between terms needs no more leaders than servers.
+  const terms = new Set(shown.flatMap((term) => [term, ...servers.map((s) => term + s.id)]));
+  const usable = [...terms].filter((term) => term > 0 && (shown.includes(term) || hasQuorumIn(servers, term)));
+  return { servers, entryTerms, terms: usable.toSorted((a, b) => b - a), visited: new Set() };
+}
+
+/** Records a state of the search. Returns false if the state was visited before. */
+export function markVisited({ visited }: Search, position: string, logs: readonly TermLog[]): boolean {
+  const key = `${position}:${logs.map(logKey).join()}`;
+  if (visited.has(key)) return false;
+  visited.add(key);
+  return true;
+}
+
+/** Returns the logs before the leader's election, and the followers' copies. */
+export function undoTerm(
+  servers: readonly TableServer[],
+  logs: readonly TermLog[],
+  term: number,
+  leader: NodeId,
+  log: TermLog,
+): { before: TermLog[]; copies: Leadership['copies'] } {
+  const copies = servers
+    .filter((s, i) => s.id !== leader && mayHaveReached(s, term) && logs[i]!.length > 0 && startsWith(log, logs[i]!))
+    .map(({ id }) => ({ id, log: logs[id - 1]! }));
+  const before = logs.with(leader - 1, prefixBeforeTerm(log, term));
+  for (const { id } of copies) before[id - 1] = EMPTY_LOG;
+  return { before, copies };
+}
+
+/** Keeps the first server with each log. */
+export const distinctByLog = (servers: readonly TableServer[], logs: readonly TermLog[]): TableServer[] =>
+  servers.filter((s) => servers.find((other) => compareLogs(logs[other.id - 1]!, logs[s.id - 1]!) === 0) === s);

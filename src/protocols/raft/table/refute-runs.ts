@@ -13,7 +13,7 @@ import {
   startsWith,
 } from './table-logs.ts';
 import type { TableServer, TermLog } from './table-logs.ts';
-import { distinctByLog, MAX_STATES, markVisited, startSearch, undoTerm } from './undo-terms.ts';
+import { distinctByLog, markVisited, MAX_STATES, startSearch, undoTerm } from './history-search.ts';
 import { possibleLeaders } from './vote-rules.ts';
 
 /** An election that cannot have been won. */

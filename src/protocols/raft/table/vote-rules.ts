@@ -1,7 +1,6 @@
 // Rules that the known votes of a Raft table satisfy. Each check returns a "no", or null if the table passes.
 import { formatNodeList, pluralize, majorityOf } from '../../../base/index.ts';
 import { no, type TableDecision } from '../../../core/table/table-solver.ts';
-import { describeLogEnd, formatEntry, VOTING_RULE } from './phrases.ts';
 import {
   compareLogs,
   idsOf,
@@ -14,6 +13,7 @@ import {
   voteInTerm,
 } from './table-logs.ts';
 import type { TableServer, TermLog } from './table-logs.ts';
+import { describeLogEnd, formatEntry, VOTING_RULE } from './phrases.ts';
 
 /** Returns the servers for which a majority may have voted in the term, whatever the logs were (rules RE1, RE5). */
 export function possibleLeaders(servers: readonly TableServer[], term: number): TableServer[] {

@@ -37,7 +37,6 @@ export const PRIMARY_BACKUP_PRESENTATION: ProtocolPresentation<PrimaryBackup> = 
     electorates: ({ node: { settings } }) => [{ members: settings.members, needed: settings.members.length }],
     extent: (world) => ({ last: world.node(1).node.log.last(), commitIndex: world.node(1).node.commitIndex, gaps: [], lacking: [] }),
     row,
-    truth: (world, slots) => row(world.node(1), slots).map((cell) => (cell.state === 'applied' ? cell : EMPTY_CELL)),
     configurations: (world) => [{ from: 1, slot: 0, members: world.node(1).node.settings.members }],
     members: (world) => world.node(1).node.settings.members,
     wait: () => null,

@@ -11,7 +11,6 @@ import type { Protocol, ProtocolSimulation } from '../../../core/sim/protocol.ts
 import type { NodeStateReader } from '../../../core/sim/reader.ts';
 import { ENVELOPE_BYTES } from '../../../core/sim/sizes.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { canonicalLogEntry } from '../../../core/sim/record-format.ts';
 import { logEntrySchema, slotSchema } from '../../../core/trace/value-schemas.ts';
 import { raftTermToBallot, type Vote } from '../../common/ballot.ts';
 import type { ClientMessage } from '../../common/client-messages.ts';
@@ -153,7 +152,6 @@ class BackupChecks implements InvariantChecks {
 const MESSAGES: MessageTable<Exclude<PrimaryBackupMessage, ClientMessage>> = {
   Replicate: {
     kind: 'phase2',
-    answers: false,
     isEmpty: (m) => m.entries.length === 0,
     label: () => 'Replicate',
     line: (m) => `Replicate after ${m.after} [${m.entries.map(formatEntry).join(', ')}]`,
@@ -162,7 +160,7 @@ const MESSAGES: MessageTable<Exclude<PrimaryBackupMessage, ClientMessage>> = {
   },
   Stored: {
     kind: 'phase2',
-    answers: true,
+    isReply: true,
     label: () => 'Stored',
     line: (m) => `Stored ${m.index}`,
     fields: () => [],
@@ -176,7 +174,6 @@ export const PRIMARY_BACKUP_SIMULATION: ProtocolSimulation<PrimaryBackup> = {
   messages: MESSAGES,
   records: {
     schemas: [v.strictObject({ type: v.literal('copy'), index: slotSchema, entry: logEntrySchema })],
-    canonical: ({ type, index, entry }) => ({ type, index, entry: canonicalLogEntry(entry) }),
     print: (r) => `copy ${r.index} ${formatEntry(r.entry)}`,
   },
   classes: { BackupChecks, BackupLog: PrimaryBackupLog, BackupRules },

@@ -2,7 +2,7 @@
 // Checks every statement in the lesson "Catching up after truncation" against the simulation.
 import { describe, expect, it } from 'vitest';
 import { checkpointIndexOnDisk } from '../../../../protocols/paxos/checks/checkpoint-checker.ts';
-import { messageBytes, type MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
+import { MULTI_PAXOS, type MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../course-testing.ts';
 import {
@@ -142,6 +142,6 @@ describe('Catching up after truncation', () => {
   it('the size of the entries matches the quiz feedback', () => {
     const { records } = at(6);
     const reply = records.flatMap((r) => r.sent).find((f) => f.message.type === 'CatchUpReply')!;
-    expect(Math.round((messageBytes(reply.message) / 1024) * 10)).toBe(35); // 3.5 KiB
+    expect(Math.round((MULTI_PAXOS.messageBytes(reply.message) / 1024) * 10)).toBe(35); // 3.5 KiB
   });
 });
