@@ -7,12 +7,8 @@ import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../../../core/search/run-seed
 import { isClient } from '../../../base/units.ts';
 import { messageSpecOf } from '../../../core/sim/messages/table.ts';
 import { makeAnyWorld } from '../../../core/sim/world.ts';
-<<<<<<< HEAD
-import { RAFT_UI_STRINGS } from './raft-texts.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
-=======
 import { RAFT_UI_STRINGS } from '../catalog.ts';
->>>>>>> 9972e659 (Share coverage counting, the chosen row and the order of stored fields between the protocols, and merge their small adapter files)
 
 const PAXOS_WORDS = /\b(ballots?|slots?|chosen|promise[sd]?|checkpoints?)\b|α/i;
 const firstWord = (text: string): string => /^[\w-]+/.exec(text)![0].toLowerCase();
