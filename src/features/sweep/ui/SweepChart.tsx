@@ -134,6 +134,7 @@ function Axes({ chart, field, xAxis, yAxis: { y, ticks }, frame, em }: Plot & Pi
 
 /** A value above the axis cap is drawn as an arrow, with its number if there is room. */
 function SweepLines(plot: Plot) {
+  const highlighted = useSweepStore((s) => s.highlighted);
   const { chart, xAxis, yAxis, em } = plot;
   const { x, kind } = xAxis;
   const { measured, model, before, reference } = chart;
@@ -150,7 +151,7 @@ function SweepLines(plot: Plot) {
       <path className="sweep-line" data-of="measured" d={d(measured)} />
       <path className="sweep-range" d={rangeBars(chart.ranges, x, yAxis, em)} />
       {kind === 'names' && <path className="sweep-dash" d={dashes(model ?? [], x, yAxis, em)} />}
-      <Points {...plot} />
+      <Points {...plot} highlighted={highlighted} />
     </g>
   );
 }
@@ -176,8 +177,7 @@ const RADIUS = 0.32;
 const HIGHLIGHT_RADIUS = 0.5;
 const ARROW_LABEL_WIDTH = 3;
 
-function Points({ chart, xAxis: { x }, yAxis, em }: Plot) {
-  const highlighted = useSweepStore((s) => s.highlighted);
+function Points({ chart, xAxis: { x }, yAxis, em, highlighted }: Plot & { readonly highlighted: SettingValue | null }) {
   let lastLabelX = Number.NEGATIVE_INFINITY;
   return chart.measured.map(([value, v]) => {
     if (v === null) return null;
