@@ -5,7 +5,7 @@ import { expect, test } from '@playwright/test';
 import { createDocumentPdf } from '../src/cli/pdf.ts';
 import { BOARD_VIEWS } from '../src/core/history/run-annotations.ts';
 import type { PrintBlock, PrintDocument } from '../src/core/print/document.ts';
-import { drawLogTableFigure } from '../src/core/print/table-figure.ts';
+import { drawLogTableFigure } from '../src/core/print/grid-figure.ts';
 import { toLatex } from '../src/core/print/to-latex.ts';
 import { drawRunFigure } from '../src/core/print/run-figure.ts';
 import { toTikz } from '../src/core/print/to-tikz.ts';

@@ -97,24 +97,18 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
     text: `It finds that out from ${SOURCES[message.type] ?? 'a message from'} n${message.from}.`,
     messages: draw([message], 'arrived'),
   }),
-  'takes-effect': ({ slot, from, members, old }) => ({
-    label: 'New members',
-    text: [
-      `The change to ${formatNodeNames(members)} is chosen in slot ${slot}, and takes effect at slot ${from}.`,
-      ...(from > slot + 1 ? [`That is α = ${from - slot} slots later; until then, ${formatNodeNames(old)} still decide.`] : []),
-    ],
-    slots: [slot],
-    captions: {
-      ...captionAll(
-        old.filter((m) => !members.includes(m)),
-        `member until ${from - 1}`,
-      ),
-      ...captionAll(
-        members.filter((m) => !old.includes(m)),
-        `member from ${from}`,
-      ),
-    },
-  }),
+  'takes-effect'({ slot, from, members, old }) {
+    const [removed, added] = [old.filter((m) => !members.includes(m)), members.filter((m) => !old.includes(m))];
+    return {
+      label: 'New members',
+      text: [
+        `The change to ${formatNodeNames(members)} is chosen in slot ${slot}, and takes effect at slot ${from}.`,
+        ...(from > slot + 1 ? [`That is α = ${from - slot} slots later; until then, ${formatNodeNames(old)} still decide.`] : []),
+      ],
+      slots: [slot],
+      captions: { ...captionAll(removed, `member until ${from - 1}`), ...captionAll(added, `member from ${from}`) },
+    };
+  },
   window: ({ leader, slots, from, messages }, t) => ({
     label: 'Fill the window',
     text: `n${leader} proposes ${agree(slots, 'a no-op', 'no-ops')} ${inSlots(slots, t)}, to reach slot ${from} without waiting for commands.`,

@@ -1,5 +1,5 @@
 // What the claims of all topics share: their data, the phrases from which they are worded, and the result of wording them.
-import { capitalize, formatWordList, majorityOf, formatAddress, USER_CLIENT_ID } from '../../base/index.ts';
+import { capitalize, formatWordList, majorityOf, formatAddress, USER_CLIENT_ID, groupBy } from '../../base/index.ts';
 import type { Address, NodeId, Slot } from '../../base/index.ts';
 import { formatBallot, formatShortOperation } from '../../protocols/common/index.ts';
 import type { Ballot, Vote, ReadMode, CommandId, Entry, Operation } from '../../protocols/common/index.ts';
@@ -176,10 +176,8 @@ const MAX_NAMED_ENTRIES = 4;
 
 export function nameEntries(entries: readonly SlotEntry[]): string {
   if (entries.length > 1 && entries.every((e) => e.entry.type === 'noop')) return 'no-ops';
-  return formatWordList(
-    entries.map((e) => nameEntry(e.entry)),
-    MAX_NAMED_ENTRIES,
-  );
+  const names = entries.map((e) => nameEntry(e.entry));
+  return formatWordList(names, MAX_NAMED_ENTRIES);
 }
 
 /** Capitalizes a sentence, unless it starts with a name or a user's value, such as `n1` or `x=1`. */
@@ -258,7 +256,8 @@ const MESSAGE_STATES = {
   lost: ['was lost', 'were lost'],
 } as const;
 
-function describeMissingGroup(missing: MissingReply, nodes: readonly NodeId[]): string {
+function describeMissingGroup(group: readonly MissingReply[]): string {
+  const [missing, nodes] = [group[0]!, group.map((m) => m.node)];
   const names = formatNodeNames(nodes);
   if (missing.reason === 'standing-loss') return `the network drops every ${missing.type} of ${names}`;
   if (!('message' in missing)) return nodesAndVerb(nodes, NODE_STATES[missing.reason][0], NODE_STATES[missing.reason][1]);
@@ -272,13 +271,7 @@ function describeMissingGroup(missing: MissingReply, nodes: readonly NodeId[]): 
 /** Words the reasons for missing replies as one sentence, such as `n1 and n3 are waiting for fsync, and n5 is down.` */
 export function wordMissingReplies(missing: readonly MissingReply[]): Omit<Wording, 'text'> & { readonly text: readonly string[] } {
   const keyOf = (m: MissingReply): string => `${m.reason} ${'message' in m ? m.message.type : 'type' in m ? m.type : ''}`;
-  const groups = [...new Set(missing.map(keyOf))].map((key) => missing.filter((m) => keyOf(m) === key));
-  const clauses = groups.map((group) =>
-    describeMissingGroup(
-      group[0]!,
-      group.map((m) => m.node),
-    ),
-  );
+  const clauses = [...groupBy(missing, keyOf).values()].map(describeMissingGroup);
   const last = clauses.pop();
   const captions = missing.flatMap((m) => ('message' in m || 'type' in m ? [] : [[m.node, NODE_STATES[m.reason][2]] as const]));
   return {

@@ -7,7 +7,7 @@ import { lowercaseFirst } from '../narration/describe-input.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { describeRuleSwitch, type Violation } from '../sim/index.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
-import { describeValues, inSlots, draw, nameBallot, nameMessage, nameOperation, nameSlots, nodesAndVerb, sentenceCase } from './parts.ts';
+import { describeValues, inSlots, draw, nameBallot, nameMessage, nameOperation, nodesAndVerb, sentenceCase } from './parts.ts';
 import type { ClientCommand, MessageRef, Wordings } from './parts.ts';
 
 const MAX_NAMED_CONDITIONS = 4;
@@ -93,7 +93,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
   },
   routine: ({ slots, commands, isChosen }, t) => ({
     label: pluralize(commands, 'command'),
-    text: `Meanwhile, ${pluralize(commands, 'more command has', 'more commands have')} been ${isChosen ? '' : 'treated as '}${t.chosen}, ${t.inSlot.replace(t.slot, nameSlots(slots, t))}.`,
+    text: `Meanwhile, ${pluralize(commands, 'more command has', 'more commands have')} been ${isChosen ? '' : 'treated as '}${t.chosen}, ${inSlots(slots, t)}.`,
   }),
   'time-passes': ({ micros }) => ({ label: 'Time passes', text: `${formatDuration(micros)} pass.` }),
   summary: ({ leader }, t) => ({

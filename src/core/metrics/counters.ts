@@ -8,7 +8,6 @@ import type { ComparisonStats } from './protocol-stats.ts';
 import { addEventToTotals, type ClientReplyNote, type EventTotals, type EventTotalsObserver } from './totals.ts';
 
 export const MAX_REPLY_SAMPLES = 256;
-/** Minimum number of reply samples needed for meaningful metrics. */
 const MIN_REPLY_SAMPLES = 8;
 
 /** Messages and round trips per Paxos phase, and the commands applied. */

@@ -15,7 +15,6 @@ export interface DescribedEvent {
   readonly causeText: string;
   /** The event's importance. Elections, crashes, log gaps, chosen slots, violations and user actions rank above `routine`. */
   readonly interest: 'routine' | 'notable' | 'landmark';
-  /** Categories for filtering the event list. */
   readonly topics: readonly EventFilterCategory[];
   /** ID of the client command involved (`c1#7`), or ''. `slot` is the log slot involved, or 0. */
   readonly command: string;

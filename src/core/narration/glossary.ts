@@ -59,5 +59,4 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   ),
 ].toSorted((a, b) => Number(a.term.toLowerCase() > b.term.toLowerCase()) - Number(a.term.toLowerCase() < b.term.toLowerCase()));
 
-/** Returns the entries that apply to a protocol. */
 export const glossaryOf = (name: ProtocolName): readonly GlossaryEntry[] => GLOSSARY.filter(({ protocol = name }) => protocol === name);

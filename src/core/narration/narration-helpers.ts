@@ -107,7 +107,6 @@ export interface ProtocolNarrator<P extends AnyProtocol> {
 export const formatMessageWithSender = (m: AnyMessage, sender: Address): string =>
   `${sender === USER_CLIENT_ID ? 'Your' : formatPossessive(sender)} ${messageSpecOf(m).name?.(m) ?? m.type}`;
 
-/** Returns the slot and command that a message refers to. */
 export function messageSlotAndCommand(m: AnyMessage): Partial<EventDescriptionPart> {
   if ('session' in m) return { command: formatCommandId(m.session, m.sequence) };
   const entry = logEntryInMessage(m);

@@ -102,7 +102,6 @@ export interface ProtocolHelp {
   readonly inFact: string;
   /** Overrides for the descriptions of timeline markers. Null hides a marker kind that does not occur in this protocol. */
   readonly marks: Partial<Record<TimelineMarkerKind, string | null>>;
-  /** Protocol-specific overrides for the descriptions of configuration fields. */
   readonly settings: Partial<Record<ConfigFieldName, string>>;
   /** Rules that find the settings, messages and conditions without effect in a configuration. */
   readonly limitations?: ProtocolLimitations;

@@ -78,7 +78,6 @@ export function figureScale(document: PrintDocument, image: VectorImage): number
   return Math.min(1, (width - 2 * PAGE_MARGIN) / image.width, (height - 3 * PAGE_MARGIN) / image.height);
 }
 
-/** Returns each column's fraction of the table's width. */
 export function columnFractions({ rows, widths = [] }: PrintTable): number[] {
   const weights = Array.from({ length: rows.reduce((most, row) => Math.max(most, row.length), 1) }, (_, k) => widths[k] ?? 1);
   const total = weights.reduce((sum, weight) => sum + weight);

@@ -1,11 +1,9 @@
 // Resolves nested groups, for output formats that draw one shape at a time.
-import type { GroupShape, ImageShape, PathShape, RectShape, TextShape } from '../view/drawing/shapes.ts';
+import type { GroupShape, ImageShape, PathShape, RectShape, TextShape, Point } from '../view/drawing/shapes.ts';
 
 /** The shape's point (px, py) is at (x + px * scale, y + py * scale) in the image. */
-export interface PlacedShape {
+export interface PlacedShape extends Point {
   readonly shape: PathShape | RectShape | TextShape;
-  readonly x: number;
-  readonly y: number;
   readonly scale: number;
   /** The combined opacity of the enclosing groups. */
   readonly opacity: number;

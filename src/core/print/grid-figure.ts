@@ -1,5 +1,10 @@
-// Draws logs as a grid for print: a row for each node and a column for each slot. Slots that do not fit continue below.
-import { lineShape, makeGroupShape, rectShape, textShape, type ImageShape, type ShapeStyle } from '../view/drawing/shapes.ts';
+// Draws logs, or a table of logs, as a grid for print: a row for each node and a column for each slot. Slots that do not fit continue below.
+import { notate } from '../../base/index.ts';
+import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { formatBallot, type Ballot } from '../../protocols/common/index.ts';
+import type { LogTable, TableEntry, TableRow } from '../table/log-table.ts';
+import { lineShape, makeGroupShape, rectShape, textShape } from '../view/drawing/shapes.ts';
+import type { ImageShape, ShapeStyle, VectorImage } from '../view/drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, wrapToWidth } from '../view/drawing/text-width.ts';
 import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart } from './figure-style.ts';
 
@@ -180,4 +185,33 @@ function describeGrid({ labelHeadings, slotName, firstSlot, rows, legend }: LogG
     return `${name}: ${[note, ...state, ...(entries.length === 0 ? ['no entries'] : entries)].filter(Boolean).join('; ')}.`;
   });
   return [legend, ...sentences].join(' ');
+}
+
+/** A term, or a ballot whose owner is unknown, is a bare number. */
+const formatRound = (ballot: Ballot): string => (ballot.node === 0 && ballot.round > 0 ? String(ballot.round) : formatBallot(ballot));
+
+/** A column of promises, terms or votes is omitted if every value in it is unknown. */
+export function drawLogTableFigure(table: LogTable): VectorImage {
+  const words = protocolUiTextsOf(table);
+  const hasTerms = words.ballot === 'term';
+  const hasValues = table.rows.some((row) => row.entries.some((entry) => entry !== null && entry.value !== null));
+  const columns = [
+    { heading: hasTerms ? 'Term' : 'Promised', read: ({ promised }: TableRow) => (promised === null ? '?' : formatRound(promised)) },
+    {
+      heading: 'Voted for',
+      read: ({ votedFor }: TableRow) => (votedFor === undefined ? '?' : votedFor === null ? 'none' : `n${votedFor}`),
+    },
+  ].filter(({ read }) => table.rows.some((row) => read(row) !== '?'));
+  const entryLines = ({ ballot, value }: TableEntry): { readonly text: string; readonly detail: string } =>
+    hasValues
+      ? { text: value ?? '?', detail: hasTerms ? formatBallot(ballot) : formatRound(ballot) }
+      : { text: formatRound(ballot), detail: '' };
+  const rows = table.rows.map((row, i) => ({
+    labels: [`n${i + 1}`, ...columns.map(({ read }) => read(row))],
+    cells: row.entries.map((entry) => entry && { ...entryLines(entry), marked: false }),
+  }));
+  const legend = `Columns: ${words.slot}. Cells: ${hasValues ? `value above ${words.ballot}` : words.ballot}.`;
+  const labelHeadings = ['', ...columns.map(({ heading }) => heading)];
+  const figure = drawLogGridFigure({ labelHeadings, slotName: words.slot, firstSlot: 1, rows, legend });
+  return { ...figure, title: 'Table of logs', description: notate(figure.description) };
 }

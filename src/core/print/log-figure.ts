@@ -9,14 +9,13 @@ import { isKnownChosen, spellOutCell } from '../view/labels.ts';
 import type { FigurePart, SlotRange } from './figure-style.ts';
 import { drawLogGridFigure, type GridCell, type GridRow } from './grid-figure.ts';
 
-/**
- * `all`: the complete figure. `known`: only the nodes' own state, including the entries that each node knows to be chosen. `none`: only
- * the stored entries.
- */
-export type FigureAnswers = 'all' | 'known' | 'none';
-
-interface LogFigureOptions {
-  readonly answers: FigureAnswers;
+export interface LogFigureOptions {
+  /**
+   * `all`: the complete figure. `known`: only the nodes' own state, including the entries that each node knows to be chosen. `none`: only
+   * the stored entries.
+   */
+  readonly answers: 'all' | 'known' | 'none';
+  /** They must be among the slots of the frame's board. */
   readonly slots?: SlotRange;
 }
 

@@ -7,7 +7,7 @@ import type { ClaimKind } from '../claims/claim.ts';
 import type { Frame } from '../view/frame.ts';
 import { findPrintFaults, textsOf } from './figure-testing.ts';
 import { drawRunFigure } from './run-figure.ts';
-import { drawLogTableFigure } from './table-figure.ts';
+import { drawLogTableFigure } from './grid-figure.ts';
 
 /** Returns the frame at the scenario's last step of a kind, or at its end. */
 function frameOf(text: string, view: BoardView, kind?: ClaimKind): Frame {

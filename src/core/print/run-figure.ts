@@ -8,19 +8,16 @@ import type { StepMessage } from '../view/board/step.ts';
 import { makeGroupShape, rectShape, textShape, type ImageShape, type VectorImage } from '../view/drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, wrapToWidth } from '../view/drawing/text-width.ts';
 import type { Frame } from '../view/frame.ts';
-import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart, type SlotRange } from './figure-style.ts';
-import { drawLogFigure, type FigureAnswers } from './log-figure.ts';
+import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart } from './figure-style.ts';
+import { drawLogFigure, type LogFigureOptions } from './log-figure.ts';
 import { drawSpaceTimeFigure } from './space-time-figure.ts';
 
-interface RunFigureOptions {
+interface RunFigureOptions extends LogFigureOptions {
   readonly view: BoardView;
-  readonly answers: FigureAnswers;
   /** Printed above the figure. */
   readonly title?: string;
   /** Printed below the figure. */
   readonly caption?: string;
-  /** The slots of the log. They must be among the slots of the frame's board. */
-  readonly slots?: SlotRange;
   /** Omits ballots, for a lesson that has not introduced them. */
   readonly hidesBallots?: boolean;
 }

@@ -2,11 +2,11 @@
 // but not their distance in time, so that every label has a row of its own.
 import { formatAddress, formatTime, formatWordList, isClient, pluralize } from '../../base/index.ts';
 import type { Address, EventNumber, Micros } from '../../base/index.ts';
-import type { Point } from '../view/board/cluster-layout.ts';
-import { lineShape, pathShape, rectShape, roundCoordinate, textShape, type ImageShape } from '../view/drawing/shapes.ts';
+import { crossPath, toPath } from '../view/board/cluster-layout.ts';
+import { vectorLength, lineShape, pathShape, rectShape, textShape, type Point, type ImageShape } from '../view/drawing/shapes.ts';
 import { estimateTextWidth, wrapToWidth } from '../view/drawing/text-width.ts';
 import { broadcastKeyOf } from '../view/space-time/labels.ts';
-import { isMessageLost, type DiagramEvent, type DiagramMessage, type SpaceTimeData } from '../view/space-time/model.ts';
+import { isMessageLost, clipMessage, type DiagramEvent, type DiagramMessage, type SpaceTimeData } from '../view/space-time/model.ts';
 import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE as TEXT_SIZE, NOTE_LINE_HEIGHT, PRINT_COLORS } from './figure-style.ts';
 import type { FigurePart } from './figure-style.ts';
 
@@ -79,9 +79,7 @@ export function drawSpaceTimeFigure(data: SpaceTimeData): FigurePart {
 const messagesOf = (rows: readonly Row[]): DiagramMessage[] => rows.flatMap((row) => (row.kind === 'send' ? row.messages : []));
 
 function listRows({ from, to, flights, events }: SpaceTimeData): Row[] {
-  const shown = flights
-    .filter((m) => m.from !== m.to && m.sentAt < to && m.endsAt > from)
-    .map((m): DiagramMessage => (m.endsAt <= to ? m : { ...m, end: 'under way', endedBy: null }));
+  const shown = flights.filter((m) => m.from !== m.to && m.sentAt < to && m.endsAt > from).map((m) => clipMessage(m, to));
   const sends = new Map<string, SendRow>();
   for (const message of shown) {
     const key = `${message.sentAt} ${broadcastKeyOf(message)}`;
@@ -138,12 +136,11 @@ function drawArrow(message: DiagramMessage, start: Point, target: Point, columnW
   const isWhole = message.end === 'arrived' || message.end === 'down';
   const [x, y] = [isWhole ? target.x : target.x - (Math.sign(target.x - start.x) * columnWidth) / 2, Math.max(start.y, target.y)];
   const [dx, dy] = [x - start.x, y - start.y];
-  const length = Math.sqrt(dx * dx + dy * dy);
-  const at = (right: number, down: number): string => `${roundCoordinate(x + right)} ${roundCoordinate(y + down)}`;
-  const barb = (side: number): string => at((-4.7 * dx + side * dy) / length, (-4.7 * dy - side * dx) / length);
+  const length = vectorLength(dx, dy);
+  const barb = (side: number): Point => ({ x: x + (-4.7 * dx + side * dy) / length, y: y + (-4.7 * dy - side * dx) / length });
   const end = isMessageLost(message)
-    ? pathShape(`M${at(-2.3, -2.3)}L${at(2.3, 2.3)}M${at(-2.3, 2.3)}L${at(2.3, -2.3)}`, { stroke: ink, width: 1.1 })
-    : pathShape(`M${at(0, 0)}L${barb(1.6)}L${barb(-1.6)}Z`, { fill: ink });
+    ? pathShape(crossPath({ x, y }, 2.3), { stroke: ink, width: 1.1 })
+    : pathShape(`${toPath({ x, y }, barb(1.6), barb(-1.6))}Z`, { fill: ink });
   return [lineShape(start.x, start.y, x, y, ARROW_STYLE), end];
 }
 

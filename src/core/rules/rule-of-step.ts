@@ -34,7 +34,6 @@ interface RuleUse {
   readonly executed: Readonly<Record<string, string | false>>;
 }
 
-/** The protocol's word for a slot, and its rules. */
 interface Protocol {
   readonly slot: string;
   readonly catalog: RuleCatalog;
@@ -43,12 +42,8 @@ interface Protocol {
 const ruleWithSwitch = (catalog: RuleCatalog, ruleSwitch: AnyRuleSwitch): RuleName =>
   (Object.keys(catalog) as RuleName[]).find((name) => Object.values(catalog[name]!.lines).some((line) => line[1] === ruleSwitch))!;
 
-const at = (node: NodeId, rule: RuleName, executed: RuleUse['executed'] = {}): RuleUse => ({
-  rule,
-  title: `The rule at n${node}`,
-  executed,
-});
 const general = (rule: RuleName, title: string, executed: RuleUse['executed'] = {}): RuleUse => ({ rule, title, executed });
+const at = (node: NodeId, rule: RuleName, executed?: RuleUse['executed']): RuleUse => general(rule, `The rule at n${node}`, executed);
 const fault = (executed: RuleUse['executed'] = {}): RuleUse => general('faults', 'The faults that the protocol must survive', executed);
 const client = (executed: RuleUse['executed']): RuleUse => general('client', 'The rule at the client', executed);
 
@@ -71,11 +66,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
     if (claim.reason === 'lease') return at(claim.node, 'lease', { refuse: `n${claim.candidate}` });
     if (claim.reason === 'higher-ballot') return at(claim.node, 'vote', { outdated: `at ${formatBallot(claim.ballot)}` });
     if (claim.reason === 'voted') return at(claim.node, 'vote', { voted: `n${claim.votedFor}` });
-    return at(
-      claim.node,
-      'vote',
-      claim.reason === 'log' ? { behind: `index ${claim.candidates.index}, term ${claim.candidates.term}` } : {},
-    );
+    return at(claim.node, 'vote', { behind: claim.reason === 'log' && `index ${claim.candidates.index}, term ${claim.candidates.term}` });
   },
   'no-campaign': ({ node, reason }) => (reason === 'lease' ? at(node, 'lease', { refuse: `n${node}` }) : at(node, 'campaign')),
   'second-vote': ({ node, candidate }) => at(node, 'vote', { grant: `n${candidate}` }),

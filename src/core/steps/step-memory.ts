@@ -53,7 +53,6 @@ export class StepMemory<P extends AnyProtocol> {
   readonly watched = new Map<number, InFlightMessageAction['kind']>();
   /** The leaders that have stepped down by themselves, and follow no other leader yet. */
   readonly deposed = new Set<NodeId>();
-  /** When each node last restarted. */
   readonly restarts = new Map<NodeId, { readonly event: EventNumber; readonly at: Micros }>();
   /** Where each session's request went before the current event. */
   readonly targets = new Map<SessionId, NodeId>();

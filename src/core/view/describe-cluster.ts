@@ -37,7 +37,6 @@ function describeStaleLeaders(frame: Frame): string {
 const promiseCount = (n: NodeViewModel, t: ProtocolUiStrings): string =>
   n.promises === null ? '' : `: ${n.promises.from.length} of ${pluralize(n.promises.needed, t.promise, t.promises)}`;
 
-/** Describes the cluster diagram as a list of sentences. */
 export function describeClusterDiagram(frame: Frame): string[] {
   return [
     `${describeLeadership(frame)}.`,

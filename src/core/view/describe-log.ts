@@ -80,12 +80,9 @@ export function describeMembershipAtSlot(log: Pick<LogViewModel, 'members'>, slo
 }
 
 /** Returns the visible slots at which a new configuration takes effect (rule M3). */
-export const configurationStartSlots = ({
-  members = [],
-  first,
-  count,
-}: Pick<LogViewModel, 'members' | 'first' | 'count'>): readonly Slot[] =>
-  members.slice(1).flatMap((m) => (m.from >= first && m.from < first + count ? [m.from] : []));
+export function configurationStartSlots({ members = [], first, count }: Pick<LogViewModel, 'members' | 'first' | 'count'>): Slot[] {
+  return members.slice(1).flatMap((m) => (m.from >= first && m.from < first + count ? [m.from] : []));
+}
 
 /** Describes whether a slot is actually chosen according to the votes on all disks, regardless of what any node knows. */
 export function describeGroundTruthCell(cell: LogCellViewModel, slot: Slot, t: ProtocolUiStrings): string {
@@ -97,26 +94,17 @@ export function describeGroundTruthCell(cell: LogCellViewModel, slot: Slot, t: P
 }
 
 export function describeLogCell(cell: LogCellViewModel, slot: Slot, node: number, t: ProtocolUiStrings): string {
-  const where = `${formatAddress(node)}, ${t.slot} ${slot}`;
-  const ballot = describeBallot(cell, t);
-  switch (cell.state) {
-    case 'empty':
-      return `${where}: empty.`;
-    case 'gap':
-      return `${where}: a gap. The node has no value for this ${t.entry}, but knows of a later ${t.entry}.`;
-    case 'written':
-      return `${where}: its ${t.stored.noun} ${describeEntry(cell)}${ballot} is written but not synced, so a crash can lose it.`;
-    case 'voted':
-      return `${where}: ${t.stored.status} ${describeEntry(cell)}${ballot}; the ${t.vote} is synced.`;
-    case 'chosen':
-      return `${where}: knows that ${describeEntry(cell)} is ${t.chosen}${ballot}; not applied yet.`;
-    case 'folded':
-      return `${where}: compacted into the node’s ${t.checkpoint}.`;
-    case 'applied':
-      return `${where}: has applied ${describeEntry(cell)}${ballot === '' ? '' : `, ${t.chosen}${ballot}`}.`;
-    default:
-      return where;
-  }
+  const [entry, ballot] = [describeEntry(cell), describeBallot(cell, t)];
+  const state = {
+    empty: 'empty',
+    gap: `a gap. The node has no value for this ${t.entry}, but knows of a later ${t.entry}`,
+    written: `its ${t.stored.noun} ${entry}${ballot} is written but not synced, so a crash can lose it`,
+    voted: `${t.stored.status} ${entry}${ballot}; the ${t.vote} is synced`,
+    chosen: `knows that ${entry} is ${t.chosen}${ballot}; not applied yet`,
+    folded: `compacted into the node’s ${t.checkpoint}`,
+    applied: `has applied ${entry}${ballot === '' ? '' : `, ${t.chosen}${ballot}`}`,
+  }[cell.state];
+  return `${formatAddress(node)}, ${t.slot} ${slot}: ${state}.`;
 }
 
 /** Describes a node's row in one sentence: its applied index and the pending slots above it. */
@@ -147,9 +135,8 @@ export function logRowRoleLabel(node: NodeViewModel, short: boolean): string {
   if (node.status === 'damaged') return node.disk.full === true ? 'full' : short ? 'failed' : 'damaged';
   if (node.status === 'paused') return 'paused';
   if (node.role === 'leader') return 'leader';
-  if (node.unaware === true) return short ? 'left' : 'removed';
+  if (node.unaware === true || node.membership === 'removed') return short ? 'left' : 'removed';
   if (node.membership === 'learner') return short ? 'learn.' : 'learner';
-  if (node.membership === 'removed') return short ? 'left' : 'removed';
   if (node.witness === true) return short ? 'witn.' : 'witness';
   if (node.role === 'candidate') return short ? 'cand.' : 'candidate';
   return '';

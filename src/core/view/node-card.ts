@@ -18,6 +18,5 @@ export const canStartElection = ({ membership = 'member', witness }: Pick<NodeVi
 
 export const isNodeIsolated = (n: NodeViewModel, nodes: number): boolean => nodes > 1 && n.cutTo.length === nodes - 1;
 
-/** Returns the elapsed fraction of the node's current disk sync. */
 export const syncProgress = ({ disk: { sync } }: NodeViewModel, t: Micros): number =>
   sync === null ? 0 : elapsedFraction(sync.began, sync.dueAt, t);

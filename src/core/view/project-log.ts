@@ -2,14 +2,13 @@
 // to the visible slots, not to the log length.
 import type { Slot } from '../../base/index.ts';
 import type { AnySimNode, AnyWorld, ChosenValueLookup } from '../sim/types.ts';
-import type { Frame, CheckpointContents, LogCellViewModel, LogViewModel } from './frame.ts';
+import type { CheckpointContents, LogCellViewModel, LogViewModel } from './frame.ts';
 import { frameBuilderOf } from './protocol-view.ts';
 import { findChosenByQuorum } from '../sim/reader.ts';
 import { toBallotViewModel, CHECKPOINTED_CELL, EMPTY_CELL, makeLogCell } from './labels.ts';
 
 export const MAX_VISIBLE_SLOTS = 200;
 
-/** Number of slots in `Frame.strip`. */
 const STRIP_SLOTS = 9;
 
 /** The range of slots to show. A null `firstSlot` follows the end of the log. */
@@ -33,11 +32,7 @@ function checkpointShown(world: AnyWorld, node: AnySimNode): { checkpoint?: Chec
   return { checkpoint: { index: found.index, values, keyCount: items.length, isUnsynced: found.isUnsynced } };
 }
 
-export function buildLogFrame(
-  world: AnyWorld,
-  view: LogViewport,
-  checks: ChosenValueLookup | null,
-): Required<Pick<Frame, 'log' | 'strip'>> {
+export function buildLogFrame(world: AnyWorld, view: LogViewport, checks: ChosenValueLookup | null) {
   const extent = frameBuilderOf(world).extent(world);
   const { last, commitIndex } = extent;
   const count = Math.min(MAX_VISIBLE_SLOTS, Math.max(1, Math.floor(view.slots)));

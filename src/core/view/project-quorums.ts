@@ -64,12 +64,8 @@ export function projectSides(world: AnyWorld): SideViewModel[] {
       remaining.delete(a);
       for (const b of remaining) if (!world.isCut(a.id, b.id) || !world.isCut(b.id, a.id)) side.add(b);
     }
-    sides.push(
-      judgeSide(
-        world,
-        world.nodes.filter((n) => side.has(n)),
-      ),
-    );
+    const nodes = world.nodes.filter((n) => side.has(n));
+    sides.push(judgeSide(world, nodes));
   }
   return sides;
 }

@@ -8,7 +8,6 @@ import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import type { Electorate } from '../claims/parts.ts';
 import type { DiskRecordViewModel, LogCellViewModel, LogViewModel, NodeViewModel, MessageShape } from './frame.ts';
 
-/** The `NodeViewModel` fields that a protocol supplies. */
 export type ProtocolNodeFields = Omit<NodeViewModel, 'id' | 'status' | 'disk' | 'queued' | 'cutTo' | 'waitsFor'>;
 
 export interface ProtocolFrameBuilder<P extends AnyProtocol> {

@@ -6,13 +6,6 @@ import { shapePathData } from '../../core/view/drawing/to-svg.ts';
 import { expandPngIfNeeded, type PngDecoder } from './expand-png.ts';
 import { PdfTypesetter, SearchableDocument, type PdfFonts } from './pdf-text.ts';
 
-export interface PdfBitmap {
-  /** The size in pixels. */
-  readonly width: number;
-  readonly height: number;
-  readonly draw: (left: number, top: number, scale: number) => void;
-}
-
 interface OpenedImage {
   readonly width: number;
   readonly height: number;
@@ -60,8 +53,8 @@ export class PdfFile {
     }
   }
 
-  /** Returns null unless the data URL holds a PNG or JPEG image that can be embedded. */
-  openBitmap(dataUrl: string): PdfBitmap | null {
+  /** Returns null unless the data URL holds a PNG or JPEG image that can be embedded. Its size is in pixels. */
+  openBitmap(dataUrl: string) {
     // The type definitions lack this documented method.
     const pdf = this.#pdf as SearchableDocument & { openImage(source: string): OpenedImage };
     if (!dataUrl.startsWith('data:')) return null;
@@ -69,7 +62,8 @@ export class PdfFile {
       const { orientation = 1, image: png, ...stored } = pdf.openImage(dataUrl);
       const [width, height] = orientation > 4 ? [stored.height, stored.width] : [stored.width, stored.height];
       if (png) expandPngIfNeeded(png, atob(dataUrl.slice(dataUrl.indexOf(',') + 1)));
-      return { width, height, draw: (left, top, scale) => void pdf.image(dataUrl, left, top, { width: width * scale }) };
+      const draw = (left: number, top: number, scale: number): void => void pdf.image(dataUrl, left, top, { width: width * scale });
+      return { width, height, draw };
     } catch {
       return null;
     }

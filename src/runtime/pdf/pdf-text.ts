@@ -70,14 +70,8 @@ export class PdfTypesetter {
       if (run.font === null) this.#drawWithoutFont(run, left, y, size, color);
       else {
         // A list of features makes PDFKit shape the whole run instead of each word, which keeps right-to-left words in order.
-        const shaping = run.level % 2 === 1 ? { features: [] } : {};
-        this.#pdf.fillColor(color);
-        this.#pdf.text(shapedText(run), left, y, {
-          lineBreak: false,
-          baseline: 'alphabetic',
-          oblique: run.span.italic ?? false,
-          ...shaping,
-        });
+        const options = { oblique: run.span.italic ?? false, ...(run.level % 2 === 1 && { features: [] }) };
+        this.#pdf.fillColor(color).text(shapedText(run), left, y, { lineBreak: false, baseline: 'alphabetic', ...options });
       }
       left += width;
     }

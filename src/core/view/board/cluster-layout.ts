@@ -1,14 +1,9 @@
 // Positions of the board's cards, the routes between them, and the positions of labels on those routes.
 import type { Address } from '../../../base/units.ts';
-import { rectShape, roundCoordinate, textShape } from '../drawing/shapes.ts';
-import type { CenteredBox, RectShape, ShapeStyle, TextShape } from '../drawing/shapes.ts';
+import { rectShape, roundCoordinate, textShape, vectorLength } from '../drawing/shapes.ts';
+import type { CenteredBox, RectShape, ShapeStyle, TextShape, Point } from '../drawing/shapes.ts';
 import { ANCHOR_SHARES, BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
 import type { BoardArea } from './board-scene.ts';
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
 
 export interface ClusterLayout {
   /** Size of small text. */
@@ -118,10 +113,8 @@ export function fittedText(
 ): TextShape {
   const room = weight >= 600 ? w / BOLD_WIDTH_FACTOR : w;
   const size = Math.max(minText, Math.min(preferred, room / (estimateTextWidth(content, 1) + 0.01)));
-  return textShape(x + (ANCHOR_SHARES[anchor] - 0.5) * w, y + size * 0.35, truncateToWidth(content, size, room), size, fill, {
-    weight,
-    anchor,
-  });
+  const anchorX = x + (ANCHOR_SHARES[anchor] - 0.5) * w;
+  return textShape(anchorX, y + size * 0.35, truncateToWidth(content, size, room), size, fill, { weight, anchor });
 }
 
 export const pointBetween = (a: Point, b: Point, share: number): Point => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
@@ -131,9 +124,6 @@ export const toPath = (...points: readonly Point[]): string =>
 
 export const crossPath = ({ x, y }: Point, r: number): string =>
   toPath({ x: x - r, y: y - r }, { x: x + r, y: y + r }) + toPath({ x: x - r, y: y + r }, { x: x + r, y: y - r });
-
-/** Avoids `Math.hypot`, whose result can differ between browsers. */
-export const vectorLength = (dx: number, dy: number): number => Math.sqrt(dx * dx + dy * dy);
 
 /** Returns the unit vector from `a` to `b`. */
 export function directionOf(a: Point, b: Point): Point {

@@ -53,10 +53,8 @@ export function drawBoard(scene: BoardScene, view: BoardView, area: BoardArea): 
 }
 
 /** Describes the board in sentences, for screen readers and as the alt text of images. */
-export function describeBoard(
-  { frame, step, hidesAnswers = false }: Pick<BoardScene, 'frame' | 'step' | 'hidesAnswers'>,
-  view: BoardView,
-): string[] {
+export function describeBoard(scene: Pick<BoardScene, 'frame' | 'step' | 'hidesAnswers'>, view: BoardView): string[] {
+  const { frame, step, hidesAnswers = false } = scene;
   const t = protocolUiTextsOf(frame.config);
   const { spaceTime, trend } = frame.board ?? {};
   if (view === 'chart' && trend !== undefined) return describeBoardChart(trend);
@@ -70,8 +68,8 @@ export function describeBoard(
         ...frame.nodes.map((node) => describeDiskRecords(node, step?.takeover?.leader === node.id).join(' ')),
         ...describeCuts(frame),
       ]
-    : [...describeClusterDiagram(frame), ...describeTimeout({ frame, step }), ...describeQuorumOverlap({ frame, step })];
-  return [...(view === 'log' ? [] : cluster), ...(view === 'cluster' ? [] : describeBoardLog({ frame, step, hidesAnswers }))];
+    : [...describeClusterDiagram(frame), ...describeTimeout(scene), ...describeQuorumOverlap(scene)];
+  return [...(view === 'log' ? [] : cluster), ...(view === 'cluster' ? [] : describeBoardLog(scene))];
 }
 
 /** Draws the whole range of `data`, with the playhead at its end. The diagram shrinks if its lanes need more than `height`. */

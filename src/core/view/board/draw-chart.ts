@@ -1,28 +1,19 @@
 // Draws the board's chart: throughput and median latency over the recent past.
-import { formatDuration } from '../../../base/format.ts';
-import { formatInteger } from '../../../base/units.ts';
 import { lineShape, makeGroupShape, rectShape, textShape, type ImageShape } from '../drawing/shapes.ts';
 import type { BoardFrame } from './board-frame.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
+import { formatDuration, formatInteger } from '../../../base/index.ts';
 
 type Trend = NonNullable<BoardFrame['trend']>;
 
-interface Series {
-  readonly title: string;
-  readonly values: readonly number[];
-  readonly format: (value: number) => string;
-}
-
-const MICROS_PER_SECOND = 1_000_000;
-
-function seriesOf({ bins, binMicros }: Trend): readonly Series[] {
+function seriesOf({ bins, binMicros }: Trend) {
   // The last bin is incomplete, so its rate would be too low.
   const complete = bins.length > 1 ? bins.slice(0, -1) : bins;
   return [
     {
       title: 'Throughput',
-      values: complete.map((b) => (b.answered * MICROS_PER_SECOND) / binMicros),
-      format: (v) => `${formatInteger(Math.round(v))}/s`,
+      values: complete.map((b) => (b.answered * 1_000_000) / binMicros),
+      format: (v: number) => `${formatInteger(Math.round(v))}/s`,
     },
     { title: 'Median latency', values: complete.map((b) => b.p50Micros ?? 0), format: formatDuration },
   ];
@@ -52,12 +43,11 @@ export function drawBoardChart({ colors: c }: BoardScene, trend: Trend, { width,
       ),
     ]);
   });
+  const end = trend.from + series[0]!.values.length * trend.binMicros;
   return [
     ...charts,
     textShape(left, height - text * 0.5, formatDuration(trend.from), text, c.ink2),
-    textShape(width, height - text * 0.5, formatDuration(trend.from + series[0]!.values.length * trend.binMicros), text, c.ink2, {
-      anchor: 'end',
-    }),
+    textShape(width, height - text * 0.5, formatDuration(end), text, c.ink2, { anchor: 'end' }),
   ];
 }
 

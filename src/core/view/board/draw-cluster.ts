@@ -1,11 +1,11 @@
 // Draws the board's cluster: nodes, clients and the network between them.
 import { formatClientStatus } from '../describe-cluster.ts';
-import { pathShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
+import { pathShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import type { Frame, NodeViewModel } from '../frame.ts';
 import { clientsOfMessages, namedMessages, type BoardArea, type BoardScene } from './board-scene.ts';
 import { boxShape, crossPath, directionOf, fittedText, layOutCluster, pointBetween, routeBetween, toPath } from './cluster-layout.ts';
-import type { ClusterLayout, Point } from './cluster-layout.ts';
+import type { ClusterLayout } from './cluster-layout.ts';
 import { drawDisk } from './draw-disk.ts';
 import { drawTraffic } from './draw-flows.ts';
 import { drawGroupNotes, drawGroupShading, findNodeGroups, orderBySide } from './draw-groups.ts';
@@ -106,13 +106,7 @@ function listCommands({ clients, answers }: Frame, t: Micros): CommandRow[] {
   const sessions = clients.filter((c) => c.state !== 'idle' || (answers === undefined && c.last !== ''));
   const pending = sessions.map((c): CommandRow => {
     const [short, tone] = ({ idle: ['answered', 'ok'], waiting: ['waiting', 'ink2'], unknown: ['no reply', 'bad'] } as const)[c.state];
-    return {
-      client: c.id,
-      operation: c.operation,
-      since: c.since,
-      status: [formatClientStatus(c, t), short],
-      tone,
-    };
+    return { client: c.id, operation: c.operation, since: c.since, status: [formatClientStatus(c, t), short], tone };
   });
   const answered = (answers ?? []).map(({ outcome, micros, ...command }): CommandRow => ({
     ...command,
@@ -123,15 +117,12 @@ function listCommands({ clients, answers }: Frame, t: Micros): CommandRow[] {
 }
 
 /** `addressed` are the clients that the step is about. Returns the box of each listed client too. */
-export function drawClients(
-  { colors: c, frame, step, highlight, t, isPrinted, traffic, hidesAnswers }: BoardScene,
-  layout: ClusterLayout,
-  addressed: readonly Address[],
-): { readonly shapes: ImageShape[]; readonly rows: ReadonlyMap<ClientId, CenteredBox> } {
+export function drawClients(scene: BoardScene, layout: ClusterLayout, addressed: readonly Address[]) {
+  const { colors: c, frame, step, highlight, t, isPrinted, traffic, hidesAnswers } = scene;
   const { text, isCompact } = layout;
   const card = layout.cards.get(USER_CLIENT_ID)!;
   const commands = listCommands(frame, t);
-  if (isPrinted === true && commands.length === 0) return { shapes: [], rows: new Map() };
+  if (isPrinted === true && commands.length === 0) return { shapes: [], rows: [] };
   const pointedAt = highlight?.clients ?? [];
   const latest = commands.filter((row) => row.client === USER_CLIENT_ID).sort((a, b) => b.since - a.since)[0];
   const headlineWords = step?.headline.split(/[,.]?(?: |$)/) ?? [];
@@ -183,5 +174,5 @@ export function drawClients(
     ...(shown.length === 0 ? [fittedText(layout, rowBox(1), 'no command yet', size, c.ink2, { anchor: 'start' })] : lines),
   ];
   const rows = others.size === 0 ? [[USER_CLIENT_ID, card] as const] : shown.map(({ client }, i) => [client, rowBox(i + 1)] as const);
-  return { shapes, rows: new Map(rows) };
+  return { shapes, rows };
 }

@@ -4,7 +4,7 @@ import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
 import { makeGroupShape, pathShape, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import { elapsedFraction } from '../flight-motion.ts';
-import type { DiskRecordViewModel, NodeViewModel } from '../frame.ts';
+import type { DiskRecordViewModel, NodeViewModel, BallotViewModel } from '../frame.ts';
 import { syncProgress } from '../node-card.ts';
 import type { BoardScene } from './board-scene.ts';
 import { boxShape, crossPath, diskBoxOf, fittedText, padBox, type ClusterLayout } from './cluster-layout.ts';
@@ -62,6 +62,7 @@ export function drawDisk(scene: BoardScene, layout: ClusterLayout, node: NodeVie
     ];
   });
   const labelBox = part(count === 0 ? right - labelWidth : x, labelWidth);
+  const ballot = records.at(-1)?.ballot ?? null;
   const isRestarted = node.status === 'up' && step?.claims.some((claim) => claim.kind === 'restart' && claim.node === node.id) === true;
   const replayed = disk.replay === undefined ? Number(isRestarted) : elapsedFraction(disk.replay.began, disk.replay.dueAt, t);
   const isPointedAt = highlight?.part === 'disk' && (highlight.nodes.length === 0 || highlight.nodes.includes(node.id));
@@ -75,7 +76,7 @@ export function drawDisk(scene: BoardScene, layout: ClusterLayout, node: NodeVie
     ...(replayed > 0 ? [drawReplay(c, box, replayed)] : []),
     ...(title === null ? [] : [fittedText(layout, padBox(title, 0.1), 'disk', size, c.ink2)]),
     ...marks,
-    ...(count === 0 ? [] : isLost ? drawLostRecords(c, labelBox) : drawUnsyncedRecords(c, labelBox, records.at(-1), syncProgress(node, t))),
+    ...(count === 0 ? [] : isLost ? drawLostRecords(c, labelBox) : drawUnsyncedRecords(c, labelBox, ballot, syncProgress(node, t))),
     count === 0
       ? fittedText(layout, labelBox, label, size, c.ink2, { anchor: 'end' })
       : fittedText(layout, labelBox, label, size, isLost ? c.bad : c.ink, { weight: 600 }),
@@ -119,13 +120,8 @@ export const drawReplay = (c: ThemeColors, box: CenteredBox, progress: number): 
   drawProgress(box, progress, mixColors(c.ok, 0.3, c.sunken));
 
 /** The box fills up as the fsync proceeds. */
-export function drawUnsyncedRecords(
-  c: ThemeColors,
-  box: CenteredBox,
-  last: DiskRecordViewModel | undefined,
-  progress: number,
-): ImageShape[] {
-  const color = ballotColor(c, last?.ballot ?? null);
+export function drawUnsyncedRecords(c: ThemeColors, box: CenteredBox, ballot: BallotViewModel | null, progress: number): ImageShape[] {
+  const color = ballotColor(c, ballot);
   return [
     boxShape(box, box.h * 0.14, { fill: c.surface }),
     drawProgress(box, progress, mixColors(color, 0.3, c.surface)),

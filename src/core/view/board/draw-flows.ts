@@ -2,13 +2,13 @@
 import { groupBy } from '../../../base/index.ts';
 import { maxLinkDelay } from '../../sim/regions.ts';
 import { ballotColor } from '../drawing/colors.ts';
-import { makeGroupShape, pathShape, rectShape, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
+import { makeGroupShape, pathShape, rectShape, textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import { messageOpacity, messageProgress, snapMessageProgress } from '../flight-motion.ts';
 import type { Frame, MessageViewModel } from '../frame.ts';
 import { circlePath, messageShapePath } from '../symbols.ts';
 import type { BoardArea, BoardScene, BoardTraffic } from './board-scene.ts';
-import { keepInArea, overlapArea, pointOnRoute, routeBetween, toPath, type ClusterLayout, type Point } from './cluster-layout.ts';
+import { keepInArea, overlapArea, pointOnRoute, routeBetween, toPath, type ClusterLayout } from './cluster-layout.ts';
 import type { MessageDrawing } from './draw-messages.ts';
 
 /** A message that crosses a link in less wall-clock time than this is too fast to follow by eye. */

@@ -1,6 +1,4 @@
 // Shades groups of nodes, and names them under the cluster: the sides of a partition, or the two quorums that overlap at a takeover.
-import { formatNodeList } from '../../../base/format.ts';
-import type { NodeId } from '../../../base/units.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { describeStandingLosses } from '../describe-cluster.ts';
 import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
@@ -9,6 +7,7 @@ import { BOLD_WIDTH_FACTOR, estimateTextWidth, wrapToWidth } from '../drawing/te
 import type { Frame } from '../frame.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { boxShape, fittedText, padBox, toPath, type ClusterLayout } from './cluster-layout.ts';
+import { formatNodeList, type NodeId } from '../../../base/index.ts';
 
 interface NodeGroup {
   readonly nodes: readonly NodeId[];
@@ -53,10 +52,10 @@ function findQuorumOverlap({ frame, step, hidesAnswers }: Pick<BoardScene, 'fram
 }
 
 export function describeQuorumOverlap(scene: Pick<BoardScene, 'frame' | 'step'>): string[] {
-  const { quorums, both } = findQuorumOverlap(scene) ?? {};
-  return quorums === undefined
-    ? []
-    : [...quorums.map(({ text }) => `${text}.`), `In both quorums: ${both?.length ? formatNodeList(both) : 'no node'}.`];
+  const overlap = findQuorumOverlap(scene);
+  if (overlap === null) return [];
+  const { quorums, both } = overlap;
+  return [...quorums.map(({ text }) => `${text}.`), `In both quorums: ${both.length > 0 ? formatNodeList(both) : 'no node'}.`];
 }
 
 export function findNodeGroups(scene: BoardScene): NodeGroups {

@@ -21,6 +21,7 @@ function fitKey(key: string, width: number): string {
   while (sentences.length > 1 && estimateTextWidth(sentences.join(' '), MIN_KEY_TEXT) > width) sentences.pop();
   return sentences.join(' ');
 }
+
 /** The share of a row's height that its cells take. */
 const CELL_HEIGHT = 0.88;
 
@@ -34,15 +35,7 @@ const ROW_LAYOUTS = [
   { captions: 'short', label: 5.2, column: 5.6, row: 1.55 },
 ] as const;
 
-interface Grid {
-  readonly text: number;
-  readonly minText: number;
-  readonly slots: readonly Slot[];
-  readonly labelWidth: number;
-  readonly captions: (typeof ROW_LAYOUTS)[number]['captions'];
-  readonly columnWidth: number;
-  readonly rowHeight: number;
-}
+type Grid = Readonly<ReturnType<typeof layOutGrid>>;
 
 /** Heights in multiples of the text size. The footer has the key or the reasons for the proposals, and below that a note. */
 const [HEADER_HEIGHT, FOOTER_HEIGHT] = [1.6, 2.7];
@@ -55,7 +48,7 @@ export type BoardCell = { readonly node: NodeId | null; readonly slot: Slot } & 
 const boardFocusOf = ({ highlight, step }: BoardScene): readonly Slot[] =>
   (highlight?.slots.length ?? 0) > 0 ? highlight!.slots : focusOfStep(step);
 
-function layOutGrid(scene: BoardScene, { width, height, text: preferred, minText = 0 }: BoardArea): Grid {
+function layOutGrid(scene: BoardScene, { width, height, text: preferred, minText = 0 }: BoardArea) {
   const log = boardLogOf(scene);
   const rows = log.rows.length + 1.3;
   const fitting = COLUMN_COUNTS.find((option) => width >= option.width * preferred)?.count ?? 1;
@@ -84,12 +77,7 @@ function layOutGrid(scene: BoardScene, { width, height, text: preferred, minText
 }
 
 /** Returns the shapes, and the box of each cell, row by row, for a log whose top left corner is at `x` and `y`. */
-export function drawBoardLog(
-  scene: BoardScene,
-  area: BoardArea,
-  x = 0,
-  y = 0,
-): { readonly shapes: ImageShape[]; readonly cells: BoardCell[] } {
+export function drawBoardLog(scene: BoardScene, area: BoardArea, x = 0, y = 0) {
   const { frame, colors: c, hidesAnswers = false } = scene;
   const t = protocolUiTextsOf(frame.config);
   const grid = layOutGrid(scene, area);
@@ -114,15 +102,10 @@ export function drawBoardLog(
       }),
     ]);
   });
-  const footerLine = (content: string, baseline: number, color: string, weight: 400 | 600): ImageShape =>
-    textShape(
-      area.width,
-      baseline,
-      content,
-      shrinkToFit(content, Math.max(grid.minText, text * 0.85), area.width / (weight === 400 ? 1 : BOLD_WIDTH_FACTOR)),
-      color,
-      { weight, anchor: 'end' },
-    );
+  const footerLine = (content: string, baseline: number, color: string, weight: 400 | 600): ImageShape => {
+    const size = shrinkToFit(content, Math.max(grid.minText, text * 0.85), area.width / (weight === 400 ? 1 : BOLD_WIDTH_FACTOR));
+    return textShape(area.width, baseline, content, size, color, { weight, anchor: 'end' });
+  };
   const note = marks[0]?.text ?? (noteOnCheckpoint(scene, grid) || (scene.canAsk === true ? ASK_HINT : ''));
   const shapes = [
     ...columns,
@@ -134,7 +117,7 @@ export function drawBoardLog(
     footerLine(note, bottom + text * 2.45, marks[0]?.kind === 'conflict' ? c.bad : note === ASK_HINT ? c.ink2 : c.ink, 600),
   ];
   const top = y + Math.max(0, (area.height - bottom - text * FOOTER_HEIGHT) / 2);
-  const cells = [...frame.nodes.map((n) => n.id), null].flatMap((node, row) =>
+  const cells = [...frame.nodes.map((n) => n.id), null].flatMap((node, row): BoardCell[] =>
     slots.map((slot, i) => ({
       node,
       slot,
@@ -230,15 +213,10 @@ function drawRowTitle(grid: Grid, title: string, caption: string, color: string,
   const baseline = rowHeight / 2 + (isBelow ? 0 : text * 0.38);
   const left = isBelow ? 0 : estimateTextWidth(title, text * 1.08) + text * 0.5;
   const size = Math.max(grid.minText, text * 0.72, shrinkToFit(caption, text * 0.85, labelWidth - left));
+  const fitted = caption && truncateToWidth(caption, size, labelWidth - left + 1);
   return [
     textShape(0, baseline, title, shrinkToFit(title, text * 1.08, labelWidth - text * 0.3), color, { weight: 700 }),
-    textShape(
-      left,
-      baseline + (isBelow ? text * 0.92 : 0),
-      caption && truncateToWidth(caption, size, labelWidth - left + 1),
-      size,
-      captionColor,
-    ),
+    textShape(left, baseline + (isBelow ? text * 0.92 : 0), fitted, size, captionColor),
   ];
 }
 

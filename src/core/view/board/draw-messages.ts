@@ -2,7 +2,7 @@
 // are dots if there is no room. The part of an arrow that its message has yet to travel is pale.
 import { formatAddress } from '../../../base/units.ts';
 import { ballotColor } from '../drawing/colors.ts';
-import { makeGroupShape, pathShape, rectShape, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
+import { makeGroupShape, pathShape, rectShape, textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
 import { estimateTextWidth, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';
 import { messageOpacity, messageProgress } from '../flight-motion.ts';
 import type { MessageViewModel } from '../frame.ts';
@@ -21,7 +21,7 @@ import {
   routeLength,
   toPath,
 } from './cluster-layout.ts';
-import type { ClusterLayout, LabelPosition, Point, Route } from './cluster-layout.ts';
+import type { ClusterLayout, LabelPosition, Route } from './cluster-layout.ts';
 import { fitValues } from './draw-cell.ts';
 import { findCarriedCheckpoint } from './log-content.ts';
 import type { StepMessage } from './step.ts';
@@ -197,13 +197,7 @@ function drawArrow(scene: BoardScene, { text }: ClusterLayout, message: RoutedMe
   return [makeGroupShape(0, 0, arrow(route), { opacity: PALE }), pathShape(toPath(...behind), stroke)];
 }
 
-function drawLabel(
-  scene: BoardScene,
-  layout: ClusterLayout,
-  message: RoutedMessage,
-  lines: readonly string[],
-  box: LabelPosition,
-): ImageShape[] {
+function drawLabel(scene: BoardScene, layout: ClusterLayout, message: RoutedMessage, lines: string[], box: LabelPosition): ImageShape[] {
   const { colors: c } = scene;
   const { w, h, share } = box;
   const { route, isQuiet } = message;

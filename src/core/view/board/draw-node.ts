@@ -83,20 +83,13 @@ interface CardLine {
 }
 
 /** Returns the lines under the title: the applied values and the status. A compact card has room for one of them. */
-function listLines(
-  scene: BoardScene,
-  { text, minText, isCompact, cards }: ClusterLayout,
-  node: NodeViewModel,
-  isInFocus: boolean,
-): CardLine[] {
+function listLines(scene: BoardScene, layout: ClusterLayout, node: NodeViewModel, isInFocus: boolean): CardLine[] {
+  const { text, minText, isCompact, cards } = layout;
   const { colors: c, frame } = scene;
   const content = formatValues(node, (cards.get(node.id)!.w - text * 0.7) / Math.max(text * 0.8, minText * BOLD_WIDTH_FACTOR));
   const values: CardLine = { content, fill: c.ink, weight: 600 };
-  const ballot: CardLine = {
-    content: scene.hidesBallots === true ? '' : formatNodeBallot(node, protocolUiTextsOf(frame.config)),
-    fill: c.ink2,
-    weight: 500,
-  };
+  const ballotText = scene.hidesBallots === true ? '' : formatNodeBallot(node, protocolUiTextsOf(frame.config));
+  const ballot: CardLine = { content: ballotText, fill: c.ink2, weight: 500 };
   const status = findStatus(scene, node, isInFocus, isCompact);
   const lines = isCompact ? [status ?? (content === '' ? ballot : values)] : [values, status ?? ballot];
   return lines.filter((line) => line.content !== '');

@@ -98,7 +98,7 @@ function listNodeMarks(scene: BoardScene): Mark[] {
     [drawSyncedRecord(c, narrow, { ...record, kind: 'ballot' }), `Synced ${t.records.promise}`],
     [drawSyncedRecord(c, centeredBox(text * 1.5), { ...record, kind: 'checkpoint' }), `Synced ${t.checkpoint}`],
     [drawSyncedRecord(c, narrow, { ...record, isDamaged: true }), 'Damaged record'],
-    [drawUnsyncedRecords(c, wide, record, 0.5), 'Records that a crash can lose. The box fills up during fsync.'],
+    [drawUnsyncedRecords(c, wide, record.ballot, 0.5), 'Records that a crash can lose. The box fills up during fsync.'],
     [drawLostRecords(c, wide), 'Records that the crash lost'],
     [[drawReplay(c, wide, 1)], 'A restarted node replays its disk'],
     [[drawWaitingReply(c, wide, text)], 'A message that waits for fsync'],

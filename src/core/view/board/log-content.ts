@@ -58,7 +58,6 @@ export function findCarriedCheckpoint(scene: Pick<BoardScene, 'frame' | 'step'>,
   return boardLogOf(scene).rows.find(({ node, checkpoint }) => node === claim.node && checkpoint?.index === claim.slot)?.checkpoint;
 }
 
-/** Describes the log in sentences. */
 export function describeBoardLog(scene: Pick<BoardScene, 'frame' | 'step' | 'hidesAnswers'>): string[] {
   const t = protocolUiTextsOf(scene.frame.config);
   const log = boardLogOf(scene);

@@ -14,10 +14,7 @@ export interface Motion {
   readonly frames: readonly Frame[];
 }
 
-interface MotionPicture {
-  readonly frame: Frame;
-  readonly t: Micros;
-}
+type MotionPicture = Pick<BoardScene, 'frame' | 't'>;
 
 /** The screen time of a whole flight, fsync or replay, and of an election timeout, if the motion has room for it. */
 const SECONDS = { message: 0.8, heartbeat: 0.6, disk: 0.4, timeout: 1.2 } as const;

@@ -60,10 +60,8 @@ export function sequenceUpToQuestion<S extends Stop>(
   stops: readonly S[],
   isUnanswered: (stop: S) => boolean,
 ): NearbySequence<S> {
-  const sequence = sequenceAround(
-    frame,
-    stops.map((stop) => (isUnanswered(stop) ? { ...stop, title: 'Question' } : stop)),
-  );
+  const masked = stops.map((stop) => (isUnanswered(stop) ? { ...stop, title: 'Question' } : stop));
+  const sequence = sequenceAround(frame, masked);
   const last = sequence.later.findIndex(({ stop }) => stop !== null && isUnanswered(stop));
   return last < 0 ? sequence : { ...sequence, later: sequence.later.slice(0, last + 1) };
 }

@@ -2,10 +2,13 @@
 // `paintImage` draws it on a canvas. Coordinates are relative to the enclosing group.
 import { notate } from '../../../base/index.ts';
 
-/** A rectangle whose `x` and `y` are its center. */
-export interface CenteredBox {
+export interface Point {
   readonly x: number;
   readonly y: number;
+}
+
+/** A rectangle whose `x` and `y` are its center. */
+export interface CenteredBox extends Point {
   readonly w: number;
   readonly h: number;
 }
@@ -26,10 +29,8 @@ export interface PathShape extends ShapeStyle {
   readonly d: string;
 }
 
-export interface RectShape extends ShapeStyle {
+export interface RectShape extends ShapeStyle, Point {
   readonly kind: 'rect';
-  readonly x: number;
-  readonly y: number;
   readonly w: number;
   readonly h: number;
   /** Corner radius. */
@@ -50,10 +51,8 @@ export interface TextShape {
   readonly halo?: string;
 }
 
-export interface GroupShape {
+export interface GroupShape extends Point {
   readonly kind: 'group';
-  readonly x: number;
-  readonly y: number;
   /** Scale factor for the group's contents, including stroke widths. */
   readonly scale?: number;
   readonly clip?: { readonly x: number; readonly y: number; readonly w: number; readonly h: number };
@@ -107,3 +106,6 @@ export function rectShape(x: number, y: number, w: number, h: number, r: number,
 }
 
 export const roundCoordinate = (n: number): number => Math.round(n * 100) / 100;
+
+/** Avoids `Math.hypot`, whose result can differ between browsers. */
+export const vectorLength = (dx: number, dy: number): number => Math.sqrt(dx * dx + dy * dy);

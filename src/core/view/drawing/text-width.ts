@@ -57,18 +57,12 @@ export function wrapToWidth(content: string, size: number, width: number, lines:
   return [...wrapped.slice(0, lines - 1), truncateToWidth(wrapped.slice(lines - 1).join(' '), size, width)];
 }
 
-/** Truncates text with an ellipsis so that it fits `width`. */
 export function truncateToWidth(content: string, size: number, width: number): string {
   if (estimateTextWidth(content, size) <= width) return content;
   return `${splitToWidth(content, size, width - estimateTextWidth('…', size))[0]!.trimEnd()}…`;
 }
 
-export interface TextBox {
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
-}
+export type TextBox = Readonly<Record<'left' | 'right' | 'top' | 'bottom', number>>;
 
 /** The share of a text's width that lies to the left of its anchor. */
 export const ANCHOR_SHARES = { start: 0, middle: 0.5, end: 1 } as const;

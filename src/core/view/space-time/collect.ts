@@ -1,48 +1,153 @@
 // Builds space-time diagram data while a time range is replayed. If there are too many messages to draw, keeps those nearest to the focus
 // time and marks the range as truncated.
-import type { ClientId, EventNumber, Micros, NodeId } from '../../../base/index.ts';
+import { appendAt, isClient, type EventNumber, type Micros, type NodeId, type SessionId } from '../../../base/index.ts';
+import { formatCommandId, formatOperation, type Ballot } from '../../../protocols/common/index.ts';
+import type { ClientCommand } from '../../claims/parts.ts';
 import type { Moment } from '../../history/moment.ts';
-import { formatCommandId, formatOperation, type Operation } from '../../../protocols/common/index.ts';
-import { nodeStateReaderOf, type AnyEventRecord, type AnyInFlightMessage, type AnySimNode, type AnyWorld } from '../../sim/index.ts';
-import { toMessageAppearance } from '../project-flight.ts';
+import { causingEventOf } from '../../narration/described-event.ts';
+import { timelineMarkersOf } from '../../narration/timeline-markers.ts';
+import { messageKindOf, nodeStateReaderOf } from '../../sim/index.ts';
+import type { AnyEventRecord, AnyInFlightMessage, AnySimNode, AnyWorld, NodeEvent } from '../../sim/index.ts';
 import { toBallotViewModel } from '../labels.ts';
+import { toMessageAppearance } from '../project-flight.ts';
 import { DiskSyncCollector } from './collect-disks.ts';
-import { DiagramEventCollector } from './collect-events.ts';
-import { MAX_DIAGRAM_MESSAGES } from './model.ts';
-import type { MessageOutcome, DiagramMessage, DiagramOperation, SpaceTimeData, NodeStateSpan } from './model.ts';
+import { clipMessage, isSameNodeState, MAX_DIAGRAM_MESSAGES } from './model.ts';
+import type { DiagramEvent, DiagramMessage, DiagramOperation, LearnedSlot, MessageOutcome, NodeStateSpan, SpaceTimeData } from './model.ts';
+
+/** Maximum number of quorums whose responses are tracked. The oldest is evicted first. */
+const MAX_TRACKED_QUORUMS = 2000;
+
+/** Collects events with their causes. When a quorum chooses a slot or elects a leader, every counted response is a cause, not only the last. */
+class DiagramEventCollector {
+  readonly all: DiagramEvent[] = [];
+  /** Events at which a response was counted toward a quorum, keyed by node, ballot and slot. */
+  private readonly counted = new Map<string, EventNumber[]>();
+
+  /** Records an event, given the simulation state just after it. */
+  add(record: AnyEventRecord, moment: Moment): void {
+    const { number: event, at, actor, happening: h, notes } = nodeStateReaderOf(moment.world).common(record);
+    const actorNotes = record.noteActors === null ? notes : [];
+    this.count(actorNotes, record);
+    const learned = learnedOf(actorNotes);
+    const marks = collectMarkers(record, moment);
+    const roleNote = actorNotes.findLast((n) => n.kind === 'campaigned' || n.kind === 'elected');
+    const ballot = roleNote && toBallotViewModel(roleNote.ballot);
+    const command = commandAt(record);
+    const quiet = learned.length === 0 && marks.length === 0 && roleNote === undefined;
+    this.all.push({
+      event,
+      at,
+      actor,
+      kind: h.kind,
+      because: this.because(record, actorNotes),
+      ...((h.kind === 'deliver' || h.kind === 'lose') && h.flight.from !== h.flight.to ? { flight: h.flight.id } : {}),
+      ...(quiet && isRoutine(record) ? { faint: true } : {}),
+      ...(learned.length === 0 ? {} : { learned }),
+      ...(marks.length === 0 ? {} : { marks }),
+      ...(ballot && { becomes: roleNote.kind === 'elected' ? 'leader' : 'candidate', ballot }),
+      ...(command === '' ? {} : { command }),
+    });
+  }
+
+  private count(notes: readonly NodeEvent[], { number, actor }: AnyEventRecord): void {
+    for (const n of notes) {
+      if (n.kind !== 'count') continue;
+      appendAt(this.counted, quorumKey(actor, n.ballot, n.slot ?? 0), number);
+      if (this.counted.size > MAX_TRACKED_QUORUMS) this.counted.delete(this.counted.keys().next().value!);
+    }
+  }
+
+  private because(record: AnyEventRecord, notes: readonly NodeEvent[]): EventNumber[] {
+    const cause = causingEventOf(record);
+    const found = new Set<EventNumber>(cause === null ? [] : [cause]);
+    for (const n of notes) {
+      if (!(n.kind === 'elected' || (n.kind === 'chosen' && n.how === 'quorum')) || n.ballot === null) continue;
+      const slot = n.kind === 'elected' ? 0 : n.slot;
+      for (const e of this.counted.get(quorumKey(record.actor, n.ballot, slot)) ?? []) if (e !== record.number) found.add(e);
+    }
+    return [...found];
+  }
+}
+
+const quorumKey = (actor: number, ballot: Ballot, slot: number): string => `${actor} ${ballot.round}.${ballot.node} ${slot}`;
+
+function learnedOf(notes: readonly NodeEvent[]): LearnedSlot[] {
+  const found = new Map<number, LearnedSlot>();
+  for (const n of notes) {
+    if (n.kind === 'chosen')
+      found.set(n.slot, { slot: n.slot, ballot: n.ballot && toBallotViewModel(n.ballot), applied: false, noop: n.entry.type === 'noop' });
+    if (n.kind === 'apply')
+      found.set(n.slot, { slot: n.slot, ballot: found.get(n.slot)?.ballot ?? null, applied: true, noop: n.entry.type === 'noop' });
+  }
+  return [...found.values()];
+}
+
+function collectMarkers(record: AnyEventRecord, { world, violation }: Moment): NonNullable<DiagramEvent['marks']> {
+  const marks = timelineMarkersOf(record, world).map(({ kind, text }) => ({ kind, text }));
+  if (violation !== null && violation.event === record.number)
+    marks.unshift({ kind: 'violation', text: `Invariant violated: ${violation.says}` });
+  return marks;
+}
+
+function isRoutine({ happening: h, worldNotes }: AnyEventRecord): boolean {
+  if (h.kind === 'timer' || h.kind === 'group') return true;
+  if (h.kind !== 'deliver' && h.kind !== 'lose') return false;
+  if (worldNotes.some((n) => n.kind === 'sync-begins')) return false;
+  const kind = messageKindOf(h.flight.message);
+  return kind === 'heartbeat' || kind === 'lease';
+}
+
+function commandAt({ happening: h, worldNotes }: AnyEventRecord): string {
+  if ((h.kind === 'deliver' || h.kind === 'lose') && 'session' in h.flight.message)
+    return formatCommandId(h.flight.message.session, h.flight.message.sequence);
+  const clientNote = worldNotes.find((n) => n.kind === 'invoke' || n.kind === 'answered');
+  return clientNote === undefined ? '' : formatCommandId(clientNote.session, clientNote.sequence);
+}
 
 /** When the diagram is truncated, the fraction of retained messages that were sent before `focusTime`. */
 const SHARE_BEFORE = 0.6;
 
+const END_BY_LOSS_REASON = { loss: 'lost', cut: 'cut', 'standing-loss': 'standing-loss', down: 'down', hand: 'dropped' } as const;
+
 /** Accumulates the diagram data for one time range. Mutable; do not share. */
 export class SpaceTimeCollector {
-  private readonly flights: MessageCollector;
+  private readonly start: Pick<SpaceTimeData, 'first' | 'from' | 'heartbeats'>;
   private readonly disks: DiskSyncCollector;
   private readonly events = new DiagramEventCollector();
-  private readonly nodes: NodeStateSpanCollector;
-  private readonly operations: OperationCollector;
-  private readonly first: number;
-  private readonly from: Micros;
-  private readonly heartbeats: boolean;
+  /** By ID, in send order. */
+  private readonly messages = new Map<number, DiagramMessage>();
+  private readonly openSpans = new Map<NodeId, NodeStateSpan>();
+  private readonly closedSpans: NodeStateSpan[] = [];
+  private readonly openOperations = new Map<SessionId, DiagramOperation>();
+  private readonly answeredOperations: DiagramOperation[] = [];
 
   /** Takes the simulation state at the start of the time range. */
   constructor({ world, event }: Moment, heartbeats: boolean) {
-    this.flights = new MessageCollector(world, heartbeats);
+    this.start = { first: event, from: world.now, heartbeats };
     this.disks = new DiskSyncCollector(world);
-    this.nodes = new NodeStateSpanCollector(world);
-    this.operations = new OperationCollector(world);
-    this.first = event;
-    this.from = world.now;
-    this.heartbeats = heartbeats;
+    for (const flight of world.flights()) this.startMessage(flight, world);
+    for (const node of world.nodes) this.observeNode(world, node, world.now);
+    for (const { id: session, client, sequence, operation, since } of world.sessions)
+      if (operation !== null) this.startOperation({ client, session, sequence, operation }, since);
   }
 
   /** Records an event, given the simulation state just after it. */
   add(record: AnyEventRecord, moment: Moment): void {
-    this.flights.add(record, moment.world);
+    const { at, actor, happening: h, sent, worldNotes, noteActors } = record;
+    const { world } = moment;
+    if (h.kind === 'deliver') this.endMessage(h.flight.id, record, 'arrived');
+    if (h.kind === 'lose') this.endMessage(h.flight.id, record, END_BY_LOSS_REASON[h.why]);
+    if (h.kind === 'input' && h.input.kind === 'power-failure')
+      for (const id of this.messages.keys()) this.endMessage(id, record, 'dropped');
+    for (const note of worldNotes) {
+      if (note.kind === 'dropped') this.endMessage(note.flight.id, record, 'dropped');
+      if (note.kind === 'invoke' && note.attempt === 1) this.startOperation(note, at);
+      if (note.kind === 'answered') this.endOperation(note.session, record);
+    }
+    for (const flight of sent) this.startMessage(flight, world);
+    for (const node of world.nodes) if (node.id === actor || h.kind === 'input' || noteActors !== null) this.observeNode(world, node, at);
     this.disks.add(record);
     this.events.add(record, moment);
-    this.nodes.add(record, moment.world);
-    this.operations.add(record);
   }
 
   /**
@@ -50,26 +155,56 @@ export class SpaceTimeCollector {
    * `focusTime` are kept.
    */
   finish({ world, event }: Moment, to: Micros, focusTime: Micros, leftOut: SpaceTimeData['leftOut']): SpaceTimeData {
-    const operations = this.operations.finish();
+    const operations = [...this.answeredOperations, ...this.openOperations.values()];
     const events = this.events.all;
-    const flights = this.flights.finish(new Set(events.flatMap((e) => (e.faint === true ? [] : [e.event]))));
-    const clients = new Set([...operations.map((o) => o.client), ...flights.flatMap((f) => [f.from, f.to].filter((a) => a >= 100))]);
-    const base: SpaceTimeData = {
-      from: this.from,
+    // A heartbeat that has changed something is shown even if heartbeats are hidden.
+    const effective = new Set<EventNumber | null>(events.flatMap((e) => (e.faint === true ? [] : e.event)));
+    const flights = [...this.messages.values()].filter((f) => this.start.heartbeats || f.shape !== 'heartbeat' || effective.has(f.endedBy));
+    const clients = new Set([...operations.map((o) => o.client), ...flights.flatMap((f) => [f.from, f.to].filter(isClient))]);
+    const data: SpaceTimeData = {
+      ...this.start,
       to,
-      first: this.first,
       end: event,
       nodes: world.nodes.map((n) => n.id),
       clients: [...clients].sort((a, b) => a - b),
       flights,
       events,
-      stretches: this.nodes.finish(to),
+      stretches: [...this.closedSpans, ...[...this.openSpans.values()].map((span) => ({ ...span, to }))],
       syncs: this.disks.finish(to),
       operations,
       leftOut,
-      heartbeats: this.heartbeats,
     };
-    return truncateDiagramData(base, focusTime, MAX_DIAGRAM_MESSAGES);
+    return truncateDiagramData(data, focusTime, MAX_DIAGRAM_MESSAGES);
+  }
+
+  private startMessage(f: AnyInFlightMessage, world: AnyWorld): void {
+    if (f.from === f.to) return; // Messages to self do not use the network.
+    this.messages.set(f.id, { ...toMessageAppearance(world, f), endsAt: f.endsAt, end: 'under way', sentBy: f.sentBy, endedBy: null });
+  }
+
+  // A message queued for a busy processor or a paused node is delivered twice. Only the first delivery counts as its arrival.
+  private endMessage(id: number, { at, number }: AnyEventRecord, end: MessageOutcome): void {
+    const message = this.messages.get(id);
+    if (message?.end !== 'under way') return;
+    this.messages.set(id, { ...message, end, endsAt: at, endedBy: number, ...(end === 'arrived' && { arrivesAt: at }) });
+  }
+
+  private observeNode(world: AnyWorld, n: AnySimNode, at: Micros): void {
+    const [before, after] = [this.openSpans.get(n.id), nodeSpanOf(world, n, at)];
+    if (before !== undefined && isSameNodeState(before, after)) return;
+    if (before !== undefined && before.from < at) this.closedSpans.push({ ...before, to: at });
+    this.openSpans.set(n.id, after);
+  }
+
+  private startOperation({ client, session, sequence, operation }: ClientCommand, from: Micros): void {
+    const [command, label] = [formatCommandId(session, sequence), formatOperation(operation)];
+    this.openOperations.set(session, { client, command, label, from, to: null, answeredBy: null });
+  }
+
+  private endOperation(session: SessionId, { at, number }: AnyEventRecord): void {
+    const operation = this.openOperations.get(session);
+    if (operation !== undefined) this.answeredOperations.push({ ...operation, to: at, answeredBy: number });
+    this.openOperations.delete(session);
   }
 }
 
@@ -80,17 +215,9 @@ export function truncateDiagramData(s: SpaceTimeData, focusTime: Micros, maxFlig
   const before = flights.findIndex((f) => f.sentAt > focusTime);
   const focusIndex = before === -1 ? flights.length : before;
   const start = Math.max(0, Math.min(focusIndex - Math.floor(maxFlights * SHARE_BEFORE), flights.length - maxFlights));
-  const retained = flights.slice(start, start + maxFlights);
   const from = start === 0 ? s.from : flights[start - 1]!.sentAt + 1;
   const next = flights[start + maxFlights];
   const to = next === undefined ? s.to : Math.max(from, next.sentAt - 1);
-  return clipToRange({ ...s, flights: retained }, from, to, {
-    earlier: s.leftOut.earlier || start > 0,
-    later: s.leftOut.later || next !== undefined,
-  });
-}
-
-function clipToRange(s: SpaceTimeData, from: Micros, to: Micros, leftOut: SpaceTimeData['leftOut']): SpaceTimeData {
   const events = s.events.filter((e) => e.at >= from && e.at <= to);
   return {
     ...s,
@@ -99,94 +226,12 @@ function clipToRange(s: SpaceTimeData, from: Micros, to: Micros, leftOut: SpaceT
     first: events[0]?.event ?? s.first,
     end: events.length === 0 ? s.end : events.at(-1)!.event + 1,
     events,
-    flights: s.flights.map((f) => clipFlight(f, to)),
+    flights: flights.slice(start, start + maxFlights).map((f) => clipMessage(f, to)),
     stretches: s.stretches.filter((x) => x.to >= from && x.from <= to),
     syncs: s.syncs.filter((x) => x.endsAt >= from && x.writtenAt <= to),
     operations: s.operations.filter((o) => (o.to ?? to) >= from && o.from <= to),
-    leftOut,
+    leftOut: { earlier: s.leftOut.earlier || start > 0, later: s.leftOut.later || next !== undefined },
   };
-}
-
-/** Marks a message that ends after `to` as still in flight. */
-const clipFlight = (f: DiagramMessage, to: Micros): DiagramMessage =>
-  f.end === 'under way' || f.endsAt <= to ? f : { ...f, end: 'under way', endedBy: null };
-
-type MutableFlight = { -readonly [K in keyof DiagramMessage]: DiagramMessage[K] };
-
-const END_BY_LOSS_REASON = { loss: 'lost', cut: 'cut', 'standing-loss': 'standing-loss', down: 'down', hand: 'dropped' } as const;
-
-/** Tracks each message in a time range from send to arrival, loss or drop. Mutable; do not share. */
-export class MessageCollector {
-  private readonly all = new Map<number, MutableFlight>();
-  /** If false, heartbeats that changed nothing are omitted. */
-  private readonly heartbeats: boolean;
-
-  /** Takes the simulation state before the first event, and records the messages already in flight. */
-  constructor(world: AnyWorld, heartbeats: boolean) {
-    this.heartbeats = heartbeats;
-    for (const f of world.flights()) this.sent(f, world);
-  }
-
-  add({ number, at, happening: h, sent, worldNotes }: AnyEventRecord, world: AnyWorld): void {
-    if (h.kind === 'deliver') this.ended(h.flight, at, number, 'arrived');
-    if (h.kind === 'lose') this.ended(h.flight, at, number, END_BY_LOSS_REASON[h.why]);
-    for (const n of worldNotes) if (n.kind === 'dropped') this.ended(n.flight, at, number, 'dropped');
-    if (h.kind === 'input' && h.input.kind === 'power-failure') for (const f of this.all.values()) this.ended(f, at, number, 'dropped');
-    for (const f of sent) this.sent(f, world);
-  }
-
-  /** Returns the messages in send order. If heartbeats are hidden, keeps only those that ended at one of `effectiveEvents`. */
-  finish(effectiveEvents: ReadonlySet<EventNumber>): DiagramMessage[] {
-    const shouldKeep = (f: DiagramMessage): boolean =>
-      this.heartbeats || f.shape !== 'heartbeat' || (f.endedBy !== null && effectiveEvents.has(f.endedBy));
-    return [...this.all.values()].filter(shouldKeep);
-  }
-
-  private sent(f: AnyInFlightMessage, world: AnyWorld): void {
-    if (f.from === f.to) return; // Messages to self do not use the network.
-    const appearance = toMessageAppearance(world, f);
-    this.all.set(f.id, { ...appearance, endsAt: f.endsAt, end: 'under way', sentBy: f.sentBy, endedBy: null });
-  }
-
-  // A message queued for a busy processor or a paused node is delivered twice. Only the first delivery counts as its arrival.
-  private ended(f: Pick<AnyInFlightMessage, 'id'>, at: Micros, by: EventNumber, end: MessageOutcome): void {
-    const known = this.all.get(f.id);
-    if (known === undefined || known.end !== 'under way') return;
-    known.end = end;
-    known.endsAt = at;
-    known.endedBy = by;
-    if (end === 'arrived') known.arrivesAt = at;
-  }
-}
-
-/** Tracks each node's status, role, leader and ballot as time spans. Mutable; do not share. */
-export class NodeStateSpanCollector {
-  private readonly now = new Map<NodeId, NodeStateSpan>();
-  private readonly done: NodeStateSpan[] = [];
-
-  constructor(world: AnyWorld) {
-    for (const n of world.nodes) this.now.set(n.id, nodeSpanOf(world, n, world.now));
-  }
-
-  add({ at, actor, happening: h, noteActors }: AnyEventRecord, world: AnyWorld): void {
-    if (h.kind === 'input' || noteActors !== null) for (const n of world.nodes) this.observe(world, n, at);
-    else {
-      const n = world.nodes[actor - 1];
-      if (n !== undefined) this.observe(world, n, at);
-    }
-  }
-
-  finish(to: Micros): NodeStateSpan[] {
-    return [...this.done, ...[...this.now.values()].map((s) => ({ ...s, to }))];
-  }
-
-  private observe(world: AnyWorld, n: AnySimNode, at: Micros): void {
-    const before = this.now.get(n.id);
-    const after = nodeSpanOf(world, n, at);
-    if (before !== undefined && isSameState(before, after)) return;
-    if (before !== undefined && before.from < at) this.done.push({ ...before, to: at });
-    this.now.set(n.id, after);
-  }
 }
 
 function nodeSpanOf(world: AnyWorld, n: AnySimNode, at: Micros): NodeStateSpan {
@@ -195,38 +240,4 @@ function nodeSpanOf(world: AnyWorld, n: AnySimNode, at: Micros): NodeStateSpan {
   if (status === 'crashed') return { ...base, role: 'follower', leader: 0, ballot: null };
   const ballot = toBallotViewModel(nodeStateReaderOf(world).ballot(node));
   return { ...base, role: node.role, leader: node.leader, ballot };
-}
-
-const isSameState = (a: NodeStateSpan, b: NodeStateSpan): boolean =>
-  a.status === b.status && a.role === b.role && a.leader === b.leader && a.ballot?.text === b.ballot?.text;
-
-/** Tracks client operations from request to response. Mutable; do not share. */
-export class OperationCollector {
-  private readonly open = new Map<number, DiagramOperation>();
-  private readonly done: DiagramOperation[] = [];
-
-  constructor(world: AnyWorld) {
-    for (const s of world.sessions)
-      if (s.operation !== null) this.open.set(s.id, startOperation(s.client, formatCommandId(s.id, s.sequence), s.operation, s.since));
-  }
-
-  add({ number, at, worldNotes }: AnyEventRecord): void {
-    for (const n of worldNotes) {
-      if (n.kind === 'invoke' && n.attempt === 1)
-        this.open.set(n.session, startOperation(n.client, formatCommandId(n.session, n.sequence), n.operation, at));
-      if (n.kind !== 'answered') continue;
-      const found = this.open.get(n.session);
-      if (found === undefined) continue;
-      this.done.push({ ...found, to: at, answeredBy: number });
-      this.open.delete(n.session);
-    }
-  }
-
-  finish(): DiagramOperation[] {
-    return [...this.done, ...this.open.values()];
-  }
-}
-
-function startOperation(client: ClientId, command: string, operation: Operation, from: Micros): DiagramOperation {
-  return { client, command, label: formatOperation(operation), from, to: null, answeredBy: null };
 }

@@ -27,22 +27,15 @@ export function describeDiagramMessage(f: DiagramMessage): string {
 
 function describeOutcome(f: DiagramMessage): string {
   const at = `at ${formatTime(f.endsAt)} ms`;
-  switch (f.end) {
-    case 'arrived':
-      return `arrived ${at}, after ${formatDuration(f.endsAt - f.sentAt)}`;
-    case 'lost':
-      return `lost ${at}`;
-    case 'cut':
-      return `lost ${at}: the link was cut`;
-    case 'standing-loss':
-      return `lost ${at}: messages of its type were dropped on this link`;
-    case 'down':
-      return `lost ${at}: ${formatAddress(f.to)} was down`;
-    case 'dropped':
-      return `dropped ${at}`;
-    case 'under way':
-      return 'in flight';
-  }
+  return {
+    arrived: `arrived ${at}, after ${formatDuration(f.endsAt - f.sentAt)}`,
+    lost: `lost ${at}`,
+    cut: `lost ${at}: the link was cut`,
+    'standing-loss': `lost ${at}: messages of its type were dropped on this link`,
+    down: `lost ${at}: ${formatAddress(f.to)} was down`,
+    dropped: `dropped ${at}`,
+    'under way': 'in flight',
+  }[f.end];
 }
 
 const describePastSync = (s: DiagramDiskSync): string => {
@@ -81,21 +74,9 @@ export function describeTruncatedRange({ leftOut, from, to }: Pick<SpaceTimeData
   return `There are too many events to draw, so those ${formatWordList(parts)} ms are hidden. Zoom in to see them.`;
 }
 
-export interface DiagramDescription {
-  readonly summary: string;
-  readonly nodes: readonly string[];
-  readonly happenings: readonly string[];
-  readonly messages: readonly string[];
-  readonly syncs: readonly string[];
-}
+export type DiagramDescription = ReturnType<typeof describeDiagramRange>;
 
-export function describeDiagramRange(
-  s: SpaceTimeData,
-  from: Micros,
-  to: Micros,
-  heartbeats: boolean,
-  t: ProtocolUiStrings,
-): DiagramDescription {
+export function describeDiagramRange(s: SpaceTimeData, from: Micros, to: Micros, heartbeats: boolean, t: ProtocolUiStrings) {
   const flights = s.flights.filter((f) => f.endsAt >= from && f.sentAt <= to && (heartbeats || f.shape !== 'heartbeat'));
   const syncs = s.syncs.filter((x) => x.endsAt >= from && x.writtenAt <= to);
   const events = s.events.filter((e) => e.at >= from && e.at <= to && (e.marks !== undefined || e.learned !== undefined));

@@ -1,8 +1,8 @@
 // Draws the space-time diagram, back to front: lanes, messages, an overlay that dims the future, past events, labels, axis and lane names.
 import { groupBy } from '../../../base/index.ts';
-import { vectorLength, type Point } from '../board/cluster-layout.ts';
 import { nodeColor, ballotColor } from '../drawing/colors.ts';
-import { lineShape, makeGroupShape, rectShape, segmentShapes, textShape, type ImageShape, type TextShape } from '../drawing/shapes.ts';
+import { vectorLength, lineShape, makeGroupShape, rectShape, segmentShapes, textShape } from '../drawing/shapes.ts';
+import type { Point, ImageShape, TextShape } from '../drawing/shapes.ts';
 import { boxesOverlap, estimateTextWidth, type TextBox } from '../drawing/text-width.ts';
 import { messageShapePath, TIMELINE_MARKER_ICONS } from '../symbols.ts';
 import { formatTick, computeTimeTicks, type TimeAxisTicks } from '../ticks.ts';

@@ -1,7 +1,7 @@
 // During playback the space-time diagram lags behind the current view data, so this module extends it with the latest messages, disk syncs
 // and node states. A message no longer in flight is assumed delivered.
 import type { MessageViewModel, Frame, NodeViewModel } from '../frame.ts';
-import type { DiagramMessage, DiagramDiskSync, SpaceTimeData, NodeStateSpan } from './model.ts';
+import { isSameNodeState, type DiagramMessage, type DiagramDiskSync, type SpaceTimeData, type NodeStateSpan } from './model.ts';
 
 /** Extends the diagram data to time `frame.at`, unless it already reaches that time or its end was truncated. */
 export function extendDiagramToPlayhead(s: SpaceTimeData, frame: Frame): SpaceTimeData {
@@ -39,8 +39,8 @@ const toPastFlight = (f: MessageViewModel): DiagramMessage => ({
 function extendNodeSpan(x: NodeStateSpan, frame: Frame): NodeStateSpan[] {
   const n = frame.nodes.find((node) => node.id === x.node);
   if (n === undefined) return [x];
-  const same = n.status === x.status && n.role === x.role && n.leader === x.leader && n.ballot?.text === x.ballot?.text;
-  if (same || n.status === 'crashed') return [{ ...x, ...(same ? {} : { status: n.status }), to: frame.at }];
+  const same = isSameNodeState(x, n);
+  if (same || n.status === 'crashed') return [{ ...x, status: n.status, to: frame.at }];
   return [x, { node: n.id, from: x.to, to: frame.at, status: n.status, role: n.role, leader: n.leader, ballot: n.ballot }];
 }
 
@@ -48,17 +48,8 @@ function currentSync({ id, disk }: NodeViewModel, s: SpaceTimeData): DiagramDisk
   if (disk.sync === null) return [];
   const { began, dueAt, covers } = disk.sync;
   const known = s.syncs.find((x) => x.node === id && x.began === began);
-  const inferred: DiagramDiskSync = {
-    node: id,
-    writtenAt: began,
-    began,
-    endsAt: dueAt,
-    end: 'under way',
-    rows: covers - disk.synced,
-    held: disk.heldCount,
-    writtenBy: null,
-    beganBy: null,
-    endedBy: null,
-  };
-  return [known === undefined ? inferred : { ...known, endsAt: dueAt }];
+  if (known !== undefined) return [{ ...known, endsAt: dueAt }];
+  const unknownEvents = { writtenBy: null, beganBy: null, endedBy: null };
+  const counts = { rows: covers - disk.synced, held: disk.heldCount };
+  return [{ node: id, writtenAt: began, began, endsAt: dueAt, end: 'under way', ...counts, ...unknownEvents }];
 }

@@ -4,7 +4,7 @@ import type { EventNumber, Micros, NodeId } from '../../../base/index.ts';
 import { messageSegmentOf, type DiagramLayout, type MessageSegment } from './layout.ts';
 import type { DiagramEvent, DiagramMessage, SpaceTimeData } from './model.ts';
 import { makeTimeAxis, type DiagramScene } from './scene.ts';
-import { vectorLength } from '../board/cluster-layout.ts';
+import { vectorLength } from '../drawing/shapes.ts';
 
 export type DiagramHitTestResult =
   | { readonly kind: 'flight'; readonly flight: DiagramMessage }

@@ -2,9 +2,9 @@
 // omitted. Placement depends on the scale but not on the viewport, so labels stay put while panning.
 import { appendAt, isClient, toRanges, type Micros } from '../../../base/index.ts';
 import { BOLD_WIDTH_FACTOR, boxesOverlap, estimateTextWidth, type TextBox } from '../drawing/text-width.ts';
-import type { Point } from '../board/cluster-layout.ts';
 import { messageSegmentOf, type DiagramLane, type DiagramLayout, type MessageSegment } from './layout.ts';
 import type { DiagramEvent, DiagramMessage, SpaceTimeData } from './model.ts';
+import type { Point } from '../drawing/shapes.ts';
 
 type LabelSubject =
   /** `isKey` marks a label that is shown even in a crowded diagram. */
@@ -20,11 +20,7 @@ type LabelSubject =
 export type DiagramLabel = LabelSubject & { readonly text: string; readonly at: Micros; readonly box: TextBox };
 
 /** Horizontal limits of the labels in an image, which cannot be panned. They are in pixels from virtual time 0. */
-interface LabelLimits {
-  readonly left: number;
-  readonly playhead: number;
-  readonly right: number;
-}
+type LabelLimits = Readonly<Record<'left' | 'playhead' | 'right', number>>;
 
 const UNLIMITED: LabelLimits = { left: -Infinity, playhead: Infinity, right: Infinity };
 

@@ -37,14 +37,6 @@ export interface DiagramLayout {
   readonly band: number;
 }
 
-export interface DiagramLayoutOptions {
-  readonly width: number;
-  readonly height: number;
-  readonly unit: number;
-  /** Whether each client has its own lane. */
-  readonly unfolded: boolean;
-}
-
 /** Diagram dimensions, as multiples of the small font size. */
 const GUTTER = 3.6;
 const LONG_GUTTER = 4.7;
@@ -55,10 +47,10 @@ const MIN_LANE_HEIGHT = 1.7;
 const MIN_CLIENT_LANE_HEIGHT = 1.5;
 const MAX_LANE_HEIGHT = 7.5;
 
-/** Sizes the lanes to fill `height`. If they do not fit, the diagram is taller and scrolls. */
+/** Sizes the lanes to fill `height`. If they do not fit, the diagram is taller and scrolls. If `unfolded`, each client has its own lane. */
 export function layoutDiagram(
   { nodes, clients }: Pick<SpaceTimeData, 'nodes' | 'clients'>,
-  { width, height, unit, unfolded }: DiagramLayoutOptions,
+  { width, height, unit, unfolded }: Pick<DiagramLayout, 'width' | 'height' | 'unit'> & { readonly unfolded: boolean },
 ): DiagramLayout {
   const rows = rowsOf(nodes, clients, unfolded);
   const axis = AXIS * unit;
@@ -86,11 +78,7 @@ export const OPERATION_BAR_HALF_HEIGHT = 0.62;
 const CLIENT_WEIGHT = 0.6;
 const weightOf = (node: NodeId | null): number => (node === null ? CLIENT_WEIGHT : 1);
 
-interface Row {
-  readonly name: string;
-  readonly node: NodeId | null;
-  readonly actors: readonly Address[];
-}
+type Row = Pick<DiagramLane, 'name' | 'node'> & { readonly actors: readonly Address[] };
 
 function rowsOf(nodes: readonly NodeId[], clients: readonly Address[], unfolded: boolean): Row[] {
   const nodeRows: Row[] = nodes.map((n) => ({ name: formatAddress(n), node: n, actors: [n] }));
@@ -111,12 +99,7 @@ export const visibleTimeRange = (layout: DiagramLayout, view: DiagramViewport): 
 });
 
 /** A message's line from the sender's lane to the receiver's lane, or to the point where it is lost. */
-export interface MessageSegment {
-  readonly x0: number;
-  readonly y0: number;
-  readonly x1: number;
-  readonly y1: number;
-}
+export type MessageSegment = Readonly<Record<'x0' | 'y0' | 'x1' | 'y1', number>>;
 
 export function messageSegmentOf(layout: DiagramLayout, view: DiagramViewport, f: DiagramMessage): MessageSegment | null {
   const from = layout.laneOf.get(f.from);

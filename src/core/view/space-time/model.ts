@@ -1,7 +1,8 @@
 // Data model of the space-time diagram. `SpaceTimeCollector` builds it in the worker; the renderer and the text alternative read it.
 import type { Address, ClientId, EventNumber, Micros, NodeId, Slot } from '../../../base/index.ts';
 import type { TimelineMarker } from '../../narration/described-event.ts';
-import type { BallotViewModel, MessageViewModel, NodeStatus, NodeRole } from '../frame.ts';
+import type { BallotViewModel, NodeStatus, NodeRole, NodeViewModel } from '../frame.ts';
+import type { MessageAppearance } from '../project-flight.ts';
 
 /** The messages, events, node states, disk syncs and client operations between times `from` and `to`. */
 export interface SpaceTimeData {
@@ -27,10 +28,7 @@ export interface SpaceTimeData {
 export type MessageOutcome = 'arrived' | 'lost' | 'cut' | 'standing-loss' | 'down' | 'dropped' | 'under way';
 
 /** A message's whole lifetime. Its line runs from (`sentAt`, `from`) toward (`arrivesAt`, `to`) and stops at `endsAt`. */
-export interface DiagramMessage extends Pick<
-  MessageViewModel,
-  'id' | 'from' | 'to' | 'type' | 'shape' | 'answer' | 'ballot' | 'label' | 'sentAt' | 'arrivesAt' | 'duplicate' | 'command' | 'slot'
-> {
+export interface DiagramMessage extends MessageAppearance {
   readonly endsAt: Micros;
   readonly end: MessageOutcome;
   /** The event that sent the message, or null if unknown. */
@@ -40,6 +38,10 @@ export interface DiagramMessage extends Pick<
 }
 
 export const isMessageLost = ({ end }: DiagramMessage): boolean => end !== 'arrived' && end !== 'under way';
+
+/** Marks a message that ends after `to` as still in flight. */
+export const clipMessage = (f: DiagramMessage, to: Micros): DiagramMessage =>
+  f.endsAt <= to ? f : { ...f, end: 'under way', endedBy: null };
 
 export interface DiagramEvent {
   readonly event: EventNumber;
@@ -81,6 +83,9 @@ export interface NodeStateSpan {
   /** The node's own ballot as leader or candidate; otherwise its promised ballot. */
   readonly ballot: BallotViewModel | null;
 }
+
+export const isSameNodeState = (a: NodeStateSpan, b: NodeStateSpan | NodeViewModel): boolean =>
+  a.status === b.status && a.role === b.role && a.leader === b.leader && a.ballot?.text === b.ballot?.text;
 
 /** One disk sync, from the first write it covers to its completion. */
 export interface DiagramDiskSync {

@@ -13,7 +13,7 @@ import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Select, TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
-import { BOARD_VIEWS, ANNOTATION_LIMITS, type BookmarkAnswer, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
+import { ANNOTATION_LIMITS, type BookmarkAnswer, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
 import { answerOptionLetter } from '../../../core/view/labels.ts';
 import './notes.css';
@@ -99,12 +99,7 @@ function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkViewModel }) {
         />
       )}
       {!isFrozenEngine && (
-        <Select
-          label="Board"
-          value={typed.view}
-          options={BOARD_VIEWS.map((value) => ({ value, label: BOARD_VIEW_LABELS[value] }))}
-          onChange={(view) => setTyped({ ...typed, view })}
-        />
+        <Select label="Board" value={typed.view} options={BOARD_VIEW_LABELS} onChange={(view) => setTyped({ ...typed, view })} />
       )}
       {!isFrozenEngine && <BookmarkQuestionFields question={typed.question} onChange={(question) => setTyped({ ...typed, question })} />}
     </Dialog>

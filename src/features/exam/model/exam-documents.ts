@@ -3,7 +3,7 @@ import { currentNotation, isDefaultNotation, maxOf, pluralize } from '../../../b
 import { printNotation, verbatim, withNotation } from '../../../base/index.ts';
 import { boldText, notateDocument, optionLabel, toSpans } from '../../../core/print/document.ts';
 import type { PrintBlock, PrintDocument, PrintSection, PrintText } from '../../../core/print/document.ts';
-import { drawLogTableFigure } from '../../../core/print/table-figure.ts';
+import { drawLogTableFigure } from '../../../core/print/grid-figure.ts';
 import { notationForProtocol, protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { examTitleOf, formatQuestionSettings, showsOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';

@@ -27,7 +27,6 @@ export interface ImageExportJob {
   readonly name: string;
 }
 
-/** Exports a ZIP with one image per message. */
 export interface MessagePicturesJob extends ExportImageStyle {
   readonly kind: 'messages';
   readonly as: 'svg' | 'png';

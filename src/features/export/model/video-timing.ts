@@ -24,7 +24,6 @@ export const countVideoFrames = (plan: VideoPlan): number => countAnimatedFrames
 
 export const videoDurationSeconds = (plan: VideoPlan): number => countVideoFrames(plan) / plan.fps;
 
-/** Returns the virtual time shown by video frame `k`. */
 export const videoFrameTime = ({ from, to, speed, fps }: VideoPlan, k: number): Micros =>
   Math.min(to, from + Math.floor((k * speed * MICROS_PER_SECOND) / fps));
 
@@ -38,10 +37,8 @@ export type VideoFormat = 'mp4' | 'webm' | 'gif';
 
 /** Frame limit per format. Longer videos take too long to encode or are too large for presentation software. */
 export const MAX_VIDEO_FRAMES: Readonly<Record<VideoFormat, number>> = { mp4: 9000, webm: 9000, gif: 900 };
-/** Maximum number of images in a ZIP export, per format. */
 export const MAX_SLIDE_IMAGES = { svg: 1000, png: 300 } as const;
 
-/** Maximum number of steps in slides or a video. */
 export const MAX_EXPORTED_STEPS = 200;
 
 /** An event description that may be shown as a video caption. */

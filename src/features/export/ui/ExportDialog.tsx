@@ -261,14 +261,9 @@ function ExportStatus() {
 }
 
 function describeStage(status: Exclude<ExportJobStatus, { stage: 'failed' }>): string {
-  switch (status.stage) {
-    case 'idle':
-      return '';
-    case 'working':
-      return status.total === 0 ? `${status.phase}.` : `${status.phase}: ${formatInteger(status.done)} of ${formatInteger(status.total)}.`;
-    case 'done':
-      return `${status.name} is in your downloads: ${formatBytes(status.bytes)}.${status.note === '' ? '' : ` ${status.note}`}`;
-  }
+  if (status.stage === 'idle') return '';
+  if (status.stage === 'done') return `${status.name} is in your downloads: ${formatBytes(status.bytes)}. ${status.note}`.trimEnd();
+  return status.total === 0 ? `${status.phase}.` : `${status.phase}: ${formatInteger(status.done)} of ${formatInteger(status.total)}.`;
 }
 
 function ExportFormatField({ isPhone }: { readonly isPhone: boolean }) {

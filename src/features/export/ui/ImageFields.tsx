@@ -1,6 +1,6 @@
 // Options of the picture and of the figure for print, and the fields for the view, file format and theme that other exports share.
 import { formatInteger } from '../../../base/index.ts';
-import { BOARD_VIEWS, type BoardView } from '../../../core/history/run-annotations.ts';
+import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { MAX_FIGURE_SLOTS } from '../../../core/print/figure-style.ts';
 import { SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
@@ -62,12 +62,7 @@ export function FigureFields({ still }: { readonly still: ExportImage }) {
 }
 
 export const ViewField = ({ view, onChange }: { readonly view: BoardView; readonly onChange: (view: BoardView) => void }) => (
-  <Select
-    label="View"
-    value={view}
-    options={BOARD_VIEWS.map((value) => ({ value, label: BOARD_VIEW_LABELS[value] }))}
-    onChange={onChange}
-  />
+  <Select label="View" value={view} options={BOARD_VIEW_LABELS} onChange={onChange} />
 );
 
 function StillPreview({ still: { image, isUnavailable }, className }: { readonly still: ExportImage; readonly className: string }) {

@@ -28,7 +28,6 @@ interface EventRangeFieldsProps {
   readonly range: EventRange;
   readonly shown: number;
   readonly tip: number;
-  /** Whether the start of the range is editable. */
   readonly canEditStart: boolean;
   readonly onChange: (range: EventRange) => void;
 }

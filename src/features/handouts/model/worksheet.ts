@@ -146,7 +146,6 @@ export function drawQuestionFigure(
 /** Returns a frame for each step of a lesson, in order. */
 export type LessonFrameSource = (lesson: Lesson) => Iterable<Frame>;
 
-/** The number of log slots in a frame. */
 const FRAME_SLOTS = 16;
 
 export function* generateLessonFrames(lesson: Lesson): Generator<Frame> {

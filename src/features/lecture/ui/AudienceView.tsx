@@ -25,13 +25,8 @@ const MAX_LARGE_CHARS = 150;
 const MAX_MEDIUM_CHARS = 420;
 
 /** The answer counts toward the font size while it is hidden too, so that revealing it does not shift the layout. */
-function AudienceQuestion({
-  question: { ask, answers, why },
-  revealed,
-}: {
-  readonly question: BookmarkQuestion;
-  readonly revealed: boolean;
-}) {
+function AudienceQuestion({ question, revealed }: { readonly question: BookmarkQuestion; readonly revealed: boolean }) {
+  const { ask, answers, why } = question;
   const { length } = [ask, why, ...answers.map((a) => a.text)].join('');
   return (
     <section

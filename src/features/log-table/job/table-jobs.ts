@@ -1,6 +1,6 @@
 // The background jobs of the table editor. The solvers run here, so that a hard table cannot freeze the page.
 import { withNotation, type EventNumber, type Notation } from '../../../base/index.ts';
-import { drawLogTableFigure } from '../../../core/print/table-figure.ts';
+import { drawLogTableFigure } from '../../../core/print/grid-figure.ts';
 import { toTikz } from '../../../core/print/to-tikz.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { runToTable } from '../../../core/scenario/run-table.ts';
