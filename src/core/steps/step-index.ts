@@ -1,5 +1,6 @@
 // Random access to the steps of a branch. The events are divided into chapters of equal length, and a chapter's steps are a pure function
-// of that chapter and a few events before it. Finding a step therefore takes the same time anywhere in a run of any length.
+// of that chapter and a few events before it. Finding a step therefore takes the same time anywhere in a run of any length. A chapter
+// also gets a step where a rule that is switched off would have prevented a violation.
 import type { EventNumber } from '../../base/index.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import type { Claim } from '../claims/claim.ts';
