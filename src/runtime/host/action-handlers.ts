@@ -116,12 +116,17 @@ export const actionHandlers = {
       return beginBranchComparison(timeline, a, b);
     });
     let lastReportAt = context.deps.now();
-    return context.queue.drive(work, (progress) => {
+    const throwIfStopped = (): void => {
       if (context.compareGeneration !== generation) throw new UserFacingError('The comparison was stopped.');
+    };
+    const comparison = await context.queue.drive(work, (progress) => {
+      throwIfStopped();
       if (context.deps.now() - lastReportAt < PROGRESS_INTERVAL_MS) return;
       lastReportAt = context.deps.now();
       context.deps.post({ type: 'comparing', ...progress });
     });
+    throwIfStopped();
+    return comparison;
   },
 
   'stop-comparing': (context) => void context.compareGeneration++,

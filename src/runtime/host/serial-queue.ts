@@ -43,8 +43,8 @@ export class SerialQueue {
     for (;;) {
       const step = work.next();
       if (step.done === true) return step.value;
-      if (slice.over()) await slice.pause();
       onYield(step.value);
+      if (slice.over()) await slice.pause();
     }
   }
 }
