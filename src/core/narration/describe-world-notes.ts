@@ -10,7 +10,7 @@ import {
   formatMessageWithSender,
   makeRoutineDescription,
   messageSlotAndCommand,
-  specRuleIdForReadMode,
+  READ_MODE_RULES,
 } from './narration-helpers.ts';
 import type { EventDescriptionPart, NarrationContext } from './narration-helpers.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
@@ -47,7 +47,7 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
     const text = `${formatClientAndVerb(n.client, 'receives', 'receive')} the reply to ${command} after ${formatExactDuration(n.afterMicros)}: ${describeClientResult(n.operation, n.result)}${staleText(n, protocolUiTextsOf(c.world.config))}.`;
     return fixedSentence(text, {
       weight: 50,
-      rules: n.mode === 'log' ? ['R4', 'D5'] : [specRuleIdForReadMode(n.mode)],
+      rules: n.mode === 'log' ? ['R4', 'D5'] : [READ_MODE_RULES[n.mode]],
       topics: ['client'],
       interest: n.client === USER_CLIENT_ID ? 'notable' : 'routine',
       command,

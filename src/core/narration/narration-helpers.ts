@@ -118,15 +118,13 @@ const topicOfKind = (kind: MessageKind): EventFilterCategory => (kind === 'lease
 export const eventFilterForMessage = (m: AnyMessage): EventFilterCategory => topicOfKind(messageKindOf(m));
 export const eventFilterForMessageType = (type: AnyMessageType): EventFilterCategory => topicOfKind(messageSpecOf({ type }).kind);
 
-const READ_MODE_RULES: Readonly<Record<ReadMode, string>> = {
+export const READ_MODE_RULES: Readonly<Record<ReadMode, string>> = {
   log: 'Q1',
   quorum: 'Q2',
   'leader-lease': 'Q3',
   'follower-lease': 'Q4',
   stale: 'Q5',
 };
-
-export const specRuleIdForReadMode = (mode: ReadMode): string => READ_MODE_RULES[mode];
 
 /** Display names of the read modes. Empty for reads through the log. */
 export const READ_MODE_LABELS: Readonly<Record<ReadMode, string>> = {

@@ -1,5 +1,5 @@
 // Groups a sequence of events into steps. Notable events become steps of their own, and everything between them is summarized as routine.
-import { capitalize, USER_CLIENT_ID, type EventNumber, type Micros, type Slot } from '../../base/index.ts';
+import { capitalize, USER_CLIENT_ID, type EventNumber, type Slot } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { protocolStepsOf } from '../../protocols/steps.ts';
 import type { Claim } from '../claims/claim.ts';
@@ -106,10 +106,7 @@ const DETAILS: ReadonlySet<Claim['kind']> = new Set([
 /** The steps that set the scene for an event's decision. */
 const CAUSES: ReadonlySet<Claim['kind']> = new Set(['input', 'routine', 'handled', 'restart', 'elected', 'two-leaders']);
 
-interface Position {
-  readonly event: EventNumber;
-  readonly at: Micros;
-}
+type Position = Pick<Step, 'event' | 'at'>;
 
 /** An entry that was chosen without a step of its own. */
 interface RoutineChoice extends Position {

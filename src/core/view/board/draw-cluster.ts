@@ -2,7 +2,7 @@
 import { formatClientStatus } from '../describe-cluster.ts';
 import { pathShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
-import type { Frame, NodeViewModel } from '../frame.ts';
+import type { Frame, NodeViewModel, AnswerViewModel } from '../frame.ts';
 import { clientsOfMessages, namedMessages, type BoardArea, type BoardScene } from './board-scene.ts';
 import { boxShape, crossPath, directionOf, fittedText, layOutCluster, pointBetween, routeBetween, toPath } from './cluster-layout.ts';
 import type { ClusterLayout } from './cluster-layout.ts';
@@ -11,7 +11,7 @@ import { drawTraffic } from './draw-flows.ts';
 import { drawGroupNotes, drawGroupShading, findNodeGroups, orderBySide } from './draw-groups.ts';
 import { drawMessages } from './draw-messages.ts';
 import { drawHalo, drawNode, listNodeTags } from './draw-node.ts';
-import { formatDuration, formatAddress, USER_CLIENT_ID, type Address, type ClientId, type Micros } from '../../../base/index.ts';
+import { formatDuration, formatAddress, USER_CLIENT_ID, type Address, type Micros } from '../../../base/index.ts';
 
 export interface BoardCluster {
   readonly shapes: readonly ImageShape[];
@@ -91,10 +91,7 @@ export function drawCuts({ frame, colors }: BoardScene, layout: ClusterLayout): 
 /** The smallest button that WCAG 2.2 allows. */
 const MIN_TARGET_PIXELS = 24;
 
-interface CommandRow {
-  readonly client: ClientId;
-  readonly operation: string;
-  readonly since: Micros;
+interface CommandRow extends Pick<AnswerViewModel, 'client' | 'operation' | 'since'> {
   /** The status, and a shorter form of it. */
   readonly status: readonly [string, string];
   readonly tone: 'ok' | 'bad' | 'ink2';

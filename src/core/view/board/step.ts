@@ -1,20 +1,16 @@
 // A step is one idea in a run, as a teacher would draw it on a board: "n1 sends Prepare", "slot 8 gets a no-op". Steps are plain data.
-import type { Address, EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
+import type { EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { Claim, ClaimKind } from '../../claims/claim.ts';
 import type { BallotViewModel, LogCellViewModel } from '../frame.ts';
+import type { DrawnMessage, MessageRef } from '../../claims/parts.ts';
 
-/** A message that a step is about. `late` marks a message that is still in flight and that the step's decision did not wait for. */
-export interface StepMessage {
-  readonly id: number;
-  readonly from: Address;
-  readonly to: Address;
+/** A message that a step is about. */
+export interface StepMessage extends Pick<MessageRef, 'id' | 'from' | 'to' | 'isDropped'> {
   readonly name: string;
   /** The part of the content that matters, such as `votes in 7 and 9`. May be empty. */
   readonly detail: string;
   readonly ballot: BallotViewModel | null;
-  readonly fate: 'sent' | 'arrived' | 'late' | 'lost';
-  /** Set if a standing loss drops the message. */
-  readonly isDropped?: true;
+  readonly fate: DrawnMessage['fate'];
 }
 
 /** Phase 1 as the new leader saw it: the votes that each promise reported, and the proposals that follow from them. */

@@ -1,7 +1,7 @@
 // Data model of the space-time diagram. `SpaceTimeCollector` builds it in the worker; the renderer and the text alternative read it.
 import type { Address, ClientId, EventNumber, Micros, NodeId, Slot } from '../../../base/index.ts';
 import type { TimelineMarker } from '../../narration/described-event.ts';
-import type { BallotViewModel, NodeStatus, NodeRole, NodeViewModel } from '../frame.ts';
+import type { BallotViewModel, NodeViewModel } from '../frame.ts';
 import type { MessageAppearance } from '../project-flight.ts';
 
 /** The messages, events, node states, disk syncs and client operations between times `from` and `to`. */
@@ -71,20 +71,16 @@ export interface LearnedSlot {
   readonly noop: boolean;
 }
 
-/** A time span in which a node's status, role, leader and ballot are constant. */
-export interface NodeStateSpan {
+type NodeState = Pick<NodeViewModel, 'status' | 'role' | 'leader' | 'ballot'>;
+
+/** A time span in which a node's state is constant. */
+export interface NodeStateSpan extends NodeState {
   readonly node: NodeId;
   readonly from: Micros;
   readonly to: Micros;
-  readonly status: NodeStatus;
-  readonly role: NodeRole;
-  /** The leader according to this node, or 0 if it knows none. */
-  readonly leader: NodeId;
-  /** The node's own ballot as leader or candidate; otherwise its promised ballot. */
-  readonly ballot: BallotViewModel | null;
 }
 
-export const isSameNodeState = (a: NodeStateSpan, b: NodeStateSpan | NodeViewModel): boolean =>
+export const isSameNodeState = (a: NodeState, b: NodeState): boolean =>
   a.status === b.status && a.role === b.role && a.leader === b.leader && a.ballot?.text === b.ballot?.text;
 
 /** One disk sync, from the first write it covers to its completion. */

@@ -7,6 +7,12 @@ import type { VideoFormat } from '../model/video-timing.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 
+/** Each bound is the number of events executed so far. */
+export interface EventRange {
+  readonly from: EventNumber;
+  readonly to: EventNumber;
+}
+
 interface ExportImageStyle {
   readonly theme: ImageTheme;
   /** Whether to draw the log next to the cluster. */
@@ -27,22 +33,16 @@ export interface ImageExportJob {
   readonly name: string;
 }
 
-export interface MessagePicturesJob extends ExportImageStyle {
+export interface MessagePicturesJob extends ExportImageStyle, EventRange {
   readonly kind: 'messages';
   readonly as: 'svg' | 'png';
   readonly scale: number;
-  /** Event range. Each bound is the number of events executed so far. */
-  readonly from: EventNumber;
-  readonly to: EventNumber;
   /** `arrive`: one image per delivered message. `all`: one per event that sends, delivers or loses a message. */
   readonly messages: 'arrive' | 'all';
 }
 
 /** The pauses of a lecture: its bookmarks alone, or the steps of a range of events with the bookmarks in `stops` attached. */
-export type LectureSource = (
-  | { readonly bookmarks: readonly Bookmark[] }
-  | { readonly from: EventNumber; readonly to: EventNumber; readonly stops?: readonly Bookmark[] }
-) & {
+export type LectureSource = ({ readonly bookmarks: readonly Bookmark[] } | (EventRange & { readonly stops?: readonly Bookmark[] })) & {
   readonly edits?: SlideEdits;
   /** The view of pauses whose bookmark names none. The default is the cluster and the log. */
   readonly view?: BoardView;
@@ -58,13 +58,11 @@ export interface LectureSlidesJob {
   readonly isBoardOnly?: boolean;
 }
 
-export interface VideoExportJob extends ExportImageStyle {
+export interface VideoExportJob extends ExportImageStyle, EventRange {
   readonly kind: 'video';
   readonly as: VideoFormat;
   /** If set, the video pauses at each bookmark or step for reading. Otherwise it covers events `from` to `to`. */
   readonly source?: LectureSource;
-  readonly from: EventNumber;
-  readonly to: EventNumber;
   /** Virtual seconds per second of video. */
   readonly speed: number;
   readonly fps: number;
@@ -73,11 +71,9 @@ export interface VideoExportJob extends ExportImageStyle {
 }
 
 /** Exports the run up to `to` in another tool's text format, starting at `from` if the format allows. */
-export interface TextExportJob {
+export interface TextExportJob extends EventRange {
   readonly kind: 'text';
   readonly format: ExportId;
-  readonly from: EventNumber;
-  readonly to: EventNumber;
   /** The virtual time interval that each row of a metrics export covers. */
   readonly every: Micros;
 }

@@ -1,7 +1,7 @@
 // Exports a ZIP with one numbered, captioned image per message in an event range, plus two index pages, in which all user-written text is
 // escaped. Pictures are counted first so that an oversized export is rejected before drawing.
 import { strToU8 } from 'fflate';
-import { formatInteger, formatTime, notate, type EventNumber, type Micros } from '../../../base/index.ts';
+import { formatInteger, formatTime, notate, type EventNumber } from '../../../base/index.ts';
 import { isHeartbeat, type AnyEventRecord, type AnyInFlightMessage } from '../../../core/sim/index.ts';
 import { drawPicture } from '../../../core/view/board/draw-slide.ts';
 import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/colors.ts';
@@ -11,6 +11,7 @@ import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import type { ExportedFile, MessagePicturesJob } from './export-types.ts';
 import { ImageZipWriter } from './image-job.ts';
+import type { Frame } from '../../../core/view/frame.ts';
 
 export async function exportMessagePictures(
   job: MessagePicturesJob,
@@ -67,12 +68,7 @@ function hasPicture(record: AnyEventRecord, messages: MessagePicturesJob['messag
   return arrives || (h.kind === 'lose' && isShownMessage(h.flight)) || record.sent.some(isShownMessage);
 }
 
-interface SlideIndexEntry {
-  readonly name: string;
-  readonly event: EventNumber;
-  readonly at: Micros;
-  readonly sentence: string;
-}
+type SlideIndexEntry = Pick<Frame, 'event' | 'at' | 'sentence'> & { readonly name: string };
 
 const nameOf = (title: string): string => (title === '' ? 'A run of Synod' : title);
 

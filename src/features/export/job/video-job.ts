@@ -78,8 +78,7 @@ export function* generateVideoFrames(
     const before = cursor.event;
     for (let next = cursor.nextAt(); next !== null && next <= t; next = cursor.nextAt()) {
       if (cursor.event >= end || cursor.on() === null) break;
-      const { text, interest, at } = cursor.said()!;
-      captions.add({ at, text, interest });
+      captions.add(cursor.said()!);
     }
     if (cursor.event !== before) frame = cursor.frame();
     const caption = captions.at(k / plan.fps);

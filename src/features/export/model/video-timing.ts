@@ -1,6 +1,7 @@
 // Video timing: maps video frames to virtual time and schedules captions. Independent of the encoder, so the duration can be shown before
 // rendering starts.
 import type { Micros } from '../../../base/index.ts';
+import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 
 export interface VideoPlan {
   readonly from: Micros;
@@ -42,11 +43,7 @@ export const MAX_SLIDE_IMAGES = { svg: 1000, png: 300 } as const;
 export const MAX_EXPORTED_STEPS = 200;
 
 /** An event description that may be shown as a video caption. */
-export interface VideoCaption {
-  readonly at: Micros;
-  readonly text: string;
-  readonly interest: 'routine' | 'notable' | 'landmark';
-}
+export type VideoCaption = Pick<DescribedEvent, 'at' | 'text' | 'interest'>;
 
 /** Minimum display time of a caption. Major events override it; routine events replace a caption after `STALE_SECONDS`. */
 const MIN_CAPTION_SECONDS = 1.6;

@@ -24,13 +24,14 @@ import { EXPORT_FORMATS } from '../../../core/trace/exports/formats.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
 import { FigureFields, ImageFormatFields, PictureFields, ThemeAndLogFields } from './ImageFields.tsx';
-import { eventRangeEndingAt, EventRangeFields, type EventRange } from './RangeFields.tsx';
+import { eventRangeEndingAt, EventRangeFields } from './RangeFields.tsx';
 import { useExportImage, type ExportImage } from './use-export-image.ts';
+import type { EventRange } from '../job/export-types.ts';
 import './export.css';
 
 type FormatDescription = { readonly id: ExportFormatId; readonly title: string; readonly sentence: string };
 
-export const EXPORT_FORMAT_GROUPS: readonly { readonly title: string; readonly formats: readonly FormatDescription[] }[] = [
+const EXPORT_FORMAT_GROUPS: readonly { readonly title: string; readonly formats: readonly FormatDescription[] }[] = [
   {
     title: 'For teaching',
     formats: [
@@ -75,9 +76,9 @@ export const EXPORT_FORMAT_GROUPS: readonly { readonly title: string; readonly f
 ];
 
 /** Formats that must start at the first event, because the tools that read them need all earlier events. */
-export const FULL_HISTORY_FORMATS: ReadonlySet<string> = new Set(EXPORT_FORMATS.flatMap((e) => ('startsAnywhere' in e ? [] : [e.id])));
+const FULL_HISTORY_FORMATS: ReadonlySet<string> = new Set(EXPORT_FORMATS.flatMap((e) => ('startsAnywhere' in e ? [] : [e.id])));
 
-export const ALL_EXPORT_FORMATS = EXPORT_FORMAT_GROUPS.flatMap((g) => g.formats);
+const ALL_EXPORT_FORMATS = EXPORT_FORMAT_GROUPS.flatMap((g) => g.formats);
 
 /** By default, an export by steps covers this many events on each side of the playhead, and all bookmarks. */
 const STEP_RANGE_EVENTS = 1_000;

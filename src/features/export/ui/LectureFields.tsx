@@ -18,8 +18,9 @@ import { MAX_SLIDE_SLOTS, updateSlideEdits } from '../state/slide-edits.ts';
 import { audienceOf, contentOf, listContents, offersStudentCopy, type ExportSettings } from './export-job.ts';
 import { ExportThemeField, FileFormatField, ViewField } from './ImageFields.tsx';
 import { ImagePreview } from './ImagePreview.tsx';
-import { SlotRangeFields, type EventRange } from './RangeFields.tsx';
+import { SlotRangeFields } from './RangeFields.tsx';
 import { useProtocolTexts } from '../../../ui/state/run-state.ts';
+import type { EventRange } from '../job/export-types.ts';
 
 const DEFAULT_SLOTS = 6;
 

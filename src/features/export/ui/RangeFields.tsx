@@ -4,11 +4,7 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
 import { useProtocolTexts } from '../../../ui/state/run-state.ts';
-
-export interface EventRange {
-  readonly from: EventNumber;
-  readonly to: EventNumber;
-}
+import type { EventRange } from '../job/export-types.ts';
 
 /** Default range length, short enough to review by hand. */
 const DEFAULT_RANGE_EVENTS = 120;

@@ -3,9 +3,8 @@ import { engine } from '../../../ui/state/engine-client.ts';
 import type { ExportContent, ExportDialogOptions } from '../state/export-state.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { ExportJob, ExportResult } from '../job/export-types.ts';
+import type { ExportJob, ExportResult, EventRange } from '../job/export-types.ts';
 import type { SlideEdits, SlidesAudience } from '../model/lecture-slides.ts';
-import type { EventRange } from './RangeFields.tsx';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 

@@ -1,8 +1,7 @@
 // Loads the board of the moment that is being exported, and draws it as a picture or as a figure for print.
 import { useEffect, useMemo, useState } from 'react';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
-import { defaultFigureSlots } from '../../../core/print/log-figure.ts';
-import { drawRunFigure, hasFigureData } from '../../../core/print/run-figure.ts';
+import { defaultFigureSlots, drawRunFigure, hasFigureData } from '../../../core/print/run-figure.ts';
 import { focusOfStep, type BoardFrame } from '../../../core/view/board/board-frame.ts';
 import { drawPicture, explainMoment } from '../../../core/view/board/draw-slide.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';

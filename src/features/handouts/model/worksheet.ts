@@ -5,8 +5,7 @@
 import { withNotation, currentNotation } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
-import { defaultFigureSlots } from '../../../core/print/log-figure.ts';
-import { drawRunFigure, hasFigureData } from '../../../core/print/run-figure.ts';
+import { defaultFigureSlots, drawRunFigure, hasFigureData } from '../../../core/print/run-figure.ts';
 import type { ScenarioInterpreter } from '../../../core/scenario/interpreter.ts';
 import { buildBoardFrame } from '../../../core/steps/project-board.ts';
 import { sequentialStepSource } from '../../../core/steps/step-index.ts';

@@ -127,10 +127,10 @@ const LessonHandoutActions = ({ state: { handout, completedSteps, print, save } 
   </>
 );
 
-export const ALL_LESSONS = 'all';
+const ALL_LESSONS = 'all';
 
 /** A standalone page has no PDF library. */
-export const CAN_CREATE_PDF = standalonePageData === null;
+const CAN_CREATE_PDF = standalonePageData === null;
 
 interface HandoutSettings {
   readonly handoutId: HandoutFormat['id'];
@@ -142,9 +142,9 @@ interface HandoutSettings {
   readonly onePerPage: boolean;
 }
 
-export type LessonHandoutState = ReturnType<typeof useLessonHandout>;
+type LessonHandoutState = ReturnType<typeof useLessonHandout>;
 
-export function useLessonHandout() {
+function useLessonHandout() {
   const openLessonId = useUiState((state) => state.lesson);
   const userLessons = useUserLessons((state) => state.lessons).flatMap(({ id }) => parseUserLesson(id)?.lesson ?? []);
   const findLesson = (id: string): Lesson | undefined => [...userLessons, ...LESSONS].find((lesson) => lesson.id === id);

@@ -3,7 +3,7 @@ import { pluralize, formatPossessive, formatTime, formatAddress } from '../../..
 import { clientOfSession, formatCommandId, nodeBit } from '../../common/index.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { type NoteDescribers, type PaxosEventContext, isActingNodeLeader } from './narration.ts';
-import { actorSentence, specRuleIdForReadMode, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
+import { actorSentence, READ_MODE_RULES, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
 import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import { activeConfigurations } from '../algorithm/configuration.ts';
 import { paxosAlgorithmOf } from '../simulation/multi-paxos.ts';
@@ -53,7 +53,7 @@ function stageSentences(
   if (n === undefined) return [];
   const reads = `${readName(n, c)}${notes.length === 1 ? '' : ` and ${pluralize(notes.length - 1, 'other read')}`}`;
   const command = formatCommandId(n.session, n.sequence);
-  const rules = [specRuleIdForReadMode(n.mode)];
+  const rules = [READ_MODE_RULES[n.mode]];
   const interest = n.by === 'nothing' ? 'notable' : 'routine';
   return [actorSentence(toPredicate(n, c, reads), { weight, note: n, rules, topics: ['client', 'read'], interest, command })];
 }
