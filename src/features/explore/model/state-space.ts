@@ -9,12 +9,11 @@ import type { SimClientSession } from '../../../core/sim/clients.ts';
 import type { ElapsedTimes, ExplorerAction, ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './actions.ts';
 import type { ExplorationBounds, ModelCheckerFault } from '../../../core/search/bounds.ts';
 import { firstUncommittedSlot } from '../../../core/search/configurations.ts';
-import { ValueInterner, memoizeByIntegers } from './interner.ts';
+import { IntTupleHashSet, memoizeByIntegers, ValueInterner } from './interner.ts';
 import { ExplorerActionExecutor, CLIENT_TIMER_CODES } from './action-executor.ts';
 import type { EventWithNodeState, ExplorerActionResult, StartingState } from './action-executor.ts';
 import { listMembershipChanges, listReads, makeExplorerCommand } from './requests.ts';
 import { makeStateKeys } from './state-keys.ts';
-import { IntTupleHashSet } from './state-table.ts';
 
 export interface ExplorerActionInfo {
   readonly act: ExplorerAction;
