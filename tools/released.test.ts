@@ -14,7 +14,7 @@ import { importWithMockNextEngine } from '../src/runtime/host/future-engine-test
 import { loadTraceOperations } from '../src/runtime/traces/load-trace-ops.ts';
 import { generateCorpusFiles } from './corpus.ts';
 import { runCliWithLegacyFallback } from '../src/cli/testing.ts';
-import { isUnexpectedViolation } from '../src/core/trace/unexpected-violation.ts';
+import { isUnexpectedViolation } from '../src/core/trace/describe-engine-faults.ts';
 import { loadAndSetUpScenario, type LoadedScenario } from '../src/core/scenario/open-scenario.ts';
 import { builtInScenarioText } from '../src/core/scenario/built-in-scenarios.ts';
 import { readTraceOrThrow } from '../src/runtime/traces/open-source.ts';

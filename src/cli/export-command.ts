@@ -40,7 +40,7 @@ export async function exportCommand(options: CommandOptions<'export'>): Promise<
       return writeLog(readLogText(files[0]!));
     }
     if (format === 'html')
-      return writeOutput(out, [await (await import('./site/standalone-page.ts')).renderStandalonePage(options, reporter)], reporter);
+      return writeOutput(out, [await (await import('./site/prepare-material.ts')).renderStandalonePage(options, reporter)], reporter);
     if (format === 'lesson') {
       const trace = readTraceSource(files[0]!, branch, ['trace']);
       return writeOutput(out, [traceToLessonText({ ...trace, text: withOptionNotation(trace.text) })], reporter);

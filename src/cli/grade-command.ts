@@ -20,7 +20,7 @@ import { summarizeSubmission } from '../features/homework/job/grading.ts';
 import { toBaseAssignment } from '../features/homework/job/variants.ts';
 import { printStderr, printJson } from './output.ts';
 import { withProgress, runEngineTask } from './progress-reporter.ts';
-import { findChallengeWarnings } from '../runtime/traces/challenge-warnings.ts';
+import { findChallengeWarnings } from '../runtime/traces/open-source.ts';
 import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { makeUnusableSubmission } from '../features/homework/submissions/submission-content.ts';

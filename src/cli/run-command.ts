@@ -19,8 +19,7 @@ import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { readTraceSource, engineForScenario, warningPrinterFor } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
-import { isUnexpectedViolation } from '../core/trace/unexpected-violation.ts';
-import { describeEngineFaults, describeMissedViolation } from '../core/trace/describe-engine-faults.ts';
+import { describeEngineFaults, describeMissedViolation, isUnexpectedViolation } from '../core/trace/describe-engine-faults.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../core/sim/engines.ts';
 import { makeLinearRun } from '../core/history/run.ts';
 

@@ -1,12 +1,16 @@
-// Validates one file of a course, and converts it to the copy that students get. That copy names its engine, and has neither the
-// file's comments nor presenter notes.
+// Validates a file and converts it for publishing, in a course or as a standalone page. The copy in a course names its engine, and has
+// neither the file's comments nor presenter notes.
+import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { formatWordList, notationOf, printNotation, sameJson, truncateText } from '../../base/index.ts';
+import { currentNotation, formatFragment, formatWordList, notationOf, printNotation, sameJson, truncateText } from '../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../core/history/run-annotations.ts';
+import { drainGenerator } from '../../core/history/searching.ts';
 import { isUnstartedHomework, printAssignment } from '../../core/scenario/assignment.ts';
 import { appendEngineDirective } from '../../core/scenario/engine-line.ts';
 import { toStudentTrace } from '../../core/scenario/student-copy.ts';
 import { isFrozenEngine } from '../../core/sim/engines.ts';
+import { deflateText, toBase64url } from '../../core/trace/compression.ts';
+import { buildStandalonePage, STANDALONE_HTML_FILENAME, type EmbeddedRun } from '../../core/trace/standalone-page.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
 import { truncatedRunDigests, truncateRun } from '../../core/trace/truncate-run.ts';
 import { findAssignmentInTrace, loadAssignment } from '../../features/homework/job/load-assignment.ts';
@@ -18,11 +22,14 @@ import { UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { loadTraceOperations } from '../../runtime/traces/load-trace-ops.ts';
 import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { classifyText, describeFileKind } from '../../ui/state/file-kinds.ts';
+import { resolveDistFile } from '../built-page.ts';
+import type { CommandOptions } from '../commands.ts';
 import { engineForScenario, readInputText, readScenarioText } from '../files.ts';
 import { printLessonWarnings, validateLessonOnAnyEngine } from '../lesson-command.ts';
 import { printStderr } from '../output.ts';
 import { runEngineTask, type ProgressReporter } from '../progress-reporter.ts';
 import { recordScenarioTrace } from '../run-command.ts';
+import { withOptionNotation } from '../run-notation.ts';
 
 type Material = Omit<CourseItem, 'id'>;
 
@@ -53,7 +60,7 @@ export async function prepareLesson(path: string, text: string): Promise<Materia
 }
 
 /** `end` is null for a saved run. A scenario can end before the first event, but its trace cannot. */
-export async function toTrace(name: string, text: string, reporter: ProgressReporter): Promise<{ trace: string; end: number | null }> {
+async function toTrace(name: string, text: string, reporter: ProgressReporter): Promise<{ trace: string; end: number | null }> {
   if (isTraceText(text)) return { trace: text, end: null };
   const choice = await engineForScenario({ name, text });
   const { trace } = await recordScenarioTrace(choice, null, reporter);
@@ -61,7 +68,7 @@ export async function toTrace(name: string, text: string, reporter: ProgressRepo
 }
 
 /** Returns the file that Make an assignment would save. */
-export async function challengeToTrace(path: string, text: string, reporter: ProgressReporter): Promise<string> {
+async function challengeToTrace(path: string, text: string, reporter: ProgressReporter): Promise<string> {
   const assignment = await loadAssignment(path, text, (file) => readScenarioText(resolve(dirname(path), file)));
   const { scenario, engine, title } = assignment;
   const start = engine === null || isTraceText(scenario) ? scenario : appendEngineDirective(scenario, engine);
@@ -103,4 +110,36 @@ export async function solvesAssignment(run: string, assignment: string, reporter
   for (const { id } of readTraceOrThrow(source).run.branches)
     if ((await runEngineTask(grade({ ...source, branch: id }), reporter)).verdict === 'passed') return true;
   return false;
+}
+
+/** `synod export --format html`: a run, an assignment or a lesson as a standalone page. */
+export async function renderStandalonePage(options: CommandOptions<'export'>, reporter: ProgressReporter): Promise<string> {
+  const content = await readContent(options, reporter);
+  const template = resolveDistFile(STANDALONE_HTML_FILENAME);
+  const filled = buildStandalonePage(readFileSync(template, 'utf8'), content);
+  if (!filled.ok) throw new UserFacingError(`${template}: ${filled.error} Rebuild it with npm run build.`);
+  return filled.value;
+}
+
+async function readContent({ files, event, studentCopy }: CommandOptions<'export'>, reporter: ProgressReporter): Promise<EmbeddedRun> {
+  const name = files[0]!;
+  const text = readScenarioText(name, ['trace', 'scenario', 'challenge', 'lesson']);
+  const kind = classifyText(text);
+  if (kind === 'lesson') {
+    const lesson = await prepareLesson(name, text);
+    const fragment = formatFragment({
+      notation: printNotation(currentNotation()) || null,
+      'lesson-text': toBase64url(drainGenerator(deflateText(lesson.text))),
+    });
+    return { title: lesson.title, trace: '', fragment };
+  }
+  const trace = withOptionNotation(
+    kind === 'challenge' ? await challengeToTrace(name, text, reporter) : (await toTrace(name, text, reporter)).trace,
+  );
+  const { title } = readTraceOrThrow({ name, text: trace }).run;
+  const withoutNotes = toStudentTrace(trace);
+  // Released scripts rely on the notes being included, so the default cannot change.
+  if (!studentCopy && withoutNotes !== trace)
+    printStderr('The page contains the presenter notes of its bookmarks. Use --student-copy to omit them.');
+  return { title, trace: studentCopy ? withoutNotes : trace, event };
 }

@@ -38,10 +38,9 @@ export function checkClientHistory(history: ClientHistory, header: RunHeader): C
   const before = header.disks ?? [];
   const unknown = history.forgotten > 0 || before.some((rows) => rows.length > 1);
   const verdict = checkOperationsLinearizable([...pendingOnDisks(before), ...operations], unknown ? null : ABSENT_KEY_STATE);
-  const { forgotten } = history;
   const open = operations.filter((o) => o.answered === null).length;
   const stale = operations.filter((o) => o.mode === 'stale').length;
-  return { ...verdict, operations: operations.length, unknown: open, stale, forgotten };
+  return { ...verdict, operations: operations.length, unknown: open, stale, forgotten: history.forgotten };
 }
 
 /** Pseudo event number for operations invoked before the run started. */

@@ -44,9 +44,9 @@ export class KeyframeIndex {
     const { event } = moment;
     if (event % this.interval !== 0) return;
     const { keyframes } = findForkParent(branch, event);
-    const before = lastAtOrBefore(keyframes, event);
-    if (before >= 0 && keyframes[before]!.event === event) return;
-    keyframes.splice(before + 1, 0, keyframeOf(moment));
+    const index = partitionPoint(keyframes.length, (i) => keyframes[i]!.event < event);
+    if (keyframes[index]?.event === event) return;
+    keyframes.splice(index, 0, keyframeOf(moment));
     if (++this.total > this.max) this.thin(branches);
   }
 
@@ -70,24 +70,12 @@ export class KeyframeIndex {
     branch.keyframes = [];
   }
 
-  /** Returns the latest state snapshot at or before `event`, from the branch or its ancestors. */
-  nearest(branch: Branch, event: EventNumber): Keyframe {
-    for (let b = branch, upTo = event; ;) {
-      const found = b.keyframes[lastAtOrBefore(b.keyframes, upTo)];
-      if (found !== undefined) return found;
-      upTo = Math.min(upTo, b.forkEvent);
-      b = b.parent!; // The loop ends, because the root branch has a snapshot at event 0.
-    }
-  }
-
-  /** Returns the latest state snapshot at or before virtual time `at`, from the branch or its ancestors. */
-  nearestAt(branch: Branch, at: Micros): Keyframe {
-    for (let b = branch, upTo = Infinity; ;) {
-      const found = b.keyframes.findLast((k) => k.at <= at && k.event <= upTo);
-      if (found !== undefined) return found;
-      upTo = Math.min(upTo, b.forkEvent);
-      b = b.parent!;
-    }
+  /** Returns the latest state snapshot at or before `event` and virtual time `at`, from the branch or its ancestors. */
+  nearest(branch: Branch, event: EventNumber, at: Micros = Infinity): Keyframe {
+    const { keyframes, parent, forkEvent } = branch;
+    const count = partitionPoint(keyframes.length, (i) => keyframes[i]!.event <= event && keyframes[i]!.at <= at);
+    // The recursion ends, because the root branch has a snapshot at event 0.
+    return keyframes[count - 1] ?? this.nearest(parent!, Math.min(event, forkEvent), at);
   }
 
   private thin(branches: Iterable<Branch>): void {
@@ -98,9 +86,4 @@ export class KeyframeIndex {
       this.total += b.keyframes.length;
     }
   }
-}
-
-/** Returns the index of the last keyframe at or before `event`, or -1. */
-function lastAtOrBefore(keyframes: readonly Keyframe[], event: EventNumber): number {
-  return partitionPoint(keyframes.length, (i) => keyframes[i]!.event <= event) - 1;
 }

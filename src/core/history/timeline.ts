@@ -95,7 +95,7 @@ export class Timeline {
   /** Returns the state of a branch after the last event at or before virtual time `at`. */
   momentOfTime(branch: Branch, at: Micros): Moment {
     if (at >= branch.tipAt) return this.momentOf(branch, branch.tipEvent);
-    const moment = this.keyframes.nearestAt(branch, Math.max(0, at)).moment().clone();
+    const moment = this.keyframes.nearest(branch, Infinity, Math.max(0, at)).moment().clone();
     for (let next = moment.nextAt(branch.journal); next !== null && next <= at; next = moment.nextAt(branch.journal))
       moment.step(branch.journal);
     return moment;
@@ -322,11 +322,9 @@ export class Timeline {
 
   /** Switches to the end of a history branch while restoring a run, without deleting or persisting the previous branch. */
   settleAt(id: number): void {
-    if (this.branches.get(id) !== undefined) {
-      this.restoring = true;
-      this.switchTo(id);
-      this.restoring = false;
-    }
+    this.restoring = true;
+    this.switchTo(id);
+    this.restoring = false;
   }
 
   // The new history branch takes ownership of the simulation state passed in, so the caller must not reuse that state.

@@ -1,9 +1,40 @@
-// Tells the user that a run of an earlier engine has met one of that engine's faults.
+// Tells violations that the user provoked from those that reveal a fault of the engine, and describes the faults of earlier engines.
 import { formatInteger } from '../../base/index.ts';
 import { KNOWN_FAULTS, type KnownFault } from '../../protocols/common/known-faults.ts';
-import { isUnexpectedViolation } from './unexpected-violation.ts';
-import { ENGINE_VERSION, type KnownFaultOccurrence, type Violation } from '../sim/index.ts';
+import { checkLinearizability } from '../checks/linearizability/check.ts';
+import { ClientHistory } from '../checks/linearizability/client-history.ts';
+import { isUnsafeConfig } from '../sim/config.ts';
+import { ENGINE_VERSION, type AnyEventRecord, type KnownFaultOccurrence, type Violation } from '../sim/index.ts';
 import { replayFlattenedRun, type FlattenedRun } from './exports/replay-events.ts';
+import { completeFrozenConfig } from './upgrade.ts';
+
+/** Whether the run has a violation that no rule switch, unsafe setting or disk battery failure explains. */
+export function isUnexpectedViolation(run: Pick<FlattenedRun, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {
+  if (violation === null) return false;
+  let config = completeFrozenConfig(run.header.config);
+  for (const { event, input } of run.journal) {
+    if (isUnsafeConfig(config) || event > violation.event) break;
+    if (input.kind === 'break-rule' || (input.kind === 'battery-failure' && config.battery)) return false;
+    if (input.kind === 'set') config = { ...config, [input.field]: input.value };
+  }
+  return !isUnsafeConfig(config);
+}
+
+export interface CheckedEvent {
+  readonly record: AnyEventRecord;
+  readonly violation: Violation | null;
+}
+
+/** Like `isUnexpectedViolation`, but finds the violation in the run's events, and also checks the whole history for linearizability. */
+export function hasUnexpectedViolation(run: FlattenedRun, events: Iterable<CheckedEvent>): boolean {
+  const history = new ClientHistory();
+  let first: Violation | null = null;
+  for (const { record, violation } of events) {
+    history.observe(record);
+    first ??= violation;
+  }
+  return isUnexpectedViolation(run, first ?? (checkLinearizability(history).window === null ? null : { event: run.events }));
+}
 
 export interface EngineFaultReport {
   /** Blames the engine for a violation with all rules on. Null for any other violation, and on the current engine. */

@@ -12,7 +12,7 @@ import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
 import { chooseEngine } from './choose-engine.ts';
 import { loadEngine } from './load.ts';
 import { ENGINE_3_ONLY_SCENARIO, ENGINE_4_ONLY_SCENARIO, STALE_READ_SCENARIO, STALE_READ_SCENARIOS } from './testing.ts';
-import { isUnexpectedViolation } from '../../core/trace/unexpected-violation.ts';
+import { isUnexpectedViolation } from '../../core/trace/describe-engine-faults.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 async function engineOrError(...texts: string[]): Promise<number | string> {

@@ -4,14 +4,19 @@ import { appendEngineDirective, declaredEngineVersion } from '../../core/scenari
 import { executeScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
 import { scenarioOnEngine, type Scenario } from '../../core/scenario/parse-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
-import { describeRetiredSwitch, ENGINE_VERSION, isFrozenEngine, newestEngineWith, type Violation } from '../../core/sim/index.ts';
-import { hasUnexpectedViolation, isUnexpectedViolation, type CheckedEvent } from '../../core/trace/unexpected-violation.ts';
+import { describeRetiredSwitch, ENGINE_VERSION, isFrozenEngine, newestEngineWith } from '../../core/sim/index.ts';
+import {
+  describeViolationCause,
+  findViolationCause,
+  hasUnexpectedViolation,
+  isUnexpectedViolation,
+  type CheckedEvent,
+} from '../../core/trace/describe-engine-faults.ts';
 import { replayFlattenedRun, type FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import { rewriteForLegacyEngine, findEngine3PatternError } from './legacy-scenario.ts';
 import type { RunCursor } from './engine.ts';
 import { AVAILABLE_ENGINES, loadEngine } from './load.ts';
 import { findScenarioWarnings } from '../../core/scenario/warnings.ts';
-import { describeViolationCause, findViolationCause } from '../../core/trace/describe-engine-faults.ts';
 import { loadAlgorithmsOf } from './load-released.ts';
 
 export interface EngineChoice {
@@ -88,17 +93,8 @@ export function scenarioTextForEngine(engine: number, { text, scenario }: Parsed
   return engine === ENGINE_VERSION ? text : appendEngineDirective(text, engine);
 }
 
-interface BuiltInEngineAttempt {
-  readonly runs: readonly PreparedScenarioRun[];
-  readonly printed: readonly string[];
-  readonly refusals: readonly string[];
-  /** Why a scenario ended early, or null if all of them finished. */
-  readonly error: string | null;
-  /** The first invariant violation with all rules on, or null. */
-  readonly violation: Violation | null;
-}
-
-function runOnBuiltInEngine(engine: number, parsed: readonly ParsedText[], { seed, print }: ChooseEngineOptions): BuiltInEngineAttempt {
+/** In the result, `error` says why a scenario ended early, and `violation` is the first one with all rules on. */
+function runOnBuiltInEngine(engine: number, parsed: readonly ParsedText[], { seed, print }: ChooseEngineOptions) {
   const printed: string[] = [];
   const collect = print && ((line: string) => void printed.push(line));
   const executed = parsed.map(({ scenario }) => executeScenario(scenarioOnEngine(scenario, engine), seed, collect));
@@ -115,7 +111,7 @@ function runOnBuiltInEngine(engine: number, parsed: readonly ParsedText[], { see
   };
 }
 
-function reportOutput({ printed, refusals }: BuiltInEngineAttempt, { print, warn }: ChooseEngineOptions): void {
+function reportOutput({ printed, refusals }: ReturnType<typeof runOnBuiltInEngine>, { print, warn }: ChooseEngineOptions): void {
   for (const line of printed) print?.(line);
   for (const refusal of refusals) warn?.(refusal);
 }

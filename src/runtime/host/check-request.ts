@@ -1,8 +1,7 @@
 // Declares the page's requests to the engine worker. The schema defines their types, and validates each request before its handler runs.
 // The page imports only types from this file. The replies are in protocol.ts.
 import * as v from 'valibot';
-import type { Result } from '../../base/result.ts';
-import { USER_CLIENT_ID, type Slot } from '../../base/units.ts';
+import { USER_CLIENT_ID, type Result, type Slot } from '../../base/index.ts';
 import {
   boundedStringSchema as text,
   eventNumberSchema,

@@ -1,7 +1,6 @@
 // Compares two branches by replaying copies of both, to find the divergence point, the first differing event and each outcome.
 import { invariantNameOf } from '../../protocols/help.ts';
-import { formatDigest } from '../../base/digest.ts';
-import type { EventNumber, Micros } from '../../base/units.ts';
+import { formatDigest, type EventNumber, type Micros } from '../../base/index.ts';
 import { branchInputsFrom, findDivergenceEvent, type Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
@@ -12,16 +11,17 @@ import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { sameEntry } from '../../protocols/common/entry.ts';
 import { formatEntryPhrase } from '../../core/narration/narration-helpers.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../../core/view/project-node.ts';
-import type { ComparedBranch, BranchComparison, RunOutcomeSummary, NodeOutcomeSummary } from './protocol.ts';
+import type { ComparedBranch, BranchComparison } from './protocol.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
 
-function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment): RunOutcomeSummary {
+export function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment) {
   const leader = buildLeaderFrame(world);
   return {
     event,
     at,
     leader: leader === null ? null : { node: leader.node, ballot: leader.ballot.text },
+    /** Includes the slots that no node has learned yet. */
     chosen: checks.lastChosen(),
     acknowledged: counters.acknowledged,
     elections: counters.elections,
@@ -31,8 +31,8 @@ function summarizeOutcome({ event, at, world, checks, counters, violation }: Mom
   };
 }
 
-// A crashed node has no state machine, so it has no digest.
-function nodeOutcome(world: AnyWorld, n: AnySimNode): NodeOutcomeSummary {
+// A crashed node has no state machine, so it has no digest. Other digests cover the machine and the client sessions.
+function nodeOutcome(world: AnyWorld, n: AnySimNode) {
   const { id, status, promised, appliedIndex } = buildNodeFrame(world, n, []);
   const digest = status === 'crashed' ? '' : formatDigest(n.node.machine.digest());
   return { node: id, status, promised: promised?.text ?? '', applied: appliedIndex, digest };

@@ -3,6 +3,5 @@ import { actionHandlers } from './action-handlers.ts';
 import { openHandlers } from './open-handlers.ts';
 import { playbackHandlers } from './playback-handlers.ts';
 import { queryHandlers } from './query-handlers.ts';
-import { spaceTimeHandlers } from './space-time-handlers.ts';
 
-export const DEFERRED_HANDLERS = { ...actionHandlers, ...openHandlers, ...playbackHandlers, ...queryHandlers, ...spaceTimeHandlers };
+export const DEFERRED_HANDLERS = { ...actionHandlers, ...openHandlers, ...playbackHandlers, ...queryHandlers };

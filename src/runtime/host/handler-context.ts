@@ -4,9 +4,8 @@ import type { LiveRun } from './live-run.ts';
 import type { EngineDeps } from '../engines/engine.ts';
 import type { EngineWorkerMessage, EngineReplies } from './protocol.ts';
 import type { SerialQueue } from './serial-queue.ts';
-import type { Playhead } from './playhead.ts';
+import type { PlaybackLoop, Playhead } from './playback-loop.ts';
 import type { PageUpdateSender } from './update-sender.ts';
-import type { PlaybackLoop } from './playback-loop.ts';
 import type { RunLibrary } from '../storage/library.ts';
 import type { BranchReplay } from './branch-replay.ts';
 import type { TrendCollector } from '../../core/metrics/trend.ts';
@@ -50,16 +49,11 @@ export type RequestHandler<K extends EngineRequest['type']> = (
 ) => HandlerResult<K> | Promise<HandlerResult<K>>;
 export type RequestHandlerMap = { readonly [K in EngineRequest['type']]: RequestHandler<K> };
 
-export function requireOpenRun(context: HandlerContext): LiveRun {
-  if (context.run === null) throw new UserFacingError('No run is open yet.');
-  return context.run;
-}
-
 /** Queues a task that modifies the open run, then notifies the page. */
 export function queueMutation<T>(context: HandlerContext, task: (run: LiveRun) => Promise<T> | T): Promise<T> {
-  return context.queue.run(async () => {
+  return queueQuery(context, async (run) => {
     try {
-      return await task(requireOpenRun(context));
+      return await task(run);
     } finally {
       context.sender.changed(true);
       context.pump.nudge();
@@ -76,4 +70,7 @@ export const queuePausedMutation = <T>(context: HandlerContext, task: (run: Live
 
 /** Queues a read-only task on the open run. */
 export const queueQuery = <T>(context: HandlerContext, task: (run: LiveRun) => Promise<T> | T): Promise<T> =>
-  context.queue.run(() => task(requireOpenRun(context)));
+  context.queue.run(() => {
+    if (context.run === null) throw new UserFacingError('No run is open yet.');
+    return task(context.run);
+  });

@@ -1,15 +1,13 @@
 // The engine side of the page protocol. Every request gets exactly one reply, a value or an error, after its changes have been sent. The
 // host only dispatches to handlers. It runs in the worker, and in tests with a fake clock.
 import { DEFERRED_HANDLERS } from '#on-demand/runtime/host/deferred-handlers.ts';
-import { AssertionFailure } from '../../base/assert.ts';
-import { errorMessageOf } from '../../base/index.ts';
+import { AssertionFailure, errorMessageOf } from '../../base/index.ts';
 import type { EngineHost } from '../engines/engine.ts';
 import { validateEngineRequest } from './check-request.ts';
 import { SerialQueue } from './serial-queue.ts';
 import { BranchReplay } from './branch-replay.ts';
-import { Playhead } from './playhead.ts';
+import { PlaybackLoop, Playhead } from './playback-loop.ts';
 import type { EngineRequest } from './protocol.ts';
-import { PlaybackLoop } from './playback-loop.ts';
 import { UserFacingError } from './rejected-error.ts';
 import { PageUpdateSender } from './update-sender.ts';
 import type { RequestHandlerMap, EngineHostDeps, HandlerContext, RequestHandler } from './handler-context.ts';

@@ -1,6 +1,5 @@
 // The open run: its timeline, its timeline markers and its persistence. Accessed only from the engine host's task queue.
-import { errorResult, type Result } from '../../base/result.ts';
-import type { EventNumber, Micros } from '../../base/units.ts';
+import { errorResult, type Result, type EventNumber, type Micros } from '../../base/index.ts';
 import { findForkParent, type Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { DeletedBranches } from '../../core/history/run.ts';

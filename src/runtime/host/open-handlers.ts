@@ -1,8 +1,6 @@
 // Handlers that open and save runs, and manage the runs stored in this browser. A new run replaces the open one only once it is ready, so a
 // failed open changes nothing.
-import { notationOf, printNotation } from '../../base/index.ts';
-import { errorResult, ok, type Result } from '../../base/result.ts';
-import { titleToFileName } from '../../base/slug.ts';
+import { notationOf, printNotation, errorResult, ok, titleToFileName, type Result } from '../../base/index.ts';
 import { ANNOTATION_LIMITS, makeRunAnnotations, pickAnnotations } from '../../core/history/run-annotations.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
@@ -120,7 +118,7 @@ const libraryOf = (context: HandlerContext): RunLibrary => {
   return context.library;
 };
 
-export function timelineToTraceFile(timeline: Timeline): { readonly name: string; readonly text: string } {
+function timelineToTraceFile(timeline: Timeline): { readonly name: string; readonly text: string } {
   const { run, digests } = prepareTraceExport(timeline);
   return { name: `${titleToFileName(timeline.annotations.title)}.synod.json`, text: writeTrace(run, digests) };
 }

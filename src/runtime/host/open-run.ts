@@ -14,11 +14,10 @@ import { loadCodeForRun, loadDeferredCode } from '../engines/load-protocols.ts';
 import { loadAlgorithmsOf } from '../engines/load-released.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions, StoreReplayFunction } from '../storage/open-store.ts';
-import { durableDiskRows } from './disk-mirror.ts';
+import { durableDiskRows, RunPersister } from './recorder.ts';
 import type { HandlerContext, RequestHandler } from './handler-context.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
 import type { FallbackRun, LastViewedPosition } from './protocol.ts';
-import { RunPersister } from './recorder.ts';
 import { unwrapOrReject } from './rejected-error.ts';
 
 /** A newly created timeline, positioned at the first state to display. */

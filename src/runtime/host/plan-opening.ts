@@ -10,8 +10,7 @@ import { isScenarioFile } from '../../core/syntax/detect-format.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 import type { Notice, EngineReplies, EngineRequest } from './protocol.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
-import { openTraceOrScenario } from '../traces/open-source.ts';
-import { findChallengeWarnings } from '../traces/challenge-warnings.ts';
+import { findChallengeWarnings, openTraceOrScenario } from '../traces/open-source.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../../core/sim/engines.ts';
 
 export type OpenScenarioOrTraceRequest = Extract<EngineRequest, { type: 'open-scenario' | 'open-trace' }>;

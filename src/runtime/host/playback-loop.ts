@@ -2,10 +2,57 @@
 // event is due. The wall clock affects how many events a slice runs, never which ones (rule T4). Playback slows down if the speed cannot be
 // sustained, and waits if browser storage lags too far behind.
 import type { Micros } from '../../base/units.ts';
+import { LAST_STEP_INDEX } from '../../core/view/board/step.ts';
+import type { EngineHostDeps, HandlerContext } from './handler-context.ts';
 import type { LiveRun } from './live-run.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
-import { LAST_STEP_INDEX } from '../../core/view/board/step.ts';
-import type { HandlerContext, EngineHostDeps } from './handler-context.ts';
+
+const MICROS_PER_MILLI = 1000;
+
+/** The playback position in virtual time. It is paused, or advances with real time at `speed`. */
+export class Playhead {
+  playing = false;
+  speed = 1;
+  private anchor: Micros = 0;
+  /** Real time in ms at which the playback position was at the virtual time `anchor`. */
+  private anchoredAtMs = 0;
+  private readonly now: () => number;
+
+  constructor(now: () => number) {
+    this.now = now;
+  }
+
+  /** Returns the current virtual time. */
+  at(): Micros {
+    return this.playing ? Math.floor(this.anchor + (this.now() - this.anchoredAtMs) * MICROS_PER_MILLI * this.speed) : this.anchor;
+  }
+
+  set(at: Micros): void {
+    this.anchor = at;
+    this.anchoredAtMs = this.now();
+  }
+
+  play(speed: number): void {
+    this.set(this.at());
+    this.playing = true;
+    this.speed = speed;
+  }
+
+  pause(): void {
+    this.set(this.at());
+    this.playing = false;
+  }
+
+  setSpeed(speed: number): void {
+    this.set(this.at());
+    this.speed = speed;
+  }
+
+  /** Returns the real time in ms until playback reaches the virtual time `at`. */
+  millisTo(at: Micros): number {
+    return Math.max(0, (at - this.at()) / MICROS_PER_MILLI / this.speed);
+  }
+}
 
 /** Maximum time that the playback loop sleeps. A speed change or a user action wakes it earlier. */
 const MAX_SLEEP_MS = 500;

@@ -7,9 +7,10 @@ import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
 import type { DescribedEvent, TimelineMarker } from '../../core/narration/described-event.ts';
 import type { RecoveryStep } from '../../core/narration/recovery.ts';
 import type { WhyAnswer } from '../../core/steps/why/answer-why.ts';
-import type { MessageViewModel, Frame, NodeStatus } from '../../core/view/frame.ts';
+import type { MessageViewModel, Frame } from '../../core/view/frame.ts';
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 import type { EngineRequest } from './check-request.ts';
+import type { summarizeOutcome } from './compare-branches.ts';
 import type { StepMarker } from '../../core/view/board/board-frame.ts';
 import type { Motion } from '../../core/view/board/motion.ts';
 import type { CheckedClientHistory } from '../../core/history/client-log.ts';
@@ -182,30 +183,7 @@ export interface ComparedBranch {
   readonly meanwhile: RunOutcomeSummary;
 }
 
-export interface RunOutcomeSummary {
-  readonly event: EventNumber;
-  readonly at: Micros;
-  readonly leader: { readonly node: NodeId; readonly ballot: string } | null;
-  /** Number of slots that are chosen, including those that no node has learned yet. */
-  readonly chosen: number;
-  readonly acknowledged: number;
-  readonly elections: number;
-  readonly messages: number;
-  readonly nodes: readonly NodeOutcomeSummary[];
-  /** The violation, such as `I1: ...`, or ''. */
-  readonly violation: string;
-}
-
-export interface NodeOutcomeSummary {
-  readonly node: NodeId;
-  readonly status: NodeStatus;
-  /** Promised ballot, such as `3.n1`, or ''. */
-  readonly promised: string;
-  readonly applied: Slot;
-  /** Digest of the state machine and client sessions after the applied slot. */
-  readonly digest: string;
-}
-
+export type RunOutcomeSummary = Readonly<ReturnType<typeof summarizeOutcome>>;
 export type BookmarkViewModel = BookmarkWithTime;
 export type RunLoadProgress = RestoreProgress;
 

@@ -1,35 +1,38 @@
-// Read-only handlers for events, slots, stored rows, recoveries, metrics, the digest, the client history and assignments. Events are
-// recovered by replay.
-import { loadProtocols } from '../engines/load-protocols.ts';
-import { notate, notationOf, type Notation } from '../../base/index.ts';
-import { notationForProtocol } from '../../protocols/catalog.ts';
-import { formatDigest } from '../../base/digest.ts';
-import { titleToFileName } from '../../base/slug.ts';
-import { formatAddress, type NodeId } from '../../base/units.ts';
-import type { ClientOperation } from '../../core/checks/linearizability/client-history.ts';
+// Read-only handlers for events, slots, stored rows, recoveries, metrics, the digest, the client history, assignments and the space-time
+// diagram. Events are recovered by replay.
+import { formatAddress, formatDigest, notate, notationOf, titleToFileName, type NodeId, type Notation } from '../../base/index.ts';
+import type { EventNumber } from '../../base/units.ts';
 import { describeClientOperation, formatClientResult, type NonLinearizableWindow } from '../../core/checks/linearizability/check.ts';
+import type { ClientOperation } from '../../core/checks/linearizability/client-history.ts';
 import { checkTimelineLinearizable } from '../../core/history/client-log.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { replayEventRange } from '../../core/history/searching.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
 import { TrendCollector } from '../../core/metrics/trend.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
-import { recoveredNodes, diskRowsAtRecovery } from '../../core/narration/recovery.ts';
+import { diskRowsAtRecovery, recoveredNodes } from '../../core/narration/recovery.ts';
 import { parseCondition } from '../../core/scenario/condition.ts';
 import { GoalTracker, type TrackedGoal } from '../../core/scenario/goal-tracker.ts';
-import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../../core/sim/index.ts';
+import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type InputJournalEntry } from '../../core/sim/index.ts';
 import { answerWhy } from '../../core/steps/why/answer-why.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
-import { digestAfterReplay, truncateRun, truncatedRunDigests } from '../../core/trace/truncate-run.ts';
+import { digestAfterReplay, truncatedRunDigests, truncateRun } from '../../core/trace/truncate-run.ts';
+import { toMessageFrame } from '../../core/view/project-flight.ts';
+import { SpaceTimeCollector } from '../../core/view/space-time/collect.ts';
+import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
+import { notationForProtocol } from '../../protocols/catalog.ts';
 import { clientOfSession, formatCommandId, formatOperation } from '../../protocols/common/entry.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
+import { loadProtocols } from '../engines/load-protocols.ts';
+import type { RunStore } from '../storage/persistent-store.ts';
 import { encodeStoredRow } from '../storage/row-codec.ts';
 import type { StoredRow } from '../storage/run-database.ts';
+import type { EngineRequest } from './check-request.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import { queueQuery, type RequestHandlerMap } from './handler-context.ts';
 import type { LiveRun } from './live-run.ts';
 import type { EventFilter, HistoryOperation, NonlinearizableWindow } from './protocol.ts';
-import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
-import type { RunStore } from '../storage/persistent-store.ts';
+import { unwrapOrReject, UserFacingError } from './rejected-error.ts';
 
 /** Real-time budget for one search request, after which it returns partial results. */
 const SEARCH_BUDGET_MS = 120;
@@ -37,6 +40,8 @@ const SEARCH_BUDGET_MS = 120;
 const SEARCH_BATCH_EVENTS = 300;
 /** Rows read per batch when comparing disks with the store. */
 const COMPARE_BATCH_ROWS = 2000;
+/** Maximum events searched, after a message is sent, for its delivery or loss. */
+const MAX_DELIVERY_SEARCH = 20_000;
 
 export const queryHandlers = {
   view: (context, { firstSlot, slots }) => {
@@ -170,6 +175,40 @@ export const queryHandlers = {
     const { branch, observer } = await context.goals.toTip(context, makeTracker, JSON.stringify([goals, from, by]));
     return { branch, goals: observer.state };
   },
+
+  /** Returns the diagram data for a time range, or null if a newer request superseded this one. */
+  'space-time': async (context, request) => {
+    const generation = ++context.spaceTimeGeneration;
+    const job = await queueQuery(context, ({ timeline }) => ({
+      branch: timeline.current.id,
+      work: context.spaceTimeGeneration === generation ? collectSpaceTimeData(timeline, request) : null,
+    }));
+    if (job.work === null) return null;
+    const slice = context.queue.slice();
+    for (;;) {
+      const step = job.work.next();
+      if (step.done === true) return { ...step.value, branch: job.branch };
+      if (slice.over()) await slice.pause();
+      if (context.spaceTimeGeneration !== generation) return null;
+    }
+  },
+
+  'past-flight': (context, { flight, sentBy }) =>
+    queueQuery(context, ({ timeline: t }) => {
+      if (sentBy >= t.tipEvent) throw new UserFacingError(`There is no event ${sentBy} in this branch; expected one below ${t.tipEvent}.`);
+      const moment = t.momentAt(sentBy);
+      const { journal } = t.current;
+      const found = moment.step(journal)!.sent.find((f) => f.id === flight);
+      if (found === undefined) throw new UserFacingError(`Event ${sentBy} does not send message ${flight}.`);
+      const sent = toMessageFrame(moment.world, found);
+      for (let n = 0; n < MAX_DELIVERY_SEARCH && moment.event < t.tipEvent; n++) {
+        const { happening: h, worldNotes, number, at } = moment.step(journal)!;
+        const endsHere = (h.kind === 'deliver' || h.kind === 'lose') && h.flight.id === flight;
+        const dropped = worldNotes.some((w) => w.kind === 'dropped' && w.flight.id === flight);
+        if (endsHere || dropped) return { flight: sent, ended: { event: number, at, lost: dropped || h.kind === 'lose' } };
+      }
+      return { flight: sent, ended: null };
+    }),
 } satisfies Partial<RequestHandlerMap>;
 
 // Returns a function that describes an event if it matches the filter. The actor is checked first because describing an event is expensive.
@@ -230,3 +269,47 @@ const toHistoryOperation = (o: ClientOperation, wrong: boolean): HistoryOperatio
   answeredAt: o.answeredAt,
   wrong,
 });
+
+type SpaceTimeQuery = Extract<EngineRequest, { type: 'space-time' }>;
+
+/** Maximum events replayed for one diagram. At most `MAX_EVENTS_BEFORE` of them precede the query's focus time. */
+const MAX_SPACE_TIME_EVENTS = 8000;
+const MAX_EVENTS_BEFORE = 5000;
+const EVENTS_PER_YIELD = 200;
+
+/**
+ * Collects a time range of the current branch for the space-time diagram. Replays on copies, so the run can continue. The number of events
+ * is bounded, and the result reports any truncation. Copies the required state from the timeline, so the returned generator is independent
+ * of it.
+ */
+function collectSpaceTimeData(t: Timeline, query: SpaceTimeQuery): Generator<void, SpaceTimeData> {
+  const { current } = t;
+  const about = Math.max(query.from, Math.min(query.about, query.to));
+  const focusEvent = t.momentOfTime(current, about).event;
+  const start = t.momentOfTime(current, Math.max(0, query.from - 1));
+  const earlier = focusEvent - start.event > MAX_EVENTS_BEFORE;
+  const moment = earlier ? t.momentOf(current, focusEvent - MAX_EVENTS_BEFORE) : start;
+  return collect(moment, [...current.journal], current.tipEvent, { ...query, about }, earlier);
+}
+
+function* collect(
+  moment: Moment,
+  journal: readonly InputJournalEntry[],
+  tip: EventNumber,
+  { to, about, heartbeats }: SpaceTimeQuery,
+  earlier: boolean,
+): Generator<void, SpaceTimeData> {
+  const collector = new SpaceTimeCollector(moment, heartbeats);
+  const last = Math.min(tip, moment.event + MAX_SPACE_TIME_EVENTS);
+  for (let at = moment.nextAt(journal); moment.event < last && at !== null && at <= to; at = moment.nextAt(journal)) {
+    const record = moment.step(journal);
+    if (record === null) break;
+    collector.add(record, moment);
+    if (moment.event % EVENTS_PER_YIELD === 0) yield;
+  }
+  const next = moment.nextAt(journal);
+  const later = moment.event < tip && next !== null && next <= to;
+  // Events after the branch tip have not been simulated yet, so end the time range there.
+  const end = moment.event >= tip || later ? moment.at : to;
+  return collector.finish(moment, end, about, { earlier, later });
+}

@@ -10,7 +10,7 @@ import { describeInput } from '../../core/narration/describe-input.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../../core/narration/protocol-texts.ts';
 import type { LiveRun } from './live-run.ts';
-import type { Playhead } from './playhead.ts';
+import type { Playhead } from './playback-loop.ts';
 import type { EngineWorkerMessage, Notice, RunLoadProgress, RunViewModel, BranchViewModel } from './protocol.ts';
 import { describeLatestEvent } from './describe-checked-event.ts';
 import { formatViolationLine } from '../../core/checks/findings.ts';

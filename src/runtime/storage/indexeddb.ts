@@ -4,8 +4,7 @@
 import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
 import type { RunDatabase, RunLoadResult, StoredRow } from './run-database.ts';
 import { StorageFailure, toStorageFailure, retryOn } from './failure.ts';
-import { makeRunStoreIndex, planCommit, planRunRewrite, finishLoading } from './store-index.ts';
-import type { RunStoreIndex, TransactionPlan } from './store-index.ts';
+import { makeRunStoreIndex, planCommit, planRunRewrite, finishLoading, type RunStoreIndex, type TransactionPlan } from './store-index.ts';
 import { StoredRunAssembler, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
 
 /** Record in the `meta` object store that identifies the tab allowed to write. */
@@ -81,13 +80,8 @@ async function withStorageErrors<T>(operation: () => Promise<T>): Promise<T> {
   }
 }
 
-interface Connection {
-  /** @throws StorageFailure if the connection is closed. */
-  readonly use: () => Database;
-  readonly close: () => void;
-}
-
-async function connect(name: string): Promise<Connection> {
+/** The result's `use` returns the database, and throws `StorageFailure` once the connection is closed. */
+async function connect(name: string) {
   if (typeof indexedDB === 'undefined') throw new StorageFailure('unavailable');
   let closed = false;
   const open = (): Promise<Database> =>

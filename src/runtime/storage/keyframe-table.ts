@@ -30,20 +30,12 @@ export interface KeyframeTableChange {
 
 export type KeyframeKey = readonly [branch: number, event: EventNumber];
 
-/** The keyframe data loaded when a run is opened. */
-interface LatestKeyframes {
-  readonly facts: readonly PersistedBranchSummary[];
-  /** The latest keyframe of each branch. */
-  readonly latest: readonly PersistedKeyframe[];
-  /** Keys of all keyframes in the table. */
-  readonly places: readonly KeyframeKey[];
-}
-
 /** Frozen (older) engines also use this interface, so members may only be added. See src/runtime/engines/engine.ts. */
 export interface KeyframeTable {
-  latest(): Promise<LatestKeyframes>;
+  /** Loads each branch's summary and latest keyframe, and the keys of all keyframes. */
+  latest(): Promise<Pick<KeyframeTableChange, 'facts'> & { latest: readonly PersistedKeyframe[]; places: readonly KeyframeKey[] }>;
   /** Loads the whole table. Keyframes are in event order within each branch. */
-  load(): Promise<{ readonly moments: readonly PersistedKeyframe[]; readonly facts: readonly PersistedBranchSummary[] }>;
+  load(): Promise<Omit<KeyframeTableChange, 'gone'>>;
   write(change: KeyframeTableChange): Promise<void>;
   clear(): Promise<void>;
   close(): void;

@@ -2,8 +2,7 @@
 import { appendAt } from '../../base/index.ts';
 import type { RunDatabase, RunLoadResult, StoredRow } from './run-database.ts';
 import { StorageFailure } from './failure.ts';
-import { makeRunStoreIndex, planCommit, planRunRewrite, finishLoading } from './store-index.ts';
-import type { TransactionPlan, RunStoreIndex } from './store-index.ts';
+import { makeRunStoreIndex, planCommit, planRunRewrite, finishLoading, type TransactionPlan, type RunStoreIndex } from './store-index.ts';
 import { StoredRunAssembler, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
 
 /** The database's contents, exposed so that tests can corrupt them. */

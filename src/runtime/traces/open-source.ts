@@ -1,15 +1,16 @@
-// Opens trace or scenario text as a run, and executes one of its branches.
-import type { TraceOperationInput } from '../engines/engine.ts';
-import { isTraceText } from '../engines/trace-engine.ts';
+// Reads trace or scenario text as a run or as its settings, and executes one of its branches.
+import { notationOf, type Notation } from '../../base/index.ts';
 import { loadAndSetUpScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
-import type { AnyWorld, AnyProtocol } from '../../core/sim/types.ts';
-import { toFlattenedRun, replayFlattenedRun, type FlattenedRun, type ExecutedEvent } from '../../core/trace/exports/replay-events.ts';
+import { readScenario } from '../../core/scenario/scenario-json.ts';
+import { findGoalWarnings } from '../../core/scenario/warnings.ts';
+import type { WorldConfig } from '../../core/sim/config.ts';
+import type { AnyProtocol, AnyWorld } from '../../core/sim/types.ts';
+import { replayFlattenedRun, toFlattenedRun, type ExecutedEvent, type FlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { readTrace, type TraceFile } from '../../core/trace/trace-file.ts';
-import { UserFacingError, unwrapOrReject } from '../host/rejected-error.ts';
-import type { WorldConfig } from '../../core/sim/config.ts';
-import { notationOf, type Notation } from '../../base/index.ts';
-import { readScenario } from '../../core/scenario/scenario-json.ts';
+import type { TraceOperationInput } from '../engines/engine.ts';
+import { isTraceText } from '../engines/trace-engine.ts';
+import { unwrapOrReject, UserFacingError } from '../host/rejected-error.ts';
 
 export interface OpenedTraceOrScenario {
   readonly title: string;
@@ -80,4 +81,10 @@ export function* wrapAssertionFailures<T>(items: Iterable<T>): Generator<T> {
     if (error instanceof Error && error.name === 'AssertionFailure') throw new UserFacingError(`The run stops: ${error.message}.`);
     throw error;
   }
+}
+
+/** Returns the warnings about a challenge's goals. `start` is the scenario or trace that the challenge starts from. */
+export function findChallengeWarnings(goals: readonly string[], start: string): readonly string[] {
+  const config = readRunSettings(start)?.config;
+  return config === undefined ? [] : findGoalWarnings(goals, config).map((warning) => `Goal: ${warning}`);
 }

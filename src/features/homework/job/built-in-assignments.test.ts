@@ -8,7 +8,7 @@ import { titleToUrlSlug } from '../../../base/slug.ts';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import { DEFAULT_ALLOWED } from '../../../core/scenario/allowed-actions.ts';
 import { parseAssignment, printAssignment } from '../../../core/scenario/assignment.ts';
-import { findChallengeWarnings } from '../../../runtime/traces/challenge-warnings.ts';
+import { findChallengeWarnings } from '../../../runtime/traces/open-source.ts';
 import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
 import { LINKED_ASSIGNMENTS } from '../model/linked-assignments.ts';

@@ -10,7 +10,7 @@ import { protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog
 import type { TraceGrade } from '../../../runtime/engines/engine.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { findChallengeWarnings } from '../../../runtime/traces/challenge-warnings.ts';
+import { findChallengeWarnings } from '../../../runtime/traces/open-source.ts';
 import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
 import { findAssignmentInTrace, loadAssignment, readGradingAssignment, nullIfRejected } from './load-assignment.ts';
 import type { GradableAssignment } from './load-assignment.ts';
