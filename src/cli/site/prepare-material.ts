@@ -46,7 +46,7 @@ export async function prepareMaterial(path: string, reporter: ProgressReporter):
   return kind === null ? 'it is not a run, a lesson or an assignment.' : `it ${describeFileKind(kind)}.`;
 }
 
-export async function prepareLesson(path: string, text: string): Promise<Material> {
+async function prepareLesson(path: string, text: string): Promise<Material> {
   const read = parseLesson(text);
   const { mistakes, engine } = await validateLessonOnAnyEngine(path, read);
   if (read.lesson === null || mistakes.length > 0)
