@@ -5,23 +5,8 @@ import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { formatBallot, type Ballot } from '../../../protocols/common/index.ts';
 import { integersBetween } from './sampling.ts';
 
-interface GridRow {
-  readonly node: string;
-  /** Null if the table has no column for promises or current terms. */
-  readonly promised: string | null;
-  /** Null for an empty slot. */
-  readonly cells: readonly ({ readonly value: string | null; readonly ballot: string } | null)[];
-}
-
-export interface TableGrid {
-  readonly promisedHeading: string | null;
-  /** `Slot` or `Index`. */
-  readonly slotHeading: string;
-  readonly slots: readonly number[];
-  readonly rows: readonly GridRow[];
-}
-
-export function toTableGrid(table: LogTable): TableGrid {
+/** `promisedHeading` and `promised` are null if the table has no column for promises or current terms. An empty slot's cell is null. */
+export function toTableGrid(table: LogTable) {
   const words = protocolUiTextsOf(table);
   const hasTerms = words.ballot === 'term';
   const format = (ballot: Ballot): string =>

@@ -1,6 +1,6 @@
 // Student's panel for an assignment: question, goals, written answer and submit button. The engine evaluates goals exactly as it does when
 // grading. The answer and name are saved with the run as they are typed.
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type SyntheticEvent } from 'react';
 import { ClipboardList, FileCheck, RotateCcw, X, ChevronLeft, ChevronRight, Table2, Check, Flag, Lightbulb } from 'lucide-react';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
 import { errorMessageOf, formatTime, formatWordList, notateSyntax, pluralize, verbatim } from '../../../base/index.ts';
@@ -144,19 +144,14 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
   const isBuiltIn =
     assignment.variants?.startsWith('built-in:') === true || BUILT_IN_ASSIGNMENTS.some(({ title }) => title === bookmark.title);
   const display = (text: string): string => (isBuiltIn ? text : verbatim(notateSyntax(text)));
-  const submit = async (): Promise<void> => {
+  const submit = async (event: SyntheticEvent): Promise<void> => {
+    event.preventDefault();
     if (author.trim() === '') return setNameError('Enter your name. It is saved in the submission.');
     await commit();
     await downloadSubmission(bookmark, author);
   };
   return (
-    <form
-      className="assignment-form"
-      onSubmit={(e) => {
-        e.preventDefault();
-        void submit();
-      }}
-    >
+    <form className="assignment-form" onSubmit={(e) => void submit(e)}>
       <div className="assignment-body" tabIndex={0} role="group" aria-label="The assignment">
         {assignment.variants !== undefined && (
           <p className="kit-row-wrap assignment-variant">

@@ -1,5 +1,5 @@
 // Asks for the student ID, and opens that student's variant of the assignment.
-import { useState } from 'react';
+import { useState, type SyntheticEvent } from 'react';
 import { STUDENT_ID_NAMES, type StudentIdKind } from '../../../core/scenario/assignment.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
@@ -24,7 +24,8 @@ export function StudentIdForm({ title, kind, current, onCancel }: StudentIdFormP
   const [error, setError] = useState('');
   const [isOpening, setOpening] = useState(false);
   const idName = kind === undefined ? 'student number, login or email address' : STUDENT_ID_NAMES[kind];
-  const start = async (): Promise<void> => {
+  const start = async (event: SyntheticEvent): Promise<void> => {
+    event.preventDefault();
     const student = normalizeStudentId(typed).slice(0, MAX_ID_LENGTH);
     if (!ID_PATTERNS[kind ?? 'login'].test(student)) return setError(`Enter your ${idName}.`);
     if (student === current) return onCancel();
@@ -34,13 +35,7 @@ export function StudentIdForm({ title, kind, current, onCancel }: StudentIdFormP
     setOpening(false);
   };
   return (
-    <form
-      className="assignment-body"
-      onSubmit={(e) => {
-        e.preventDefault();
-        void start();
-      }}
-    >
+    <form className="assignment-body" onSubmit={(e) => void start(e)}>
       <p className="assignment-question">Enter your own {idName}, as on your learning platform. The ID selects your variant.</p>
       {current !== undefined && <p className="kit-sentence">Another ID starts the assignment again. This run stays in My runs.</p>}
       <TextField

@@ -22,10 +22,9 @@ export function lessonToBookmarks(lesson: Lesson, stop: number, eventsAtStops?: 
   const first = firstLessonStopInRun(lesson, stop);
   const last = lastLessonStopInRun(lesson, stop);
   const bookmarks: StopBookmark[] = [];
-  let at = first;
   const events = eventsAtStops?.slice(first, last + 1) ?? Array.from(visitLessonStops(lesson, first, last), ({ runner }) => runner.events);
-  for (const event of events) {
-    const bookmark = bookmarkAtStop(lesson, at++, event);
+  for (const [i, event] of events.entries()) {
+    const bookmark = bookmarkAtStop(lesson, first + i, event);
     const before = bookmarks.at(-1);
     // An event can have only one bookmark, so further lesson stops at that event go into the speaker notes.
     if (before?.event === bookmark.event) bookmarks[bookmarks.length - 1] = withNotes(before, bookmark);

@@ -51,13 +51,8 @@ function bookmarksOf({ bookmarks, branches, current }: Run): readonly Bookmark[]
   return collected.sort((a, b) => a.event - b.event);
 }
 
-interface Segment {
-  readonly lines: readonly string[];
-  readonly micros: Micros;
-}
-
 /** For each bookmark, returns the scenario lines that lead to it from the previous one. The first segment includes the cluster line. */
-function segmentsTo({ header, journal }: FlattenedRun, bookmarks: readonly Bookmark[]): readonly Segment[] {
+function segmentsTo({ header, journal }: FlattenedRun, bookmarks: readonly Bookmark[]) {
   const run = new ScenarioTranscriber(header);
   let next = 0;
   return bookmarks.map(({ event }, i) => {

@@ -1,39 +1,39 @@
 // Lesson panel next to the running cluster. The user may act on the cluster at any stop, and can undo those actions.
-import { useEffect, useRef, useState, useLayoutEffect, type ReactNode } from 'react';
-import { CornerUpLeft, GraduationCap, X, CircleCheck, Target, OctagonAlert, ShieldCheck, Eye } from 'lucide-react';
+import { CircleCheck, CornerUpLeft, Eye, GraduationCap, OctagonAlert, ShieldCheck, Target, X } from 'lucide-react';
+import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { renumberEvents, verbatim } from '../../../base/index.ts';
+import { isUnsafeConfig } from '../../../core/sim/config.ts';
 import { invariantNameOf } from '../../../protocols/help.ts';
-import { optionDisplayOrder, type Lesson, type LessonTask, type LessonHighlight } from '../model/lesson.ts';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { focusLessonIfAllowed } from '../../../ui/kit/focus.ts';
+import { TextList } from '../../../ui/kit/Lists.tsx';
+import { fontSizeOf, observeSize } from '../../../ui/kit/observe-size.ts';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { useRunState, watchRun } from '../../../ui/state/run-state.ts';
+import { moveInSequence, setSequenceGuide, type SequenceGuide, type StepTarget } from '../../../ui/state/step-playback.ts';
 import {
   leaveLesson,
-  useUiState,
   openDialog,
   openDrawer,
+  selectPhoneLessonTab,
+  selectPhoneTab,
   setPanelOpen,
   showAllPanels,
   showLogOrSpaceTimeView,
-  selectPhoneTab,
+  useUiState,
 } from '../../../ui/state/ui-state.ts';
-import { useUserLessons } from '../state/user-lessons.ts';
-import { Button, IconButton } from '../../../ui/kit/Button.tsx';
-import { PredictionQuestion, PredictionFeedback } from './PredictionQuestion.tsx';
-import { LessonSummary } from './LessonSummary.tsx';
-import { focusLessonIfAllowed } from '../../../ui/kit/focus.ts';
-import { LessonHighlightStyle, chooseInitialHighlight, toActiveHighlight } from './LessonHighlightStyle.tsx';
-import { LessonEnding, scrollToQuestion } from './LessonEnding.tsx';
-import { answerLessonQuestion, findLessonById, useLesson, openLessonStop, isOnOwnRun, moveInLesson } from '../state/player.ts';
-import { answerAtLessonStop, EMPTY_LESSON_PROGRESS, findPredictionFeedback, isAwaitingAnswer } from '../state/progress.ts';
-import { BlockMarkdown, InlineMarkdown } from './LessonProse.tsx';
-import { PaxosRolesTable } from './PaxosRolesTable.tsx';
-import { isUnsafeConfig } from '../../../core/sim/config.ts';
-import { engine } from '../../../ui/state/engine-client.ts';
-import { useRunState, watchRun } from '../../../ui/state/run-state.ts';
-import { Status } from '../../../ui/kit/Status.tsx';
-import { fontSizeOf, observeSize } from '../../../ui/kit/observe-size.ts';
-import { renumberEvents, verbatim } from '../../../base/index.ts';
-import { moveInSequence, setSequenceGuide, type SequenceGuide, type StepTarget } from '../../../ui/state/step-playback.ts';
-import { buildLessonSequence } from '../state/lesson-sequence.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
-import { TextList } from '../../../ui/kit/Lists.tsx';
+import { optionDisplayOrder, type Lesson, type LessonHighlight, type LessonTask } from '../model/lesson.ts';
+import { buildLessonSequence } from '../state/lesson-sequence.ts';
+import { answerLessonQuestion, findLessonById, isOnOwnRun, moveInLesson, openLessonStop, useLesson } from '../state/player.ts';
+import { answerAtLessonStop, EMPTY_LESSON_PROGRESS, findPredictionFeedback, isAwaitingAnswer } from '../state/progress.ts';
+import { useUserLessons } from '../state/user-lessons.ts';
+import { chooseInitialHighlight, LessonHighlightStyle, toActiveHighlight } from './LessonHighlightStyle.tsx';
+import { BlockMarkdown, InlineMarkdown } from './LessonProse.tsx';
+import { LessonSummary } from './LessonSummary.tsx';
+import { PaxosRolesTable } from './PaxosRolesTable.tsx';
+import { PredictionFeedback, PredictionQuestion } from './PredictionQuestion.tsx';
 import './lesson.css';
 
 /** Matches a scenario setting that disables a protocol rule. */
@@ -331,4 +331,34 @@ function revealHighlight(highlight: LessonHighlight): void {
   if (panel === 'log' || panel === 'events') setPanelOpen(panel, true);
   if (panel === 'log') showLogOrSpaceTimeView(view === 'space-time' ? 'space-time' : 'log');
   if (panel === 'events') selectPhoneTab('events');
+}
+
+/** The block below a stop's text: the question, its feedback or the summary. Scrolls to its last child whenever `scrollKey` changes. */
+export function LessonEnding({ scrollKey, children }: { readonly scrollKey: string; readonly children: ReactNode }): ReactNode {
+  const ending = useRef<HTMLDivElement>(null);
+  const before = useRef(scrollKey);
+  useLayoutEffect(() => {
+    if (before.current !== scrollKey) scrollBodyTo(ending.current!.lastElementChild as HTMLElement);
+    before.current = scrollKey;
+  }, [scrollKey]);
+  return (
+    <div ref={ending} className="lesson-next">
+      {children}
+    </div>
+  );
+}
+
+export function scrollToQuestion(): void {
+  selectPhoneLessonTab();
+  // A phone may first have to show the lesson again.
+  requestAnimationFrame(() => {
+    const ending = document.querySelector<HTMLElement>('.lesson-next');
+    if (ending !== null) scrollBodyTo(ending);
+    ending?.querySelector('h3')?.focus({ preventScroll: true });
+  });
+}
+
+/** Scrolls only the lesson panel. `scrollIntoView` would also scroll the page on small screens. */
+function scrollBodyTo(element: HTMLElement): void {
+  element.closest('.lesson-body')!.scrollTo({ top: element.offsetTop });
 }

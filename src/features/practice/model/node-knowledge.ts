@@ -8,55 +8,35 @@ import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import { slotsBetween } from './acceptor.ts';
 import { labelEntry, incomingMessage, type PracticeQuestion, type PracticeDecisionPoint } from './decision.ts';
 
-export interface LocalSlotState {
-  readonly slot: Slot;
-  /** Empty if the node has not voted in this slot. */
-  readonly entry: string;
-  readonly ballot: string;
-  readonly synced: boolean;
-  /** The entry that the node knows to be chosen in this slot, or '' if it knows of none. */
-  readonly chosen: string;
-  readonly applied: boolean;
-  /** (rule R1) The nodes whose votes for the proposal have arrived, or null if the node has no open proposal in this slot. */
-  readonly votes: readonly string[] | null;
-}
-
-export interface NodeKnowledge {
-  readonly facts: readonly (readonly [string, string])[];
-  readonly slots: readonly LocalSlotState[];
-  /** (rule L1) The promises received for the node's ballot, with their reported votes. */
-  readonly promises: readonly { readonly from: string; readonly votes: string; readonly chosenUpTo: Slot }[] | null;
-}
+export type NodeKnowledge = ReturnType<typeof describeNodeKnowledge>;
+export type NodeFacts = readonly (readonly [name: string, value: string])[];
 
 const CONTEXT_SLOTS = 2;
 const MAX_SLOTS = 12;
 
-export function describeNodeKnowledge(s: PracticeDecisionPoint, questions: readonly PracticeQuestion[]): NodeKnowledge {
-  const { node } = s;
-  const { candidacy } = node;
+export function describeNodeKnowledge(s: PracticeDecisionPoint, questions: readonly PracticeQuestion[]) {
+  const promises = s.node.candidacy && [...s.node.candidacy.promises];
   return {
     facts: [...factsOf(s), ...sessionFactsOf(s)],
     slots: shownSlots(s, questions).map((slot) => slotOf(s, slot)),
-    promises:
-      candidacy === null
-        ? null
-        : [...candidacy.promises].map(([from, p]) => ({
-            from: formatAddress(from),
-            votes: p.votes.map((v) => `slot ${v.slot}: ${labelEntry(v.entry)} in ${formatBallot(v.ballot)}`).join('; '),
-            chosenUpTo: p.chosenUpTo,
-          })),
+    /** (rule L1) The promises received for the node's ballot, with their reported votes. Undefined unless the node is a candidate. */
+    promises: promises?.map(([from, { votes, chosenUpTo }]) => ({
+      from: formatAddress(from),
+      votes: votes.map((v) => `slot ${v.slot}: ${labelEntry(v.entry)} in ${formatBallot(v.ballot)}`).join('; '),
+      chosenUpTo,
+    })),
   };
 }
 
 /** Omits the details that no question depends on and that mislead: session names, and a heartbeat's round, which is not a ballot's round. */
-export function describeMessageFields(message: Message): NodeKnowledge['facts'] {
+export function describeMessageFields(message: Message): NodeFacts {
   return messageSpecOf(message)
     .fields(message)
     .filter(([name]) => name !== 'Session' && name !== 'Round')
     .map(([name, value]) => [name, name === 'Entry' && message.type === 'Accept' ? labelEntry(message.entry) : value]);
 }
 
-function factsOf({ node, syncedPromise }: PracticeDecisionPoint): NodeKnowledge['facts'] {
+function factsOf({ node, syncedPromise }: PracticeDecisionPoint): NodeFacts {
   const { leadership: l } = node;
   const unsyncedNote = compareBallots(syncedPromise, node.promised) < 0 ? ' (not on disk yet)' : '';
   return [
@@ -75,7 +55,7 @@ function factsOf({ node, syncedPromise }: PracticeDecisionPoint): NodeKnowledge[
 }
 
 /** (rule S2) The session table's entry for an incoming request, which tells a retry from a new command. */
-function sessionFactsOf(s: PracticeDecisionPoint): NodeKnowledge['facts'] {
+function sessionFactsOf(s: PracticeDecisionPoint): NodeFacts {
   const request = incomingMessage(s, 'Request');
   if (request === null) return [];
   const sequence = s.node.machine.session(request.session)?.sequence;
@@ -102,7 +82,7 @@ function shownSlots(s: PracticeDecisionPoint, questions: readonly PracticeQuesti
   return slotsBetween(node.log.floor + 1, last).filter((slot) => slot >= first || isNeeded(slot));
 }
 
-function slotOf({ node, unsynced }: PracticeDecisionPoint, slot: Slot): LocalSlotState {
+function slotOf({ node, unsynced }: PracticeDecisionPoint, slot: Slot) {
   const vote = node.log.vote(slot);
   const chosen = node.log.chosen(slot);
   const open = node.leadership?.proposals.get(slot);
@@ -113,6 +93,7 @@ function slotOf({ node, unsynced }: PracticeDecisionPoint, slot: Slot): LocalSlo
     synced: !unsynced.some((r) => r.type === 'vote' && r.slot === slot),
     chosen: chosen === undefined ? '' : labelEntry(chosen),
     applied: slot <= node.appliedIndex,
+    /** (rule R1) The nodes whose votes for the proposal have arrived, or null if the node has no open proposal in this slot. */
     votes: open === undefined ? null : activeMembers(node).flatMap((m) => ((open.votes & nodeBit(m)) === 0 ? [] : [formatAddress(m)])),
   };
 }

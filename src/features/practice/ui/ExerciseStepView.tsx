@@ -13,7 +13,7 @@ import { isClient, formatAddress, pluralize, type Address, type NodeId } from '.
 import * as practiceStore from '../state/practice-store.ts';
 import { usePracticeStore } from '../state/practice-store.ts';
 import { explainAnswer } from '../model/explanations.ts';
-import { describeMessageFields, describeNodeKnowledge, type NodeKnowledge, type LocalSlotState } from '../model/node-knowledge.ts';
+import { describeMessageFields, describeNodeKnowledge, type NodeKnowledge, type NodeFacts } from '../model/node-knowledge.ts';
 import { RuleDetails } from './RuleDetails.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 
@@ -168,12 +168,12 @@ function NodeKnowledgeView({ step: { situation, questions } }: { readonly step: 
       <h3>What n{id} knows</h3>
       <NodeFactList facts={known.facts} />
       {known.slots.length === 0 ? <p>The log is empty.</p> : <Log slots={known.slots} />}
-      {known.promises !== null && <Promises promises={known.promises} />}
+      {known.promises !== undefined && <Promises promises={known.promises} />}
     </section>
   );
 }
 
-const NodeFactList = ({ facts }: Pick<NodeKnowledge, 'facts'>) => (
+const NodeFactList = ({ facts }: { readonly facts: NodeFacts }) => (
   <dl className="practice-facts">
     {facts.map(([name, value]) => (
       <Fact key={name} name={name} value={value} />
@@ -181,7 +181,7 @@ const NodeFactList = ({ facts }: Pick<NodeKnowledge, 'facts'>) => (
   </dl>
 );
 
-function Log({ slots }: { readonly slots: readonly LocalSlotState[] }) {
+function Log({ slots }: Pick<NodeKnowledge, 'slots'>) {
   const leads = slots.some((s) => s.votes !== null);
   return (
     <table className="kit-table kit-table-ruled practice-log">
