@@ -155,7 +155,7 @@ function mergeRanges(ranges: readonly SlotRange[], keyOf: (range: SlotRange) => 
   return merged;
 }
 
-/** Equal for claims to which the same reason applies. In Raft, that is one term on the same servers. In Paxos, every vote in the slot matters. */
+/** Returns a key that is equal for slots with the same reason: in Raft, one term on the same servers; in Paxos, the same votes. */
 function patternOf(table: LogTable, { slot, node, decision }: SlotRange): unknown {
   const column = table.rows.map((row) => row.entries[slot - 1] ?? null);
   if (!hasTerms(table))

@@ -10,7 +10,7 @@ export interface TableLayout {
   /** One row for each node, in the order of the text. */
   readonly rows: Rows;
   readonly ignored: Rows;
-  /** False for words that are not aligned, among which an empty cell leaves no trace. */
+  /** False if the cells are unaligned words, because an empty cell is then invisible. */
   readonly showsGaps: boolean;
   readonly notes: readonly string[];
 }

@@ -14,7 +14,7 @@ export function listTypedNames(named: readonly NamedNode[]): string[] {
   return Array.from({ length: Math.max(0, maxOf([...typed.keys()])) }, (_, i) => typed.get(i + 1) ?? first.replace(/\d*$/, String(i + 1)));
 }
 
-/** States no preference for names that a run cannot show. */
+/** Returns a notation with these node names, or an empty notation if a run cannot use them. */
 export function namesToNotation(names: readonly string[]): Notation {
   const field = nodeNamesToField(names);
   return field.ok ? { names: field.value } : {};

@@ -26,7 +26,7 @@ const entriesOf = ({ log }: NodeCells, terms: boolean) => log.map((text) => (isB
 
 const spellNone = (text: string): string => (text !== '' && isBlankCell(text) ? 'none' : text);
 
-/** `hasOwnerZero` is true if the table has a ballot such as `3.0` that cannot be a spreadsheet's format for the number 3. */
+/** A spreadsheet may write the number 3 as `3.0`. `hasOwnerZero` is true if some `3.0` must instead mean round 3 of node 0. */
 export function renumberTable(rows: readonly NodeCells[], terms: boolean, hasOwnerZero: boolean): RenumberedTable {
   const ballots = rows
     .flatMap((row) => [splitBallotCell(row.promised, terms), ...entriesOf(row, terms)])

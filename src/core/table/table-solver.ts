@@ -51,7 +51,7 @@ export const dependsOnHistory: DecisionBuilder = (reason, quorum) => ({ ...undec
 
 export const dependsOnVariant: DecisionBuilder = (reason, quorum) => ({ ...undecided(reason, quorum), dependsOnVariant: true });
 
-/** True if the question has a definite answer that the solver did not find. */
+/** True if the verdict is "undecided" only because the solver gave up. */
 export const isUnsolved = (decision: TableDecision): boolean =>
   decision.verdict === 'undecided' && decision.dependsOnHistory !== true && decision.dependsOnVariant !== true;
 

@@ -19,7 +19,7 @@ const MAX_ROWS = 300;
 const MAX_COLUMNS = 2_000;
 const TOO_LARGE = `The table is too large; expected at most ${MAX_TABLE_NODES} nodes and ${MAX_TABLE_SLOTS} slots.`;
 
-/** How a grid differs from the text that it was read from. */
+/** What the reader renamed, ignored or assumed while it turned a text into a grid. */
 export interface TableReading {
   /** The nodes that the text names, in the order of the text. */
   readonly names: readonly NamedNode[];
@@ -54,7 +54,7 @@ export function describeReading({ names, notes }: TableReading, notation: Notati
   );
   const field = nodeNamesToField(typed);
   const cause = field.ok ? '' : ` The names cannot be kept: ${field.error}`;
-  // A note on a renamed ballot owner says nothing if the owner has kept its name.
+  // Omit a note such as “In the ballots, S1 is S1”, which results if the notation keeps the names.
   const shown = notes.map((note) => notate(note, notation)).filter((note) => !/^In the \w+, (?:(\S+) is \1(?:, | and |\.))+$/.test(note));
   return renamed.length === 0 ? shown : [`Renamed rows: ${renamed.join(', ')}.${cause}`, ...shown];
 }
@@ -258,7 +258,7 @@ type Logs = readonly (readonly string[])[];
 
 interface RewrittenLogs {
   readonly logs: Logs;
-  /** A sentence that names the notation, or '' if the notation has only one reading. */
+  /** Tells the user how the logs were read. Empty if there was only one way to read them. */
   readonly note: string;
 }
 

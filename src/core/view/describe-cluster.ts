@@ -90,6 +90,7 @@ export function describeNodeStatus(n: NodeViewModel): string {
 function followerLabel(n: NodeViewModel): string {
   if (n.unaware === true) return 'follower, removed but not yet informed';
   if (n.membership === 'learner') return 'learner, not a member yet';
+  if (n.membership === 'proposer' || n.membership === 'idle') return `${n.membership}, not an acceptor`;
   if (n.membership === 'removed') return 'removed from the cluster';
   return n.witness === true ? 'witness' : 'follower';
 }

@@ -137,6 +137,8 @@ export function logRowRoleLabel(node: NodeViewModel, short: boolean): string {
   if (node.role === 'leader') return 'leader';
   if (node.unaware === true || node.membership === 'removed') return short ? 'left' : 'removed';
   if (node.membership === 'learner') return short ? 'learn.' : 'learner';
+  if (node.membership === 'proposer') return short ? 'prop.' : 'proposer';
+  if (node.membership === 'idle') return 'idle';
   if (node.witness === true) return short ? 'witn.' : 'witness';
   if (node.role === 'candidate') return short ? 'cand.' : 'candidate';
   return '';

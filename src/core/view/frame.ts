@@ -112,8 +112,11 @@ export interface NodeViewModel {
   readonly queued: number;
   /** One sentence that describes why the node is waiting, or empty if it is not. */
   readonly waitsFor: string;
-  /** Rules M5, A4: a learner’s votes do not count yet. A node is `removed` once it knows of its removal. */
-  readonly membership?: 'member' | 'learner' | 'removed';
+  /**
+   * A learner’s votes do not count yet (rule M5). A node is `removed` once it knows of its removal (rule A4). A `proposer` is not an
+   * acceptor (rule E10), and an `idle` node may become a proposer or a learner.
+   */
+  readonly membership?: 'member' | 'learner' | 'removed' | 'proposer' | 'idle';
   /** Set while two configurations decide: which of them contain the node. */
   readonly configuration?: 'old' | 'new' | 'old and new';
   /** Rule W1: the node votes but has no state machine. */

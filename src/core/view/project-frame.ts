@@ -35,7 +35,7 @@ interface InvariantCheckerState extends ChosenValueLookup {
 
 /** Shows a node as a member once its votes count, even if it has not yet learned of the membership change. */
 const withActualMembership = (node: NodeViewModel, voters: readonly NodeId[]): NodeViewModel =>
-  node.membership === 'learner' && voters.includes(node.id) ? { ...node, membership: 'member' } : node;
+  node.membership !== undefined && node.membership !== 'removed' && voters.includes(node.id) ? { ...node, membership: 'member' } : node;
 
 /** Builds the display data for the state after the last simulated event. `sentence` describes that event. */
 export function buildViewFrame(

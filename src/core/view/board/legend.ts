@@ -89,7 +89,7 @@ function listNodeMarks(scene: BoardScene): Mark[] {
   return [
     [card({ role: 'leader' }), `A leader, in the color of its ${t.ballot}`],
     [card({ role: 'candidate' }), 'A candidate'],
-    [card({ membership: 'learner' }), 'A node that does not vote: a learner or a removed member'],
+    [card({ membership: 'learner' }), 'A node that does not vote: a learner, a proposer or a removed member'],
     [card({ status: 'paused' }), 'A paused node'],
     [card({ cutTo: [2] }), 'An isolated node'],
     [card({ status: 'crashed' }), 'A node that is down'],

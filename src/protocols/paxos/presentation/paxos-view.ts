@@ -9,7 +9,7 @@ import { clusterLastSlot, collectConfigurations, findLeaderOrMostCaughtUp, membe
 import { lastSlotOnDisk, readRecoverableState, readStoredVotes, type StoredVote, type StoredVotes } from './stored-votes.ts';
 import { membershipStatusOf } from '../simulation/paxos-reader.ts';
 import type { ProtocolFrameBuilder } from '../../../core/view/protocol-view.ts';
-import { findChangeWait, findPaxosWait } from './paxos-waits.ts';
+import { findChangeWait, findPaxosWait, isSeparateProposer, standingOf } from './paxos-waits.ts';
 import { wordWait } from '../../../core/claims/wait-claims.ts';
 import { protocolUiTextsOf } from '../../catalog.ts';
 import { isClient, type Slot } from '../../../base/index.ts';
@@ -23,7 +23,7 @@ type NodeExtras = Pick<NodeViewModel, 'membership' | 'witness' | 'unaware' | 'ch
 function buildNodeStatusDetails(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): NodeExtras {
   const down = n.status === 'crashed';
   return {
-    membership: membershipStatusOf(n.node),
+    membership: standingOf(world, n),
     ...(isConfiguredWitness(world.config, n.id) ? { witness: true } : {}),
     ...(isUnawareOfRemoval(world, n) ? { unaware: true } : {}),
     change: down ? '' : wordWait(n.id, findChangeWait(world, n), protocolUiTextsOf(world.config)),
@@ -80,7 +80,9 @@ function projectLeases(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): LeaseV
 /** Maximum number of log gaps listed in one UI update. */
 const MAX_GAPS = 64;
 
-const votesIn = (n: SimNode<MultiPaxos>, slots: readonly Slot[]): StoredVotes => readStoredVotes(n, slots[0]!, slots.at(-1)!);
+// A separate proposer stores its proposals like votes, but they count in no quorum (rule E10), so its row shows none.
+const votesIn = (n: SimNode<MultiPaxos>, slots: readonly Slot[]): StoredVotes =>
+  isSeparateProposer(n) ? new Map() : readStoredVotes(n, slots[0]!, slots.at(-1)!);
 
 export const PAXOS_FRAME_BUILDER: ProtocolFrameBuilder<MultiPaxos> = {
   card: (world, n) => ({

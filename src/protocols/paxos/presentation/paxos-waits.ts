@@ -1,5 +1,6 @@
 // Finds what a running Multi-Paxos node is waiting for. Of several waits, it returns the most informative one.
 import type { Wait } from '../../../core/claims/wait-claims.ts';
+import type { NodeViewModel } from '../../../core/view/frame.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import type { SimNode, World } from '../../../core/sim/types.ts';
@@ -10,6 +11,18 @@ import { paxosAlgorithmOf, type MultiPaxos } from '../simulation/multi-paxos.ts'
 import { membershipStatusOf } from '../simulation/paxos-reader.ts';
 
 type Node = SimNode<MultiPaxos>;
+
+// Rule E10: a node that has never been a member gets a ballot of its own only by acting as a proposer.
+export const isSeparateProposer = ({ id, node }: Node): boolean => node.promised.node === id && membershipStatusOf(node) === 'learner';
+
+/** Returns the node's part in the cluster. Beside separate proposers, an added node that has done nothing yet can become either kind. */
+export function standingOf({ nodes }: World<MultiPaxos>, n: Node): NonNullable<NodeViewModel['membership']> {
+  const membership = membershipStatusOf(n.node);
+  if (membership !== 'learner') return membership;
+  if (isSeparateProposer(n)) return 'proposer';
+  const isAdded = n.node.leader !== 0 || n.node.log.last() > 0 || nodes.some((m) => m.node.leadership?.change?.members.includes(n.id));
+  return !isAdded && nodes.some(isSeparateProposer) ? 'idle' : 'learner';
+}
 
 export function findPaxosWait(world: World<MultiPaxos>, n: Node): Wait | null {
   const { candidacy, leadership } = n.node;
@@ -73,8 +86,9 @@ function findFollowerWait(world: World<MultiPaxos>, n: Node): Wait | null {
   if (node.reads.some((r) => r.index < 0)) return { reason: 'read-lease', count };
   if (count > 0) return { reason: 'read-apply', count, slot: Math.max(...node.reads.map((r) => r.index)) };
   const checkpoint = findCheckpointWait(n);
-  const membership = membershipStatusOf(node);
-  if (checkpoint !== null || node.leader !== 0 || membership === 'removed') return checkpoint;
+  const membership = standingOf(world, n);
+  if (checkpoint !== null || node.leader !== 0 || membership === 'removed' || membership === 'idle') return checkpoint;
+  if (membership === 'proposer') return node.attempts > 0 ? { reason: 'back-off' } : null;
   // A learner does not know about a pending change until the leader contacts it.
   const adders = world.nodes.filter((m) => m.status === 'up' && m.node.leadership?.change?.members.includes(n.id));
   if (membership === 'learner') return { reason: 'learner', nodes: adders.slice(0, 1).map((m) => m.id) };

@@ -60,7 +60,7 @@ function decideElectedInRound(model: TableModel, node: NodeId, round: number, se
   const certain = willing & ~unknown;
   if (!hasNode(unknown, node) && countNodes(certain) >= model.quorum1)
     return yes(`${have(certain)} not promised ${name} or a higher ballot, so a ${quorum} can promise ${name}.`, listNodes(certain));
-  // An unknown promise can always be too high. It can be low enough only if the table's higher ballots did not need it.
+  // A node with an unknown promise may always refuse. It can agree only if the table's higher ballots were possible without its promise.
   const budget = budgetForClaim(model);
   const canStayLower = (nodes: NodeSet): boolean =>
     findTableHistory(

@@ -96,7 +96,7 @@ function explainSeparateSlots(model: TableModel, slots: readonly SlotVotes[]): T
   );
 }
 
-// Overwritten votes can justify each ballot of the slot, but not all ballots together.
+// Explains a slot in which each ballot is possible by itself, but the overwritten votes that they need contradict each other.
 function explainImpossibleSlot(model: TableModel, votes: SlotVotes): TableDecision {
   const filter = proposalFilterOf(model, votes);
   const rank = votedRanks(votes).findLast((r) => !filter.allowsDirectly(r, valueAt(votes, r)!))!;

@@ -14,7 +14,7 @@ import { findTableHistory, type TableHistory } from './table-history.ts';
 /** The largest window of the engine. A planned leader makes all its proposals at once. */
 const MAX_WINDOW = 64;
 const SEARCH_STEPS = 4000;
-/** The steps that planning one history counts for. */
+/** Planning one history uses this many steps of the search budget. */
 const STEPS_PER_PLAN = 20;
 /** The value that a leader proposes in a slot that it must pass to reach a later slot. */
 const FILLER_VALUE = 'other';

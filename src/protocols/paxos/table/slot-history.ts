@@ -36,7 +36,7 @@ export interface SlotConstraints {
   readonly excludedRank?: Rank;
   /** Overwritten votes that the history must contain. Without voters, it must contain only the proposal. */
   readonly requiredVotes?: PendingProposal;
-  /** Lets a range of ballots have several values. The result may then be no real history, but a failure proves that none exists. */
+  /** Lets an unlisted ballot that stands for a range have several values. A result may then be invalid, but failure proves that no history exists. */
   readonly widensRanges?: boolean;
 }
 
@@ -160,7 +160,7 @@ function withVotes(pending: readonly PendingProposal[], added: PendingProposal):
   return [...pending.filter((p) => p !== same), merged].sort((a, b) => b.rank - a.rank);
 }
 
-/** Omits each quorum that bans all the nodes that another quorum bans. */
+/** Keeps only the quorums whose `affected` nodes form a minimal set. Any other quorum would forbid more votes. */
 function leastRestrictive(quorums: readonly NodeSet[], affected: NodeSet): NodeSet[] {
   const kept: NodeSet[] = [];
   for (const quorum of quorums.toSorted((a, b) => countNodes(a & affected) - countNodes(b & affected)))

@@ -6,7 +6,7 @@ import { countNodes, isSubset, nodesWhere, setOfNode, type NodeSet } from './nod
 import { findSlotHistory, proposalFilterOf } from './slot-history.ts';
 import type { SearchBudget, SlotConstraints, SlotHistory, SlotProposal } from './slot-history.ts';
 
-/** Each slot's claims get an equal share of these steps, so that a long table is answered in time. */
+/** The search budget of a table. It is divided among the distinct slots, so that a long table takes no longer to answer. */
 const TABLE_STEPS = 60_000;
 const MIN_SHARES = 5;
 

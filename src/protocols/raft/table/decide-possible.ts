@@ -97,7 +97,7 @@ function explainFailedElection(servers: readonly TableServer[], failed: FailedEl
 
 // Rules that every Raft table satisfies and that need no search: the order of terms, Log Matching, and consistent votes.
 
-/** Returns a "no" for the first rule that the table breaks, or null. */
+/** Returns the verdict "no" with the first rule that the table breaks, or null if it breaks none. */
 function findBrokenRule(table: LogTable, servers: readonly TableServer[]): TableDecision | null {
   const pairs = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => [a, b] as const));
   return (

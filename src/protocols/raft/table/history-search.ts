@@ -27,7 +27,7 @@ function findNaturalHistory(servers: readonly TableServer[], variant: RaftVarian
   return canRearrange && uncommitted === undefined ? replicateEarly(servers, history) : history;
 }
 
-/** A vote without a current term is either the server's last vote in the run that was found, or belongs to one more election. */
+/** Also matches the votes of servers whose term is omitted. If the first run ends with other votes, it places them in one more term. */
 export function findHistoryWithVotes(servers: readonly TableServer[], variant: RaftVariant, uncommitted?: TermLog): History | null {
   const history = findNaturalHistory(servers, variant, uncommitted);
   if (history === null) return null;

@@ -165,7 +165,7 @@ export function describeMember(n: NodeViewModel, frame: MembershipFrame): string
   if (n.status === 'damaged') return n.disk.full === true ? 'stopped: disk full' : 'stopped: disk damaged or lost';
   const down = n.status === 'up' ? '' : `, ${n.status}`;
   if (currentMembers(frame).includes(n.id)) return `member${n.id === frame.leader?.node ? ', leader' : ''}${down}`;
-  if (n.membership === 'removed') return `removed${down}`;
+  if (n.membership === 'removed' || n.membership === 'proposer' || n.membership === 'idle') return `${n.membership}${down}`;
   if (n.membership === 'member')
     return n.unaware === true ? `removed but not yet informed${down}` : `member once the new configuration takes effect${down}`;
   const { commitIndex } = frame.log;

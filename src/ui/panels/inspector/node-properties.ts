@@ -30,6 +30,8 @@ const membershipLabels = (t: ProtocolUiStrings): Readonly<Record<NonNullable<Nod
   member: 'member, according to its own log',
   learner: `learner: it receives ${t.chosen} ${t.entries}, but its vote does not count yet`,
   removed: 'removed from the cluster',
+  proposer: 'proposer: it is not an acceptor, so it counts in no quorum',
+  idle: 'not a member, and it has not proposed yet',
 });
 
 /** Describes a node's checkpoint state (rules C1, C5, D6). */

@@ -59,10 +59,10 @@ export function findQuorum(promises: readonly Delivery[], majority: number, valu
   return quorums.find((quorum) => quorum.length >= majority)?.slice(0, majority) ?? null;
 }
 
-/** Such an Accept is delivered as late as possible, so that its proposer can choose among all promises. */
+/** An Accept without a stated value is delivered as late as possible, so that its proposer can choose among all promises. */
 const omitsValue = ({ kind, value }: Delivery): boolean => kind === 'accept' && value === null;
 
-/** Merges the rows into one run. Delivering an event never disables another one, so any choice among the enabled events is as good. */
+/** Merges the rows into one run. Delivering an event never blocks another one, so the scheduler never has to backtrack. */
 export function scheduleDeliveries(messages: MessageRows, deliveries: readonly Delivery[], values: Values): History {
   const queues = messages.rows.map((_, i) => deliveries.filter(({ node }) => node === i + 1));
   const order: Delivery[] = [];
@@ -84,7 +84,7 @@ export function scheduleDeliveries(messages: MessageRows, deliveries: readonly D
   }
 }
 
-/** Stands for a value that the proposer of a ballot picks freely, and that differs from every other value. */
+/** Returns a placeholder for a value that the proposer of a ballot picks freely. It differs from every other value. */
 export const freeValueOf = (rank: Rank): string => `?${rank}`;
 
 /** The rank of the ballot that picked a free value, or undefined for a value of the text. */

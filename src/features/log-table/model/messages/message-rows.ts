@@ -88,8 +88,8 @@ function hasMessages(line: NamedLine): boolean {
 }
 
 /**
- * `tableReading` is given if the text is also a valid table of logs, in which `p 1` is a vote and `P1 P2 P3` are headings. Unless a row
- * is as plain as `p1 a1A`, two rows must then be written as no table is, or be missing from the table.
+ * `tableReading` is given if the text is also a valid table of logs, in which `p 1` is a vote and `P1 P2 P3` are headings. Such a text
+ * counts as messages only if a row is unmistakable, like `p1 a1A`, or if two rows begin like `S1: p1` or were ignored by the table reader.
  */
 export function looksLikeMessageRows(text: string, tableReading: TableReading | null): boolean {
   const lines = splitLines(text);
@@ -156,10 +156,10 @@ function listsMessages(text: string): boolean {
   return first !== null && first.ballot !== '' && (rest === '' || matchEvent(rest) !== null);
 }
 
-/** `A1 p1` begins with a name. */
+/** True for a line of messages without an acceptor's name. In `A1 p1`, the first word is a name and not an Accept. */
 const lacksName = ({ plain, hasColon }: NamedLine): boolean => !hasColon && listsMessages(plain) && !/^\W*A\d+[\s,;]/.test(`${plain} `);
 
-/** A line is a remark only if ignoring it loses neither an acceptor nor a row of messages. */
+/** Returns the acceptors' rows. Another line is ignored as a remark, unless it names an acceptor or lists messages. */
 function selectRows(lines: readonly NamedLine[]): NamedLine[] {
   const hasColons = lines.some((line) => line.hasColon && hasMessages(line));
   const evident = lines.filter((line) => hasMessages(line) && line.hasColon === hasColons);
@@ -169,7 +169,7 @@ function selectRows(lines: readonly NamedLine[]): NamedLine[] {
   const namesAcceptor = (line: NamedLine): boolean => {
     const family = familyOf(line.name);
     if (line.name === '' || !families.has(family)) return false;
-    // A numbered name is evident, but the word “A” also begins a sentence, and any word could be a name among Alice and Bob.
+    // S4 is clearly a name. “A” may begin a sentence instead, and beside names such as Alice, any first word could be a name.
     if (family !== null) return family.endsWith('1') || line.hasColon || looksLikeRow(line);
     const isAmongRows = line.line > evident[0]!.line && line.line <= evident.at(-1)!.line + 1;
     return looksLikeRow(line) ? isAmongRows || textAfterName(line) !== '' : isAmongRows && line.hasColon;

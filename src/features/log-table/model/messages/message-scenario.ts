@@ -16,7 +16,7 @@ export function messageScenario(messages: MessageRows, history: History): string
   let replies: string[] = [];
   let clockMillis = 0;
   const chosen = chosenRanks(messages, history.order).at(-1) ?? NO_RANK;
-  /** The decisions that a heartbeat of the last chosen ballot can stand for, because the acceptor ends with its vote in it (rule R2). */
+  /** The decisions that the run plays as a heartbeat of the last chosen ballot. Their acceptors' last votes are in that ballot (rule R2). */
   const decisions = history.order.filter(
     (d) => d.kind === 'decided' && d.voted === chosen && d.promised === chosen && d.column === messages.rows[d.node - 1]!.at(-1)!.column,
   );
@@ -26,7 +26,7 @@ export function messageScenario(messages: MessageRows, history: History): string
   function describe(): string {
     const omitted = history.order.filter((d) => d.kind === 'decided' && !decisions.includes(d));
     return [
-      'Each acceptor receives the messages of its row, in order. Each ballot has its own proposer, whose vote counts in no quorum.',
+      'Each acceptor receives the messages of its row, in order. Each ballot has its own proposer, which is not an acceptor.',
       ...(roundShift > 0 ? ['Each round is 1 higher than in the text.'] : []),
       ...(decisions.length > 0 ? ['Synod has no Decided message, so a final heartbeat announces the decision.'] : []),
       ...(omitted.length > 0 ? ['The run omits the decisions that no heartbeat of the last chosen ballot can announce.'] : []),
@@ -56,7 +56,7 @@ export function messageScenario(messages: MessageRows, history: History): string
     );
   }
 
-  // A reply is lost if it would keep its proposer from sending what the rows show. The promises of an unfinished ballot keep waiting.
+  // Drops a reply that would stop its proposer from sending the messages in the rows. Promises for a ballot without an Accept stay held.
   function handleReply(delivery: Delivery, hasProposed: boolean): void {
     const { rank, node, outcome } = delivery;
     const link = `n${node} -> ${proposerOf(rank)}`;
