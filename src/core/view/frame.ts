@@ -18,7 +18,7 @@ export interface BallotViewModel {
 }
 
 export type NodeStatus = 'up' | 'crashed' | 'paused' | 'damaged';
-export type NodeRole = 'follower' | 'candidate' | 'leader';
+type NodeRole = 'follower' | 'candidate' | 'leader';
 
 export interface CheckpointViewModel {
   /** Last slot (0 if none) and size of the newest durable checkpoint. */
