@@ -26,7 +26,7 @@ export const CLOUD_REGIONS = Object.keys(ROUND_TRIP_TABLE_MS) as readonly CloudR
 export const isCloudRegion = (name: string): name is CloudRegion => Object.hasOwn(ROUND_TRIP_TABLE_MS, name);
 
 /** Returns the mean of both directions, or null unless `a` and `b` are two different cloud regions. */
-export function cloudRoundTrip(a: string, b: string): Micros | null {
+function cloudRoundTrip(a: string, b: string): Micros | null {
   if (a === b || !isCloudRegion(a) || !isCloudRegion(b)) return null;
   return ms((ROUND_TRIP_TABLE_MS[a][CLOUD_REGIONS.indexOf(b)]! + ROUND_TRIP_TABLE_MS[b][CLOUD_REGIONS.indexOf(a)]!) / 2);
 }

@@ -44,7 +44,7 @@ export function LogTableDialog() {
   const finding = possibility?.findings[0];
   const [ownNotation, reading] = [messages?.notation ?? grid.notation ?? {}, messages?.reading ?? gridReading];
   const notation = displayNotationOf({ protocol: grid.protocol, notation: ownNotation });
-  useEffect(editor.adoptRunProtocol, []);
+  useEffect(() => editor.adoptRunProtocol(), []);
   useEffect(listenForPastedTables, []);
   const askForAnswers = async (): Promise<void> => {
     const allowed = await requestSolver('table-solver');
