@@ -24,7 +24,7 @@ export interface GradingRequest {
 }
 
 /** An uploaded file: a student's run to grade, or a challenge file that may define the assignment. */
-export interface UploadedClassFile {
+interface UploadedClassFile {
   readonly id: number;
   readonly name: string;
   readonly text: string;
@@ -58,7 +58,7 @@ export interface GradedSubmission {
   readonly altered: boolean;
 }
 
-export interface AssignmentSelection<Assignment> {
+interface AssignmentSelection<Assignment> {
   readonly assignment: Assignment;
   /** IDs of uploaded files that are part of the assignment and are not graded. */
   readonly assignmentIds: readonly number[];

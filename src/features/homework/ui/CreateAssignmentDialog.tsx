@@ -315,7 +315,7 @@ const runBlindCheck = (trace: string, signal: AbortSignal): Promise<BlindCheck> 
 const runVariantCheck = async (assignment: string, signal: AbortSignal): Promise<VariantCheck> =>
   runJob('checkVariants', { assignment, run: (await engine.request('save')).text }, { signal });
 
-export function BlindCheckStatus({ check, isWarmUp }: { readonly check: CheckResult<BlindCheck>; readonly isWarmUp: boolean }) {
+function BlindCheckStatus({ check, isWarmUp }: { readonly check: CheckResult<BlindCheck>; readonly isWarmUp: boolean }) {
   const isWarning = typeof check === 'string' || (!isWarmUp && check !== null && check.passedBy !== null);
   return <Status className={isWarning ? 'assignment-warning' : 'kit-sentence'}>{describeBlindCheck(check, isWarmUp)}</Status>;
 }
@@ -328,7 +328,7 @@ function describeBlindCheck(check: CheckResult<BlindCheck>, isWarmUp: boolean): 
   return `Students can pass without understanding: ${check.passedBy}.${isWarmUp ? '' : ' Make a goal stricter, allow less, or mark the assignment as a warm-up.'}`;
 }
 
-export function VariantCheckStatus({ check }: { readonly check: CheckResult<VariantCheck> }) {
+function VariantCheckStatus({ check }: { readonly check: CheckResult<VariantCheck> }) {
   const isWarning = check !== null && (typeof check === 'string' || (check.arrangements === 1 && check.varyingCommands.length === 0));
   return <Status className={isWarning ? 'assignment-warning' : 'kit-sentence'}>{describeVariantCheck(check)}</Status>;
 }

@@ -334,7 +334,7 @@ function revealHighlight(highlight: LessonHighlight): void {
 }
 
 /** The block below a stop's text: the question, its feedback or the summary. Scrolls to its last child whenever `scrollKey` changes. */
-export function LessonEnding({ scrollKey, children }: { readonly scrollKey: string; readonly children: ReactNode }): ReactNode {
+function LessonEnding({ scrollKey, children }: { readonly scrollKey: string; readonly children: ReactNode }): ReactNode {
   const ending = useRef<HTMLDivElement>(null);
   const before = useRef(scrollKey);
   useLayoutEffect(() => {
@@ -348,7 +348,7 @@ export function LessonEnding({ scrollKey, children }: { readonly scrollKey: stri
   );
 }
 
-export function scrollToQuestion(): void {
+function scrollToQuestion(): void {
   selectPhoneLessonTab();
   // A phone may first have to show the lesson again.
   requestAnimationFrame(() => {
