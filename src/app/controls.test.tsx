@@ -288,9 +288,10 @@ describe('an assignment’s allowed actions', () => {
     press(item, 'Escape');
 
     const reasonFor = (setting: string) => document.querySelector(`[data-setting="${setting}"]`)!.getAttribute('title');
-    await openDrawer('Experiment', 'Disks');
-    expect(reasonFor('syncMicros')).toBeNull();
-    const loss = (await openDrawer('Experiment', 'Network')).getByRole('slider', { name: 'Loss' });
+    act(() => runCommand('disks'));
+    await waitFor(() => expect(reasonFor('syncMicros')).toBeNull());
+    act(() => runCommand('network'));
+    const loss = await screen.findByRole('slider', { name: 'Loss' });
     expect(loss.hasAttribute('data-disabled')).toBe(true);
     expect(reasonFor('lossPpm')).toBe('This assignment does not allow you to change the setting “Loss”.');
 
