@@ -6,7 +6,7 @@ import type { ComponentProps } from 'react';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ruleSwitchesOf } from '../core/sim/switches.ts';
 import { bookmarkCurrentEvent } from '../features/bookmarks/state/bookmarks.ts';
-import type * as ChoiceControls from '../ui/kit/Field.tsx';
+import type * as ChoiceControls from '../ui/kit/ChoiceControls.tsx';
 import type { TooltipProps } from '../ui/kit/Tooltip.tsx';
 import { formatRuleName } from '../ui/panels/controls/field-values.ts';
 import { seekToEvent } from '../ui/state/actions.ts';
@@ -25,7 +25,7 @@ vi.mock('../ui/kit/Tooltip.tsx', async (importOriginal) => ({
     </>
   ),
 }));
-vi.mock('../ui/kit/Field.tsx', async (importOriginal) => {
+vi.mock('../ui/kit/ChoiceControls.tsx', async (importOriginal) => {
   const controls = await importOriginal<typeof ChoiceControls>();
   const Select = (props: ComponentProps<typeof controls.Select>) => (
     <>

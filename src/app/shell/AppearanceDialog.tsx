@@ -1,7 +1,7 @@
 // Chooses the theme, the notation and the visible panels.
 import { PANELS, setPanelOpen, useUiState, type UiState } from '../../ui/state/ui-state.ts';
 import { Button } from '../../ui/kit/Button.tsx';
-import { Segmented, ToggleSwitch } from '../../ui/kit/Field.tsx';
+import { Segmented, ToggleSwitch } from '../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
 import { NotationForm } from './NotationForm.tsx';

@@ -5,7 +5,7 @@ import { closeDrawer, useUiState, openDrawer } from '../../ui/state/ui-state.ts'
 import { PanelBoundary } from '../../ui/kit/Panel.tsx';
 import { CommandButton, ToolButton } from '../../ui/kit/Button.tsx';
 import { captureFocusChain, restoreFocus } from '../../ui/kit/focus.ts';
-import { Segmented } from '../../ui/kit/Field.tsx';
+import { Segmented } from '../../ui/kit/ChoiceControls.tsx';
 import { type DrawerName, featureRegistry } from '../../ui/state/feature-registry.ts';
 import { listDrawerTabs } from './drawer-groups.ts';
 import './drawer.css';

@@ -1,6 +1,6 @@
 // Lists the keyboard shortcuts, generated from the table that handles them, with a switch to disable letter shortcuts.
 import { useUiState } from '../../ui/state/ui-state.ts';
-import { ToggleSwitch } from '../../ui/kit/Field.tsx';
+import { ToggleSwitch } from '../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { ShortcutList } from './ShortcutList.tsx';
 

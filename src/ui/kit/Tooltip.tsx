@@ -34,7 +34,7 @@ export function hideTooltip(): void {
   useTooltipStore.setState({ tip: null });
 }
 
-export function scheduleTooltipOpen(tip: TooltipState): void {
+function scheduleTooltipOpen(tip: TooltipState): void {
   window.clearTimeout(timing.timer);
   const skipDelay = useTooltipStore.getState().tip !== null || performance.now() - timing.hiddenAt < SKIP_DELAY_WINDOW_MS;
   timing.timer = window.setTimeout(() => tip.from.isConnected && showTooltip(tip), skipDelay ? 0 : OPEN_DELAY_MS);

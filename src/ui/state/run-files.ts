@@ -175,7 +175,7 @@ export async function saveRunAsFile(): Promise<void> {
   }
 }
 
-export type ReplaceRunChoice = 'keep' | 'save-first' | 'replace';
+type ReplaceRunChoice = 'keep' | 'save-first' | 'replace';
 
 interface ReplacePromptState {
   /** Pending confirmation, or null. `what` names the replacement, and `loses` describes the unsaved changes. */
@@ -208,7 +208,7 @@ export function describeUnsavedChanges(run: RunViewModel | null, saved: string):
 }
 
 /** Resolves with the user's answer, or immediately with 'replace' if nothing would be lost. */
-export function confirmReplaceRun(what: string): Promise<ReplaceRunChoice> {
+function confirmReplaceRun(what: string): Promise<ReplaceRunChoice> {
   const { run } = useRunState.getState();
   const loses = run?.storage.kind === 'indexeddb' ? '' : describeUnsavedChanges(run, useReplaceRunPrompt.getState().saved);
   if (loses === '') return Promise.resolve('replace');

@@ -9,7 +9,7 @@ import type { DescribedEvent } from '../../../core/narration/described-event.ts'
 import type { ComparedBranch, BranchComparison, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { Segmented } from '../../../ui/kit/Field.tsx';
+import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts } from '../../../ui/state/run-state.ts';
 import { TableHead } from '../../../ui/kit/Lists.tsx';

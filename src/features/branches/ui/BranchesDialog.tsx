@@ -7,7 +7,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Button, Chip, type ButtonProps } from '../../../ui/kit/Button.tsx';
-import { Select } from '../../../ui/kit/Field.tsx';
+import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { BranchComparisonView } from './BranchComparisonView.tsx';
 import { defaultComparisonBranch, layoutBranchTree } from './tree-layout.ts';
 import { countDescendants, describeBranchRange, findRowForNavigationKey } from './tree-layout.ts';

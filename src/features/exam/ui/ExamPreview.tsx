@@ -4,7 +4,7 @@ import { Shuffle, Undo2 } from 'lucide-react';
 import { notateAbout } from '../../../protocols/catalog.ts';
 import { optionLabel } from '../../../core/print/document.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
-import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/Field.tsx';
+import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 import { PointsField } from '../../homework/ui/PointsField.tsx';
 import { MAX_QUESTION_DRAW, showsOptions, type QuestionSettings } from '../model/exam-request.ts';

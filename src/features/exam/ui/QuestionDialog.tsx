@@ -4,7 +4,7 @@ import { ArrowRight, Eye, Link } from 'lucide-react';
 import { optionLabel } from '../../../core/print/document.ts';
 import { AnswerList } from '../../../ui/kit/AnswerList.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Select, type ChoiceOption } from '../../../ui/kit/Field.tsx';
+import { Select, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';

@@ -7,7 +7,8 @@ import { MODEL_CHECKER_FAULT_LABELS, type ModelCheckerFault } from '../../../cor
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { invariantNameOf } from '../../../protocols/help.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Segmented, TextField } from '../../../ui/kit/Field.tsx';
+import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
+import { TextField } from '../../../ui/kit/Field.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { TextList } from '../../../ui/kit/Lists.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';

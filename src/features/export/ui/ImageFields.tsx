@@ -4,7 +4,7 @@ import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { MAX_FIGURE_SLOTS } from '../../../core/print/figure-style.ts';
 import { SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
-import { Select, ToggleSwitch, Segmented } from '../../../ui/kit/Field.tsx';
+import { Select, ToggleSwitch, Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
 import { useProtocolTexts } from '../../../ui/state/run-state.ts';
 import type { ImageFileFormat } from '../job/export-types.ts';

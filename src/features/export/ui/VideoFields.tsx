@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { MAX_VIDEO_FRAMES, countVideoFrames, videoDurationSeconds, type VideoFormat } from '../model/video-timing.ts';
-import { Segmented, Select } from '../../../ui/kit/Field.tsx';
+import { Segmented, Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { formatTime, formatInteger, pluralize, type Micros } from '../../../base/index.ts';
 import { formatSpeed, formatTimePerSecond } from '../../../ui/kit/format.ts';
 import { engine } from '../../../ui/state/engine-client.ts';

@@ -1,7 +1,7 @@
 // The dialog for class material: generated exams and lesson handouts.
 import { Download, Printer } from 'lucide-react';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/Field.tsx';
+import { Segmented, Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { ExamActions, ExamForm } from '../../exam/ui/ExamForm.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';

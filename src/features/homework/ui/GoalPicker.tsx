@@ -5,7 +5,8 @@ import { parseCondition, withDefaultNotation } from '../../../core/scenario/cond
 import { describeCondition } from '../../../core/scenario/describe-condition.ts';
 import { protocolInfoOf } from '../../../protocols/catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Select, TextField } from '../../../ui/kit/Field.tsx';
+import { Select } from '../../../ui/kit/ChoiceControls.tsx';
+import { TextField } from '../../../ui/kit/Field.tsx';
 import { useProtocolTexts, useRunState } from '../../../ui/state/run-state.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { capitalize, currentNotation, notate } from '../../../base/index.ts';

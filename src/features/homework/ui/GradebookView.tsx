@@ -22,7 +22,7 @@ import type { FillReport, FillPlan } from '../gradebook/fill-gradebook.ts';
 import type { Gradebook, GradeColumn } from '../gradebook/read-gradebook.ts';
 import type { Score } from '../gradebook/scores.ts';
 import { importGradebook, assignGradebookRow, updateGradebookChoices, useGrading, type GradingState } from '../state/grading.ts';
-import { Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/Field.tsx';
+import { Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
 import { FilePicker } from './FilePicker.tsx';
 import type { GradeRow } from './grade-rows.ts';
 import { TextList } from '../../../ui/kit/Lists.tsx';

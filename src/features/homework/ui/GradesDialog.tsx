@@ -7,7 +7,7 @@ import { buildRoster, fileNameOf, type RosterEntry } from '../submissions/submis
 import type { GradingCriteria } from '../job/grading.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/Panel.tsx';
-import { Segmented } from '../../../ui/kit/Field.tsx';
+import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { downloadText } from '../../../ui/state/run-files.ts';
 import { ErrorMessage, Status } from '../../../ui/kit/Status.tsx';
 import type { CsvDecimalStyle } from '../../../ui/kit/csv.ts';

@@ -3,7 +3,7 @@ import { useState, type ReactNode } from 'react';
 import { CircleCheck, ClipboardList, FolderOpen, PencilLine, Play, RotateCcw, Trash2 } from 'lucide-react';
 import { formatWordList, pluralize, verbatim } from '../../../base/index.ts';
 import { Button, CommandButton } from '../../../ui/kit/Button.tsx';
-import { Segmented } from '../../../ui/kit/Field.tsx';
+import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { ListCard } from '../../../ui/kit/Lists.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';

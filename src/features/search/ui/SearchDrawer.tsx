@@ -6,7 +6,8 @@ import { describeRuleSwitch, newestEngineWith, ruleSwitchesOf } from '../../../c
 import { protocolNames, protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { protocolHelpOf, type AnyRuleSwitch } from '../../../protocols/help.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Segmented, Select, TextField, validateIntegerInput } from '../../../ui/kit/Field.tsx';
+import { Segmented, Select } from '../../../ui/kit/ChoiceControls.tsx';
+import { TextField, validateIntegerInput } from '../../../ui/kit/Field.tsx';
 import { reveal } from '../../../ui/kit/focus.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { Fact, TableHead, TextList } from '../../../ui/kit/Lists.tsx';

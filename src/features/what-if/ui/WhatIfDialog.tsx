@@ -10,7 +10,7 @@ import { describeLeadership } from '../../../core/view/describe-cluster.ts';
 import { DEFAULT_PROTOCOL, protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { Segmented } from '../../../ui/kit/Field.tsx';
+import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { clusterSizeCategory, useLayoutMode, usePhoneLayout } from '../../../ui/kit/layout-mode.ts';
 import { TableHead, TextList } from '../../../ui/kit/Lists.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';

@@ -12,7 +12,8 @@ import { canApplyWithoutRestart, type ConfigChange } from '../../../core/scenari
 import { FieldControl } from '../../../ui/panels/controls/FieldControl.tsx';
 import { configFieldsInGroup, formatFieldValue, formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import type { ConfigFieldGroup, FieldValue } from '../../../ui/panels/controls/field-values.ts';
-import { Segmented, Select, TextField } from '../../../ui/kit/Field.tsx';
+import { Segmented, Select } from '../../../ui/kit/ChoiceControls.tsx';
+import { TextField } from '../../../ui/kit/Field.tsx';
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import type { ScriptActionDescription } from '../job/what-if.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';

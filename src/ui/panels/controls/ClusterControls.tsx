@@ -7,7 +7,7 @@ import type { ConfigFieldName, WorldConfig } from '../../../core/sim/index.ts';
 import { Section, FeatureSlot } from '../../kit/Panel.tsx';
 import { useRunState } from '../../state/run-state.ts';
 import { Button, CommandButton } from '../../kit/Button.tsx';
-import { ToggleSwitch } from '../../kit/Field.tsx';
+import { ToggleSwitch } from '../../kit/ChoiceControls.tsx';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { protocolHelpOf } from '../../../protocols/help.ts';
 import * as worldDraft from './world-draft.ts';

@@ -7,7 +7,7 @@ import { DISK_PRESET_FIELDS, DISK_PRESETS, findDiskPresetId, type DiskPreset } f
 import { sendSimInputs, setNodeSyncLatency } from '../../state/actions.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { Segmented } from '../../kit/Field.tsx';
+import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Slider } from '../../kit/Slider.tsx';
 import { LiveConfigField, useOptimisticValue } from './FieldControl.tsx';

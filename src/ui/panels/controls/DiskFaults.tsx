@@ -8,7 +8,7 @@ import { clusterActionForCommand, disableAction, failBattery, fillOrFreeDisk, lo
 import type { MenuAction } from '../../kit/Menu.tsx';
 import type { NodeViewModel } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
-import { Segmented, Select } from '../../kit/Field.tsx';
+import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { APPLIES_IMMEDIATELY_HINT } from './FieldSections.tsx';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';

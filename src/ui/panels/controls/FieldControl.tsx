@@ -5,7 +5,8 @@ import { CONFIG_FIELDS, DEFAULT_CONFIG, validateConfigField, type ConfigFieldNam
 import { setConfigField } from '../../state/actions.ts';
 import { useLock, useRunState, type Permissions } from '../../state/run-state.ts';
 import { IconButton } from '../../kit/Button.tsx';
-import { NumberField, Segmented, Select, TextField, ToggleSwitch, type NumberFieldProps } from '../../kit/Field.tsx';
+import { Segmented, Select, ToggleSwitch } from '../../kit/ChoiceControls.tsx';
+import { NumberField, TextField, type NumberFieldProps } from '../../kit/Field.tsx';
 import { Slider } from '../../kit/Slider.tsx';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import {

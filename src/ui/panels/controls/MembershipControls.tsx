@@ -8,7 +8,7 @@ import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { MembershipPolicy } from '../../../protocols/common/index.ts';
 import { protocolHelpOf } from '../../../protocols/help.ts';
 import { Button } from '../../kit/Button.tsx';
-import { Segmented } from '../../kit/Field.tsx';
+import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { addNode, replaceDamagedNode, sendSimInput } from '../../state/actions.ts';

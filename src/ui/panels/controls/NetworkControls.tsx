@@ -8,7 +8,7 @@ import { suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import { describeStandingLosses } from '../../../core/view/describe-cluster.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button, CommandButton, ToolButton } from '../../kit/Button.tsx';
-import { Select } from '../../kit/Field.tsx';
+import { Select } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { sendSimInput, sendSimInputs } from '../../state/actions.ts';
 import { useLock, useRunState } from '../../state/run-state.ts';

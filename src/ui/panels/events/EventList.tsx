@@ -6,7 +6,8 @@ import { formatAddress, formatEventNumber, formatInteger, USER_CLIENT_ID, type A
 import type { Frame } from '../../../core/view/frame.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { Button, KeyHint, ToolButton } from '../../kit/Button.tsx';
-import { Segmented, Select, TextField } from '../../kit/Field.tsx';
+import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
+import { TextField } from '../../kit/Field.tsx';
 import { EmptyState, HiddenByQuestion, Panel } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { currentProtocolTexts, useProtocolTexts, useRunState, type RunState } from '../../state/run-state.ts';

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import { showLogOrSpaceTimeView, useUiState, type UiState } from '../../state/ui-state.ts';
 import { PanelBoundary } from '../../kit/Panel.tsx';
 import { KeyHint } from '../../kit/Button.tsx';
-import { Segmented } from '../../kit/Field.tsx';
+import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { LogGrid } from './LogGrid.tsx';
 import { lazyComponent } from '../../state/feature-registry.ts';
 

@@ -16,7 +16,8 @@ import {
   roundTripBetween,
   type CloudRegion,
 } from '../../../core/sim/regions.ts';
-import { Segmented, Select, TextField } from '../../kit/Field.tsx';
+import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
+import { TextField } from '../../kit/Field.tsx';
 import { listNodeAndClientAddresses, moveToRegion, unorderedPairs, setRegionRoundTrip } from './edits.ts';
 import './regions.css';
 
