@@ -155,7 +155,6 @@ function notifyRunNotFound(slug: string): void {
     : 'The run was created in another browser, or this site’s data was deleted.';
   showNotice({
     id: 'address',
-    tone: 'info',
     title: `The run “${slug.replaceAll('-', ' ')}” is not stored in this browser`,
     text: `${reason} If you saved the run as a file, open that file. You can restart built-in scenarios and lessons at any time.`,
   });
@@ -164,7 +163,6 @@ function notifyRunNotFound(slug: string): void {
 function notifyEventOutOfRange(requestedEvent: number, tip: number): void {
   showNotice({
     id: 'address',
-    tone: 'info',
     title: `Event ${formatInteger(requestedEvent)} has not happened yet`,
     text: `This run has only ${formatInteger(tip)} events so far, so the page shows the latest one.`,
   });

@@ -61,7 +61,6 @@ function showStandaloneNotice(): void {
   const noRunHint = trace === null && fragment === '' ? 'The page contains no run, so it starts a built-in scenario. ' : '';
   showNotice({
     id: 'alone',
-    tone: 'info',
     title: 'This is a standalone page',
     text: `${noRunHint}This file contains all of Synod and works offline. Changes are lost when you close the page, so save the run to keep them.`,
   });
@@ -85,7 +84,6 @@ function notifyAtRecordingEnd(): void {
     dismissNotice('alone');
     showNotice({
       id: 'recorded-end',
-      tone: 'info',
       title: 'End of the recorded run',
       text: 'Keep playing to simulate new events, or press Home to go back to the start.',
       action: { label: 'Keep playing', run: () => void startPlayback() },

@@ -1,22 +1,23 @@
 // Renders the page and starts the engine, which resumes the stored run or plays the default scenario.
-import '@fontsource-variable/inter/wght.css';
-import '@fontsource-variable/jetbrains-mono/wght.css';
 import type { Root } from 'react-dom/client';
-import { isProjectorPage } from '../ui/state/standalone.ts';
-import { connectEngine } from '../ui/state/connect.ts';
-import { watchOtherTabs, watchPageLifecycle } from '../ui/state/tab-state.ts';
-import { enableOfflineCache } from '../ui/state/offline.ts';
-import { reportLoadError } from '../ui/state/run-state.ts';
-import { watchStoragePersistence } from '../ui/state/storage-persistence.ts';
+import { DEFAULT_SCENARIO, GUIDED_SCENARIO } from '../core/scenario/first-visit-scenarios.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
-import { markStartupComplete } from './console.ts';
-import { renderApp } from './render-app.tsx';
-import { startAutoplay } from './autoplay.ts';
-import { startFeatures } from './features.ts';
-import { startRouter } from './router.ts';
-import { DEFAULT_SCENARIO, GUIDED_SCENARIO } from '../core/scenario/first-visit-scenarios.ts';
+import { startPlayback } from '../ui/state/actions.ts';
+import { connectEngine } from '../ui/state/connect.ts';
+import { enableOfflineCache } from '../ui/state/offline.ts';
+import { startsPaused } from '../ui/state/run-files.ts';
+import { DEFAULT_PLAYBACK_SPEED, reportLoadError, useRunState } from '../ui/state/run-state.ts';
+import { isProjectorPage } from '../ui/state/standalone.ts';
+import { watchStoragePersistence } from '../ui/state/storage-persistence.ts';
+import { watchOtherTabs, watchPageLifecycle } from '../ui/state/tab-state.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
+import { markStartupComplete } from './console.ts';
+import { startFeatures } from './features.ts';
+import { renderApp } from './render-app.tsx';
+import { startRouter } from './router.ts';
+import '@fontsource-variable/inter/wght.css';
+import '@fontsource-variable/jetbrains-mono/wght.css';
 
 /** If no run is stored, opens the trace file text `trace` at its last event. */
 async function startEngine(makeWorker: () => Worker, trace: string | null): Promise<void> {
@@ -46,3 +47,19 @@ export function startPage(root: Root, makeEngineWorker: () => Worker, makeWorker
   if (isProjectorPage) void import('./projector.ts').then(({ runProjectorWindow }) => runProjectorWindow(start));
   else void start();
 }
+
+/**
+ * Plays the run unless it was paused when the page closed, the URL selected a position (`navigated`), or the page is presented or guided.
+ * Then persists the play state on each change.
+ */
+async function startAutoplay(navigated: boolean): Promise<void> {
+  const shouldPlay = useUiState.getState().playOnStart && !navigated && !startsPaused() && useRunState.getState().run?.readOnly !== true;
+  if (shouldPlay) await startPlayback(DEFAULT_PLAYBACK_SPEED);
+  if (navigated) savePlayState(useRunState.getState().playing);
+  useRunState.subscribe((now, before) => {
+    // Do not save a paused state when playback stopped only because the engine worker became unavailable.
+    if (now.playing !== before.playing && now.engine === 'ready' && before.engine === 'ready') savePlayState(now.playing);
+  });
+}
+
+const savePlayState = (playOnStart: boolean): void => useUiState.setState({ playOnStart });

@@ -190,4 +190,4 @@ function onMessage(action: (flight: number) => Promise<void>): AppCommand['run']
   };
 }
 
-const showKeyHint = (title: string, text: string): void => showNotice({ id: 'key', tone: 'info', title, text });
+const showKeyHint = (title: string, text: string): void => showNotice({ id: 'key', title, text });

@@ -1,7 +1,9 @@
 // One full-width status banner.
 import { ChevronDown, ChevronUp, type LucideIcon } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
-import { ToolButton } from '../../ui/kit/Button.tsx';
+import { Button, CommandButton, ToolButton } from '../../ui/kit/Button.tsx';
+import type { CommandId } from '../../ui/state/feature-registry.ts';
+import type { NoticeAction } from '../../ui/state/run-state.ts';
 
 interface BannerProps {
   readonly tone: 'warn' | 'bad';
@@ -10,7 +12,7 @@ interface BannerProps {
   /** Replaces the title and the text on a phone's guided view, so that the action fits on the same line. */
   readonly shortTitle?: string;
   readonly broken?: boolean;
-  readonly action?: ReactNode;
+  readonly action?: CommandId | NoticeAction | false | undefined;
   readonly children?: ReactNode;
 }
 
@@ -25,7 +27,12 @@ export function Banner({ tone, icon: Icon, title, shortTitle = title, broken = f
         <span>{children}</span>
         {shortTitle !== title && <strong>{shortTitle}</strong>}
       </p>
-      {action}
+      {typeof action === 'string' && <CommandButton command={action} size="sm" />}
+      {typeof action === 'object' && (
+        <Button size="sm" onClick={action.run}>
+          {action.label}
+        </Button>
+      )}
       {children !== undefined && (
         <ToolButton
           icon={expanded ? ChevronUp : ChevronDown}

@@ -4,7 +4,6 @@ import { repliesBeforeSync } from '../../core/sim/config.ts';
 import { describeUnsafeQuorums } from '../../core/sim/quorums.ts';
 import { describeRuleSwitch } from '../../core/sim/switches.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { Button } from '../../ui/kit/Button.tsx';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { Banner } from './Banner.tsx';
 
@@ -29,13 +28,7 @@ export function BrokenWorldBanner() {
       icon={Hammer}
       title={`Broken on purpose: this is not ${protocolUiTextsOf(config).family}.`}
       shortTitle="Broken on purpose"
-      action={
-        goBack && (
-          <Button size="sm" onClick={goBack}>
-            Back to the original run
-          </Button>
-        )
-      }
+      action={goBack && { label: 'Back to the original run', run: goBack }}
       broken
     >
       {warnings.join(' ')}

@@ -10,7 +10,7 @@ import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
 import { Section } from '../../ui/kit/Panel.tsx';
 import { useOfflineReady } from '../../ui/state/offline.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { EssentialShortcuts } from './ShortcutList.tsx';
+import { EssentialShortcuts } from './KeysDialog.tsx';
 import './help.css';
 
 export function HelpDrawer(): ReactNode {

@@ -5,7 +5,6 @@ import { saveRunAsFile } from '../../ui/state/actions.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { takeOverRun, useOtherTabs } from '../../ui/state/tab-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { Button, CommandButton } from '../../ui/kit/Button.tsx';
 import { formatEventNumber, renumberEvents } from '../../base/index.ts';
 import { migrateToCurrentEngine } from '../../ui/state/run-files.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
@@ -60,15 +59,7 @@ function ViolationBanner({ guided }: { readonly guided: boolean }) {
       icon={OctagonAlert}
       title={`Violated at event ${formatEventNumber(violation.event)}: ${invariant}.`}
       shortTitle={`Violated: ${invariant}`}
-      action={
-        !isAtViolation ? (
-          <Button size="sm" onClick={() => void goToViolation(violation)}>
-            Go to the violation
-          </Button>
-        ) : (
-          stopped && <CommandButton command="goOn" size="sm" />
-        )
-      }
+      action={isAtViolation ? stopped && 'goOn' : { label: 'Go to the violation', run: () => void goToViolation(violation) }}
     >
       {hasStep
         ? undefined
@@ -85,11 +76,7 @@ function EngineFaultBanner() {
       tone="warn"
       icon={OctagonAlert}
       title="This run uses an earlier engine."
-      action={
-        <Button size="sm" onClick={() => void migrateToCurrentEngine()}>
-          Replay on engine {ENGINE_VERSION} as a new run
-        </Button>
-      }
+      action={{ label: `Replay on engine ${ENGINE_VERSION} as a new run`, run: () => void migrateToCurrentEngine() }}
     >
       {renumberEvents(cause)}
     </Banner>
@@ -104,11 +91,7 @@ function HaltedBanner() {
       tone="bad"
       icon={OctagonAlert}
       title="The simulator stopped with an internal error."
-      action={
-        <Button size="sm" onClick={() => void saveRunAsFile()}>
-          Save the run
-        </Button>
-      }
+      action={{ label: 'Save the run', run: () => void saveRunAsFile() }}
     >
       {`${halted} The run is intact up to this point. Save it as a file to reproduce the error.`}
     </Banner>
@@ -121,16 +104,7 @@ function ReadOnlyBanner() {
   if (run === null) return null;
   const { title, text } = READ_ONLY_MESSAGES[last?.run === run ? last.how : 'there'];
   return (
-    <Banner
-      tone="warn"
-      icon={Lock}
-      title={title}
-      action={
-        <Button size="sm" onClick={() => void takeOverRun()}>
-          Continue here
-        </Button>
-      }
-    >
+    <Banner tone="warn" icon={Lock} title={title} action={{ label: 'Continue here', run: () => void takeOverRun() }}>
       {text}
     </Banner>
   );

@@ -40,7 +40,7 @@ interface NoticeCardProps {
 }
 
 function NoticeCard({ notice, autoDismiss, onDismiss }: NoticeCardProps) {
-  const { tone, title, text, action, otherActions = [] } = notice;
+  const { tone = 'info', title, text, action, otherActions = [] } = notice;
   const actions = action === undefined ? otherActions : [action, ...otherActions];
   const [expanded, setExpanded] = useState(false);
   const dismiss = useEffectEvent(onDismiss);

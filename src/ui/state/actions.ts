@@ -130,7 +130,6 @@ export function notifyForked(): void {
   const old = useRunState.getState().run?.branches.find((b) => b.current);
   showNotice({
     id: 'forked',
-    tone: 'info',
     title: 'New branch created',
     text: `The later events are kept as ${old === undefined ? 'a branch' : `the branch “${old.name}”`}, below the timeline in All panels.`,
     action: { label: 'Undo', run: () => void undoLastAction() },
@@ -171,7 +170,7 @@ export async function undoLastAction(): Promise<void> {
   const reply = await requestOrShowError('Could not undo', () => engine.request('undo'));
   if (reply === null) return;
   const text = reply.undone === null ? 'You have not taken any action on this branch.' : `${reply.undone}.`.replace(/\.\.$/, '.');
-  showNotice({ id: 'undo', tone: 'info', title: reply.undone === null ? 'Nothing to undo' : 'Undone', text });
+  showNotice({ id: 'undo', title: reply.undone === null ? 'Nothing to undo' : 'Undone', text });
 }
 
 /**
@@ -188,7 +187,6 @@ export async function triggerPowerFailure(): Promise<void> {
   if (done === null) return;
   showNotice({
     id: 'power-failure',
-    tone: 'info',
     title: 'The power failed',
     text: 'The engine was killed. Every node has restarted using only the disk records stored on this device.',
     action: { label: 'Undo', run: () => void undoLastAction() },
@@ -212,7 +210,6 @@ export async function removeBranch(branch: number): Promise<void> {
       : `${others === 1 ? 'One branch that forked from it was' : `${others} branches that forked from it were`} also removed. `;
   showNotice({
     id: 'removed',
-    tone: 'info',
     title: `“${name}” was removed`,
     text: `${alsoGone}You can restore the branch until you remove another one.`,
     action: {
@@ -332,7 +329,7 @@ function notifyNotReached(condition: string): void {
     (frame?.violation ?? null) === null
       ? 'The run was interrupted, or the condition did not hold within 100,000 events.'
       : `The run stopped first, because ${violatedInvariantName(frame)} is violated.`;
-  showNotice({ id: 'until', tone: 'info', title: `“${condition}” was not reached`, text: reason });
+  showNotice({ id: 'until', title: `“${condition}” was not reached`, text: reason });
 }
 
 /** Rules D1–D3: advances to the node's next write and crashes the node before the write is synced. */

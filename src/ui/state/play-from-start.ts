@@ -14,7 +14,6 @@ export function offerPlayFromStart(): void {
   if (run.bookmarks.some(({ text }) => parseAssignment(text) !== null)) return;
   showNotice({
     id: 'play-from-start',
-    tone: 'info',
     title: 'This run is already under way',
     text: 'Continue from here, or watch how the run got to this point.',
     action: { label: 'Play from the start', run: () => void playFromStart() },

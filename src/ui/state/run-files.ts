@@ -152,7 +152,6 @@ export async function migrateToCurrentEngine(): Promise<OpenRunResult> {
     const { says } = await engine.request('move-run');
     showNotice({
       id: 'moved',
-      tone: 'info',
       title: 'The run now uses the current engine',
       text: `${says} The original stays in My runs.`,
     });
@@ -166,7 +165,6 @@ export async function saveRunAsFile(): Promise<void> {
     markRunSaved();
     showNotice({
       id: 'saved',
-      tone: 'info',
       title: `Saved as ${name}`,
       text: 'The file contains the run’s settings and all your actions. Opening it on any device reproduces exactly the same run.',
     });

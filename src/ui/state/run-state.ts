@@ -21,7 +21,9 @@ export interface NoticeAction {
 }
 
 /** A notice with an optional action button. A notice with an action stays until dismissed. */
-export interface PageNotice extends Notice {
+export interface PageNotice extends Omit<Notice, 'tone'> {
+  /** Defaults to `info`. */
+  readonly tone?: Notice['tone'];
   readonly action?: NoticeAction | undefined;
   readonly otherActions?: readonly NoticeAction[];
   /** Moves the notice into an open dialog, which would otherwise cover it. */

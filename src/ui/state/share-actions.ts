@@ -66,7 +66,6 @@ export async function reportCopy(pending: Promise<BuiltLink>, isCopied: boolean,
   if (link.omitsPresenterNotes === true)
     showNotice({
       id: 'student-link',
-      tone: 'info',
       title: 'The link leaves out your presenter notes',
       text: 'Bookmarks keep their titles and questions, but not their text.',
       action: { label: 'Copy a teacher’s link', run: copyTeacherLink },

@@ -68,6 +68,6 @@ export async function writeToClipboard(text: string | Promise<string>): Promise<
 /** Copies text and shows a notice. Returns whether the copy succeeded. */
 export async function copyWithNotice(content: string, id: string, title: string, text: string): Promise<boolean> {
   const isCopied = await writeToClipboard(content);
-  if (isCopied) showNotice({ id, tone: 'info', title, text });
+  if (isCopied) showNotice({ id, title, text });
   return isCopied;
 }

@@ -29,7 +29,7 @@ export async function requestSolver(solver: SolverId): Promise<boolean> {
     engine.request('put-bookmark', { bookmark: recorded }),
   );
   if (stored === null) return false;
-  showNotice({ id: 'solver', tone: 'info', title: 'Solver use recorded', text: `Your submission will say that you used ${name}.` });
+  showNotice({ id: 'solver', title: 'Solver use recorded', text: `Your submission will say that you used ${name}.` });
   return true;
 }
 

@@ -63,7 +63,7 @@ export function watchStoragePersistence(backUp: () => Promise<void>): void {
 function showRunReminder(): void {
   useUiState.setState({ warned: true });
   const action = { label: 'Save the run as a file', run: () => void saveRunAsFile() };
-  showNotice({ id: 'keep', tone: 'info', title: 'Save this run to keep it', text: SAFARI_WARNING, action });
+  showNotice({ id: 'keep', title: 'Save this run to keep it', text: SAFARI_WARNING, action });
 }
 
 export function describeStoragePersistence(persisted: boolean | null): string {

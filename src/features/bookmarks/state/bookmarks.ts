@@ -25,7 +25,6 @@ export async function goToAdjacentBookmark(direction: 1 | -1): Promise<void> {
   const title = none ? 'There are no bookmarks' : direction === 1 ? 'There is no later bookmark' : 'There is no earlier bookmark';
   showNotice({
     id: 'key',
-    tone: 'info',
     title,
     text: none ? 'Press B to bookmark the current moment.' : 'Teach > Notes and bookmarks lists all bookmarks.',
   });
@@ -108,13 +107,12 @@ export async function removeBookmark({ branch, event }: BookmarkLocation): Promi
   const text = run?.bookmarks.find((b) => b.branch === branch && b.event === event)?.text ?? '';
   // Without the bookmark, a solver would start unrecorded, and the submission would lack its assignment.
   if (parseAssignment(text) !== null)
-    return showNotice({ id: 'bookmark', tone: 'info', title: 'This bookmark cannot be removed', text: 'It holds the run’s assignment.' });
+    return showNotice({ id: 'bookmark', title: 'This bookmark cannot be removed', text: 'It holds the run’s assignment.' });
   const removed = await requestOrShowError('Could not remove the bookmark', () => engine.request('remove-bookmark', { branch, event }));
   if (removed === null) return;
   const bookmark = pickBookmarkFields(removed);
   showNotice({
     id: `bookmark:${branch}:${event}`,
-    tone: 'info',
     title: 'The bookmark was removed',
     text: `“${verbatim(removed.title)}”, at event ${formatInteger(event)}.`,
     action: {

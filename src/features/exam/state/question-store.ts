@@ -125,7 +125,7 @@ export function playSolutionStep({ label, evidence }: SolutionStep): Promise<voi
       if (!(await openScenarioAtTime(`Practice question: ${notate(label)}`, scenario, 0)).ok) return;
       closeDialog();
       const action = { label: 'Back to the question', run: () => openDialog('question') };
-      showNotice({ id: 'question', tone: 'info', title: label, text: 'This run shows the step of the solution.', action });
+      showNotice({ id: 'question', title: label, text: 'This run shows the step of the solution.', action });
     },
     (error) => useQuestionStore.setState({ error }),
   );

@@ -1,18 +1,40 @@
 // The body and the footer of the dialog in which a teacher generates an exam.
-import { Download, Plus, Shuffle, Trash2 } from 'lucide-react';
+import { Download, Plus, Shuffle, Trash2, Undo2 } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
 import { pluralize } from '../../../base/index.ts';
+import { optionLabel } from '../../../core/print/document.ts';
+import { notateAbout } from '../../../protocols/catalog.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
+import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
+import { PointsField } from '../../homework/ui/PointsField.tsx';
 import type { ExamProgress } from '../job/exam-jobs.ts';
-import { MAX_EXAM_QUESTIONS, MAX_EXAM_TITLE_LENGTH, MAX_EXAM_VARIANTS, type ExamFormat } from '../model/exam-request.ts';
-import { MAX_QUESTION_SEED, topicAfter, type QuestionDifficulty, type QuestionEdition, type QuestionKind } from '../model/question.ts';
+import {
+  MAX_EXAM_QUESTIONS,
+  MAX_EXAM_TITLE_LENGTH,
+  MAX_EXAM_VARIANTS,
+  MAX_QUESTION_DRAW,
+  showsOptions,
+  type ExamFormat,
+  type QuestionSettings,
+} from '../model/exam-request.ts';
+import {
+  MAX_QUESTION_SEED,
+  notateQuestion,
+  topicAfter,
+  type ExamQuestion,
+  type QuestionDifficulty,
+  type QuestionEdition,
+  type QuestionKind,
+} from '../model/question.ts';
+import { beliefOf, listRecipes } from '../model/recipes.ts';
 import { cancelSaveExam, changeExamQuestion, changeExamRequest, refreshExamPreview, saveExam, useExamStore } from '../state/exam-store.ts';
 import { randomSeed } from '../state/random-seed.ts';
-import { ExamPreview } from './ExamPreview.tsx';
 import { DIFFICULTY_OPTIONS, PROTOCOL_OPTIONS, topicOptionsOf } from './kind-options.ts';
+import { QuestionStem } from './QuestionStem.tsx';
+import { WorkedSolution } from './WorkedSolution.tsx';
 
 export function ExamForm() {
   useEffect(() => {
@@ -211,6 +233,103 @@ function QuestionList({ questions, showDifficulty }: { readonly questions: reado
           Draw new questions
         </Button>
       </div>
+    </div>
+  );
+}
+
+/** The first variants of an exam. Each question has the controls that shape it, so that the teacher sees their effect. */
+function ExamPreview() {
+  const request = useExamStore((state) => state.request);
+  const variants = useExamStore((state) => state.preview).slice(0, request.variants);
+  const isStale = useExamStore((state) => state.isPreviewStale);
+  const [selected, setSelected] = useState(0);
+  const [showAnswers, setShowAnswers] = useState(false);
+  const shown = Math.min(selected, variants.length - 1);
+  return (
+    <section className="kit-sections exam-preview" aria-label="Preview" aria-busy={isStale}>
+      <div className="kit-row-wrap exam-preview-bar">
+        <h3>Preview</h3>
+        {variants.length > 1 && (
+          <Segmented
+            bare
+            label="Previewed variant"
+            value={String(shown)}
+            options={variants.map((_, index) => ({ value: String(index), label: `Variant ${index + 1}` }))}
+            onChange={(value) => setSelected(Number(value))}
+          />
+        )}
+        <ToggleSwitch label="Answers" checked={showAnswers} onChange={setShowAnswers} />
+      </div>
+      {request.questions.map((settings, index) => {
+        const question = variants[shown]?.[index];
+        return (
+          <article key={index} className="kit-form" aria-label={`Question ${index + 1}`}>
+            <QuestionControls index={index} settings={settings} />
+            {question === undefined && isStale && <p className="kit-note">Generating the question…</p>}
+            {question !== undefined && (
+              <PreviewedQuestion question={notateQuestion(question)} settings={settings} showAnswer={showAnswers} />
+            )}
+          </article>
+        );
+      })}
+    </section>
+  );
+}
+
+function QuestionControls({ index, settings }: { readonly index: number; readonly settings: QuestionSettings }) {
+  const edition = useExamStore((state) => state.request.edition);
+  const { protocol, topic, target, draw = 1, points = 1, isOpen = false } = settings;
+  const change = (fields: Partial<QuestionSettings>): void => changeExamQuestion(index, fields);
+  const name = `question ${index + 1}`;
+  const targets = listRecipes(settings, edition).map((recipe) => ({
+    value: recipe.target,
+    label: notateAbout(protocol, beliefOf(recipe)),
+  }));
+  return (
+    <div className="kit-stack">
+      <div className="kit-row-wrap exam-question-bar">
+        <h4>{`Question ${index + 1}`}</h4>
+        <PointsField inline label="Points" value={points} onChange={(value) => change({ points: value ?? 1 })} />
+        <ToggleSwitch
+          label={topic === 'possible' ? 'Ask for reasons' : 'Without options'}
+          checked={isOpen}
+          onChange={(checked) => change({ isOpen: checked })}
+        />
+      </div>
+      {target !== undefined && (
+        <div className="exam-target-row">
+          <Select label="Misconception" value={target} options={targets} onChange={(value) => change({ target: value })} />
+          <IconButton icon={Undo2} label={`Undo the redraw of ${name}`} disabled={draw === 1} onClick={() => change({ draw: draw - 1 })} />
+          <IconButton icon={Shuffle} label={`Redraw ${name}`} onClick={() => change({ draw: (draw % MAX_QUESTION_DRAW) + 1 })} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+interface PreviewedQuestionProps {
+  readonly question: ExamQuestion;
+  readonly settings: QuestionSettings;
+  readonly showAnswer: boolean;
+}
+
+function PreviewedQuestion({ question, settings, showAnswer }: PreviewedQuestionProps) {
+  return (
+    <div className="kit-form exam-previewed-question">
+      <QuestionStem question={question} />
+      <p>
+        <TranslatableText text={settings.isOpen === true ? question.openPrompt : question.prompt} />
+      </p>
+      {showsOptions(settings) && (
+        <ul className="kit-stack-tight">
+          {question.options.map(({ text }, index) => (
+            <li key={index}>
+              <TranslatableText text={`${optionLabel(index)} ${text}`} />
+            </li>
+          ))}
+        </ul>
+      )}
+      {showAnswer && <WorkedSolution question={question} hasLetters={showsOptions(settings)} />}
     </div>
   );
 }

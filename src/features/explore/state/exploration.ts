@@ -110,7 +110,7 @@ async function explore(from: Omit<ExplorationStart, 'options'>, signals: TaskSig
   if (useUiState.getState().drawer === 'explore') return;
   const text = `It found ${pluralize(report.shown.length, 'possible outcome')}.`;
   const action = { label: 'Show the results', run: () => openDrawer('explore') };
-  showNotice({ id: 'explored', tone: 'info', title: 'The model checker has finished', text, action });
+  showNotice({ id: 'explored', title: 'The model checker has finished', text, action });
 }
 
 /** Stops the exploration and keeps the results found so far. Cancels an exploration that has no results yet. */

@@ -24,7 +24,6 @@ export async function downloadAssignment(draft: AssignmentDraft): Promise<boolea
   useAssignmentDraft.setState({ shared: true });
   showNotice({
     id: 'assignment',
-    tone: 'info',
     title: `Saved as ${file.name}`,
     text: 'Give this file to your students. They open it in Synod, solve it, and submit a file. Keep a copy to grade the submissions against.',
   });
@@ -65,7 +64,6 @@ export async function downloadSubmission(assigned: BookmarkViewModel, author: st
   downloadText(name, saved.text);
   showNotice({
     id: 'handed-in',
-    tone: 'info',
     title: `Saved as ${name}`,
     text: 'This file contains your run, your answer and your name. Synod has not sent it anywhere, so submit it to your teacher.',
   });

@@ -101,7 +101,6 @@ async function offerEarlierWork(): Promise<void> {
   if (earlier === undefined) return;
   showNotice({
     id: 'earlier-work',
-    tone: 'info',
     title: 'You have worked on this assignment before',
     text: 'This is a new copy. Your earlier work is in My runs.',
     action: { label: 'Continue my earlier work', run: () => void openStoredRun(earlier.id, earlier.title) },

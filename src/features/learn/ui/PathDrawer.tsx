@@ -1,17 +1,19 @@
 // Lists the site's course, the learning path with the student's progress, and the student's own lessons.
-import { useState, type ReactNode } from 'react';
-import { CircleCheck, ClipboardList, FolderOpen, PencilLine, Play, RotateCcw, Trash2 } from 'lucide-react';
-import { formatWordList, pluralize, verbatim } from '../../../base/index.ts';
-import { Button, CommandButton } from '../../../ui/kit/Button.tsx';
+import { CircleCheck, ClipboardList, FolderOpen, Link, PencilLine, Play, RotateCcw, Trash2 } from 'lucide-react';
+import { useEffect, useState, type ReactNode } from 'react';
+import { formatFragment, formatWordList, pluralize, verbatim } from '../../../base/index.ts';
+import { Button, CommandButton, ToolButton } from '../../../ui/kit/Button.tsx';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { ListCard } from '../../../ui/kit/Lists.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';
+import { copyShareLink } from '../../../ui/state/share.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useAssignmentBookmark, useIsAssignmentPanelOpen } from '../../homework/state/active-assignment.ts';
 import { COURSE_QUESTIONS, estimateLessonMinutes, findLessonsForQuestion, LESSONS } from '../../lessons/model/index.ts';
 import { openLessonEditor } from '../../lessons/state/authoring.ts';
 import { deleteUserLesson } from '../../lessons/state/lesson-edits.ts';
+import { formatLessonFragment } from '../../lessons/state/lesson-links.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { restartLesson } from '../../lessons/state/player.ts';
 import { formatLessonProgress } from '../../lessons/state/progress.ts';
@@ -19,11 +21,11 @@ import { findMissedReviewQuestions, type ReviewQuestionCard } from '../../lesson
 import { useUserLessons, type UserLesson } from '../../lessons/state/user-lessons.ts';
 import { BlockMarkdown } from '../../lessons/ui/LessonProse.tsx';
 import { ReviewQuestions } from '../../lessons/ui/LessonSummary.tsx';
+import type { CourseItem } from '../model/course.ts';
 import { findUnfinishedItem, inOwnWording, lessonToPathItem, PATH_ITEMS, PATH_UNITS, type PathItem } from '../model/learning-path.ts';
 import { announcedCourse } from '../state/announced-course.ts';
-import { findStoredLesson, useCourse } from '../state/course.ts';
+import { findStoredLesson, loadCourse, openCourseLink, progressIdOf, useCourse } from '../state/course.ts';
 import { openPathItem, showAssignment } from '../state/path-progress.ts';
-import { CourseSection } from './CourseSection.tsx';
 import '../../lessons/ui/lesson.css';
 import './path.css';
 
@@ -188,3 +190,51 @@ function UserLessonCard({ stored: { id, copy } }: { readonly stored: UserLesson 
     </ListCard>
   );
 }
+
+export function CourseSection() {
+  const { course, error } = useCourse();
+  useEffect(() => void (announcedCourse !== null && loadCourse()), []);
+  const title = (course ?? announcedCourse)?.title;
+  if (title === undefined) return null;
+  const placeholder = course === null ? error || 'Loading the course…' : 'No material has been published yet.';
+  return (
+    <Section title={verbatim(title)}>
+      {!course?.items.length && <p className="kit-sentence">{placeholder}</p>}
+      <ol className="kit-stack-tight course-items">
+        {course?.items.map((item) => (
+          <CourseCard key={item.id} item={item} />
+        ))}
+      </ol>
+    </Section>
+  );
+}
+
+function CourseCard({ item }: { readonly item: CourseItem }) {
+  const { id, kind, title, description } = item;
+  const isDone = useUiState((c) => c.lessons[progressIdOf(item)]?.done === true);
+  return (
+    <ListCard
+      title={verbatim(title)}
+      description={description}
+      status={isDone ? <CircleCheck className="kit-icon path-done" role="img" aria-label="Done" /> : kind}
+      onOpen={() => void openCourseLink(id)}
+    >
+      <ToolButton icon={Link} label={`Copy a link: ${title}`} tooltip="Copy a link" onClick={() => void copyLink(item)} />
+    </ListCard>
+  );
+}
+
+const copyLink = (item: CourseItem): Promise<void> =>
+  copyShareLink({
+    subject: item.kind.toLowerCase(),
+    description: 'The link opens the latest published version.',
+    build: async () => ({
+      title: item.title,
+      fragment: formatFragment({ course: item.id }),
+      supportsEmbedMode: item.kind === 'Run',
+      page:
+        item.kind === 'Lesson'
+          ? { trace: '', event: null, fragment: await formatLessonFragment(item.text) }
+          : { trace: item.text, event: null, fragment: '' },
+    }),
+  });

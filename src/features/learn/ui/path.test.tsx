@@ -10,8 +10,7 @@ import { learnManifest } from '../feature.ts';
 import { PATH_ITEMS } from '../model/learning-path.ts';
 import { useCourse } from '../state/course.ts';
 import { continuePath, markPathItemDone } from '../state/path-progress.ts';
-import { CourseSection } from './CourseSection.tsx';
-import { PathDrawer } from './PathDrawer.tsx';
+import { CourseSection, PathDrawer } from './PathDrawer.tsx';
 import { PathItemEnd } from './PathItemEnd.tsx';
 
 vi.mock('../../../ui/state/actions.ts', () => ({ openTraceFile: vi.fn() }));

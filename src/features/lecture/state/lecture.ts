@@ -13,14 +13,8 @@ import {
 } from '../../../ui/state/run-state.ts';
 import { getCurrentBookmark, respondToBookmark, revealAnswer, useBookmarkResponses } from '../../../ui/state/open-question.ts';
 import { frameSource, latestSimFrame } from '../../../ui/state/frame-source.ts';
-import {
-  goToBookmark,
-  moveInSequence,
-  stopStepPlayback,
-  useSequenceGuide,
-  type BookmarkLocation,
-  type StepTarget,
-} from '../../../ui/state/step-playback.ts';
+import { goToBookmark, moveInSequence, stopStepPlayback, useSequenceGuide } from '../../../ui/state/step-playback.ts';
+import type { BookmarkLocation, StepTarget } from '../../../ui/state/step-playback.ts';
 import { leaveLesson, selectPhoneLessonTab, useUiState } from '../../../ui/state/ui-state.ts';
 import type { LessonResumePoint } from './lesson-lecture.ts';
 import { closeProjector, connectProjector, markProjectorOpening, useAudience } from './projector.ts';
@@ -175,7 +169,7 @@ async function advance(): Promise<boolean> {
   // A lesson's run ends at its last stop, although the cluster could go on.
   const hasRunEnded = useLecture.getState().continuation !== null && findUpcomingBookmark() === undefined;
   if ((!hasRunEnded && (await moveInSequence('next'))) || (await jumpToNextBookmark())) return true;
-  showNotice({ id: 'key', tone: 'info', title: 'That was the last step', text: 'Page Up goes back.' });
+  showNotice({ id: 'key', title: 'That was the last step', text: 'Page Up goes back.' });
   return false;
 }
 

@@ -27,7 +27,6 @@ export function deleteUserLesson(lessonId: string, title: string): void {
   lessonContentStore.edit(`lesson/${id}`, lesson, null);
   showNotice({
     id: `deleted:${id}`,
-    tone: 'info',
     title: 'The lesson was deleted',
     text: `“${verbatim(title)}”.`,
     action: { label: 'Undo', run: () => lessonContentStore.edit(`lesson/${id}`, null, lesson) },
@@ -40,7 +39,6 @@ export function replaceUserLesson({ id, ...before }: UserLesson, text: string, s
   lessonContentStore.edit(`lesson/${id}`, before, after);
   showNotice({
     id: `replaced:${randomId()}`,
-    tone: 'info',
     title: 'The lesson was replaced',
     text: `${source} replaced the stored version.`,
     action: { label: 'Undo', run: () => lessonContentStore.edit(`lesson/${id}`, after, before) },

@@ -289,7 +289,7 @@ export async function restartLesson(lesson: Lesson): Promise<void> {
     if (useUiState.getState().lesson === lesson.id) void openLessonStop(lesson, Math.min(before.stop, lesson.stops.length - 1));
   };
   const text = `“${verbatim(lesson.title)}” starts from the beginning.`;
-  showNotice({ id: `answers:${lesson.id}`, tone: 'info', title: 'Your answers were cleared', text, action: { label: 'Undo', run: undo } });
+  showNotice({ id: `answers:${lesson.id}`, title: 'Your answers were cleared', text, action: { label: 'Undo', run: undo } });
 }
 
 function arriveAtStop(lesson: Lesson, stop: number, place: RunPosition | null, scenario = getLessonStopScenario(lesson, stop)): void {

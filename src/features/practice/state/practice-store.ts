@@ -150,7 +150,6 @@ export async function openExerciseRun(): Promise<void> {
   await seekToEvent(step.situation.event + 1);
   showNotice({
     id: 'practice',
-    tone: 'info',
     title: 'The whole cluster at this move',
     text: `This view includes the state that n${step.situation.node.id} cannot see.`,
     action: { label: 'Back to the exercise', run: () => openDialog('exercise') },

@@ -18,7 +18,7 @@ const MAX_PROBLEMS_SHOWN = 5;
 
 async function whileBusy<T>(title: string, task: () => Promise<T>): Promise<T> {
   useBackupStatus.setState({ busy: true });
-  showNotice({ id: 'backup-busy', tone: 'info', title, text: 'Keep this tab open until it is done.' });
+  showNotice({ id: 'backup-busy', title, text: 'Keep this tab open until it is done.' });
   try {
     return await task();
   } finally {

@@ -12,7 +12,7 @@ export async function downloadStoredRun(): Promise<void> {
     const file = await runJob('rescueRun', { home: appBasePath(), run });
     downloadText(file.name, file.text);
     const text = 'You can open this file in any browser to continue the run.';
-    showNotice({ id: 'saved', tone: 'info', title: `Saved as ${file.name}`, text });
+    showNotice({ id: 'saved', title: `Saved as ${file.name}`, text });
   } catch (error) {
     showNotice({ id: 'saved', tone: 'error', title: 'The stored run was not saved', text: describeStorageJobError(error) });
   }

@@ -64,7 +64,6 @@ async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Pr
   if (removed === null) return;
   showNotice({
     id: `deleted:${run.id}`,
-    tone: 'info',
     title: 'The run was deleted',
     text: `“${run.title || 'Untitled run'}”.`,
     action: records.length === 0 ? undefined : { label: 'Undo', run: () => void undoRemoval(run, records) },

@@ -103,7 +103,6 @@ function notifyIfDrawerClosed({ found, small }: RandomSearchResult): void {
   if (useUiState.getState().drawer === 'search') return;
   showNotice({
     id: 'search',
-    tone: 'info',
     title: found === null ? 'Random testing found no failure' : 'Random testing found a failure',
     text: (small ?? found)?.message ?? 'No invariant was violated in the tested seeds.',
     action: { label: 'Show the results', run: () => openDrawer('search') },

@@ -10,7 +10,7 @@ import { useReducedMotion } from '../../kit/reduced-motion.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import type { FrameSource } from '../../state/frame-source.ts';
 import { useBoardSize } from '../guided/use-board-size.ts';
-import { usePlayhead } from '../guided/use-playhead.ts';
+import { usePlayhead } from '../guided/Board.tsx';
 import { TextList } from '../../kit/Lists.tsx';
 import '../guided/board.css';
 

@@ -1,26 +1,26 @@
 // The board: a large drawing of the cluster, the log, the space-time diagram or a chart. Nodes and named messages open their menus.
-import { Suspense, useEffect, useRef, useState } from 'react';
 import { Network } from 'lucide-react';
+import { Suspense, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import type { Micros } from '../../../base/units.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { withoutAnswers, type BoardHighlight, type BoardScene } from '../../../core/view/board/board-scene.ts';
 import { describeBoard, drawBoard, type BoardDrawing } from '../../../core/view/board/draw-board.ts';
 import { ENTRY_SECONDS, sceneDuringMotion } from '../../../core/view/board/motion.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { EmptyState } from '../../kit/Panel.tsx';
-import { lazyComponent } from '../../state/feature-registry.ts';
 import { TextList } from '../../kit/Lists.tsx';
+import { EmptyState } from '../../kit/Panel.tsx';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
-import { frameSource } from '../../state/frame-source.ts';
+import { lazyComponent } from '../../state/feature-registry.ts';
+import { frameSource, type FrameSource } from '../../state/frame-source.ts';
+import { useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { finishMotion, useStepMotion, type PlayingMotion } from '../../state/step-playback.ts';
 import { useUiState, type UiState } from '../../state/ui-state.ts';
 import { useWhyQuestion, type OpenQuestion } from '../../state/why-question.ts';
+import { describeOpeningProgress } from '../start/describe-status.ts';
 import { BoardTargets } from './BoardTargets.tsx';
 import { useBoardSize } from './use-board-size.ts';
-import { usePlayhead } from './use-playhead.ts';
-import { describeOpeningProgress } from '../start/describe-status.ts';
-import { useIsHiddenByQuestion } from '../../state/open-question.ts';
 import './board.css';
 
 const CellTargets = lazyComponent(async () => (await import('./CellTargets.tsx')).CellTargets);
@@ -134,4 +134,19 @@ function MotionShapes({ motion, destination, draw }: MotionShapesProps) {
     return () => cancelAnimationFrame(request);
   }, [motion]);
   return <SvgShapes shapes={draw(sceneDuringMotion(motion, motion.origin, destination, elapsed)).shapes} />;
+}
+
+interface Playhead {
+  readonly frame: Frame;
+  readonly t: Micros;
+}
+
+/** Follows the source's playhead on every animation frame, so that messages and timers move smoothly. Without a source, stays at `published`. */
+export function usePlayhead(published: Frame, source: FrameSource | null): Playhead {
+  const [painted, setPainted] = useState<Playhead | null>(null);
+  useLayoutEffect(
+    () => source?.onPaint((frame, t) => setPainted((old) => (old?.frame === frame && old.t === t ? old : { frame, t }))),
+    [source],
+  );
+  return source !== null && painted !== null ? painted : { frame: published, t: published.at };
 }

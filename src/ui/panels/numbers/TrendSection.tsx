@@ -1,16 +1,30 @@
 // Charts and a table of leader, throughput, latency, queue length and messages per time bin. The engine replays the run on demand to
 // compute them. Clicking a chart seeks to that time.
-import { errorMessageOf, formatDuration, formatTime, formatAddress } from '../../../base/index.ts';
-import { useEffect, useState } from 'react';
-import { useRunState } from '../../state/run-state.ts';
-import { engine } from '../../state/engine-client.ts';
-import { coalesceCalls } from '../../state/throttle.ts';
+import { scaleLinear } from 'd3-scale';
+import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
+import { errorMessageOf, formatAddress, formatDuration, formatTime } from '../../../base/index.ts';
+import { leadershipColorIndex } from '../../../core/view/labels.ts';
 import type { LeaderSpan, TrendViewModel } from '../../../runtime/host/protocol.ts';
-import { Section } from '../../kit/Panel.tsx';
-import { trendBinAt, lastLeaderInRange, formatTrendBin, TREND_CHARTS } from './trend-rows.ts';
-import { TrendCharts } from './TrendCharts.tsx';
+import { makeYAxis, type ChartDimensions } from '../../kit/axis.ts';
 import { TableHead } from '../../kit/Lists.tsx';
+import { useElementMetrics } from '../../kit/observe-size.ts';
+import { Section } from '../../kit/Panel.tsx';
+import { makeScrubHandlers } from '../../kit/scrub.ts';
 import { ErrorMessage } from '../../kit/Status.tsx';
+import { seekTime } from '../../state/actions.ts';
+import { engine } from '../../state/engine-client.ts';
+import { onPaint } from '../../state/frame-source.ts';
+import { useProtocolTexts, useRunState } from '../../state/run-state.ts';
+import { coalesceCalls } from '../../state/throttle.ts';
+import {
+  formatTrendBin,
+  lastLeaderInRange,
+  metricValuesPerBin,
+  stepChartPath,
+  TREND_CHARTS,
+  trendBinAt,
+  type TrendChartSpec,
+} from './trend-rows.ts';
 import './over-time.css';
 
 const NO_LEADER_SPANS: readonly LeaderSpan[] = [];
@@ -106,4 +120,152 @@ function TrendTable({ trend, leaderSpans }: { readonly trend: TrendViewModel; re
       )}
     </details>
   );
+}
+
+interface TrendChartsProps {
+  readonly trend: TrendViewModel;
+  readonly leaderSpans: readonly LeaderSpan[];
+  /** Index of the time bin whose values are displayed. */
+  readonly bin: number;
+  readonly onHoverBin: (bin: number | null) => void;
+}
+
+/** `HEIGHT` is in rem. `LEFT`, the axis margin, is in em of the chart's font. */
+const HEIGHT = 3.25;
+const LEFT = 4;
+
+type TimeScale = (at: number) => number;
+
+/** Stacked charts on one time axis. Acts as a slider: arrow keys move by one bin. Everything after the playhead is dimmed. */
+export function TrendCharts({ trend, leaderSpans, bin, onHoverBin }: TrendChartsProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const { width, rem, em } = useElementMetrics(box);
+  const left = LEFT * em;
+  const end = Math.max(1, trend.bins.length * trend.binMicros);
+  const x = scaleLinear([0, end], [left, Math.max(left + 1, width)]);
+  usePlayhead(box, x, width);
+  const timeAt = (offset: number): number => Math.max(0, Math.min(trend.at, x.invert(offset)));
+  const hover = (offset: number | null): void =>
+    onHoverBin(offset === null ? null : Math.min(trend.bins.length - 1, Math.floor(timeAt(offset) / trend.binMicros)));
+  return (
+    <div
+      ref={box}
+      className="kit-stack trend-charts"
+      role="slider"
+      tabIndex={0}
+      aria-label="Time shown in the charts"
+      aria-valuemin={0}
+      aria-valuemax={trend.bins.length - 1}
+      aria-valuenow={bin}
+      aria-valuetext={`${formatTime(bin * trend.binMicros)} ms. ${TREND_CHARTS.map((r) => `${r.title} ${formatTrendBin(r, trend, bin)}`).join('. ')}`}
+      data-own-keys=""
+      onKeyDown={(event) => onKey(event, trend, bin)}
+      {...makeScrubHandlers((offset) => seekTime(timeAt(offset)), hover)}
+    >
+      {width > 0 && (
+        <>
+          <LeaderSpans leaderSpans={leaderSpans} at={trend.at} x={x} />
+          {TREND_CHARTS.map((row) => (
+            <Row
+              key={row.id}
+              row={row}
+              trend={trend}
+              bin={bin}
+              x={x}
+              frame={{ width, height: HEIGHT * rem, left, right: 0, top: 0.2 * rem, bottom: 1 }}
+            />
+          ))}
+          <TimeAxisLabels x={x} end={end} width={width} />
+          <div className="trend-future" />
+          <div className="trend-head" />
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Draws each leadership period in the color of its ballot or term. */
+function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly LeaderSpan[]; readonly at: number; readonly x: TimeScale }) {
+  const t = useProtocolTexts();
+  return (
+    <div className="trend-leaders" style={{ marginLeft: x(0) }}>
+      {leaderSpans.map((r) => (
+        <i
+          key={`${r.from} ${r.node}`}
+          data-node={leadershipColorIndex(r)}
+          style={{ left: x(r.from) - x(0), width: Math.max(1, x(Math.min(r.to ?? at, at)) - x(r.from)) }}
+          title={`n${r.node} leads in ${t.nameBallot(r.ballot)}`}
+        >
+          n{r.node}
+        </i>
+      ))}
+    </div>
+  );
+}
+
+interface RowProps {
+  readonly row: TrendChartSpec;
+  readonly trend: TrendViewModel;
+  readonly bin: number;
+  readonly x: TimeScale;
+  readonly frame: ChartDimensions;
+}
+
+function Row({ row, trend, bin, x, frame }: RowProps) {
+  const lines = row.lines.map(({ of }) => metricValuesPerBin(trend, of));
+  const { y, ticks } = makeYAxis(lines.flat(), frame);
+  const top = ticks.at(-1) ?? 0;
+  return (
+    <figure className="trend-row">
+      <figcaption>
+        <span>{row.title}</span>
+        <b className="mono">{formatTrendBin(row, trend, bin)}</b>
+      </figcaption>
+      <svg width={frame.width} height={frame.height} aria-hidden>
+        {[0, top].map((t) => (
+          <g key={t} transform={`translate(0 ${y(t)})`}>
+            <line className="trend-grid" x1={frame.left} x2={frame.width} />
+            <text className="trend-tick" x={frame.left - 4} dy={t === 0 ? '0' : '0.7em'} textAnchor="end">
+              {row.format(t)}
+            </text>
+          </g>
+        ))}
+        {lines.map((values, i) => (
+          <path key={i} className="trend-line" data-of={i} d={stepChartPath(values, (b) => x(b * trend.binMicros), y)} />
+        ))}
+      </svg>
+    </figure>
+  );
+}
+
+function TimeAxisLabels({ x, end, width }: { readonly x: TimeScale; readonly end: number; readonly width: number }) {
+  return (
+    <div className="trend-times" aria-hidden>
+      <span style={{ left: x(0) }}>0</span>
+      <span style={{ right: width - x(end) }}>{formatDuration(end)}</span>
+    </div>
+  );
+}
+
+function usePlayhead(box: RefObject<HTMLDivElement | null>, x: TimeScale, width: number): void {
+  useLayoutEffect(
+    () =>
+      onPaint((_, t) => {
+        const head = box.current?.querySelector<HTMLElement>('.trend-head');
+        const future = box.current?.querySelector<HTMLElement>('.trend-future');
+        if (!head || !future) return;
+        const at = Math.min(width, x(t));
+        head.style.transform = `translateX(${at}px)`;
+        future.style.left = `${at}px`;
+      }),
+    [box, x, width],
+  );
+}
+
+function onKey(event: KeyboardEvent, { bins, binMicros, at }: TrendViewModel, bin: number): void {
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  const to = { ArrowRight: bin + 1, ArrowUp: bin + 1, ArrowLeft: bin - 1, ArrowDown: bin - 1, Home: 0, End: bins.length }[event.key];
+  if (to === undefined) return;
+  event.preventDefault();
+  void seekTime(Math.max(0, Math.min(at, to * binMicros)));
 }

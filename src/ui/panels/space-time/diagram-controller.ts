@@ -4,13 +4,8 @@ import type { Micros } from '../../../base/index.ts';
 import { requestRepaint } from '../../state/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
-import {
-  computeHighlight,
-  NO_SELECTION,
-  type DiagramHighlight,
-  type DiagramScene,
-  type DiagramSelection,
-} from '../../../core/view/space-time/scene.ts';
+import { computeHighlight, NO_SELECTION } from '../../../core/view/space-time/scene.ts';
+import type { DiagramHighlight, DiagramScene, DiagramSelection } from '../../../core/view/space-time/scene.ts';
 import { drawSpaceTimeDiagram } from '../../../core/view/space-time/draw.ts';
 import { placeDiagramLabels, type DiagramLabel } from '../../../core/view/space-time/labels.ts';
 import * as geometry from '../../../core/view/space-time/layout.ts';
