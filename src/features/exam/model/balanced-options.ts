@@ -8,8 +8,10 @@ import { listExposed, solveDraft, type OptionChoice, type SolvedDraft } from './
 
 /** The number of random states to try for one question. A recipe that never succeeds then fails with an error instead of hanging. */
 const MAX_DRAFTS = 2_000_000;
-/** Easy kinds have few different tables. After this many repeated ones, a question accepts a renamed copy of an earlier table. */
+/** Easy kinds have few different tables. After this many repeated ones, a question accepts a table that was drawn before but not asked. */
 const MAX_REPEATS = 100;
+/** After this many, it accepts a renamed copy of an earlier question's table. */
+const MAX_ASKED_REPEATS = 400;
 const OPTION_COUNT = 4;
 /** A misconception that always errs in one direction leaves one option that cannot be correct. */
 const MIN_POSSIBLE_KEYS = 3;
@@ -24,16 +26,18 @@ export function makeBalancedChooser(recipe: QuestionRecipe): (random: RandomStre
   const { edition, kind, template, target } = recipe;
   /** The latest state of each pattern. */
   const pool = new Map<string, UsableDraft>();
-  const usedShapes = new Set<string>();
+  const drawnShapes = new Set<string>();
+  const askedShapes = new Set<string>();
+  const shapeOf = ({ table }: QuestionDraft): string => describeShape({ kind, table });
   return (random) => {
     let repeats = 0;
     for (let attempt = 0; attempt < MAX_DRAFTS; attempt++) {
       const draft = template.draft(random, { edition, difficulty: kind.difficulty, target, useAlternative: percentChance(random, 50) });
       const usable = draft && solveIfUsable(recipe, draft);
       if (draft === null || usable === null) continue;
-      const shape = describeShape({ kind, table: draft.table });
-      if (usedShapes.has(shape) && repeats++ < MAX_REPEATS) continue;
-      usedShapes.add(shape);
+      const shape = shapeOf(draft);
+      if (drawnShapes.has(shape) && repeats++ < (askedShapes.has(shape) ? MAX_ASKED_REPEATS : MAX_REPEATS)) continue;
+      drawnShapes.add(shape);
       // The template of such a question has drawn interchangeable options itself.
       if (template.form === 'exception') return { solved: usable, target, answers: draft.items.map((_, index) => 1 << index) };
       pool.set(patternOf(usable), usable);
@@ -42,6 +46,7 @@ export function makeBalancedChooser(recipe: QuestionRecipe): (random: RandomStre
       // The options are fixed before the state is picked, so each state's answer is equally likely to be the key.
       const solved = pickRandom(random, group);
       pool.delete(patternOf(solved));
+      askedShapes.add(shapeOf(solved.draft));
       return { solved, target, answers: optionsOf(group) };
     }
     assert(false, `No state suits a question of the kind ${formatQuestionKind(kind)} about ${target}.`);
