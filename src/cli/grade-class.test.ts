@@ -8,6 +8,7 @@ import { writeAnswersFile } from '../features/lessons/state/answers.ts';
 import {
   selectFileAsAssignment,
   clearSubmissions,
+  importAssignmentFiles,
   importSubmissionFiles,
   useGrading,
   type GradingState,
@@ -91,6 +92,19 @@ describe('the page', () => {
     expect(verdicts(await drop(...loose(ana, bo, easier)))).toEqual(['Ana Test passed', 'Bo Müller failed', 'file2 refused']);
     selectFileAsAssignment(2);
     expect(verdicts(await waitForGrading())).toEqual(['Ana Test failed', 'Bo Müller passed']);
+  });
+
+  it('names the assignment among loose submissions if it confirms their copies, and never grades it', async () => {
+    const expected = ['Ana Test passed', 'Bo Müller failed'];
+    const state = await drop(...loose(ana, bo), fixture('challenge.txt'));
+    expect([state.assignmentFile, verdicts(state)]).toEqual(['challenge.txt', expected]);
+    await importAssignmentFiles([fixture('challenge.txt')]);
+    expect(verdicts(await waitForGrading())).toEqual(expected);
+  });
+
+  it('does not name a file with another starting state as the source', async () => {
+    const otherSeed = readFileSync(pathOf('challenge.txt'), 'utf8').replace('cluster 3', 'cluster 3 seed=7');
+    expect((await drop(...loose(ana, bo, otherSeed))).assignmentFile).toBeNull();
   });
 
   it('uses a challenge that is dropped together with the archive', async () =>

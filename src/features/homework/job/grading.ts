@@ -62,7 +62,7 @@ interface AssignmentSelection<Assignment> {
   readonly assignment: Assignment;
   /** IDs of uploaded files that are part of the assignment and are not graded. */
   readonly assignmentIds: readonly number[];
-  /** ID of the uploaded file that defined the assignment. Null if the teacher supplied it or it came from the submissions. */
+  /** ID of the uploaded file that defined the assignment. Null if the teacher supplied it or only the submissions did. */
   readonly sourceId: number | null;
 }
 
@@ -153,7 +153,10 @@ async function chooseAssignment({ assignment: given, submissionFiles }: GradingR
   }
   const standalone = candidate && nullIfRejected(() => readGradingAssignment(candidate.name, candidate.text, readSibling));
   const agrees = standalone && assignmentContentKey({ ...standalone, title: majority.title }) === assignmentContentKey(majority);
-  return { assignment: majority, assignmentIds: agrees ? [...assignmentIds, candidate.id] : [], sourceId: null };
+  if (!agrees) return { assignment: majority, assignmentIds: [], sourceId: null };
+  // A file that also has the same starting state confirms the students' copies.
+  const confirms = nullIfRejected(() => voteKeyOf({ ...standalone, title: majority.title })) === voteKeyOf(majority);
+  return { assignment: majority, assignmentIds: [...assignmentIds, candidate.id], sourceId: confirms ? candidate.id : null };
 }
 
 function isUntouched(text: string): boolean {

@@ -216,7 +216,9 @@ function stopGrading(): void {
 function startGrading(): void {
   stopGrading();
   const { submissionFiles, teacherFile } = useGrading.getState();
-  const assignmentIds = submissionFiles.flatMap((file, id) => (file === teacherFile ? [id] : []));
+  // The teacher may have added the same file with the submissions, and again as the assignment.
+  const isTeacherFile = (file: SubmissionFile): boolean => file.path === teacherFile?.path && file.text === teacherFile.text;
+  const assignmentIds = submissionFiles.flatMap((file, id) => (isTeacherFile(file) ? [id] : []));
   const assignmentFile = teacherFile === null ? null : fileNameOf(teacherFile.path);
   useGrading.setState({ stage: 'working', assignment: null, assignmentFile, assignmentIds, graded: new Map(), error: '' });
   const { submissions } = buildRoster(submissionFiles, assignmentIds);
