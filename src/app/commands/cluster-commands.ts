@@ -5,7 +5,7 @@ import * as actions from '../../ui/state/actions.ts';
 import { crashAtNextWrite } from '../../ui/state/actions.ts';
 import type { AppCommand } from '../../ui/state/commands.ts';
 import { latestSimFrame } from '../../ui/state/frame-source.ts';
-import { showNotice, useRunState, type RunState } from '../../ui/state/run-state.ts';
+import { findLock, showNotice, useRunState, type Permissions, type RunState } from '../../ui/state/run-state.ts';
 import { openDrawer, useUiState } from '../../ui/state/ui-state.ts';
 import { VIEW_COMMANDS } from './view-commands.ts';
 import { crashLeaderMidWrite } from '../../ui/state/step-playback.ts';
@@ -21,7 +21,7 @@ export const CLUSTER_COMMANDS = {
     tooltip: 'Another node will start an election.',
     shortcut: { key: 'X', group: 'Actions' },
     needs: 'crashes',
-    run: onLeader(actions.crashNode),
+    run: onLeader('crashes', actions.crashNode),
   },
   crashMidWrite: {
     label: 'Crash the leader mid-write',
@@ -36,7 +36,7 @@ export const CLUSTER_COMMANDS = {
     tooltip: 'The leader keeps running, but its links are cut.',
     isEnabled: hasLeader,
     needs: 'partitions',
-    run: onLeader(isolateNode),
+    run: onLeader('partitions', isolateNode),
   },
   restartAll: {
     label: 'Restart crashed nodes',
@@ -155,10 +155,12 @@ export const CLUSTER_COMMANDS = {
 const listCrashedNodes = ({ frame }: RunState): readonly number[] =>
   frame?.nodes.filter((n) => n.status === 'crashed').map((n) => n.id) ?? [];
 
-function onLeader(action: (node: number) => Promise<void>): AppCommand['run'] {
+function onLeader(needs: Permissions, action: (node: number) => Promise<void>): AppCommand['run'] {
   return () => {
     const leader = latestSimFrame()?.leader ?? null;
     if (leader !== null) return action(leader.node);
+    const lock = findLock(useRunState.getState(), needs);
+    if (lock !== undefined) return showKeyHint('The action was not applied', lock);
     showKeyHint('There is no leader', 'Wait for the election, or choose a node under Experiment > Cluster.');
   };
 }

@@ -26,6 +26,8 @@ const VOTE_RULES = compile([
   // The labels on the board have room for one word.
   [String.raw`(?<=(?:^|Promise, )(?:no|\d+) (?:earlier )?)vote(s?)(?=$| in )`, 'value$1'],
   [String.raw`^vote(s?)(?= on disk$| in slot| in \d)`, 'value$1'],
+  ['value of the highest-ballot vote', 'value of the highest-numbered proposal'],
+  [String.raw`(?<=\bhas \d+ )vote(s?)(?=, but)`, 'acceptance$1'],
   ['reported vote(s?)', 'reported value$1'],
   ['vote(s?) for(?! slot| which)', 'acceptance$1 of'],
   [

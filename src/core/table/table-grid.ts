@@ -119,7 +119,7 @@ export function gridToTable(grid: TableGrid): ParsedGrid {
       return null;
     };
     const promised = parsePromiseCell(texts[0]!, terms, notation);
-    if (promised === undefined) reject(0, terms ? 'a term, such as 3' : 'a ballot, such as 3, 3.1 or 3.n1, or none');
+    if (promised === undefined) reject(0, terms ? 'a term, such as 3' : 'a ballot, such as 3 or 3.n1, or none');
     const hasVote = terms && !UNKNOWN.test(texts[1]!);
     const votedFor =
       hasVote && !isBlankCell(texts[1]!)

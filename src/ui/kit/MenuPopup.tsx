@@ -74,6 +74,7 @@ function toMenuAction({ command, ...overrides }: CommandMenuItem): MenuAction {
 }
 
 function Items({ items }: { readonly items: readonly MenuItem[] }) {
+  const statedLocks = new Set<string | undefined>();
   return items.map((item, i) => {
     if (item === 'line') return <DropdownMenu.Separator key={i} className="kit-menu-line" />;
     if ('heading' in item)
@@ -84,7 +85,9 @@ function Items({ items }: { readonly items: readonly MenuItem[] }) {
       );
     const { label, sentence, icon: Icon, keys, look, needs, disabled, checked, run } = 'command' in item ? toMenuAction(item) : item;
     const lock = findLock(useRunState.getState(), needs);
-    const note = lock ?? sentence;
+    // Each lock is explained once, so that the allowed actions stay in view.
+    const note = lock === undefined ? sentence : statedLocks.has(lock) ? undefined : lock;
+    statedLocks.add(lock);
     return (
       <DropdownMenu.Item
         key={i}
@@ -92,6 +95,7 @@ function Items({ items }: { readonly items: readonly MenuItem[] }) {
         data-danger={look === 'danger' || undefined}
         data-checked={checked === true || undefined}
         disabled={disabled === true || lock !== undefined}
+        title={lock}
         onSelect={run}
       >
         {Icon !== undefined && <Icon className="kit-icon" aria-hidden />}

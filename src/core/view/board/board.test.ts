@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { withNotation } from '../../../base/index.ts';
+import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
 import { USER_CLIENT_ID } from '../../../base/index.ts';
 import { BOARD_VIEWS, type BoardView } from '../../history/run-annotations.ts';
 import type { Step } from './step.ts';
@@ -181,6 +183,14 @@ describe('the details of the cluster', () => {
   ] as const)('draws and describes the step %s', (kind, texts, sentence) => {
     expect(drawnTexts(sceneOf(kind))).toEqual(expect.arrayContaining([...texts]));
     expect(describeBoard(sceneOf(kind), 'cluster').join(' ')).toContain(sentence);
+  });
+
+  it('keeps the ballot’s number on a card that is too narrow for its name', () => {
+    const size = { width: 300, height: 340, text: 16 };
+    const draw = () => textsOf(drawBoard(withoutAnswers(sceneOf('elected')), 'cluster', size).shapes);
+    const texts = withNotation(COURSE_NOTATION, draw);
+    expect(texts.filter((text) => /^pro.*…$/.test(text))).toEqual([]);
+    expect(texts).toContain('2.2');
   });
 
   it.each(['vote', 'crash', 'campaign', 'answered'] as const)('hides timers, replies and statuses during a question at %s', (kind) => {

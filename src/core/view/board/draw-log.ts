@@ -213,7 +213,9 @@ function drawRowTitle(grid: Grid, title: string, caption: string, color: string,
   const baseline = rowHeight / 2 + (isBelow ? 0 : text * 0.38);
   const left = isBelow ? 0 : estimateTextWidth(title, text * 1.08) + text * 0.5;
   const size = Math.max(grid.minText, text * 0.72, shrinkToFit(caption, text * 0.85, labelWidth - left));
-  const fitted = caption && truncateToWidth(caption, size, labelWidth - left + 1);
+  const room = labelWidth - left + 1;
+  // A caption that does not fit loses the detail after its colon.
+  const fitted = caption && truncateToWidth(estimateTextWidth(caption, size) <= room ? caption : caption.split(':')[0]!, size, room);
   return [
     textShape(0, baseline, title, shrinkToFit(title, text * 1.08, labelWidth - text * 0.3), color, { weight: 700 }),
     textShape(left, baseline + (isBelow ? text * 0.92 : 0), fitted, size, captionColor),

@@ -51,6 +51,8 @@ function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkViewModel }) {
   };
   // The text of an assignment holds its hints, its rule for solvers and the record of their use.
   const [isAssignment] = useState(() => parseAssignment(bookmark.text) !== null);
+  const shownStep = useRunState(({ frame }) => (frame?.event === event ? frame.board?.step?.index : undefined));
+  const isAtOtherStep = shownStep !== undefined && bookmark.step !== undefined && shownStep !== bookmark.step;
   return (
     <Dialog
       onClose={done}
@@ -74,6 +76,7 @@ function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkViewModel }) {
         </>
       }
     >
+      {isAtOtherStep && <p role="note">This bookmark belongs to another step of the same event. An event can have only one bookmark.</p>}
       <TextField
         label="Title"
         title="The class sees the title in a lecture"

@@ -26,6 +26,7 @@ export async function downloadAssignment(draft: AssignmentDraft): Promise<boolea
     id: 'assignment',
     title: `Saved as ${file.name}`,
     text: 'Give this file to your students. They open it in Synod, solve it, and submit a file. Keep a copy to grade the submissions against.',
+    showsInDialog: true,
   });
   return true;
 }

@@ -116,7 +116,7 @@ export function LogTableDialog() {
               text={
                 errors.length > 0 || read !== null
                   ? `Correct the ${read === null ? 'marked cells' : 'text'} to see the answers.`
-                  : 'Fill in the table, paste one, or choose an example.'
+                  : 'Fill in the table, or choose an example. “Paste a table” also reads rows of messages, such as p1 a1A p2.'
               }
             />
           ) : !maySolve ? (
