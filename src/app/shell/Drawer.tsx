@@ -5,10 +5,12 @@ import { closeDrawer, useUiState, openDrawer } from '../../ui/state/ui-state.ts'
 import { PanelBoundary } from '../../ui/kit/Panel.tsx';
 import { CommandButton, ToolButton } from '../../ui/kit/Button.tsx';
 import { captureFocusChain, restoreFocus } from '../../ui/kit/focus.ts';
-import { Segmented } from '../../ui/kit/ChoiceControls.tsx';
-import { type DrawerName, featureRegistry } from '../../ui/state/feature-registry.ts';
+import { type DrawerName, featureRegistry, lazyComponent } from '../../ui/state/feature-registry.ts';
 import { listDrawerTabs } from './drawer-groups.ts';
 import './drawer.css';
+
+// This file is part of the first load.
+const Tabs = lazyComponent(async () => (await import('../../ui/kit/ChoiceControls.tsx')).Segmented<DrawerName>);
 
 export function Drawer({ sheet = false }: { readonly sheet?: boolean }) {
   const name = useUiState((c) => c.drawer);
@@ -29,7 +31,10 @@ interface DrawerFrameProps {
 function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
   const frame = useDrawerFocus(name, isInitialRender);
   const { title, Content } = featureRegistry.drawers.get(name)!;
-  const tabs = listDrawerTabs(name);
+  const tabs = listDrawerTabs(name).map((value) => {
+    const drawer = featureRegistry.drawers.get(value)!;
+    return { value, label: drawer.tabLabel ?? drawer.title };
+  });
   return (
     <aside
       ref={frame}
@@ -42,7 +47,7 @@ function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
     >
       <header className="drawer-head">
         <h2 className={tabs.length > 1 ? 'unseen' : undefined}>{title}</h2>
-        {tabs.length > 1 && <Tabs name={name} among={tabs} />}
+        {tabs.length > 1 && <Tabs bare label="Section" value={name} options={tabs} onChange={openDrawer} />}
         {name === 'numbers' && <CommandButton command="measure" size="sm" icon={ChartSpline} tooltipSide="bottom" />}
         <ToolButton icon={X} label={`Close ${title}`} keys="clear" onClick={closeDrawer} />
       </header>
@@ -72,19 +77,4 @@ function useDrawerFocus(name: DrawerName, isInitialRender: RefObject<boolean>) {
     ref.current!.querySelector<HTMLElement>('.drawer-body')!.focus();
   }, [name, isInitialRender]);
   return ref;
-}
-
-function Tabs({ name, among }: { readonly name: DrawerName; readonly among: readonly DrawerName[] }) {
-  return (
-    <Segmented
-      bare
-      label="Section"
-      value={name}
-      options={among.map((value) => ({
-        value,
-        label: featureRegistry.drawers.get(value)!.tabLabel ?? featureRegistry.drawers.get(value)!.title,
-      }))}
-      onChange={openDrawer}
-    />
-  );
 }
