@@ -7,11 +7,7 @@ import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
 import { NotationForm } from './NotationForm.tsx';
 import { PANEL_TITLES } from './Workspace.tsx';
 
-const THEMES = [
-  { value: 'system', label: 'System' },
-  { value: 'light', label: 'Light' },
-  { value: 'dark', label: 'Dark' },
-] as const;
+const THEMES = { system: 'System', light: 'Light', dark: 'Dark' };
 
 export function AppearanceDialog() {
   const theme = useUiState((c) => c.theme);

@@ -42,6 +42,7 @@ export function Shell() {
   const ownWindow = useUiState((c) => c.lecture !== 'projector');
   const isAudienceView = useUiState((c) => c.lecture === 'hall' || c.lecture === 'projector');
   const prefersGuided = useUiState((c) => c.view === 'guided');
+  const title = useRunState((s) => s.run?.title ?? '');
   // A new notation renders everything again. The views that memoize text or shapes are also keyed by it.
   const notation = useNotation((s) => s.displayed);
   if (isAudienceView)
@@ -85,7 +86,21 @@ export function Shell() {
             <StatusBanners guided={guided} />
           </NoticeBoundary>
         )}
-        <MainArea mode={mode} guided={guided} embed={embed} notation={notation} />
+        <div className="shell-middle">
+          {!phone && !embed && (
+            <NoticeBoundary>
+              <Drawer />
+            </NoticeBoundary>
+          )}
+          <main id="main" className="shell-main" tabIndex={-1}>
+            {embed && <h1 className="unseen">{title === '' ? 'Synod' : verbatim(title)}</h1>}
+            <PanelBoundary key={notation}>
+              {guided ? <GuidedMain mode={mode} /> : phone ? <PhoneMain /> : <Workspace mode={mode} />}
+            </PanelBoundary>
+            <NoticeArea />
+            <OpeningWatchdog />
+          </main>
+        </div>
         <PlaybackFooter key={notation} mode={mode} guided={guided} />
         {hasBottomMenus && <TaskMenus bar />}
       </div>
@@ -101,34 +116,7 @@ export function Shell() {
   );
 }
 
-interface LayoutProps {
-  readonly mode: LayoutMode;
-  readonly guided: boolean;
-}
-
-function MainArea({ mode, guided, embed, notation }: LayoutProps & { readonly embed: boolean; readonly notation: string }) {
-  const title = useRunState((s) => s.run?.title ?? '');
-  const phone = mode === 'phone';
-  return (
-    <div className="shell-middle">
-      {!phone && !embed && (
-        <NoticeBoundary>
-          <Drawer />
-        </NoticeBoundary>
-      )}
-      <main id="main" className="shell-main" tabIndex={-1}>
-        {embed && <h1 className="unseen">{title === '' ? 'Synod' : verbatim(title)}</h1>}
-        <PanelBoundary key={notation}>
-          {guided ? <GuidedMain mode={mode} /> : phone ? <PhoneMain /> : <Workspace mode={mode} />}
-        </PanelBoundary>
-        <NoticeArea />
-        <OpeningWatchdog />
-      </main>
-    </div>
-  );
-}
-
-function PlaybackFooter({ mode, guided }: LayoutProps) {
+function PlaybackFooter({ mode, guided }: { readonly mode: LayoutMode; readonly guided: boolean }) {
   // A lesson goes on with Next, in All panels too.
   const inLesson = useUiState((c) => c.lesson !== '');
   return (

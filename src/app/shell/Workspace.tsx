@@ -1,7 +1,7 @@
 // Main area on larger screens: the lesson, assignment or lecture notes, then the cluster diagram, then the log above the events. On a
 // portrait tablet the diagram is on top. The inspector sits next to the events if there is room, replaces them otherwise, and floats in a
 // corner if they are closed, so selecting never shifts the layout. Panels can be resized, closed, and reopened from the right edge.
-import { Fragment, useMemo, type ComponentType } from 'react';
+import { Fragment, useMemo } from 'react';
 import { Panel, Separator, Group, type Layout, type LayoutChangedMeta, type PanelProps } from 'react-resizable-panels';
 import { selectItem } from '../../ui/state/actions.ts';
 import { setPanelOpen, useUiState, type PanelName } from '../../ui/state/ui-state.ts';
@@ -21,15 +21,10 @@ const FloatingInspector = lazyComponent(async () => (await import('../../ui/pane
 
 export const PANEL_TITLES: Readonly<Record<PanelName, string>> = { log: 'Log', events: 'Events', inspector: 'Selected' };
 
-interface OpenPanels {
-  readonly log: boolean;
-  readonly events: boolean;
-  readonly inspector: boolean;
-  /** Whether the inspector is shown as a corner overlay instead of a docked panel. */
-  readonly floats: boolean;
-}
+type OpenPanels = ReturnType<typeof useOpenPanels>;
 
-function useOpenPanels(mode: LayoutMode, guide: InstructionPanelSpec | null): OpenPanels {
+/** `floats` means that the inspector is a corner overlay instead of a docked panel. */
+function useOpenPanels(mode: LayoutMode, guide: InstructionPanelSpec | null) {
   // Except on wide screens, the lesson editor, lesson panel and cluster diagram leave no room for other panels.
   const writing = useUiState((c) => c.drawer === 'writing') && mode !== 'wide';
   const closed = useUiState((c) => c.closed);
@@ -136,22 +131,12 @@ interface SidePanelsProps {
 function SidePanels({ open, orientation, logSize = '45%' }: SidePanelsProps) {
   const hasLower = open.events || open.inspector;
   const lowerPanels = [
-    open.events && { id: 'events', minSize: '30%', children: <Closable name="events" Content={EventList} /> },
-    open.inspector && {
-      id: 'inspector',
-      handle: 'Events and inspector',
-      minSize: '30%',
-      children: <Closable name="inspector" Content={Inspector} />,
-    },
+    open.events && { ...closable('events'), minSize: '30%' },
+    open.inspector && { ...closable('inspector'), handle: 'Events and inspector', minSize: '30%' },
   ];
   const lower = <PanelGroup name="lower" panels={lowerPanels} orientation="horizontal" />;
   const panels = [
-    open.log && {
-      id: 'log',
-      minSize: '20%',
-      defaultSize: hasLower ? logSize : '100%',
-      children: <Closable name="log" Content={LogPanel} />,
-    },
+    open.log && { ...closable('log'), minSize: '20%', defaultSize: hasLower ? logSize : '100%' },
     hasLower && { id: 'lower', handle: 'Log and events', minSize: '20%', children: lower },
   ];
   return <PanelGroup name={`side-${orientation}`} panels={panels} orientation={orientation} />;
@@ -168,7 +153,10 @@ export function PanelPlaceholder() {
   return <div className="kit-panel" aria-hidden />;
 }
 
-function Closable({ name, Content }: { readonly name: PanelName; readonly Content: ComponentType }) {
+const closable = (name: PanelName) => ({ id: name, children: <Closable name={name} /> });
+
+function Closable({ name }: { readonly name: PanelName }) {
+  const Content = { log: LogPanel, events: EventList, inspector: Inspector }[name];
   return (
     <div className="workspace-part" data-part={name}>
       <PanelCloseContext value={() => closePanel(name)}>

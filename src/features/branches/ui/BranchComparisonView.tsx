@@ -129,11 +129,6 @@ function jumpToEvent(branch: number, event: number): void {
   void showBranchEvent(branch, event);
 }
 
-interface OutcomeRow {
-  readonly label: string;
-  readonly sides: readonly [string, string];
-}
-
 /** Table of two branches' outcomes, at a common time or at each branch's end. Differences are marked with text as well as color. */
 function OutcomeTable({ comparison }: { readonly comparison: BranchComparison }) {
   const t = useProtocolTexts();
@@ -170,8 +165,8 @@ function OutcomeTable({ comparison }: { readonly comparison: BranchComparison })
 }
 
 /** Builds one table row per outcome field, formatted the same way for both branches. */
-export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: ProtocolUiStrings): OutcomeRow[] {
-  const row = (label: string, format: (o: RunOutcomeSummary) => string): OutcomeRow => ({ label, sides: [format(a), format(b)] });
+export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: ProtocolUiStrings) {
+  const row = (label: string, format: (o: RunOutcomeSummary) => string) => ({ label, sides: [format(a), format(b)] as const });
   const nodes = [...new Set([...a.nodes, ...b.nodes].map((n) => n.node))].sort((x, y) => x - y);
   return [
     row('Last event', (o) => `${formatTime(o.at)} ms, after ${pluralize(o.event, 'event')}`),

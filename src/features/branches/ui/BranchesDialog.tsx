@@ -79,7 +79,6 @@ function ActionButton({ action: { disabledReason, run }, tooltip, ...rest }: But
   return <Button {...rest} size="sm" tooltip={tooltip} onClick={run} />;
 }
 
-const NO_BRANCHES: readonly BranchViewModel[] = [];
 const DESCRIPTION =
   'An action in the past starts a new branch, and the original is kept. Each line runs from a branch’s fork to its last event.';
 
@@ -98,7 +97,7 @@ export function BranchesDialog() {
 
 /** One row per branch, with a line from its fork time to its tip and a summary of its actions. */
 function BranchTreeView() {
-  const branches = useRunState((s) => s.run?.branches ?? NO_BRANCHES);
+  const branches = useRunState((s) => s.run?.branches) ?? [];
   const readOnly = useRunState((s) => s.run?.readOnly ?? true);
   const [selectedId, setSelectedId] = useState<number | null>(null);
   const [renaming, setRenaming] = useState(false);

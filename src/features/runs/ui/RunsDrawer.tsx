@@ -103,7 +103,19 @@ export function RunsDrawer() {
           onChange={(e) => setSearch(e.target.value)}
         />
       )}
-      {storedRuns !== null && found.length === 0 && <NoRuns searched={runs.length > 0} onShowAll={() => setSearch('')} />}
+      {storedRuns?.length === 0 && (
+        <EmptyState icon={FolderClock} title="No runs yet" text="Open a scenario or a lesson, and its run will appear here." />
+      )}
+      {runs.length > 0 && found.length === 0 && (
+        <EmptyState
+          title="No matching runs"
+          action={
+            <Button size="sm" onClick={() => setSearch('')}>
+              Show all runs
+            </Button>
+          }
+        />
+      )}
       <ul className="kit-stack" aria-label="My runs">
         {found.map((run) => (
           <RunCard key={run.id} run={run} open={run.id === open?.id} onDelete={() => setDeleting(run)} />
@@ -114,21 +126,6 @@ export function RunsDrawer() {
       )}
       {deleting !== null && <DeleteRunDialog run={deleting} onDone={() => setDeleting(null)} />}
     </div>
-  );
-}
-
-function NoRuns({ searched, onShowAll }: { readonly searched: boolean; readonly onShowAll: () => void }) {
-  return searched ? (
-    <EmptyState
-      title="No matching runs"
-      action={
-        <Button size="sm" onClick={onShowAll}>
-          Show all runs
-        </Button>
-      }
-    />
-  ) : (
-    <EmptyState icon={FolderClock} title="No runs yet" text="Open a scenario or a lesson, and its run will appear here." />
   );
 }
 

@@ -1,5 +1,5 @@
 // Timeline for two runs: stacked tracks with leaders, event markers and the first difference, and one shared playhead.
-import { useEffect, useLayoutEffect, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import { Flag, Pause, Play, SkipBack, StepBack, StepForward } from 'lucide-react';
 import { formatTime, type Micros } from '../../../base/index.ts';
 import * as playback from '../state/dual-playback.ts';
@@ -73,7 +73,7 @@ function Controls({ difference }: Pick<WhatIfViewModel, 'difference'>) {
       </Menu>
       <span className="kit-spacer" />
       <span className="clock-time mono">
-        <Time /> <span className="clock-unit">ms</span>
+        <span ref={paintTime} data-testid="time-of-both" /> <span className="clock-unit">ms</span>
       </span>
     </div>
   );
@@ -90,13 +90,11 @@ function SeekDifferenceButton({ at }: { readonly at: Micros }) {
   );
 }
 
-/** Shows the playhead time. The text is set directly on each animation frame, bypassing React. */
-const Time = () => <span ref={paintTime} data-testid="time-of-both" />;
+/** Sets the text on each animation frame, bypassing React. */
 const paintTime = (element: HTMLElement) => dualFrameSources[0].onPaint((_, t) => void (element.textContent = formatTime(t)));
 
 function Tracks({ result: { sides, until, difference }, texts }: ComparisonTimelineProps) {
   const box = useRef<HTMLDivElement>(null);
-  const playhead = useRef<HTMLDivElement>(null);
   const { width, rem } = useElementMetrics(box);
   useEffect(() => {
     // The focused "Compare" button has just unmounted. Take focus so that the playback keys control both runs.
@@ -105,13 +103,8 @@ function Tracks({ result: { sides, until, difference }, texts }: ComparisonTimel
   // Frozen during playback, because a screen reader would announce every change.
   const at = useDualPlayback((s) => (s.playing ? null : s.at));
   const x = (time: Micros): number => (time / Math.max(1, until)) * width;
-  useLayoutEffect(
-    () =>
-      dualFrameSources[0].onPaint((_, t) => {
-        if (playhead.current !== null) playhead.current.style.transform = `translateX(${Math.round((t / Math.max(1, until)) * width)}px)`;
-      }),
-    [until, width],
-  );
+  const paintPlayhead = ({ style }: HTMLDivElement) =>
+    dualFrameSources[0].onPaint((_, t) => style.setProperty('transform', `translateX(${Math.round(x(t))}px)`));
   const renderLane = ({ marks, leaderSpans, endsAt }: WhatIfViewModel['sides'][number], i: number) => {
     const differsAt = difference?.times[i] ?? null;
     return (
@@ -150,7 +143,7 @@ function Tracks({ result: { sides, until, difference }, texts }: ComparisonTimel
         {...makeScrubHandlers((offset) => playback.seekBothRuns((offset / Math.max(1, width)) * until))}
       >
         {sides.map(renderLane)}
-        <div ref={playhead} className="two-tracks-head" />
+        <div ref={paintPlayhead} className="two-tracks-head" />
       </div>
     </div>
   );

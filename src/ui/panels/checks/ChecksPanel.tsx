@@ -7,7 +7,7 @@ import type { Violation } from '../../../core/sim/types.ts';
 import { isViolationAhead } from '../../../core/view/board/board-frame.ts';
 import type { InvariantCheckViewModel } from '../../../core/view/frame.ts';
 import { violatedInvariantName } from '../../../core/view/labels.ts';
-import type { LinearizabilityReport, NonlinearizableWindow, RunViewModel } from '../../../runtime/host/protocol.ts';
+import type { LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../kit/Button.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
 import { useElementMetrics } from '../../kit/observe-size.ts';
@@ -91,6 +91,14 @@ function ViolationDetails({ violation, name, at }: { readonly violation: Violati
     ...(nodes.length === 0 ? [] : [nodes.map(formatAddress).join(', ')]),
     ...(slot === null ? [] : [`${t.slot} ${slot}`]),
   ];
+  const inspectSlot = (node: number | null): void => {
+    if (slot !== null) selectItem({ kind: 'slot', slot, node });
+    closeDrawerOnPhone();
+  };
+  const showViolation = (): void => {
+    void goToViolation(violation);
+    inspectSlot(nodes[0] ?? null);
+  };
   return (
     <section className="kit-stack checks-broken" aria-label={`${name} is violated`}>
       <h3>
@@ -118,22 +126,12 @@ function ViolationDetails({ violation, name, at }: { readonly violation: Violati
           size="sm"
           disabled={at === event + 1}
           tooltip={at === event + 1 ? 'You are viewing this event.' : 'Go to the event that violated the invariant'}
-          onClick={() => {
-            void goToViolation(violation);
-            if (slot !== null) selectItem({ kind: 'slot', slot, node: nodes[0] ?? null });
-            closeDrawerOnPhone();
-          }}
+          onClick={showViolation}
         >
           {at === event + 1 ? 'Currently shown' : 'Go to the violation'}
         </Button>
         {slot !== null && (
-          <Button
-            size="sm"
-            onClick={() => {
-              selectItem({ kind: 'slot', slot, node: null });
-              closeDrawerOnPhone();
-            }}
-          >
+          <Button size="sm" onClick={() => inspectSlot(null)}>
             Inspect {t.slot} {slot}
           </Button>
         )}
@@ -236,54 +234,45 @@ const RELEVANT_MARKERS: readonly TimelineMarkerKind[] = [...MARKERS_WITH_LINE, '
 
 function HistoryWindowDiagram({ window }: { readonly window: NonlinearizableWindow }) {
   const run = useRunState((s) => s.run);
+  const now = useRunState((s) => s.frame?.at ?? null);
   const box = useRef<HTMLDivElement>(null);
   const { width, rem } = useElementMetrics(box);
   const span = operationTimeRange(window);
   const x: TimeToPixels = (at) => ((at - span.from) * width) / (span.until - span.from);
+  const isInRange = (at: number): boolean => at >= span.from && at <= span.until;
+  const markersOf = (kinds: readonly TimelineMarkerKind[]) => run?.marks.filter((m) => kinds.includes(m.kind) && isInRange(m.at)) ?? [];
   return (
     <div ref={box} className="window-picture">
-      {run !== null && width > 0 && <RunContext run={run} span={span} x={x} width={width} scale={rem / 16} />}
+      {run !== null && width > 0 && (
+        <>
+          <div className="window-marks">
+            {geometry.layoutTimelineMarkers(markersOf(RELEVANT_MARKERS), x, width, rem / 16).map((group) => (
+              <span
+                key={group.mark.event}
+                className="window-mark"
+                style={{ left: Math.max(7, Math.min(width - 7, group.x)) }}
+                title={geometry.describeTimelineMarkers(group).join('; ')}
+              >
+                <TimelineMarkerIcon kind={group.mark.kind} node={geometry.markerColorIndex(group.mark, run.leaderSpans)} />
+                {group.marks.length > 1 && <span className="mark-count">{group.marks.length}</span>}
+              </span>
+            ))}
+          </div>
+          <div className="window-leaders">
+            <LeaderBars spans={geometry.layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width, currentProtocolTexts())} />
+          </div>
+        </>
+      )}
       <OperationLanes window={window} span={span} />
-      {run !== null && <MarkerLines run={run} span={span} x={x} />}
+      {markersOf(MARKERS_WITH_LINE).map((m) => (
+        <span key={`${m.event} ${m.kind}`} className="window-line" data-kind={m.kind} style={{ left: x(m.at) }} />
+      ))}
+      {now !== null && isInRange(now) && <span className="window-line" data-kind="now" style={{ left: x(now) }} />}
       <div className="window-times">
         <span>{formatTime(span.from)} ms</span>
         <span>{formatTime(span.until)} ms</span>
       </div>
     </div>
-  );
-}
-
-interface RunContextProps {
-  readonly run: RunViewModel;
-  readonly span: OperationTimeRange;
-  readonly x: TimeToPixels;
-  readonly width: number;
-  readonly scale: number;
-}
-
-const isInRange = ({ from, until }: OperationTimeRange, at: number): boolean => at >= from && at <= until;
-
-function RunContext({ run, span, x, width, scale }: RunContextProps) {
-  const relevant = run.marks.filter((m) => RELEVANT_MARKERS.includes(m.kind) && isInRange(span, m.at));
-  return (
-    <>
-      <div className="window-marks">
-        {geometry.layoutTimelineMarkers(relevant, x, width, scale).map((group) => (
-          <span
-            key={group.mark.event}
-            className="window-mark"
-            style={{ left: Math.max(7, Math.min(width - 7, group.x)) }}
-            title={geometry.describeTimelineMarkers(group).join('; ')}
-          >
-            <TimelineMarkerIcon kind={group.mark.kind} node={geometry.markerColorIndex(group.mark, run.leaderSpans)} />
-            {group.marks.length > 1 && <span className="mark-count">{group.marks.length}</span>}
-          </span>
-        ))}
-      </div>
-      <div className="window-leaders">
-        <LeaderBars spans={geometry.layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width, currentProtocolTexts())} />
-      </div>
-    </>
   );
 }
 
@@ -304,18 +293,5 @@ function OperationLanes({ window, span }: { readonly window: NonlinearizableWind
         );
       })}
     </div>
-  );
-}
-
-function MarkerLines({ run, span, x }: { readonly run: RunViewModel; readonly span: OperationTimeRange; readonly x: TimeToPixels }) {
-  const now = useRunState((s) => s.frame?.at ?? null);
-  const lines = run.marks.filter((m) => MARKERS_WITH_LINE.includes(m.kind) && isInRange(span, m.at));
-  return (
-    <>
-      {lines.map((m) => (
-        <span key={`${m.event} ${m.kind}`} className="window-line" data-kind={m.kind} style={{ left: x(m.at) }} />
-      ))}
-      {now !== null && isInRange(span, now) && <span className="window-line" data-kind="now" style={{ left: x(now) }} />}
-    </>
   );
 }

@@ -1,6 +1,7 @@
 // Form for sending a put, get, delete or compare-and-set to the presumed leader or a chosen node, with a list of recent commands.
 import { useState, useEffect, useRef, type ChangeEvent } from 'react';
 import { Send, Check, CircleDashed, Hourglass } from 'lucide-react';
+import { shallow } from 'zustand/shallow';
 import { BARE_VALUE_KEY } from '../../../core/syntax/token-reader.ts';
 import { ok, errorResult, USER_CLIENT_ID, currentNotation, type Result, type Micros } from '../../../base/index.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
@@ -32,10 +33,11 @@ const INITIAL_FIELDS: CommandFields = { op: 'put', key: 'x', value: '1', expect:
 const PLAIN_FIELDS: CommandFields = { ...INITIAL_FIELDS, key: BARE_VALUE_KEY, value: 'add' };
 
 export function CommandForm() {
+  const session = useRunState((s) => s.run?.session);
   return (
     <Section title="Send a command">
       <Form />
-      <RecentCommands />
+      <RecentCommands key={session} />
     </Section>
   );
 }
@@ -214,23 +216,12 @@ function RecentCommands() {
   );
 }
 
-interface RecentState {
-  readonly session: string | undefined;
-  readonly recent: readonly RecentCommand[];
-}
-
-function updateRecentState(tracked: RecentState, { run, frame }: Pick<RunState, 'run' | 'frame'>): RecentState {
-  const session = run?.session;
-  const before = tracked.session === session ? tracked.recent : [];
-  const recent = frame === null ? before : updateRecentCommands(before, frame);
-  return tracked.session === session && tracked.recent === recent ? tracked : { session, recent };
-}
-
 /** Tracks recent commands. The list resets when another run opens or the drawer closes. */
 function useRecent(): readonly RecentCommand[] {
-  const [tracked, setTracked] = useState<RecentState>(() => updateRecentState({ session: undefined, recent: [] }, useRunState.getState()));
-  useEffect(() => useRunState.subscribe((now) => setTracked((k) => updateRecentState(k, now))), []);
-  return tracked.recent;
+  const update = (before: readonly RecentCommand[], { frame }: RunState) => (frame === null ? before : updateRecentCommands(before, frame));
+  const [recent, setRecent] = useState(() => update([], useRunState.getState()));
+  useEffect(() => useRunState.subscribe((now) => setRecent((before) => update(before, now))), []);
+  return recent;
 }
 
 /** Fetches responses from the event log when the current view data does not include them. Keyed by command ID. */
@@ -291,7 +282,7 @@ export function updateRecentCommands(recent: readonly RecentCommand[], frame: Pi
   const now = frame.clients.filter((c) => c.id === USER_CLIENT_ID && c.operation !== '').map(commandOf);
   const before = recent.filter((r) => r.since < frame.at && !now.some((n) => n.id === r.id)).map((r) => settle(r, frame));
   const all = [...now, ...before].sort((a, b) => b.since - a.since).slice(0, MAX_RECENT_COMMANDS);
-  return all.length === recent.length && all.every((r, i) => sameCommand(r, recent[i]!)) ? recent : all;
+  return all.length === recent.length && all.every((r, i) => shallow(r, recent[i])) ? recent : all;
 }
 
 function commandOf(c: ClientViewModel): RecentCommand {
@@ -319,6 +310,3 @@ function settle(r: RecentCommand, frame: Pick<Frame, 'clients'>): RecentCommand 
   const session = frame.clients.find((c) => r.id.startsWith(`${c.name}#`));
   return r.state === 'answered' || session?.state === 'waiting' ? r : { ...r, state: 'answered' };
 }
-
-const sameCommand = (a: RecentCommand, b: RecentCommand): boolean =>
-  a.id === b.id && a.state === b.state && a.attempt === b.attempt && a.to === b.to && a.answer === b.answer && a.operation === b.operation;

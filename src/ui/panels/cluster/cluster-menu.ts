@@ -31,10 +31,8 @@ export function findClusterClickTarget(element: EventTarget | null): ClusterClic
 
 export function buildClusterContextMenu(target: ClusterClickTarget, frame: Frame | null): readonly MenuItem[] {
   if (frame === null) return [];
-  if (target?.kind === 'node') {
-    const node = frame.nodes.find((n) => n.id === target.node);
-    if (node !== undefined) return nodeItems(node, frame);
-  }
+  const node = frame.nodes.find((n) => target?.kind === 'node' && n.id === target.node);
+  if (node !== undefined) return nodeItems(node, frame);
   if (target?.kind === 'flight') return flightItems(target.flight, frame);
   if (target?.kind === 'link') return linkItems(target.a, target.b, frame);
   return clusterItems(frame);

@@ -27,15 +27,13 @@ import { formatFieldNumber, nodeSyncLatencies, sliderRangeFor, unsectionedFields
 import { LiveConfigField, useOptimisticValue } from './FieldControl.tsx';
 import { APPLIES_IMMEDIATELY_HINT, FieldSections, LiveFields } from './FieldSections.tsx';
 
-/** Fields shown first, next to the device presets. */
-const LATENCY_FIELDS: readonly ConfigFieldName[] = ['syncMicros'];
 const SYNC_POLICY_FIELDS: readonly ConfigFieldName[] = ['syncPolicy', 'groupSize', 'groupMicros'];
 
 export function DiskControls() {
   const config = useRunState((s) => s.frame?.config) ?? DEFAULT_CONFIG;
   const nodes = useRunState((s) => s.frame?.nodes.length) ?? config.nodes;
   const [device, choose] = useDevice(config);
-  const others = unsectionedFields('disks', true).filter((n) => !LATENCY_FIELDS.includes(n) && !SYNC_POLICY_FIELDS.includes(n));
+  const others = unsectionedFields('disks', true).filter((n) => n !== 'syncMicros' && !SYNC_POLICY_FIELDS.includes(n));
   return (
     <>
       <Section title="fsync latency" note={APPLIES_IMMEDIATELY_HINT}>
@@ -123,15 +121,8 @@ function PerNodeLatency({ config, nodes }: { readonly config: WorldConfig; reado
   );
 }
 
-interface NodeSyncProps {
-  readonly node: number;
-  readonly micros: number;
-  readonly own: boolean;
-  readonly common: number;
-}
-
 /** Per-node latency slider. Setting it to the shared value removes the override. */
-function NodeSync({ node, micros, own, common }: NodeSyncProps) {
+function NodeSync({ node, micros, own, common }: ReturnType<typeof nodeSyncLatencies>[number] & { readonly common: number }) {
   const [shown, send] = useOptimisticValue(micros);
   return (
     <Slider

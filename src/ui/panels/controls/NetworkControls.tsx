@@ -33,6 +33,9 @@ function LinkFaultControls() {
   const nodes = frame.nodes.map((n) => ({ value: String(n.id), label: formatAddress(n.id) }));
   const options = type === undefined ? nodes : [{ value: ANY, label: 'any' }, ...nodes];
   const [from, to] = ends.every((end) => options.some((o) => o.value === end)) ? ends : ['1', '2'];
+  // Choosing the node at the other end swaps the ends.
+  const setFrom = (end: string): void => setEnds([end, end === to && end !== ANY ? from : to]);
+  const setTo = (end: string): void => setEnds([end === from && end !== ANY ? to : from, end]);
   const toNode = (end: string): NodeId | null => (end === ANY ? null : Number(end));
   const fault = type === undefined ? linkCut(Number(from), Number(to)) : typeLoss(makeStandingLoss(type, toNode(from), toNode(to)));
   const isActive = [...frame.cuts.map(([a, b]) => linkCut(a, b)), ...standingLosses.map(typeLoss)].some((f) => f.status === fault.status);
@@ -47,23 +50,9 @@ function LinkFaultControls() {
         onChange={setTypeName}
       />
       <div className="kit-row controls-link">
-        <Select
-          bare
-          label="From"
-          value={from}
-          options={options}
-          needs="editing"
-          onChange={(v) => setEnds([v, v === to && v !== ANY ? from : to])}
-        />
+        <Select bare label="From" value={from} options={options} needs="editing" onChange={setFrom} />
         <ArrowRight className="kit-icon" aria-label="to" />
-        <Select
-          bare
-          label="To"
-          value={to}
-          options={options}
-          needs="editing"
-          onChange={(v) => setEnds([v === from && v !== ANY ? to : from, v])}
-        />
+        <Select bare label="To" value={to} options={options} needs="editing" onChange={setTo} />
         <Button
           size="sm"
           icon={isActive ? Link2 : Scissors}

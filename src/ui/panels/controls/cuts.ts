@@ -5,13 +5,8 @@ import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 
 export type CutLink = readonly [Address, Address];
 
-/** Disconnected network links, grouped by whether both directions or only one is disconnected. */
-export interface GroupedCutLinks {
-  readonly both: readonly CutLink[];
-  readonly oneWay: readonly CutLink[];
-}
-
-export function groupCutLinks(cuts: readonly CutLink[]): GroupedCutLinks {
+/** Groups the links between nodes by whether both directions or only one is cut. */
+export function groupCutLinks(cuts: readonly CutLink[]): Record<'both' | 'oneWay', readonly CutLink[]> {
   const between = cuts.filter(([from, to]) => !isClient(from) && !isClient(to));
   const has = new Set(between.map(([from, to]) => `${from} ${to}`));
   const isBoth = ([from, to]: CutLink): boolean => has.has(`${to} ${from}`);

@@ -1,7 +1,8 @@
 // Lists the branch's events, newest first. The list follows the playhead until the user scrolls, then holds its position and offers a
 // button to return.
-import { memo, useMemo, useState, useEffect, useEffectEvent, useSyncExternalStore } from 'react';
+import { memo, useMemo, useState, useEffect, useEffectEvent } from 'react';
 import { History, ListX, SlidersHorizontal, X } from 'lucide-react';
+import { useStore } from 'zustand';
 import { formatAddress, formatEventNumber, formatInteger, USER_CLIENT_ID, type Address } from '../../../base/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
@@ -247,10 +248,7 @@ const FILTER_DEBOUNCE_MS = 120;
 
 function useEventFeed(follows: boolean): EventFeedProps {
   const [feed] = useState(() => new EventFeed((filter, before, limit) => engine.request('find-events', { filter, before, limit })));
-  const range = useSyncExternalStore(
-    (changed) => feed.subscribe(changed),
-    () => feed.range,
-  );
+  const range = useStore(feed.store);
   const updateTarget = useEffectEvent(() => {
     const target = buildEventFeedQuery(useRunState.getState(), useUiState.getState().eventFilter, follows);
     if (target !== null) feed.setTarget(target);

@@ -57,22 +57,14 @@ function PlayheadRow() {
 }
 
 function ListEnd({ range, feed }: EventFeedProps) {
-  if (range.error !== '')
-    return (
-      <div className="events-end">
-        {range.error}
-        <Button size="sm" onClick={() => feed.loadEarlierPage(true)}>
-          Try again
-        </Button>
-      </div>
-    );
-  if (range.low <= 0) return <div className="events-end">Start of the run</div>;
-  if (range.emptyPages < MAX_EMPTY_RESULT_PAGES) return <div className="events-end">Loading earlier events</div>;
+  const hasFailed = range.error !== '';
+  if (!hasFailed && range.low <= 0) return <div className="events-end">Start of the run</div>;
+  if (!hasFailed && range.emptyPages < MAX_EMPTY_RESULT_PAGES) return <div className="events-end">Loading earlier events</div>;
   return (
     <div className="events-end">
-      Searched back to event {formatEventNumber(range.low)}.
+      {hasFailed ? range.error : `Searched back to event ${formatEventNumber(range.low)}.`}
       <Button size="sm" onClick={() => feed.loadEarlierPage(true)}>
-        Search further
+        {hasFailed ? 'Try again' : 'Search further'}
       </Button>
     </div>
   );

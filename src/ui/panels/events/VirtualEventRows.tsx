@@ -1,12 +1,12 @@
 // Virtualized body of the event list. Rows are keyed by event, so the scroll position holds when rows are added at either end.
-import { useEffect, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent, type RefObject } from 'react';
+import { useEffect, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { formatTime, currentNotation, longestNameLength, type EventNumber } from '../../../base/index.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { setHoveredCommand, seekToEvent, selectItem, showRecovery } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useUiState, openRulesDialog } from '../../state/ui-state.ts';
 import { EventListItem, ResumeFollowButton, useSelectedMessageEvents, type EventFeedProps } from './EventListItem.tsx';
-import type { EventFeed, LoadedEventRange } from './feed.ts';
+import type { LoadedEventRange } from './feed.ts';
 import { eventFilterKey, isFilterActive } from './filter.ts';
 import { useEventVirtualizer, useKeepPlayheadVisible, useLoadMoreEvents } from './use-list-scroll.ts';
 import type { FollowPlayheadState, EventListVirtualizer } from './use-list-scroll.ts';
@@ -52,6 +52,9 @@ function handleEventRowKey(actions: EventRowActions, e: KeyboardEvent): void {
   e.preventDefault();
 }
 
+/** A scroll counts as manual if it occurs within this time after wheel, touch or scroll bar input. */
+const USER_SCROLL_WINDOW_MS = 400;
+
 interface VirtualEventRowsProps extends EventFeedProps {
   readonly follow: FollowPlayheadState;
   readonly scrollTarget: EventScrollTarget;
@@ -67,11 +70,13 @@ export function VirtualEventRows({ feed, range, follow, scrollTarget }: VirtualE
   const total = virtual.getTotalSize();
   useKeepPlayheadVisible(virtual, box, shownAt, follow.follows, `${total} ${shownAt} ${range.high}`);
   useLoadMoreEvents(virtual, feed, range, rows.length, follow.follows);
-  const jumpedToRef = useRef<number | null>(null);
-  useScrollToTargetEvent(scrollTarget, { virtual, rows, feed, loaded: range, follow, jumpedToRef });
+  const jumpedToRef = useScrollToTargetEvent(virtual, rows, { feed, range, follow, scrollTarget });
   const messagePath = useSelectedMessageEvents();
   const digits = useRunState((s) => formatTime(s.run?.tipAt ?? s.frame?.at ?? 0).length);
   const tabStop = activeAt >= 0 ? active : firstEvent(rows, Math.max(0, shownAt));
+  const lastInputAt = useRef(Number.NEGATIVE_INFINITY);
+  const markUserScroll = (): void => void (lastInputAt.current = performance.now());
+  const wasUserScroll = (): boolean => performance.now() - lastInputAt.current < USER_SCROLL_WINDOW_MS;
   const actions: EventRowActions = {
     follow: (event) => {
       jumpedToRef.current = event;
@@ -96,11 +101,11 @@ export function VirtualEventRows({ feed, range, follow, scrollTarget }: VirtualE
         className="events-scroll"
         // Make the container focusable for keyboard scrolling if no row is.
         tabIndex={tabStop === null ? 0 : undefined}
-        onWheel={follow.markUserScroll}
-        onTouchMove={follow.markUserScroll}
-        onPointerDown={(e) => e.target === e.currentTarget && follow.markUserScroll()}
-        onPointerMove={(e) => e.target === e.currentTarget && e.buttons > 0 && follow.markUserScroll()}
-        onScroll={(e) => follow.wasUserScroll() && follow.set(isAtNewest(e.currentTarget, range))}
+        onWheel={markUserScroll}
+        onTouchMove={markUserScroll}
+        onPointerDown={(e) => e.target === e.currentTarget && markUserScroll()}
+        onPointerMove={(e) => e.target === e.currentTarget && e.buttons > 0 && markUserScroll()}
+        onScroll={(e) => wasUserScroll() && follow.set(isAtNewest(e.currentTarget, range))}
         onKeyDown={(e) => handleEventRowKey(actions, e)}
         onClick={(e) => handleEventRowClick(actions, e)}
         onPointerOver={(e) => setHoveredCommand((e.target as Element).closest<HTMLElement>('[data-event]')?.dataset['command'] ?? '')}
@@ -197,20 +202,11 @@ export const isHiddenByFilter = ({ items, low, high, loading }: LoadedEventRange
 /** Whether the range was loaded for this filter. The old range remains briefly after a filter change. */
 const matchesFilter = ({ key }: LoadedEventRange, filter: EventFilter): boolean => key.endsWith(eventFilterKey(filter));
 
-interface EventListHandles {
-  readonly virtual: EventListVirtualizer;
-  readonly rows: readonly EventListRow[];
-  readonly feed: EventFeed;
-  readonly loaded: LoadedEventRange;
-  readonly follow: FollowPlayheadState;
-  /** Event that the user jumped to from within the list. The list follows the playhead there, so no extra scroll is needed. */
-  readonly jumpedToRef: RefObject<EventNumber | null>;
-}
-
-function useScrollToTargetEvent(
-  { event, set }: EventScrollTarget,
-  { virtual, rows, feed, loaded, follow, jumpedToRef }: EventListHandles,
-): void {
+/** Returns a ref for the event that the user jumps to from within the list. The list follows the playhead there, without an extra scroll. */
+function useScrollToTargetEvent(virtual: EventListVirtualizer, rows: readonly EventListRow[], props: VirtualEventRowsProps) {
+  const { feed, range: loaded, follow } = props;
+  const { event, set } = props.scrollTarget;
+  const jumpedToRef = useRef<EventNumber | null>(null);
   useEffect(() => {
     if (event === null || loaded.loading !== 'none' || !matchesFilter(loaded, useUiState.getState().eventFilter)) return;
     const at = indexOfEvent(rows, event);
@@ -224,5 +220,6 @@ function useScrollToTargetEvent(
     if (at < 0) return feed.loadAround(event);
     virtual.scrollToIndex(at, { align: 'center' });
     set(null);
-  }, [event, set, virtual, rows, feed, loaded, follow, jumpedToRef]);
+  }, [event, set, virtual, rows, feed, loaded, follow]);
+  return jumpedToRef;
 }

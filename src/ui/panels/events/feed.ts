@@ -1,5 +1,6 @@
 // Paged cache for the event list. Holds all events in [low, high) that match the filter, newest first, and trims the far end when it grows
 // too large. Sends one `find-events` request at a time, and reloads when the filter or branch changes.
+import { createStore } from 'zustand';
 import { errorMessageOf, type EventNumber } from '../../../base/index.ts';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 import type { EventFilter, EngineReplies } from '../../../runtime/host/protocol.ts';
@@ -45,9 +46,9 @@ const MAX_ROUNDS = 12;
 const EMPTY_RANGE: LoadedEventRange = { items: [], high: 0, low: 0, loading: 'none', error: '', emptyPages: 0, key: '' };
 
 export class EventFeed {
+  readonly store = createStore(() => EMPTY_RANGE);
+  readonly #set = this.store.setState;
   #find: EventPageFetcher;
-  #range: LoadedEventRange = EMPTY_RANGE;
-  #listeners = new Set<() => void>();
   #target: EventFeedQuery | null = null;
   #busy = false;
 
@@ -56,12 +57,7 @@ export class EventFeed {
   }
 
   get range(): LoadedEventRange {
-    return this.#range;
-  }
-
-  subscribe(listener: () => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.store.getState();
   }
 
   /** Updates the loaded range for a new target. A newer target replaces a pending one. */
@@ -72,14 +68,14 @@ export class EventFeed {
 
   /** Loads the range around an event, unless the event is already in range. */
   loadAround(event: EventNumber): void {
-    const { low, high, key } = this.#range;
+    const { low, high, key } = this.range;
     const target = this.#target;
     if (this.#busy || target === null || target.key !== key || event >= target.tip || (event >= low && event < high)) return;
     void this.#run(() => this.#begin(target, upperBoundFor({ ...target, shown: event })));
   }
 
   loadEarlierPage(retry = false): void {
-    const { low, loading } = this.#range;
+    const { low, loading } = this.range;
     if (this.#busy || low === 0 || loading !== 'none') return;
     if (retry) this.#set({ emptyPages: 0, error: '' });
     void this.#run(() => this.#loadEarlier());
@@ -87,7 +83,7 @@ export class EventFeed {
 
   loadLaterPage(): void {
     const target = this.#target;
-    const { items, high, low } = this.#range;
+    const { items, high, low } = this.range;
     if (this.#busy || target === null || high >= target.tip) return;
     const eventsPerMatch = Math.min(50, Math.max(1, (high - low) / Math.max(1, items.length)));
     void this.#run(() => this.#loadLater(target, Math.min(target.tip, high + Math.ceil(eventsPerMatch * EVENT_PAGE_SIZE))));
@@ -113,7 +109,7 @@ export class EventFeed {
   }
 
   async #satisfy(target: EventFeedQuery): Promise<void> {
-    const { key, high, low } = this.#range;
+    const { key, high, low } = this.range;
     const top = upperBoundFor(target);
     if (key !== target.key || target.tip < high) return this.#begin(target, top);
     if (!target.follows) return undefined;
@@ -128,19 +124,19 @@ export class EventFeed {
   }
 
   async #loadEarlier(): Promise<void> {
-    const { items, low, key, high } = this.#range;
+    const { items, low, key, high } = this.range;
     const target = this.#target;
     if (target === null || target.key !== key) return;
     this.#set({ loading: 'earlier', error: '' });
     const page = await this.#find(target.filter, low, EVENT_PAGE_SIZE);
     const all = [...items, ...page.events.filter((e) => e.event < low)];
     const retained = all.slice(-MAX_LOADED_EVENTS);
-    const emptyPages = page.events.length === 0 ? this.#range.emptyPages + 1 : 0;
+    const emptyPages = page.events.length === 0 ? this.range.emptyPages + 1 : 0;
     this.#set({ items: retained, low: lowerBoundOf(page), high: retained.length < all.length ? retained[0]!.event + 1 : high, emptyPages });
   }
 
   async #loadLater(target: EventFeedQuery, top: EventNumber): Promise<void> {
-    const { items, high, low } = this.#range;
+    const { items, high, low } = this.range;
     this.#set({ loading: 'later', error: '' });
     const found: DescribedEvent[] = [];
     let before = top;
@@ -153,11 +149,6 @@ export class EventFeed {
     const all = [...found, ...items];
     const retained = all.slice(0, MAX_LOADED_EVENTS);
     this.#set({ items: retained, high: top, low: retained.length < all.length ? retained.at(-1)!.event : low });
-  }
-
-  #set(change: Partial<LoadedEventRange>): void {
-    this.#range = { ...this.#range, ...change };
-    for (const listener of this.#listeners) listener();
   }
 }
 

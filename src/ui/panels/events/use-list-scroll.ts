@@ -1,5 +1,5 @@
 // Scrolling for the virtual event list: follows the playhead or holds the user's position, and loads more events near either end.
-import { useEffect, useCallback, useMemo, useRef, useState, type RefObject } from 'react';
+import { useEffect, useMemo, useState, type RefObject } from 'react';
 import { defaultRangeExtractor, useVirtualizer, type Virtualizer } from '@tanstack/react-virtual';
 import { useRunState } from '../../state/run-state.ts';
 import { useElementMetrics } from '../../kit/observe-size.ts';
@@ -95,20 +95,9 @@ export function useLoadMoreEvents(
 export interface FollowPlayheadState {
   readonly follows: boolean;
   readonly set: (follows: boolean) => void;
-  /** Records wheel, scroll bar or key input, so that the next scroll counts as manual. */
-  readonly markUserScroll: () => void;
-  readonly wasUserScroll: () => boolean;
 }
-
-/** A scroll counts as manual if it occurs within this time after user input. */
-const USER_SCROLL_WINDOW_MS = 400;
 
 export function useFollowPlayhead(): FollowPlayheadState {
   const [follows, set] = useState(true);
-  const last = useRef(Number.NEGATIVE_INFINITY);
-  const markUserScroll = useCallback(() => {
-    last.current = performance.now();
-  }, []);
-  const wasUserScroll = useCallback(() => performance.now() - last.current < USER_SCROLL_WINDOW_MS, []);
-  return useMemo(() => ({ follows, set, markUserScroll, wasUserScroll }), [follows, markUserScroll, wasUserScroll]);
+  return useMemo(() => ({ follows, set }), [follows]);
 }

@@ -2,17 +2,15 @@
 import { explainRequestId } from '../../../core/narration/described-event.ts';
 import { formatDuration, formatTime, isClient, formatAddress, type EventNumber } from '../../../base/index.ts';
 import { useLayoutEffect, useRef, useState } from 'react';
-import { seekToEvent } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
 import { useMessageDetails, type MessageDetails } from '../../state/use-reply.ts';
 import type { MessageViewModel, Frame } from '../../../core/view/frame.ts';
 import { messageProgress } from '../../../core/view/flight-motion.ts';
 import { messageShapeLabel, messageShapePath } from '../../../core/view/symbols.ts';
-import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { getMessageActions } from '../cluster/cluster-actions.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import { InspectorActions, PropertyList, InspectorSummary, NodeName } from './PropertyList.tsx';
+import { InspectorActions, InspectorSummary, NodeName, PropertyList, seekAction } from './PropertyList.tsx';
 import { ballotCssColor } from '../../../core/view/drawing/colors.ts';
 
 interface FlightDetailsProps {
@@ -30,6 +28,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   const f = found ?? past?.flight ?? lastSeen;
   if (f === null) return <InspectorSummary>This message is not in flight at the current event.</InspectorSummary>;
   const notInFlight = found === undefined;
+  const sendEvent = f.sentBy ?? sentBy;
   return (
     <div className="kit-sections inspector-body">
       <div className="inspector-top">
@@ -46,8 +45,12 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
             {messageShapeLabel(f.shape, protocolUiTextsOf(frame.config))}, {f.answer ? 'reply' : 'request'}
           </span>
         </p>
-        {notInFlight ? <NotInFlightNote flight={f} at={frame.at} ended={past?.ended ?? null} /> : <FlightProgress flight={f} />}
-        <SeekButtons sentBy={f.sentBy ?? sentBy} endedBy={past?.ended?.event ?? null} />
+        {notInFlight ? (
+          <InspectorSummary>{describeNotInFlight(f, frame.at, past?.ended ?? null)}</InspectorSummary>
+        ) : (
+          <FlightProgress flight={f} />
+        )}
+        {sendEvent !== null && <InspectorActions actions={listSeekActions(sendEvent, past?.ended?.event ?? null)} />}
         <InspectorActions label="Actions on this message" actions={getMessageActions(f, frame)} disabled={notInFlight} />
       </div>
       <Section title="Contents">
@@ -77,44 +80,19 @@ const deliveryEntries = (f: MessageViewModel, past: MessageDetails | null): read
         ['Time in flight', formatDuration(past.ended.at - f.sentAt)],
       ];
 
-/** Buttons that seek to the message's send and to its delivery or loss. */
-function SeekButtons({ sentBy, endedBy }: { readonly sentBy: EventNumber | null; readonly endedBy: EventNumber | null }) {
-  if (sentBy === null) return null;
-  return (
-    <div className="kit-actions-tight">
-      <Button size="sm" onClick={() => void seekToEvent(sentBy + 1)} tooltip="Shows the cluster just after the message was sent.">
-        Go to the send
-      </Button>
-      {endedBy !== null && (
-        <Button
-          size="sm"
-          onClick={() => void seekToEvent(endedBy + 1)}
-          tooltip="Shows the cluster just after the message arrived or was lost."
-        >
-          Go to the outcome
-        </Button>
-      )}
-    </div>
-  );
-}
+/** Actions that seek to the message's send and to its delivery or loss. */
+const listSeekActions = (sentBy: EventNumber, endedBy: EventNumber | null) => [
+  seekAction('Go to the send', sentBy, 'the message was sent'),
+  ...(endedBy === null ? [] : [seekAction('Go to the outcome', endedBy, 'the message arrived or was lost')]),
+];
 
 const EndpointName = ({ of: address }: { readonly of: number }) =>
   isClient(address) ? <b>{formatAddress(address)}</b> : <NodeName id={address} />;
 
-interface NotInFlightNoteProps {
-  readonly flight: MessageViewModel;
-  readonly at: number;
-  readonly ended: MessageDetails['ended'];
-}
-
-function NotInFlightNote({ flight, at, ended }: NotInFlightNoteProps) {
-  if (at < flight.sentAt) return <InspectorSummary>This message has not been sent yet.</InspectorSummary>;
-  if (ended === null) return <InspectorSummary>This message is no longer in flight.</InspectorSummary>;
-  return (
-    <InspectorSummary>
-      {ended.lost ? 'This message was lost' : 'This message arrived'} at {formatTime(ended.at)} ms.
-    </InspectorSummary>
-  );
+function describeNotInFlight({ sentAt }: MessageViewModel, at: number, ended: MessageDetails['ended']): string {
+  if (at < sentAt) return 'This message has not been sent yet.';
+  if (ended === null) return 'This message is no longer in flight.';
+  return `This message ${ended.lost ? 'was lost' : 'arrived'} at ${formatTime(ended.at)} ms.`;
 }
 
 /** Progress bar of an in-flight message, updated on each paint without a React render. */

@@ -9,7 +9,15 @@ import { EmptyState, HiddenByQuestion, Panel, Section } from '../../kit/Panel.ts
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { describeClientFrame, describeNodeStatus } from '../../../core/view/describe-cluster.ts';
-import { PropertyList, InspectorSummary, NodeName, BallotLabel, InspectorActions, type PropertyEntry } from './PropertyList.tsx';
+import {
+  BallotLabel,
+  InspectorActions,
+  InspectorSummary,
+  NodeName,
+  PropertyList,
+  seekAction,
+  type PropertyEntry,
+} from './PropertyList.tsx';
 import { seekToEvent, selectItem, showRecovery } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import { Button, CommandButton } from '../../kit/Button.tsx';
@@ -161,31 +169,19 @@ function EventDetails({ event }: { readonly event: number }) {
   if (reply === null) return <InspectorSummary>{error === '' ? 'Loading…' : error}</InspectorSummary>;
   const [e] = reply;
   if (e === undefined) return <InspectorSummary>{`There is no event ${formatEventNumber(event)} in this branch.`}</InspectorSummary>;
-  const { cause } = e;
+  const { cause, recovered = [] } = e;
+  const actions = [seekAction('Go to this event', event, 'this event')];
+  if (cause !== null) {
+    const run = (): void => selectItem({ kind: 'event', event: cause });
+    actions.push({ label: `Because of ${e.causeText}`, sentence: 'Selects the event that caused this one.', run });
+  }
+  const sentence = 'Shows how the node replays each record on its disk.';
+  for (const node of recovered) actions.push({ label: `How n${node} recovered`, sentence, run: () => showRecovery(node, event) });
   return (
     <div className="kit-sections inspector-body">
       <div className="inspector-top">
         <InspectorSummary>{e.text}</InspectorSummary>
-        <div className="kit-actions-tight">
-          <Button size="sm" onClick={() => void seekToEvent(event + 1)} tooltip="Shows the cluster just after this event.">
-            Go to this event
-          </Button>
-          {cause !== null && (
-            <Button size="sm" onClick={() => selectItem({ kind: 'event', event: cause })} tooltip="Selects the event that caused this one.">
-              Because of {e.causeText}
-            </Button>
-          )}
-          {e.recovered?.map((node) => (
-            <Button
-              key={node}
-              size="sm"
-              tooltip="Shows how the node replays each record on its disk."
-              onClick={() => showRecovery(node, event)}
-            >
-              How n{node} recovered
-            </Button>
-          ))}
-        </div>
+        <InspectorActions actions={actions} />
       </div>
       <PropertyList
         entries={[

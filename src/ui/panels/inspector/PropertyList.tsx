@@ -1,9 +1,11 @@
 // Inspector building blocks: a name/value list, colored ballot and node labels, a summary line, and a row of actions.
 import type { ReactNode } from 'react';
+import type { EventNumber } from '../../../base/index.ts';
 import type { BallotViewModel } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Fact } from '../../kit/Lists.tsx';
 import type { MenuAction } from '../../kit/Menu.tsx';
+import { seekToEvent } from '../../state/actions.ts';
 
 export type PropertyEntry = readonly [name: ReactNode, value: ReactNode];
 
@@ -45,14 +47,15 @@ export function InspectorSummary({ tone = 'plain', children }: { readonly tone?:
 }
 
 interface InspectorActionsProps {
-  readonly label: string;
+  /** Names the row as a group for screen readers. */
+  readonly label?: string;
   readonly actions: readonly MenuAction[];
   readonly disabled?: boolean;
 }
 
 export function InspectorActions({ label, actions, disabled = false }: InspectorActionsProps) {
   return (
-    <div className="kit-actions-tight" role="group" aria-label={label}>
+    <div className="kit-actions-tight" role={label && 'group'} aria-label={label}>
       {actions.map((action) => (
         <Button
           key={action.label}
@@ -71,3 +74,9 @@ export function InspectorActions({ label, actions, disabled = false }: Inspector
     </div>
   );
 }
+
+export const seekAction = (label: string, event: EventNumber, moment: string): MenuAction => ({
+  label,
+  sentence: `Shows the cluster just after ${moment}.`,
+  run: () => seekToEvent(event + 1),
+});

@@ -3,19 +3,18 @@
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
 import { Fact } from '../../kit/Lists.tsx';
-import { seekToEvent, selectItem, showRecovery } from '../../state/actions.ts';
+import { selectItem, showRecovery } from '../../state/actions.ts';
 import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
-import { Button, ToolButton } from '../../kit/Button.tsx';
+import { ToolButton } from '../../kit/Button.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { formatInteger, formatTime } from '../../../base/index.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts, useRunState } from '../../state/run-state.ts';
-import { InspectorSummary } from './PropertyList.tsx';
+import { InspectorActions, InspectorSummary, seekAction } from './PropertyList.tsx';
 import './recovery.css';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { engine } from '../../state/engine-client.ts';
-import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { useLatestReply } from '../../state/use-reply.ts';
 
 export function RecoveryDetails({ node, event }: { readonly node: number; readonly event: number }) {
@@ -24,20 +23,14 @@ export function RecoveryDetails({ node, event }: { readonly node: number; readon
   if (page === null) return <InspectorSummary tone={error === '' ? 'plain' : 'bad'}>{error === '' ? 'Loading…' : error}</InspectorSummary>;
   const { at, total, steps, from } = page;
   const currentStep = steps[step - from];
+  const inspect = { label: `Inspect n${node}`, run: () => selectItem({ kind: 'node', node }) };
   return (
     <div className="kit-sections inspector-body">
       <div className="inspector-top">
         <InspectorSummary>
           n{node} restarted at {formatTime(at)} ms and rebuilt its state from its disk alone.
         </InspectorSummary>
-        <div className="kit-actions-tight">
-          <Button size="sm" tooltip="Shows the cluster just after the restart." onClick={() => void seekToEvent(event + 1)}>
-            Go to the restart
-          </Button>
-          <Button size="sm" onClick={() => selectItem({ kind: 'node', node })}>
-            Inspect n{node}
-          </Button>
-        </div>
+        <InspectorActions actions={[seekAction('Go to the restart', event, 'the restart'), inspect]} />
       </div>
       <div className="recovery-head">
         <Stepper step={step} total={total} onStepChange={setStep} />
@@ -149,8 +142,6 @@ const stepKindLabels = (t: ProtocolUiStrings): Readonly<Record<RecoveryStep['kin
   end: 'then',
 });
 
-const NO_MARKERS: readonly TimelineMarker[] = [];
-
 /** Returns the timeline marker of the node's last restart or power failure before `event`. */
 export const findLastRecovery = (marks: readonly TimelineMarker[], node: number, event: number): TimelineMarker | undefined =>
   marks.findLast((m) => m.event < event && (m.kind === 'power-failure' || (m.kind === 'restart' && m.actor === node)));
@@ -158,20 +149,13 @@ export const findLastRecovery = (marks: readonly TimelineMarker[], node: number,
 /** Links from a node's details to its latest recovery before the playhead. */
 export function LastRecovery({ node, event }: { readonly node: number; readonly event: number }) {
   const t = useProtocolTexts();
-  const marks = useRunState((s) => s.run?.marks) ?? NO_MARKERS;
+  const marks = useRunState((s) => s.run?.marks) ?? [];
   const mark = findLastRecovery(marks, node, event);
   if (mark === undefined) return null;
+  const sentence = `Shows how the node loads its ${t.checkpoint}, replays its records and reapplies its ${t.entries}.`;
   return (
     <Section title="Last recovery" note={`at ${formatTime(mark.at)} ms`}>
-      <div className="kit-actions-tight">
-        <Button
-          size="sm"
-          tooltip={`Shows how the node loads its ${t.checkpoint}, replays its records and reapplies its ${t.entries}.`}
-          onClick={() => showRecovery(node, mark.event)}
-        >
-          Step through the recovery
-        </Button>
-      </div>
+      <InspectorActions actions={[{ label: 'Step through the recovery', sentence, run: () => showRecovery(node, mark.event) }]} />
     </Section>
   );
 }
@@ -181,13 +165,8 @@ export function LastRecovery({ node, event }: { readonly node: number; readonly 
 
 const RECOVERY_PAGE_SIZE = 100;
 
-interface RecoveryPageState {
-  readonly page: (EngineReplies['recovery'] & { readonly from: number }) | null;
-  readonly error: string;
-}
-
 /** Loads the page of recovery steps that contains `step`. The previous page is kept until the new page arrives. */
-function useRecoverySteps(node: number, event: number, step: number): RecoveryPageState {
+function useRecoverySteps(node: number, event: number, step: number) {
   const branch = useRunState((s) => s.run?.branches.find((b) => b.current)?.id ?? 0);
   const from = Math.floor(step / RECOVERY_PAGE_SIZE) * RECOVERY_PAGE_SIZE;
   const { reply, error } = useLatestReply(`${node} ${event} ${from} ${branch}`, async () => ({

@@ -110,11 +110,9 @@ interface StoredCheckpoint {
   };
 }
 
-const CHECKPOINT = /"type":"checkpoint"/;
-
 /** Summarizes a stored checkpoint row, which is too long to read, keeping any "torn" or "damaged" suffix. Other rows are unchanged. */
 export function formatStoredLogRow(text: string): string {
-  if (!CHECKPOINT.test(text)) return text;
+  if (!text.includes('"type":"checkpoint"')) return text;
   const flaw = / (torn|damaged)$/.exec(text)?.[1];
   const row = parse(flaw === undefined ? text : text.slice(0, -flaw.length - 1));
   return row === null ? text : summarizeCheckpoint(row) + (flaw === undefined ? '' : ` It is ${flaw}.`);

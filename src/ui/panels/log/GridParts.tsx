@@ -1,9 +1,9 @@
 import type { CSSProperties } from 'react';
 import { capitalize } from '../../../base/index.ts';
 import { useProtocolTexts } from '../../state/run-state.ts';
-import type { Frame, LogViewModel, NodeViewModel } from '../../../core/view/frame.ts';
+import type { Frame, LogViewModel } from '../../../core/view/frame.ts';
 import { formatCheckpointValues } from '../../../core/view/labels.ts';
-import { configurationStartSlots, logRowRoleLabel } from '../../../core/view/describe-log.ts';
+import { configurationStartSlots } from '../../../core/view/describe-log.ts';
 
 interface SlotNumberRowProps {
   readonly frame: Frame;
@@ -46,14 +46,6 @@ export function GroundTruthLabel({ short }: { readonly short: boolean }) {
     <>
       <b>{capitalize(t.chosen)}</b> <span className={short ? 'unseen' : undefined}>(global view)</span>
     </>
-  );
-}
-
-export function LogRowLabel({ node, short }: { readonly node: NodeViewModel; readonly short: boolean }) {
-  return (
-    <div role="rowheader" aria-colindex={1} className="log-label" data-node={node.id}>
-      <b>n{node.id}</b> <span>{logRowRoleLabel(node, short)}</span>
-    </div>
   );
 }
 

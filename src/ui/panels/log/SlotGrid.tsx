@@ -7,12 +7,12 @@ import { useUiState } from '../../state/ui-state.ts';
 import type { LogCellViewModel, Frame } from '../../../core/view/frame.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { firstSlotToReveal, moveGridFocus, nodeOfLogRow, visibleSlotRange, nearestVisibleCell, type LogGridPosition } from './columns.ts';
-import { CheckpointLabel, LogGridBackground, SlotNumberRow, LogRowLabel, GroundTruthLabel } from './GridParts.tsx';
+import { CheckpointLabel, LogGridBackground, SlotNumberRow, GroundTruthLabel } from './GridParts.tsx';
 import { useRunState } from '../../state/run-state.ts';
 import type { GridSize } from './use-grid-size.ts';
 import { scrollLogTo } from './use-log-scroll.ts';
 import { notate, type Slot } from '../../../base/index.ts';
-import { describeLogCell, describeGroundTruthCell, logCellLabel } from '../../../core/view/describe-log.ts';
+import { describeGroundTruthCell, describeLogCell, logCellLabel, logRowRoleLabel } from '../../../core/view/describe-log.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 
 // A memoized cell of the log grid. The grid handles clicks and keys by event delegation.
@@ -218,7 +218,10 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
       </div>
       {nodes.map((n, r) => (
         <div key={n.id} role="row" className="log-row" data-status={n.status} aria-rowindex={r + 3} style={{ gridRow: r + 3 }}>
-          <LogRowLabel node={n} short={size.narrow} />
+          <div role="rowheader" aria-colindex={1} className="log-label" data-node={n.id}>
+            <b>n{n.id}</b>
+            <span>{logRowRoleLabel(n, size.narrow)}</span>
+          </div>
           {rowOf(log.rows[r]?.cells ?? [], r + 2, n.id)}
           <CheckpointLabel row={log.rows[r]} offset={part.offset} count={part.count} />
           {log.rows[r]?.endsEarlier === true && (

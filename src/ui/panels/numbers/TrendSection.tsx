@@ -1,7 +1,7 @@
 // Charts and a table of leader, throughput, latency, queue length and messages per time bin. The engine replays the run on demand to
 // compute them. Clicking a chart seeks to that time.
 import { scaleLinear } from 'd3-scale';
-import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
+import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { errorMessageOf, formatAddress, formatDuration, formatTime } from '../../../base/index.ts';
 import { leadershipColorIndex } from '../../../core/view/labels.ts';
 import type { LeaderSpan, TrendViewModel } from '../../../runtime/host/protocol.ts';
@@ -26,8 +26,6 @@ import {
   type TrendChartSpec,
 } from './trend-rows.ts';
 import './over-time.css';
-
-const NO_LEADER_SPANS: readonly LeaderSpan[] = [];
 
 /** Minimum real time between fetches, to keep the charts from flickering. */
 const REFRESH_INTERVAL_MS = 700;
@@ -56,27 +54,23 @@ function useMetricsTrend() {
 
 export function TrendSection() {
   const { trend, error } = useMetricsTrend();
-  const leaderSpans = useRunState((s) => s.run?.leaderSpans ?? NO_LEADER_SPANS);
   return (
     <Section title="Over time" note={trend === null ? '' : `bins of ${formatDuration(trend.binMicros)}`}>
       <ErrorMessage text={error} />
-      {trend === null ? (
-        error === '' && <p className="kit-sentence">Replaying the run…</p>
-      ) : (
-        <Charts trend={trend} leaderSpans={leaderSpans} />
-      )}
+      {trend === null ? error === '' && <p className="kit-sentence">Replaying the run…</p> : <TrendCharts trend={trend} />}
     </Section>
   );
 }
 
-function Charts({ trend, leaderSpans }: { readonly trend: TrendViewModel; readonly leaderSpans: readonly LeaderSpan[] }) {
+function TrendCharts({ trend }: { readonly trend: TrendViewModel }) {
   const at = useRunState((s) => s.frame?.at ?? 0);
+  const leaderSpans = useRunState((s) => s.run?.leaderSpans) ?? [];
   const [hoveredBin, setHoveredBin] = useState<number | null>(null);
   const bin = hoveredBin ?? trendBinAt(trend, at);
   if (bin === null) return <p className="kit-sentence">Nothing has happened yet.</p>;
   return (
     <div className="trend">
-      <TrendCharts trend={trend} leaderSpans={leaderSpans} bin={bin} onHoverBin={setHoveredBin} />
+      <ChartStack trend={trend} leaderSpans={leaderSpans} bin={bin} onHoverBin={setHoveredBin} />
       <p className="kit-sentence">
         The charts cover this whole branch in simulated time. The values beside the titles are{' '}
         {hoveredBin === null ? 'at the playhead' : `at ${formatTime(bin * trend.binMicros)} ms`}. Click a chart to go to that time.
@@ -122,7 +116,7 @@ function TrendTable({ trend, leaderSpans }: { readonly trend: TrendViewModel; re
   );
 }
 
-interface TrendChartsProps {
+interface ChartStackProps {
   readonly trend: TrendViewModel;
   readonly leaderSpans: readonly LeaderSpan[];
   /** Index of the time bin whose values are displayed. */
@@ -137,13 +131,14 @@ const LEFT = 4;
 type TimeScale = (at: number) => number;
 
 /** Stacked charts on one time axis. Acts as a slider: arrow keys move by one bin. Everything after the playhead is dimmed. */
-export function TrendCharts({ trend, leaderSpans, bin, onHoverBin }: TrendChartsProps) {
+function ChartStack({ trend, leaderSpans, bin, onHoverBin }: ChartStackProps) {
   const box = useRef<HTMLDivElement>(null);
   const { width, rem, em } = useElementMetrics(box);
   const left = LEFT * em;
   const end = Math.max(1, trend.bins.length * trend.binMicros);
   const x = scaleLinear([0, end], [left, Math.max(left + 1, width)]);
-  usePlayhead(box, x, width);
+  const frame = { width, height: HEIGHT * rem, left, right: 0, top: 0.2 * rem, bottom: 1 };
+  const playheadX = (t: number): string => `${Math.min(width, x(t))}px`;
   const timeAt = (offset: number): number => Math.max(0, Math.min(trend.at, x.invert(offset)));
   const hover = (offset: number | null): void =>
     onHoverBin(offset === null ? null : Math.min(trend.bins.length - 1, Math.floor(timeAt(offset) / trend.binMicros)));
@@ -166,18 +161,17 @@ export function TrendCharts({ trend, leaderSpans, bin, onHoverBin }: TrendCharts
         <>
           <LeaderSpans leaderSpans={leaderSpans} at={trend.at} x={x} />
           {TREND_CHARTS.map((row) => (
-            <Row
-              key={row.id}
-              row={row}
-              trend={trend}
-              bin={bin}
-              x={x}
-              frame={{ width, height: HEIGHT * rem, left, right: 0, top: 0.2 * rem, bottom: 1 }}
-            />
+            <Row key={row.id} row={row} trend={trend} bin={bin} x={x} frame={frame} />
           ))}
-          <TimeAxisLabels x={x} end={end} width={width} />
-          <div className="trend-future" />
-          <div className="trend-head" />
+          <div className="trend-times" aria-hidden>
+            <span style={{ left: x(0) }}>0</span>
+            <span style={{ right: width - x(end) }}>{formatDuration(end)}</span>
+          </div>
+          <div ref={(future) => onPaint((_, t) => future!.style.setProperty('left', playheadX(t)))} className="trend-future" />
+          <div
+            ref={(head) => onPaint((_, t) => head!.style.setProperty('transform', `translateX(${playheadX(t)})`))}
+            className="trend-head"
+          />
         </>
       )}
     </div>
@@ -235,30 +229,6 @@ function Row({ row, trend, bin, x, frame }: RowProps) {
         ))}
       </svg>
     </figure>
-  );
-}
-
-function TimeAxisLabels({ x, end, width }: { readonly x: TimeScale; readonly end: number; readonly width: number }) {
-  return (
-    <div className="trend-times" aria-hidden>
-      <span style={{ left: x(0) }}>0</span>
-      <span style={{ right: width - x(end) }}>{formatDuration(end)}</span>
-    </div>
-  );
-}
-
-function usePlayhead(box: RefObject<HTMLDivElement | null>, x: TimeScale, width: number): void {
-  useLayoutEffect(
-    () =>
-      onPaint((_, t) => {
-        const head = box.current?.querySelector<HTMLElement>('.trend-head');
-        const future = box.current?.querySelector<HTMLElement>('.trend-future');
-        if (!head || !future) return;
-        const at = Math.min(width, x(t));
-        head.style.transform = `translateX(${at}px)`;
-        future.style.left = `${at}px`;
-      }),
-    [box, x, width],
   );
 }
 

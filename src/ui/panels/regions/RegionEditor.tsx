@@ -1,6 +1,6 @@
 // Places nodes and clients in regions, using a preset, a map or a table.
 import { useState } from 'react';
-import { formatAddress, formatWordList, notate } from '../../../base/index.ts';
+import { formatAddress, formatWordList, notate, type Address } from '../../../base/index.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { DEPLOYMENT_PRESETS } from '../../../core/sim/deployments.ts';
 import {
@@ -44,16 +44,8 @@ const LAND = [
 /** A region with more occupants than this shows the first name and a count. */
 const MAX_NAMES_SHOWN = 2;
 
-interface RegionMapProps {
-  readonly config: WorldConfig;
-  /** Name of the selected node or client, such as `n2`. Clicking a region moves it there. */
-  readonly selectedName: string;
-  readonly disabled: boolean;
-  readonly onSelectRegion: (region: CloudRegion) => void;
-}
-
-/** Schematic world map with a button for each cloud region, labeled with the nodes and clients in it. */
-function RegionMap({ config, selectedName, disabled, onSelectRegion }: RegionMapProps) {
+/** Schematic world map with a button for each cloud region, labeled with its nodes and clients. A click moves `selected` there. */
+function RegionMap({ config, disabled, onChange, selected }: RegionSettingsProps & { readonly selected: Address }) {
   const placed = listNodeAndClientAddresses(config);
   return (
     <div className="region-map" role="group" aria-label="Map of regions">
@@ -66,7 +58,7 @@ function RegionMap({ config, selectedName, disabled, onSelectRegion }: RegionMap
       {CLOUD_REGIONS.map((region) => {
         const [x, y] = REGION_COORDINATES[region];
         const names = placed.filter((a) => regionOfAddress(config, a) === region).map(formatAddress);
-        const label = `Move ${selectedName} to ${regionLabel(region)}${names.length === 0 ? '' : `. Already there: ${formatWordList(names)}`}`;
+        const label = `Move ${formatAddress(selected)} to ${regionLabel(region)}${names.length === 0 ? '' : `. Already there: ${formatWordList(names)}`}`;
         return (
           <button
             key={region}
@@ -76,7 +68,7 @@ function RegionMap({ config, selectedName, disabled, onSelectRegion }: RegionMap
             title={label}
             data-names={notate(names.length > MAX_NAMES_SHOWN ? `${names[0]!} +${names.length - 1}` : names.join(' ')) || undefined}
             disabled={disabled}
-            onClick={() => onSelectRegion(region)}
+            onClick={() => onChange(moveToRegion(config, selected, region))}
           />
         );
       })}
@@ -181,7 +173,7 @@ export function RegionEditor({ required = false, title, onPreset, ...props }: Re
 }
 
 function PlacementEditor(props: RegionSettingsProps) {
-  const { config, disabled, onChange } = props;
+  const { config, disabled } = props;
   const addresses = listNodeAndClientAddresses(config);
   const [chosen, choose] = useState(1);
   const selectedAddress = addresses.includes(chosen) ? chosen : 1;
@@ -194,12 +186,7 @@ function PlacementEditor(props: RegionSettingsProps) {
         disabled={disabled}
         onChange={(value) => choose(Number(value))}
       />
-      <RegionMap
-        config={config}
-        selectedName={formatAddress(selectedAddress)}
-        disabled={disabled}
-        onSelectRegion={(region) => onChange(moveToRegion(config, selectedAddress, region))}
-      />
+      <RegionMap {...props} selected={selectedAddress} />
       <details>
         <summary>Table of regions and round-trip times</summary>
         <RegionTable {...props} />

@@ -34,12 +34,10 @@ interface HoverState {
 export function DiagramCanvas({ diagram, error }: DiagramCanvasProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const box = useRef<HTMLDivElement>(null);
-  const spacer = useRef<HTMLDivElement>(null);
   const surface = useRef<HTMLDivElement>(null);
   useSize(box, canvas, diagram);
   useDiagramPainter(canvas, box, diagram, useReducedMotion());
   usePanZoom(surface, diagram);
-  useScrollSpacer(spacer, diagram);
   const [hover, setHover] = useState<HoverState | null>(null);
   const pointer = usePointer(box, diagram, setHover);
   const onKeyDown = (e: KeyboardEvent): void => {
@@ -51,7 +49,7 @@ export function DiagramCanvas({ diagram, error }: DiagramCanvasProps) {
   };
   return (
     <div ref={box} className="space-time-box" onScroll={(e) => diagram.scrollTo(e.currentTarget.scrollTop)}>
-      <div ref={spacer} className="space-time-ground">
+      <div className="space-time-ground">
         <div
           ref={surface}
           className="space-time-surface"
@@ -149,17 +147,6 @@ function useSize(box: RefObject<HTMLDivElement | null>, canvas: RefObject<HTMLCa
     measure();
     return observeSize([holder], measure);
   }, [box, canvas, diagram]);
-}
-
-/** Sizes the scroll spacer to the total height of the lanes. */
-function useScrollSpacer(spacer: RefObject<HTMLDivElement | null>, diagram: DiagramController): void {
-  useEffect(
-    () =>
-      diagram.subscribeToHeight((height) => {
-        if (spacer.current !== null) spacer.current.style.height = `${height}px`;
-      }),
-    [spacer, diagram],
-  );
 }
 
 // Describes the hovered or selected diagram item. Messages are described locally; event descriptions are fetched from the engine.

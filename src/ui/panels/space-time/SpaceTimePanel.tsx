@@ -2,6 +2,7 @@
 // user moves the view.
 import { useEffect, useState, type ReactNode } from 'react';
 import { Waypoints, ArrowRightToLine, HeartPulse, ImageDown, Maximize2, Users, ZoomIn, ZoomOut } from 'lucide-react';
+import { computeHighlight, NO_SELECTION } from '../../../core/view/space-time/scene.ts';
 import { currentBranchKey, currentProtocolTexts, useProtocolTexts, useRunState } from '../../state/run-state.ts';
 import { EmptyState, HiddenByQuestion, Panel } from '../../kit/Panel.tsx';
 import { findSelectedDiagramItem, resetDiagramView, exportDiagram, zoomDiagram, DIAGRAM_ZOOM_STEP } from './diagram-actions.ts';
@@ -77,8 +78,9 @@ function DiagramFooter({ diagram, feed }: UseDiagramResult) {
   const hit = selection === null ? null : findSelectedDiagramItem(diagram);
   const sentence = useEventDescription(diagramItemEventNumber(hit), run);
   const item = hit?.kind === 'node' ? null : hit;
-  const highlight = item === null || feed.loaded === null ? null : diagram.highlightFor(item);
-  const causes = highlight === null ? '' : describeCausalPast(highlight);
+  const chosen = item && (item.kind === 'event' ? { event: item.event.event } : { flight: item.flight.id });
+  const causes =
+    chosen === null || feed.loaded === null ? '' : describeCausalPast(computeHighlight(feed.loaded, { ...NO_SELECTION, ...chosen }));
   const description = item === null ? '' : `${describeDiagramItem(item, sentence)} ${causes}`.trim();
   const warning = diagram.fast ? TOO_FAST_WARNING : feed.loaded === null ? '' : describeTruncatedRange(feed.loaded);
   return (

@@ -4,17 +4,14 @@ import type { Micros } from '../../../base/index.ts';
 import { requestRepaint } from '../../state/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
-import { computeHighlight, NO_SELECTION } from '../../../core/view/space-time/scene.ts';
+import { computeHighlight } from '../../../core/view/space-time/scene.ts';
 import type { DiagramHighlight, DiagramScene, DiagramSelection } from '../../../core/view/space-time/scene.ts';
-import { drawSpaceTimeDiagram } from '../../../core/view/space-time/draw.ts';
 import { placeDiagramLabels, type DiagramLabel } from '../../../core/view/space-time/labels.ts';
 import * as geometry from '../../../core/view/space-time/layout.ts';
 import type { DiagramLayout, DiagramViewport } from '../../../core/view/space-time/layout.ts';
 import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
-import type { DiagramHitTestResult } from '../../../core/view/space-time/hit-test.ts';
 import { extendDiagramToPlayhead } from '../../../core/view/space-time/extend-to-frame.ts';
 import type { DiagramDataLoader } from './diagram-loader.ts';
-import { paintShapes } from '../../../runtime/paint-shapes.ts';
 
 export interface DiagramSize {
   readonly width: number;
@@ -46,12 +43,10 @@ export class DiagramController {
   follows = true;
   /** True when playback is too fast to follow, so the diagram shows one loaded range at a time. */
   fast = false;
-  #onHeight: (height: number) => void = () => undefined;
   #feed: DiagramDataLoader;
   #view: DiagramViewport | null = null;
   #size: DiagramSize | null = null;
   #scrolled = 0;
-  #height = 0;
   #scene: DiagramScene | null = null;
   #data: SpaceTimeData | null = null;
   #memo = {
@@ -73,23 +68,6 @@ export class DiagramController {
 
   get view(): DiagramViewport | null {
     return this.#view;
-  }
-
-  highlightFor(hit: DiagramHitTestResult): DiagramHighlight | null {
-    const chosen = {
-      ...NO_SELECTION,
-      ...(hit.kind === 'event' ? { event: hit.event.event } : hit.kind === 'flight' ? { flight: hit.flight.id } : {}),
-    };
-    return this.#data === null ? null : computeHighlight(this.#data, chosen);
-  }
-
-  /** Calls `listener` with the total lane height in px whenever it changes. Returns an unsubscribe function. */
-  subscribeToHeight(listener: (height: number) => void): () => void {
-    this.#onHeight = listener;
-    this.#height = 0;
-    return () => {
-      this.#onHeight = () => undefined;
-    };
   }
 
   resize(size: DiagramSize): void {
@@ -161,10 +139,6 @@ export class DiagramController {
     this.#look(layout, frame, t, options, playback, loaded !== null && loaded !== this.#data ? loaded : null);
     this.#data = loaded;
     const view = this.#view!;
-    if (layout.height !== this.#height) {
-      this.#height = layout.height;
-      this.#onHeight(layout.height);
-    }
     this.#need(layout, t, options, playback);
     const now = this.fast && loaded !== null ? Math.min(t, loaded.to) : t;
     const { chosen: selection, heartbeats } = options;
@@ -173,10 +147,6 @@ export class DiagramController {
     const labels = this.#memo.labels(loaded ?? data, layout, view.scale, highlight);
     this.#scene = { data, layout, view, highlight, selection, labels, colors, now, scrolled: this.#scrolled, heartbeats };
     return this.#scene;
-  }
-
-  draw(context: CanvasRenderingContext2D): void {
-    if (this.#scene !== null) paintShapes(context, drawSpaceTimeDiagram(this.#scene));
   }
 
   #begin(frame: Frame): void {

@@ -1,6 +1,8 @@
 // Connects the space-time diagram to the engine, the UI state and the canvas.
 import { useEffect, useState, type RefObject } from 'react';
 import { createStore, useStore, type StoreApi } from 'zustand';
+import { drawSpaceTimeDiagram } from '../../../core/view/space-time/draw.ts';
+import { paintShapes } from '../../../runtime/paint-shapes.ts';
 import { useUiState, type UiState, type SelectedItem } from '../../state/ui-state.ts';
 import { engine } from '../../state/engine-client.ts';
 import { requestRepaint, onPaint } from '../../state/frame-source.ts';
@@ -46,7 +48,8 @@ export function useDiagramPainter(
   reducedMotion: boolean,
 ): void {
   useEffect(() => {
-    const colorCache: { now: ThemeColors | null; theme: string } = { now: null, theme: '' };
+    // The second argument is only a cache key: the colors are read again when the theme changes.
+    const colorsOf = memoizeLast((holder: Element, _theme: string) => readThemeColors(holder));
     const optionsOf = memoizeLast(toOptions);
     const stop = onPaint((frame, t) => {
       const [element, holder] = [canvas.current, box.current];
@@ -54,17 +57,18 @@ export function useDiagramPainter(
       if (element === null || holder === null || context === null) return;
       const root = document.documentElement;
       const theme = `${root.dataset['theme']} ${root.dataset['presenter'] ?? 'no'} ${matchMedia('(forced-colors: active)').matches}`;
-      if (colorCache.now === null || colorCache.theme !== theme) Object.assign(colorCache, { now: readThemeColors(holder), theme });
       const ui = useUiState.getState();
       const options = optionsOf(ui.selection, ui.hoverCommand, ui.diagram, reducedMotion);
-      const scene = diagram.prepare(frame, t, options, currentPlayback(), colorCache.now!);
+      const scene = diagram.prepare(frame, t, options, currentPlayback(), colorsOf(holder, theme));
       if (scene === null) return;
+      // The box's only child is as tall as all lanes, so that the box scrolls.
+      (holder.firstElementChild as HTMLElement).style.height = `${scene.layout.height}px`;
       element.dataset['event'] = String(frame.event);
       const ratio = window.devicePixelRatio;
       context.setTransform(ratio, 0, 0, ratio, 0, 0);
       context.clearRect(0, 0, element.width, element.height);
       context.translate(0, -scene.scrolled);
-      diagram.draw(context);
+      paintShapes(context, drawSpaceTimeDiagram(scene));
     });
     const stopChoices = useUiState.subscribe((now, before) => {
       if (now.selection !== before.selection || now.hoverCommand !== before.hoverCommand || now.diagram !== before.diagram)

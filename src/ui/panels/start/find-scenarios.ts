@@ -16,8 +16,5 @@ export const filterBuiltInScenarios = (scenarios: readonly BuiltInScenario[], qu
     query,
   ).map(({ scenario }) => scenario);
 
-export function groupBuiltInScenarios(
-  scenarios: readonly BuiltInScenario[],
-): readonly { readonly group: string; readonly scenarios: readonly BuiltInScenario[] }[] {
-  return [...groupBy(scenarios, (s) => s.group)].map(([group, members]) => ({ group, scenarios: members }));
-}
+export const groupBuiltInScenarios = (scenarios: readonly BuiltInScenario[]) =>
+  [...groupBy(scenarios, (s) => s.group)].map(([group, members]) => ({ group, scenarios: members }));

@@ -2,7 +2,7 @@
 // static parts that fit the width; a paint callback moves the playhead.
 import { Maximize2, ZoomIn, ZoomOut, CornerDownLeft, Ellipsis, GitCompareArrows, Pencil, Trash2 } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { scaleLinear, type ScaleLinear } from 'd3-scale';
+import { scaleLinear } from 'd3-scale';
 import { bookmarksOnBranchPath, currentProtocolTexts, useProtocolTexts, useRunState } from '../../state/run-state.ts';
 import { virtualNow } from '../../state/frame-source.ts';
 import type { RunViewModel, BranchViewModel } from '../../../runtime/host/protocol.ts';
@@ -16,8 +16,8 @@ import { operationTimeRange } from '../checks/history-report.ts';
 import { seekToEvent, removeBranch, renameBranch, switchBranch } from '../../state/actions.ts';
 import { TimelineMarkerIcon } from './marker-icons.tsx';
 import { TimelineAxis } from './TimelineAxis.tsx';
-import { visiblePlayheadX, TimelineTrack } from './TimelineTrack.tsx';
-import { useTimelineZoom, TIMELINE_ZOOM_STEP, type TimelineZoom } from './use-timeline-zoom.ts';
+import { TimelineTrack, visiblePlayheadX, type TimelineView } from './TimelineTrack.tsx';
+import { useTimelineZoom, TIMELINE_ZOOM_STEP } from './use-timeline-zoom.ts';
 import { useElementMetrics } from '../../kit/observe-size.ts';
 import { ToolButton } from '../../kit/Button.tsx';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
@@ -47,12 +47,6 @@ function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
       </button>
     </Tooltip>
   );
-}
-
-interface TimelineView {
-  readonly x: ScaleLinear<number, number>;
-  readonly width: number;
-  readonly zoom: TimelineZoom;
 }
 
 /** Timeline zoom buttons, for users without a mouse wheel. */
@@ -170,7 +164,7 @@ function TimelineContent({ run, width, rem, zoom, x }: TimelineView & { readonly
       </div>
       <TimelineTrack x={x} width={width} leaderSpans={leaderSpans} tipX={x(run.tipAt)} zoom={zoom} />
       <NonLinearizableRange x={x} width={width} zoom={zoom} />
-      <TimelineAxis x={x} width={width} rem={rem} flags={flags} zoomed={zoom.zoomed} onSelectRange={zoom.to} />
+      <TimelineAxis x={x} width={width} rem={rem} flags={flags} zoom={zoom} />
       {flags.map((flag) => (
         <BookmarkFlag key={flag.bookmarks[0]!.event} {...flag} />
       ))}

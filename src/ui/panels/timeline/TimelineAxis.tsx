@@ -1,9 +1,10 @@
 import { brushX } from 'd3-brush';
 import { select } from 'd3-selection';
 import { useRef, useEffect, useEffectEvent, type RefObject } from 'react';
-import type { ScaleLinear } from 'd3-scale';
 import { formatTick } from '../../../core/view/ticks.ts';
 import { isTickCoveredByBookmark, type BookmarkFlagGroup } from './layout.ts';
+import type { TimelineView } from './TimelineTrack.tsx';
+import type { TimelineZoom } from './use-timeline-zoom.ts';
 
 /** A drag shorter than this counts as a click. */
 const MIN_DRAG_PX = 6;
@@ -12,12 +13,7 @@ const MIN_DRAG_PX = 6;
  * Lets the user drag a range along the time axis with d3-brush, and zooms to it on release. Calls `to(left, right)` with the selected range
  * in pixels. d3 owns the element's children.
  */
-function useTimelineBrush(
-  ref: RefObject<SVGGElement | null>,
-  width: number,
-  height: number,
-  to: (left: number, right: number) => void,
-): void {
+function useTimelineBrush(ref: RefObject<SVGGElement | null>, width: number, height: number, to: TimelineZoom['to']): void {
   const zoomTo = useEffectEvent(to);
   useEffect(() => {
     const group = ref.current;
@@ -49,21 +45,17 @@ const LABEL_ROOM_PX = 56;
 /** Extra width reserved for the zoom buttons while the timeline is zoomed in. */
 const BUTTONS_PX = 76;
 
-interface TimelineAxisProps {
-  readonly x: ScaleLinear<number, number>;
-  readonly width: number;
+interface TimelineAxisProps extends TimelineView {
   readonly rem: number;
   readonly flags: readonly BookmarkFlagGroup[];
-  readonly zoomed: boolean;
-  readonly onSelectRange: (left: number, right: number) => void;
 }
 
-export function TimelineAxis({ x, width, rem, flags, zoomed, onSelectRange }: TimelineAxisProps) {
+export function TimelineAxis({ x, width, rem, flags, zoom }: TimelineAxisProps) {
   const group = useRef<SVGGElement>(null);
-  useTimelineBrush(group, width, rem, onSelectRange);
+  useTimelineBrush(group, width, rem, zoom.to);
   const scale = rem / 16;
   const ticks = x.ticks(Math.max(2, Math.round(width / (TICK_SPACING_PX * scale))));
-  const room = (LABEL_ROOM_PX + (zoomed ? BUTTONS_PX : 0)) * scale;
+  const room = (LABEL_ROOM_PX + (zoom.zoomed ? BUTTONS_PX : 0)) * scale;
   const interval = ticks.length > 1 ? ticks[1]! - ticks[0]! : 1_000_000;
   return (
     <div className="ticks" aria-hidden>

@@ -13,12 +13,15 @@ import { LeaderBars } from './LeaderBars.tsx';
 type Scale = ScaleLinear<number, number>;
 type DivRef = { readonly current: HTMLDivElement | null };
 
-interface TimelineTrackProps {
+export interface TimelineView {
   readonly x: Scale;
   readonly width: number;
+  readonly zoom: TimelineZoom;
+}
+
+interface TimelineTrackProps extends TimelineView {
   readonly leaderSpans: readonly LeaderSpanBox[];
   readonly tipX: number;
-  readonly zoom: TimelineZoom;
 }
 
 export function TimelineTrack({ x, width, leaderSpans, tipX, zoom }: TimelineTrackProps) {
@@ -116,10 +119,23 @@ const useHoverTime =
     label.textContent = `${formatTime(Math.max(0, x.invert(at)))} ms`;
   };
 
+/** Zooming is centered on the playhead if the playhead is visible. */
 function onKey(event: KeyboardEvent, zoom: TimelineZoom, x: Scale, width: number): void {
-  if (event.ctrlKey || event.metaKey || event.altKey) return;
-  const action = KEY_ACTIONS[event.key] ?? zoomActionFor(event.key, zoom, x, width);
-  if (action === undefined) return;
+  const actions: Readonly<Record<string, () => unknown>> = {
+    ArrowRight: () => stepPlayhead('event', 1),
+    ArrowUp: () => stepPlayhead('event', 1),
+    ArrowLeft: stepBack,
+    ArrowDown: stepBack,
+    PageUp: () => seekToMarker(1),
+    PageDown: () => seekToMarker(-1),
+    Home: () => seekToEvent(0),
+    End: seekToBranchTip,
+    '+': () => zoom.by(TIMELINE_ZOOM_STEP, visiblePlayheadX(x, width)),
+    '-': () => zoom.by(1 / TIMELINE_ZOOM_STEP, visiblePlayheadX(x, width)),
+    '0': zoom.reset,
+  };
+  const action = actions[event.key === '=' ? '+' : event.key];
+  if (action === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
   event.preventDefault();
   action();
 }
@@ -129,25 +145,6 @@ export function visiblePlayheadX(x: Scale, width: number): number | undefined {
   const head = x(virtualNow());
   return head >= 0 && head <= width ? head : undefined;
 }
-
-/** Returns the zoom action for a key, if any. Zooming is centered on the playhead if the playhead is visible. */
-function zoomActionFor(key: string, zoom: TimelineZoom, x: Scale, width: number): (() => void) | undefined {
-  const center = visiblePlayheadX(x, width);
-  if (key === '+' || key === '=') return () => zoom.by(TIMELINE_ZOOM_STEP, center);
-  if (key === '-') return () => zoom.by(1 / TIMELINE_ZOOM_STEP, center);
-  return key === '0' ? zoom.reset : undefined;
-}
-
-const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
-  ArrowRight: () => void stepPlayhead('event', 1),
-  ArrowUp: () => void stepPlayhead('event', 1),
-  ArrowLeft: () => void stepBack(),
-  ArrowDown: () => void stepBack(),
-  PageUp: () => void seekToMarker(1),
-  PageDown: () => void seekToMarker(-1),
-  Home: () => void seekToEvent(0),
-  End: () => void seekToBranchTip(),
-};
 
 function seekToMarker(direction: 1 | -1): void {
   const { run, frame } = useRunState.getState();

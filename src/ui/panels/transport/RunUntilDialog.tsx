@@ -1,6 +1,6 @@
 // Runs until a condition holds, either a preset or one written in the scenario language. The user can jump there or watch at the current
 // speed.
-import { useState } from 'react';
+import { useState, type ChangeEvent } from 'react';
 import { Goal, Play } from 'lucide-react';
 import { toDefaultCondition } from '../../../core/scenario/condition.ts';
 import { closeDialog } from '../../state/ui-state.ts';
@@ -80,6 +80,11 @@ export function RunUntilDialog() {
   const [slot, setSlot] = useState(String(next));
   const [text, setText] = useState('');
   const [errorMessage, setErrorMessage] = useState('');
+  const fieldProps = (value: string, setValue: (value: string) => void) => ({
+    value,
+    error: errorMessage,
+    onChange: (e: ChangeEvent<HTMLInputElement>) => setValue(e.target.value),
+  });
   const start = async (watch: boolean): Promise<void> => {
     const typed = toDefaultCondition(toRunUntilCondition(target, { next, slot, text }));
     if (!typed.ok) return setErrorMessage(typed.error);
@@ -139,23 +144,9 @@ export function RunUntilDialog() {
               </span>
             </label>
           ))}
-        {target === 'slot' && (
-          <TextField
-            label={capitalize(t.slot)}
-            inputMode="numeric"
-            value={slot}
-            error={errorMessage}
-            onChange={(e) => setSlot(e.target.value)}
-          />
-        )}
+        {target === 'slot' && <TextField label={capitalize(t.slot)} inputMode="numeric" {...fieldProps(slot, setSlot)} />}
         {target === 'own' && (
-          <TextField
-            label="Condition"
-            placeholder="applied 14 everywhere and leader n3"
-            value={text}
-            error={errorMessage}
-            onChange={(e) => setText(e.target.value)}
-          />
+          <TextField label="Condition" placeholder="applied 14 everywhere and leader n3" {...fieldProps(text, setText)} />
         )}
         {target !== 'own' && target !== 'slot' && <ErrorMessage text={errorMessage} />}
       </div>

@@ -1,5 +1,5 @@
 // Playback controls: step back, play, step forward, fast-forward and speed, plus the playhead position.
-import { useLayoutEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import { Pause, Play, GitBranch, ChevronDown } from 'lucide-react';
 import { useRunState } from '../../state/run-state.ts';
 import { CommandButton, CommandIconButton, IconButton, KeyHint } from '../../kit/Button.tsx';
@@ -52,7 +52,7 @@ function PlayheadClock({ short }: { readonly short: boolean }) {
   return (
     <div className="clock">
       <span className="clock-time mono">
-        <VirtualTime /> <span className="clock-unit">ms</span>
+        <span ref={paintTime} data-testid="time" /> <span className="clock-unit">ms</span>
       </span>
       {!short && (
         <span className="clock-event">
@@ -64,19 +64,12 @@ function PlayheadClock({ short }: { readonly short: boolean }) {
   );
 }
 
-function VirtualTime() {
-  const ref = useRef<HTMLSpanElement>(null);
-  useLayoutEffect(
-    () =>
-      onPaint((_, t) => {
-        const text = formatTime(t);
-        if (ref.current !== null && ref.current.textContent !== text) ref.current.textContent = text;
-      }),
-    [],
-  );
-  // Only the paint callback writes this element's text, never React.
-  return <span ref={ref} data-testid="time" />;
-}
+/** Only this paint callback writes the element's text, never React. */
+const paintTime = (element: HTMLElement) =>
+  onPaint((_, t) => {
+    const text = formatTime(t);
+    if (element.textContent !== text) element.textContent = text;
+  });
 
 export function TransportBar({ mode }: { readonly mode: LayoutMode }) {
   const phone = mode === 'phone';
@@ -85,7 +78,9 @@ export function TransportBar({ mode }: { readonly mode: LayoutMode }) {
     <div className="transport" role="group" aria-label="Time">
       <CommandIconButton command="back" />
       <PlayButton />
-      <StepButtons mode={mode} />
+      <div className="transport-steps" role="group" aria-label="Step">
+        {phone ? <SplitStepButton /> : STEP_UNITS.map((unit) => <StepButton key={unit} unit={unit} showKey={!handheld} />)}
+      </div>
       <CommandButton className="transport-key-event" command="hurry" aria-label={getCommand('hurry').label}>
         {!phone && 'key event'}
         {!handheld && <KeyHint shortcut="hurry" />}
@@ -124,15 +119,6 @@ function PlayButton() {
 
 const STEP_UNITS = ['event', 'message', 'commit', 'phase'] as const;
 type StepUnit = (typeof STEP_UNITS)[number];
-
-/** Buttons that advance the playhead by one event, message, commit or phase. */
-function StepButtons({ mode }: { readonly mode: LayoutMode }) {
-  return (
-    <div className="transport-steps" role="group" aria-label="Step">
-      {mode === 'phone' ? <SplitStepButton /> : STEP_UNITS.map((unit) => <StepButton key={unit} unit={unit} showKey={mode !== 'tablet'} />)}
-    </div>
-  );
-}
 
 function StepButton({ unit, showKey }: { readonly unit: StepUnit; readonly showKey: boolean }) {
   return (
