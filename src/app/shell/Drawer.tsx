@@ -1,5 +1,5 @@
 // Side drawer that opens from a menu. Its content is loaded on first use.
-import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
+import { Suspense, useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 import { ChartSpline, X } from 'lucide-react';
 import { closeDrawer, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
 import { PanelBoundary } from '../../ui/kit/Panel.tsx';
@@ -47,7 +47,7 @@ function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
     >
       <header className="drawer-head">
         <h2 className={tabs.length > 1 ? 'unseen' : undefined}>{title}</h2>
-        {tabs.length > 1 && <Tabs bare label="Section" value={name} options={tabs} onChange={openDrawer} />}
+        <Suspense>{tabs.length > 1 && <Tabs bare label="Section" value={name} options={tabs} onChange={openDrawer} />}</Suspense>
         {name === 'numbers' && <CommandButton command="measure" size="sm" icon={ChartSpline} tooltipSide="bottom" />}
         <ToolButton icon={X} label={`Close ${title}`} keys="clear" onClick={closeDrawer} />
       </header>
