@@ -90,9 +90,9 @@ function listLines(scene: BoardScene, layout: ClusterLayout, node: NodeViewModel
   const content = formatValues(node, width / Math.max(text * 0.8, minText * BOLD_WIDTH_FACTOR));
   const values: CardLine = { content, fill: c.ink, weight: 600 };
   const ballotText = scene.hidesBallots === true ? '' : formatNodeBallot(node, protocolUiTextsOf(frame.config));
-  // A narrow card drops the word before the number.
-  const fits = node.ballot === null || estimateTextWidth(ballotText, minText) <= width;
-  const ballot: CardLine = { content: fits ? ballotText : node.ballot.text, fill: c.ink2, weight: 500 };
+  // A narrow card shows only the number, if there is one.
+  const fits = estimateTextWidth(ballotText, minText) <= width;
+  const ballot: CardLine = { content: fits ? ballotText : (node.ballot?.text ?? ''), fill: c.ink2, weight: 500 };
   const status = findStatus(scene, node, isInFocus, isCompact);
   const lines = isCompact ? [status ?? (content === '' ? ballot : values)] : [values, status ?? ballot];
   return lines.filter((line) => line.content !== '');

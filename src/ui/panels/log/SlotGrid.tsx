@@ -219,8 +219,7 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
       {nodes.map((n, r) => (
         <div key={n.id} role="row" className="log-row" data-status={n.status} aria-rowindex={r + 3} style={{ gridRow: r + 3 }}>
           <div role="rowheader" aria-colindex={1} className="log-label" data-node={n.id}>
-            <b>n{n.id}</b>
-            <span>{logRowRoleLabel(n, size.narrow)}</span>
+            <b>n{n.id}</b> <span>{logRowRoleLabel(n, size.narrow)}</span>
           </div>
           {rowOf(log.rows[r]?.cells ?? [], r + 2, n.id)}
           <CheckpointLabel row={log.rows[r]} offset={part.offset} count={part.count} />
