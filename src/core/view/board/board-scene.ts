@@ -80,8 +80,8 @@ export function namedMessages({ frame, step, motion }: Pick<BoardScene, 'frame' 
   return [...byLink.values()].map(([first, ...others]) => {
     if (others.length === 0) return first!;
     const second = others[0]!;
-    const detail = second.name === first!.name ? `${first!.detail}, ${second.detail}` : second.name;
-    return { ...first!, detail: others.length === 1 && detail !== ', ' ? detail : `and ${others.length} more` };
+    const detail = second.name === first!.name ? [first!.detail, second.detail].filter(Boolean).join(', ') : second.name;
+    return { ...first!, detail: others.length === 1 && detail !== '' ? detail : `and ${others.length} more` };
   });
 }
 

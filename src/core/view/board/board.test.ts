@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { withNotation } from '../../../base/index.ts';
+import { USER_CLIENT_ID, withNotation } from '../../../base/index.ts';
 import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
-import { USER_CLIENT_ID } from '../../../base/index.ts';
 import { BOARD_VIEWS, type BoardView } from '../../history/run-annotations.ts';
 import type { Step } from './step.ts';
 import { openSteppedScenario, type SteppedRun } from '../../steps/testing.ts';
@@ -9,7 +8,7 @@ import { CSS_THEME_COLORS, THEME_COLORS } from '../drawing/colors.ts';
 import type { ImageShape, CenteredBox } from '../drawing/shapes.ts';
 import { buildViewFrame } from '../project-frame.ts';
 import { firstBoardSlot } from './board-frame.ts';
-import { withoutAnswers, type BoardScene } from './board-scene.ts';
+import { namedMessages, withoutAnswers, type BoardScene } from './board-scene.ts';
 import { describeBoard, drawBoard } from './draw-board.ts';
 import { drawClients } from './draw-cluster.ts';
 import { buildLegend } from './legend.ts';
@@ -242,4 +241,17 @@ describe('the legend', () => {
       expect([...new Set(drawn)].filter((style) => !known.has(style) && !NOT_MARKS.some((pattern) => pattern.test(style)))).toEqual([]);
     },
   );
+});
+
+describe('two messages on one link', () => {
+  it.each([
+    ['slot 4', 'slot 5', 'slot 4, slot 5'],
+    ['slot 4', '', 'slot 4'],
+    ['', 'slot 5', 'slot 5'],
+    ['', '', 'and 1 more'],
+  ])('with the details “%s” and “%s” share an arrow that says “%s”', (first, second, expected) => {
+    const scene = sceneOf('vote');
+    const messages = [first, second].map((detail, id) => ({ ...scene.step!.messages![0]!, id, from: 1, to: 2, detail }));
+    expect(namedMessages({ ...scene, step: { ...scene.step!, messages } }).map(({ detail }) => detail)).toEqual([expected]);
+  });
 });
