@@ -250,7 +250,12 @@ describe('two messages on one link', () => {
     ['', 'slot 5', 'slot 5'],
     ['', '', 'and 1 more'],
   ])('with the details “%s” and “%s” share an arrow that says “%s”', (first, second, expected) => {
-    const scene = sceneOf('vote');
+    const run = openSteppedScenario('intro');
+    const steps = run.index.after({ event: 0, index: 0 }, 40, 0);
+    const scene = sceneAt(
+      run,
+      steps.find((step) => step.kind === 'vote')!,
+    );
     const messages = [first, second].map((detail, id) => ({ ...scene.step!.messages![0]!, id, from: 1, to: 2, detail }));
     expect(namedMessages({ ...scene, step: { ...scene.step!, messages } }).map(({ detail }) => detail)).toEqual([expected]);
   });
