@@ -103,6 +103,8 @@ async function exportLecture(
     'bookmarks' in source
       ? []
       : pauses.map((pause, i) => {
+          // The previous caption would be false during the events of skipped steps, so the video cuts.
+          if (pause.followsSkipped) return 0;
           const frame = seekToPause(ahead, pause, pause.stills[0]!.shown, report);
           return scheduleArrival(ahead, pauses[i - 1]?.event, frame).seconds + ENTRY_SECONDS;
         });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Step } from '../../../core/view/board/step.ts';
-import { listLecturePauses, type SlidesAudience } from './lecture-slides.ts';
+import { listLecturePauses, NO_SLIDE_EDITS, slideKeyOf, type SlidesAudience } from './lecture-slides.ts';
 
 const steps = [1, 3, 5, 7, 9].map((event) => ({ event, index: 0, headline: `Step ${event}.`, sentences: ['Why.'] }) as unknown as Step);
 const question = { ask: 'Which?', answers: [], why: 'That one.' };
@@ -19,4 +19,10 @@ it('keeps every step around the bookmarks, and shows a question only at its own 
 
 it('leaves the answer, the steps after a question and their outcome out of a student copy', () => {
   expect(slidesFor('students').map((s) => s.sentence)).toEqual(['Step 1.', 'Asked', 'Step 7.', 'Step 9.']);
+});
+
+it('marks each pause that follows skipped steps, where a video cuts', () => {
+  const skipped = listLecturePauses(steps, [], 'presenter').slice(1, 3).map(slideKeyOf);
+  const pauses = listLecturePauses(steps, [], 'presenter', { ...NO_SLIDE_EDITS, skipped });
+  expect(pauses.map((p) => `${p.event} ${p.followsSkipped}`)).toEqual(['1 false', '7 true', '9 false']);
 });

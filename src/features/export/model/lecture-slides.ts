@@ -18,6 +18,8 @@ interface Still {
 /** A position at which slides or a video pause. A question has a second still for its answer. */
 export interface LecturePause extends SequenceItem<Bookmark, Step> {
   readonly stills: readonly Still[];
+  /** Whether the teacher left out the item before this one. */
+  readonly followsSkipped: boolean;
 }
 
 /** The teacher's changes to a lecture. Items are identified by `slideKeyOf`. */
@@ -50,15 +52,20 @@ export function listLectureItems<T extends StepMarker>(
 }
 
 /** A student copy has no answer slides. */
-export const listLecturePauses = (
+export function listLecturePauses(
   steps: readonly Step[],
   bookmarks: readonly Bookmark[],
   audience: SlidesAudience,
   edits = NO_SLIDE_EDITS,
-): LecturePause[] =>
-  listLectureItems(steps, bookmarks, audience)
-    .filter((item) => !edits.skipped.includes(slideKeyOf(item)))
-    .map((item) => ({ ...item, stills: listStills(item, edits).slice(0, audience === 'students' ? 1 : undefined) }));
+): LecturePause[] {
+  const items = listLectureItems(steps, bookmarks, audience);
+  const isSkipped = items.map((item) => edits.skipped.includes(slideKeyOf(item)));
+  return items.flatMap((item, i) => {
+    if (isSkipped[i]) return [];
+    const stills = listStills(item, edits).slice(0, audience === 'students' ? 1 : undefined);
+    return [{ ...item, stills, followsSkipped: isSkipped[i - 1] === true }];
+  });
+}
 
 export function listStills(item: SequenceItem<Bookmark, Step>, { captions }: SlideEdits): Still[] {
   const { step, stop } = item;
