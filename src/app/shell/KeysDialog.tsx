@@ -41,7 +41,7 @@ export function EssentialShortcuts() {
   );
 }
 
-export function ShortcutList() {
+function ShortcutList() {
   const others = listShortcuts().filter(({ id }) => !ESSENTIAL_KEYS.includes(id));
   return (
     <>

@@ -206,7 +206,7 @@ function MetricCell({ point, column: { of, model, format = formatRate } }: { rea
   );
 }
 
-export function SweepTable({ measured }: { readonly measured: SweepResult }) {
+function SweepTable({ measured }: { readonly measured: SweepResult }) {
   const highlighted = useSweepStore((s) => s.highlighted);
   const { sweep, points } = measured;
   const t = protocolUiTextsOf(sweep.base);

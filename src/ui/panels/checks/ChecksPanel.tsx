@@ -140,7 +140,7 @@ function ViolationDetails({ violation, name, at }: { readonly violation: Violati
   );
 }
 
-export function HistoryCheck({ at }: { readonly at: number }) {
+function HistoryCheck({ at }: { readonly at: number }) {
   const { report, branchKey: of, errorMessage: refusal, busy } = useLinearizabilityCheck();
   const currentKey = useRunState((s) => currentBranchKey(s.run));
   return (

@@ -164,7 +164,7 @@ export function formatRecordLabel({ lsn, text }: { readonly lsn: number; readonl
   return `${lsn}: ${type}${slot === undefined ? '' : ` in slot ${slot}`}`;
 }
 
-export function DiskFaults() {
+function DiskFaults() {
   const frame = useRunState((s) => s.frame);
   const [selected, setSelected] = useState<NodeId>(1);
   if (frame === null) return null;
