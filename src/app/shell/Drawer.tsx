@@ -9,7 +9,7 @@ import { type DrawerName, featureRegistry, lazyComponent } from '../../ui/state/
 import { listDrawerTabs } from './drawer-groups.ts';
 import './drawer.css';
 
-// This file is part of the first load.
+// Every first visit downloads this file, so the large choice controls are loaded only when a drawer shows tabs.
 const Tabs = lazyComponent(async () => (await import('../../ui/kit/ChoiceControls.tsx')).Segmented<DrawerName>);
 
 export function Drawer({ sheet = false }: { readonly sheet?: boolean }) {

@@ -90,7 +90,7 @@ function listLines(scene: BoardScene, layout: ClusterLayout, node: NodeViewModel
   const content = formatValues(node, width / Math.max(text * 0.8, minText * BOLD_WIDTH_FACTOR));
   const values: CardLine = { content, fill: c.ink, weight: 600 };
   const ballotText = scene.hidesBallots === true ? '' : formatNodeBallot(node, protocolUiTextsOf(frame.config));
-  // A narrow card shows only the number, if there is one.
+  // If text such as "promised 2.n1" does not fit, the card shows only the ballot, or nothing if the node has no ballot.
   const fits = estimateTextWidth(ballotText, minText) <= width;
   const ballot: CardLine = { content: fits ? ballotText : (node.ballot?.text ?? ''), fill: c.ink2, weight: 500 };
   const status = findStatus(scene, node, isInFocus, isCompact);

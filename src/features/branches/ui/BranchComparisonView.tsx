@@ -164,9 +164,14 @@ function OutcomeTable({ comparison }: { readonly comparison: BranchComparison })
   );
 }
 
+interface OutcomeRow {
+  readonly label: string;
+  readonly sides: readonly [string, string];
+}
+
 /** Builds one table row per outcome field, formatted the same way for both branches. */
-export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: ProtocolUiStrings) {
-  const row = (label: string, format: (o: RunOutcomeSummary) => string) => ({ label, sides: [format(a), format(b)] as const });
+export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: ProtocolUiStrings): OutcomeRow[] {
+  const row = (label: string, format: (o: RunOutcomeSummary) => string): OutcomeRow => ({ label, sides: [format(a), format(b)] });
   const nodes = [...new Set([...a.nodes, ...b.nodes].map((n) => n.node))].sort((x, y) => x - y);
   return [
     row('Last event', (o) => `${formatTime(o.at)} ms, after ${pluralize(o.event, 'event')}`),

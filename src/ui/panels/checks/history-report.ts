@@ -54,8 +54,17 @@ export function operationTimeRange({ operations }: Pick<NonlinearizableWindow, '
   return { from: Math.max(0, first - padding), until: last + padding };
 }
 
-/** Positions each operation's bar, in percent of the time range. `open` means that the operation has no response. */
-export function layoutOperationBars({ operations }: Pick<NonlinearizableWindow, 'operations'>, { from, until }: OperationTimeRange) {
+/** Position of an operation's bar, in percent of the time range. `open` means that the operation has no response. */
+interface OperationBar {
+  readonly left: number;
+  readonly width: number;
+  readonly open: boolean;
+}
+
+export function layoutOperationBars(
+  { operations }: Pick<NonlinearizableWindow, 'operations'>,
+  { from, until }: OperationTimeRange,
+): readonly OperationBar[] {
   const toPercent = (t: Micros): number => ((t - from) * 100) / (until - from);
   return operations.map(({ invokedAt, answeredAt }) => {
     const left = Math.min(98, toPercent(invokedAt));

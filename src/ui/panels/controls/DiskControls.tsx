@@ -23,7 +23,7 @@ import { engine } from '../../state/engine-client.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useLatestReply } from '../../state/use-reply.ts';
 import { clusterActionForCommand, disableAction, failBattery, fillOrFreeDisk, loseDisk } from '../cluster/cluster-actions.ts';
-import { formatFieldNumber, nodeSyncLatencies, sliderRangeFor, unsectionedFields } from './field-values.ts';
+import { formatFieldNumber, nodeSyncLatencies, sliderRangeFor, unsectionedFields, type NodeSyncLatency } from './field-values.ts';
 import { LiveConfigField, useOptimisticValue } from './FieldControl.tsx';
 import { APPLIES_IMMEDIATELY_HINT, FieldSections, LiveFields } from './FieldSections.tsx';
 
@@ -122,7 +122,7 @@ function PerNodeLatency({ config, nodes }: { readonly config: WorldConfig; reado
 }
 
 /** Per-node latency slider. Setting it to the shared value removes the override. */
-function NodeSync({ node, micros, own, common }: ReturnType<typeof nodeSyncLatencies>[number] & { readonly common: number }) {
+function NodeSync({ node, micros, own, common }: NodeSyncLatency & { readonly common: number }) {
   const [shown, send] = useOptimisticValue(micros);
   return (
     <Slider

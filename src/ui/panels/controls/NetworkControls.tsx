@@ -33,7 +33,7 @@ function LinkFaultControls() {
   const nodes = frame.nodes.map((n) => ({ value: String(n.id), label: formatAddress(n.id) }));
   const options = type === undefined ? nodes : [{ value: ANY, label: 'any' }, ...nodes];
   const [from, to] = ends.every((end) => options.some((o) => o.value === end)) ? ends : ['1', '2'];
-  // Choosing the node at the other end swaps the ends.
+  // A link needs two different nodes, so choosing the same node for From and To swaps the two values.
   const setFrom = (end: string): void => setEnds([end, end === to && end !== ANY ? from : to]);
   const setTo = (end: string): void => setEnds([end === from && end !== ANY ? to : from, end]);
   const toNode = (end: string): NodeId | null => (end === ANY ? null : Number(end));

@@ -22,7 +22,10 @@ export function configFieldsInGroup(group: ConfigFieldGroup, live: boolean): rea
 }
 
 /** Splits a group's fields into sections by heading. Fields without a heading are under ''. */
-export function configSectionsInGroup(group: ConfigFieldGroup, live: boolean) {
+export function configSectionsInGroup(
+  group: ConfigFieldGroup,
+  live: boolean,
+): readonly { readonly part: string; readonly fields: readonly ConfigFieldName[] }[] {
   const parts = groupBy(configFieldsInGroup(group, live), (name) => CONFIG_FIELDS[name].part ?? '');
   return [...parts].map(([part, fields]) => ({ part, fields }));
 }
@@ -105,13 +108,20 @@ export const isConfigOptionAvailable = (choice: string, current: string, protoco
 export const describeSetting = (name: ConfigFieldName, protocol: ProtocolName): string =>
   protocolHelpOf({ protocol }).settings[name] ?? CONFIG_FIELDS[name].description;
 
+interface FieldSliderRange {
+  readonly min: number;
+  readonly max: number;
+  readonly step: number;
+  readonly scale: 'linear' | 'log';
+}
+
 /** Returns the slider range for a numeric field. If the range starts at 0, a logarithmic scale starts at the smallest step. */
-export function sliderRangeFor(name: ConfigFieldName) {
+export function sliderRangeFor(name: ConfigFieldName): FieldSliderRange {
   const spec = CONFIG_FIELDS[name];
-  if (spec.type !== 'number') return { min: 0, max: 0, step: 1, scale: 'linear' } as const;
+  if (spec.type !== 'number') return { min: 0, max: 0, step: 1, scale: 'linear' };
   const step = stepOf(spec.unit, spec.min);
   const ratio = spec.max / Math.max(spec.min, step);
-  return { min: spec.min, max: spec.max, step, scale: spec.unit !== '%' && ratio >= LOG_FROM_RATIO ? 'log' : 'linear' } as const;
+  return { min: spec.min, max: spec.max, step, scale: spec.unit !== '%' && ratio >= LOG_FROM_RATIO ? 'log' : 'linear' };
 }
 
 function stepOf(unit: string, min: number): number {
@@ -120,8 +130,17 @@ function stepOf(unit: string, min: number): number {
   return min === 0 ? 100 : Math.min(min, 1000);
 }
 
-/** Returns each node's sync latency. `own` is true if the node overrides the shared value. */
-export function nodeSyncLatencies(config: Pick<WorldConfig, 'nodes' | 'syncMicros' | 'nodeSyncMicros'>, nodes = config.nodes) {
+export interface NodeSyncLatency {
+  readonly node: number;
+  readonly micros: number;
+  /** True if the node overrides the shared value. */
+  readonly own: boolean;
+}
+
+export function nodeSyncLatencies(
+  config: Pick<WorldConfig, 'nodes' | 'syncMicros' | 'nodeSyncMicros'>,
+  nodes = config.nodes,
+): readonly NodeSyncLatency[] {
   return Array.from({ length: nodes }, (_, i) => {
     const own = config.nodeSyncMicros[i] ?? null;
     return { node: i + 1, micros: own ?? config.syncMicros, own: own !== null };

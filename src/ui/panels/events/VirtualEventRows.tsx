@@ -202,7 +202,10 @@ export const isHiddenByFilter = ({ items, low, high, loading }: LoadedEventRange
 /** Whether the range was loaded for this filter. The old range remains briefly after a filter change. */
 const matchesFilter = ({ key }: LoadedEventRange, filter: EventFilter): boolean => key.endsWith(eventFilterKey(filter));
 
-/** Returns a ref for the event that the user jumps to from within the list. The list follows the playhead there, without an extra scroll. */
+/**
+ * Scrolls the list to the target event. The caller stores an event in the returned ref when the user seeks to it from the list. That
+ * event is skipped, because the list already follows the playhead to it.
+ */
 function useScrollToTargetEvent(virtual: EventListVirtualizer, rows: readonly EventListRow[], props: VirtualEventRowsProps) {
   const { feed, range: loaded, follow } = props;
   const { event, set } = props.scrollTarget;

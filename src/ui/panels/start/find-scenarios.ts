@@ -16,5 +16,7 @@ export const filterBuiltInScenarios = (scenarios: readonly BuiltInScenario[], qu
     query,
   ).map(({ scenario }) => scenario);
 
-export const groupBuiltInScenarios = (scenarios: readonly BuiltInScenario[]) =>
+export const groupBuiltInScenarios = (
+  scenarios: readonly BuiltInScenario[],
+): readonly { readonly group: string; readonly scenarios: readonly BuiltInScenario[] }[] =>
   [...groupBy(scenarios, (s) => s.group)].map(([group, members]) => ({ group, scenarios: members }));
