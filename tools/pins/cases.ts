@@ -38,6 +38,11 @@ export const BASELINE_COMMANDS: Readonly<Record<string, BaselineStrictness>> = {
   'synod explore @/broken.txt --timeouts 1 --crashes 1 --json': 'fields',
   'synod table @/paxos-table.txt --json': 'fields',
   'synod table @/raft.synod --json': 'fields',
+  'synod table @/message-rows.txt --json': 'fields',
+  'synod table @/paxos-table.txt --notation ballots=2.5 --json': 'fields',
+  'synod show @/faults.synod --steps --json': 'fields',
+  'synod scenario @/notation.txt --json': 'fields',
+  'synod run @/notation.txt': 'fields',
   'fuzz --switch vote-before-sync --seeds 1..2 --all --json': 'fields',
   'switches --switch reply-early --searches 1 --json': 'fields',
 
@@ -93,6 +98,18 @@ export const BASELINE_COMMANDS: Readonly<Record<string, BaselineStrictness>> = {
   'synod exam raft:lost --variants 1 --heading Quiz --paper letter --duplex --out %/exam.tex --key %/key.tex': 'exit code',
   'synod exam raft --variants 101 --format moodle': 'exit code',
   'synod exam': 'exit code',
+  'synod exam multi-paxos:chosen:easy:points=2:draw=2 raft:lost:open --edition 2 --variants 1 --seed 1 --notation names=S1 --format moodle':
+    'exit code',
+  'synod exam raft --edition 99 --format moodle': 'exit code',
+  'synod show @/passed.synod --notation words=proposal': 'exit code',
+  'synod show @/passed.synod --notation names=c1': 'exit code',
+  'synod export @/passed.synod --format svg --figure log --question': 'exit code',
+  'synod grade @/challenge.txt @/class --gradebook @/canvas.csv --column new --max-grade 10 --scale-to 5 --decimal comma --replace --feedback-column none --encoding windows-1252 --out %/scaled.csv':
+    'exit code',
+  'synod site @/course': 'exit code',
+  'synod site @/missing': 'exit code',
+  'synod site @/course @/class': 'exit code',
+  'synod lab --no-open --site @/missing': 'exit code',
 };
 
 export const splitCommand = (command: string, tempFolder: string): string[] =>
