@@ -7,7 +7,7 @@ const TESTS = ['**/*.{test,spec}.{ts,tsx}'];
 const TEST_SUPPORT = ['**/testing.{ts,tsx}', '**/*-testing.{ts,tsx}', '**/testing/**'];
 
 /** Code that must give the same result on every platform. tsconfig.pure.json also compiles it without DOM and Node types. */
-const DETERMINISTIC = ['src/{base,protocols,core,api}/**/*.ts', 'src/features/*/model/**/*.ts'];
+const DETERMINISTIC = ['src/{base,consensus,core,protocols,api}/**/*.ts', 'src/features/*/model/**/*.ts'];
 
 const forbid = (importers, imported, message) => ({ target: `src/${importers}/**`, from: `src/${imported}`, message });
 
@@ -58,16 +58,16 @@ const importableFrom = (name) =>
 /** The import rules of docs/development/architecture.md. */
 const IMPORT_ZONES = [
   forbid('base', '!(base)/**', 'base depends on nothing.'),
-  forbid('protocols/common', '{!(base|protocols)/**,protocols/!(common)/**,protocols/*.ts}', 'The shared vocabulary depends only on base.'),
+  forbid('consensus', '!(base|consensus)/**', 'The shared vocabulary depends only on base.'),
   forbid('core/specification', '!(core)/**', 'A specification shares no code with the algorithms.'),
   ...CORE_ORDER.map((name, i) =>
     forbid(`core/${name}`, `core/!(${CORE_ORDER.slice(0, i + 1).join('|')})/**`, 'The folders of core import each other in CORE_ORDER.'),
   ),
   forbid(`core/!(${CORE_ORDER.join('|')})`, 'core/**', 'Add the folder to CORE_ORDER.'),
-  forbid('protocols/*/algorithm', '!(base|protocols)/**', 'An algorithm depends only on base and protocols/common.'),
-  forbid('protocols/*/algorithm', 'protocols/!(common)/!(algorithm)/**', 'An algorithm does not depend on its adapters.'),
+  forbid('protocols/*/algorithm', '!(base|consensus|protocols)/**', 'An algorithm depends only on base and consensus.'),
+  forbid('protocols/*/algorithm', 'protocols/*/!(algorithm)/**', 'An algorithm does not depend on its adapters.'),
   forbid('protocols/*/algorithm', 'protocols/*.ts', 'An algorithm does not depend on the registries.'),
-  forbid('protocols/*/algorithm', 'protocols/!(common)/*.ts', 'An algorithm does not depend on its entry files.'),
+  forbid('protocols/*/algorithm', 'protocols/*/*.ts', 'An algorithm does not depend on its entry files.'),
   {
     target: 'src/protocols/paxos/algorithm/{acceptor,candidate,leader,learner}.ts',
     from: 'src/protocols/paxos/algorithm/extensions/**',
@@ -76,9 +76,9 @@ const IMPORT_ZONES = [
   ...PROTOCOLS.map((name) => forbid(`protocols/!(${name}|released)`, `protocols/${name}/**`, 'A protocol imports no other protocol.')),
   {
     target: 'src/protocols/released/**',
-    from: 'src/{!(base|protocols)/**,protocols/*.ts,protocols/!(common|released)/**}',
+    from: 'src/{!(base|consensus|protocols)/**,protocols/*.ts,protocols/!(released)/**}',
     except: ['**/algorithm/log.ts'],
-    message: 'A released algorithm depends only on base, protocols/common and the log classes that snapshots name.',
+    message: 'A released algorithm depends only on base, consensus and the log classes that snapshots name.',
   },
   {
     target: [
@@ -90,7 +90,7 @@ const IMPORT_ZONES = [
   },
   forbid(
     '{!(protocols|features),features/!(practice|compare)}',
-    'protocols/!(common|released)/**/*',
+    'protocols/!(released)/**/*',
     'Only the registries in src/protocols name a protocol. The exercises and the comparison are about specific protocols.',
   ),
   forbid('{protocols,core}', '{runtime,ui,features,api}/**', 'protocols and core depend on no higher layer.'),

@@ -96,7 +96,7 @@ export default defineConfig({
         test: {
           ...TESTS,
           name: 'engine',
-          include: ['src/**/*.test.ts', 'tools/**/*.test.ts'],
+          include: ['src/**/*.test.ts', '{compat,tools}/**/*.test.ts'],
           exclude: [...PAGE, ...ISOLATED],
           isolate: false,
         },

@@ -4,7 +4,7 @@ import { lessonForEngine3, ENGINE_3_ONLY_SCENARIO, STALE_READ_SCENARIO } from '.
 import { expect, test, type LabPage } from './lab.ts';
 import { stepUntilVisible } from './lesson-steps.ts';
 
-const LEGACY_TRACE = readFileSync(new URL('../tools/released/engine-3/world-leader-dies.synod', import.meta.url), 'utf8');
+const LEGACY_TRACE = readFileSync(new URL('../compat/released/engine-3/world-leader-dies.synod', import.meta.url), 'utf8');
 
 const drop = (lab: LabPage, name: string, text: string): Promise<void> =>
   lab.page.evaluate(

@@ -21,7 +21,7 @@ const USAGE = `npm run mutate -- [--seed N] [--count N] [--list] [ID...]
 // without showing that a rule is tested.
 const PAXOS_UNIT: TestSuite = { name: 'Multi-Paxos unit tests', paths: ['paxos/algorithm/'] };
 const RAFT_UNIT: TestSuite = { name: 'Raft unit tests', paths: ['raft/algorithm/'] };
-const COMMON_UNIT: TestSuite = { name: 'shared unit tests', paths: ['protocols/common/', 'paxos/algorithm/', 'raft/algorithm/'] };
+const COMMON_UNIT: TestSuite = { name: 'shared unit tests', paths: ['consensus/', 'paxos/algorithm/', 'raft/algorithm/'] };
 const PAXOS_SIMULATED: TestSuite = {
   name: 'Multi-Paxos simulations',
   paths: ['scenario/golden.test', 'protocols/known-faults.test', 'sim/variants.test', 'search/seeds.test'],
@@ -37,7 +37,7 @@ const RAFT_SIMULATED: TestSuite = {
 const SUITES_BY_FOLDER: Readonly<Record<string, readonly TestSuite[]>> = {
   'src/protocols/paxos/algorithm/': [PAXOS_UNIT, PAXOS_SIMULATED],
   'src/protocols/raft/algorithm/': [RAFT_UNIT, RAFT_SIMULATED],
-  'src/protocols/common/': [COMMON_UNIT, PAXOS_SIMULATED, RAFT_SIMULATED],
+  'src/consensus/': [COMMON_UNIT, PAXOS_SIMULATED, RAFT_SIMULATED],
 };
 
 const POPULATION: readonly Mutant[] = Object.keys(SUITES_BY_FOLDER)

@@ -17,12 +17,12 @@ import { findTestFiles } from './test-files.mjs';
 const TIERS = {
   quick: {
     checks: ['types', 'format'],
-    unit: ['--tagsFilter', '!slow && !soak', ...findTestFiles(['src', 'tools'], /^(?!.*@module-tag (slow|soak))/s)],
+    unit: ['--tagsFilter', '!slow && !soak', ...findTestFiles(['src', 'compat', 'tools'], /^(?!.*@module-tag (slow|soak))/s)],
     e2e: ['--project=chromium*', '--grep', '@smoke', ...findTestFiles(['e2e'], /@smoke/)],
   },
   slow: {
     checks: ['lint'],
-    unit: ['--tagsFilter', 'slow && !soak', ...findTestFiles(['src', 'tools'], /'slow'|\bslow:|@module-tag slow/)],
+    unit: ['--tagsFilter', 'slow && !soak', ...findTestFiles(['src', 'compat', 'tools'], /'slow'|\bslow:|@module-tag slow/)],
     e2e: ['--project=chromium*', '--grep-invert', '@smoke|@soak'],
   },
   all: { checks: ['types', 'format', 'lint'], unit: [], e2e: [] },

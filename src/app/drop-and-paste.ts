@@ -1,7 +1,7 @@
 // Handles dropped and pasted content. Opens a run, a lesson or a link, reports unusable input, and ignores unrelated text. Loaded on
 // demand.
 import { findUrlFragments, type FragmentParams } from '../base/index.ts';
-import { classifyText } from '../ui/state/file-kinds.ts';
+import { classifyText } from '../runtime/files/file-kinds.ts';
 import { EXPECTED_INPUT_HINT, openTraceFile, showImportError, useReplaceRunPrompt } from '../ui/state/run-files.ts';
 import { isSelfContainedLink, navigate } from './router.ts';
 import { listFeatureHooks, type DroppedFiles } from '../ui/state/feature-registry.ts';

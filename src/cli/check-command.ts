@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { MAX_SCENARIO_CHARACTERS } from '../base/index.ts';
 import { looksLikeScenario } from '../core/syntax/detect-format.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
-import { describeWrongKind, HISTORY_INVOCATION } from '../ui/state/file-kinds.ts';
+import { describeWrongKind, HISTORY_INVOCATION } from '../runtime/files/file-kinds.ts';
 import { EventLogChecker, EVENT_LOG_RULES } from './check/events/event-log-checker.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { displayNameOf, readInputLines } from './files.ts';
@@ -45,7 +45,7 @@ export async function checkCommand(options: CommandOptions<'check'>): Promise<Ex
   const wrongKind = describeWrongKind(head.join('\n'), name, ['events', 'history']);
   if (!isEventFile && wrongKind !== null && looksLikeScenario(firstLine)) {
     printStderr(wrongKind);
-    return EXIT_CODES.problemFound; // Released versions exit with 1 for a scenario, and tools/pins keeps that code.
+    return EXIT_CODES.problemFound; // Released versions exit with 1 for a scenario, and compat/pins keeps that code.
   }
   if (isEventFile && hasHistoryOptions(options))
     throw new UserFacingError('--initial and --ignore-nil-reads apply to a client history, but the file contains event lines.');

@@ -12,8 +12,8 @@ const count = (text: string, part: string): number => text.split(part).length - 
 
 describe('a trace of engine 4', () => {
   it('has the header that its release wrote', async () => {
-    const released = headerOf(readFileSync('tools/released/engine-4/world-calm.synod', 'utf8'));
-    const { out } = await runCli(['run', '-'], `engine 4\n${readFileSync('tools/released/engine-4/world-calm.txt', 'utf8')}`);
+    const released = headerOf(readFileSync('compat/released/engine-4/world-calm.synod', 'utf8'));
+    const { out } = await runCli(['run', '-'], `engine 4\n${readFileSync('compat/released/engine-4/world-calm.txt', 'utf8')}`);
     expect(headerOf(out)).toEqual({ ...released, title: expect.any(String), author: '', notes: '' });
   });
 
@@ -48,7 +48,7 @@ describe('a scenario of engine 4', () => {
   });
 
   it('keeps its engine when its trace becomes a lesson', async () => {
-    const trace = readFileSync('tools/released/engine-4/world-calm.synod', 'utf8');
+    const trace = readFileSync('compat/released/engine-4/world-calm.synod', 'utf8');
     const { out: lesson } = await runCli(['export', '-', '--format', 'lesson'], trace);
     expect([lesson.includes('- Engine: 4\n'), (await runCli(['lesson', '-'], lesson)).code]).toEqual([true, 0]);
   });
@@ -86,7 +86,7 @@ describe('a known fault', () => {
   });
 
   it.each([3, 4])('is not blamed on engine %i for a violation that a rule switch causes', async (engine) => {
-    const run = await runCli(['run', '-'], `engine ${engine}\n${readFileSync('tools/released/engine-3/broken-small-quorum.txt', 'utf8')}`);
+    const run = await runCli(['run', '-'], `engine ${engine}\n${readFileSync('compat/released/engine-3/broken-small-quorum.txt', 'utf8')}`);
     expect([run.code, run.err]).toEqual([1, expect.not.stringContaining('known fault')]);
   });
 });

@@ -2,8 +2,8 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { errorMessageOf, formatInteger, MAX_TEXT_FILE_BYTES } from '../base/index.ts';
 import type { TraceOperationInput } from '../runtime/engines/engine.ts';
-import { describeBinaryFile, describeWrongKind, type FileKind } from '../ui/state/file-kinds.ts';
-import { detectEncoding, decodeTextFile, type TextOptions } from '../ui/state/file-text.ts';
+import { describeBinaryFile, describeWrongKind, type FileKind } from '../runtime/files/file-kinds.ts';
+import { detectEncoding, decodeTextFile, type TextOptions } from '../runtime/files/file-text.ts';
 import { builtInScenarioText } from '../core/scenario/built-in-scenarios.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { hasErrorCode, printStderr } from './output.ts';

@@ -1,7 +1,7 @@
 // `synod lesson`: validates each lesson file on the engine that it needs, and prints each error with its line number.
 import { estimateLessonMinutes } from '../features/lessons/model/duration.ts';
 import { parseLesson, type LessonParseResult } from '../features/lessons/model/parse-lesson.ts';
-import { describeWrongKind } from '../ui/state/file-kinds.ts';
+import { describeWrongKind } from '../runtime/files/file-kinds.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { readInputText } from './files.ts';
 import { printStdout, printStderr } from './output.ts';

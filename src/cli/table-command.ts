@@ -18,7 +18,7 @@ import type { TraceOperationInput } from '../runtime/engines/engine.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
 import { openTraceOrScenario } from '../runtime/traces/open-source.ts';
-import { decodeTextFile } from '../ui/state/file-text.ts';
+import { decodeTextFile } from '../runtime/files/file-text.ts';
 import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
 import { displayNameOf, readInputBytes, readTraceSource, rejectWrongKind, withEngineVersion } from './files.ts';
 import { printStderr, printStdout, printJson } from './output.ts';

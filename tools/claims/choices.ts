@@ -3,7 +3,7 @@ import type { EventNumber, NodeId, Slot } from '../../src/base/units.ts';
 import type { SlotVote } from '../../src/core/claims/parts.ts';
 import type { DiskRow } from '../../src/core/sim/inputs.ts';
 import type { AnyWorld } from '../../src/core/sim/world.ts';
-import type { Ballot } from '../../src/protocols/common/ballot.ts';
+import type { Ballot } from '../../src/consensus/ballot.ts';
 import { range } from './ensure.ts';
 import { knownEntryOf, memberListsOf, quorumSizeOf, termBallot, viewNode, voteOf, type NodeView } from './nodes.ts';
 

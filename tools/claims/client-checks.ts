@@ -4,7 +4,7 @@ import type { Claim } from '../../src/core/claims/claim.ts';
 import type { ClientClaims, QueueReason, SentCommand } from '../../src/core/claims/client-claims.ts';
 import type { ClientCommand, SlotEntry } from '../../src/core/claims/parts.ts';
 import type { AnyMessage } from '../../src/core/sim/events.ts';
-import type { CommandId, Entry } from '../../src/protocols/common/entry.ts';
+import type { CommandId, Entry } from '../../src/consensus/entry.ts';
 import { ensure, ensureEqual, ensureSameSet, isEqual, range } from './ensure.ts';
 import {
   clockOf,

@@ -3,7 +3,7 @@ import type { NodeId } from '../../src/base/units.ts';
 import type { Claim } from '../../src/core/claims/claim.ts';
 import type { ElectionClaims, ElectionTrigger, LogEnd, Occasion } from '../../src/core/claims/election-claims.ts';
 import type { AnyMessage } from '../../src/core/sim/events.ts';
-import type { Ballot } from '../../src/protocols/common/ballot.ts';
+import type { Ballot } from '../../src/consensus/ballot.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, range, sortedSet } from './ensure.ts';
 import {
   clockOf,

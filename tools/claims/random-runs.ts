@@ -12,7 +12,7 @@ import { networkMessageTypesOf } from '../../src/core/sim/messages/table.ts';
 import { ruleSwitchesOf } from '../../src/core/sim/switches.ts';
 import type { AnyWorld } from '../../src/core/sim/world.ts';
 import type { ProtocolName } from '../../src/protocols/catalog.ts';
-import type { Operation } from '../../src/protocols/common/entry.ts';
+import type { Operation } from '../../src/consensus/entry.ts';
 import { bugSearchAdapterOf } from '../../src/protocols/search.ts';
 
 export interface RunToCheck {

@@ -1,7 +1,7 @@
 // Checks of the claims about catching up, replaced entries and checkpoints.
 import type { Slot } from '../../src/base/units.ts';
 import type { DiskRow } from '../../src/core/sim/inputs.ts';
-import type { StateMachineDump } from '../../src/protocols/common/state-machine.ts';
+import type { StateMachineDump } from '../../src/consensus/state-machine.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range } from './ensure.ts';
 import { isAbove, knownEntryOf, knowsChosen, syncedRecordsOf, voteOf } from './nodes.ts';
 import { refusesRequest } from './rounds.ts';

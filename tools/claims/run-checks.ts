@@ -2,7 +2,7 @@
 import type { Slot } from '../../src/base/units.ts';
 import type { RunClaims } from '../../src/core/claims/run-claims.ts';
 import type { AnyMessage, Violation } from '../../src/core/sim/events.ts';
-import type { Entry } from '../../src/protocols/common/entry.ts';
+import type { Entry } from '../../src/consensus/entry.ts';
 import { hasCommand } from './client-checks.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet } from './ensure.ts';
 import { hasRole, isAbove, isWitness, knownEntryOf, quorumsIntersect, repliesBeforeSync, valuesOf, voteOf } from './nodes.ts';

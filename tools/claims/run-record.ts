@@ -5,7 +5,7 @@ import { Moment } from '../../src/core/history/moment.ts';
 import type { AnyEventRecord, AnyInFlightMessage, Violation } from '../../src/core/sim/events.ts';
 import type { InputJournalEntry, RunHeader, SimulationInput } from '../../src/core/sim/inputs.ts';
 import type { AnyWorld } from '../../src/core/sim/world.ts';
-import type { CommandId, OperationResult } from '../../src/protocols/common/entry.ts';
+import type { CommandId, OperationResult } from '../../src/consensus/entry.ts';
 import { BEFORE_START, Choices, voteInRecord } from './choices.ts';
 import { range } from './ensure.ts';
 import { hasRole, knownEntryOf, summarize, viewNode, type NodeSummary } from './nodes.ts';

@@ -5,7 +5,7 @@ import type { ClientCommand, Electorate, MessageRef, SlotEntry, SlotVote, Tally 
 import type { WorldConfig } from '../../src/core/sim/config.ts';
 import type { AnyMessage } from '../../src/core/sim/events.ts';
 import type { AnyWorld } from '../../src/core/sim/world.ts';
-import type { Ballot } from '../../src/protocols/common/ballot.ts';
+import type { Ballot } from '../../src/consensus/ballot.ts';
 import { voteInRecord, type Proposal } from './choices.ts';
 import { ensure, ensureEqual, ensureSameSet, isEqual, reject, sortedSet } from './ensure.ts';
 import { membersOf, quorumsIntersect, repliesBeforeSync, termBallot, viewNode, type NodeView } from './nodes.ts';

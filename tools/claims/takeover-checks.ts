@@ -1,7 +1,7 @@
 // Checks of the claims about what a new Multi-Paxos leader takes over.
 import type { NodeId } from '../../src/base/units.ts';
 import type { Phase1, SlotEntry, SlotVote } from '../../src/core/claims/parts.ts';
-import type { Ballot } from '../../src/protocols/common/ballot.ts';
+import type { Ballot } from '../../src/consensus/ballot.ts';
 import type { PromiseMessage } from '../../src/protocols/paxos/algorithm/messages.ts';
 import type { TakeoverClaims } from '../../src/core/claims/takeover-claims.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual } from './ensure.ts';

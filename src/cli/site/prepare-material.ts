@@ -21,7 +21,7 @@ import { detectTraceEngine, isTraceText } from '../../runtime/engines/trace-engi
 import { UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { loadTraceOperations } from '../../runtime/traces/load-trace-ops.ts';
 import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
-import { classifyText, describeFileKind } from '../../ui/state/file-kinds.ts';
+import { classifyText, describeFileKind } from '../../runtime/files/file-kinds.ts';
 import { resolveDistFile } from '../built-page.ts';
 import type { CommandOptions } from '../commands.ts';
 import { engineForScenario, readInputText, readScenarioText } from '../files.ts';

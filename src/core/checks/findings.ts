@@ -1,7 +1,7 @@
 // Formatting helpers for violations. A violation is written for students: one summary sentence, then the two
 // conflicting facts.
 import { formatWordList, formatAddress, type EventNumber, type NodeId, type Slot } from '../../base/index.ts';
-import type { Ballot, OperationResult } from '../../protocols/common/index.ts';
+import type { Ballot, OperationResult } from '../../consensus/index.ts';
 import type { Violation } from '../sim/types.ts';
 
 /** Title of invariant I10, which `ReadChecker` checks for every protocol. */

@@ -3,8 +3,8 @@
 // I11: no read is confirmed under a lease after the members that granted it, or later members, have elected another node
 // with a higher ballot.
 import type { EventNumber, NodeId, SessionId, Slot } from '../../base/index.ts';
-import { compareBallots, formatBallot, sameBallot, formatCommandId } from '../../protocols/common/index.ts';
-import type { Ballot, AppliedCommandOutcome, ClientReply, Command, CommandId, OperationResult } from '../../protocols/common/index.ts';
+import { compareBallots, formatBallot, sameBallot, formatCommandId } from '../../consensus/index.ts';
+import type { Ballot, AppliedCommandOutcome, ClientReply, Command, CommandId, OperationResult } from '../../consensus/index.ts';
 import type { SimulatorNote, AnyProtocol } from '../sim/types.ts';
 import { formatEventPrefix, makeInvariantFinding, formatOperationResult } from './findings.ts';
 import type { InvariantFinding, InvariantCheckCounts } from './findings.ts';

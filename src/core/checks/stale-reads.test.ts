@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, pickRandom, randomBelow } from '../../base/prng.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
-import type { Operation } from '../../protocols/common/entry.ts';
+import type { Operation } from '../../consensus/entry.ts';
 import { ScenarioRunner } from '../scenario/runner.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { checkLinearizability } from './linearizability/check.ts';

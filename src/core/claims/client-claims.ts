@@ -1,8 +1,8 @@
 // Claims about a client's command, from its request to its reply.
 import { formatDuration, formatWordList, pluralize, formatAddress, USER_CLIENT_ID } from '../../base/index.ts';
 import type { Micros, NodeId, Slot } from '../../base/index.ts';
-import { formatShortOperation } from '../../protocols/common/index.ts';
-import type { CommonNodeDecision, Operation, OperationResult, ReadMode } from '../../protocols/common/index.ts';
+import { formatShortOperation } from '../../consensus/index.ts';
+import type { CommonNodeDecision, Operation, OperationResult, ReadMode } from '../../consensus/index.ts';
 import { formatClientAndVerb, READ_MODE_LABELS } from '../narration/narration-helpers.ts';
 import { draw, inSlots, nameOperation, wordMissingReplies } from './parts.ts';
 import type { ClientCommand, MessageRef, MissingReply, Wording, Wordings } from './parts.ts';

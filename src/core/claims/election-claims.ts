@@ -1,6 +1,6 @@
 // Claims about elections.
 import { formatWordList, type NodeId, type Slot } from '../../base/index.ts';
-import { formatBallot, type Ballot } from '../../protocols/common/index.ts';
+import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { agree, captionAll, captionQuorum, describeShortfall, draw, nameBallot, nameQuorum, nodesAndVerb } from './parts.ts';
 import type { MessageRef, Tally, Wordings } from './parts.ts';

@@ -1,7 +1,7 @@
 // Claims about the user's actions, and about what they change for the cluster.
 import { formatDuration, formatExactDuration, formatWordList, pluralize, formatAddress, isClient } from '../../base/index.ts';
 import type { Micros, NodeId, Slot } from '../../base/index.ts';
-import type { Ballot } from '../../protocols/common/index.ts';
+import type { Ballot } from '../../consensus/index.ts';
 import { describeAppliedInput } from '../narration/describe-input.ts';
 import { formatClientAndVerb, formatNodeNames } from '../narration/narration-helpers.ts';
 import type { InFlightMessageAction, SimulationInput } from '../sim/types.ts';

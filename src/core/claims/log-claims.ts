@@ -1,6 +1,6 @@
 // Claims about the replication of the log: proposals, votes, choices, repairs and checkpoints.
 import { capitalize, formatDuration, pluralize, USER_CLIENT_ID, type Micros, type NodeId, type Slot } from '../../base/index.ts';
-import { clientOfSession, type Ballot } from '../../protocols/common/index.ts';
+import { clientOfSession, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
 import {

@@ -1,7 +1,7 @@
 // Claims about the run as a whole: routine, its end, and violations.
 import { formatDuration, formatWordList, pluralize, renumberEvents, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
-import type { Ballot } from '../../protocols/common/index.ts';
+import type { Ballot } from '../../consensus/index.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { lowercaseFirst } from '../narration/describe-input.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';

@@ -1,6 +1,6 @@
 // Claims about the state of a log cell, a node or a client, which the answers to "Why?" need besides those of steps.
 import { formatDuration, type ClientId, type Micros, type NodeId, type Slot } from '../../base/index.ts';
-import type { Ballot, Entry } from '../../protocols/common/index.ts';
+import type { Ballot, Entry } from '../../consensus/index.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { nameCommand, type SentCommand } from './client-claims.ts';
 import { inSlots, nameBallot, nameEntry, nameMessage, nameOperation, nameSlots, nodesAndVerb, sentenceCase } from './parts.ts';

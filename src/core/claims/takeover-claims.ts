@@ -1,6 +1,6 @@
 // Claims about what a new Multi-Paxos leader takes over.
 import { pluralize, type NodeId, type Slot } from '../../base/index.ts';
-import { compareBallots, formatBallot, sameEntry } from '../../protocols/common/index.ts';
+import { compareBallots, formatBallot, sameEntry } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { agree, draw, inSlots, nameEntries, nameEntry, nameSlots, slotsOf } from './parts.ts';
 import type { MessageRef, Phase1, SlotEntry, SlotVote, Wording, Wordings } from './parts.ts';

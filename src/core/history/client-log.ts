@@ -1,5 +1,5 @@
 // On-demand linearizability check (invariant I10) for any point in a run. It replays the run to collect the client history.
-import { clientOfSession, type Command } from '../../protocols/common/index.ts';
+import { clientOfSession, type Command } from '../../consensus/index.ts';
 import type { DiskRow, RunHeader } from '../sim/types.ts';
 import { checkOperationsLinearizable, type LinearizabilityResult } from '../checks/linearizability/check.ts';
 import { ABSENT_KEY_STATE } from '../checks/linearizability/linearize.ts';

@@ -3,7 +3,7 @@
 import { ChunkedArray } from '../../base/chunked-array.ts';
 import { deserializeGraph, serializeGraph, type SerializableClasses } from '../../base/graph-serializer.ts';
 import { Heap } from '../../base/heap.ts';
-import { StateMachine } from '../../protocols/common/state-machine.ts';
+import { StateMachine } from '../../consensus/state-machine.ts';
 import { EventQueue } from '../sim/event-queue.ts';
 import { ReadChecker } from '../checks/read-checker.ts';
 import { CONFIG_FIELD_NAMES, ReleasedEngineChecks, World } from '../sim/index.ts';

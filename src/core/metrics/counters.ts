@@ -1,7 +1,7 @@
 // Cumulative run statistics, updated per event and stored in each state snapshot. Throughput and latency come from a sample of the latest
 // replies, so that they react quickly to setting changes. The sample is small enough to process on every UI update.
 import { groupBy, type Micros } from '../../base/index.ts';
-import type { ReadMode } from '../../protocols/common/index.ts';
+import type { ReadMode } from '../../consensus/index.ts';
 import type { NodeEvent, NormalizedEventRecord } from '../sim/types.ts';
 import { addCatchUpStats, addNodeEventStats, addReadStats, addVoteReportStats, EMPTY_COMPARISON_STATS } from './protocol-stats.ts';
 import type { ComparisonStats } from './protocol-stats.ts';

@@ -2,7 +2,7 @@
 // a reply. Read-only and bounded: it inspects only unsynced rows and their slots. Random extra losses from a failed write-cache battery are
 // not counted.
 import type { Slot } from '../../base/index.ts';
-import type { Command, Entry } from '../../protocols/common/index.ts';
+import type { Command, Entry } from '../../consensus/index.ts';
 import { nodeStateReaderOf, type AnySimNode, type AnyWorld } from '../sim/index.ts';
 
 /** Numbers of client commands that a cluster-wide power failure would lose. */

@@ -1,7 +1,7 @@
 // The label, description, event list topic and timeline marker of each kind of input.
 import { capitalize, formatAddress, formatExactDuration, formatTime, type NodeId } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import { formatShortOperation, type ReadMode } from '../../protocols/common/index.ts';
+import { formatShortOperation, type ReadMode } from '../../consensus/index.ts';
 import { CONFIG_FIELDS, formatStandingLoss, nodeStateReaderOf } from '../sim/index.ts';
 import type { AnyProtocol, AnyWorld, ConfigFieldName, InFlightMessageAction, SimulationInput } from '../sim/index.ts';
 import type { ProtocolUiStrings } from './protocol-texts.ts';

@@ -1,6 +1,6 @@
 // Describes the trace events that the simulator emits: client requests and replies, and external events on nodes and disks.
 import { formatExactDuration, pluralize, formatPossessive, formatAddress, USER_CLIENT_ID } from '../../base/index.ts';
-import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../protocols/common/index.ts';
+import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../consensus/index.ts';
 import type { SimulatorNote, AnyProtocol } from '../sim/types.ts';
 import { describeInput, lowercaseFirst } from './describe-input.ts';
 import {

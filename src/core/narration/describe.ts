@@ -1,7 +1,7 @@
 // Describes an event in sentences, with its reason and protocol rules, for the event list, screen readers, exports and scenarios. The
 // sentences follow the order of what happened. Uses only the event record and the world state after the event.
 import { formatAddress, formatPossessive, formatTime, groupBy, isClient, USER_CLIENT_ID } from '../../base/index.ts';
-import { clientOfSession, formatCommandId, type ClientRequest } from '../../protocols/common/index.ts';
+import { clientOfSession, formatCommandId, type ClientRequest } from '../../consensus/index.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import { isConfiguredWitness, nodeStateReaderOf } from '../sim/index.ts';
 import type { AnyEventRecord, AnyInFlightMessage, AnyProtocol, AnyProtocolDecision, AnyWorld, EventTrigger } from '../sim/index.ts';

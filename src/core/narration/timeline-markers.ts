@@ -1,6 +1,6 @@
 // Timeline markers for significant events. Violation markers are added by the code that runs the invariant checks.
 import { formatWordList, formatAddress } from '../../base/index.ts';
-import { formatBallot } from '../../protocols/common/index.ts';
+import { formatBallot } from '../../consensus/index.ts';
 import { isHeartbeat, nodeStateReaderOf } from '../sim/index.ts';
 import type { AnyEventRecord, AnyProtocol, AnyWorld, NodeEvent, NormalizedEventRecord, SimulatorNote } from '../sim/index.ts';
 import type { TimelineMarker } from './described-event.ts';

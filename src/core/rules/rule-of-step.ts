@@ -2,7 +2,7 @@
 // establishes that. An unmarked line may or may not have been executed.
 import type { NodeId } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import { formatBallot } from '../../protocols/common/index.ts';
+import { formatBallot } from '../../consensus/index.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { ruleCatalogOf } from '../../protocols/rules.ts';
 import type { Claim, ClaimKind } from '../claims/claim.ts';

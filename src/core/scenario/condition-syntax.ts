@@ -2,7 +2,7 @@
 import { assertNever, formatAddress, currentNotation, ok, sameJson } from '../../base/index.ts';
 import type { Result, Address, Slot, Notation } from '../../base/index.ts';
 import { nearestWord } from '../../base/nearest-word.ts';
-import { formatBallot, formatOperation } from '../../protocols/common/index.ts';
+import { formatBallot, formatOperation } from '../../consensus/index.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { EVENT_CONDITIONS, type EventCondition, type EventConditionName } from './occurrences.ts';
 import { printMessagePattern, parseMessagePattern } from './message-pattern.ts';

@@ -2,7 +2,7 @@
 // condition holds as long as it is true; an occurrence holds only right after the event that caused it. Conditions are outside the protocol
 // and can inspect everything, including every node's disk.
 import { assertNever, type Address, type EventNumber, type NodeId, type Slot } from '../../base/index.ts';
-import { formatOperation, sameBallot, type Entry, type Vote, type Ballot } from '../../protocols/common/index.ts';
+import { formatOperation, sameBallot, type Entry, type Vote, type Ballot } from '../../consensus/index.ts';
 import type { Violation, AnyEventRecord, AnyProtocol, AnySimNode, AnyWorld } from '../sim/types.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 import { holdsLease, nodeStateReaderOf, type MembershipStatus, type NodeStateReader } from '../sim/reader.ts';

@@ -1,7 +1,7 @@
 // Describes a condition in English, for the goals of an assignment. `printCondition` prints the condition syntax instead.
 import { assertNever, capitalize, formatWordList, formatNodeList, pluralize, formatInteger, formatAddress } from '../../base/index.ts';
 import type { Address } from '../../base/index.ts';
-import { formatBallot } from '../../protocols/common/index.ts';
+import { formatBallot } from '../../consensus/index.ts';
 import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { CLIENT_EVENTS, type EventCondition } from './occurrences.ts';

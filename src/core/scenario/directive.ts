@@ -1,7 +1,7 @@
 // Parses one scenario line into a directive without running it. docs/reference/scenarios.md documents the directives.
 import { nodeNameIn, nodeNamesToField, parseNodeName, parseNotation, printNotation } from '../../base/index.ts';
 import type { Micros, NodeId, Result } from '../../base/index.ts';
-import type { ReadMode } from '../../protocols/common/index.ts';
+import type { ReadMode } from '../../consensus/index.ts';
 import { CONFIG_FIELDS, DEFAULT_CONFIG, makeStandingLoss, newestEngineWith, validateConfigConsistency } from '../sim/index.ts';
 import type { InFlightMessageAction, SimulationInput, StandingLoss } from '../sim/index.ts';
 import { printCondition, consumeCondition } from './condition-syntax.ts';

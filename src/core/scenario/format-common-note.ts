@@ -1,4 +1,4 @@
-import { formatCommandId, type CommonNodeDecision } from '../../protocols/common/index.ts';
+import { formatCommandId, type CommonNodeDecision } from '../../consensus/index.ts';
 
 /** Formats the node events that all protocols share, for golden scenario output. */
 export function formatCommonDecision(n: Exclude<CommonNodeDecision, { kind: 'checkpoint' | 'offer' }>): string {

@@ -1,7 +1,7 @@
 // Formats an event as one deterministic line for golden files: time, actor, trigger, state changes, writes and sends. See
 // core/narration/describe.ts for prose.
 import { assertNever, isClient, formatAddress, type Address, type Micros, type NodeId } from '../../base/index.ts';
-import { formatOperation } from '../../protocols/common/index.ts';
+import { formatOperation } from '../../consensus/index.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { EventTrigger, SimulatorNote, AnyInFlightMessage, AnyMessage, AnyEventRecord, AnyProtocol } from '../sim/types.ts';
 import { isHeartbeat, printMessage } from '../sim/messages/table.ts';

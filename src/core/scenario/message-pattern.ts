@@ -1,7 +1,7 @@
 // Message patterns, such as `Accept 14 n1 -> n3`, `Accept 7..19`, `Promise 3.n2`, `Request x=4` and `any from n1`. An omitted field matches
 // anything.
 import { formatAddress, type Address, type Slot } from '../../base/index.ts';
-import { formatBallot, sameBallot, formatEntry, formatOperation, type Ballot } from '../../protocols/common/index.ts';
+import { formatBallot, sameBallot, formatEntry, formatOperation, type Ballot } from '../../consensus/index.ts';
 import { logEntryInMessage, MESSAGE_TYPES, messageBallotOf, messageHasType, messageSlotOf, messageSpecOf } from '../sim/index.ts';
 import type { AnyInFlightMessage, AnyMessage, AnyMessageType } from '../sim/index.ts';
 import {

@@ -1,6 +1,6 @@
 // Prints directives as scenario lines; the inverse of directive.ts. Throws a `ParseError` for anything that the language cannot express.
 import { assertNever, formatAddress } from '../../base/index.ts';
-import type { Operation } from '../../protocols/common/index.ts';
+import type { Operation } from '../../consensus/index.ts';
 import { CONFIG_FIELD_NAMES, DEFAULT_CONFIG, formatStandingLoss } from '../sim/index.ts';
 import type { RunHeader, SimulationInput, WorldConfig } from '../sim/index.ts';
 import type { ScenarioDirective } from './directive.ts';

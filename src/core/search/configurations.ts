@@ -1,6 +1,6 @@
 // Combines the nodes' views of the membership and of the log.
 import type { NodeId, Slot } from '../../base/index.ts';
-import { nodeBitmask } from '../../protocols/common/index.ts';
+import { nodeBitmask } from '../../consensus/index.ts';
 import { nodeStateReaderOf, type AnySimNode, type AnyWorld } from '../sim/index.ts';
 import type { InvariantChecks } from '../sim/types.ts';
 

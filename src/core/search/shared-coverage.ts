@@ -1,5 +1,5 @@
 // Coverage points that apply to every protocol.
-import type { ReadMode } from '../../protocols/common/index.ts';
+import type { ReadMode } from '../../consensus/index.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../sim/index.ts';
 import { excludesInitialMembers, hasOutdatedConfiguration, newestAppliedConfiguration } from './configurations.ts';
 

@@ -1,7 +1,7 @@
 // After a change to the triggered faults, `npm run fuzz -- --engine 5 --all` finds new seeds.
 import { describe, expect, it } from 'vitest';
 import type { ProtocolName } from '../../protocols/catalog.ts';
-import type { KnownFault } from '../../protocols/common/known-faults.ts';
+import type { KnownFault } from '../../consensus/known-faults.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { makeAnyWorld } from '../sim/world.ts';
 import { DEFAULT_FUZZ_OPTIONS } from './run-seed.ts';

@@ -1,7 +1,7 @@
 // Applies inputs to a world: faults, message manipulation, setting changes and user commands. An invalid input changes nothing and records
 // the reason.
 import { assertNever, USER_CLIENT_ID, type Address, type Micros, type NodeId } from '../../base/index.ts';
-import type { Operation, ReadMode } from '../../protocols/common/index.ts';
+import type { Operation, ReadMode } from '../../consensus/index.ts';
 import { sendNewRequest } from './clients.ts';
 import type { WorldConfig, Flight, InFlightMessageAction, SimulationInput, AnyProtocol, AnyWorld } from './types.ts';
 import { crashDisk, makeDisk } from './disk.ts';

@@ -2,8 +2,8 @@
 // number (rules S1, S2). The outcome is unknown until a reply arrives.
 import { randomBelow, randomChance, pickRandom, USER_CLIENT_ID } from '../../base/index.ts';
 import type { RandomStream, ClientId, Micros, NodeId, SessionId } from '../../base/index.ts';
-import { makeSessionId } from '../../protocols/common/index.ts';
-import type { Operation, OperationResult, ReadMode, RedirectMessage, ClientReply } from '../../protocols/common/index.ts';
+import { makeSessionId } from '../../consensus/index.ts';
+import type { Operation, OperationResult, ReadMode, RedirectMessage, ClientReply } from '../../consensus/index.ts';
 import type { WorldConfig, AnyWorld } from './types.ts';
 
 export interface ClientAnswer {

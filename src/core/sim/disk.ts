@@ -3,7 +3,7 @@
 import { ChunkedArray } from '../../base/chunked-array.ts';
 import { randomBelow, randomBetween, randomChance } from '../../base/index.ts';
 import type { RandomStream, EventNumber, Lsn, Micros, Slot } from '../../base/index.ts';
-import { sessionIndexOf, type Vote } from '../../protocols/common/index.ts';
+import { sessionIndexOf, type Vote } from '../../consensus/index.ts';
 import { BATTERY_CACHE_SYNC_MICROS, type WorldConfig } from './config.ts';
 import type { DiskRow, AnyProtocol, OutgoingMessage, Protocol, NodeStateReader } from './types.ts';
 import { transferMicros } from './sizes.ts';

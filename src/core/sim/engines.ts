@@ -1,6 +1,6 @@
 // Engine versions, and the known faults that runs of earlier engines meet. `WorldConfig.engine` selects the rules of a run.
 import type { EventNumber } from '../../base/index.ts';
-import type { KnownFault } from '../../protocols/common/known-faults.ts';
+import type { KnownFault } from '../../consensus/known-faults.ts';
 import type { AnyEventRecord } from './events.ts';
 
 /** Version of the simulator's behavior. Increment it when a digest of a released run would change. */

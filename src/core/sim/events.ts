@@ -1,7 +1,7 @@
 // Immutable records of events, produced by `world.step()` for checks, event descriptions, exports and diagrams. The world does not store
 // them; any range of a run can be recreated by re-execution.
 import type { Address, ClientId, EventNumber, Lsn, Micros, NodeId, SessionId } from '../../base/index.ts';
-import type { Operation, OperationResult, ReadMode } from '../../protocols/common/index.ts';
+import type { Operation, OperationResult, ReadMode } from '../../consensus/index.ts';
 import type { DiskRow, SimulationInput, AnyProtocol } from './types.ts';
 
 /** An in-flight message. */

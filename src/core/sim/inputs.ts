@@ -1,7 +1,7 @@
 // External inputs to a world. Each input is journaled before it takes effect (rule T5), so the header and the journal fully determine a
 // run.
 import type { EventNumber, Lsn, Micros, NodeId } from '../../base/index.ts';
-import type { MembershipPolicy, Operation, ReadMode } from '../../protocols/common/index.ts';
+import type { MembershipPolicy, Operation, ReadMode } from '../../consensus/index.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import type { WorldConfig, AnyProtocol } from './types.ts';
 import type { ConfigFieldName } from './config.ts';

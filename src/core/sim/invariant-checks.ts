@@ -1,5 +1,5 @@
 import type { EventNumber, NodeId, Slot } from '../../base/index.ts';
-import type { Ballot, Entry } from '../../protocols/common/index.ts';
+import type { Ballot, Entry } from '../../consensus/index.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import type { AnyEventRecord, Violation, AnyWorld } from './types.ts';
 

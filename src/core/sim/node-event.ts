@@ -1,7 +1,7 @@
 // Protocol-independent node events. Each protocol maps its own state change reports to these events, which counters, scenario conditions,
 // timeline markers, diagrams and exports consume.
 import type { NodeId, Slot } from '../../base/index.ts';
-import type { Ballot, CommonNodeDecision, Entry } from '../../protocols/common/index.ts';
+import type { Ballot, CommonNodeDecision, Entry } from '../../consensus/index.ts';
 import type { AnyEventRecord, EventRecord, AnyProtocol } from './types.ts';
 
 /**

@@ -2,8 +2,8 @@
 // effects. The network, disks, clocks, clients and faults depend only on this interface.
 import type { SerializableClasses } from '../../base/graph-serializer.ts';
 import type { Digest, Micros, NodeId, SessionId, Slot } from '../../base/index.ts';
-import type { AddressedMessage, GenericNodeInput, HostEffect } from '../../protocols/common/index.ts';
-import type { CommonSettings, DisabledRules } from '../../protocols/common/settings.ts';
+import type { AddressedMessage, GenericNodeInput, HostEffect } from '../../consensus/index.ts';
+import type { CommonSettings, DisabledRules } from '../../consensus/settings.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import type { WorldConfig, InvariantChecks, NodeStateReader, World } from './types.ts';
 import type { MessageSpec } from './messages/spec.ts';

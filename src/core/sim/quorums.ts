@@ -1,6 +1,6 @@
 // Derives quorum sizes and witness nodes from a `WorldConfig`, for code that counts votes outside the protocol.
 import { majorityOf, type NodeId } from '../../base/index.ts';
-import { isWitness, quorumSize, type QuorumPhase, type QuorumSettings } from '../../protocols/common/index.ts';
+import { isWitness, quorumSize, type QuorumPhase, type QuorumSettings } from '../../consensus/index.ts';
 import type { WorldConfig } from './config.ts';
 import { protocolInfoOf } from '../../protocols/catalog.ts';
 

@@ -1,8 +1,8 @@
 // Protocol-independent, read-only views of a node and of the whole cluster, used by counters, scenario conditions, timeline markers and
 // diagrams. Raft maps to Paxos terms: a term is a ballot without an owner, a log entry is a vote, and committed means chosen.
 import type { Micros, NodeId, Slot } from '../../base/index.ts';
-import { compareBallots, type Ballot, type Entry, type Vote } from '../../protocols/common/index.ts';
-import type { StateMachineDump } from '../../protocols/common/state-machine.ts';
+import { compareBallots, type Ballot, type Entry, type Vote } from '../../consensus/index.ts';
+import type { StateMachineDump } from '../../consensus/state-machine.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { localTime } from './clock.ts';
 import type {

@@ -1,5 +1,5 @@
 // Approximate sizes of messages and disk records, and transfer times. Shared by the network, disks, recovery and the performance model.
-import type { Entry, Operation, ClientReply, ClientRequest } from '../../protocols/common/index.ts';
+import type { Entry, Operation, ClientReply, ClientRequest } from '../../consensus/index.ts';
 
 /** Fixed overhead of a message or record: type, ballot, slot, commit index and checksum. */
 export const ENVELOPE_BYTES = 64;

@@ -1,6 +1,6 @@
 // The interface through which a protocol writes a table of logs to its disks, and reads the table back.
 import type { NodeId, Slot } from '../../base/index.ts';
-import type { Ballot } from '../../protocols/common/index.ts';
+import type { Ballot } from '../../consensus/index.ts';
 import type { DiskRow } from './inputs.ts';
 
 export interface SlotEntry {

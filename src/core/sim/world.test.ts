@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isClient, USER_CLIENT_ID } from '../../base/units.ts';
-import { clientOfSession, sessionIndexOf, formatSession, makeSessionId, type Entry } from '../../protocols/common/entry.ts';
+import { clientOfSession, sessionIndexOf, formatSession, makeSessionId, type Entry } from '../../consensus/entry.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import type { EventRecord } from './events.ts';
 import type { DiskRow, SimulationInput } from './inputs.ts';

@@ -17,7 +17,7 @@ import {
   makeDigest,
 } from '../../base/index.ts';
 import type { RandomStream, Address, ClientId, EventNumber, Micros, NodeId, Digest } from '../../base/index.ts';
-import { makeSessionId } from '../../protocols/common/index.ts';
+import { makeSessionId } from '../../consensus/index.ts';
 import { EventQueue, EVENT_TIE_BREAK_ORDER, type ScheduledEvent } from './event-queue.ts';
 import * as clientModel from './clients.ts';
 import type { SimClientSession } from './clients.ts';

@@ -1,6 +1,6 @@
 // Follows each of the user's commands until the user knows its result, and explains reads that bypass the log.
 import { USER_CLIENT_ID, type NodeId, type Slot } from '../../base/index.ts';
-import { sameBallot, type CommonNodeDecision, type Command, type CommandId } from '../../protocols/common/index.ts';
+import { sameBallot, type CommonNodeDecision, type Command, type CommandId } from '../../consensus/index.ts';
 import type { QueueReason } from '../claims/client-claims.ts';
 import { isQuorum, type ClientCommand } from '../claims/parts.ts';
 import { isHeartbeat, isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';

@@ -1,6 +1,6 @@
 // Steps for the notes that all protocols report in the same form.
 import type { NodeId, Slot } from '../../base/index.ts';
-import type { CommonNodeDecision } from '../../protocols/common/index.ts';
+import type { CommonNodeDecision } from '../../consensus/index.ts';
 import type { ClaimFields } from '../claims/claim.ts';
 import { isUnsafeConfig, nodeStateReaderOf, type AnyInFlightMessage, type AnySimNode } from '../sim/index.ts';
 import { explainRequestNote } from './client-steps.ts';

@@ -1,6 +1,6 @@
 // Which nodes can currently form a quorum. This is the observer's knowledge; no node has it.
 import type { NodeId } from '../../base/index.ts';
-import { compareBallots, type QuorumPhase } from '../../protocols/common/index.ts';
+import { compareBallots, type QuorumPhase } from '../../consensus/index.ts';
 import type { Goal } from '../claims/fault-claims.ts';
 import { isQuorum, makeTally, membersOf, type Tally } from '../claims/parts.ts';
 import { nodeStateReaderOf, type AnyWorld } from '../sim/index.ts';

@@ -1,6 +1,6 @@
 // The steps of an election, as far as all protocols share them.
 import type { NodeId } from '../../base/index.ts';
-import { formatBallot, sameBallot, type Ballot } from '../../protocols/common/index.ts';
+import { formatBallot, sameBallot, type Ballot } from '../../consensus/index.ts';
 import type { ClaimFields } from '../claims/claim.ts';
 import type { ElectionTrigger, Occasion, VoteRefusal } from '../claims/election-claims.ts';
 import { isQuorum, makeTally, membersOf, type Round } from '../claims/parts.ts';

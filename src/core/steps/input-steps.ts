@@ -1,6 +1,6 @@
 // Steps for the user's actions. Each says what the action changes, or that it changes nothing.
 import type { Micros, NodeId, Slot } from '../../base/index.ts';
-import { compareBallots, NO_BALLOT, sameBallot, sameEntry } from '../../protocols/common/index.ts';
+import { compareBallots, NO_BALLOT, sameBallot, sameEntry } from '../../consensus/index.ts';
 import type { Claim, ClaimKind } from '../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, type SlotVote } from '../claims/parts.ts';
 import { isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';

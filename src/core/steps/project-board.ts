@@ -1,7 +1,7 @@
 // Builds a `BoardFrame`, and the `Motion` between two steps. Except at an election, which reads the disks, the cost depends neither on the
 // length of the run nor on the distance between the steps.
 import type { EventNumber, Slot } from '../../base/index.ts';
-import { formatShortOperation, type Operation } from '../../protocols/common/index.ts';
+import { formatShortOperation, type Operation } from '../../consensus/index.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { Moment } from '../history/moment.ts';
 import type { BoardView } from '../history/run-annotations.ts';

@@ -1,5 +1,5 @@
 // Turns a step's claims into its text and highlights. It sees only the claims and the protocol's vocabulary.
-import { NO_BALLOT } from '../../protocols/common/index.ts';
+import { NO_BALLOT } from '../../consensus/index.ts';
 import { wordClaim, type Claim } from '../claims/claim.ts';
 import type { DrawnMessage, SlotVote, Vocabulary, Wording } from '../claims/parts.ts';
 import type { StepContent, StepMessage, Takeover } from '../view/board/step.ts';

@@ -1,7 +1,7 @@
 // The steps about a run as a whole: its start, a violation, and the summary of a run that has settled.
 import { USER_CLIENT_ID, type EventNumber } from '../../base/index.ts';
 import { DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
-import { clientOfSession, type Command } from '../../protocols/common/index.ts';
+import { clientOfSession, type Command } from '../../consensus/index.ts';
 import { membersOf } from '../claims/parts.ts';
 import { configuredQuorumSize, describeUnsafeQuorums, isConfiguredWitness, nodeStateReaderOf, repliesBeforeSync } from '../sim/index.ts';
 import type { AnyWorld, Violation, WorldConfig } from '../sim/index.ts';

@@ -1,7 +1,7 @@
 // What the code that finds steps can see, and how it makes claims. A step is found as a list of claims, whose first is its headline.
 import type { EventNumber, NodeId, Slot } from '../../base/index.ts';
-import { NO_BALLOT, sameBallot } from '../../protocols/common/index.ts';
-import type { CommonNodeDecision, Configuration, QuorumPhase, Ballot, Command, CommandId } from '../../protocols/common/index.ts';
+import { NO_BALLOT, sameBallot } from '../../consensus/index.ts';
+import type { CommonNodeDecision, Configuration, QuorumPhase, Ballot, Command, CommandId } from '../../consensus/index.ts';
 import type { Claim, ClaimFields, ClaimKind } from '../claims/claim.ts';
 import type { QueueReason } from '../claims/client-claims.ts';
 import type { IdeaName } from '../claims/ideas.ts';

@@ -1,7 +1,7 @@
 // The recent past that steps need and the state does not have: what became of each message, earlier roles and votes, and what has been
 // explained.
 import type { Address, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/index.ts';
-import { sameEntry, type Ballot, type Entry, type Configuration } from '../../protocols/common/index.ts';
+import { sameEntry, type Ballot, type Entry, type Configuration } from '../../consensus/index.ts';
 import type { ClientCommand, LossReason, SlotEntry, SlotVote } from '../claims/parts.ts';
 import { isHeartbeat, nodeStateReaderOf } from '../sim/index.ts';
 import type { AnyProtocol, EventRecord, Flight, InFlightMessageAction, NodeEvent, World } from '../sim/index.ts';

@@ -4,7 +4,7 @@ import { messageHasType, messageSpecOf, nodeStateReaderOf } from '../sim/index.t
 import type { AnyEventRecord, AnyInFlightMessage, AnyMessage, AnyWorld } from '../sim/index.ts';
 import { frameBuilderOf } from '../view/protocol-view.ts';
 import { protocolInfoOf } from '../../protocols/catalog.ts';
-import { sameBallot } from '../../protocols/common/index.ts';
+import { sameBallot } from '../../consensus/index.ts';
 import type { EventPredicate } from '../history/searching.ts';
 
 export const isAnyEvent: EventPredicate = () => true;

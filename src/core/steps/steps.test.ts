@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
-import { formatBallot } from '../../protocols/common/ballot.ts';
-import { formatEntry } from '../../protocols/common/entry.ts';
+import { formatBallot } from '../../consensus/ballot.ts';
+import { formatEntry } from '../../consensus/entry.ts';
 import { Moment } from '../history/moment.ts';
 import { failingRunOf, PAXOS_VIOLATION_SEEDS, RAFT_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed, type FuzzSeedOutcome } from '../search/run-seed.ts';

@@ -2,7 +2,7 @@
 // `ParseError`, which `tryParse` converts to a `Result` for callers.
 import { errorResult, ok, ms, USER_CLIENT_ID, notate, parseBallotIn, parseNodeName } from '../../base/index.ts';
 import type { Result, Address, Micros, NodeId, Slot, Notation } from '../../base/index.ts';
-import { raftTermToBallot, formatOperation, type Ballot, type Operation } from '../../protocols/common/index.ts';
+import { raftTermToBallot, formatOperation, type Ballot, type Operation } from '../../consensus/index.ts';
 
 /** Thrown for invalid scenario text. The message gives the found and the expected text. */
 export class ParseError extends Error {

@@ -1,6 +1,6 @@
 // Parses and prints the `holds` scenario directive, which declares the contents of one node's disk at the start of a run.
 import { parseBallotIn, type NodeId, type Slot } from '../../base/index.ts';
-import { NO_BALLOT, sameBallot, type Ballot } from '../../protocols/common/index.ts';
+import { NO_BALLOT, sameBallot, type Ballot } from '../../consensus/index.ts';
 import { entryCommandText, formatTableBallot, normalizeValue, operationToValue, parseTableBallot, parseTableTerm } from './table-value.ts';
 import { NO_OP_KEYWORD, readOperation, throwUnexpectedToken, TokenReader } from '../syntax/token-reader.ts';
 import type { SlotEntry } from '../sim/table-disks.ts';

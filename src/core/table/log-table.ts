@@ -1,7 +1,7 @@
 // A table of logs, as an exam prints it: one row for each node, one column for each slot. A scenario declares one with `holds` lines.
 import type { NodeId } from '../../base/index.ts';
 import { type ProtocolName, DEFAULT_PROTOCOL, protocolInfoOf, type HasProtocolName } from '../../protocols/catalog.ts';
-import type { Ballot, QuorumSettings } from '../../protocols/common/index.ts';
+import type { Ballot, QuorumSettings } from '../../consensus/index.ts';
 import type { SlotEntry } from '../sim/table-disks.ts';
 import { entriesOfLine, entriesToRanges, printHoldsLine, type HoldsLine } from './holds-line.ts';
 import type { WorldConfig } from '../sim/types.ts';

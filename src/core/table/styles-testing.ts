@@ -1,6 +1,6 @@
 // Writes random tables of logs in the styles that the reader accepts.
 import fc from 'fast-check';
-import type { Ballot } from '../../protocols/common/ballot.ts';
+import type { Ballot } from '../../consensus/ballot.ts';
 import type { LogTable, TableEntry } from './log-table.ts';
 
 const FORMATS = ['csv', 'semicolons', 'tsv', 'markdown', 'latex', 'aligned', 'words', 'columns', 'pairs', 'printed'] as const;

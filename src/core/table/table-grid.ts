@@ -1,7 +1,7 @@
 // A table of logs as the text of its cells. The editor and the text formats share this form, because it can hold invalid cells.
 import { capitalize, notate, parseNodeName, type NodeId, type Notation } from '../../base/index.ts';
 import { protocolUiTextsOf, type HasProtocolName } from '../../protocols/catalog.ts';
-import { NO_BALLOT, type Ballot } from '../../protocols/common/index.ts';
+import { NO_BALLOT, type Ballot } from '../../consensus/index.ts';
 import { hasTerms, type LogTable, type TableEntry, type TableRow } from './log-table.ts';
 import { displayNotationOf } from './table-notation.ts';
 import { formatTableBallot, normalizeValue, parseTableBallot } from './table-value.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { NO_BALLOT } from '../../protocols/common/ballot.ts';
+import { NO_BALLOT } from '../../consensus/ballot.ts';
 import { tableToScenario, type LogTable } from './log-table.ts';
 import { normalizeValue } from './table-value.ts';
 import { scenarioToTable } from '../scenario/run-table.ts';

@@ -1,6 +1,6 @@
 // Converts between the values and ballots of a table and their text. Textbooks write a value as one word, such as `x`. A run stores that
 // value as the command `v=x`.
-import { NO_BALLOT, formatEntry, formatOperation, NOOP, type Ballot, type Entry, type Operation } from '../../protocols/common/index.ts';
+import { NO_BALLOT, formatEntry, formatOperation, NOOP, type Ballot, type Entry, type Operation } from '../../consensus/index.ts';
 import { NO_OP_KEYWORD, readOperation, TokenReader, tryParse, BARE_VALUE_KEY } from '../syntax/token-reader.ts';
 import type { TableEntry } from './log-table.ts';
 

@@ -1,6 +1,6 @@
 // Tells violations that the user provoked from those that reveal a fault of the engine, and describes the faults of earlier engines.
 import { formatInteger } from '../../base/index.ts';
-import { KNOWN_FAULTS, type KnownFault } from '../../protocols/common/known-faults.ts';
+import { KNOWN_FAULTS, type KnownFault } from '../../consensus/known-faults.ts';
 import { checkLinearizability } from '../checks/linearizability/check.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import { isUnsafeConfig } from '../sim/config.ts';

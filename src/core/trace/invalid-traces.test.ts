@@ -1,7 +1,7 @@
 // Each invalid file must be rejected with one sentence that names the line and the found and expected values.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { makeSessionId } from '../../protocols/common/entry.ts';
+import { makeSessionId } from '../../consensus/entry.ts';
 import { SAMPLE_TRACE } from './testing.ts';
 import { readTrace, TRACE_FILE_VERSION, writeTrace } from './trace-file.ts';
 

@@ -2,7 +2,7 @@
 // storage. Every number, string and list is bounded. Invalid data is rejected, never repaired.
 import * as v from 'valibot';
 import { errorResult, ok, formatAddress, USER_CLIENT_ID, parseNotation, type Result } from '../../base/index.ts';
-import type { ReadMode } from '../../protocols/common/index.ts';
+import type { ReadMode } from '../../consensus/index.ts';
 import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 import { BOARD_VIEWS, ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';

@@ -1,7 +1,7 @@
 // Bounded schemas for the values in untrusted run data. `schema.ts` and each protocol's record format are built from them.
 import * as v from 'valibot';
 import type { EventNumber, Micros, NodeId } from '../../base/index.ts';
-import type { Entry, Operation } from '../../protocols/common/index.ts';
+import type { Entry, Operation } from '../../consensus/index.ts';
 
 /** Upper bounds for stored and imported run data. */
 export const RUN_DATA_LIMITS = {

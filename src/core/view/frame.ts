@@ -3,7 +3,7 @@
 import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/index.ts';
 import type { RecentMetrics } from '../metrics/counters.ts';
 import type { ComparisonStats } from '../metrics/protocol-stats.ts';
-import type { ReadMode } from '../../protocols/common/index.ts';
+import type { ReadMode } from '../../consensus/index.ts';
 import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { WorldConfig, Violation, FollowerIndexes } from '../sim/types.ts';
 import type { PowerFailureLoss } from '../metrics/crash-cost.ts';

@@ -1,6 +1,6 @@
 // Short labels for ballots, commands, log cells and answer options, and the constructors of log cells that all protocols share.
 import { pluralize } from '../../base/index.ts';
-import { formatBallot, formatCommandId, formatEntry, type Ballot, type Entry } from '../../protocols/common/index.ts';
+import { formatBallot, formatCommandId, formatEntry, type Ballot, type Entry } from '../../consensus/index.ts';
 import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 import type { BallotViewModel, CheckpointContents, DiskRecordViewModel, Frame, LogCellViewModel } from './frame.ts';
 

@@ -1,5 +1,5 @@
 // Converts an in-flight message to display data: shape, direction, color, label and formatted fields.
-import { NO_BALLOT, formatCommandId } from '../../protocols/common/index.ts';
+import { NO_BALLOT, formatCommandId } from '../../consensus/index.ts';
 import { logEntryInMessage, messageBallotOf, messageKindOf, messageSlotOf, messageSpecOf, nodeStateReaderOf } from '../sim/index.ts';
 import type { AnyInFlightMessage, AnyMessage, AnyProtocol, AnyWorld, MessageKind, OutgoingMessage } from '../sim/index.ts';
 import type { MessageViewModel, MessageShape, HeldMessageViewModel } from './frame.ts';

@@ -1,7 +1,7 @@
 // Builds the view data for renderers and panels. Runs up to 60 times per second, so its cost must depend on visible content, not log
 // length. Never mutates the simulation.
 import { isClient, USER_CLIENT_ID, type ClientId, type Micros, type NodeId } from '../../base/index.ts';
-import { formatOperation, formatSession, type Operation, type OperationResult } from '../../protocols/common/index.ts';
+import { formatOperation, formatSession, type Operation, type OperationResult } from '../../consensus/index.ts';
 import { MAX_KEPT_ANSWERS, type ClientAnswer, type SimClientSession } from '../sim/clients.ts';
 import { networkMessageTypesOf, type AnyWorld, type ChosenValueLookup, type Violation } from '../sim/index.ts';
 import { estimatePowerFailureLoss } from '../metrics/crash-cost.ts';

@@ -1,8 +1,8 @@
 // Builds the display data for one node and its disk. A crashed node shows only its disk state.
 import { formatDuration } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import { NO_BALLOT } from '../../protocols/common/index.ts';
-import type { StateMachine } from '../../protocols/common/state-machine.ts';
+import { NO_BALLOT } from '../../consensus/index.ts';
+import type { StateMachine } from '../../consensus/state-machine.ts';
 import { wordWait, type Wait } from '../claims/wait-claims.ts';
 import type { DiskRecordViewModel, DiskViewModel, Frame, NodeViewModel } from './frame.ts';
 import { toHeldMessageViewModel } from './project-flight.ts';

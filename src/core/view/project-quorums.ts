@@ -1,6 +1,6 @@
 // Who counts toward a quorum: the sides of a partition, old and new members, and the voters before a takeover. No node knows this.
 import { majorityOf, type NodeId } from '../../base/index.ts';
-import { compareBallots, sameEntry, type Vote } from '../../protocols/common/index.ts';
+import { compareBallots, sameEntry, type Vote } from '../../consensus/index.ts';
 import { isQuorum, makeTally, type Electorate } from '../claims/parts.ts';
 import { findChosenByQuorum, nodeStateReaderOf, syncedVotes } from '../sim/index.ts';
 import type { AnySimNode, AnyWorld, ChosenValueLookup } from '../sim/index.ts';

@@ -1,7 +1,7 @@
 // The protocol-specific parts of the view data: node cards, log rows and waits. All protocols share the rest.
 import type { NodeId, Slot } from '../../base/index.ts';
-import type { Configuration } from '../../protocols/common/index.ts';
-import type { StateMachineDump } from '../../protocols/common/state-machine.ts';
+import type { Configuration } from '../../consensus/index.ts';
+import type { StateMachineDump } from '../../consensus/state-machine.ts';
 import type { Wait } from '../claims/wait-claims.ts';
 import type { AnyProtocol, SimNode, AnyWorld, World, Flight } from '../sim/types.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';

@@ -1,7 +1,7 @@
 // One source runs engines 4 and 5. A run must replay unchanged, so a run of engine 4 keeps the faults that engine 5 fixed. Each fix is
 // guarded by `usesEngine4` or `keepsKnownFault`.
-import type { KnownFault, KnownFaultNote } from '../common/known-faults.ts';
-import type { CommonSettings } from '../common/settings.ts';
+import type { KnownFault, KnownFaultNote } from '../../consensus/known-faults.ts';
+import type { CommonSettings } from '../../consensus/settings.ts';
 
 export interface NodeWithKnownFaults {
   readonly settings: Pick<CommonSettings, 'engine'>;

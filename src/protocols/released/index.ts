@@ -1,7 +1,7 @@
 // The node algorithms of engines 4 and 5. Saved runs replay on this code, so its behavior must never change. Rule numbers refer to the
 // specifications of release 1549b79.
 import type { Micros } from '../../base/units.ts';
-import { sameBallot } from '../common/ballot.ts';
+import { sameBallot } from '../../consensus/ballot.ts';
 import { OFFER_TICKS } from './paxos/checkpoint.ts';
 import { isMember, isQuorum, mayLead } from './paxos/configuration.ts';
 import { isPhase1Complete, responsiveNodesMask } from './paxos/leader.ts';

@@ -15,7 +15,7 @@ import { loadReleasedAlgorithms } from './load-released.ts';
 import { ENGINE_4_ONLY_SCENARIO } from './testing.ts';
 import { unwrapOrReject } from '../host/rejected-error.ts';
 
-const TRACE = readFileSync('tools/released/engine-5/world-calm.synod', 'utf8');
+const TRACE = readFileSync('compat/released/engine-5/world-calm.synod', 'utf8');
 const NOT_LOADED = 'The released algorithms are loaded before';
 
 const unload = (): void => setReleasedAlgorithms(null);

@@ -8,7 +8,7 @@ import type { InputJournalEntry, AnySimNode, AnyWorld } from '../../core/sim/typ
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import { sameEntry } from '../../protocols/common/entry.ts';
+import { sameEntry } from '../../consensus/entry.ts';
 import { formatEntryPhrase } from '../../core/narration/narration-helpers.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../../core/view/project-node.ts';
 import type { ComparedBranch, BranchComparison } from './protocol.ts';

@@ -9,7 +9,7 @@ import { FakeBrowserStorage, HostTestPage } from './testing.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { unwrapOrReject } from './rejected-error.ts';
 
-const TRACE = readFileSync('tools/released/engine-4/world-leader-dies.synod', 'utf8');
+const TRACE = readFileSync('compat/released/engine-4/world-leader-dies.synod', 'utf8');
 
 const openPage = (device = new FakeBrowserStorage()): Promise<HostTestPage> => HostTestPage.open(device, {}, makeEngineRouter);
 const engineOfRun = async (page: HostTestPage): Promise<number> => detectTraceEngine((await page.request('save')).text);

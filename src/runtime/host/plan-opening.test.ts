@@ -45,7 +45,7 @@ it.each([
   ['needs the fallback', `from below\n${ENGINE_3_ONLY_SCENARIO}`],
   ['names the engine', 'engine 3\nfrom world:calm'],
   ['names the engine in its scenario', 'from below\nengine 3\nrun until leader'],
-  ['starts from an old trace', `from below\n${readFileSync('tools/released/engine-3/world-calm.synod', 'utf8')}`],
+  ['starts from an old trace', `from below\n${readFileSync('compat/released/engine-3/world-calm.synod', 'utf8')}`],
 ])('opens a challenge that %s, with its goals at the start', async (_, start) => {
   const page = await openPage();
   await page.request('open-trace', { name: 'challenge.txt', text: `title Cut\ngoal leader n2\n${start}` });

@@ -21,7 +21,7 @@ import { toMessageFrame } from '../../core/view/project-flight.ts';
 import { SpaceTimeCollector } from '../../core/view/space-time/collect.ts';
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 import { notationForProtocol } from '../../protocols/catalog.ts';
-import { clientOfSession, formatCommandId, formatOperation } from '../../protocols/common/entry.ts';
+import { clientOfSession, formatCommandId, formatOperation } from '../../consensus/entry.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
 import type { RunStore } from '../storage/persistent-store.ts';

@@ -8,7 +8,7 @@ import { FakeBrowserStorage, TEST_SCENARIO, type HostTestPage } from './testing.
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 const FROZEN = FROZEN_ENGINE_VERSIONS.at(-1)!;
-const trace = readFileSync(new URL(`../../../tools/released/engine-${FROZEN}/world-leader-dies.synod`, import.meta.url), 'utf8');
+const trace = readFileSync(new URL(`../../../compat/released/engine-${FROZEN}/world-leader-dies.synod`, import.meta.url), 'utf8');
 const digestsIn = (text: string): string[] => [...text.matchAll(/"digest":"(\w+)"/g)].map((m) => m[1]!);
 const versionIn = (text: string): number => Number(/"version":(\d+)/.exec(text)![1]);
 const engineIn = (text: string): number => Number(/"engine":(\d+)/.exec(text)![1]);

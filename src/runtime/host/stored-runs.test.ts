@@ -12,7 +12,7 @@ import { testConfig, FakeBrowserStorage, HostTestPage } from './testing.ts';
 
 const CALM = BUILT_IN_SCENARIOS.find((w) => w.id === 'calm')!;
 const WORLD = { title: CALM.title, scenario: CALM.text };
-const released = (path: string): string => readFileSync(new URL(`../../../tools/released/${path}.synod`, import.meta.url), 'utf8');
+const released = (path: string): string => readFileSync(new URL(`../../../compat/released/${path}.synod`, import.meta.url), 'utf8');
 
 const openTab = (): Promise<HostTestPage> =>
   HostTestPage.open(new FakeBrowserStorage(), { home: '/', fresh: true, fallback: WORLD }, (deps) =>

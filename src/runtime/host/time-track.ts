@@ -4,7 +4,7 @@ import { invariantNameOf } from '../../protocols/help.ts';
 import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
-import { formatBallot } from '../../protocols/common/ballot.ts';
+import { formatBallot } from '../../consensus/ballot.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type NodeEvent, type NormalizedEventRecord } from '../../core/sim/index.ts';
 import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { timelineMarkersOf } from '../../core/narration/timeline-markers.ts';

@@ -15,7 +15,7 @@ import type { EngineWorkerMessage, Notice, RunLoadProgress, RunViewModel, Branch
 import { describeLatestEvent } from './describe-checked-event.ts';
 import { formatViolationLine } from '../../core/checks/findings.ts';
 import { describeEngineFaults, describeMissedViolation, type EngineFaultReport } from '../../core/trace/describe-engine-faults.ts';
-import type { KnownFault } from '../../protocols/common/known-faults.ts';
+import type { KnownFault } from '../../consensus/known-faults.ts';
 import type { BoardOptions } from './step-cursor.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import type { EngineHostDeps } from './handler-context.ts';

@@ -1,7 +1,7 @@
 // Stored form of a disk row: canonical JSON plus a checksum over the text and its position. Equal records have equal text regardless of
 // field order, so disks can be compared as text. Decoding reports damage and never repairs it.
 import { digestText, formatDigest, type Lsn } from '../../base/index.ts';
-import { NO_BALLOT } from '../../protocols/common/index.ts';
+import { NO_BALLOT } from '../../consensus/index.ts';
 import { inSchemaOrder } from '../../core/sim/record-format.ts';
 import type { DiskRow } from '../../core/sim/types.ts';
 import { diskRecordSchema, parseJsonWithSchema } from '../../core/trace/schema.ts';

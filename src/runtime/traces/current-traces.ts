@@ -6,7 +6,7 @@ import { exportFlattenedRun, findExportFormat, type ExportChunk } from '../../co
 import { toFlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import type { TraceFile } from '../../core/trace/trace-file.ts';
 import { describeEngineMismatch } from '../../core/trace/version.ts';
-import type { KnownFault } from '../../protocols/common/known-faults.ts';
+import type { KnownFault } from '../../consensus/known-faults.ts';
 import type { ChunkedTask, TraceExportOptions, TraceOperationInput, TraceOperations, TraceVerification } from '../engines/engine.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { describeRunAsText } from './describe-run.ts';

@@ -11,7 +11,7 @@ import { currentTraceOperations } from './current-traces.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 
 const FROZEN = FROZEN_ENGINE_VERSIONS.at(-1)!;
-const FOLDER = new URL(`../../../tools/released/engine-${FROZEN}/`, import.meta.url);
+const FOLDER = new URL(`../../../compat/released/engine-${FROZEN}/`, import.meta.url);
 const names = readdirSync(FOLDER)
   .filter((name) => name.endsWith('.synod'))
   .filter((_, i) => i % 22 === 0);

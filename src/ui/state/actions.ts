@@ -2,7 +2,7 @@
 import { errorMessageOf, formatAddress, type EventNumber, type Micros, type NodeId } from '../../base/index.ts';
 import type { ConfigFieldName, SimulationInput } from '../../core/sim/types.ts';
 import { violatedInvariantName } from '../../core/view/labels.ts';
-import type { MembershipPolicy, Operation, ReadMode } from '../../protocols/common/index.ts';
+import type { MembershipPolicy, Operation, ReadMode } from '../../consensus/index.ts';
 import type { EngineReplies, EngineRequest, StepGranularity } from '../../runtime/host/protocol.ts';
 import { engine, EngineLostError } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';

@@ -123,7 +123,11 @@ export async function openTraceFile(file: ImportedFile, { offersPlayback = file 
   }
   const opened = await replaceRun(file.name, async () => {
     if (!read.ok) throw new Error(read.error);
-    const wrongKind = (await import('./file-kinds.ts')).describeWrongKind(read.value, file.name, ['trace', 'scenario', 'challenge']);
+    const wrongKind = (await import('../../runtime/files/file-kinds.ts')).describeWrongKind(read.value, file.name, [
+      'trace',
+      'scenario',
+      'challenge',
+    ]);
     if (wrongKind !== null) throw new Error(wrongKind);
     const { note } = await engine.request('open-trace', { name: file.name, text: read.value });
     markRunSaved();
@@ -135,7 +139,7 @@ export async function openTraceFile(file: ImportedFile, { offersPlayback = file 
 
 async function readText(file: ImportedFile): Promise<Result<string>> {
   try {
-    const { cleanImportedText, decodeTextFile } = await import('./file-text.ts');
+    const { cleanImportedText, decodeTextFile } = await import('../../runtime/files/file-text.ts');
     return file instanceof Blob
       ? decodeTextFile(new Uint8Array(await file.arrayBuffer()), file.name)
       : cleanImportedText(file.text, file.name);

@@ -1,7 +1,7 @@
 // Tests the checker on handwritten histories, against brute force on small random histories, and on simulated runs.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
+import type { Operation, OperationResult } from '../../../consensus/entry.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 import { DEFAULT_CONFIG } from '../../sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';

@@ -1,7 +1,7 @@
 // Invariant I10: checks that the client history is linearizable. Keys are independent, so each is checked separately (locality, Herlihy and
 // Wing 1990).
 import { appendAt, formatAddress, formatTime, partitionPoint, USER_CLIENT_ID } from '../../../base/index.ts';
-import { formatOperation, type OperationResult } from '../../../protocols/common/index.ts';
+import { formatOperation, type OperationResult } from '../../../consensus/index.ts';
 import type { ClientHistory, ClientOperation } from './client-history.ts';
 import { ABSENT_KEY_STATE, linearize, type KeyState } from './linearize.ts';
 

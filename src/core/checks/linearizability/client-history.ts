@@ -1,7 +1,7 @@
 // The client-observed history: each request from its first send to its reply. A retry is the same operation, and an unanswered request has
 // an unknown outcome. The history is bounded; the oldest answered operations are discarded and counted.
 import type { ClientId, EventNumber, Micros, SessionId } from '../../../base/index.ts';
-import type { Operation, OperationResult, ReadMode } from '../../../protocols/common/index.ts';
+import type { Operation, OperationResult, ReadMode } from '../../../consensus/index.ts';
 import type { EventRecord, AnyProtocol, AnyWorld } from '../../sim/types.ts';
 
 /** One client operation. Immutable; a reply replaces it with an updated copy. */

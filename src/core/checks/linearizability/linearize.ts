@@ -2,7 +2,7 @@
 // algorithm of Wing and Gong (1993) as refined by Lowe (2017): an operation is placed as late as a return allows, and each pair of placed
 // set and resulting state is explored once.
 import { makeRandomStream, nextUint32 } from '../../../base/index.ts';
-import type { Operation, OperationResult } from '../../../protocols/common/index.ts';
+import type { Operation, OperationResult } from '../../../consensus/index.ts';
 import type { ClientOperation } from './client-history.ts';
 
 /** A call or return in a doubly linked list, from which an operation's pair can be removed and restored. */

@@ -1,7 +1,7 @@
 // Abstracts a cluster to the set of hazards that hold in it. A hazard is a disagreement between nodes that a protocol must resolve safely.
 // Hazards ignore node IDs, values and times, so that similar clusters have the same abstract state.
 import { nextUint32, majorityOf, type NodeId, type RandomStream } from '../../../base/index.ts';
-import { sameEntry, compareBallots, sameBallot, type Entry } from '../../../protocols/common/index.ts';
+import { sameEntry, compareBallots, sameBallot, type Entry } from '../../../consensus/index.ts';
 import { localTime, nodeStateReaderOf, type InvariantChecks, type AnySimNode, type AnyWorld } from '../../sim/index.ts';
 import { excludesInitialMembers, firstUnchosenSlot, hasOutdatedConfiguration, newestAppliedConfiguration } from '../configurations.ts';
 import type { AppliedConfiguration } from '../configurations.ts';

@@ -1,7 +1,7 @@
 // One step of a guided search. A step picks a node, connects that node to some peers, makes it the leader and gives it a task. Any protocol
 // event can end the step, so the next partition falls between two parts of an election, a commit or a membership change.
 import { pickRandom, randomBelow, randomChance, type RandomStream, type Micros, type NodeId } from '../../../base/index.ts';
-import { compareBallots, type ReadMode } from '../../../protocols/common/index.ts';
+import { compareBallots, type ReadMode } from '../../../consensus/index.ts';
 import { configuredQuorumSize, isConfiguredWitness, nodeStateReaderOf, type SimulationInput, type NodeEvent } from '../../sim/index.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { MAX_SEARCH_NODES } from '../fault-injector.ts';

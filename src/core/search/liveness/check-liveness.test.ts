@@ -2,7 +2,7 @@
 // The liveness check must find each stall of engine 4. After a change to the search, `npm run fuzz -- --engine 4 --progress` finds new seeds.
 import { describe, expect, it } from 'vitest';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
-import type { KnownFault } from '../../../protocols/common/known-faults.ts';
+import type { KnownFault } from '../../../consensus/known-faults.ts';
 import { replayJournal } from '../../history/replay-journal.ts';
 import { runScenario } from '../../scenario/testing.ts';
 import { makeAnyWorld } from '../../sim/world.ts';

@@ -1,7 +1,7 @@
 // Display specs for client messages, which all protocols share.
 import { formatAddress, pluralize } from '../../../base/index.ts';
-import { formatCommandId, formatOperation, formatSession } from '../../../protocols/common/index.ts';
-import type { OperationResult, ReadMode, ClientMessage } from '../../../protocols/common/index.ts';
+import { formatCommandId, formatOperation, formatSession } from '../../../consensus/index.ts';
+import type { OperationResult, ReadMode, ClientMessage } from '../../../consensus/index.ts';
 import { formatSlotProgress, type MessageTable } from './spec.ts';
 
 export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {

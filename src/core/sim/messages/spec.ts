@@ -1,6 +1,6 @@
 // Defines how a message type is classified and displayed, plus shared formatting helpers.
 import type { Slot } from '../../../base/index.ts';
-import { formatEntry, formatSession, type Entry, type Ballot, type Vote } from '../../../protocols/common/index.ts';
+import { formatEntry, formatSession, type Entry, type Ballot, type Vote } from '../../../consensus/index.ts';
 
 /** Message category, used for counting, filtering and the shape in diagrams. `phase1` is leader election and `phase2` is replication. */
 export type MessageKind = 'phase1' | 'phase2' | 'heartbeat' | 'lease' | 'catch-up' | 'checkpoint' | 'membership' | 'client';

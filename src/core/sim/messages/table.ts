@@ -1,6 +1,6 @@
 // The message types of all protocols, for code that counts, names, matches or draws messages.
 import type { Slot } from '../../../base/index.ts';
-import { raftTermToBallot, type Ballot, type Entry } from '../../../protocols/common/index.ts';
+import { raftTermToBallot, type Ballot, type Entry } from '../../../consensus/index.ts';
 import type { AnyMessage } from '../events.ts';
 import { CLIENT_MESSAGES } from './client.ts';
 import type { MessageKind, MessageSpec } from './spec.ts';

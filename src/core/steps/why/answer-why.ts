@@ -1,7 +1,7 @@
 // Answers "Why?" about a log cell, a node or a client: claims about the present, and the earlier events that led to it.
 import type { ClientId, EventNumber, NodeId, Slot } from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import type { CommandId } from '../../../protocols/common/index.ts';
+import type { CommandId } from '../../../consensus/index.ts';
 import { protocolStepsOf } from '../../../protocols/steps.ts';
 import { wordClaim, type Claim } from '../../claims/claim.ts';
 import type { MissingReply } from '../../claims/parts.ts';

@@ -1,6 +1,6 @@
 // What has become of a client's command. Unless the question names one, that is its oldest one without a reply, or else its last one.
 import type { ClientId } from '../../../base/index.ts';
-import type { CommandId } from '../../../protocols/common/index.ts';
+import type { CommandId } from '../../../consensus/index.ts';
 import { isOnItsWay, type ClientCommand } from '../../claims/parts.ts';
 import type { NodeEvent } from '../../sim/types.ts';
 import { claimRetry, claimQueuedCommand, explainUnanswered } from '../client-steps.ts';

@@ -1,6 +1,6 @@
 // Why a node has its role, and what it is waiting for.
 import type { NodeId } from '../../../base/index.ts';
-import { compareBallots, sameBallot, type Ballot } from '../../../protocols/common/index.ts';
+import { compareBallots, sameBallot, type Ballot } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { isQuorum } from '../../claims/parts.ts';
 import { findWait } from '../../view/project-node.ts';

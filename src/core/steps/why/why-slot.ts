@@ -1,6 +1,6 @@
 // Why a log cell is in its state: the cell of one node, or that of the global view.
 import type { NodeId, Slot } from '../../../base/index.ts';
-import { formatBallot, sameBallot, sameEntry } from '../../../protocols/common/index.ts';
+import { formatBallot, sameBallot, sameEntry } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { isQuorum, type Round } from '../../claims/parts.ts';
 import { hasOnlyDisk, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage, type NodeEvent } from '../../sim/index.ts';

@@ -1,7 +1,7 @@
 // Exports a run in the Chrome Trace Event Format, for Perfetto and chrome://tracing. Each node, disk, client and session has a track. Syncs
 // and requests are spans, messages are flow arrows, and notable events are instant events. Times are virtual microseconds.
 import { isClient, formatAddress, notate, type Address, type Micros, type NodeId, type SessionId } from '../../../base/index.ts';
-import { formatOperation, formatSession } from '../../../protocols/common/index.ts';
+import { formatOperation, formatSession } from '../../../consensus/index.ts';
 import { isHeartbeat, type AnyEventRecord, type AnyInFlightMessage } from '../../sim/index.ts';
 import { isEventDeferred, type ExportEvent, type ExportWriter } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';

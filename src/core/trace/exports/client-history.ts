@@ -2,7 +2,7 @@
 // with `info`. If a reply was sent but not received, the operation ends with that reply, because a run stopped by a check may have just
 // sent the incorrect reply.
 import type { EventNumber, Micros } from '../../../base/index.ts';
-import type { Operation, OperationResult, ReadMode, ClientReply } from '../../../protocols/common/index.ts';
+import type { Operation, OperationResult, ReadMode, ClientReply } from '../../../consensus/index.ts';
 import type { ExportWriter } from './replay-events.ts';
 
 /** One Jepsen history operation. `process` is the session, which has one outstanding operation at a time. */

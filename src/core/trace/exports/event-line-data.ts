@@ -1,7 +1,7 @@
 // Splits an event into lines of the JSON Lines export (docs/reference/event-lines.md), in causal order: trigger, crashes, in-memory
 // changes, writes, sends. `event-lines.ts` numbers them.
 import { formatAddress, formatDigest, isClient, type Address, type NodeId } from '../../../base/index.ts';
-import { formatBallot, type Ballot, type CommonNodeDecision } from '../../../protocols/common/index.ts';
+import { formatBallot, type Ballot, type CommonNodeDecision } from '../../../consensus/index.ts';
 import type { AnyProtocol, DiskRow, EventRecord, SimulationInput, SimulatorNote, World, WorldConfig } from '../../sim/types.ts';
 import type { ExecutedEvent } from './replay-events.ts';
 

@@ -1,7 +1,7 @@
 // Encodes values in the Informal Trace Format (Apalache ADR-015; see docs/reference/exports.md). Encoders return JSON text rather than
 // objects, so that states can reuse unchanged strings.
 import { formatAddress, type Address, type NodeId } from '../../../base/index.ts';
-import { formatEntry, formatOperation, formatSession, type Entry } from '../../../protocols/common/index.ts';
+import { formatEntry, formatOperation, formatSession, type Entry } from '../../../consensus/index.ts';
 import type { AnyInFlightMessage, EventRecord, Flight, AnySimNode, World, AnyProtocol } from '../../sim/types.ts';
 
 export const itfInt = (n: number): string => `{"#bigint":"${n}"}`;

@@ -1,4 +1,4 @@
-import { formatEntry, formatBallot } from '../../../protocols/common/index.ts';
+import { formatEntry, formatBallot } from '../../../consensus/index.ts';
 import { messageSpecOf, type AnyMessage, type VoteReport } from '../../sim/index.ts';
 
 /** Returns a short message label for exported diagrams: `Accept 3.n2 slot 14 x=4`. */

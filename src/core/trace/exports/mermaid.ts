@@ -1,7 +1,7 @@
 // Exports a run as a Mermaid sequence diagram. Delivered and lost messages are arrows; crashes, elections and chosen slots are notes.
 // Heartbeats and self-messages are omitted, and output stops at Mermaid's size limit.
 import { formatAddress, notate, type EventNumber } from '../../../base/index.ts';
-import { formatBallot, formatEntry } from '../../../protocols/common/index.ts';
+import { formatBallot, formatEntry } from '../../../consensus/index.ts';
 import { initialMembers, isHeartbeat, nodeStateReaderOf } from '../../sim/index.ts';
 import type { AnyInFlightMessage, NormalizedEventRecord, RunHeader } from '../../sim/index.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';

@@ -1,7 +1,7 @@
 // Builds space-time diagram data while a time range is replayed. If there are too many messages to draw, keeps those nearest to the focus
 // time and marks the range as truncated.
 import { appendAt, isClient, type EventNumber, type Micros, type NodeId, type SessionId } from '../../../base/index.ts';
-import { formatCommandId, formatOperation, type Ballot } from '../../../protocols/common/index.ts';
+import { formatCommandId, formatOperation, type Ballot } from '../../../consensus/index.ts';
 import type { ClientCommand } from '../../claims/parts.ts';
 import type { Moment } from '../../history/moment.ts';
 import { causingEventOf } from '../../narration/described-event.ts';

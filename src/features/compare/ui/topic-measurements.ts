@@ -1,7 +1,7 @@
 // Measurements for the table of differences between Multi-Paxos and Raft, taken from the current run up to the playhead. If the relevant
 // event has not occurred yet, the row gets a hint on how to trigger it.
 import { formatDuration, formatWordList, pluralize, formatInteger } from '../../../base/index.ts';
-import type { ReadMode } from '../../../protocols/common/index.ts';
+import type { ReadMode } from '../../../consensus/index.ts';
 import type { LastElectionStats } from '../../../core/metrics/protocol-stats.ts';
 import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import type { Frame } from '../../../core/view/frame.ts';

@@ -2,7 +2,7 @@
 import { maxOf, capitalize } from '../../../base/index.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import { formatBallot, type Ballot } from '../../../protocols/common/index.ts';
+import { formatBallot, type Ballot } from '../../../consensus/index.ts';
 import { integersBetween } from './sampling.ts';
 
 /** `promisedHeading` and `promised` are null if the table has no column for promises or current terms. An empty slot's cell is null. */

@@ -3,7 +3,7 @@
 import { formatAddress, formatMembers, pluralize, type Address, type Micros, type NodeId, type SessionId } from '../../../base/index.ts';
 import { formatMessageWithSender, READ_MODE_LABELS } from '../../../core/narration/narration-helpers.ts';
 import type { AnyProtocol, SimulationInput } from '../../../core/sim/types.ts';
-import { formatOperation, type MembershipPolicy, type Operation, type ReadMode } from '../../../protocols/common/index.ts';
+import { formatOperation, type MembershipPolicy, type Operation, type ReadMode } from '../../../consensus/index.ts';
 
 /** An in-flight message without timing information. */
 export interface ExplorerMessage {

@@ -12,7 +12,7 @@ import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { formatMembers } from '../../../base/format.ts';
 import { formatAddress } from '../../../base/units.ts';
-import { formatBallot } from '../../../protocols/common/ballot.ts';
+import { formatBallot } from '../../../consensus/ballot.ts';
 import { exploreStates } from './explore.ts';
 import { ReachabilityQuery } from './reachability-query.ts';
 import { momentOf } from './testing.ts';

@@ -4,7 +4,7 @@ import type { AnyWorld } from '../../../core/sim/types.ts';
 import type { ActionEffect, ExplorerStateSpace } from './state-space.ts';
 import type { ExplorerState } from './visited-states.ts';
 import { NO_OP_KEYWORD } from '../../../core/syntax/token-reader.ts';
-import { formatEntry, formatOperation, NOOP } from '../../../protocols/common/index.ts';
+import { formatEntry, formatOperation, NOOP } from '../../../consensus/index.ts';
 import { listKnownOperations, makeExplorerCommand } from './requests.ts';
 
 /** Evaluates a scenario condition, such as "can n3 still become leader?", on explored states. */

@@ -1,7 +1,7 @@
 // Replays an explorer path in the real simulator using ordinary inputs: holding and delivering messages and stalling disks at valid times.
 // A finding is reported only if the replay reproduces it.
 import type { EventNumber, Micros, NodeId } from '../../../base/index.ts';
-import { formatEntry } from '../../../protocols/common/index.ts';
+import { formatEntry } from '../../../consensus/index.ts';
 import { conditionHolds } from '../../../core/scenario/condition.ts';
 import { localTime, localToGlobalDuration, nodeStateReaderOf } from '../../../core/sim/index.ts';
 import type { InvariantChecks, AnyEventRecord, AnyInFlightMessage } from '../../../core/sim/index.ts';

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/index.ts';
 import { nodeStateReaderOf, type AnyWorld } from '../../../core/sim/index.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import type { ReadMode, Operation } from '../../../protocols/common/index.ts';
+import type { ReadMode, Operation } from '../../../consensus/index.ts';
 import type { ExplorerAction } from './actions.ts';
 
 /** The number of possible memberships doubles with each node. */

@@ -1,7 +1,7 @@
 // Represents the parts of a cluster state as integers. Nodes, clients, messages and check states are interned separately, so the engine
 // computes an action's effect on a part only once, however many states share it.
 import { isClient, type NodeId, type Slot } from '../../../base/index.ts';
-import { formatEntry } from '../../../protocols/common/index.ts';
+import { formatEntry } from '../../../consensus/index.ts';
 import type { InvariantChecks, Violation, AnySimNode, AnyWorld, WorldConfig } from '../../../core/sim/types.ts';
 import type { ExplorationScope, StateAbstraction } from '../../../core/search/protocol-search.ts';
 import { modelCheckerAdapterFor } from '../../../protocols/search.ts';

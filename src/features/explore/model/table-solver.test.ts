@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import { tableToScenario } from '../../../core/table/log-table.ts';
 import { entryOperation } from '../../../core/table/table-value.ts';
-import { formatEntry, formatOperation, NOOP } from '../../../protocols/common/entry.ts';
+import { formatEntry, formatOperation, NOOP } from '../../../consensus/entry.ts';
 import { randomPossibleTable } from '../../../protocols/paxos/table/testing.ts';
 import { tableSolverOf } from '../../../protocols/tables.ts';
 import { makeExplorerCommand } from './requests.ts';

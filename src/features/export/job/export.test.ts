@@ -86,7 +86,7 @@ describe('pictures of messages', () => {
 });
 
 it('replays a run of engine 3 to any event, for the preview of a slide', async () => {
-  const text = readFileSync('tools/released/engine-3/lesson-a-gap-in-the-log.synod', 'utf8');
+  const text = readFileSync('compat/released/engine-3/lesson-a-gap-in-the-log.synod', 'utf8');
   const frame = await replayFrame({ text, event: 20 });
   expect([frame.event, frame.board]).toEqual([20, undefined]);
   const slide = drawLectureSlide(frame, { sentence: 'A bookmark', question: null, revealed: false }, { theme: 'light', view: 'both' });

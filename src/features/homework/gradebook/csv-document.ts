@@ -1,9 +1,9 @@
 // Edits cells of a CSV file in place. A gradebook goes back to its platform, so every other byte has to stay as it is. CSV libraries
 // rewrite the quoting and need to know the encoding, so this module records the byte range of each cell instead.
 import { errorResult, ok, formatInteger, type Result } from '../../../base/index.ts';
-import { detectBinaryFormat } from '../../../ui/state/file-kinds.ts';
-import { detectEncoding } from '../../../ui/state/file-text.ts';
-import { isWorkbook, readWorkbook, sheetToCsv } from '../../../ui/state/workbook.ts';
+import { detectBinaryFormat } from '../../../runtime/files/file-kinds.ts';
+import { detectEncoding } from '../../../runtime/files/file-text.ts';
+import { isWorkbook, readWorkbook, sheetToCsv } from '../../../runtime/files/workbook.ts';
 import { guessLegacyEncoding, decodeStrictly, type LegacyEncoding } from './legacy-encodings.ts';
 
 export const MAX_CSV_BYTES = 10_000_000;

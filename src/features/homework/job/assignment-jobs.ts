@@ -18,7 +18,7 @@ import { nodeStateReaderOf } from '../../../core/sim/reader.ts';
 import { hasRegions } from '../../../core/sim/regions.ts';
 import type { AnyEventRecord, AnyWorld } from '../../../core/sim/types.ts';
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
-import { formatBallot, formatEntry } from '../../../protocols/common/index.ts';
+import { formatBallot, formatEntry } from '../../../consensus/index.ts';
 import * as renaming from './rename-start.ts';
 
 export const readAssignmentTrace = (trace: string): GradableAssignment => readGradingAssignment('The run', trace, () => '');

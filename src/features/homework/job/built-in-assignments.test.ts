@@ -90,7 +90,7 @@ describe('links', () => {
   it.each(BUILT_IN_ASSIGNMENTS)(
     'open the released $id by its ID or title, and the current assignment by its title',
     ({ id, title, text }) => {
-      const released = readAssignment(readFileSync(`tools/released/engine-4/assignments/${id}.txt`, 'utf8'));
+      const released = readAssignment(readFileSync(`compat/released/engine-4/assignments/${id}.txt`, 'utf8'));
       expect(hasSameTask(readAssignment(open(id)), released)).toBe(true);
       expect(assignmentContentKey(readAssignment(open(id)))).toBe(assignmentContentKey(released));
       expect(open(titleToUrlSlug(released.title))).toBe(open(id));

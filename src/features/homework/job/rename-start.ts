@@ -4,7 +4,7 @@ import type { Address, EventNumber, Micros, NodeId } from '../../../base/index.t
 import { replayJournal } from '../../../core/history/replay-journal.ts';
 import type { AnyEventRecord, DiskRow, InputJournalEntry, SimulationInput } from '../../../core/sim/types.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
-import type { Operation } from '../../../protocols/common/index.ts';
+import type { Operation } from '../../../consensus/index.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import type { readChallengeStartState } from '../../../runtime/traces/grade.ts';
 import { wrapAssertionFailures } from '../../../runtime/traces/open-source.ts';

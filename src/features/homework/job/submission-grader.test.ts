@@ -10,7 +10,7 @@ import { readGradingAssignment, loadAssignment } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
 import { makeWorld } from '../../../api/index.ts';
 
-const released = (path: string): string => readFileSync(new URL(`../../../../tools/released/${path}`, import.meta.url), 'utf8');
+const released = (path: string): string => readFileSync(new URL(`../../../../compat/released/${path}`, import.meta.url), 'utf8');
 
 function drive<T>(work: ChunkedTask<T>): Promise<T> {
   for (let step = work.next(); ; step = work.next()) if (step.done === true) return Promise.resolve(step.value);

@@ -13,7 +13,7 @@ import { initialMembers } from '../../../core/sim/config.ts';
 import { BARE_VALUE_KEY } from '../../../core/syntax/token-reader.ts';
 import { writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
 import { digestAfterReplay, truncatedRunDigests } from '../../../core/trace/truncate-run.ts';
-import { formatOperation } from '../../../protocols/common/index.ts';
+import { formatOperation } from '../../../consensus/index.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';

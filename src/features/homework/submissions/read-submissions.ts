@@ -1,7 +1,7 @@
 // Reads student submissions from files, folders and archives, for the page and the CLI. Every file yields either its text or an error
 // message.
 import { errorMessageOf, formatInteger } from '../../../base/index.ts';
-import { detectBinaryFormat, findBinaryFormat } from '../../../ui/state/file-kinds.ts';
+import { detectBinaryFormat, findBinaryFormat } from '../../../runtime/files/file-kinds.ts';
 import { submissionAuthorOf, EXPECTED_SUBMISSION_MESSAGE, readSubmissionContent, makeUnusableSubmission } from './submission-content.ts';
 import type { SubmissionContent } from './submission-content.ts';
 import { findSubmissionOwners, type SubmissionOwner, type SubmissionPathSegment } from './submission-owners.ts';

@@ -7,7 +7,7 @@ import { looksLikeScenario } from '../../../core/syntax/detect-format.ts';
 import { fromBase64url, inflateText } from '../../../core/trace/compression.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../../core/trace/standalone-page.ts';
 import { readAnswersFile } from '../../lessons/state/answers.ts';
-import { detectEncoding, cleanImportedText, decodeTextFile } from '../../../ui/state/file-text.ts';
+import { detectEncoding, cleanImportedText, decodeTextFile } from '../../../runtime/files/file-text.ts';
 
 export interface SubmissionContent {
   /** `embedded` is a trace found in a text or link submission. `system` files are added by an operating system or a platform. */

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Run } from '../../../core/history/run.ts';
-import { formatBallot } from '../../../protocols/common/ballot.ts';
+import { formatBallot } from '../../../consensus/ballot.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';

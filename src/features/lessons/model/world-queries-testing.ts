@@ -1,8 +1,8 @@
 // Queries on the simulated cluster that keep the assertions of the lesson tests short.
 import { computeRecentMetrics, makeRunCounters, updateRunCounters } from '../../../core/metrics/counters.ts';
 import type { RecentMetrics, RunCounters } from '../../../core/metrics/counters.ts';
-import { formatBallot } from '../../../protocols/common/ballot.ts';
-import { formatEntry } from '../../../protocols/common/entry.ts';
+import { formatBallot } from '../../../consensus/ballot.ts';
+import { formatEntry } from '../../../consensus/entry.ts';
 import type { Message, MessageType } from '../../../protocols/paxos/algorithm/messages.ts';
 import { syncedVotes } from '../../../core/sim/disk.ts';
 import type { World } from '../../../core/sim/world.ts';

@@ -3,7 +3,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { closeDialog, openDialog, useUiState } from '../../../ui/state/ui-state.ts';
-import { writeWorkbook } from '../../../ui/state/workbook-testing.ts';
+import { writeWorkbook } from '../../../runtime/files/workbook-testing.ts';
 import { logTableManifest } from '../feature.ts';
 import { useTableEditor } from './table-editor.ts';
 

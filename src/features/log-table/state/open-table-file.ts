@@ -1,7 +1,7 @@
 // Opens a file in the table editor.
 import { showImportError, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
-import { MAX_WORKBOOK_BYTES } from '../../../ui/state/workbook.ts';
+import { MAX_WORKBOOK_BYTES } from '../../../runtime/files/workbook.ts';
 import { readTableFile } from './read-table-file.ts';
 import { showTableInput, showTableMessage, useTableEditor } from './table-editor.ts';
 

@@ -3,9 +3,9 @@ import { formatWordList, errorResult, ok, type Result } from '../../../base/inde
 import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { MAX_TABLE_CHARACTERS, TEXT_TOO_LONG } from '../../../core/table/table-text.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
-import { classifyText, describeBinaryFile, describeWrongKind, type FileKind } from '../../../ui/state/file-kinds.ts';
-import { decodeTextFile, detectEncoding } from '../../../ui/state/file-text.ts';
-import { isWorkbook, readWorkbook, sheetToCsv } from '../../../ui/state/workbook.ts';
+import { classifyText, describeBinaryFile, describeWrongKind, type FileKind } from '../../../runtime/files/file-kinds.ts';
+import { decodeTextFile, detectEncoding } from '../../../runtime/files/file-text.ts';
+import { isWorkbook, readWorkbook, sheetToCsv } from '../../../runtime/files/workbook.ts';
 import { readTableInput, type TableInput } from '../model/table-input.ts';
 
 /** A line that only a scenario has. */

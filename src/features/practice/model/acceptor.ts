@@ -1,7 +1,7 @@
 // Exercise questions for an acceptor that receives a Prepare, an Accept or a heartbeat: its reply, what it must persist first, which votes
 // it reports and which slots it may treat as chosen (rules A1-A5, D2-D4, R2).
 import type { Slot } from '../../../base/index.ts';
-import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/common/index.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../consensus/index.ts';
 import type { MessageType } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';

@@ -1,6 +1,6 @@
 // Questions of an exercise step. There is no answer key: each question lists its choices, derives the correct answer from the simulated
 // node's outputs, and names the rule that a wrong choice violates.
-import { formatEntry, type Entry, type Ballot } from '../../../protocols/common/index.ts';
+import { formatEntry, type Entry, type Ballot } from '../../../consensus/index.ts';
 import type { PaxosNodeEffect, NodeInput } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { Address, EventNumber, Micros } from '../../../base/index.ts';
 import type { Message, MessageType } from '../../../protocols/paxos/algorithm/messages.ts';

@@ -1,7 +1,7 @@
 // Explains the correct answer to each exercise question in terms of the ballots, slots and entries of the situation.
 import { formatNodeList, formatWordList, pluralize, formatAddress, majorityOf, type Slot } from '../../../base/index.ts';
-import { compareBallots, formatBallot, sameBallot, formatEntry, formatOperation, nodeBit } from '../../../protocols/common/index.ts';
-import type { Ballot, Entry } from '../../../protocols/common/index.ts';
+import { compareBallots, formatBallot, sameBallot, formatEntry, formatOperation, nodeBit } from '../../../consensus/index.ts';
+import type { Ballot, Entry } from '../../../consensus/index.ts';
 import { activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
 import { isSynced, slotsBetween } from './acceptor.ts';
 import { reportedVotesIn, isPendingCommand } from './proposer.ts';

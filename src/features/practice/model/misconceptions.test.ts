@@ -1,8 +1,8 @@
 // @module-tag slow
 // Tests that exercises expose misconceptions, that feedback names the values of the situation, and that links keep their exercises.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../protocols/common/ballot.ts';
-import { formatEntry } from '../../../protocols/common/entry.ts';
+import { formatBallot } from '../../../consensus/ballot.ts';
+import { formatEntry } from '../../../consensus/entry.ts';
 import { reportedVotesIn } from './proposer.ts';
 import { applicableQuestions, computeCorrectAnswers, incomingMessage } from './decision.ts';
 import { makeExercise, PRACTICE_LEVELS, type PracticeExercise } from './exercise.ts';

@@ -1,6 +1,6 @@
 // Common misconceptions about Multi-Paxos. An exercise prefers situations in which a misconception gives a wrong answer, because any other
 // situation can be answered correctly without knowing the rule.
-import { compareBallots, formatBallot, sameBallot, formatEntry } from '../../../protocols/common/index.ts';
+import { compareBallots, formatBallot, sameBallot, formatEntry } from '../../../consensus/index.ts';
 import type { ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';
 import { toSlotChoiceIds } from './acceptor.ts';
 import { reportedVotesIn, type VoteReport } from './proposer.ts';

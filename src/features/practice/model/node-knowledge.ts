@@ -1,7 +1,7 @@
 // Formats a node's local state (memory and disk only) and its incoming message at a decision point, for display.
 import { formatAddress, type Slot } from '../../../base/index.ts';
 import { messageSpecOf } from '../../../core/sim/messages/table.ts';
-import { compareBallots, formatBallot, nodeBit } from '../../../protocols/common/index.ts';
+import { compareBallots, formatBallot, nodeBit } from '../../../consensus/index.ts';
 import { activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
 import type { Message } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';

@@ -19,7 +19,7 @@ import {
 } from './decision.ts';
 import type { PracticeAnswers } from './decision.ts';
 import { PRACTICE_LEVELS, makeExercise, type ExerciseStep } from './exercise.ts';
-import { sameBallot } from '../../../protocols/common/ballot.ts';
+import { sameBallot } from '../../../consensus/ballot.ts';
 import { describeNodeKnowledge } from './node-knowledge.ts';
 import { firstDiskRecordWritten } from './acceptor.ts';
 

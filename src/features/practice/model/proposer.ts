@@ -1,8 +1,8 @@
 // Exercise questions for a candidate or leader: its ballot, when it sends Prepares, whether it is elected, what it proposes, when it steps
 // down, and which slots are chosen and can be applied.
 import type { NodeId, Slot } from '../../../base/index.ts';
-import { compareBallots, formatBallot, sameBallot, formatEntry, nodeBit, formatOperation } from '../../../protocols/common/index.ts';
-import type { Ballot, ClientRequest } from '../../../protocols/common/index.ts';
+import { compareBallots, formatBallot, sameBallot, formatEntry, nodeBit, formatOperation } from '../../../consensus/index.ts';
+import type { Ballot, ClientRequest } from '../../../consensus/index.ts';
 import { activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
 import type { PaxosNodeEffect } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { PromiseMessage, ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';

@@ -1,9 +1,9 @@
 // An independent implementation of SPEC.md, used as an oracle in the grading tests. It uses neither the engine nor the questions' own
 // logic.
 import type { Slot } from '../../../base/units.ts';
-import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/common/ballot.ts';
-import { formatEntry } from '../../../protocols/common/entry.ts';
-import type { ClientRequest } from '../../../protocols/common/client-messages.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../consensus/ballot.ts';
+import { formatEntry } from '../../../consensus/entry.ts';
+import type { ClientRequest } from '../../../consensus/client-messages.ts';
 import type { Accept, Accepted, Heartbeat, Prepare, PromiseMessage, Reject } from '../../../protocols/paxos/algorithm/messages.ts';
 import { incomingSender, type PracticeDecisionPoint, type PracticeAnswers } from './decision.ts';
 

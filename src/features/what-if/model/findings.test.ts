@@ -5,7 +5,7 @@ import { makeRandomStream, pickRandom } from '../../../base/prng.ts';
 import type { Micros } from '../../../base/units.ts';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import type { PromiseMessage } from '../../../protocols/paxos/algorithm/messages.ts';
-import { formatCommandId, formatOperation, type Command, type Entry } from '../../../protocols/common/entry.ts';
+import { formatCommandId, formatOperation, type Command, type Entry } from '../../../consensus/entry.ts';
 import type { InvariantChecks } from '../../../core/sim/invariant-checks.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';

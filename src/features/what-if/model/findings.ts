@@ -5,7 +5,7 @@ import { findBottleneck, predictSteadyLoad, type ThroughputBottleneck } from '..
 import { formatNodeNames } from '../../../core/narration/narration-helpers.ts';
 import type { WorldConfig, Violation } from '../../../core/sim/types.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import { formatOperation, formatEntry, NOOP } from '../../../protocols/common/index.ts';
+import { formatOperation, formatEntry, NOOP } from '../../../consensus/index.ts';
 import { invariantNameOf } from '../../../protocols/help.ts';
 import { formatOneDecimal, type SeedRepetitions } from './seed-repetitions.ts';
 import type { ScriptReplayResult } from './replay-script.ts';

@@ -1,6 +1,6 @@
 // The acceptor: makes promises and casts votes, and syncs both to disk before it replies (rules A1–A3, D2–D4).
 import type { Address, Micros, Slot } from '../../../base/index.ts';
-import { compareBallots, sameBallot, sameEntry, type Ballot, type Vote } from '../../common/index.ts';
+import { compareBallots, sameBallot, sameEntry, type Ballot, type Vote } from '../../../consensus/index.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import { learnCommitIndex } from './learner.ts';
 import type { Accept, Message, Prepare, PromiseMessage, ReportedVote } from './messages.ts';

@@ -1,7 +1,7 @@
 // Runs at the end of every step and makes all possible progress, in this order: become the leader, apply entries, serve reads, take a
 // checkpoint and propose. Handlers therefore need not know which actions their changes enable.
 import type { Micros } from '../../../base/index.ts';
-import { configurationForSlot } from '../../common/index.ts';
+import { configurationForSlot } from '../../../consensus/index.ts';
 import { onConfigurationInEffect } from './apply-configuration.ts';
 import { isElected } from './candidate.ts';
 import { learnChosenPrefix } from './catch-up.ts';

@@ -1,6 +1,6 @@
 // What every node does when it applies a configuration entry, and again α slots later, when that configuration takes effect (rules M1, M3).
 import type { Slot } from '../../../base/index.ts';
-import { configurationForSlot, nodeBit, type Entry, type Configuration } from '../../common/index.ts';
+import { configurationForSlot, nodeBit, type Entry, type Configuration } from '../../../consensus/index.ts';
 import { activeConfigurations, announcesMembers, isQuorum, isRemoved, newestConfiguration } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import type { OutgoingMessage, Prepare } from './messages.ts';

@@ -1,7 +1,7 @@
 // The candidate: runs Phase 1 until a quorum promises or the candidacy fails (rules D1, L1, E2). An elected candidate continues in
 // `leader.ts`.
 import type { Address } from '../../../base/index.ts';
-import { compareBallots, sameBallot, fixedTimerEffect, countMembersInMask, nodeBitmask, type Ballot } from '../../common/index.ts';
+import { compareBallots, sameBallot, fixedTimerEffect, countMembersInMask, nodeBitmask, type Ballot } from '../../../consensus/index.ts';
 import { buildPromiseMessage, promiseRecord } from './acceptor.ts';
 import { activeMembers, governingConfiguration, isQuorumOfAllConfigs, requiredVotes } from './configuration.ts';
 import { type PaxosNodeEffect, type CandidacyReason, reportIgnoredMessage } from './effects.ts';

@@ -1,7 +1,7 @@
 // A node fetches the chosen entries that it has missed from a peer, or the peer's checkpoint if they are truncated (rules R2, R5, C6). A
 // new leader does the same for the slots that its promises report as chosen (rule L2).
 import type { Address, Micros, NodeId, Slot } from '../../../base/index.ts';
-import { NO_BALLOT, fixedTimerEffect, configurationForSlot, isWitness, type Entry } from '../../common/index.ts';
+import { NO_BALLOT, fixedTimerEffect, configurationForSlot, isWitness, type Entry } from '../../../consensus/index.ts';
 import { onConfigurationInEffect, onConfigurationLearned } from './apply-configuration.ts';
 import { captureCheckpoint, installCheckpoint, offerCheckpoint } from './checkpoint.ts';
 import { activeReplicas, governingConfiguration, newestConfiguration } from './configuration.ts';

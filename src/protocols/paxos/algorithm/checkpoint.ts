@@ -10,14 +10,14 @@ import {
   replyAfterCheckpointInstall,
   fixedTimerEffect,
   type Configuration,
-} from '../../common/index.ts';
+} from '../../../consensus/index.ts';
 import { isQuorum, activeMembers, governingConfiguration, newestConfiguration, activeReplicas } from './configuration.ts';
 import { type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
 import type { CheckpointAtMessage, InstallCheckpoint, TruncateLogMessage } from './messages.ts';
 import type { LeaderState, PaxosNode } from './node.ts';
 import { usesCoordinatedCheckpoints } from './settings.ts';
-import { StateMachine, type StateMachineDump, checkpointBytes } from '../../common/state-machine.ts';
-import { checkpointCostMicros } from '../../common/node.ts';
+import { StateMachine, type StateMachineDump, checkpointBytes } from '../../../consensus/state-machine.ts';
+import { checkpointCostMicros } from '../../../consensus/node.ts';
 
 /** Rule C2: a snapshot of the applied state. Immutable; shared by disk, memory and messages. */
 export interface Checkpoint {

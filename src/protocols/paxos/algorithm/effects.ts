@@ -1,6 +1,6 @@
 // The inputs of a node and the effects that it returns. `step` performs no I/O; the caller executes the effects.
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/index.ts';
-import type { Ballot, Entry, CommonNodeDecision, HostEffect, GenericNodeInput, ReadMode } from '../../common/index.ts';
+import type { Ballot, Entry, CommonNodeDecision, HostEffect, GenericNodeInput, ReadMode } from '../../../consensus/index.ts';
 import type { Message, MessageType } from './messages.ts';
 import type { DiskRecord } from './records.ts';
 

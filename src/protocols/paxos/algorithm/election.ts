@@ -1,7 +1,7 @@
 // Election triggers (rules E1–E6): the leader is silent for a timeout, or a request is queued with no known leader. Before raising its
 // ballot, a node runs a pre-vote, so that a partitioned or unneeded node cannot depose a working leader.
 import type { Address, Micros } from '../../../base/index.ts';
-import { fixedTimerEffect, nodeBit, countMembersInMask, type Ballot } from '../../common/index.ts';
+import { fixedTimerEffect, nodeBit, countMembersInMask, type Ballot } from '../../../consensus/index.ts';
 import { startPhase1 } from './candidate.ts';
 import { activeMembers, governingConfiguration, isMember, isQuorumOfAllConfigs, mayLead, requiredVotes } from './configuration.ts';
 import { type PaxosNodeEffect, type CandidacyReason, type NodeInput, reportIgnoredMessage } from './effects.ts';

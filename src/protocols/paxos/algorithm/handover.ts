@@ -1,7 +1,7 @@
 // How removed nodes leave (rules A4, M6). If they retired before the new members knew of the change, no node would ever start an election.
 // A removed leader therefore leads until the new members know, and every removed node announces them until they confirm.
 import type { Address, Micros, Slot } from '../../../base/index.ts';
-import { nodeBit, isWitness, sendRedirect, type Configuration } from '../../common/index.ts';
+import { nodeBit, isWitness, sendRedirect, type Configuration } from '../../../consensus/index.ts';
 import { syncCommitIndex } from './apply-configuration.ts';
 import { requestChosenEntries } from './catch-up.ts';
 import { announcesMembers, governingConfiguration, isQuorum, isRemoved, newestConfiguration } from './configuration.ts';

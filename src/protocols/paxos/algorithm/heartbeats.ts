@@ -1,7 +1,15 @@
 // Heartbeats tell the followers that their leader is alive and what is chosen (rule A5). The acknowledgments tell the leader who still
 // follows it (rule E6).
 import type { Address, Micros } from '../../../base/index.ts';
-import { compareBallots, NO_BALLOT, sameBallot, fixedTimerEffect, nodeBit, nodeBitmask, responsiveMicros } from '../../common/index.ts';
+import {
+  compareBallots,
+  NO_BALLOT,
+  sameBallot,
+  fixedTimerEffect,
+  nodeBit,
+  nodeBitmask,
+  responsiveMicros,
+} from '../../../consensus/index.ts';
 import { sendReject } from './acceptor.ts';
 import { recordMemberCheckpoint } from './checkpoint.ts';
 import { activeMembers, isQuorumOfAllConfigs, isRemoved } from './configuration.ts';

@@ -1,7 +1,7 @@
 // The points at which the extensions change what a leader or a learner does. With the extensions off, each function does what the first
 // sentence of its comment says. The other extensions act before or after a role's handler, in `step.ts` and `advance-node.ts`.
 import type { Micros, NodeId, Slot } from '../../../base/index.ts';
-import { configurationForSlot, isWitness } from '../../common/index.ts';
+import { configurationForSlot, isWitness } from '../../../consensus/index.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import { leasesAllowCommit } from './extensions/leases.ts';
 import { recordFastestQuorum, thriftyRecipients } from './extensions/thrifty.ts';

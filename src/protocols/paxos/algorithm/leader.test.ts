@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { captureCheckpoint } from './checkpoint.ts';
 import type { PaxosNodeEffect } from './effects.ts';
-import { NOOP } from '../../common/entry.ts';
+import { NOOP } from '../../../consensus/entry.ts';
 import type { PaxosNode } from './node.ts';
 import {
   makeBallot,

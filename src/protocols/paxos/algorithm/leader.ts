@@ -1,8 +1,16 @@
 // The leader: takes over the entries that earlier ballots may have chosen, proposes entries and counts votes (rules L1, L3–L5, R1, M4).
 // `advance-node.ts` calls these functions when their conditions hold, and `requests.ts` calls `propose` for the clients' commands.
 import { assert, type Address, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
-import { compareBallots, NO_BALLOT, sameBallot, NOOP, configurationForSlot, countMembersInMask, nodeBit } from '../../common/index.ts';
-import type { Entry } from '../../common/index.ts';
+import {
+  compareBallots,
+  NO_BALLOT,
+  sameBallot,
+  NOOP,
+  configurationForSlot,
+  countMembersInMask,
+  nodeBit,
+} from '../../../consensus/index.ts';
+import type { Entry } from '../../../consensus/index.ts';
 import { storeVote, writeThenSend } from './acceptor.ts';
 import { activeConfigurations, isQuorum, isQuorumOfAllConfigs, requiredVotes } from './configuration.ts';
 import { type PaxosDecisionOfKind, type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';

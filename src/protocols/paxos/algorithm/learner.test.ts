@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { PaxosNodeEffect } from './effects.ts';
-import { StateMachine } from '../../common/state-machine.ts';
+import { StateMachine } from '../../../consensus/state-machine.ts';
 import { recoverNode } from './recovery.ts';
-import type { Operation } from '../../common/entry.ts';
+import type { Operation } from '../../../consensus/entry.ts';
 import {
   makeBallot,
   withDisabledRules,

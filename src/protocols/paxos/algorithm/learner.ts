@@ -1,7 +1,7 @@
 // The learner: finds out which entries are chosen, and applies them in slot order (rules R1–R4). It never affects which entries are
 // chosen. `catch-up.ts` fetches the entries that a node has missed.
 import { assert, type Address, type NodeId, type Slot } from '../../../base/index.ts';
-import { sameBallot, type Ballot, type AppliedCommandOutcome, type Entry } from '../../common/index.ts';
+import { sameBallot, type Ballot, type AppliedCommandOutcome, type Entry } from '../../../consensus/index.ts';
 import { applyConfiguration } from './apply-configuration.ts';
 import type { PaxosDecisionOfKind, PaxosNodeEffect } from './effects.ts';
 import { hasStateMachine } from './hooks.ts';

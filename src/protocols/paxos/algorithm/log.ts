@@ -2,7 +2,7 @@
 // again.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { Slot } from '../../../base/index.ts';
-import type { Entry, Vote } from '../../common/index.ts';
+import type { Entry, Vote } from '../../../consensus/index.ts';
 
 /** The log, indexed by slot number. Mutable; copy with `clone()`. */
 export class SlotLog {

@@ -1,6 +1,6 @@
 // Tests membership changes (rules M1–M7, A4) and batching (rules B1, B2) by driving a leader directly.
 import { describe, expect, it } from 'vitest';
-import type { MembershipPolicy } from '../../common/effects.ts';
+import type { MembershipPolicy } from '../../../consensus/effects.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import { cloneNode, type PaxosNode } from './node.ts';
 import { stepPaxosNode } from './step.ts';

@@ -1,7 +1,7 @@
 // The leader's part of a membership change (rules M2–M5, M7). It waits until the new members are ready, proposes the configuration,
 // collects their promises, and fills the α slots until the configuration takes effect. `handover.ts` covers the nodes that are removed.
 import type { Address, Micros, NodeId } from '../../../base/index.ts';
-import { NOOP, nodeBit, isWitness, type MembershipPolicy } from '../../common/index.ts';
+import { NOOP, nodeBit, isWitness, type MembershipPolicy } from '../../../consensus/index.ts';
 import { reportPromiseCount } from './candidate.ts';
 import { learnChosenPrefix } from './catch-up.ts';
 import { hasPendingConfiguration, isQuorum, newestConfiguration } from './configuration.ts';

@@ -1,6 +1,6 @@
 // Protocol messages. They are immutable, because the sender, network and receiver share the same object.
 import type { Micros, NodeId, Slot } from '../../../base/index.ts';
-import type { Ballot, Vote, Entry, ClientMessage, AddressedMessage } from '../../common/index.ts';
+import type { Ballot, Vote, Entry, ClientMessage, AddressedMessage } from '../../../consensus/index.ts';
 import type { Checkpoint } from './checkpoint.ts';
 
 /** A vote included in a Promise. */

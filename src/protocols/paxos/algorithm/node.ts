@@ -10,7 +10,7 @@ import type {
   PendingRequest,
   NodeWithWaitingClients,
   TakeoverBackoff,
-} from '../../common/index.ts';
+} from '../../../consensus/index.ts';
 import type { Checkpoint } from './checkpoint.ts';
 import type { CandidacyReason } from './effects.ts';
 import type { SlotLog } from './log.ts';

@@ -13,8 +13,8 @@ import {
   sentMessages,
   startTestNode,
 } from './testing.ts';
-import type { Ballot } from '../../common/ballot.ts';
-import type { Entry } from '../../common/entry.ts';
+import type { Ballot } from '../../../consensus/ballot.ts';
+import type { Entry } from '../../../consensus/entry.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import type { Message, ReportedVote } from './messages.ts';
 import type { PaxosNode } from './node.ts';

@@ -1,9 +1,9 @@
 // An immutable record in a node's on-disk log. Records carry the commit index, so chosen slots are persisted lazily without a separate
 // write; they can be learned again if lost.
 import type { Slot } from '../../../base/index.ts';
-import type { Ballot, Vote, Entry } from '../../common/index.ts';
+import type { Ballot, Vote, Entry } from '../../../consensus/index.ts';
 import type { Checkpoint } from './checkpoint.ts';
-import type { DiskIdentityRecord } from '../../common/node.ts';
+import type { DiskIdentityRecord } from '../../../consensus/node.ts';
 
 export type DiskRecord =
   | DiskIdentityRecord

@@ -1,9 +1,9 @@
 // Rebuilds a node by replaying its disk records (rule D7). A node whose disk is damaged or lost does not vote (rules D7, D8).
 import type { NodeId, Slot } from '../../../base/index.ts';
-import { compareBallots, NO_BALLOT, NO_TAKEOVER_BACKOFF, type Ballot } from '../../common/index.ts';
+import { compareBallots, NO_BALLOT, NO_TAKEOVER_BACKOFF, type Ballot } from '../../../consensus/index.ts';
 import { restoreCheckpoint, type Checkpoint } from './checkpoint.ts';
 import { SlotLog } from './log.ts';
-import { StateMachine } from '../../common/state-machine.ts';
+import { StateMachine } from '../../../consensus/state-machine.ts';
 import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import type { PaxosSettings } from './settings.ts';

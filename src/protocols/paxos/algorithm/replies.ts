@@ -1,5 +1,5 @@
 // Replies and redirects for client requests that go through the log (rules R4, S2, L7).
-import { sendReply, sendRedirect, type AppliedCommandOutcome } from '../../common/index.ts';
+import { sendReply, sendRedirect, type AppliedCommandOutcome } from '../../../consensus/index.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import type { PaxosNode } from './node.ts';
 

@@ -1,7 +1,7 @@
 // Retransmission of a leader's open proposals (rule L6). Copies of messages that are merely slow would congest a narrow link further, so
 // the leader backs off and skips members that are still working through earlier slots.
 import type { NodeId, Slot } from '../../../base/index.ts';
-import { configurationForSlot, nodeBit, resendBackoffIntervals } from '../../common/index.ts';
+import { configurationForSlot, nodeBit, resendBackoffIntervals } from '../../../consensus/index.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import { makeAccept } from './leader.ts';
 import type { LeaderState, PaxosNode, Proposal } from './node.ts';

@@ -1,6 +1,14 @@
 // Role transitions, leader tracking and election timers (rules E1, E2, L7).
 import { assert, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
-import { compareBallots, NO_BALLOT, sameBallot, NO_TAKEOVER_BACKOFF, sameEntry, type Ballot, type Entry } from '../../common/index.ts';
+import {
+  compareBallots,
+  NO_BALLOT,
+  sameBallot,
+  NO_TAKEOVER_BACKOFF,
+  sameEntry,
+  type Ballot,
+  type Entry,
+} from '../../../consensus/index.ts';
 import type { CandidacyReason, PaxosNodeEffect, PaxosDecisionOfKind } from './effects.ts';
 import { makeLeaderState, type Candidacy, type LeaderState, type PaxosNode } from './node.ts';
 import { redirectQueuedRequests } from './replies.ts';

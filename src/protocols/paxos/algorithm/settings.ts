@@ -1,7 +1,7 @@
 import type { Micros } from '../../../base/index.ts';
-import type { QuorumSettings } from '../../common/index.ts';
+import type { QuorumSettings } from '../../../consensus/index.ts';
 import type { PaxosRuleSwitch } from './switches.ts';
-import type { CommonSettings, DisabledRules } from '../../common/settings.ts';
+import type { CommonSettings, DisabledRules } from '../../../consensus/settings.ts';
 
 export interface PaxosSettings extends CommonSettings, QuorumSettings {
   /** Rules E1, E3, E4, E7: election mode, which determines which node starts Phase 1 and when. */

@@ -4,7 +4,7 @@
 //
 // To learn the algorithm, read `acceptor.ts`, `candidate.ts`, `leader.ts` and `learner.ts` in that order. The `extensions` folder is optional.
 import { assertNever, type Address, type Micros } from '../../../base/index.ts';
-import { sameBallot, fixedTimerEffect } from '../../common/index.ts';
+import { sameBallot, fixedTimerEffect } from '../../../consensus/index.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { runEnabledNodeActions } from './advance-node.ts';
 import { requestMissingPromises } from './apply-configuration.ts';

@@ -1,7 +1,7 @@
 // Test helpers for driving a node one input at a time and inspecting its effects.
 import type { PaxosRuleSwitch } from './switches.ts';
 import type { PaxosNodeEffect, PaxosDecision, PaxosDecisionKind, TimerName } from './effects.ts';
-import type { Entry } from '../../common/entry.ts';
+import type { Entry } from '../../../consensus/entry.ts';
 import type { Message, MessageType } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';

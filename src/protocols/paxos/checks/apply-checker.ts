@@ -2,7 +2,7 @@
 // the first half of I8 (a command takes effect once).
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import { formatDigest, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
-import { formatCommandId, formatEntry, sameEntry, type AppliedCommandOutcome, type OperationResult } from '../../common/index.ts';
+import { formatCommandId, formatEntry, sameEntry, type AppliedCommandOutcome, type OperationResult } from '../../../consensus/index.ts';
 import type { ChosenEntryTracker } from './choice-tracker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { makeInvariantFinding, formatOperationResult } from '../../../core/checks/findings.ts';

@@ -4,8 +4,8 @@ import { ChunkedArray } from '../../../base/chunked-array.ts';
 import { appendAt, type EventNumber, type NodeId, type Slot } from '../../../base/index.ts';
 import { formatEventPrefix, makeInvariantFinding, nodesInBitmask, formatNodesOrNobody } from '../../../core/checks/findings.ts';
 import type { InvariantFinding, InvariantCheckCounts } from '../../../core/checks/findings.ts';
-import { compareBallots, formatBallot, sameBallot, formatEntry, sameEntry } from '../../common/index.ts';
-import type { Ballot, Vote, Entry, Configuration, QuorumSettings } from '../../common/index.ts';
+import { compareBallots, formatBallot, sameBallot, formatEntry, sameEntry } from '../../../consensus/index.ts';
+import type { Ballot, Vote, Entry, Configuration, QuorumSettings } from '../../../consensus/index.ts';
 
 /** A slot's chosen entry, set by the first quorum of votes in one ballot. Immutable. */
 export interface ChosenEntry extends Vote {

@@ -1,7 +1,7 @@
 // Tests each invariant with synthetic events that simulations rarely produce. Violations by real nodes are tested in switches.test.ts.
 import { describe, expect, it } from 'vitest';
 import type { PaxosDecision } from '../algorithm/effects.ts';
-import { NOOP, type Entry } from '../../common/entry.ts';
+import { NOOP, type Entry } from '../../../consensus/entry.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 import { makeBallot, makePutEntry } from '../algorithm/testing.ts';

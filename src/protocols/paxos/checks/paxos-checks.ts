@@ -17,7 +17,7 @@ import { emptyInvariantCounts } from './titles.ts';
 import { makeInvariantFinding, formatNodesOrNobody } from '../../../core/checks/findings.ts';
 import type { InvariantFinding, InvariantCheckCounts } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import { nodeBitmask, type Ballot, type Vote } from '../../common/index.ts';
+import { nodeBitmask, type Ballot, type Vote } from '../../../consensus/index.ts';
 
 const IGNORED_COUNTS = emptyInvariantCounts();
 

@@ -2,7 +2,7 @@
 // reuses a ballot after a restart). Observes sent messages and disks, never node memory.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
-import { compareBallots, NO_BALLOT, formatBallot, sameBallot, type Ballot } from '../../common/index.ts';
+import { compareBallots, NO_BALLOT, formatBallot, sameBallot, type Ballot } from '../../../consensus/index.ts';
 import { intactRecords, type SimDisk } from '../../../core/sim/disk.ts';
 import {
   formatEventPrefix,

@@ -1,9 +1,9 @@
 // Initializes the invariant checks for a run that starts from the disks of an earlier run. The disk records determine the votes, the chosen
 // entries and the resulting state. Node memory is never read.
 import type { NodeId, Slot } from '../../../base/index.ts';
-import { compareBallots, type AppliedCommandOutcome, type Entry, type Vote } from '../../common/index.ts';
+import { compareBallots, type AppliedCommandOutcome, type Entry, type Vote } from '../../../consensus/index.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
-import { StateMachine } from '../../common/state-machine.ts';
+import { StateMachine } from '../../../consensus/state-machine.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import type { SimNode, World } from '../../../core/sim/types.ts';
 import type { ReplyChecker } from './reply-checker.ts';

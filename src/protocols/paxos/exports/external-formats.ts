@@ -8,7 +8,7 @@ import { toExternalJson } from '../../../core/trace/exports/event-line-data.ts';
 import { isRunning, itfByNode, itfEntry, itfInt, itfMessage, itfSet, itfTuple } from '../../../core/trace/exports/itf-values.ts';
 import type { ItfModel } from '../../../core/trace/exports/itf-values.ts';
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
-import { compareBallots, formatBallot, NO_BALLOT, type Ballot } from '../../common/index.ts';
+import { compareBallots, formatBallot, NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
 import type { PaxosDecision } from '../algorithm/effects.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 

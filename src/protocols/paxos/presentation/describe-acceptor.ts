@@ -1,6 +1,6 @@
 // Describes acceptor events: promises, votes and rejections (rules A1–A5, D2–D4).
 import { pluralize, formatPossessive } from '../../../base/index.ts';
-import { formatBallot, sameBallot } from '../../common/index.ts';
+import { formatBallot, sameBallot } from '../../../consensus/index.ts';
 import type { PromiseMessage } from '../algorithm/messages.ts';
 import * as narration from '../../../core/narration/narration-helpers.ts';
 import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';

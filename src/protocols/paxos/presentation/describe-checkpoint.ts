@@ -1,6 +1,6 @@
 // Describes checkpoint events: creation, sync, log truncation and transfer to a lagging node (rules C1–C6, D6, R5).
 import { pluralize, formatInteger, formatAddress } from '../../../base/index.ts';
-import { formatBallot } from '../../common/index.ts';
+import { formatBallot } from '../../../consensus/index.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import { type NoteDescribers, type PaxosEventContext, hasDecision, actingNode } from './narration.ts';

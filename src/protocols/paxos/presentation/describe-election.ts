@@ -3,7 +3,7 @@ import { formatWordList, pluralize, formatAddress, type Slot } from '../../../ba
 import * as narration from '../../../core/narration/narration-helpers.ts';
 import type { EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
 import { localTime, repliesBeforeSync } from '../../../core/sim/index.ts';
-import { formatBallot, formatShortEntry } from '../../common/index.ts';
+import { formatBallot, formatShortEntry } from '../../../consensus/index.ts';
 import type { CandidacyReason, PaxosDecisionOfKind, TransferRejectionReason } from '../algorithm/effects.ts';
 import { hasDecision, isOwnVoteCounted, type DecisionsOfKind, type NoteDescribers, type PaxosEventContext } from './narration.ts';
 

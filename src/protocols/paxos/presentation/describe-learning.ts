@@ -2,7 +2,7 @@
 import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import { paxosAlgorithmOf } from '../simulation/multi-paxos.ts';
 import { formatExactDuration, formatWordList, pluralize, formatPossessive, formatAddress, type Slot } from '../../../base/index.ts';
-import { formatBallot, clientOfSession, formatCommandId, type CommandId } from '../../common/index.ts';
+import { formatBallot, clientOfSession, formatCommandId, type CommandId } from '../../../consensus/index.ts';
 import { isOwnVoteCounted, hasDecision, actingNode } from './narration.ts';
 import type { DecisionsOfKind, NoteDescribers, PaxosEventContext } from './narration.ts';
 import * as narration from '../../../core/narration/narration-helpers.ts';

@@ -1,7 +1,7 @@
 // Describes Multi-Paxos events in English, including the state changes that nodes report.
 import { formatWordList, pluralize, formatAddress, type Address } from '../../../base/index.ts';
 import type { Message, CatchUpRequest } from '../algorithm/messages.ts';
-import { formatBallot } from '../../common/index.ts';
+import { formatBallot } from '../../../consensus/index.ts';
 import { isConfiguredWitness, type EventRecord, type EventTrigger, type Flight } from '../../../core/sim/index.ts';
 import { ACCEPTOR_DESCRIBERS } from './describe-acceptor.ts';
 import { type NoteDescribers, isOwnVoteCounted, type PaxosEventContext } from './narration.ts';

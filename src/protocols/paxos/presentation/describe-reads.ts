@@ -1,6 +1,6 @@
 // Describes reads that bypass the log, and the leases that support them (rules Q2–Q5).
 import { pluralize, formatPossessive, formatTime, formatAddress } from '../../../base/index.ts';
-import { clientOfSession, formatCommandId, nodeBit } from '../../common/index.ts';
+import { clientOfSession, formatCommandId, nodeBit } from '../../../consensus/index.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { type NoteDescribers, type PaxosEventContext, isActingNodeLeader } from './narration.ts';
 import { actorSentence, READ_MODE_RULES, type EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../common/ballot.ts';
+import { formatBallot } from '../../../consensus/ballot.ts';
 import { diskRecords } from '../../../core/sim/disk.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';

@@ -2,7 +2,7 @@
 // own replay code (`protocols/paxos/algorithm/recovery.ts`) and the rows that the node actually read, so it cannot diverge from the real
 // recovery.
 import { pluralize, formatAddress, maxOf, type Lsn, type Slot } from '../../../base/index.ts';
-import { compareBallots, formatBallot } from '../../common/index.ts';
+import { compareBallots, formatBallot } from '../../../consensus/index.ts';
 import { beginDiskReplay, type DiskReplayState } from '../algorithm/recovery.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 import type { EventRecord, DiskRow, SimNode } from '../../../core/sim/types.ts';

@@ -1,6 +1,6 @@
 // Formats the decisions of Multi-Paxos nodes compactly for the golden files of scenario tests.
 import { formatAddress, type NodeId, type Slot } from '../../../base/index.ts';
-import { formatBallot, formatCommandId, formatEntry } from '../../common/index.ts';
+import { formatBallot, formatCommandId, formatEntry } from '../../../consensus/index.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import { formatCommonDecision } from '../../../core/scenario/format-common-note.ts';
 

@@ -1,7 +1,7 @@
 // Queries about a simulation event, shared by the functions that describe Multi-Paxos events in English.
 import type { Slot } from '../../../base/index.ts';
 import type { EventDescriptionPart, NarrationContext } from '../../../core/narration/narration-helpers.ts';
-import { configurationForSlot } from '../../common/index.ts';
+import { configurationForSlot } from '../../../consensus/index.ts';
 import type { PaxosDecisionKind, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';

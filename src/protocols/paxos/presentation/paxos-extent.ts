@@ -1,7 +1,7 @@
 // The extent of the log and its configurations, combined from all nodes.
 import type { NodeId, Slot } from '../../../base/index.ts';
 import type { SimNode, World } from '../../../core/sim/types.ts';
-import { configurationForSlot, type Configuration } from '../../common/index.ts';
+import { configurationForSlot, type Configuration } from '../../../consensus/index.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { lastSlotOnDisk } from './stored-votes.ts';
 

@@ -2,7 +2,7 @@
 import type { ProtocolHelp } from '../../../core/narration/protocol-texts.ts';
 import { needsCheckpoints, needsLeases, noEffectIf, partialEffectIf } from '../../../core/sim/limitation.ts';
 import type { LimitationRule, ProtocolLimitations } from '../../../core/sim/limitation.ts';
-import { isWitness } from '../../common/index.ts';
+import { isWitness } from '../../../consensus/index.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { PAXOS_RULE_SWITCHES, type PaxosRuleSwitch } from '../algorithm/switches.ts';
 import { PAXOS_CHECK_TITLES } from '../checks/titles.ts';

@@ -1,6 +1,6 @@
 // Multi-Paxos implementation of `ProtocolFrameBuilder` (protocol-view.ts): node cards and each node's log. Cost is
 // proportional to the visible slots, not to the log length.
-import { configurationForSlot, sameEntry, isWitness, formatBallot, sameBallot, type Entry } from '../../common/index.ts';
+import { configurationForSlot, sameEntry, isWitness, formatBallot, sameBallot, type Entry } from '../../../consensus/index.ts';
 import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
 import { hasOnlyDisk, isConfiguredWitness, localTime, localToGlobalDuration, newestRecords } from '../../../core/sim/index.ts';
 import type { Flight, SimNode, World } from '../../../core/sim/index.ts';

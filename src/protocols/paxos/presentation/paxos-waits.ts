@@ -4,7 +4,7 @@ import type { NodeViewModel } from '../../../core/view/frame.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import type { SimNode, World } from '../../../core/sim/types.ts';
-import { formatBallot, countMembersInMask, nodeBit, nodeBitmask } from '../../common/index.ts';
+import { formatBallot, countMembersInMask, nodeBit, nodeBitmask } from '../../../consensus/index.ts';
 import { activeConfigurations, isQuorum, newestConfiguration, requiredVotes } from '../algorithm/configuration.ts';
 import type { LeaderState } from '../algorithm/node.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from '../simulation/multi-paxos.ts';

@@ -1,7 +1,7 @@
 // Reads the votes on a node's disk for a range of slots, including unsynced votes and votes superseded in memory. To bound the cost, scans
 // only the tail of the disk and uses the in-memory log for older slots.
 import { appendAt, type Slot } from '../../../base/index.ts';
-import { compareBallots, NO_BALLOT, type Ballot, type Vote } from '../../common/index.ts';
+import { compareBallots, NO_BALLOT, type Ballot, type Vote } from '../../../consensus/index.ts';
 import type { SimNode } from '../../../core/sim/types.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { newestRecords } from '../../../core/sim/disk.ts';

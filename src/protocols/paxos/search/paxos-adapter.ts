@@ -1,4 +1,4 @@
-import { NO_BALLOT, sameBallot, responsiveMicros } from '../../common/index.ts';
+import { NO_BALLOT, sameBallot, responsiveMicros } from '../../../consensus/index.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { LeaderState, PaxosNode } from '../algorithm/node.ts';
 import { diskRecords, newestRecords } from '../../../core/sim/disk.ts';

@@ -1,7 +1,7 @@
 // The corner cases of Multi-Paxos that fuzzing should reach.
 import type { EventRecord } from '../../../core/sim/types.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import { isWitness } from '../../common/index.ts';
+import { isWitness } from '../../../consensus/index.ts';
 import { makeCoverageHooks } from '../../../core/search/coverage-table.ts';
 
 const isTimer = (r: EventRecord<MultiPaxos>, timer: string): boolean => r.happening.kind === 'timer' && r.happening.timer === timer;

@@ -1,5 +1,5 @@
 import { formatDuration, formatNodeList, formatMembers, pluralize } from '../../../base/index.ts';
-import { formatBallot, formatShortEntry, formatEntry, type Ballot, type ClientMessage } from '../../common/index.ts';
+import { formatBallot, formatShortEntry, formatEntry, type Ballot, type ClientMessage } from '../../../consensus/index.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import type { Message, PromiseMessage } from '../algorithm/messages.ts';
 import { formatSlotProgress, describeLogEntry, MAX_LISTED_ENTRIES, formatAndMoreSuffix } from '../../../core/sim/messages/spec.ts';

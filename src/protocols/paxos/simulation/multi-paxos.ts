@@ -3,7 +3,7 @@ import { addIntegerToDigest, type Digest, type Micros, type NodeId, type Session
 import { usesReleasedAlgorithm } from '../../../core/sim/engines.ts';
 import type { Protocol } from '../../../core/sim/types.ts';
 import { clientMessageBytes, entryBytes, bytesWithEnvelope, ENVELOPE_BYTES } from '../../../core/sim/sizes.ts';
-import type { Configuration } from '../../common/index.ts';
+import type { Configuration } from '../../../consensus/index.ts';
 import { releasedAlgorithms } from '../../released-algorithms.ts';
 import { OFFER_TICKS } from '../algorithm/checkpoint.ts';
 import { hasUnappliedConfiguration, isMember, isRemoved, mayLead, newestConfiguration } from '../algorithm/configuration.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { formatBallot, formatEntry } from '../../common/index.ts';
+import { formatBallot, formatEntry } from '../../../consensus/index.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 import type { DiskRecordFormat } from '../../../core/sim/record-format.ts';
 import * as schemas from '../../../core/trace/value-schemas.ts';

@@ -3,7 +3,7 @@ import { USER_CLIENT_ID, type NodeId } from '../../../base/index.ts';
 import type { SlotEntry, Disks, StoredState, TableDiskCodec } from '../../../core/sim/table-disks.ts';
 import type { DiskRow } from '../../../core/sim/types.ts';
 import { entryOperation, logEntryToValue } from '../../../core/table/table-value.ts';
-import { compareBallots, NO_BALLOT, makeSessionId, NOOP, type Entry } from '../../common/index.ts';
+import { compareBallots, NO_BALLOT, makeSessionId, NOOP, type Entry } from '../../../consensus/index.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 
 export const PAXOS_TABLE_DISKS: TableDiskCodec = { toDisks, fromDisks: (disks) => disks.map((rows, i) => fromDisk(i + 1, rows)) };

@@ -6,7 +6,7 @@ import * as proposalSteps from '../../../core/steps/proposal-steps.ts';
 import { claim, deliveredMessages, idea, sentMessages } from '../../../core/steps/step-context.ts';
 import type { Claims, NoteOfKind, StepContext } from '../../../core/steps/step-context.ts';
 import { claimMissed, explainWait, findMissingReplies, tallyOpenRound } from '../../../core/steps/waits.ts';
-import { compareBallots, sameBallot, sameEntry, nodeBit, type Ballot } from '../../common/index.ts';
+import { compareBallots, sameBallot, sameEntry, nodeBit, type Ballot } from '../../../consensus/index.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { toSlotEntry } from './takeover-steps.ts';
 

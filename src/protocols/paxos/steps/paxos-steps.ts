@@ -7,7 +7,7 @@ import * as electionSteps from '../../../core/steps/election-steps.ts';
 import { explainVote, findFollowed } from '../../../core/steps/proposal-steps.ts';
 import { claim, deliveredMessages, groupAtFirst, idea, sentMessages, toMessageRef } from '../../../core/steps/step-context.ts';
 import type { Claims, NoteOfKind, ProtocolSteps, StepContext } from '../../../core/steps/step-context.ts';
-import { compareBallots, configurationForSlot, formatBallot, sameBallot } from '../../common/index.ts';
+import { compareBallots, configurationForSlot, formatBallot, sameBallot } from '../../../consensus/index.ts';
 import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
 import type { PaxosDecision } from '../algorithm/effects.ts';
 import { collectConfigurations } from '../presentation/paxos-extent.ts';

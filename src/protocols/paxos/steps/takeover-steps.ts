@@ -6,7 +6,7 @@ import { explainElected } from '../../../core/steps/election-steps.ts';
 import { explainProposal } from '../../../core/steps/proposal-steps.ts';
 import { claim, deliveredMessages, idea, toMessageRef } from '../../../core/steps/step-context.ts';
 import type { Claims, NoteOfKind, StepContext } from '../../../core/steps/step-context.ts';
-import { compareBallots, formatBallot, sameBallot, sameEntry, nodeBit, type Ballot } from '../../common/index.ts';
+import { compareBallots, formatBallot, sameBallot, sameEntry, nodeBit, type Ballot } from '../../../consensus/index.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 type Context = StepContext<MultiPaxos>;

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../base/index.ts';
 import { dependsOnHistory, dependsOnVariant, formatNodesWithVerb, no, undecided, yes } from '../../../core/table/table-solver.ts';
 import type { TableDecision } from '../../../core/table/table-solver.ts';
 import { formatTableBallot, operationToValue } from '../../../core/table/table-value.ts';
-import { compareBallots, NO_BALLOT, type Ballot } from '../../common/index.ts';
+import { compareBallots, NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
 import { decideChosen } from './decide-chosen.ts';
 import { electingQuorums, highestRankAmong, isSearchable, NO_RANK, valueAt, votersAt } from './table-model.ts';
 import type { Rank, SlotVotes, TableModel } from './table-model.ts';

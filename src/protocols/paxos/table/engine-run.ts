@@ -6,7 +6,7 @@
 // way, a separate proposer leads it (rule E10).
 import type { Slot } from '../../../base/index.ts';
 import { operationToValue } from '../../../core/table/table-value.ts';
-import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from '../../common/index.ts';
+import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
 import { nextBallot, NO_RANK, type Rank, type TableModel } from './table-model.ts';
 import { countNodes, hasNode, listNodes, nodesWhere, setOfNode, type NodeSet } from './node-sets.ts';
 import { findTableHistory, type TableHistory } from './table-history.ts';

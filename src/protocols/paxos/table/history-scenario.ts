@@ -2,7 +2,7 @@
 import { formatAddress, type NodeId, type Slot } from '../../../base/index.ts';
 import { quorumOptionsOf, type LogTable } from '../../../core/table/log-table.ts';
 import { entryCommandText } from '../../../core/table/table-value.ts';
-import { formatBallot, NO_BALLOT, type Ballot } from '../../common/index.ts';
+import { formatBallot, NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
 import { lastReportedSlot, nextRound, reportedValue } from './decide-future.ts';
 import { planEngineRun, type PlannedBallot } from './engine-run.ts';
 import { nodeIds, votesInSlot, type TableModel } from './table-model.ts';

@@ -3,7 +3,7 @@ import { memoizeByObject, type NodeId } from '../../../base/index.ts';
 import { MAX_TABLE_NODES, tableToScenario, type LogTable } from '../../../core/table/log-table.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
 import { no, undecided, type TableClaim, type TableDecision, type TableSolver } from '../../../core/table/table-solver.ts';
-import { NO_BALLOT, type Ballot } from '../../common/index.ts';
+import { NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
 import { decideChosen, findVisibleChoice } from './decide-chosen.ts';
 import { decideElected, decideLost, decideProposed } from './decide-future.ts';
 import { checkWitnesses, decidePossible, describeSeparateProposer, findBrokenRule, type Possibility } from './decide-possible.ts';

@@ -3,7 +3,7 @@
 import { memoizeByObject, type NodeId, type Slot } from '../../../base/index.ts';
 import { entryOperation, operationToValue } from '../../../core/table/table-value.ts';
 import type { LogTable, TableEntry } from '../../../core/table/log-table.ts';
-import { compareBallots, NO_BALLOT, isWitness, quorumSize, type Ballot } from '../../common/index.ts';
+import { compareBallots, NO_BALLOT, isWitness, quorumSize, type Ballot } from '../../../consensus/index.ts';
 import { countNodes, listSetsOfAtLeast, nodesWhere, type NodeSet } from './node-sets.ts';
 
 /** An index into `TableModel.ballots`. */

@@ -5,7 +5,7 @@ import type { DiskRow } from '../../../core/sim/inputs.ts';
 import { parseTableBallot } from '../../../core/table/table-value.ts';
 import type { LogTable, TableEntry, TableRow } from '../../../core/table/log-table.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
-import { higherBallot, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
+import { higherBallot, NO_BALLOT, type Ballot } from '../../../consensus/ballot.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
 import { majorityOf } from '../../../base/majority.ts';
 

@@ -1,6 +1,6 @@
 // The candidate role: requests votes, and becomes the leader with a majority (rules RE1, RE2, RE5).
 import type { Address, Micros } from '../../../base/index.ts';
-import { fixedTimerEffect, nodeBit } from '../../common/index.ts';
+import { fixedTimerEffect, nodeBit } from '../../../consensus/index.ts';
 import { countVotes } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
 import { isBoundByLease } from './leases.ts';

@@ -1,6 +1,6 @@
 // Tests snapshots, request deduplication and reads that bypass the log.
 import { describe, expect, it } from 'vitest';
-import type { ReadMode } from '../../common/client-messages.ts';
+import type { ReadMode } from '../../../consensus/client-messages.ts';
 import { raftLeaseExpiry } from './leases.ts';
 import type { RaftMessage } from './messages.ts';
 import type { RaftServer } from './server.ts';

@@ -1,6 +1,6 @@
 // Immutable Raft configurations and majority calculations (rules RM1, RM3).
 import { majorityOf, type NodeId, type Slot } from '../../../base/index.ts';
-import { countMembersInMask } from '../../common/index.ts';
+import { countMembersInMask } from '../../../consensus/index.ts';
 
 export interface RaftConfiguration {
   /** Log index of the configuration entry; 0 for the initial configuration. */

@@ -1,6 +1,6 @@
 // The inputs of a Raft server and the side effects that it requests, such as sends and disk writes. The caller executes them.
 import type { NodeId, Slot } from '../../../base/index.ts';
-import type { Entry, CommonNodeDecision, HostEffect, GenericNodeInput } from '../../common/index.ts';
+import type { Entry, CommonNodeDecision, HostEffect, GenericNodeInput } from '../../../consensus/index.ts';
 import type { RaftConfiguration } from './configuration.ts';
 import type { RaftMessage, RaftMessageType } from './messages.ts';
 import type { RaftRecord } from './records.ts';

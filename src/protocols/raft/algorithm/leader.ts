@@ -1,7 +1,7 @@
 // The leader role: appends and replicates entries, repairs follower logs, and commits entries stored on a majority (RL1, RL2, RL4, RC1,
 // RC2).
 import type { Address, Micros, NodeId, Slot } from '../../../base/index.ts';
-import { resendBackoffIntervals, type Command, type Entry } from '../../common/index.ts';
+import { resendBackoffIntervals, type Command, type Entry } from '../../../consensus/index.ts';
 import type { RaftEffect } from './effects.ts';
 import type { AppendEntries, AppendReply, AppendSyncedMessage } from './messages.ts';
 import { progressOf, highestValueOnQuorum, type FollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';

@@ -1,7 +1,7 @@
 // A Raft server's log after its snapshot. Mutable; copy with `clone()`.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { NodeId, Slot } from '../../../base/index.ts';
-import type { Entry } from '../../common/index.ts';
+import type { Entry } from '../../../consensus/index.ts';
 import type { RaftConfiguration } from './configuration.ts';
 
 /** An entry and the term in which it was created. Immutable; shared by log, disk and messages. */

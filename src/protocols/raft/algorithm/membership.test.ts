@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatEntry } from '../../common/entry.ts';
+import { formatEntry } from '../../../consensus/entry.ts';
 import type { RaftEffect } from './effects.ts';
 import type { RaftServer } from './server.ts';
 import { stepRaftServer } from './step.ts';

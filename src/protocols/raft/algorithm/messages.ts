@@ -1,6 +1,6 @@
 // Raft messages. They are immutable, because the sender, network and receiver share the same object.
 import type { Micros, NodeId, Slot } from '../../../base/index.ts';
-import type { ClientMessage, AddressedMessage } from '../../common/index.ts';
+import type { ClientMessage, AddressedMessage } from '../../../consensus/index.ts';
 import type { RaftLogEntry } from './log.ts';
 import type { RaftSnapshot } from './snapshot.ts';
 

@@ -2,7 +2,7 @@
 import type { NodeId, Slot } from '../../../base/index.ts';
 import type { RaftSnapshot } from './snapshot.ts';
 import type { RaftLogEntry } from './log.ts';
-import type { DiskIdentityRecord } from '../../common/node.ts';
+import type { DiskIdentityRecord } from '../../../consensus/node.ts';
 
 export type RaftRecord =
   | DiskIdentityRecord

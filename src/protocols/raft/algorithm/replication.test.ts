@@ -1,6 +1,6 @@
 // Tests log replication and commitment, including Figure 8 of the Raft paper.
 import { describe, expect, it } from 'vitest';
-import { NOOP } from '../../common/entry.ts';
+import { NOOP } from '../../../consensus/entry.ts';
 import type { AppendEntries, RaftMessage } from './messages.ts';
 import type { RaftServer } from './server.ts';
 import {

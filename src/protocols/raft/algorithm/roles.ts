@@ -1,6 +1,6 @@
 // The transitions between follower, candidate and leader, as in figure 4 of the Raft paper.
 import { assert, type Micros } from '../../../base/index.ts';
-import { fixedTimerEffect, NOOP, nodeBit, sendRedirect, NO_TAKEOVER_BACKOFF } from '../../common/index.ts';
+import { fixedTimerEffect, NOOP, nodeBit, sendRedirect, NO_TAKEOVER_BACKOFF } from '../../../consensus/index.ts';
 import { votersOf } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
 import { appendAsLeader } from './leader.ts';

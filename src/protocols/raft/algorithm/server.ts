@@ -4,7 +4,7 @@ import { isVoter, highestValueOnMajority, votersOf } from './configuration.ts';
 import type { RaftLog } from './log.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftSnapshot } from './snapshot.ts';
-import { responsiveMicros, type PendingRequest, type NodeWithWaitingClients, type TakeoverBackoff } from '../../common/index.ts';
+import { responsiveMicros, type PendingRequest, type NodeWithWaitingClients, type TakeoverBackoff } from '../../../consensus/index.ts';
 
 /** Mutable; do not share. Copy with `cloneServer`. */
 export interface RaftServer extends NodeWithWaitingClients {

@@ -1,4 +1,4 @@
-import type { CommonSettings, DisabledRules } from '../../common/settings.ts';
+import type { CommonSettings, DisabledRules } from '../../../consensus/settings.ts';
 
 export interface RaftSettings extends CommonSettings {
   /** Disabled rules. Empty for correct Raft. */

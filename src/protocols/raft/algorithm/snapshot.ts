@@ -1,12 +1,12 @@
 // A snapshot holds the state machine and session table at an applied index, and replaces the log through that index (rules RS1, RS2).
 import type { Slot } from '../../../base/index.ts';
-import { checkpointBytes, type StateMachineDump } from '../../common/state-machine.ts';
+import { checkpointBytes, type StateMachineDump } from '../../../consensus/state-machine.ts';
 import type { RaftConfiguration } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
 import type { RaftOutgoingMessage } from './messages.ts';
 import { voteToPersist, type RaftServer } from './server.ts';
-import { replyAfterCheckpointInstall, fixedTimerEffect } from '../../common/index.ts';
-import { checkpointCostMicros } from '../../common/node.ts';
+import { replyAfterCheckpointInstall, fixedTimerEffect } from '../../../consensus/index.ts';
+import { checkpointCostMicros } from '../../../consensus/node.ts';
 
 /** Immutable, because the disk, the server's memory and messages share the same object. */
 export interface RaftSnapshot {

@@ -1,7 +1,7 @@
 // Raft as one deterministic function of server, input and time. Each input goes to its handler, and then `advanceServer` makes any progress
 // that became possible.
 import { assert, assertNever, type Address, type Micros } from '../../../base/index.ts';
-import { type AppliedCommandOutcome, fixedTimerEffect } from '../../common/index.ts';
+import { type AppliedCommandOutcome, fixedTimerEffect } from '../../../consensus/index.ts';
 import type { RaftEffect, RaftInput, RaftTimer } from './effects.ts';
 import { onVote, sendVoteRequests, startElection } from './candidate.ts';
 import { onAppendEntries, onInstallSnapshot, onRequestVote } from './follower.ts';

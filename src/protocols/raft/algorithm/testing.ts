@@ -1,5 +1,5 @@
 // Test helpers for driving a Raft server one input at a time and inspecting its effects.
-import type { Entry } from '../../common/entry.ts';
+import type { Entry } from '../../../consensus/entry.ts';
 import type { RaftEffect, RaftInput, RaftDecision, RaftTimer } from './effects.ts';
 import type { RaftLogEntry } from './log.ts';
 import type { RaftMessage, RaftMessageType } from './messages.ts';

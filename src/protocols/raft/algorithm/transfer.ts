@@ -8,7 +8,7 @@ import { MAX_ENTRIES_PER_MESSAGE, sendHeartbeats } from './leader.ts';
 import type { TimeoutNow } from './messages.ts';
 import { progressOf, isMembershipSettled, otherVoters } from './server.ts';
 import type { RaftLeaderState, RaftServer, RaftLeadershipTransfer } from './server.ts';
-import { addFailedTakeover, NO_TAKEOVER_BACKOFF } from '../../common/index.ts';
+import { addFailedTakeover, NO_TAKEOVER_BACKOFF } from '../../../consensus/index.ts';
 
 /** Rule RT1: handles an operator's transfer request. */
 export function onTransferLeadership(s: RaftServer, to: NodeId, now: Micros, out: RaftEffect[]): void {

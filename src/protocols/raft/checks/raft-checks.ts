@@ -3,7 +3,7 @@
 // in a snapshot.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
-import { formatEntry, sameEntry, type Entry } from '../../common/index.ts';
+import { formatEntry, sameEntry, type Entry } from '../../../consensus/index.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import type { RaftLogEntry } from '../algorithm/log.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';

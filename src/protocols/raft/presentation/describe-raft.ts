@@ -1,6 +1,6 @@
 // Describes Raft events in English: log changes, snapshots, reads, and events in which a server reports no state change.
 import { formatWordList, pluralize } from '../../../base/index.ts';
-import { formatCommandId, type CommandId } from '../../common/index.ts';
+import { formatCommandId, type CommandId } from '../../../consensus/index.ts';
 import type { Flight } from '../../../core/sim/types.ts';
 import type { Raft } from '../simulation/raft.ts';
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';

@@ -1,6 +1,6 @@
 // Formats the decisions of Raft servers compactly for the golden files of scenario tests.
 import { formatMembers, pluralize } from '../../../base/index.ts';
-import { formatCommandId, formatEntry } from '../../common/index.ts';
+import { formatCommandId, formatEntry } from '../../../consensus/index.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import { formatCommonDecision } from '../../../core/scenario/format-common-note.ts';
 

@@ -1,7 +1,7 @@
 // Builds Raft view data (`ProtocolFrameBuilder`): server cards and each server's log. Colors identify terms.
 import { majorityOf, type Slot } from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../catalog.ts';
-import { raftTermToBallot, type Configuration } from '../../common/index.ts';
+import { raftTermToBallot, type Configuration } from '../../../consensus/index.ts';
 import { countVotes, votersOf } from '../algorithm/configuration.ts';
 import type { RaftServer } from '../algorithm/server.ts';
 import { findCurrentLeader } from '../../../core/sim/reader.ts';

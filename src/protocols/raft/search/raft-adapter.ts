@@ -1,4 +1,4 @@
-import { responsiveMicros } from '../../common/index.ts';
+import { responsiveMicros } from '../../../consensus/index.ts';
 import type { RaftMessage } from '../algorithm/messages.ts';
 import type { FollowerProgress, RaftServer } from '../algorithm/server.ts';
 import { raftAlgorithmOf, type Raft } from '../simulation/raft.ts';

@@ -1,5 +1,5 @@
 import { formatNodeList, type Slot } from '../../../base/index.ts';
-import { raftTermToBallot, formatShortEntry, formatEntry, type ClientMessage } from '../../common/index.ts';
+import { raftTermToBallot, formatShortEntry, formatEntry, type ClientMessage } from '../../../consensus/index.ts';
 import type { AppendEntries, RaftMessage } from '../algorithm/messages.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';
 import { describeLogEntry, MAX_LISTED_ENTRIES, formatAndMoreSuffix } from '../../../core/sim/messages/spec.ts';

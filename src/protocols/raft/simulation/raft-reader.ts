@@ -1,4 +1,4 @@
-import { raftTermToBallot } from '../../common/index.ts';
+import { raftTermToBallot } from '../../../consensus/index.ts';
 import { isVoter, votersOf } from '../algorithm/configuration.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import { raftAlgorithmOf, type Raft } from './raft.ts';

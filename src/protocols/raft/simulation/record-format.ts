@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { formatAddress } from '../../../base/index.ts';
-import { formatEntry } from '../../common/index.ts';
+import { formatEntry } from '../../../consensus/index.ts';
 import { findRaftLogGap, type RaftRecord } from '../algorithm/records.ts';
 import type { DiskRecordFormat } from '../../../core/sim/record-format.ts';
 import * as schemas from '../../../core/trace/value-schemas.ts';

@@ -2,7 +2,7 @@
 import { USER_CLIENT_ID, type NodeId, type Slot } from '../../../base/index.ts';
 import type { SlotEntry, Disks, StoredState, TableDiskCodec } from '../../../core/sim/table-disks.ts';
 import { entryOperation, logEntryToValue } from '../../../core/table/table-value.ts';
-import { raftTermToBallot, makeSessionId, NOOP, type Entry } from '../../common/index.ts';
+import { raftTermToBallot, makeSessionId, NOOP, type Entry } from '../../../consensus/index.ts';
 import type { RaftRecord } from '../algorithm/records.ts';
 
 export const RAFT_TABLE_DISKS: TableDiskCodec = { toDisks, fromDisks };

@@ -6,7 +6,7 @@ import { isUnsafeConfig, localTime, type Flight } from '../../../core/sim/index.
 import { explainConnectivity, findNodeWithQuorum } from '../../../core/steps/connectivity.ts';
 import { explainElectionRequest, explainRefusal } from '../../../core/steps/election-steps.ts';
 import { claim, idea, type Claims, type NoteOfKind, type StepContext } from '../../../core/steps/step-context.ts';
-import { raftTermToBallot } from '../../common/index.ts';
+import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { RequestVote } from '../algorithm/messages.ts';
 import { hasLeader } from '../algorithm/server.ts';
 import { findOutdatedVoteRequest, logComparisonOf } from '../presentation/describe-raft-election.ts';

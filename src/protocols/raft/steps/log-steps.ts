@@ -7,7 +7,7 @@ import * as proposalSteps from '../../../core/steps/proposal-steps.ts';
 import { claim, deliveredMessages, idea, toMessageRef } from '../../../core/steps/step-context.ts';
 import type { Claims, NoteOfKind, StepContext } from '../../../core/steps/step-context.ts';
 import { claimMissed } from '../../../core/steps/waits.ts';
-import { raftTermToBallot } from '../../common/index.ts';
+import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { Raft } from '../simulation/raft.ts';
 
 type Context = StepContext<Raft>;

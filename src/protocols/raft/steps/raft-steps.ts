@@ -7,7 +7,7 @@ import { explainChangeStage, explainCommonNote, explainInstall, explainTransferS
 import * as electionSteps from '../../../core/steps/election-steps.ts';
 import { claim, groupAtFirst, idea, sentMessages } from '../../../core/steps/step-context.ts';
 import type { Claims, NoteOfKind, ProtocolSteps, StepContext } from '../../../core/steps/step-context.ts';
-import { raftTermToBallot } from '../../common/index.ts';
+import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { explainForgottenVote, explainVoteDecision, findElectionRequest } from './election-steps.ts';

@@ -3,7 +3,7 @@ import { formatAddress, formatNodeList, type NodeId, type Slot } from '../../../
 import { tableToScenario, type LogTable } from '../../../core/table/log-table.ts';
 import { entryCommandText, entryOperation } from '../../../core/table/table-value.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
-import { raftTermToBallot } from '../../common/index.ts';
+import { raftTermToBallot } from '../../../consensus/index.ts';
 import { electableServers, electableServersWith, findLossPlan } from './decide-future.ts';
 import { finalTermOf, type History, type ElectedLeadership } from './history.ts';
 import {

@@ -2,7 +2,7 @@
 import { memoizeByObject } from '../../../base/index.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { no, type TableClaim, type TableDecision, type TableSolver } from '../../../core/table/table-solver.ts';
-import { raftTermToBallot } from '../../common/index.ts';
+import { raftTermToBallot } from '../../../consensus/index.ts';
 import { decideCommitted } from './decide-committed.ts';
 import { decideElected, decideKept, decideLost } from './decide-future.ts';
 import { decidePossible, type Possibility } from './decide-possible.ts';

@@ -5,7 +5,7 @@ import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import { makeWorldForProtocol } from '../../../core/sim/world.ts';
 import type { LogTable, TableRow } from '../../../core/table/log-table.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
-import { raftTermToBallot } from '../../common/ballot.ts';
+import { raftTermToBallot } from '../../../consensus/ballot.ts';
 import { RAFT, type Raft } from '../simulation/raft.ts';
 
 interface PlainServer {

@@ -1,7 +1,7 @@
 // Acceptor rules: promises, votes, and the records that must be synced before replying (rules A1–A5, D2–D4).
 import type { Address, Micros, Slot } from '../../../base/units.ts';
-import { compareBallots, sameBallot, type Ballot, type Vote } from '../../common/ballot.ts';
-import { sameEntry } from '../../common/entry.ts';
+import { compareBallots, sameBallot, type Ballot, type Vote } from '../../../consensus/ballot.ts';
+import { sameEntry } from '../../../consensus/entry.ts';
 import { isRemoved, newestConfiguration, withConfiguration } from './configuration.ts';
 import { reportIgnoredMessage, type PaxosNodeEffect } from './effects.ts';
 import { learnCommitIndex } from './learner.ts';

@@ -2,8 +2,8 @@
 // no node would ever start an election.
 import type { Address } from '../../../base/units.ts';
 import { keepsKnownFault, usesEngine4 } from '../engine-4.ts';
-import { nodeBit } from '../../common/members.ts';
-import { isWitness } from '../../common/quorums.ts';
+import { nodeBit } from '../../../consensus/members.ts';
+import { isWitness } from '../../../consensus/quorums.ts';
 import { isLeaving, isMember, newestConfiguration } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import { lastSlotOfOldMembers } from './leader.ts';

@@ -2,15 +2,15 @@
 // reach a quorum, the node with the highest ballot runs Phase 1. This only decides who tries to lead; safety does not depend on it.
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import { replyToRemovedNode } from './acceptor.ts';
-import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
+import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from '../../../consensus/ballot.ts';
 import { startPhase1 } from './candidate.ts';
-import { nodeBit, nodeBitmask } from '../../common/members.ts';
+import { nodeBit, nodeBitmask } from '../../../consensus/members.ts';
 import { isMember, isQuorumOfAllConfigs, isRemoved, mayLead, activeMembers } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import { isBoundByLease } from './leases.ts';
 import type { ProbeReply } from './messages.ts';
 import type { BallotElection, PaxosNode } from './node.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../../consensus/effects.ts';
 
 /** Rule E9: leaderless probe rounds to wait before retrying. News of another leader can take two rounds to arrive. */
 const ROUNDS_BEFORE_RETRY = 3;

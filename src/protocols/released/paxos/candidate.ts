@@ -2,15 +2,15 @@
 // `leader.ts`.
 import type { Address, Micros } from '../../../base/units.ts';
 import { buildPromiseMessage, trackHighestRound } from './acceptor.ts';
-import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
-import { nodeBitmask, countMembersInMask } from '../../common/members.ts';
+import { compareBallots, sameBallot, type Ballot } from '../../../consensus/ballot.ts';
+import { nodeBitmask, countMembersInMask } from '../../../consensus/members.ts';
 import { activeConfigurations, isQuorumOfAllConfigs, activeMembers, requiredVotes } from './configuration.ts';
 import { type PaxosNodeEffect, type CandidacyReason, reportIgnoredMessage } from './effects.ts';
 import { isBoundByLease, blockingLease } from './leases.ts';
 import type { Message, OutgoingMessage, Prepare, PromiseMessage, Reject } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { backOff, becomeFollower, backoffFactor, stepDown } from './role.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../../consensus/effects.ts';
 import { keepsKnownFault } from '../engine-4.ts';
 
 /** Rule Q3: postpones the election until the lease that this node granted to another leader expires. */

@@ -1,18 +1,18 @@
 // Checkpoints (rules C1–C6, D6, R5) are taken at an applied index, either independently or at an index set by the leader. The log is
 // truncated only after the checkpoint is synced. A node whose next slot has been truncated receives the checkpoint instead.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import { compareBallots } from '../../common/ballot.ts';
-import { nodeBit, nodeBitmask, configurationForSlot, type Configuration } from '../../common/members.ts';
+import { compareBallots } from '../../../consensus/ballot.ts';
+import { nodeBit, nodeBitmask, configurationForSlot, type Configuration } from '../../../consensus/members.ts';
 import { isQuorum, activeMembers, newestConfiguration, activeReplicas } from './configuration.ts';
 import { type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
 import type { CheckpointAtMessage, InstallCheckpoint, TruncateLogMessage } from './messages.ts';
 import type { PaxosNode } from './node.ts';
-import { isWitness } from '../../common/quorums.ts';
-import { replyAfterCheckpointInstall } from '../../common/replies.ts';
+import { isWitness } from '../../../consensus/quorums.ts';
+import { replyAfterCheckpointInstall } from '../../../consensus/replies.ts';
 import { usesCoordinatedCheckpoints } from './settings.ts';
-import { StateMachine, type StateMachineDump, checkpointBytes } from '../../common/state-machine.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
-import { checkpointCostMicros } from '../../common/node.ts';
+import { StateMachine, type StateMachineDump, checkpointBytes } from '../../../consensus/state-machine.ts';
+import { fixedTimerEffect } from '../../../consensus/effects.ts';
+import { checkpointCostMicros } from '../../../consensus/node.ts';
 
 /** Rule C2: a snapshot of the applied state. Immutable; shared by disk, memory and messages. */
 export interface Checkpoint {

@@ -1,4 +1,4 @@
-import { NO_BALLOT } from '../../common/ballot.ts';
+import { NO_BALLOT } from '../../../consensus/ballot.ts';
 import { keepsKnownFault, usesEngine4 } from '../engine-4.ts';
 import { isLeaving, isMember, newestConfiguration } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';

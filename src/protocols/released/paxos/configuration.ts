@@ -1,9 +1,9 @@
 // Cluster membership (rules M1–M7). Configurations are immutable, are chosen through the log, and each take effect from a given slot.
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { PaxosNode } from './node.ts';
-import { isWitness, quorumSize, type QuorumPhase } from '../../common/quorums.ts';
-import { configurationForSlot, countMembersInMask, type Configuration } from '../../common/members.ts';
-import { compareBallots, type Vote } from '../../common/ballot.ts';
+import { isWitness, quorumSize, type QuorumPhase } from '../../../consensus/quorums.ts';
+import { configurationForSlot, countMembersInMask, type Configuration } from '../../../consensus/members.ts';
+import { compareBallots, type Vote } from '../../../consensus/ballot.ts';
 
 /** Returns the configurations for the next unchosen slot and all later slots. A leader needs a quorum of each (rule L1). */
 export function activeConfigurations(node: PaxosNode): readonly Configuration[] {

@@ -1,8 +1,8 @@
 // Detects the faults of engine 5 from outside the algorithm, so that reporting them cannot change a run. Engine 4 shares most of them.
 import type { Micros } from '../../../base/units.ts';
-import { compareBallots, sameBallot } from '../../common/ballot.ts';
-import type { KnownFault } from '../../common/known-faults.ts';
-import { configurationForSlot, nodeBit, nodeBitmask } from '../../common/members.ts';
+import { compareBallots, sameBallot } from '../../../consensus/ballot.ts';
+import type { KnownFault } from '../../../consensus/known-faults.ts';
+import { configurationForSlot, nodeBit, nodeBitmask } from '../../../consensus/members.ts';
 import { reportKnownFault, usesEngine4 } from '../engine-4.ts';
 import { isQuorum, newestConfiguration } from './configuration.ts';
 import type { NodeInput, PaxosDecisionOfKind, PaxosNodeEffect } from './effects.ts';

@@ -1,11 +1,11 @@
 // The inputs of a node and the effects that it returns. `step` performs no I/O; the caller executes the effects.
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
-import type { Ballot } from '../../common/ballot.ts';
-import type { Entry } from '../../common/entry.ts';
+import type { Ballot } from '../../../consensus/ballot.ts';
+import type { Entry } from '../../../consensus/entry.ts';
 import type { Message, MessageType } from './messages.ts';
 import type { DiskRecord } from './records.ts';
-import type { CommonNodeDecision, HostEffect, GenericNodeInput } from '../../common/effects.ts';
-import type { ReadMode } from '../../common/client-messages.ts';
+import type { CommonNodeDecision, HostEffect, GenericNodeInput } from '../../../consensus/effects.ts';
+import type { ReadMode } from '../../../consensus/client-messages.ts';
 
 export type TimerName =
   | 'election'

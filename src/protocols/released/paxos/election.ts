@@ -2,15 +2,15 @@
 // ballot, a node runs a pre-vote, so that a partitioned or unneeded node cannot depose a working leader.
 import type { Address, Micros } from '../../../base/units.ts';
 import { replyToRemovedNode, trackHighestRound } from './acceptor.ts';
-import type { Ballot } from '../../common/ballot.ts';
+import type { Ballot } from '../../../consensus/ballot.ts';
 import { startPhase1, waitForLeaseExpiry } from './candidate.ts';
-import { nodeBit, countMembersInMask } from '../../common/members.ts';
+import { nodeBit, countMembersInMask } from '../../../consensus/members.ts';
 import { activeConfigurations, isMember, isQuorumOfAllConfigs, isRemoved, mayLead, activeMembers, requiredVotes } from './configuration.ts';
 import { type PaxosNodeEffect, type CandidacyReason, type NodeInput, reportIgnoredMessage } from './effects.ts';
 import { isBoundByLease } from './leases.ts';
 import type { PreVote, PreVoteReply } from './messages.ts';
 import type { PaxosNode } from './node.ts';
-import { isWitness } from '../../common/quorums.ts';
+import { isWitness } from '../../../consensus/quorums.ts';
 import { redirectQueuedRequests } from './replies.ts';
 import { backoffFactor, setElectionTimer } from './role.ts';
 import { announceMembers, forgetUnlearnedRemoval } from './announce-members.ts';

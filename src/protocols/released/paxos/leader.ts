@@ -2,10 +2,10 @@
 import { assert } from '../../../base/assert.ts';
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { writeThenSend, writeVote } from './acceptor.ts';
-import { compareBallots, NO_BALLOT, sameBallot } from '../../common/ballot.ts';
+import { compareBallots, NO_BALLOT, sameBallot } from '../../../consensus/ballot.ts';
 import { startPhase1, campaignIfRequestsQueued } from './candidate.ts';
 import { recordMemberCheckpoint } from './checkpoint.ts';
-import { nodeBit, nodeBitmask, countMembersInMask, configurationForSlot, type Configuration } from '../../common/members.ts';
+import { nodeBit, nodeBitmask, countMembersInMask, configurationForSlot, type Configuration } from '../../../consensus/members.ts';
 import {
   activeConfigurations,
   compareVotes,
@@ -17,17 +17,17 @@ import {
   newestConfiguration,
 } from './configuration.ts';
 import { type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
-import { NOOP, type Entry } from '../../common/entry.ts';
+import { NOOP, type Entry } from '../../../consensus/entry.ts';
 import { advanceCommitIndex, requestChosenEntries, markChosen } from './learner.ts';
 import { grantLease, leasesAllowCommit } from './leases.ts';
 import type { Accept, Accepted, Heartbeat, HeartbeatAck, PromiseMessage } from './messages.ts';
 import type { LeaderState, PaxosNode, HighestReportedVote, Proposal } from './node.ts';
-import { isWitness } from '../../common/quorums.ts';
+import { isWitness } from '../../../consensus/quorums.ts';
 import { becomeFollower, resetElectionTimer, stepDown } from './role.ts';
 import { recordFastestQuorum, acceptRecipients } from './thrifty.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../../consensus/effects.ts';
 import { keepsKnownFault, usesEngine4 } from '../engine-4.ts';
-import { NO_TAKEOVER_BACKOFF, responsiveMicros } from '../../common/timeouts.ts';
+import { NO_TAKEOVER_BACKOFF, responsiveMicros } from '../../../consensus/timeouts.ts';
 
 /** Rule L2: a leader that cannot learn the chosen entries starts a new election after this many timeouts. */
 const MAX_LEARN_TRIES = 3;

@@ -1,14 +1,14 @@
 // The learner role: discovers chosen entries from votes, the leader's commit index and peers (rules R1, R2, R5). It never affects which
 // entries are chosen.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import { sameBallot, type Ballot } from '../../common/ballot.ts';
+import { sameBallot, type Ballot } from '../../../consensus/ballot.ts';
 import { captureCheckpoint, installCheckpoint, offerCheckpoint } from './checkpoint.ts';
 import { isMember, activeReplicas, newestConfiguration } from './configuration.ts';
 import { type PaxosNodeEffect, type PaxosDecisionOfKind, reportIgnoredMessage } from './effects.ts';
-import type { Entry } from '../../common/entry.ts';
+import type { Entry } from '../../../consensus/entry.ts';
 import type { CatchUpReply, CatchUpRequest, InstallCheckpoint } from './messages.ts';
 import type { PaxosNode } from './node.ts';
-import { isWitness } from '../../common/quorums.ts';
+import { isWitness } from '../../../consensus/quorums.ts';
 import { stepDownIfSuperseded } from './role.ts';
 import { onConfigurationLearned } from './configuration-learned.ts';
 import { keepsKnownFault, usesEngine4 } from '../engine-4.ts';

@@ -2,12 +2,12 @@
 // ballot for the lease period, so the leader can serve reads locally. The leader in turn promises a follower that nothing is chosen without
 // its vote, so that follower can serve reads too. Both rely on ε, the bound on clock drift.
 import type { Micros, NodeId } from '../../../base/units.ts';
-import { compareBallots, type Ballot } from '../../common/ballot.ts';
-import { nodeBit, type Configuration } from '../../common/members.ts';
+import { compareBallots, type Ballot } from '../../../consensus/ballot.ts';
+import { nodeBit, type Configuration } from '../../../consensus/members.ts';
 import { activeConfigurations, requiredVotes } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import type { LeaderState, LeaseGranted, PaxosNode, Proposal } from './node.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../../consensus/effects.ts';
 import { usesEngine4 } from '../engine-4.ts';
 
 const MILLION = 1_000_000;

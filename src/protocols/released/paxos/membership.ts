@@ -1,15 +1,15 @@
 // Membership changes go through the log (rules M1–M7, A4). The leader proposes a requested change once the new members have caught up. The
 // change takes effect when it is applied and a quorum of the new members has promised the leader's ballot.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import { nodeBit, configurationForSlot } from '../../common/members.ts';
+import { nodeBit, configurationForSlot } from '../../../consensus/members.ts';
 import { activeConfigurations, isMember, isQuorum, newestConfiguration } from './configuration.ts';
-import type { MembershipPolicy } from '../../common/effects.ts';
+import type { MembershipPolicy } from '../../../consensus/effects.ts';
 import { type PaxosNodeEffect, type PaxosDecisionOfKind, reportIgnoredMessage } from './effects.ts';
-import type { Entry } from '../../common/entry.ts';
+import type { Entry } from '../../../consensus/entry.ts';
 import { responsiveNodesMask, isMembershipAcked, learnChosenPrefix, mayPropose, mergePromise, propose, sendHeartbeat } from './leader.ts';
 import type { Prepare, PromiseMessage } from './messages.ts';
 import type { LeaderState, MembershipChange, PaxosNode } from './node.ts';
-import { isWitness } from '../../common/quorums.ts';
+import { isWitness } from '../../../consensus/quorums.ts';
 import { redirectQueuedRequests } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
 import { reportPromiseCount } from './candidate.ts';

@@ -1,10 +1,10 @@
 // Protocol messages. They are immutable, because the sender, network and receiver share the same object.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
-import type { Ballot, Vote } from '../../common/ballot.ts';
+import type { Ballot, Vote } from '../../../consensus/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
-import type { Entry } from '../../common/entry.ts';
-import type { ClientMessage } from '../../common/client-messages.ts';
-import type { AddressedMessage } from '../../common/effects.ts';
+import type { Entry } from '../../../consensus/entry.ts';
+import type { ClientMessage } from '../../../consensus/client-messages.ts';
+import type { AddressedMessage } from '../../../consensus/effects.ts';
 
 /** A vote included in a Promise. */
 export interface ReportedVote extends Vote {

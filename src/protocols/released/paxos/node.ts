@@ -1,18 +1,18 @@
 // The state that a Paxos node keeps between inputs. `step.ts` updates it.
 import type { Address, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
-import type { Ballot, Vote } from '../../common/ballot.ts';
+import type { Ballot, Vote } from '../../../consensus/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
-import type { Configuration } from '../../common/members.ts';
-import type { MembershipPolicy } from '../../common/effects.ts';
+import type { Configuration } from '../../../consensus/members.ts';
+import type { MembershipPolicy } from '../../../consensus/effects.ts';
 import type { CandidacyReason } from './effects.ts';
-import type { Entry } from '../../common/entry.ts';
+import type { Entry } from '../../../consensus/entry.ts';
 import type { SlotLog } from '../../paxos/algorithm/log.ts';
-import type { ReadMode } from '../../common/client-messages.ts';
+import type { ReadMode } from '../../../consensus/client-messages.ts';
 import type { ProbeReply, PromiseMessage } from './messages.ts';
 import type { PaxosSettings } from './settings.ts';
-import type { PendingRequest, NodeWithWaitingClients } from '../../common/replies.ts';
+import type { PendingRequest, NodeWithWaitingClients } from '../../../consensus/replies.ts';
 import type { NodeWithKnownFaults } from '../engine-4.ts';
-import type { TakeoverBackoff } from '../../common/timeouts.ts';
+import type { TakeoverBackoff } from '../../../consensus/timeouts.ts';
 
 /** Mutable; do not share. Copy with `cloneNode`. */
 export interface PaxosNode extends NodeWithWaitingClients, NodeWithKnownFaults {

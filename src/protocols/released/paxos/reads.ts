@@ -1,15 +1,15 @@
 // Reads that bypass the log (rules Q2–Q5): quorum-confirmed, lease-based or stale. They never affect which entries are chosen.
 import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros, Slot } from '../../../base/units.ts';
-import { NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
+import { NO_BALLOT, sameBallot, type Ballot } from '../../../consensus/ballot.ts';
 import { type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';
 import { acknowledgedRoundMask, isPhase1Complete, sendHeartbeat } from './leader.ts';
 import { highestChosenSlot } from './learner.ts';
 import { leaderLeaseExpiry, followerLeaseExpiry, subtractClockDrift } from './leases.ts';
-import type { ReadMode, ClientRequest } from '../../common/client-messages.ts';
+import type { ReadMode, ClientRequest } from '../../../consensus/client-messages.ts';
 import type { LeaseGrant, LeaseRequest } from './messages.ts';
 import type { FollowerRead, LeaderRead, LeaderState, PaxosNode } from './node.ts';
-import { sendRedirect, type PendingRequest, sendReply } from '../../common/replies.ts';
+import { sendRedirect, type PendingRequest, sendReply } from '../../../consensus/replies.ts';
 import { isQuorumOfAllConfigs } from './configuration.ts';
 import { keepsKnownFault } from '../engine-4.ts';
 

@@ -1,10 +1,10 @@
 // An immutable record in a node's on-disk log. Records carry the commit index, so chosen slots are persisted lazily without a separate
 // write; they can be learned again if lost.
 import type { Slot } from '../../../base/units.ts';
-import type { Ballot, Vote } from '../../common/ballot.ts';
+import type { Ballot, Vote } from '../../../consensus/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
-import type { Entry } from '../../common/entry.ts';
-import type { DiskIdentityRecord } from '../../common/node.ts';
+import type { Entry } from '../../../consensus/entry.ts';
+import type { DiskIdentityRecord } from '../../../consensus/node.ts';
 
 export type DiskRecord =
   | DiskIdentityRecord

@@ -1,13 +1,13 @@
 // Rebuilds a node by replaying its disk records (rule D7). A node whose disk is damaged or lost does not vote (rules D7, D8).
 import type { NodeId, Slot } from '../../../base/units.ts';
-import { compareBallots, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
+import { compareBallots, NO_BALLOT, type Ballot } from '../../../consensus/ballot.ts';
 import { restoreCheckpoint, type Checkpoint } from './checkpoint.ts';
 import { SlotLog } from '../../paxos/algorithm/log.ts';
-import { StateMachine } from '../../common/state-machine.ts';
+import { StateMachine } from '../../../consensus/state-machine.ts';
 import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import type { PaxosSettings } from './settings.ts';
-import { NO_TAKEOVER_BACKOFF } from '../../common/timeouts.ts';
+import { NO_TAKEOVER_BACKOFF } from '../../../consensus/timeouts.ts';
 import { NO_LEASE } from './leases.ts';
 
 /** Builds a restarted node from its records. `damage` is the reason why the disk cannot be trusted, or null. */

@@ -1,8 +1,8 @@
 // Replies and redirects for client requests that go through the log (rules R4, S2, L7).
-import type { AppliedCommandOutcome } from '../../common/effects.ts';
+import type { AppliedCommandOutcome } from '../../../consensus/effects.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import type { PaxosNode } from './node.ts';
-import { sendReply, sendRedirect } from '../../common/replies.ts';
+import { sendReply, sendRedirect } from '../../../consensus/replies.ts';
 
 /**
  * Rule L7: redirects requests that were not proposed. Proposed requests have an unknown outcome, so they get a reply only if they are

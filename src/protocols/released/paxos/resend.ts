@@ -2,8 +2,8 @@
 // the leader backs off and skips members that are still working through earlier slots.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { keepsKnownFault, usesEngine4 } from '../engine-4.ts';
-import { configurationForSlot, nodeBit } from '../../common/members.ts';
-import { resendBackoffIntervals } from '../../common/timeouts.ts';
+import { configurationForSlot, nodeBit } from '../../../consensus/members.ts';
+import { resendBackoffIntervals } from '../../../consensus/timeouts.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import { makeAccept, sendHeartbeat } from './leader.ts';
 import type { LeaderState, PaxosNode, Proposal } from './node.ts';

@@ -1,8 +1,8 @@
 // Role transitions, leader tracking and election timers (rules E1, E2, L7).
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
-import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
+import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../../consensus/ballot.ts';
 import type { PaxosNodeEffect, PaxosDecisionOfKind } from './effects.ts';
-import { sameEntry, type Entry } from '../../common/entry.ts';
+import { sameEntry, type Entry } from '../../../consensus/entry.ts';
 import type { PaxosNode } from './node.ts';
 import { redirectQueuedRequests } from './replies.ts';
 import { isLeaving } from './configuration.ts';

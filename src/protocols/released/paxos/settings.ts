@@ -1,6 +1,6 @@
 import type { Micros } from '../../../base/units.ts';
-import type { QuorumSettings } from '../../common/quorums.ts';
-import type { CommonSettings, DisabledRules } from '../../common/settings.ts';
+import type { QuorumSettings } from '../../../consensus/quorums.ts';
+import type { CommonSettings, DisabledRules } from '../../../consensus/settings.ts';
 
 export interface PaxosSettings extends CommonSettings, QuorumSettings {
   /** Rules E1, E3, E4, E7: election mode, which determines which node starts Phase 1 and when. */

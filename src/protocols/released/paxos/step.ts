@@ -5,7 +5,7 @@ import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
 import { acknowledgeHeartbeat, onAccept, onHeartbeat, onPrepare } from './acceptor.ts';
 import { onProbe, onProbeTimer, startBallotElection } from './ballot-election.ts';
-import { sameBallot } from '../../common/ballot.ts';
+import { sameBallot } from '../../../consensus/ballot.ts';
 import { onCandidacyTimeout, onPromise, onReject, resendPrepare } from './candidate.ts';
 import {
   onCheckpointAtMessage,
@@ -35,7 +35,7 @@ import {
   probeIfPreferredLeader,
   transferToPreferredLeader,
 } from './transfer.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../../consensus/effects.ts';
 import { resendAccepts } from './resend.ts';
 import { onMembersMessage } from './announce-members.ts';
 

@@ -1,7 +1,7 @@
 // A thrifty leader (rule F4) sends each Accept only to the quorum that voted fastest. Other members learn the entry after it is chosen
 // (rule R2).
 import type { NodeId, Slot } from '../../../base/units.ts';
-import { nodeBit, configurationForSlot } from '../../common/members.ts';
+import { nodeBit, configurationForSlot } from '../../../consensus/members.ts';
 import { isQuorum } from './configuration.ts';
 import type { PaxosNodeEffect } from './effects.ts';
 import type { LeaderState, PaxosNode } from './node.ts';

@@ -3,9 +3,9 @@
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import { trackHighestRound } from './acceptor.ts';
 import { sendProbes } from './ballot-election.ts';
-import { compareBallots, NO_BALLOT } from '../../common/ballot.ts';
+import { compareBallots, NO_BALLOT } from '../../../consensus/ballot.ts';
 import { startPhase1 } from './candidate.ts';
-import { nodeBit } from '../../common/members.ts';
+import { nodeBit } from '../../../consensus/members.ts';
 import { activeConfigurations, isQuorumOfAllConfigs, mayLead } from './configuration.ts';
 import { type PaxosNodeEffect, type TransferRejectionReason, reportIgnoredMessage } from './effects.ts';
 import { acknowledgedRoundMask, isPhase1Complete, responsiveNodesMask, sendHeartbeat } from './leader.ts';
@@ -13,12 +13,12 @@ import { learnCommitIndex } from './learner.ts';
 import { releaseLease } from './leases.ts';
 import type { TakeOverMessage } from './messages.ts';
 import type { LeaderState, PaxosNode, LeadershipTransfer } from './node.ts';
-import { isWitness } from '../../common/quorums.ts';
-import { sendRedirect } from '../../common/replies.ts';
+import { isWitness } from '../../../consensus/quorums.ts';
+import { sendRedirect } from '../../../consensus/replies.ts';
 import { redirectQueuedRequests } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
 import { keepsKnownFault, usesEngine4 } from '../engine-4.ts';
-import { addFailedTakeover } from '../../common/timeouts.ts';
+import { addFailedTakeover } from '../../../consensus/timeouts.ts';
 
 /** Rule H1: handles an operator's transfer request. */
 export function onTransferLeadership(node: PaxosNode, to: NodeId, now: Micros, out: PaxosNodeEffect[]): void {

@@ -1,6 +1,6 @@
 // Immutable Raft configurations and majority calculations (rules RM1, RM3).
 import type { NodeId, Slot } from '../../../base/units.ts';
-import { countMembersInMask } from '../../common/members.ts';
+import { countMembersInMask } from '../../../consensus/members.ts';
 import { majorityOf } from '../../../base/majority.ts';
 
 export interface RaftConfiguration {

@@ -1,6 +1,6 @@
 // Detects the faults that engines 4 and 5 share from outside the algorithm, so that reporting them cannot change a run.
 import type { Micros } from '../../../base/units.ts';
-import type { KnownFault } from '../../common/known-faults.ts';
+import type { KnownFault } from '../../../consensus/known-faults.ts';
 import { reportKnownFault } from '../engine-4.ts';
 import { highestValueOnMajority } from './configuration.ts';
 import type { RaftEffect, RaftInput } from './effects.ts';

@@ -1,10 +1,10 @@
 // The inputs of a Raft server and the side effects that it requests, such as sends and disk writes. The caller executes them.
 import type { NodeId, Slot } from '../../../base/units.ts';
-import type { Entry } from '../../common/entry.ts';
+import type { Entry } from '../../../consensus/entry.ts';
 import type { RaftConfiguration } from './configuration.ts';
 import type { RaftMessage, RaftMessageType } from './messages.ts';
 import type { RaftRecord } from './records.ts';
-import type { CommonNodeDecision, HostEffect, GenericNodeInput } from '../../common/effects.ts';
+import type { CommonNodeDecision, HostEffect, GenericNodeInput } from '../../../consensus/effects.ts';
 
 export type RaftTimer = 'election' | 'heartbeat' | 'resend' | 'checkpoint';
 

@@ -1,16 +1,16 @@
 // Raft elections (rules RE1–RE9): starting an election, voting, becoming leader and stepping down.
 import type { Address, Micros } from '../../../base/units.ts';
-import { nodeBit } from '../../common/members.ts';
-import { NOOP } from '../../common/entry.ts';
+import { nodeBit } from '../../../consensus/members.ts';
+import { NOOP } from '../../../consensus/entry.ts';
 import { countVotes, isVoter, votersOf } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
 import { appendAsLeader } from './leader.ts';
 import { addRaftClockDrift } from './leases.ts';
 import type { RequestVote, VoteReply } from './messages.ts';
 import { isMembershipSettled, makeFollowerProgress, mayCampaign, otherVoters, voteToPersist, type RaftServer } from './server.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
-import { sendRedirect } from '../../common/replies.ts';
-import { NO_TAKEOVER_BACKOFF } from '../../common/timeouts.ts';
+import { fixedTimerEffect } from '../../../consensus/effects.ts';
+import { sendRedirect } from '../../../consensus/replies.ts';
+import { NO_TAKEOVER_BACKOFF } from '../../../consensus/timeouts.ts';
 
 type ElectionReason = NonNullable<RaftServer['candidacy']>['why'];
 

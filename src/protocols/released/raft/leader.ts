@@ -1,13 +1,13 @@
 // The leader role: appends and replicates entries, repairs follower logs, and commits entries stored on a majority (RL1, RL2, RL4, RC1,
 // RC2).
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import type { Command, Entry } from '../../common/entry.ts';
+import type { Command, Entry } from '../../../consensus/entry.ts';
 import type { RaftEffect } from './effects.ts';
 import type { AppendEntries, AppendReply, AppendSyncedMessage } from './messages.ts';
 import { highestValueOnQuorum, type FollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
+import { fixedTimerEffect } from '../../../consensus/effects.ts';
 import { keepsKnownFault, usesEngine4 } from '../engine-4.ts';
-import { resendBackoffIntervals } from '../../common/timeouts.ts';
+import { resendBackoffIntervals } from '../../../consensus/timeouts.ts';
 
 export const MAX_ENTRIES_PER_MESSAGE = 64;
 /** Rule RS2: number of resend intervals for which a sent snapshot is assumed to be in flight. */

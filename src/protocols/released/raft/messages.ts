@@ -1,9 +1,9 @@
 // Raft messages. They are immutable, because the sender, network and receiver share the same object.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
-import type { ClientMessage } from '../../common/client-messages.ts';
+import type { ClientMessage } from '../../../consensus/client-messages.ts';
 import type { RaftLogEntry } from '../../raft/algorithm/log.ts';
 import type { RaftSnapshot } from './snapshot.ts';
-import type { AddressedMessage } from '../../common/effects.ts';
+import type { AddressedMessage } from '../../../consensus/effects.ts';
 
 export interface RequestVote {
   readonly type: 'RequestVote';

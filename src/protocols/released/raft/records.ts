@@ -2,7 +2,7 @@
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { RaftSnapshot } from './snapshot.ts';
 import type { RaftLogEntry } from '../../raft/algorithm/log.ts';
-import type { DiskIdentityRecord } from '../../common/node.ts';
+import type { DiskIdentityRecord } from '../../../consensus/node.ts';
 
 export type RaftRecord =
   | DiskIdentityRecord

@@ -1,13 +1,13 @@
 // Rebuilds a server's term, vote, snapshot and log by replaying its disk records (rule RP1). A server whose disk is damaged or lost does
 // not participate (rule RP2).
 import type { NodeId, Slot } from '../../../base/units.ts';
-import { StateMachine } from '../../common/state-machine.ts';
+import { StateMachine } from '../../../consensus/state-machine.ts';
 import { RaftLog, type RaftLogEntry } from '../../raft/algorithm/log.ts';
 import type { RaftRecord } from './records.ts';
 import type { RaftServer } from './server.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftSnapshot } from './snapshot.ts';
-import { NO_TAKEOVER_BACKOFF } from '../../common/timeouts.ts';
+import { NO_TAKEOVER_BACKOFF } from '../../../consensus/timeouts.ts';
 
 /** State accumulated while replaying disk records. */
 interface RaftReplayState {

@@ -1,10 +1,10 @@
 // Sends replies to clients whose requests were applied, and AppendEntries acknowledgments to the leader.
 import type { Address, Slot } from '../../../base/units.ts';
-import type { AppliedCommandOutcome } from '../../common/effects.ts';
+import type { AppliedCommandOutcome } from '../../../consensus/effects.ts';
 import type { RaftEffect } from './effects.ts';
 import type { RaftServer } from './server.ts';
 import type { HeartbeatEchoFields, AppendReply } from './messages.ts';
-import { sendReply } from '../../common/replies.ts';
+import { sendReply } from '../../../consensus/replies.ts';
 
 /** The server that received a request replies after applying it. */
 export function replyAfterApply(s: RaftServer, r: AppliedCommandOutcome, out: RaftEffect[]): void {

@@ -1,12 +1,12 @@
 // Client requests, which the leader deduplicates and answers after applying them (rules RQ1, RQ2), and reads that bypass the log (rules
 // RR1–RR3).
 import type { Address, Micros } from '../../../base/units.ts';
-import type { ClientRequest } from '../../common/client-messages.ts';
+import type { ClientRequest } from '../../../consensus/client-messages.ts';
 import type { RaftEffect } from './effects.ts';
 import { sendHeartbeats } from './leader.ts';
 import { raftLeaseExpiry } from './leases.ts';
 import { highestValueOnQuorum, type RaftLeaderState, type PendingRaftRead, type RaftServer } from './server.ts';
-import { type PendingRequest, sendReply, sendRedirect, replyIfDuplicate } from '../../common/replies.ts';
+import { type PendingRequest, sendReply, sendRedirect, replyIfDuplicate } from '../../../consensus/replies.ts';
 import { keepsKnownFault } from '../engine-4.ts';
 import { isTransferOverdue } from './transfer.ts';
 

@@ -4,9 +4,9 @@ import { isVoter, highestValueOnMajority, votersOf } from './configuration.ts';
 import type { RaftLog } from '../../raft/algorithm/log.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftSnapshot } from './snapshot.ts';
-import type { PendingRequest, NodeWithWaitingClients } from '../../common/replies.ts';
+import type { PendingRequest, NodeWithWaitingClients } from '../../../consensus/replies.ts';
 import { usesEngine4, type NodeWithKnownFaults } from '../engine-4.ts';
-import { responsiveMicros, type TakeoverBackoff } from '../../common/timeouts.ts';
+import { responsiveMicros, type TakeoverBackoff } from '../../../consensus/timeouts.ts';
 
 /** Mutable; do not share. Copy with `cloneServer`. */
 export interface RaftServer extends NodeWithWaitingClients, NodeWithKnownFaults {

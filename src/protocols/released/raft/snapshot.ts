@@ -1,14 +1,14 @@
 // A snapshot holds the state machine and session table at an applied index, and replaces the log through that index (rules RS1, RS2).
 import type { Address, NodeId, Slot } from '../../../base/units.ts';
-import { checkpointBytes, type StateMachineDump } from '../../common/state-machine.ts';
+import { checkpointBytes, type StateMachineDump } from '../../../consensus/state-machine.ts';
 import type { RaftConfiguration } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
 import type { InstallSnapshot, RaftOutgoingMessage } from './messages.ts';
 import { voteToPersist, type RaftServer } from './server.ts';
-import { replyAfterCheckpointInstall } from '../../common/replies.ts';
+import { replyAfterCheckpointInstall } from '../../../consensus/replies.ts';
 import { acknowledgeAppend, makeAppendReply } from './replies.ts';
-import { fixedTimerEffect } from '../../common/effects.ts';
-import { checkpointCostMicros } from '../../common/node.ts';
+import { fixedTimerEffect } from '../../../consensus/effects.ts';
+import { checkpointCostMicros } from '../../../consensus/node.ts';
 
 /** Immutable, because the disk, the server's memory and messages share the same object. */
 export interface RaftSnapshot {

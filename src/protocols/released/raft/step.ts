@@ -2,7 +2,7 @@
 // that became possible.
 import { assert, assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
-import { type AppliedCommandOutcome, fixedTimerEffect } from '../../common/effects.ts';
+import { type AppliedCommandOutcome, fixedTimerEffect } from '../../../consensus/effects.ts';
 import type { RaftEffect, RaftInput, RaftTimer } from './effects.ts';
 import { adoptTerm, sendVoteRequests, onRequestVote, onVote, resetElectionTimer, resignLeadership, startElection } from './election.ts';
 import { onAppendEntries, onInstallSnapshot } from './follower.ts';

@@ -7,7 +7,7 @@ import { MAX_ENTRIES_PER_MESSAGE, sendHeartbeats } from './leader.ts';
 import type { TimeoutNow } from './messages.ts';
 import { isMembershipSettled, otherVoters, type RaftLeaderState, type RaftServer, type RaftLeadershipTransfer } from './server.ts';
 import { keepsKnownFault, usesEngine4 } from '../engine-4.ts';
-import { addFailedTakeover, NO_TAKEOVER_BACKOFF } from '../../common/timeouts.ts';
+import { addFailedTakeover, NO_TAKEOVER_BACKOFF } from '../../../consensus/timeouts.ts';
 
 /** Rule RT1: handles an operator's transfer request. */
 export function onTransferLeadership(s: RaftServer, to: NodeId, now: Micros, out: RaftEffect[]): void {

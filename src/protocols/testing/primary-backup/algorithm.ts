@@ -1,12 +1,12 @@
 // Primary-backup replication, the smallest protocol that the simulator can run. n1 is always the primary, and an entry is committed once
 // every node has synced it. Only tests use this protocol: it shows that shared code needs no changes for a new one.
 import type { NodeId, Slot } from '../../../base/units.ts';
-import { clientOfSession, type Entry } from '../../common/entry.ts';
-import type { ClientMessage } from '../../common/client-messages.ts';
-import type { CommonNodeDecision, HostEffect, GenericNodeInput } from '../../common/effects.ts';
-import type { CommonNodeState, DiskIdentityRecord } from '../../common/node.ts';
-import type { CommonSettings, DisabledRules } from '../../common/settings.ts';
-import { StateMachine } from '../../common/state-machine.ts';
+import { clientOfSession, type Entry } from '../../../consensus/entry.ts';
+import type { ClientMessage } from '../../../consensus/client-messages.ts';
+import type { CommonNodeDecision, HostEffect, GenericNodeInput } from '../../../consensus/effects.ts';
+import type { CommonNodeState, DiskIdentityRecord } from '../../../consensus/node.ts';
+import type { CommonSettings, DisabledRules } from '../../../consensus/settings.ts';
+import { StateMachine } from '../../../consensus/state-machine.ts';
 
 const PRIMARY: NodeId = 1;
 

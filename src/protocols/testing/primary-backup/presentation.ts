@@ -4,7 +4,7 @@ import type { ProtocolPresentation } from '../../../core/trace/protocol-presenta
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { LogCellViewModel } from '../../../core/view/frame.ts';
 import { EMPTY_CELL, makeLogCell, toBallotViewModel, toEntryRecord } from '../../../core/view/labels.ts';
-import { formatEntry } from '../../common/entry.ts';
+import { formatEntry } from '../../../consensus/entry.ts';
 import type { PrimaryBackupDecision } from './algorithm.ts';
 import { PRIMARY_BACKUP_TERM, type PrimaryBackup } from './simulation.ts';
 

@@ -12,9 +12,9 @@ import type { NodeStateReader } from '../../../core/sim/reader.ts';
 import { ENVELOPE_BYTES } from '../../../core/sim/sizes.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { logEntrySchema, slotSchema } from '../../../core/trace/value-schemas.ts';
-import { raftTermToBallot, type Vote } from '../../common/ballot.ts';
-import type { ClientMessage } from '../../common/client-messages.ts';
-import { formatEntry, type Entry } from '../../common/entry.ts';
+import { raftTermToBallot, type Vote } from '../../../consensus/ballot.ts';
+import type { ClientMessage } from '../../../consensus/client-messages.ts';
+import { formatEntry, type Entry } from '../../../consensus/entry.ts';
 import {
   PrimaryBackupLog,
   recoverPrimaryBackupNode,

@@ -6,7 +6,7 @@ import { BARE_VALUE_KEY } from '../../../core/syntax/token-reader.ts';
 import { ok, errorResult, USER_CLIENT_ID, currentNotation, type Result, type Micros } from '../../../base/index.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
-import type { ReadMode, Operation } from '../../../protocols/common/index.ts';
+import type { ReadMode, Operation } from '../../../consensus/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { TextField } from '../../kit/Field.tsx';

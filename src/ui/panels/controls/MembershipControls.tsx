@@ -5,7 +5,7 @@ import { CirclePlus, Replace, UserCheck } from 'lucide-react';
 import { formatAddress, type NodeId } from '../../../base/index.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import type { MembershipPolicy } from '../../../protocols/common/index.ts';
+import type { MembershipPolicy } from '../../../consensus/index.ts';
 import { protocolHelpOf } from '../../../protocols/help.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Segmented } from '../../kit/ChoiceControls.tsx';

@@ -4,7 +4,7 @@ import { X } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import type { WhyAnswer } from '../../../core/steps/why/answer-why.ts';
 import type { StepPosition } from '../../../core/view/board/step.ts';
-import { formatShortOperation } from '../../../protocols/common/entry.ts';
+import { formatShortOperation } from '../../../consensus/entry.ts';
 import { Button, ToolButton } from '../../kit/Button.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { queueAnnouncement } from '../../state/announcements.ts';

@@ -2,7 +2,7 @@
 // disks.
 import { formatInteger, formatDuration } from '../../../base/index.ts';
 import type { RecentMetrics } from '../../../core/metrics/counters.ts';
-import type { ReadMode } from '../../../protocols/common/index.ts';
+import type { ReadMode } from '../../../consensus/index.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { predictSteadyLoad, predictCapacity, findUnmodeledFeature } from '../../../core/metrics/performance-model.ts';
 import type { Frame } from '../../../core/view/frame.ts';

@@ -1,6 +1,6 @@
 // “Which is the lowest ballot that wins Phase 1?” Any Multi-Paxos node can be elected, so the question is about the ballot.
 import { maxOf, formatNodeList, majorityOf, randomBetween } from '../../../../base/index.ts';
-import { compareBallots, formatBallot, higherBallot, NO_BALLOT, type Ballot } from '../../../../protocols/common/index.ts';
+import { compareBallots, formatBallot, higherBallot, NO_BALLOT, type Ballot } from '../../../../consensus/index.ts';
 import { countItems, defineTemplate, firstItems, itemSetWhere, type ItemSet } from '../question-template.ts';
 import { integersBetween } from '../sampling.ts';
 import type { QuestionDifficulty } from '../question.ts';

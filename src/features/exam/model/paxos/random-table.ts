@@ -2,7 +2,7 @@
 // and no answer depends on an overwritten vote.
 import { majorityOf, pickRandom, randomBetween, shuffled, type RandomStream, type Slot } from '../../../../base/index.ts';
 import type { LogTable, TableEntry, TableRow } from '../../../../core/table/log-table.ts';
-import { NO_BALLOT, type Ballot } from '../../../../protocols/common/index.ts';
+import { NO_BALLOT, type Ballot } from '../../../../consensus/index.ts';
 import type { QuestionEdition } from '../question.ts';
 import { integersBetween, percentChance } from '../sampling.ts';
 import { highestVote, NO_OP, votesIn } from './votes.ts';

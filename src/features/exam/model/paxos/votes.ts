@@ -1,7 +1,7 @@
 // Ways to count the votes in a slot. Misconceptions and explanations use these counts, but correct answers come from the solver.
 import { majorityOf, type NodeId, type Slot } from '../../../../base/index.ts';
 import type { TableEntry, TableRow } from '../../../../core/table/log-table.ts';
-import { compareBallots, sameBallot } from '../../../../protocols/common/index.ts';
+import { compareBallots, sameBallot } from '../../../../consensus/index.ts';
 import { countWhere } from '../sampling.ts';
 
 export const NO_OP = 'no-op';

@@ -1,7 +1,7 @@
 // Raft logs as lists of terms, and ways to compare them.
 import type { NodeId } from '../../../../base/index.ts';
 import type { LogTable, TableRow } from '../../../../core/table/log-table.ts';
-import { raftTermToBallot } from '../../../../protocols/common/index.ts';
+import { raftTermToBallot } from '../../../../consensus/index.ts';
 import type { ClaimDecider } from '../question-template.ts';
 import { countWhere } from '../sampling.ts';
 

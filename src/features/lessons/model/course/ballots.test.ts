@@ -1,6 +1,6 @@
 // Checks every statement in the lesson "Competing proposers" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { compareBallots, formatBallot } from '../../../../protocols/common/ballot.ts';
+import { compareBallots, formatBallot } from '../../../../consensus/ballot.ts';
 import { getCourseLesson } from '../course-testing.ts';
 import {
   chosenEntryText,

@@ -1,6 +1,6 @@
 // Checks every statement in the lesson "Leader election" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../../protocols/common/ballot.ts';
+import { formatBallot } from '../../../../consensus/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import { stepPaxosNode } from '../../../../protocols/paxos/algorithm/step.ts';
 import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';

@@ -1,7 +1,7 @@
 // Checks every statement in the lesson "The leader dies" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../../protocols/common/ballot.ts';
-import { formatEntry } from '../../../../protocols/common/entry.ts';
+import { formatBallot } from '../../../../consensus/ballot.ts';
+import { formatEntry } from '../../../../consensus/entry.ts';
 import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import { getCourseLesson } from '../course-testing.ts';
 import {

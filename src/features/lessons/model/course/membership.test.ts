@@ -1,6 +1,6 @@
 // Checks every statement in the lesson "Membership changes" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { configurationForSlot } from '../../../../protocols/common/members.ts';
+import { configurationForSlot } from '../../../../consensus/members.ts';
 import { isMember, activeMembers } from '../../../../protocols/paxos/algorithm/configuration.ts';
 import { findChosenOnDisks, membershipStatusOf } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';

@@ -1,6 +1,6 @@
 // Checks every statement in the lesson "Agreeing on one value" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../../protocols/common/ballot.ts';
+import { formatBallot } from '../../../../consensus/ballot.ts';
 import { getCourseLesson } from '../course-testing.ts';
 import {
   countVotesReceived,

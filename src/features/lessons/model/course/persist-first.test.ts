@@ -1,6 +1,6 @@
 // Checks every statement in the lesson "Persist before replying" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../../protocols/common/ballot.ts';
+import { formatBallot } from '../../../../consensus/ballot.ts';
 import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { getCourseLesson } from '../course-testing.ts';

@@ -1,6 +1,6 @@
 // Checks every statement in the lesson "Why Phase 1 runs only once" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { compareBallots, formatBallot } from '../../../../protocols/common/ballot.ts';
+import { compareBallots, formatBallot } from '../../../../consensus/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import type { EventRecord } from '../../../../core/sim/events.ts';
 import type { World } from '../../../../core/sim/world.ts';

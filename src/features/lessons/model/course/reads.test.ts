@@ -1,8 +1,8 @@
 // Checks every statement and figure in the lesson "Five ways to read" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../../protocols/common/ballot.ts';
+import { formatBallot } from '../../../../consensus/ballot.ts';
 import { leaderLeaseExpiry } from '../../../../protocols/paxos/algorithm/extensions/leases.ts';
-import type { ReadMode } from '../../../../protocols/common/client-messages.ts';
+import type { ReadMode } from '../../../../consensus/client-messages.ts';
 import { holdsLease } from '../../../../core/sim/reader.ts';
 import type { SimulatorNote } from '../../../../core/sim/events.ts';
 import { localTime } from '../../../../core/sim/clock.ts';

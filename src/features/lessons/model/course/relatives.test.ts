@@ -1,6 +1,6 @@
 // Checks every statement in the lesson "Raft and other relatives" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { formatEntry } from '../../../../protocols/common/entry.ts';
+import { formatEntry } from '../../../../consensus/entry.ts';
 import { findChosenOnDisks } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import {

@@ -1,6 +1,6 @@
 // Checks every statement in the lesson "Raft and Paxos, side by side" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { formatEntry } from '../../../../protocols/common/entry.ts';
+import { formatEntry } from '../../../../consensus/entry.ts';
 import { findCurrentLeader } from '../../../../core/sim/reader.ts';
 import { getCourseLesson } from '../course-testing.ts';
 import { chosenEntryText, isLeaderWithBallot, hasEventText } from '../world-queries-testing.ts';

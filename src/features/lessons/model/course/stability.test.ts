@@ -1,7 +1,7 @@
 // @module-tag slow
 // Checks every statement in the lesson "Why a stable leader matters" against the simulation.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../../protocols/common/ballot.ts';
+import { formatBallot } from '../../../../consensus/ballot.ts';
 import type { PaxosDecisionKind } from '../../../../protocols/paxos/algorithm/effects.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import {

@@ -8,7 +8,7 @@ import type { TableAnswer } from '../../../../core/table/table-answers.ts';
 import { makeAnyWorld } from '../../../../core/sim/world.ts';
 import { nodeRoleLabel } from '../../../../core/view/node-card.ts';
 import { buildViewFrame } from '../../../../core/view/project-frame.ts';
-import { formatEntry } from '../../../../protocols/common/index.ts';
+import { formatEntry } from '../../../../consensus/index.ts';
 import { TABLE_EXAMPLES } from '../examples.ts';
 import { answerMessageRows } from './message-answers.ts';
 import { readMessageRows } from './message-rows.ts';

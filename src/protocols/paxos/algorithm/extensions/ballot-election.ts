@@ -1,7 +1,15 @@
 // Ballot leader election from Omni-Paxos (rules E7–E9). In each round, every node probes which peers it can reach. Among the nodes that
 // reach a quorum, the node with the highest ballot runs Phase 1. This only decides who tries to lead; safety does not depend on it.
 import type { Address, Micros, NodeId } from '../../../../base/index.ts';
-import { compareBallots, higherBallot, NO_BALLOT, nodeBit, nodeBitmask, fixedTimerEffect, type Ballot } from '../../../common/index.ts';
+import {
+  compareBallots,
+  higherBallot,
+  NO_BALLOT,
+  nodeBit,
+  nodeBitmask,
+  fixedTimerEffect,
+  type Ballot,
+} from '../../../../consensus/index.ts';
 import { campaign } from '../election.ts';
 import { backoffFactor } from '../role.ts';
 import { isMember, isQuorumOfAllConfigs, mayLead, activeMembers } from '../configuration.ts';

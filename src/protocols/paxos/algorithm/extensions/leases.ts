@@ -2,7 +2,7 @@
 // ballot for the lease period, so the leader can serve reads locally. The leader in turn promises a follower that nothing is chosen without
 // its vote, so that follower can serve reads too. Both rely on ε, the bound on clock drift.
 import type { Address, Micros, NodeId } from '../../../../base/index.ts';
-import { compareBallots, nodeBit, fixedTimerEffect, type Ballot, type Configuration } from '../../../common/index.ts';
+import { compareBallots, nodeBit, fixedTimerEffect, type Ballot, type Configuration } from '../../../../consensus/index.ts';
 import { activeConfigurations, hasUnappliedConfiguration, requiredVotes } from '../configuration.ts';
 import type { PaxosNodeEffect } from '../effects.ts';
 import type { Prepare } from '../messages.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PaxosNodeEffect } from '../effects.ts';
-import type { ReadMode } from '../../../common/client-messages.ts';
+import type { ReadMode } from '../../../../consensus/client-messages.ts';
 import type { Message } from '../messages.ts';
 import type { PaxosNode } from '../node.ts';
 import { stepPaxosNode } from '../step.ts';

@@ -2,7 +2,7 @@
 // 1 like any candidate.
 import type { Address, Micros, NodeId } from '../../../../base/index.ts';
 import { sendProbes } from './ballot-election.ts';
-import { compareBallots, NO_BALLOT, nodeBit, isWitness, sendRedirect, addFailedTakeover } from '../../../common/index.ts';
+import { compareBallots, NO_BALLOT, nodeBit, isWitness, sendRedirect, addFailedTakeover } from '../../../../consensus/index.ts';
 import { campaign } from '../election.ts';
 import { activeConfigurations, isQuorumOfAllConfigs, mayLead } from '../configuration.ts';
 import { type PaxosNodeEffect, type TransferRejectionReason, reportIgnoredMessage } from '../effects.ts';

@@ -1,7 +1,7 @@
 // The records of each release are in a folder that is named after its commit. The tests enforce the records of all releases.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
-export const TEST_DATA_DIR = 'tools/pins/testdata';
+export const TEST_DATA_DIR = 'compat/pins/testdata';
 const RELEASES_DIR = `${TEST_DATA_DIR}/releases`;
 
 type RecordName = 'cli.jsonl' | 'library.d.ts.txt' | 'seeds.jsonl' | 'backup.json';

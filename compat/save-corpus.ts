@@ -1,4 +1,4 @@
-// Saves the current engine's compatibility corpus, which released.test.ts checks: npx tsx tools/save-corpus.ts [FOLDER]
+// Saves the current engine's compatibility corpus, which released.test.ts checks: npx tsx compat/save-corpus.ts [FOLDER]
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,5 +1,5 @@
 // Messages between clients and nodes. They are the same in every protocol.
-import type { NodeId, Slot } from '../../base/index.ts';
+import type { NodeId, Slot } from '../base/index.ts';
 import type { OperationResult, CommandId, Command } from './entry.ts';
 
 /** Rules Q1–Q5: how a read is served. Writes always go through the log. */

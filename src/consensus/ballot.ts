@@ -1,6 +1,6 @@
 // A ballot identifies a period of leadership: an immutable (round, node) pair, ordered by round and then by node. In Paxos each ballot
 // has an owner and is displayed as `3.n2`. In a protocol with terms, the ballot has no owner and is displayed as `t3`.
-import type { NodeId, Slot } from '../../base/index.ts';
+import type { NodeId, Slot } from '../base/index.ts';
 import type { Entry } from './entry.ts';
 
 export interface Ballot {

@@ -1,5 +1,5 @@
 // Immutable log entries and their short text forms.
-import { assert, assertNever, formatAddress, truncateText, type NodeId, type SessionId } from '../../base/index.ts';
+import { assert, assertNever, formatAddress, truncateText, type NodeId, type SessionId } from '../base/index.ts';
 
 export type Operation =
   | { readonly op: 'put'; readonly key: string; readonly value: string }

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseArguments, UsageError } from '../../src/cli/arguments.ts';
-import { readArgumentsOrExit } from '../arguments.ts';
+import { readArgumentsOrExit } from '../../tools/arguments.ts';
 import { BASELINE_COMMANDS, splitCommand, type CommandBaseline } from './cases.ts';
 import { emitDeclarations } from './declarations.ts';
 import { listJsonFields, parseJsonOutput } from './json-output.ts';
@@ -12,7 +12,7 @@ import { recordPath } from './releases.ts';
 import { SEED_CASES } from './seed-cases.ts';
 import { generateFacts, loadGenerators, type SeedPin } from './seeds.ts';
 
-const checkout = readArgumentsOrExit('npx tsx tools/pins/record.ts CHECKOUT', (args) => {
+const checkout = readArgumentsOrExit('npx tsx compat/pins/record.ts CHECKOUT', (args) => {
   const { positionals } = parseArguments(args, { command: 'record', allowPositionals: true });
   if (positionals.length !== 1) throw new UsageError('Expected the path of a release checkout with its packages installed.');
   return positionals[0]!;

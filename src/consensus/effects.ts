@@ -1,6 +1,6 @@
 // The inputs, effects and trace events that all protocols share. A node performs no I/O: it returns effects, and its host executes them.
 // Rule IDs refer to the Multi-Paxos specification.
-import type { Address, Micros, NodeId, SessionId, Slot } from '../../base/index.ts';
+import type { Address, Micros, NodeId, SessionId, Slot } from '../base/index.ts';
 import type { Entry, CommandId } from './entry.ts';
 import type { CommandOutcome } from './state-machine.ts';
 import type { KnownFaultNote } from './known-faults.ts';

@@ -1,5 +1,5 @@
 // Settings that all protocols have in common. Rule IDs are given for Multi-Paxos, then for Raft.
-import type { Micros, NodeId } from '../../base/index.ts';
+import type { Micros, NodeId } from '../base/index.ts';
 
 /** The set of disabled rules, identified by switch name. */
 export type DisabledRules<Name> = Pick<ReadonlySet<Name>, 'has' | 'size'>;

@@ -6,7 +6,7 @@ import { digestText, formatDigest } from '../src/base/digest.ts';
 import { renderInlineHtml, renderBlocksHtml } from '../src/features/handouts/model/markup.ts';
 import type { LessonQuestion } from '../src/features/lessons/model/lesson.ts';
 import { parseLesson } from '../src/features/lessons/model/parse-lesson.ts';
-import { cleanImportedText } from '../src/ui/state/file-text.ts';
+import { cleanImportedText } from '../src/runtime/files/file-text.ts';
 
 /** Expected digests of `meaningOf`, computed with the parser and HTML renderer of release 5eccacf. */
 const RELEASED: Readonly<Record<string, string>> = {

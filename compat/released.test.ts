@@ -160,7 +160,7 @@ it('released lessons run without errors', { tags: ['slow'] }, async () => {
 
 describe('the corpus of the current engine', () => {
   it('has traces of both protocols, scenarios, lessons and a submission for each built-in assignment', () => {
-    const help = `Engine ${ENGINE_VERSION} needs a complete corpus: npx tsx tools/save-corpus.ts (docs/reference/compatibility.md).`;
+    const help = `Engine ${ENGINE_VERSION} needs a complete corpus: npx tsx compat/save-corpus.ts (docs/reference/compatibility.md).`;
     const traces = runsOf(ENGINE_VERSION);
     const submissions = filesOf(ENGINE_VERSION, '.synod', 'assignments/');
     for (const protocol of ['multi-paxos', 'raft'])

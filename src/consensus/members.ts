@@ -1,5 +1,5 @@
 // Cluster configurations, and sets of nodes as bit masks.
-import type { NodeId, Slot } from '../../base/index.ts';
+import type { NodeId, Slot } from '../base/index.ts';
 
 export interface Configuration {
   /** The first log slot for which this cluster configuration is in effect. */

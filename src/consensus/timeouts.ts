@@ -1,5 +1,5 @@
 // Waiting times that all protocols share, so that a setting means the same in each. Rule IDs are given for Multi-Paxos, then for Raft.
-import type { Micros } from '../../base/index.ts';
+import type { Micros } from '../base/index.ts';
 import type { CommonSettings } from './settings.ts';
 
 /** Rules E6, RE7: a node counts as responsive for two election timeouts after a reply, the longest that a follower waits for a leader. */

@@ -17,7 +17,7 @@ import { recordPath } from './releases.ts';
 import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE } from '../../src/core/sim/engines.ts';
 import { unwrapOrReject } from '../../src/runtime/host/rejected-error.ts';
 
-const releasedTrace = (engine: number): string => readFileSync(`tools/released/engine-${engine}/world-calm.synod`, 'utf8');
+const releasedTrace = (engine: number): string => readFileSync(`compat/released/engine-${engine}/world-calm.synod`, 'utf8');
 
 it('the current engine has the current defaults', () => {
   expect(FILE_VERSION_BY_ENGINE).toHaveProperty(String(ENGINE_VERSION));

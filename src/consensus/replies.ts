@@ -1,5 +1,5 @@
 // Replies and redirects to clients. Rule IDs are given for Multi-Paxos, then for Raft.
-import type { Address, ClientId, SessionId } from '../../base/index.ts';
+import type { Address, ClientId, SessionId } from '../base/index.ts';
 import type { ClientMessage, ReadMode } from './client-messages.ts';
 import type { AppliedCommandOutcome, CommonNodeDecision, HostEffect } from './effects.ts';
 import type { Command, CommandId } from './entry.ts';

@@ -1,5 +1,5 @@
 // Quorum sizes for the two phases (rule F1), and witness assignment (rule W1).
-import { majorityOf, type NodeId } from '../../base/index.ts';
+import { majorityOf, type NodeId } from '../base/index.ts';
 
 /** The purpose of a quorum. `both` must be large enough to elect a leader and to choose entries. */
 export type QuorumPhase = 'phase1' | 'phase2' | 'both';

@@ -1,4 +1,4 @@
-import type { NodeId, Slot, Micros } from '../../base/index.ts';
+import type { NodeId, Slot, Micros } from '../base/index.ts';
 import type { CommonSettings } from './settings.ts';
 import type { StateMachine } from './state-machine.ts';
 
