@@ -1,5 +1,16 @@
 // `window.synod`: exposes the page's state and actions to the browser console and to tests.
-import * as actions from '../ui/state/actions.ts';
+import {
+  openAndPlayScenario,
+  pausePlayback,
+  seekTime,
+  seekToBranchTip,
+  seekToEvent,
+  sendSimInput,
+  setSpeed,
+  startPlayback,
+  stepPlayhead,
+  undoLastAction,
+} from '../ui/state/actions.ts';
 import { engine } from '../ui/state/engine-client.ts';
 import { latestSimFrame, virtualNow } from '../ui/state/frame-source.ts';
 import { useRunState } from '../ui/state/run-state.ts';
@@ -35,16 +46,16 @@ const CONSOLE_API = {
   runUntil: (condition: string) => engine.request('run-until', { condition, speed: null }),
   /** Terminates the engine worker abruptly. A new worker resumes from the stored run. */
   killEngine: (powerFailure = false) => engine.restart({ powerFailure }),
-  play: actions.startPlayback,
-  pause: actions.pausePlayback,
-  speed: actions.setSpeed,
-  step: actions.stepPlayhead,
-  seek: actions.seekToEvent,
-  seekTime: actions.seekTime,
-  toTip: actions.seekToBranchTip,
-  input: actions.sendSimInput,
-  undo: actions.undoLastAction,
-  openScenario: (title: string, text: string) => actions.openAndPlayScenario(title, text, isPresentingToClass()),
+  play: startPlayback,
+  pause: pausePlayback,
+  speed: setSpeed,
+  step: stepPlayhead,
+  seek: seekToEvent,
+  seekTime,
+  toTip: seekToBranchTip,
+  input: sendSimInput,
+  undo: undoLastAction,
+  openScenario: (title: string, text: string) => openAndPlayScenario(title, text, isPresentingToClass()),
 };
 
 export type BrowserConsoleApi = typeof CONSOLE_API;

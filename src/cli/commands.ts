@@ -10,8 +10,20 @@ import { QUESTION_EDITIONS } from '../features/exam/model/question.ts';
 import { LEGACY_ENCODING_NAMES } from '../features/homework/gradebook/legacy-encodings.ts';
 import { protocolNames, protocolUiTextsOf } from '../protocols/catalog.ts';
 import { parseRangeOption, throwInvalidValue, UsageError, type ParsedOption } from './arguments.ts';
-import { choice, count, duration, flag, integer, option, repeatable, text, withDefault } from './options.ts';
-import type { Option, OptionTable, OptionValues } from './options.ts';
+import {
+  choice,
+  count,
+  duration,
+  flag,
+  integer,
+  option,
+  repeatable,
+  text,
+  withDefault,
+  type Option,
+  type OptionTable,
+  type OptionValues,
+} from './options.ts';
 
 export const EXIT_CODES = {
   success: 0,

@@ -5,8 +5,13 @@ import type { PrintDocument } from '../core/print/document.ts';
 import { toLatex } from '../core/print/to-latex.ts';
 import { buildAnswerKey, buildExamSheets } from '../features/exam/model/exam-documents.ts';
 import { renderExamMoodleXml } from '../features/exam/model/exam-moodle.ts';
-import { DEFAULT_EXAM, MAX_EXAM_QUESTIONS, MAX_EXAM_TITLE_LENGTH } from '../features/exam/model/exam-request.ts';
-import type { ExamFormat, ExamRequest } from '../features/exam/model/exam-request.ts';
+import {
+  DEFAULT_EXAM,
+  MAX_EXAM_QUESTIONS,
+  MAX_EXAM_TITLE_LENGTH,
+  type ExamFormat,
+  type ExamRequest,
+} from '../features/exam/model/exam-request.ts';
 import { generateVariants, type ExamVariant } from '../features/exam/model/exam.ts';
 import { MAX_QUESTION_SEED, QUESTION_EDITIONS } from '../features/exam/model/question.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';

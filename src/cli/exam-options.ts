@@ -1,7 +1,12 @@
 // Parses the QUESTION arguments of `synod exam`.
 import { MAX_POINTS, parsePoints } from '../core/scenario/assignment.ts';
-import { DEFAULT_EXAM, formatMisconceptionId, MAX_QUESTION_DRAW, standardQuestions } from '../features/exam/model/exam-request.ts';
-import type { QuestionSettings } from '../features/exam/model/exam-request.ts';
+import {
+  DEFAULT_EXAM,
+  formatMisconceptionId,
+  MAX_QUESTION_DRAW,
+  standardQuestions,
+  type QuestionSettings,
+} from '../features/exam/model/exam-request.ts';
 import { formatQuestionKind, QUESTION_DIFFICULTIES, QUESTION_TOPICS, type QuestionEdition } from '../features/exam/model/question.ts';
 import { beliefOf, listRecipes } from '../features/exam/model/recipes.ts';
 import { protocolNames } from '../protocols/catalog.ts';

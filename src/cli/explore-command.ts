@@ -5,12 +5,28 @@ import { makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { makeLinearRun, type Run } from '../core/history/run.ts';
 import { drainGenerator } from '../core/history/searching.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
-import { DEFAULT_STATE_LIMIT, MODEL_CHECKER_FAULT_LABELS, MODEL_CHECKER_FAULTS, ZERO_FAULT_COUNTS } from '../core/search/bounds.ts';
-import type { ExplorationBoundName, ExplorationBounds } from '../core/search/bounds.ts';
+import {
+  DEFAULT_STATE_LIMIT,
+  MODEL_CHECKER_FAULT_LABELS,
+  MODEL_CHECKER_FAULTS,
+  ZERO_FAULT_COUNTS,
+  type ExplorationBoundName,
+  type ExplorationBounds,
+} from '../core/search/bounds.ts';
 import type { ExplorationResult } from '../features/explore/model/explore.ts';
 import type { ExplorerFinding, ExplorerOutcome } from '../features/explore/model/findings.ts';
-import * as verdicts from '../features/explore/model/verdict.ts';
-import type { SearchCoverage } from '../features/explore/model/verdict.ts';
+import {
+  describeNoViolation,
+  describeSearchEnd,
+  describeSlotWithoutEntry,
+  describeUnconfirmedOutcome,
+  describeUnexplored,
+  describeUnreachedCondition,
+  isExhaustive,
+  LIMITATION_TEXTS,
+  listBoundsToRaise,
+  type SearchCoverage,
+} from '../features/explore/model/verdict.ts';
 import { prepareExploration, type PreparedExploration } from '../features/explore/model/start-exploration.ts';
 import { describeExplorerAction } from '../features/explore/model/actions.ts';
 import type { FlattenedRun } from '../core/trace/exports/replay-events.ts';
@@ -96,32 +112,32 @@ function formatReport(title: string, search: PreparedExploration, result: Result
     `${title}: ${pluralize(search.nodes, 'node')}`,
     `Messages arrive in any order, late or never${describeFaultBounds(result.bounds)}.`,
     '',
-    `${verdicts.describeSearchEnd(result)} ${pluralize(result.states, 'state')}, ${pluralize(result.tried, 'step')} tried.`,
+    `${describeSearchEnd(result)} ${pluralize(result.states, 'state')}, ${pluralize(result.tried, 'step')} tried.`,
   ];
   for (let slot = firstSlot; slot <= result.bounds.slots; slot++) {
     const entries = result.shown.filter((s) => s.what.kind === 'chosen' && s.what.slot === slot);
     const position = `${capitalize(t.slot)} ${slot}`;
-    lines.push('', entries.length > 0 ? `${position} can still hold` : `${verdicts.describeSlotWithoutEntry(result, position, slot)}.`);
+    lines.push('', entries.length > 0 ? `${position} can still hold` : `${describeSlotWithoutEntry(result, position, slot)}.`);
     for (const s of entries) lines.push(...formatFinding(s, steps));
   }
   const violation = result.shown.find((s) => s.what.kind === 'violation');
   if (violation !== undefined) lines.push('', 'An invariant can be violated', ...formatFinding(violation, steps));
-  else lines.push('', `${verdicts.describeNoViolation(result)}.`);
+  else lines.push('', `${describeNoViolation(result)}.`);
   const answer = result.shown.find((s) => s.what.kind === 'condition');
   if (answer !== undefined) lines.push('', `“${condition}” can happen`, ...formatFinding(answer, steps));
-  else if (condition !== null) lines.push('', `${verdicts.describeUnreachedCondition(result, condition)}.`);
-  for (const outcome of result.unconfirmed) lines.push('', verdicts.describeUnconfirmedOutcome(outcome, t));
+  else if (condition !== null) lines.push('', `${describeUnreachedCondition(result, condition)}.`);
+  for (const outcome of result.unconfirmed) lines.push('', describeUnconfirmedOutcome(outcome, t));
   return [...lines, ...(violation === undefined ? formatGaps(result, t) : [])].join('\n');
 }
 
 function formatGaps(coverage: SearchCoverage, t: ProtocolUiStrings): string[] {
   const optionOf = (bound: ExplorationBoundName): string => (bound === 'candidacies' ? '--timeouts' : `--${bound}`);
   const gaps = [
-    ...verdicts
-      .listBoundsToRaise(coverage, t)
-      .map(({ name, text, raised }) => (raised === null ? text : `${text} Try ${optionOf(name)} ${raised}.`)),
-    ...coverage.limitations.map((name) => verdicts.LIMITATION_TEXTS[name]),
-    verdicts.describeUnexplored(coverage),
+    ...listBoundsToRaise(coverage, t).map(({ name, text, raised }) =>
+      raised === null ? text : `${text} Try ${optionOf(name)} ${raised}.`,
+    ),
+    ...coverage.limitations.map((name) => LIMITATION_TEXTS[name]),
+    describeUnexplored(coverage),
   ];
   return ['', 'Limits of the search', ...gaps.map((gap) => `  ${gap}`)];
 }
@@ -145,7 +161,7 @@ const outcomeToJson = (outcome: ExplorerOutcome): object =>
 
 const toJsonReport = ({ condition }: PreparedExploration, result: ResultWithCoverage): object => ({
   ...result,
-  exhaustive: verdicts.isExhaustive(result),
+  exhaustive: isExhaustive(result),
   condition,
   shown: result.shown.map(({ what, acts }) => ({ ...outcomeToJson(what), steps: acts.map(describeExplorerAction) })),
   unconfirmed: result.unconfirmed.length,

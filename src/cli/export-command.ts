@@ -16,8 +16,16 @@ import { toTikz } from '../core/print/to-tikz.ts';
 import { drawPicture, explainMoment } from '../core/view/board/draw-slide.ts';
 import type { RunCursor } from '../runtime/engines/engine.ts';
 import { drawExternalLogImage } from '../features/import-log/model/external-log-image.ts';
-import * as logReader from '../features/import-log/model/read-log.ts';
-import type { LogReading, LogRequest } from '../features/import-log/model/read-log.ts';
+import {
+  LOG_LENGTH_ERROR,
+  LOG_TIME_LIMIT_ERROR,
+  LOG_TIME_LIMIT_MS,
+  MAX_LOG_LENGTH,
+  readExternalLog,
+  readLogHeader,
+  type LogReading,
+  type LogRequest,
+} from '../features/import-log/model/read-log.ts';
 import type { VectorImage } from '../core/view/drawing/shapes.ts';
 
 const FIGURE_FORMATS = ['svg', 'pdf', 'tikz'];
@@ -97,16 +105,16 @@ function readLogText(path: string): string {
   let text = '';
   for (const line of readInputLines(path)) {
     text += `${line}\n`;
-    if (text.length > logReader.MAX_LOG_LENGTH) throw new UserFacingError(`${displayNameOf(path)}: ${logReader.LOG_LENGTH_ERROR}`);
+    if (text.length > MAX_LOG_LENGTH) throw new UserFacingError(`${displayNameOf(path)}: ${LOG_LENGTH_ERROR}`);
   }
   return text;
 }
 
 function drawLogFile(path: string, text: string, { regex, delimiter, execution }: LogOptions): VectorImage {
   const name = displayNameOf(path);
-  const header = logReader.readLogHeader(text);
+  const header = readLogHeader(text);
   const reading = readLogWithTimeLimit({ text, regex: regex ?? header.regex, delimiter: delimiter ?? header.delimiter, execution });
-  if (reading === null) throw new UserFacingError(`${name}: ${logReader.LOG_TIME_LIMIT_ERROR}`);
+  if (reading === null) throw new UserFacingError(`${name}: ${LOG_TIME_LIMIT_ERROR}`);
   const { executions, selected, log } = reading;
   if (executions.length > 1 && execution === null)
     printStderr(`${name} has ${executions.length} executions. Using “${executions[selected]}”; choose another with --execution.`);
@@ -114,9 +122,9 @@ function drawLogFile(path: string, text: string, { regex, delimiter, execution }
 }
 
 /** Returns null at the time limit. A `vm` timeout interrupts even a single regular expression match. */
-export function readLogWithTimeLimit(request: LogRequest, timeout = logReader.LOG_TIME_LIMIT_MS): LogReading | null {
+export function readLogWithTimeLimit(request: LogRequest, timeout = LOG_TIME_LIMIT_MS): LogReading | null {
   try {
-    return runInNewContext('read()', { read: () => logReader.readExternalLog(request) }, { timeout }) as LogReading;
+    return runInNewContext('read()', { read: () => readExternalLog(request) }, { timeout }) as LogReading;
   } catch (error) {
     // The error belongs to the new context, so it is not an instance of this context's `Error`.
     if ((error as { readonly code?: unknown }).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return null;

@@ -4,18 +4,36 @@ import { dirname, join, resolve } from 'node:path';
 import type { TraceGrade } from '../runtime/engines/engine.ts';
 import { printTimeInMillis } from '../core/scenario/format-event-line.ts';
 import { buildRoster, displayNameOf, fileNameOf } from '../features/homework/submissions/submission-roster.ts';
-import { readSubmissions, splitPath } from '../features/homework/submissions/read-submissions.ts';
-import type { SubmissionFile, SubmissionInputFile } from '../features/homework/submissions/read-submissions.ts';
+import {
+  readSubmissions,
+  splitPath,
+  type SubmissionFile,
+  type SubmissionInputFile,
+} from '../features/homework/submissions/read-submissions.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { loadAssignment, type GradableAssignment } from '../features/homework/job/load-assignment.ts';
 import { SubmissionGrader, makeRejectedGrade } from '../features/homework/job/submission-grader.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { readScenarioText, warningPrinterFor } from './files.ts';
-import * as gradebooks from './grade-gradebook.ts';
+import {
+  checkGradebookUsage,
+  checkMatchedSubmissions,
+  planFillWithOptions,
+  readCsvArgument,
+  readGradebookWithOptions,
+  writeGradebook,
+} from './grade-gradebook.ts';
 import type { SolverId } from '../core/scenario/assignment.ts';
 import { findMarkRow, readMarksFile, type MarksFile } from '../features/homework/gradebook/read-marks.ts';
-import { describeGradeNotes, feedbackOf, maxPointsOf, NO_MARK, scoreClass } from '../features/homework/gradebook/scores.ts';
-import type { Score, ScoreInput } from '../features/homework/gradebook/scores.ts';
+import {
+  describeGradeNotes,
+  feedbackOf,
+  maxPointsOf,
+  NO_MARK,
+  scoreClass,
+  type Score,
+  type ScoreInput,
+} from '../features/homework/gradebook/scores.ts';
 import { summarizeSubmission } from '../features/homework/job/grading.ts';
 import { toBaseAssignment } from '../features/homework/job/variants.ts';
 import { printStderr, printJson } from './output.ts';
@@ -44,7 +62,7 @@ interface OtherFile extends Pick<SubmissionFile, 'student' | 'studentId'> {
 }
 
 export async function gradeCommand(options: CommandOptions<'grade'>): Promise<ExitCode> {
-  gradebooks.checkGradebookUsage(options);
+  checkGradebookUsage(options);
   const { files, json, progress, out } = options;
   const [name, ...names] = files as [string, ...string[]];
   const assignmentPaths = [resolve(name)];
@@ -56,26 +74,25 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   const challenge = toBaseAssignment(loaded);
   const { rows, otherFiles } = await readClass(names, assignmentPaths);
   const uploaders = rows.map(({ student }) => student);
-  const readCsv = (path: string): ReturnType<typeof gradebooks.readCsvArgument> => gradebooks.readCsvArgument(path, uploaders, options);
-  const gradebook = options.gradebook === null ? null : gradebooks.readGradebookWithOptions(await readCsv(options.gradebook), options);
+  const readCsv = (path: string): ReturnType<typeof readCsvArgument> => readCsvArgument(path, uploaders, options);
+  const gradebook = options.gradebook === null ? null : readGradebookWithOptions(await readCsv(options.gradebook), options);
   const marksFile =
     options.marks === null ? null : unwrapOrReject(readMarksFile(await readCsv(options.marks), challenge.answerPoints ?? 0));
   const criteria = { ...challenge, answerPoints: marksFile?.maxAnswerPoints ?? challenge.answerPoints ?? 0 };
-  const plan =
-    gradebook === null || out === null ? null : gradebooks.planFillWithOptions(gradebook, challenge.title, maxPointsOf(criteria), options);
+  const plan = gradebook === null || out === null ? null : planFillWithOptions(gradebook, challenge.title, maxPointsOf(criteria), options);
   if (challenge.notice) printStderr(challenge.notice);
   for (const warning of marksFile?.warnings ?? []) printStderr(warning);
   findChallengeWarnings(challenge.goals, challenge.scenario).forEach(warningPrinterFor(name));
   const submissions = await gradeRows(challenge, rows, marksFile, progress);
   const scores = scoreClass(submissions, criteria, gradebook);
-  gradebooks.checkMatchedSubmissions(options, scores);
+  checkMatchedSubmissions(options, scores);
   const grades = submissions.map(({ variantId, solversUsed, emptyAnswer }, i): GradeRow => {
     const { path, student, studentId, late } = rows[i]!;
     const { grade, idCheck, goalPoints, answerPoints, points, maxPoints, comment } = scores[i]!;
     const score = { idCheck, goalPoints, answerPoints, points, maxPoints, comment, feedback: feedbackOf(scores[i]!) };
     return { trace: path, student, ...grade, studentId, late, variantId, solversUsed, emptyAnswer, ...score };
   });
-  const filled = gradebook === null || plan === null || out === null ? null : await gradebooks.writeGradebook(gradebook, plan, scores, out);
+  const filled = gradebook === null || plan === null || out === null ? null : await writeGradebook(gradebook, plan, scores, out);
   const summary = filled?.summary ?? '';
   if (!json) process.stdout.write(sanitizeForTerminal(formatGradeTable(challenge, grades) + listOtherFiles(otherFiles) + summary));
   printJson({ challenge: challenge.title, grades, otherFiles, ...(filled !== null && { gradebook: filled.result }) });

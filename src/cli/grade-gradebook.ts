@@ -1,8 +1,20 @@
 // Applies the gradebook options of `synod grade`, writes the filled gradebook, and reports how it was read and filled in.
 import { pluralize } from '../base/index.ts';
 import { cellAt, loadCsvFile, withEncoding, type CsvFile } from '../features/homework/gradebook/csv-document.ts';
-import * as filling from '../features/homework/gradebook/fill-gradebook.ts';
-import type { FillReport, FillPlan } from '../features/homework/gradebook/fill-gradebook.ts';
+import {
+  describeDecimalSign,
+  describeGradebook,
+  describeOmissions,
+  describeStudent,
+  fillGradebook,
+  findGradeColumn,
+  listFeedbackIndexes,
+  listGradeColumns,
+  listLockValues,
+  planFill,
+  type FillReport,
+  type FillPlan,
+} from '../features/homework/gradebook/fill-gradebook.ts';
 import { readGradebook, type Gradebook, type GradebookStudent } from '../features/homework/gradebook/read-gradebook.ts';
 import type { Score } from '../features/homework/gradebook/scores.ts';
 import { studentIdKey } from '../features/homework/model/student-id.ts';
@@ -71,23 +83,23 @@ export function checkMatchedSubmissions({ match: matches }: CommandOptions<'grad
 /** @throws UserFacingError if a setting would be a guess. The message names the option that gives it. */
 export function planFillWithOptions(gradebook: Gradebook, title: string, maxPoints: number, options: CommandOptions<'grade'>): FillPlan {
   const { column: name, feedbackColumn, maxGrade, scaleTo, decimal, locked, replace } = options;
-  const columns = filling.listGradeColumns(gradebook, title);
+  const columns = listGradeColumns(gradebook, title);
   const added = columns[gradebook.columns.length];
   const headers = gradebook.columns.map(({ header }) => header);
   const column =
-    (name === null ? filling.findGradeColumn(gradebook, title) : name === 'new' ? added : columns.find(({ header }) => header === name)) ??
+    (name === null ? findGradeColumn(gradebook, title) : name === 'new' ? added : columns.find(({ header }) => header === name)) ??
     throwUnknownChoice(`The gradebook has no single column for "${name ?? title}"`, '--column', headers, added && 'new');
-  const feedbackIndexes = filling.listFeedbackIndexes(gradebook, column);
+  const feedbackIndexes = listFeedbackIndexes(gradebook, column);
   const feedbackHeaders = feedbackIndexes.map((index) => cellAt(gradebook.header, index));
   const findFeedbackIndex = (header: string): number =>
     feedbackIndexes[feedbackHeaders.indexOf(header)] ??
     throwUnknownChoice(`The gradebook has no feedback column "${header}"`, '--feedback-column', feedbackHeaders, 'none');
-  if (locked !== null && ![...filling.listLockValues(gradebook), 'none'].includes(locked))
-    throwUnknownChoice(`No row has the value "${locked}"`, '--locked', filling.listLockValues(gradebook), 'none');
+  if (locked !== null && ![...listLockValues(gradebook), 'none'].includes(locked))
+    throwUnknownChoice(`No row has the value "${locked}"`, '--locked', listLockValues(gradebook), 'none');
   const statesMax = gradebook.format !== 'moodle-gradebook' && Boolean(column.max);
   if (statesMax && (maxGrade ?? column.max) !== column.max)
     printStderr(`--max-grade is ignored, because the gradebook states the maximum ${column.max}. For a lower grade, use --scale-to.`);
-  const plan = filling.planFill(gradebook, column, maxPoints, {
+  const plan = planFill(gradebook, column, maxPoints, {
     replace,
     decimalSign: decimal === null ? undefined : decimal === 'point' ? '.' : ',',
     maxGrade: scaleTo ?? (statesMax ? undefined : (maxGrade ?? undefined)),
@@ -106,7 +118,7 @@ export async function writeGradebook(
   scores: readonly Score[],
   out: string,
 ): Promise<{ readonly result: GradebookResult; readonly summary: string }> {
-  const { bytes, report } = filling.fillGradebook(gradebook, scores, plan);
+  const { bytes, report } = fillGradebook(gradebook, scores, plan);
   await withProgress(out, false, (reporter) => writeOutput(out, [bytes], reporter));
   if (/\.xlsx$/i.test(out))
     printStderr('The filled gradebook is CSV, although --out ends in .xlsx. Rename it to .csv before you import it.');
@@ -135,19 +147,19 @@ function formatSummary(gradebook: Gradebook, plan: FillPlan, result: GradebookRe
   const inexact = new Set(result.inexactMatches.map(({ submission }) => submission));
   const unmatched = result.notInGradebook.filter((name) => !inexact.has(name));
   const lines = [
-    filling.describeGradebook(gradebook),
+    describeGradebook(gradebook),
     `Wrote ${pluralize(result.filled.length, 'grade')} into the column "${result.column}" of ${result.out}. Full points give the grade ${result.maxGrade}.`,
     `  Maximum (${gradebook.format !== 'moodle-gradebook' && plan.column.max ? '--scale-to' : '--max-grade'}): ${plan.maxGradeSource}`,
     `  Feedback column (--feedback-column): ${quoted(result.feedbackColumn)}`,
-    `  Decimal sign (--decimal): ${plan.decimalSign === '.' ? 'point' : 'comma'}. ${filling.describeDecimalSign(gradebook)}`,
+    `  Decimal sign (--decimal): ${plan.decimalSign === '.' ? 'point' : 'comma'}. ${describeDecimalSign(gradebook)}`,
     ...list('  Name columns (--name-column)', nameFields?.map(quoted) ?? []),
     ...list('  Value that locks a grade (--locked)', lockIndex === undefined ? [] : [quoted(plan.lockedValue)]),
     ...result.inexactMatches.map(
       ({ submission, student, id }) =>
-        `Not filled in, because the names differ: ${submission} may be ${filling.describeStudent({ name: student, identifier: id })}. To confirm, add --match ${quoteArgument(`${submission}=${id}`)}`,
+        `Not filled in, because the names differ: ${submission} may be ${describeStudent({ name: student, identifier: id })}. To confirm, add --match ${quoteArgument(`${submission}=${id}`)}`,
     ),
     ...result.skipped.map(({ student, why }) => `Not filled in: ${student}: ${why}`),
-    ...filling.describeOmissions(result.commentsNotWritten).map((line) => `Comment not written: ${line}`),
+    ...describeOmissions(result.commentsNotWritten).map((line) => `Comment not written: ${line}`),
     ...list('Submitted, but not in the gradebook', unmatched),
     ...(unmatched.length > 0 && result.withoutSubmission.length > 0 ? ['  To assign a submission, add --match "SUBMISSION=STUDENT".'] : []),
     ...list('In the gradebook, but no submission', result.withoutSubmission),

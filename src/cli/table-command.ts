@@ -6,8 +6,13 @@ import { runToTable, scenarioToTable } from '../core/scenario/run-table.ts';
 import { answerTable, type TableAnswer, type TableFinding } from '../core/table/table-answers.ts';
 import { gridToTable } from '../core/table/table-grid.ts';
 import { withNotationLine } from '../core/table/table-notation.ts';
-import { describeAssumedProtocol, describeReading, printMarkdownTable } from '../core/table/table-text.ts';
-import type { PastedTable, TableReading } from '../core/table/table-text.ts';
+import {
+  describeAssumedProtocol,
+  describeReading,
+  printMarkdownTable,
+  type PastedTable,
+  type TableReading,
+} from '../core/table/table-text.ts';
 import { answerMessageRows } from '../features/log-table/model/messages/message-answers.ts';
 import { readMessageRows, type MessageRows } from '../features/log-table/model/messages/message-rows.ts';
 import { printMessageRows } from '../features/log-table/model/messages/print-messages.ts';

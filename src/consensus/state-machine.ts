@@ -1,7 +1,15 @@
 // The replicated state machine: a versioned key-value store, plus a session table that makes each command take effect once (rules S1–S4).
 // The digest covers both and is updated incrementally, so that replicas can be compared at every index (invariant I7).
-import { assertNever, cloneDigest, digestValue, makeDigest, addIntegerToDigest, addTextToDigest } from '../base/index.ts';
-import type { SessionId, Digest } from '../base/index.ts';
+import {
+  assertNever,
+  cloneDigest,
+  digestValue,
+  makeDigest,
+  addIntegerToDigest,
+  addTextToDigest,
+  type SessionId,
+  type Digest,
+} from '../base/index.ts';
 import type { Command, Operation, OperationResult } from './entry.ts';
 
 /** A key's value and version. A deleted key has no value but keeps its version, so that versions are never reused. */

@@ -7,8 +7,8 @@ import {
   LATEST_QUESTION_EDITION,
   listQuestionKinds,
   QUESTION_EDITIONS,
+  type ExamQuestion,
 } from '../../src/features/exam/model/question.ts';
-import type { ExamQuestion } from '../../src/features/exam/model/question.ts';
 import { listRecipes, type QuestionRecipe } from '../../src/features/exam/model/recipes.ts';
 import { readArgumentsOrExit } from '../arguments.ts';
 import { FIXED_STRATEGIES, meanOf, memorize, MEMORIZERS, scoreStrategy } from './strategies.ts';

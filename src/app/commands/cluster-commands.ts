@@ -1,8 +1,15 @@
 // Commands that send an input to the cluster. Without a target, a command acts on the selected node or message.
 import { Copy, Hand, HardDriveUpload, Hourglass, MailCheck, Pause, Power, PowerOff, Trash2, Unlink, Waypoints } from 'lucide-react';
 import { focusWhenRendered } from '../../ui/kit/focus.ts';
-import * as actions from '../../ui/state/actions.ts';
-import { crashAtNextWrite } from '../../ui/state/actions.ts';
+import {
+  crashNode,
+  deliverInFlightMessage,
+  restartNode,
+  sendSimInput,
+  sendSimInputs,
+  triggerPowerFailure,
+  crashAtNextWrite,
+} from '../../ui/state/actions.ts';
 import type { AppCommand } from '../../ui/state/commands.ts';
 import { latestSimFrame } from '../../ui/state/frame-source.ts';
 import { findLock, showNotice, useRunState, type Permissions, type RunState } from '../../ui/state/run-state.ts';
@@ -11,7 +18,7 @@ import { VIEW_COMMANDS } from './view-commands.ts';
 import { crashLeaderMidWrite } from '../../ui/state/step-playback.ts';
 import { hasNetworkFault } from '../../core/view/describe-cluster.ts';
 
-const isolateNode = (node: number): Promise<void> => actions.sendSimInput({ kind: 'isolate', node });
+const isolateNode = (node: number): Promise<void> => sendSimInput({ kind: 'isolate', node });
 const hasLeader = ({ frame }: RunState): boolean => (frame?.leader ?? null) !== null;
 
 export const CLUSTER_COMMANDS = {
@@ -21,7 +28,7 @@ export const CLUSTER_COMMANDS = {
     tooltip: 'Another node will start an election.',
     shortcut: { key: 'X', group: 'Actions' },
     needs: 'crashes',
-    run: onLeader('crashes', actions.crashNode),
+    run: onLeader('crashes', crashNode),
   },
   crashMidWrite: {
     label: 'Crash the leader mid-write',
@@ -44,13 +51,13 @@ export const CLUSTER_COMMANDS = {
     menu: { name: 'Experiment', order: 21 },
     isEnabled: (state) => listCrashedNodes(state).length > 0,
     needs: 'crashes',
-    run: () => actions.sendSimInputs(listCrashedNodes(useRunState.getState()).map((node) => ({ kind: 'restart', node }))),
+    run: () => sendSimInputs(listCrashedNodes(useRunState.getState()).map((node) => ({ kind: 'restart', node }))),
   },
   powerFailure: {
     label: 'Power failure',
     tooltip: 'Every node crashes, then restarts from its disk.',
     needs: 'crashes',
-    run: actions.triggerPowerFailure,
+    run: triggerPowerFailure,
   },
   crash: {
     label: 'Crash',
@@ -58,7 +65,7 @@ export const CLUSTER_COMMANDS = {
     tooltip: 'The node loses its memory and unsynced writes.',
     shortcut: { key: 'K', group: 'Actions', description: 'Crash the selected node' },
     needs: 'crashes',
-    run: onNode(actions.crashNode),
+    run: onNode(crashNode),
   },
   crashWrite: {
     label: 'Crash at its next write',
@@ -74,7 +81,7 @@ export const CLUSTER_COMMANDS = {
     tooltip: 'The node recovers its state from its disk.',
     shortcut: { key: 'R', group: 'Actions', description: 'Restart the selected node' },
     needs: 'crashes',
-    run: onNode(actions.restartNode),
+    run: onNode(restartNode),
   },
   isolate: {
     label: 'Isolate',
@@ -100,7 +107,7 @@ export const CLUSTER_COMMANDS = {
     shortcut: { key: 'E', group: 'Actions' },
     isEnabled: ({ frame }) => frame !== null && hasNetworkFault(frame),
     needs: 'partitions',
-    run: () => actions.sendSimInput({ kind: 'heal' }),
+    run: () => sendSimInput({ kind: 'heal' }),
   },
   drop: {
     label: 'Drop',
@@ -108,7 +115,7 @@ export const CLUSTER_COMMANDS = {
     tooltip: 'The message is never delivered.',
     shortcut: { key: 'D', group: 'Actions', description: 'Drop the selected message' },
     needs: 'messages',
-    run: onMessage((flight) => actions.sendSimInput({ kind: 'drop', flight })),
+    run: onMessage((flight) => sendSimInput({ kind: 'drop', flight })),
   },
   delay: {
     label: 'Delay by 20 ms',
@@ -116,7 +123,7 @@ export const CLUSTER_COMMANDS = {
     tooltip: 'The message arrives 20 ms later.',
     shortcut: { key: 'Y', group: 'Actions', description: 'Delay the selected message by 20 ms' },
     needs: 'messages',
-    run: onMessage((flight) => actions.sendSimInput({ kind: 'delay', flight, byMicros: 20_000 })),
+    run: onMessage((flight) => sendSimInput({ kind: 'delay', flight, byMicros: 20_000 })),
   },
   duplicate: {
     label: 'Duplicate',
@@ -124,7 +131,7 @@ export const CLUSTER_COMMANDS = {
     tooltip: 'Sends a copy of the message now.',
     shortcut: { key: 'U', group: 'Actions', description: 'Duplicate the selected message' },
     needs: 'messages',
-    run: onMessage((flight) => actions.sendSimInput({ kind: 'duplicate', flight })),
+    run: onMessage((flight) => sendSimInput({ kind: 'duplicate', flight })),
   },
   deliver: {
     label: 'Deliver now',
@@ -132,7 +139,7 @@ export const CLUSTER_COMMANDS = {
     tooltip: 'The message arrives before all other messages in flight.',
     shortcut: { key: 'Shift+D', group: 'Actions', description: 'Deliver the selected message now' },
     needs: 'messages',
-    run: onMessage(actions.deliverInFlightMessage),
+    run: onMessage(deliverInFlightMessage),
   },
   hold: {
     label: 'Hold',
@@ -140,7 +147,7 @@ export const CLUSTER_COMMANDS = {
     tooltip: 'The message waits until you deliver it.',
     shortcut: { key: 'Shift+Y', group: 'Actions', description: 'Hold the selected message until you deliver it' },
     needs: 'messages',
-    run: onMessage((flight) => actions.sendSimInput({ kind: 'hold', flight })),
+    run: onMessage((flight) => sendSimInput({ kind: 'hold', flight })),
   },
   command: {
     label: 'Send a client command',
@@ -167,7 +174,7 @@ function onLeader(needs: Permissions, action: (node: number) => Promise<void>): 
 
 function toggleNodePause(id: number): Promise<void> {
   const paused = useRunState.getState().frame?.nodes.find((n) => n.id === id)?.status === 'paused';
-  return actions.sendSimInput({ kind: paused ? 'resume' : 'pause', node: id });
+  return sendSimInput({ kind: paused ? 'resume' : 'pause', node: id });
 }
 
 function onNode(action: (node: number) => Promise<void>): AppCommand['run'] {

@@ -1,7 +1,15 @@
 // Commands that move the playhead or change the playback speed.
 import { ChevronsRight, CornerUpRight, FastForward, Goal, SkipBack, StepBack, Undo2 } from 'lucide-react';
-import { changeSpeed, seekToBranchTip, seekToEvent, sendSimInput, stepBack, stepPlayhead } from '../../ui/state/actions.ts';
-import { togglePlay, undoLastAction } from '../../ui/state/actions.ts';
+import {
+  changeSpeed,
+  seekToBranchTip,
+  seekToEvent,
+  sendSimInput,
+  stepBack,
+  stepPlayhead,
+  togglePlay,
+  undoLastAction,
+} from '../../ui/state/actions.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { isOnFrozenEngine } from '../../ui/state/run-state.ts';
 import { openDialog, useUiState } from '../../ui/state/ui-state.ts';

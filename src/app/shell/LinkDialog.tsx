@@ -6,21 +6,31 @@ import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { TextField } from '../../ui/kit/Field.tsx';
 import { Status } from '../../ui/kit/Status.tsx';
 import { useLinkDialog, writeToClipboard, type BuiltLink } from '../../ui/state/share.ts';
-import { describeChatLinkLimits, MAX_LINK_LENGTH, parseCourseAddress } from '../../ui/state/share-actions.ts';
-import * as sharing from '../../ui/state/share-actions.ts';
+import {
+  describeChatLinkLimits,
+  MAX_LINK_LENGTH,
+  parseCourseAddress,
+  describeExcessLength,
+  describeLimitedReach,
+  formatEmbedCode,
+  isPageLocal,
+  LOCAL_LINK_ADVICE,
+  saveAsWebPage,
+  urlOf,
+} from '../../ui/state/share-actions.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import './link-dialog.css';
 
 const close = (): void => useLinkDialog.setState({ link: null });
 
 export function LinkDialog({ link }: { readonly link: BuiltLink }) {
-  const url = useUiState(({ courseAddress }) => sharing.urlOf(link, courseAddress));
+  const url = useUiState(({ courseAddress }) => urlOf(link, courseAddress));
   const [firstUrl] = useState(url);
-  const reach = sharing.describeLimitedReach(url);
+  const reach = describeLimitedReach(url);
   const isCopyDenied = useLinkDialog((state) => state.isCopyDenied);
   const savePage = (): void => {
     close();
-    void sharing.saveAsWebPage({ ...link, build: () => link });
+    void saveAsWebPage({ ...link, build: () => link });
   };
   return (
     <Dialog
@@ -33,19 +43,19 @@ export function LinkDialog({ link }: { readonly link: BuiltLink }) {
         </Button>
       }
     >
-      {sharing.isPageLocal() && <CourseAddressField isFirst={!isCopyDenied} />}
+      {isPageLocal() && <CourseAddressField isFirst={!isCopyDenied} />}
       {reach !== null && (
         <p className="kit-row link-warning">
           <TriangleAlert className="kit-icon" aria-hidden />
-          {`The link ${reach}. ${sharing.LOCAL_LINK_ADVICE}`}
+          {`The link ${reach}. ${LOCAL_LINK_ADVICE}`}
         </p>
       )}
       {url.length > MAX_LINK_LENGTH ? (
-        <p role="alert">{sharing.describeExcessLength(url)}</p>
+        <p role="alert">{describeExcessLength(url)}</p>
       ) : (
         <div key={url} className="kit-stack">
           <CopyField label={url === firstUrl ? 'Link' : 'New link (copy it again)'} value={url} startsDenied={isCopyDenied} />
-          <CopyField label="Embed code" value={sharing.formatEmbedCode(link, url)} />
+          <CopyField label="Embed code" value={formatEmbedCode(link, url)} />
         </div>
       )}
     </Dialog>

@@ -1,7 +1,19 @@
 // Chooses the course's notation. Its own labels are examples, which the current notation must not convert.
 import { useState } from 'react';
-import { DEFAULT_NOTATION, nodeNameIn, nodeNamesToField, notate, notationOf, printNotation, verbatim } from '../../base/index.ts';
-import { capitalize, formatBallotIn, MAX_NODE_NAME_LENGTH, NOTATION_CHOICES, type Notation } from '../../base/index.ts';
+import {
+  DEFAULT_NOTATION,
+  nodeNameIn,
+  nodeNamesToField,
+  notate,
+  notationOf,
+  printNotation,
+  verbatim,
+  capitalize,
+  formatBallotIn,
+  MAX_NODE_NAME_LENGTH,
+  NOTATION_CHOICES,
+  type Notation,
+} from '../../base/index.ts';
 import { Button } from '../../ui/kit/Button.tsx';
 import { Segmented } from '../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../ui/kit/Field.tsx';

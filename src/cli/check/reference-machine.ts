@@ -1,6 +1,12 @@
 // The checker's independent key-value state machine, written from docs/reference/event-lines.md. Versions are never reused, and a table of
 // each session's last request answers duplicates.
-import type * as eventFile from '../../core/specification/event-file.ts';
+import type {
+  AppliedCommandResult,
+  EventLogCommand,
+  EventLogEntry,
+  Operation,
+  OperationResult,
+} from '../../core/specification/event-file.ts';
 
 /** State of one key. `value` is undefined if the key is absent; the version survives deletion. */
 export interface ReferenceKeyState {
@@ -11,8 +17,8 @@ export interface ReferenceKeyState {
 /** Returns the key's new state and the result of the operation. */
 export function applyReferenceOperation(
   item: ReferenceKeyState,
-  o: eventFile.Operation,
-): { readonly item: ReferenceKeyState; readonly result: eventFile.OperationResult } {
+  o: Operation,
+): { readonly item: ReferenceKeyState; readonly result: OperationResult } {
   const present = item.value !== undefined;
   const visibleVersion = present ? item.version : 0;
   const next = item.version + 1;
@@ -28,14 +34,14 @@ export function applyReferenceOperation(
 export class ReferenceStateMachine {
   slot = 0;
   private readonly items = new Map<string, ReferenceKeyState>();
-  private readonly sessions = new Map<number, { readonly sequence: number; readonly result: eventFile.OperationResult }>();
+  private readonly sessions = new Map<number, { readonly sequence: number; readonly result: OperationResult }>();
 
-  run(entry: eventFile.EventLogEntry): readonly eventFile.AppliedCommandResult[] {
+  run(entry: EventLogEntry): readonly AppliedCommandResult[] {
     this.slot++;
     return entry.type === 'commands' ? entry.commands.map((c) => this.command(c)) : [];
   }
 
-  private command({ session, sequence, operation }: eventFile.EventLogCommand): eventFile.AppliedCommandResult {
+  private command({ session, sequence, operation }: EventLogCommand): AppliedCommandResult {
     const last = this.sessions.get(session);
     if (last !== undefined && sequence <= last.sequence) return { session, sequence, result: last.result, repeated: true };
     const { item, result } = applyReferenceOperation(this.items.get(operation.key) ?? { value: undefined, version: 0 }, operation);
@@ -45,13 +51,12 @@ export class ReferenceStateMachine {
   }
 }
 
-const sameResult = (a: eventFile.OperationResult, b: eventFile.OperationResult): boolean =>
-  a.version === b.version && a.value === b.value && a.ok === b.ok;
+const sameResult = (a: OperationResult, b: OperationResult): boolean => a.version === b.version && a.value === b.value && a.ok === b.ok;
 
 /** Returns the name of the safety rule violated if the actual results differ from the expected ones, or null. */
 export function findResultViolation(
-  expected: readonly eventFile.AppliedCommandResult[],
-  actual: readonly eventFile.AppliedCommandResult[],
+  expected: readonly AppliedCommandResult[],
+  actual: readonly AppliedCommandResult[],
 ): 'exactly-once' | 'results' | null {
   if (expected.length !== actual.length) return 'results';
   for (const [i, e] of expected.entries()) {

@@ -3,11 +3,26 @@
 // I11: no read is confirmed under a lease after the members that granted it, or later members, have elected another node
 // with a higher ballot.
 import type { EventNumber, NodeId, SessionId, Slot } from '../../base/index.ts';
-import { compareBallots, formatBallot, sameBallot, formatCommandId } from '../../consensus/index.ts';
-import type { Ballot, AppliedCommandOutcome, ClientReply, Command, CommandId, OperationResult } from '../../consensus/index.ts';
+import {
+  compareBallots,
+  formatBallot,
+  sameBallot,
+  formatCommandId,
+  type Ballot,
+  type AppliedCommandOutcome,
+  type ClientReply,
+  type Command,
+  type CommandId,
+  type OperationResult,
+} from '../../consensus/index.ts';
 import type { SimulatorNote, AnyProtocol } from '../sim/types.ts';
-import { formatEventPrefix, makeInvariantFinding, formatOperationResult } from './findings.ts';
-import type { InvariantFinding, InvariantCheckCounts } from './findings.ts';
+import {
+  formatEventPrefix,
+  makeInvariantFinding,
+  formatOperationResult,
+  type InvariantFinding,
+  type InvariantCheckCounts,
+} from './findings.ts';
 
 /** A key's value and version from log slot `slot` onward. A deleted key has no value, but still gets a new version. Immutable. */
 interface KeyVersion {

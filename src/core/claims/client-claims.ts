@@ -1,11 +1,33 @@
 // Claims about a client's command, from its request to its reply.
-import { formatDuration, formatWordList, pluralize, formatAddress, USER_CLIENT_ID } from '../../base/index.ts';
-import type { Micros, NodeId, Slot } from '../../base/index.ts';
-import { formatShortOperation } from '../../consensus/index.ts';
-import type { CommonNodeDecision, Operation, OperationResult, ReadMode } from '../../consensus/index.ts';
+import {
+  formatDuration,
+  formatWordList,
+  pluralize,
+  formatAddress,
+  USER_CLIENT_ID,
+  type Micros,
+  type NodeId,
+  type Slot,
+} from '../../base/index.ts';
+import {
+  formatShortOperation,
+  type CommonNodeDecision,
+  type Operation,
+  type OperationResult,
+  type ReadMode,
+} from '../../consensus/index.ts';
 import { formatClientAndVerb, READ_MODE_LABELS } from '../narration/narration-helpers.ts';
-import { draw, inSlots, nameOperation, wordMissingReplies } from './parts.ts';
-import type { ClientCommand, MessageRef, MissingReply, Wording, Wordings } from './parts.ts';
+import {
+  draw,
+  inSlots,
+  nameOperation,
+  wordMissingReplies,
+  type ClientCommand,
+  type MessageRef,
+  type MissingReply,
+  type Wording,
+  type Wordings,
+} from './parts.ts';
 
 /** `basic`: the node leads in Basic Paxos mode, and has proposed its command. */
 export type QueueReason = Extract<CommonNodeDecision, { kind: 'queue' }>['why'] | 'basic';

@@ -2,8 +2,19 @@
 import { formatWordList, type NodeId, type Slot } from '../../base/index.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
-import { agree, captionAll, captionQuorum, describeShortfall, draw, nameBallot, nameQuorum, nodesAndVerb } from './parts.ts';
-import type { MessageRef, Tally, Wordings } from './parts.ts';
+import {
+  agree,
+  captionAll,
+  captionQuorum,
+  describeShortfall,
+  draw,
+  nameBallot,
+  nameQuorum,
+  nodesAndVerb,
+  type MessageRef,
+  type Tally,
+  type Wordings,
+} from './parts.ts';
 
 export type ElectionTrigger = 'timeout' | 'retry' | 'request' | 'asked' | 'transfer' | 'elected' | 'pre-vote' | 'forced' | 'basic';
 

@@ -1,12 +1,34 @@
 // Claims about the user's actions, and about what they change for the cluster.
-import { formatDuration, formatExactDuration, formatWordList, pluralize, formatAddress, isClient } from '../../base/index.ts';
-import type { Micros, NodeId, Slot } from '../../base/index.ts';
+import {
+  formatDuration,
+  formatExactDuration,
+  formatWordList,
+  pluralize,
+  formatAddress,
+  isClient,
+  type Micros,
+  type NodeId,
+  type Slot,
+} from '../../base/index.ts';
 import type { Ballot } from '../../consensus/index.ts';
 import { describeAppliedInput } from '../narration/describe-input.ts';
 import { formatClientAndVerb, formatNodeNames } from '../narration/narration-helpers.ts';
 import type { InFlightMessageAction, SimulationInput } from '../sim/types.ts';
-import { isQuorum, describeShortfall, draw, nameBallot, nameMessage, nameQuorum, nameSlots, nodesAndVerb, sentenceCase } from './parts.ts';
-import type { LossReason, MessageRef, Tally, Wordings } from './parts.ts';
+import {
+  isQuorum,
+  describeShortfall,
+  draw,
+  nameBallot,
+  nameMessage,
+  nameQuorum,
+  nameSlots,
+  nodesAndVerb,
+  sentenceCase,
+  type LossReason,
+  type MessageRef,
+  type Tally,
+  type Wordings,
+} from './parts.ts';
 
 export type Goal = 'election' | 'write' | 'read';
 

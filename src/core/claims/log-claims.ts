@@ -22,8 +22,15 @@ import {
   sentenceCase,
   slotsOf,
   wordMissingReplies,
+  type LossReason,
+  type MessageRef,
+  type MissingReply,
+  type Round,
+  type SlotEntry,
+  type SlotVote,
+  type Tally,
+  type Wordings,
 } from './parts.ts';
-import type { LossReason, MessageRef, MissingReply, Round, SlotEntry, SlotVote, Tally, Wordings } from './parts.ts';
 
 export interface LogClaims {
   /**

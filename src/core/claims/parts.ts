@@ -1,8 +1,25 @@
 // What the claims of all topics share: their data, the phrases from which they are worded, and the result of wording them.
-import { capitalize, formatWordList, majorityOf, formatAddress, USER_CLIENT_ID, groupBy } from '../../base/index.ts';
-import type { Address, NodeId, Slot } from '../../base/index.ts';
-import { formatBallot, formatShortOperation } from '../../consensus/index.ts';
-import type { Ballot, Vote, ReadMode, CommandId, Entry, Operation } from '../../consensus/index.ts';
+import {
+  capitalize,
+  formatWordList,
+  majorityOf,
+  formatAddress,
+  USER_CLIENT_ID,
+  groupBy,
+  type Address,
+  type NodeId,
+  type Slot,
+} from '../../base/index.ts';
+import {
+  formatBallot,
+  formatShortOperation,
+  type Ballot,
+  type Vote,
+  type ReadMode,
+  type CommandId,
+  type Entry,
+  type Operation,
+} from '../../consensus/index.ts';
 import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 import type { AnyMessageType } from '../sim/messages/table.ts';
 import { formatNodeNames, formatSlotRanges } from '../narration/narration-helpers.ts';

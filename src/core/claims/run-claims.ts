@@ -7,8 +7,19 @@ import { lowercaseFirst } from '../narration/describe-input.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { describeRuleSwitch, type Violation } from '../sim/index.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
-import { describeValues, inSlots, draw, nameBallot, nameMessage, nameOperation, nodesAndVerb, sentenceCase } from './parts.ts';
-import type { ClientCommand, MessageRef, Wordings } from './parts.ts';
+import {
+  describeValues,
+  inSlots,
+  draw,
+  nameBallot,
+  nameMessage,
+  nameOperation,
+  nodesAndVerb,
+  sentenceCase,
+  type ClientCommand,
+  type MessageRef,
+  type Wordings,
+} from './parts.ts';
 
 const MAX_NAMED_CONDITIONS = 4;
 

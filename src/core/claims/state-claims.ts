@@ -3,8 +3,21 @@ import { formatDuration, type ClientId, type Micros, type NodeId, type Slot } fr
 import type { Ballot, Entry } from '../../consensus/index.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { nameCommand, type SentCommand } from './client-claims.ts';
-import { inSlots, nameBallot, nameEntry, nameMessage, nameOperation, nameSlots, nodesAndVerb, sentenceCase } from './parts.ts';
-import type { ClientCommand, MessageRef, SlotEntry, SlotVote, Wordings } from './parts.ts';
+import {
+  inSlots,
+  nameBallot,
+  nameEntry,
+  nameMessage,
+  nameOperation,
+  nameSlots,
+  nodesAndVerb,
+  sentenceCase,
+  type ClientCommand,
+  type MessageRef,
+  type SlotEntry,
+  type SlotVote,
+  type Wordings,
+} from './parts.ts';
 import { wordWait, type Wait } from './wait-claims.ts';
 
 /** A node that has crashed, or stopped on a full disk, has only what its disk has. */

@@ -2,8 +2,21 @@
 import { pluralize, type NodeId, type Slot } from '../../base/index.ts';
 import { compareBallots, formatBallot, sameEntry } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
-import { agree, draw, inSlots, nameEntries, nameEntry, nameSlots, slotsOf } from './parts.ts';
-import type { MessageRef, Phase1, SlotEntry, SlotVote, Wording, Wordings } from './parts.ts';
+import {
+  agree,
+  draw,
+  inSlots,
+  nameEntries,
+  nameEntry,
+  nameSlots,
+  slotsOf,
+  type MessageRef,
+  type Phase1,
+  type SlotEntry,
+  type SlotVote,
+  type Wording,
+  type Wordings,
+} from './parts.ts';
 
 export interface TakeoverClaims {
   /** The promises of a new leader. The highest commit index or checkpoint in them is `chosenUpTo`, if that is above the leader's own. */

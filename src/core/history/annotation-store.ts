@@ -1,6 +1,12 @@
 import { ok, errorResult, type Result, type EventNumber, type Micros } from '../../base/index.ts';
-import { ANNOTATION_LIMITS, pickBookmarkFields, pickAnnotations, appendBookmarksToNotes } from './run-annotations.ts';
-import type { RunAnnotations, Bookmark } from './run-annotations.ts';
+import {
+  ANNOTATION_LIMITS,
+  pickBookmarkFields,
+  pickAnnotations,
+  appendBookmarksToNotes,
+  type RunAnnotations,
+  type Bookmark,
+} from './run-annotations.ts';
 
 /** A bookmark with its virtual time, which is known once its event has been executed. */
 export interface BookmarkWithTime extends Bookmark {

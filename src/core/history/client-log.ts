@@ -3,8 +3,12 @@ import { clientOfSession, type Command } from '../../consensus/index.ts';
 import type { DiskRow, RunHeader } from '../sim/types.ts';
 import { checkOperationsLinearizable, type LinearizabilityResult } from '../checks/linearizability/check.ts';
 import { ABSENT_KEY_STATE } from '../checks/linearizability/linearize.ts';
-import { ClientHistory, MAX_HISTORY_OPERATIONS, toUnansweredOperation } from '../checks/linearizability/client-history.ts';
-import type { ClientOperation } from '../checks/linearizability/client-history.ts';
+import {
+  ClientHistory,
+  MAX_HISTORY_OPERATIONS,
+  toUnansweredOperation,
+  type ClientOperation,
+} from '../checks/linearizability/client-history.ts';
 import { replayEventRange } from './searching.ts';
 import type { Timeline } from './timeline.ts';
 

@@ -1,6 +1,15 @@
 import type { EventNumber, Micros } from '../../base/index.ts';
-import { makeAnyWorld, makeInvariantChecks, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyEventRecord, AnyWorld, InputJournalEntry, InvariantChecks, RunHeader, Violation } from '../sim/index.ts';
+import {
+  makeAnyWorld,
+  makeInvariantChecks,
+  nodeStateReaderOf,
+  type AnyEventRecord,
+  type AnyWorld,
+  type InputJournalEntry,
+  type InvariantChecks,
+  type RunHeader,
+  type Violation,
+} from '../sim/index.ts';
 import { cloneCounters, updateRunCounters, makeRunCounters, type RunCounters } from '../metrics/counters.ts';
 
 /**

@@ -5,8 +5,22 @@ import { assert, errorMessageOf, errorResult, ok, type Result, type EventNumber,
 import type { Violation, AnyEventRecord, SimulationInput, InputJournalEntry, RunHeader } from '../sim/types.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { makeRunAnnotations, type Bookmark } from './run-annotations.ts';
-import * as branching from './branch.ts';
-import { findForkParent, RunBranches, type Branch, type BranchIdAndName, type SavedBranchState } from './branch.ts';
+import {
+  explainBlockedBranch,
+  findInputError,
+  hasPendingInputs,
+  inputsOfLastUserAction,
+  isEmptyBranch,
+  recordDigestIfDue,
+  toReplayableBranch,
+  toStoredBranch,
+  uninheritedInputs,
+  findForkParent,
+  RunBranches,
+  type Branch,
+  type BranchIdAndName,
+  type SavedBranchState,
+} from './branch.ts';
 import { KEYFRAME_SAVE_INTERVAL, KeyframeIndex, type Keyframe } from './keyframes.ts';
 import { Moment } from './moment.ts';
 import { FIRST_BRANCH_NAME, type DeletedBranches, type Run, type RunBranch } from './run.ts';
@@ -61,7 +75,7 @@ export class Timeline {
   }
 
   stopped(): string | null {
-    return branching.explainBlockedBranch(this.current, this.live);
+    return explainBlockedBranch(this.current, this.live);
   }
 
   get violation(): Violation | null {
@@ -159,7 +173,7 @@ export class Timeline {
     current.tipAt = live.at;
     current.violated = live.violation !== null;
     this.keyframes.addIfDue(current, live, this.branches.all());
-    branching.recordDigestIfDue(current, live);
+    recordDigestIfDue(current, live);
     this.annotations.resolveTime(current.id, live.event, live.at);
     this.options.observer?.onEvent(current, record, live);
     if (live.event % KEYFRAME_SAVE_INTERVAL === 0) this.options.persist?.(this);
@@ -188,12 +202,12 @@ export class Timeline {
    * events or pending scripted inputs. `joined` adds the input to the previous user action.
    */
   act(input: SimulationInput, at: Micros, joined = false): Result<JournaledAction> {
-    const rejection = branching.findInputError(input, this.current, this.atTip ? this.live : null);
+    const rejection = findInputError(input, this.current, this.atTip ? this.live : null);
     if (rejection !== null) return errorResult(rejection);
     const { shown } = this;
     const time = Math.max(shown.at, Math.min(at, shown.world.nextAt() ?? at));
     const entry: InputJournalEntry = { event: shown.event, at: time, input, ...(joined ? { joined } : {}) };
-    const forked = !this.atTip || branching.hasPendingInputs(this.current);
+    const forked = !this.atTip || hasPendingInputs(this.current);
     if (forked) {
       const forkResult = this.fork(this.past ?? this.live.clone(), this.nameOf(input, false));
       if (!forkResult.ok) return forkResult;
@@ -213,7 +227,7 @@ export class Timeline {
 
   /** Returns the inputs of the last user action, which `undo` would revert. Empty if a scenario script supplied the action. */
   lastAction(): readonly InputJournalEntry[] {
-    const action = branching.inputsOfLastUserAction(this.current);
+    const action = inputsOfLastUserAction(this.current);
     const position = action[0] === undefined || this.scripted === 0 ? -1 : this.branches.first().journal.indexOf(action[0]);
     return position >= 0 && position < this.scripted ? [] : action;
   }
@@ -258,8 +272,8 @@ export class Timeline {
     const deleted = this.branches.subtree(found);
     const bookmarks = this.annotations.bookmarks().filter((m) => deleted.some((b) => b.id === m.branch));
     const pruned = {
-      branches: deleted.map(branching.toReplayableBranch),
-      journal: new Map(deleted.map((b) => [b.id, branching.uninheritedInputs(b)])),
+      branches: deleted.map(toReplayableBranch),
+      journal: new Map(deleted.map((b) => [b.id, uninheritedInputs(b)])),
       bookmarks,
     };
     if (deleted.includes(this.current)) this.switchTo(found.parent.id);
@@ -290,8 +304,8 @@ export class Timeline {
     return {
       ...this.annotations.about(),
       header: this.header,
-      branches: all.map(branching.toStoredBranch),
-      journal: new Map(all.map((b) => [b.id, branching.uninheritedInputs(b)])),
+      branches: all.map(toStoredBranch),
+      journal: new Map(all.map((b) => [b.id, uninheritedInputs(b)])),
       current: this.current.id,
     };
   }
@@ -352,7 +366,7 @@ export class Timeline {
     const left = this.current;
     left.end = this.live;
     if (this.restoring) return;
-    if (branching.isEmptyBranch(left) && this.branches.subtree(left).length === 1) this.drop(left);
+    if (isEmptyBranch(left) && this.branches.subtree(left).length === 1) this.drop(left);
     else this.options.persist?.(this);
   }
 

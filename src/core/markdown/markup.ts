@@ -1,7 +1,12 @@
 // Converts a lesson's Markdown to a tree of allowed elements. The page, the handouts and plain text are all rendered from this tree.
 import { capitalize } from '../../base/index.ts';
-import { MarkdownLimitError, parseBlockTokens, parseInlineTokens } from './markdown-parser.ts';
-import type { LinkDefinitions, MarkdownTokenNode } from './markdown-parser.ts';
+import {
+  MarkdownLimitError,
+  parseBlockTokens,
+  parseInlineTokens,
+  type LinkDefinitions,
+  type MarkdownTokenNode,
+} from './markdown-parser.ts';
 
 const PLAIN_TAGS = ['p', 'em', 'strong', 's', 'ul', 'li', 'table', 'thead', 'tbody', 'tr', 'hr', 'blockquote'] as const;
 

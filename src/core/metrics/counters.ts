@@ -3,8 +3,14 @@
 import { groupBy, type Micros } from '../../base/index.ts';
 import type { ReadMode } from '../../consensus/index.ts';
 import type { NodeEvent, NormalizedEventRecord } from '../sim/types.ts';
-import { addCatchUpStats, addNodeEventStats, addReadStats, addVoteReportStats, EMPTY_COMPARISON_STATS } from './protocol-stats.ts';
-import type { ComparisonStats } from './protocol-stats.ts';
+import {
+  addCatchUpStats,
+  addNodeEventStats,
+  addReadStats,
+  addVoteReportStats,
+  EMPTY_COMPARISON_STATS,
+  type ComparisonStats,
+} from './protocol-stats.ts';
 import { addEventToTotals, type ClientReplyNote, type EventTotals, type EventTotalsObserver } from './totals.ts';
 
 export const MAX_REPLY_SAMPLES = 256;

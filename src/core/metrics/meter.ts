@@ -1,8 +1,14 @@
 // Measures one interval of a run: its totals, messages by class, and latencies. Only the newest latencies are retained.
 import type { Micros } from '../../base/index.ts';
 import type { NormalizedEventRecord } from '../sim/types.ts';
-import { addEventToTotals, makeEventTotals } from './totals.ts';
-import type { ClientReplyNote, EventTotals, EventTotalsObserver, MessageMetricsCategory } from './totals.ts';
+import {
+  addEventToTotals,
+  makeEventTotals,
+  type ClientReplyNote,
+  type EventTotals,
+  type EventTotalsObserver,
+  type MessageMetricsCategory,
+} from './totals.ts';
 import { latencyPercentiles, type LatencyPercentiles } from './counters.ts';
 
 const MAX_LATENCIES = 65_536;

@@ -1,14 +1,14 @@
 // Defines how events are counted. `RunCounters`, `RunMetricsCollector`, `TrendCollector` and the CSV export all aggregate these totals.
 import type { Slot } from '../../base/index.ts';
-import { messageKindOf } from '../sim/index.ts';
-import type {
-  MessageKind,
-  AnyInFlightMessage,
-  AnyMessage,
-  AnyProtocol,
-  NodeEvent,
-  NormalizedEventRecord,
-  SimulatorNote,
+import {
+  messageKindOf,
+  type MessageKind,
+  type AnyInFlightMessage,
+  type AnyMessage,
+  type AnyProtocol,
+  type NodeEvent,
+  type NormalizedEventRecord,
+  type SimulatorNote,
 } from '../sim/index.ts';
 
 /** Mutable counts over a sequence of events. Stored state snapshots and simulation engine version 3 rely on the field names. */

@@ -2,11 +2,24 @@
 import { capitalize, formatAddress, formatExactDuration, formatTime, type NodeId } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { formatShortOperation, type ReadMode } from '../../consensus/index.ts';
-import { CONFIG_FIELDS, formatStandingLoss, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyProtocol, AnyWorld, ConfigFieldName, InFlightMessageAction, SimulationInput } from '../sim/index.ts';
+import {
+  CONFIG_FIELDS,
+  formatStandingLoss,
+  nodeStateReaderOf,
+  type AnyProtocol,
+  type AnyWorld,
+  type ConfigFieldName,
+  type InFlightMessageAction,
+  type SimulationInput,
+} from '../sim/index.ts';
 import type { ProtocolUiStrings } from './protocol-texts.ts';
-import { formatNodeNames, formatMessageWithSender, READ_MODE_LABELS } from './narration-helpers.ts';
-import type { NarrationContext, EventDescriptionPart } from './narration-helpers.ts';
+import {
+  formatNodeNames,
+  formatMessageWithSender,
+  READ_MODE_LABELS,
+  type NarrationContext,
+  type EventDescriptionPart,
+} from './narration-helpers.ts';
 import type { EventFilterCategory, TimelineMarkerKind } from './described-event.ts';
 
 type InputText<Input> = (input: Input, t: ProtocolUiStrings) => string;

@@ -11,8 +11,9 @@ import {
   makeRoutineDescription,
   messageSlotAndCommand,
   READ_MODE_RULES,
+  type EventDescriptionPart,
+  type NarrationContext,
 } from './narration-helpers.ts';
-import type { EventDescriptionPart, NarrationContext } from './narration-helpers.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from './protocol-texts.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';

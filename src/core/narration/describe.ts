@@ -3,8 +3,16 @@
 import { formatAddress, formatPossessive, formatTime, groupBy, isClient, USER_CLIENT_ID } from '../../base/index.ts';
 import { clientOfSession, formatCommandId, type ClientRequest } from '../../consensus/index.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
-import { isConfiguredWitness, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyEventRecord, AnyInFlightMessage, AnyProtocol, AnyProtocolDecision, AnyWorld, EventTrigger } from '../sim/index.ts';
+import {
+  isConfiguredWitness,
+  nodeStateReaderOf,
+  type AnyEventRecord,
+  type AnyInFlightMessage,
+  type AnyProtocol,
+  type AnyProtocolDecision,
+  type AnyWorld,
+  type EventTrigger,
+} from '../sim/index.ts';
 import { describeInputEvent } from './describe-input.ts';
 import { describeWorldNote } from './describe-world-notes.ts';
 import { causingEventOf, explainRequestId, type DescribedEvent } from './described-event.ts';
@@ -19,8 +27,10 @@ import {
   makeRoutineDescription,
   messageSlotAndCommand,
   subjectFormsForAddress,
+  type EventDescriptionPart,
+  type NarrationContext,
+  type ProtocolNarrator,
 } from './narration-helpers.ts';
-import type { EventDescriptionPart, NarrationContext, ProtocolNarrator } from './narration-helpers.ts';
 import { recoveredNodes } from './recovery.ts';
 
 const MAX_SENTENCES = 5;

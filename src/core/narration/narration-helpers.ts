@@ -1,9 +1,29 @@
 // Shared types and formatting helpers for event descriptions. Long lists are abbreviated, and the output uses typographic apostrophes.
-import { formatAddress, formatPossessive, formatWordList, toRanges, USER_CLIENT_ID } from '../../base/index.ts';
-import type { Address, ClientId, Slot } from '../../base/index.ts';
+import {
+  formatAddress,
+  formatPossessive,
+  formatWordList,
+  toRanges,
+  USER_CLIENT_ID,
+  type Address,
+  type ClientId,
+  type Slot,
+} from '../../base/index.ts';
 import { formatCommandId, formatShortEntry, type Entry, type ReadMode } from '../../consensus/index.ts';
-import { logEntryInMessage, messageKindOf, messageSlotOf, messageSpecOf } from '../sim/index.ts';
-import type { AnyMessage, AnyMessageType, AnyProtocol, EventRecord, EventTrigger, Flight, MessageKind, World } from '../sim/index.ts';
+import {
+  logEntryInMessage,
+  messageKindOf,
+  messageSlotOf,
+  messageSpecOf,
+  type AnyMessage,
+  type AnyMessageType,
+  type AnyProtocol,
+  type EventRecord,
+  type EventTrigger,
+  type Flight,
+  type MessageKind,
+  type World,
+} from '../sim/index.ts';
 import type { DescribedEvent, EventFilterCategory } from './described-event.ts';
 
 export interface NarrationContext<P extends AnyProtocol> {

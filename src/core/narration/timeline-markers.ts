@@ -1,8 +1,16 @@
 // Timeline markers for significant events. Violation markers are added by the code that runs the invariant checks.
 import { formatWordList, formatAddress } from '../../base/index.ts';
 import { formatBallot } from '../../consensus/index.ts';
-import { isHeartbeat, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyEventRecord, AnyProtocol, AnyWorld, NodeEvent, NormalizedEventRecord, SimulatorNote } from '../sim/index.ts';
+import {
+  isHeartbeat,
+  nodeStateReaderOf,
+  type AnyEventRecord,
+  type AnyProtocol,
+  type AnyWorld,
+  type NodeEvent,
+  type NormalizedEventRecord,
+  type SimulatorNote,
+} from '../sim/index.ts';
 import type { TimelineMarker } from './described-event.ts';
 import { describeInput, INPUT_KINDS } from './describe-input.ts';
 import { recoveredNodes } from './recovery.ts';

@@ -3,8 +3,15 @@ import { notate } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import type { LogTable, TableEntry, TableRow } from '../table/log-table.ts';
-import { lineShape, makeGroupShape, rectShape, textShape } from '../view/drawing/shapes.ts';
-import type { ImageShape, ShapeStyle, VectorImage } from '../view/drawing/shapes.ts';
+import {
+  lineShape,
+  makeGroupShape,
+  rectShape,
+  textShape,
+  type ImageShape,
+  type ShapeStyle,
+  type VectorImage,
+} from '../view/drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, wrapToWidth } from '../view/drawing/text-width.ts';
 import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart } from './figure-style.ts';
 

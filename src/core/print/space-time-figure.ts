@@ -1,14 +1,28 @@
 // Draws a space-time diagram for print: one vertical line per node, and a labeled arrow per message. The rows keep the order of the events
 // but not their distance in time, so that every label has a row of its own.
-import { formatAddress, formatTime, formatWordList, isClient, pluralize } from '../../base/index.ts';
-import type { Address, EventNumber, Micros } from '../../base/index.ts';
+import {
+  formatAddress,
+  formatTime,
+  formatWordList,
+  isClient,
+  pluralize,
+  type Address,
+  type EventNumber,
+  type Micros,
+} from '../../base/index.ts';
 import { crossPath, toPath } from '../view/board/cluster-layout.ts';
 import { vectorLength, lineShape, pathShape, rectShape, textShape, type Point, type ImageShape } from '../view/drawing/shapes.ts';
 import { estimateTextWidth, wrapToWidth } from '../view/drawing/text-width.ts';
 import { broadcastKeyOf } from '../view/space-time/labels.ts';
 import { isMessageLost, clipMessage, type DiagramEvent, type DiagramMessage, type SpaceTimeData } from '../view/space-time/model.ts';
-import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE as TEXT_SIZE, NOTE_LINE_HEIGHT, PRINT_COLORS } from './figure-style.ts';
-import type { FigurePart } from './figure-style.ts';
+import {
+  drawFigureNote,
+  FIGURE_WIDTH,
+  MIN_FIGURE_TEXT_SIZE as TEXT_SIZE,
+  NOTE_LINE_HEIGHT,
+  PRINT_COLORS,
+  type FigurePart,
+} from './figure-style.ts';
 
 const { ink, line, surface } = PRINT_COLORS;
 const HEADER_HEIGHT = 13;

@@ -1,6 +1,21 @@
 // Writes a print document as a LaTeX file. It needs only the packages of a basic TeX Live installation, TikZ and Latin Modern.
-import * as print from './document.ts';
-import type { PrintBlock, PrintDocument, PrintSection, PrintSpan, PrintTable, PrintText } from './document.ts';
+import {
+  boldText,
+  columnFractions,
+  figureScale,
+  listMarker,
+  optionLabel,
+  PAGE_MARGIN,
+  pageLabel,
+  SIDE_FIGURE_GAP,
+  toSpans,
+  type PrintBlock,
+  type PrintDocument,
+  type PrintSection,
+  type PrintSpan,
+  type PrintTable,
+  type PrintText,
+} from './document.ts';
 import { escapeLatex, UNICODE_MACRO_DEFINITION } from './latex-text.ts';
 import { truncateToWidth } from '../view/drawing/text-width.ts';
 import { tikzPicture } from './to-tikz.ts';
@@ -15,7 +30,7 @@ export function toLatex(document: PrintDocument): string {
 \usepackage[T1]{fontenc}
 \usepackage[utf8]{inputenc}
 \usepackage{lmodern,amssymb,array,fancyhdr,tikz}
-\usepackage[margin=${print.PAGE_MARGIN}bp,headheight=14pt,headsep=12pt]{geometry}
+\usepackage[margin=${PAGE_MARGIN}bp,headheight=14pt,headsep=12pt]{geometry}
 ${UNICODE_MACRO_DEFINITION}
 \makeatletter
 \newcommand{\SynodPageTotal}[1]{\@ifundefined{r@#1}{}{ of \pageref{#1}}}
@@ -40,7 +55,7 @@ function renderSection(document: PrintDocument, section: PrintSection, index: nu
   const needsBlankPage = document.duplex === true && index < document.sections.length - 1;
   return String.raw`\setcounter{page}{1}
 \fancyhead[L]{\small ${margin(section.header ?? '')}}
-\fancyfoot[C]{\small ${margin(print.pageLabel(section))}~\thepage\SynodPageTotal{last-${index}}}
+\fancyfoot[C]{\small ${margin(pageLabel(section))}~\thepage\SynodPageTotal{last-${index}}}
 ${section.blocks.length === 0 ? '\\null' : renderBlocks(document, section.blocks, false)}
 \par\nobreak\label{last-${index}}
 \clearpage
@@ -64,10 +79,10 @@ function renderBlock(document: PrintDocument, block: PrintBlock): string {
     case 'paragraph':
       return `${renderText(block.text)}\\par`;
     case 'figure':
-      return `\\smallskip{\\centering\n${tikzPicture(block.image, print.figureScale(document, block.image))}\n\\par}\\smallskip`;
+      return `\\smallskip{\\centering\n${tikzPicture(block.image, figureScale(document, block.image))}\n\\par}\\smallskip`;
     case 'sideFigure': {
       const width = Math.ceil(block.image.width);
-      return String.raw`\begin{minipage}[t]{\dimexpr\linewidth-${width + print.SIDE_FIGURE_GAP}pt}\vspace{0pt}\raggedright\setlength{\parskip}{4pt}
+      return String.raw`\begin{minipage}[t]{\dimexpr\linewidth-${width + SIDE_FIGURE_GAP}pt}\vspace{0pt}\raggedright\setlength{\parskip}{4pt}
 ${renderBlocks(document, block.blocks, true)}
 \end{minipage}\hfill\begin{minipage}[t]{${width}pt}\vspace{0pt}
 ${tikzPicture(block.image, 1)}
@@ -76,9 +91,9 @@ ${tikzPicture(block.image, 1)}
     case 'bitmap':
       return `${renderText(block.alt)}\\par`;
     case 'options':
-      return block.options.map((option, i) => `\\SynodItem{3.2em}{$\\square$ ${print.optionLabel(i)}}{${renderText(option)}}`).join('\n');
+      return block.options.map((option, i) => `\\SynodItem{3.2em}{$\\square$ ${optionLabel(i)}}{${renderText(option)}}`).join('\n');
     case 'list':
-      return block.items.map((item, i) => `\\SynodItem{1.8em}{${print.listMarker(block.start, i)}}{${renderText(item)}}`).join('\n');
+      return block.items.map((item, i) => `\\SynodItem{1.8em}{${listMarker(block.start, i)}}{${renderText(item)}}`).join('\n');
     case 'table':
       return renderTable(block);
     case 'answerSpace':
@@ -97,18 +112,18 @@ ${tikzPicture(block.image, 1)}
 
 /** Each row is a separate `tabular`, so that a long table can continue on the next page. */
 function renderTable(table: PrintTable): string {
-  const columns = print
-    .columnFractions(table)
-    .map((fraction) => `>{\\raggedright\\arraybackslash}p{\\dimexpr${fraction.toFixed(4)}\\linewidth-2\\tabcolsep}`);
+  const columns = columnFractions(table).map(
+    (fraction) => `>{\\raggedright\\arraybackslash}p{\\dimexpr${fraction.toFixed(4)}\\linewidth-2\\tabcolsep}`,
+  );
   const format = `@{}${columns.join('')}@{}`;
   const lines = table.rows.map((row, i) => {
-    const cells = columns.map((_, k) => renderText(i === 0 ? print.boldText(row[k] ?? '') : (row[k] ?? '')));
+    const cells = columns.map((_, k) => renderText(i === 0 ? boldText(row[k] ?? '') : (row[k] ?? '')));
     return `\\begin{tabular}{${format}}${cells.join(' &\n')}\\tabularnewline\\hline\\end{tabular}\\par`;
   });
   return `\\smallskip{\\setlength{\\parskip}{1pt}\n${lines.join('\n')}}\\smallskip`;
 }
 
-const renderText = (text: PrintText): string => `\\leavevmode{}${print.toSpans(text).map(renderSpan).join('%\n{}')}`;
+const renderText = (text: PrintText): string => `\\leavevmode{}${toSpans(text).map(renderSpan).join('%\n{}')}`;
 
 /** Matches 20 characters of an ASCII word that has at least 5 more. */
 const LONG_WORD_PIECE = /[!-~]{20}(?=[!-~]{5})/g;

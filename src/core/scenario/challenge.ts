@@ -1,7 +1,15 @@
 // Parses a challenge file: a starting point, a question and goals. Built-in assignments and teachers' files share this format. If the
 // starting point is another file, the caller loads it.
-import { MAX_SCENARIO_CHARACTERS, ok, errorResult, formatInteger, notationOf, parseNotation, printNotation } from '../../base/index.ts';
-import type { Result } from '../../base/index.ts';
+import {
+  MAX_SCENARIO_CHARACTERS,
+  ok,
+  errorResult,
+  formatInteger,
+  notationOf,
+  parseNotation,
+  printNotation,
+  type Result,
+} from '../../base/index.ts';
 import { ACTION_GROUPS } from './allowed-actions.ts';
 import { applyAssignmentOption, withDefaultNodeNames, type AssignmentOptions, type HomeworkAssignment } from './assignment.ts';
 import { toDefaultCondition } from './condition.ts';

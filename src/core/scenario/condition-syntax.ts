@@ -1,6 +1,15 @@
 // Parser and printer for conditions. The syntax is documented in docs/reference/scenarios.md, Conditions.
-import { assertNever, formatAddress, currentNotation, ok, sameJson } from '../../base/index.ts';
-import type { Result, Address, Slot, Notation } from '../../base/index.ts';
+import {
+  assertNever,
+  formatAddress,
+  currentNotation,
+  ok,
+  sameJson,
+  type Result,
+  type Address,
+  type Slot,
+  type Notation,
+} from '../../base/index.ts';
 import { nearestWord } from '../../base/nearest-word.ts';
 import { formatBallot, formatOperation } from '../../consensus/index.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';

@@ -1,6 +1,14 @@
 // Describes a condition in English, for the goals of an assignment. `printCondition` prints the condition syntax instead.
-import { assertNever, capitalize, formatWordList, formatNodeList, pluralize, formatInteger, formatAddress } from '../../base/index.ts';
-import type { Address } from '../../base/index.ts';
+import {
+  assertNever,
+  capitalize,
+  formatWordList,
+  formatNodeList,
+  pluralize,
+  formatInteger,
+  formatAddress,
+  type Address,
+} from '../../base/index.ts';
 import { formatBallot } from '../../consensus/index.ts';
 import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';

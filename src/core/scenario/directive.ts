@@ -1,9 +1,25 @@
 // Parses one scenario line into a directive without running it. docs/reference/scenarios.md documents the directives.
-import { nodeNameIn, nodeNamesToField, parseNodeName, parseNotation, printNotation } from '../../base/index.ts';
-import type { Micros, NodeId, Result } from '../../base/index.ts';
+import {
+  nodeNameIn,
+  nodeNamesToField,
+  parseNodeName,
+  parseNotation,
+  printNotation,
+  type Micros,
+  type NodeId,
+  type Result,
+} from '../../base/index.ts';
 import type { ReadMode } from '../../consensus/index.ts';
-import { CONFIG_FIELDS, DEFAULT_CONFIG, makeStandingLoss, newestEngineWith, validateConfigConsistency } from '../sim/index.ts';
-import type { InFlightMessageAction, SimulationInput, StandingLoss } from '../sim/index.ts';
+import {
+  CONFIG_FIELDS,
+  DEFAULT_CONFIG,
+  makeStandingLoss,
+  newestEngineWith,
+  validateConfigConsistency,
+  type InFlightMessageAction,
+  type SimulationInput,
+  type StandingLoss,
+} from '../sim/index.ts';
 import { printCondition, consumeCondition } from './condition-syntax.ts';
 import type { ScenarioCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';

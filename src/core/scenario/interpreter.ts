@@ -1,7 +1,14 @@
 // Executes the directives of a parsed scenario, and collects what they print.
 import { formatWordList, pluralize, assertNever } from '../../base/index.ts';
-import { BUILT_IN_ENGINES, findChosenByQuorum } from '../sim/index.ts';
-import type { AnyEventRecord, AnyWorld, RunHeader, SimulationInput, Violation } from '../sim/index.ts';
+import {
+  BUILT_IN_ENGINES,
+  findChosenByQuorum,
+  type AnyEventRecord,
+  type AnyWorld,
+  type RunHeader,
+  type SimulationInput,
+  type Violation,
+} from '../sim/index.ts';
 import { describeEvent, describeNodeRefusal } from '../narration/describe.ts';
 import { describeMissedViolation, describeEngineFaults } from '../trace/describe-engine-faults.ts';
 import { printCondition, type ScenarioCondition } from './condition.ts';

@@ -2,8 +2,17 @@
 // anything.
 import { formatAddress, type Address, type Slot } from '../../base/index.ts';
 import { formatBallot, sameBallot, formatEntry, formatOperation, type Ballot } from '../../consensus/index.ts';
-import { logEntryInMessage, MESSAGE_TYPES, messageBallotOf, messageHasType, messageSlotOf, messageSpecOf } from '../sim/index.ts';
-import type { AnyInFlightMessage, AnyMessage, AnyMessageType } from '../sim/index.ts';
+import {
+  logEntryInMessage,
+  MESSAGE_TYPES,
+  messageBallotOf,
+  messageHasType,
+  messageSlotOf,
+  messageSpecOf,
+  type AnyInFlightMessage,
+  type AnyMessage,
+  type AnyMessageType,
+} from '../sim/index.ts';
 import {
   DuplicateSettingGuard,
   NO_OP_KEYWORD,

@@ -1,8 +1,14 @@
 // Prints directives as scenario lines; the inverse of directive.ts. Throws a `ParseError` for anything that the language cannot express.
 import { assertNever, formatAddress } from '../../base/index.ts';
 import type { Operation } from '../../consensus/index.ts';
-import { CONFIG_FIELD_NAMES, DEFAULT_CONFIG, formatStandingLoss } from '../sim/index.ts';
-import type { RunHeader, SimulationInput, WorldConfig } from '../sim/index.ts';
+import {
+  CONFIG_FIELD_NAMES,
+  DEFAULT_CONFIG,
+  formatStandingLoss,
+  type RunHeader,
+  type SimulationInput,
+  type WorldConfig,
+} from '../sim/index.ts';
 import type { ScenarioDirective } from './directive.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue, scenarioDefaultsOf } from './options.ts';
 import { printMessagePattern, makeMessagePattern, matchesMessagePattern, type MessagePattern } from './message-pattern.ts';

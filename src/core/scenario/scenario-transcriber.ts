@@ -1,8 +1,16 @@
 // Replays a run and transcribes it into scenario lines that reproduce the same events. Each input follows a line that determines its timing
 // ("run until election n2"), and messages are identified by pattern.
 import { formatAddress, type EventNumber, type Micros } from '../../base/index.ts';
-import { makeAnyWorld, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyEventRecord, AnyWorld, InputJournalEntry, NormalizedEventRecord, RunHeader, SimulationInput } from '../sim/index.ts';
+import {
+  makeAnyWorld,
+  nodeStateReaderOf,
+  type AnyEventRecord,
+  type AnyWorld,
+  type InputJournalEntry,
+  type NormalizedEventRecord,
+  type RunHeader,
+  type SimulationInput,
+} from '../sim/index.ts';
 import { printDirective, printInputDirective, inputToDirective } from './print-directive.ts';
 import { printCondition } from './condition.ts';
 import { matchesEventCondition, type EventCondition, type EventConditionName } from './occurrences.ts';

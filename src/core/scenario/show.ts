@@ -1,8 +1,19 @@
 // Implements the `show` scenario directive: formats the current simulation state as text, without modifying it.
 import { maxOf, assertNever, formatAddress, type NodeId } from '../../base/index.ts';
 import { formatBallot, formatEntry, formatOperation, formatSession } from '../../consensus/index.ts';
-import { findChosenByQuorum, isConfiguredWitness, localTime, nodeStateReaderOf, printMessage } from '../sim/index.ts';
-import type { AnyInFlightMessage, AnyProtocol, AnySimNode, AnyWorld, ChosenValueLookup, NodeStateReader } from '../sim/index.ts';
+import {
+  findChosenByQuorum,
+  isConfiguredWitness,
+  localTime,
+  nodeStateReaderOf,
+  printMessage,
+  type AnyInFlightMessage,
+  type AnyProtocol,
+  type AnySimNode,
+  type AnyWorld,
+  type ChosenValueLookup,
+  type NodeStateReader,
+} from '../sim/index.ts';
 import { printOperationResult } from '../sim/messages/client.ts';
 import { formatDiskRecord } from '../trace/schema.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';

@@ -1,6 +1,15 @@
-import { makeInvariantChecks, makeAnyWorld } from '../sim/index.ts';
-import type { InvariantChecks, WorldConfig, AnyEventRecord, Violation } from '../sim/index.ts';
-import type { InputJournalEntry, SimulationInput, AnyProtocol, AnyWorld } from '../sim/index.ts';
+import {
+  makeInvariantChecks,
+  makeAnyWorld,
+  type InvariantChecks,
+  type WorldConfig,
+  type AnyEventRecord,
+  type Violation,
+  type InputJournalEntry,
+  type SimulationInput,
+  type AnyProtocol,
+  type AnyWorld,
+} from '../sim/index.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import { bugSearchAdapterOf } from '../../protocols/search.ts';
 import { LeaderProgressCheck } from './liveness/leader-progress.ts';

@@ -2,8 +2,17 @@
 // of a slot's Accepts. Faults are ordinary inputs, so a run replays from its journal alone. Each seed omits some fault kinds (swarm
 // testing), so that no kind masks the others.
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream, type NodeId } from '../../base/index.ts';
-import { messageKindOf, messageSlotOf, messageSpecOf, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyEventRecord, AnyInFlightMessage, SimulationInput, AnySimNode, AnyWorld } from '../sim/index.ts';
+import {
+  messageKindOf,
+  messageSlotOf,
+  messageSpecOf,
+  nodeStateReaderOf,
+  type AnyEventRecord,
+  type AnyInFlightMessage,
+  type SimulationInput,
+  type AnySimNode,
+  type AnyWorld,
+} from '../sim/index.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { newestAppliedConfiguration } from './configurations.ts';
 

@@ -1,9 +1,19 @@
 // One random run: a random cluster, a fault phase, then the liveness check. The outcome includes the input journal, so any failure replays
 // exactly.
 import { AssertionFailure, makeRandomStream, randomBelow } from '../../base/index.ts';
-import { makeInvariantChecks, settingsAddedAfter, makeAnyWorld } from '../sim/index.ts';
-import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, newestEngineWith } from '../sim/index.ts';
-import type { WorldConfig, Violation, SimulationInput, InputJournalEntry, RunHeader } from '../sim/index.ts';
+import {
+  makeInvariantChecks,
+  settingsAddedAfter,
+  makeAnyWorld,
+  ENGINE_VERSION,
+  FILE_VERSION_BY_ENGINE,
+  newestEngineWith,
+  type WorldConfig,
+  type Violation,
+  type SimulationInput,
+  type InputJournalEntry,
+  type RunHeader,
+} from '../sim/index.ts';
 import { CheckedRun } from './checked-run.ts';
 import type { FaultInjector } from './fault-injector.ts';
 import { randomSearchConfig } from './random-config.ts';

@@ -1,9 +1,20 @@
 // Minimizes a failing run by removing inputs and simplifying settings while the same invariant still fails. Removal shifts later events, so
 // the remaining inputs are replayed on a best-effort basis. The result has its own journal, which replays exactly.
 import { AssertionFailure, sameJson, type EventNumber } from '../../base/index.ts';
-import { makeInvariantChecks, DEFAULT_CONFIG, CONFIG_FIELD_NAMES, makeAnyWorld } from '../sim/index.ts';
-import type { InvariantChecks, WorldConfig, AnyEventRecord, Violation } from '../sim/index.ts';
-import type { InputJournalEntry, RunHeader, SimulationInput, AnyWorld } from '../sim/index.ts';
+import {
+  makeInvariantChecks,
+  DEFAULT_CONFIG,
+  CONFIG_FIELD_NAMES,
+  makeAnyWorld,
+  type InvariantChecks,
+  type WorldConfig,
+  type AnyEventRecord,
+  type Violation,
+  type InputJournalEntry,
+  type RunHeader,
+  type SimulationInput,
+  type AnyWorld,
+} from '../sim/index.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import { findHistoryViolation } from './checked-run.ts';
 

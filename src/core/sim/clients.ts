@@ -1,9 +1,24 @@
 // Simulated clients and the user's own commands. A client that gets no reply retries the request at another node with the same sequence
 // number (rules S1, S2). The outcome is unknown until a reply arrives.
-import { randomBelow, randomChance, pickRandom, USER_CLIENT_ID } from '../../base/index.ts';
-import type { RandomStream, ClientId, Micros, NodeId, SessionId } from '../../base/index.ts';
-import { makeSessionId } from '../../consensus/index.ts';
-import type { Operation, OperationResult, ReadMode, RedirectMessage, ClientReply } from '../../consensus/index.ts';
+import {
+  randomBelow,
+  randomChance,
+  pickRandom,
+  USER_CLIENT_ID,
+  type RandomStream,
+  type ClientId,
+  type Micros,
+  type NodeId,
+  type SessionId,
+} from '../../base/index.ts';
+import {
+  makeSessionId,
+  type Operation,
+  type OperationResult,
+  type ReadMode,
+  type RedirectMessage,
+  type ClientReply,
+} from '../../consensus/index.ts';
 import type { WorldConfig, AnyWorld } from './types.ts';
 
 export interface ClientAnswer {

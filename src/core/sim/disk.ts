@@ -1,8 +1,16 @@
 // A simulated disk. Writes enter the cache immediately. One sync runs at a time and makes all earlier writes durable. A crash keeps the
 // synced rows plus a random prefix of the rest, whose last row may be torn. The disk also holds the messages that wait for a sync.
 import { ChunkedArray } from '../../base/chunked-array.ts';
-import { randomBelow, randomBetween, randomChance } from '../../base/index.ts';
-import type { RandomStream, EventNumber, Lsn, Micros, Slot } from '../../base/index.ts';
+import {
+  randomBelow,
+  randomBetween,
+  randomChance,
+  type RandomStream,
+  type EventNumber,
+  type Lsn,
+  type Micros,
+  type Slot,
+} from '../../base/index.ts';
 import { sessionIndexOf, type Vote } from '../../consensus/index.ts';
 import { BATTERY_CACHE_SYNC_MICROS, type WorldConfig } from './config.ts';
 import type { DiskRow, AnyProtocol, OutgoingMessage, Protocol, NodeStateReader } from './types.ts';

@@ -2,8 +2,15 @@
 // world (as a journaled input). All other code that depends on the fields is derived from this table.
 import { CLIENT_FIELDS } from './client-fields.ts';
 import { DISK_FIELDS } from './disk-fields.ts';
-import { enumFieldSpec, countFieldSpec, booleanFieldSpec, microsFieldSpec, ppmFieldSpec, fieldGroup } from './field-spec.ts';
-import type { ConfigFieldSpec } from './field-spec.ts';
+import {
+  enumFieldSpec,
+  countFieldSpec,
+  booleanFieldSpec,
+  microsFieldSpec,
+  ppmFieldSpec,
+  fieldGroup,
+  type ConfigFieldSpec,
+} from './field-spec.ts';
 import { REGION_FIELDS } from './regions.ts';
 import { DEFAULT_PROTOCOL, protocolNames } from '../../protocols/catalog.ts';
 

@@ -1,7 +1,17 @@
 // Simulated network with per-message delay, loss and duplication, directed link cuts and standing losses. A node's messages pass through
 // its network card and then the link. A lost message travels part of the way, so that the loss is a separate event.
-import { randomBetween, randomChance, cloneRandomStream, makeRandomStream, pickRandom, isClient } from '../../base/index.ts';
-import type { RandomStream, Address, EventNumber, Micros } from '../../base/index.ts';
+import {
+  randomBetween,
+  randomChance,
+  cloneRandomStream,
+  makeRandomStream,
+  pickRandom,
+  isClient,
+  type RandomStream,
+  type Address,
+  type EventNumber,
+  type Micros,
+} from '../../base/index.ts';
 import type { WorldConfig, Flight, AnyProtocol, Protocol } from './types.ts';
 import { linkDelay } from './regions.ts';
 import { transferMicros } from './sizes.ts';

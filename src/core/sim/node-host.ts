@@ -3,7 +3,16 @@ import { randomBetween, randomChance, type EventNumber, type Micros } from '../.
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { EVENT_TIE_BREAK_ORDER, type ScheduledEvent as ScheduledOf } from './event-queue.ts';
 import { repliesBeforeSync } from './config.ts';
-import * as diskModel from './disk.ts';
+import {
+  beginSync,
+  completeDiskSync,
+  decideWhenToSync,
+  dropUnsyncedRows,
+  holdUntilSync,
+  sampleSyncLatency,
+  truncateCheckpointedRows,
+  writeDiskRow,
+} from './disk.ts';
 import type { EventTrigger, AnySimNode, AnyWorld, AnyProtocol, NodeEffect, NodeInput, OutgoingMessage } from './types.ts';
 import { localTime, localToGlobalDuration } from './clock.ts';
 
@@ -32,7 +41,7 @@ function executeEffect(world: AnyWorld, n: AnySimNode, e: NodeEffect<AnyProtocol
       return;
     case 'write':
       if (n.disk.full) return stopOnFullDisk(world, n);
-      if (e.record !== null) world.recorder.addRow(diskModel.writeDiskRow(n.disk, e.record, e.lazy === true));
+      if (e.record !== null) world.recorder.addRow(writeDiskRow(n.disk, e.record, e.lazy === true));
       if (e.then.length > 0) holdOrSend(world, n, e.then);
       return;
     case 'timer':
@@ -41,7 +50,7 @@ function executeEffect(world: AnyWorld, n: AnySimNode, e: NodeEffect<AnyProtocol
       n.timers.delete(e.timer);
       return dropFiredTimer(n, e.timer);
     case 'truncate':
-      world.note({ kind: 'truncated', node: n.id, lsns: diskModel.truncateCheckpointedRows(world.rules, n.disk, e.index) });
+      world.note({ kind: 'truncated', node: n.id, lsns: truncateCheckpointedRows(world.rules, n.disk, e.index) });
       return world.recorder.addNote(e, n.id);
     default:
       return world.recorder.addNote(e, n.id);
@@ -56,7 +65,7 @@ function holdOrSend(world: AnyWorld, n: AnySimNode, sends: readonly OutgoingMess
     for (const outgoing of sends) sendFrom(world, n, outgoing);
     return;
   }
-  diskModel.holdUntilSync(disk, sends);
+  holdUntilSync(disk, sends);
   world.recorder.held += sends.length;
 }
 
@@ -72,13 +81,13 @@ function stopOnFullDisk(world: AnyWorld, n: AnySimNode): void {
   n.node = { ...n.node, damage: `its disk is full: ${protocolUiTextsOf(world.config).diskFull}` };
   n.timers.clear();
   n.inbox = [];
-  const lost = diskModel.dropUnsyncedRows(n.disk);
+  const lost = dropUnsyncedRows(n.disk);
   world.note({ kind: 'disk-full', node: n.id });
   world.note({ kind: 'crashed', node: n.id, lost, torn: false });
 }
 
 function maybeSync(world: AnyWorld, n: AnySimNode): void {
-  const ready = diskModel.decideWhenToSync(n.disk, world.config);
+  const ready = decideWhenToSync(n.disk, world.config);
   if (ready === 'no') return;
   if (ready === 'now') startSync(world, n);
   else if (n.disk.groupDueAt === null) {
@@ -89,9 +98,9 @@ function maybeSync(world: AnyWorld, n: AnySimNode): void {
 
 function startSync(world: AnyWorld, n: AnySimNode): void {
   const { config } = world;
-  const latency = diskModel.sampleSyncLatency(world.rules, n.disk, config, n.id, world.diskStream);
+  const latency = sampleSyncLatency(world.rules, n.disk, config, n.id, world.diskStream);
   const stall = randomChance(world.stallStream, config.stallPpm) ? config.stallMicros : 0;
-  const sync = diskModel.beginSync(n.disk, config, actsAt(n, world.now), latency + stall, world.events);
+  const sync = beginSync(n.disk, config, actsAt(n, world.now), latency + stall, world.events);
   n.syncTag = world.agenda.schedule(sync.dueAt, EVENT_TIE_BREAK_ORDER.sync, world.events, { kind: 'sync', node: n.id });
   world.note({ kind: 'sync-begins', node: n.id, upTo: sync.upTo, dueAt: sync.dueAt });
 }
@@ -107,7 +116,7 @@ export function onGroupCommitDue(world: AnyWorld, n: AnySimNode, s: Scheduled): 
 export function onSyncComplete(world: AnyWorld, n: AnySimNode, s: Scheduled): Extract<EventTrigger<AnyProtocol>, { kind: 'sync' }> {
   const { upTo, began } = n.disk.sync!;
   if (deferIfPaused(world, n, s)) return { kind: 'sync', node: n.id, upTo, rows: 0, began };
-  const { rows, released } = diskModel.completeDiskSync(n.disk);
+  const { rows, released } = completeDiskSync(n.disk);
   for (const outgoing of released) sendFrom(world, n, outgoing);
   maybeSync(world, n);
   return { kind: 'sync', node: n.id, upTo, rows, began };

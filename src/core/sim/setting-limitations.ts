@@ -2,8 +2,15 @@
 import { protocolUiTextsOf, protocolUsesSetting } from '../../protocols/catalog.ts';
 import { protocolHelpOf } from '../../protocols/help.ts';
 import type { ConfigFieldName } from './config.ts';
-import { needsCheckpoints, noEffectIf, partialEffectIf } from './limitation.ts';
-import type { ConfigInRun, Limitation, LimitationRule, ProtocolLimitations } from './limitation.ts';
+import {
+  needsCheckpoints,
+  noEffectIf,
+  partialEffectIf,
+  type ConfigInRun,
+  type Limitation,
+  type LimitationRule,
+  type ProtocolLimitations,
+} from './limitation.ts';
 import { hasRegions } from './regions.ts';
 
 const needsClients: LimitationRule = (c) => noEffectIf(c.clients === 0, 'there are no simulated clients (clients=0)');

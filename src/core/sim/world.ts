@@ -15,12 +15,28 @@ import {
   cloneDigest,
   digestValue,
   makeDigest,
+  type RandomStream,
+  type Address,
+  type ClientId,
+  type EventNumber,
+  type Micros,
+  type NodeId,
+  type Digest,
 } from '../../base/index.ts';
-import type { RandomStream, Address, ClientId, EventNumber, Micros, NodeId, Digest } from '../../base/index.ts';
 import { makeSessionId } from '../../consensus/index.ts';
 import { EventQueue, EVENT_TIE_BREAK_ORDER, type ScheduledEvent } from './event-queue.ts';
-import * as clientModel from './clients.ts';
-import type { SimClientSession } from './clients.ts';
+import {
+  cloneSession,
+  makeClientSession,
+  onClientRedirect,
+  onClientReply,
+  onClientTimeout,
+  onOpenLoopArrival,
+  scheduleOpenLoopArrival,
+  sendNextCommand,
+  sendRequest,
+  type SimClientSession,
+} from './clients.ts';
 import { initialMembers, type WorldConfig } from './config.ts';
 import { maxSessionsPerClient } from './disk.ts';
 import { EventRecorder, mixEventIntoDigest } from './event-recorder.ts';
@@ -152,7 +168,7 @@ export class World<P extends AnyProtocol> {
     w.now = this.now;
     w.events = this.events;
     w.nodes = this.nodes.map((n) => cloneSimNode(this.rules, n));
-    w.sessions = this.sessions.map(clientModel.cloneSession);
+    w.sessions = this.sessions.map(cloneSession);
     w.network = this.network.clone();
     w.clientStream = cloneRandomStream(this.clientStream);
     w.faultStream = cloneRandomStream(this.faultStream);
@@ -208,7 +224,7 @@ export class World<P extends AnyProtocol> {
 
   /** Opens a client session with an ID that no earlier run on these disks has used (rule S1). */
   open(client: ClientId, nth: number, to: NodeId): SimClientSession {
-    const s = clientModel.makeClientSession(client, this.firstSession + nth, to);
+    const s = makeClientSession(client, this.firstSession + nth, to);
     this.sessions.push(s);
     this.network.join(client);
     return s;
@@ -220,7 +236,7 @@ export class World<P extends AnyProtocol> {
       const client = USER_CLIENT_ID + i;
       const s = this.sessions.find((x) => x.client === client) ?? this.open(client, 0, this.nodes[(i - 1) % this.nodes.length]!.id);
       if (this.config.load === 'open') {
-        if (!this.agenda.arrivals.has(client)) clientModel.scheduleOpenLoopArrival(this, client);
+        if (!this.agenda.arrivals.has(client)) scheduleOpenLoopArrival(this, client);
       } else if (s.state === 'idle' && s.timer < 0)
         this.scheduleClient(s, 'next', randomBetween(this.clientStream, 1, Math.max(1, this.config.thinkMicros)));
     }
@@ -246,7 +262,7 @@ export class World<P extends AnyProtocol> {
         return onNodeWake(this, this.node(what.node)) as EventTrigger<P>;
       case 'arrival':
         this.agenda.arrivals.delete(what.client);
-        clientModel.onOpenLoopArrival(this, what.client);
+        onOpenLoopArrival(this, what.client);
         return { kind: 'client', client: what.client, session: makeSessionId(what.client, 0), what: 'next' };
       case 'deliver':
         return this.deliver(what.flight, s);
@@ -284,16 +300,16 @@ export class World<P extends AnyProtocol> {
     if (m.type !== 'Reply' && m.type !== 'Redirect') return;
     const s = this.session(m.session);
     if (s === undefined) return;
-    if (m.type === 'Reply') clientModel.onClientReply(this, s, m);
-    else clientModel.onClientRedirect(this, s, m);
+    if (m.type === 'Reply') onClientReply(this, s, m);
+    else onClientRedirect(this, s, m);
   }
 
   private onClient(id: SimClientSession['id'], what: 'next' | 'timeout' | 'retry'): EventTrigger<P> {
     const s = this.session(id)!;
     s.timer = -1;
-    if (what === 'next') clientModel.sendNextCommand(this, s);
-    else if (what === 'timeout') clientModel.onClientTimeout(this, s);
-    else clientModel.sendRequest(this, s);
+    if (what === 'next') sendNextCommand(this, s);
+    else if (what === 'timeout') onClientTimeout(this, s);
+    else sendRequest(this, s);
     return { kind: 'client', client: s.client, session: id, what };
   }
 

@@ -3,8 +3,17 @@
 import { compareBallots, higherBallot, type Ballot } from './ballots.ts';
 import type { EventLogEntry, EventLogHeader, EventLogLine, EventLogLineOfKind, Message } from './event-file.ts';
 import type { Findings, NumberedLine } from './findings.ts';
-import { highestOf, isSameProposal, PAXOS_PRECONDITIONS, PaxosSpecification } from './paxos-specification.ts';
-import type { Entry, PaxosPrecondition, PromiseAction, Proposal, Vote } from './paxos-specification.ts';
+import {
+  highestOf,
+  isSameProposal,
+  PAXOS_PRECONDITIONS,
+  PaxosSpecification,
+  type Entry,
+  type PaxosPrecondition,
+  type PromiseAction,
+  type Proposal,
+  type Vote,
+} from './paxos-specification.ts';
 import { StopTheWorldChanges } from './stop-the-world.ts';
 import { initialRows, SyncTracker } from './sync-tracker.ts';
 

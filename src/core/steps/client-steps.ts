@@ -3,11 +3,29 @@ import { USER_CLIENT_ID, type NodeId, type Slot } from '../../base/index.ts';
 import { sameBallot, type CommonNodeDecision, type Command, type CommandId } from '../../consensus/index.ts';
 import type { QueueReason } from '../claims/client-claims.ts';
 import { isQuorum, type ClientCommand } from '../claims/parts.ts';
-import { isHeartbeat, isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyInFlightMessage, AnyMessage, AnyProtocol, AnyWorld, SimulatorNote } from '../sim/index.ts';
+import {
+  isHeartbeat,
+  isUnsafeConfig,
+  nodeStateReaderOf,
+  type AnyInFlightMessage,
+  type AnyMessage,
+  type AnyProtocol,
+  type AnyWorld,
+  type SimulatorNote,
+} from '../sim/index.ts';
 import { claimOutranked, claimReach, reachOf, runningLeaders } from './connectivity.ts';
-import { claim, idea, isApplyNote, sentMessages, toMessageRef, isSameCommand, commandsOf, ballotOf } from './step-context.ts';
-import type { Claims, StepContext } from './step-context.ts';
+import {
+  claim,
+  idea,
+  isApplyNote,
+  sentMessages,
+  toMessageRef,
+  isSameCommand,
+  commandsOf,
+  ballotOf,
+  type Claims,
+  type StepContext,
+} from './step-context.ts';
 import { explainWait, findMissingReply, tallyOpenRound, type Exchange } from './waits.ts';
 
 /** Returns the command, if its client still waits for it. */

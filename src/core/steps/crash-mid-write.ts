@@ -1,8 +1,14 @@
 // Plans the inputs that crash the leader with a gap in its log. A plain crash rarely leaves one, because all nodes usually get the same
 // proposals.
 import { errorResult, ok, type Result, type NodeId, type Slot } from '../../base/index.ts';
-import { messageKindOf, messageSlotOf, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyWorld, InputJournalEntry, SimulationInput } from '../sim/index.ts';
+import {
+  messageKindOf,
+  messageSlotOf,
+  nodeStateReaderOf,
+  type AnyWorld,
+  type InputJournalEntry,
+  type SimulationInput,
+} from '../sim/index.ts';
 import { runningLeaders } from './connectivity.ts';
 
 /** The longest wait for one proposal. */

@@ -7,8 +7,17 @@ import { isQuorum, makeTally, membersOf, type Round } from '../claims/parts.ts';
 import { isConfiguredWitness, isUnsafeConfig } from '../sim/index.ts';
 import { claimRetryBehind } from './client-steps.ts';
 import { claimFenced, claimReach, claimUnawareOfRemoval, reachOf, runningLeaders } from './connectivity.ts';
-import { claim, deliveredMessages, idea, onePerLink, sentMessages, toMessageRef, ballotOf } from './step-context.ts';
-import type { Claims, StepContext } from './step-context.ts';
+import {
+  claim,
+  deliveredMessages,
+  idea,
+  onePerLink,
+  sentMessages,
+  toMessageRef,
+  ballotOf,
+  type Claims,
+  type StepContext,
+} from './step-context.ts';
 import { claimMissing, electoratesOf, findMissingReplies, findReplies } from './waits.ts';
 
 function occasionOf({ record: { happening } }: StepContext): Occasion {

@@ -3,8 +3,14 @@ import type { Micros, NodeId, Slot } from '../../base/index.ts';
 import { compareBallots, NO_BALLOT, sameBallot, sameEntry } from '../../consensus/index.ts';
 import type { Claim, ClaimKind } from '../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, type SlotVote } from '../claims/parts.ts';
-import { isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyInFlightMessage, AnyProtocol, SimulationInput, WorldConfig } from '../sim/index.ts';
+import {
+  isUnsafeConfig,
+  nodeStateReaderOf,
+  type AnyInFlightMessage,
+  type AnyProtocol,
+  type SimulationInput,
+  type WorldConfig,
+} from '../sim/index.ts';
 import type { StepContent } from '../view/board/step.ts';
 import { explainLostClientMessage, explainRequest } from './client-steps.ts';
 import { claimOutranked, claimUnawareOfRemoval, explainConnectivity, explainLag, runningLeaders } from './connectivity.ts';

@@ -6,8 +6,14 @@ import type { Claim } from '../claims/claim.ts';
 import type { Moment } from '../history/moment.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { TrendCollector } from '../metrics/trend.ts';
-import { COLUMN_COUNTS, firstBoardSlot, slotsToShow } from '../view/board/board-frame.ts';
-import type { BoardFrame, ColumnChoice, StepMarker } from '../view/board/board-frame.ts';
+import {
+  COLUMN_COUNTS,
+  firstBoardSlot,
+  slotsToShow,
+  type BoardFrame,
+  type ColumnChoice,
+  type StepMarker,
+} from '../view/board/board-frame.ts';
 import type { Motion } from '../view/board/motion.ts';
 import type { Step } from '../view/board/step.ts';
 import type { Frame } from '../view/frame.ts';

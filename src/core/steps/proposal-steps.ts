@@ -1,8 +1,7 @@
 // Follows selected proposals from the leader's first message until they are applied, and explains the repair of a log. All other
 // proposals are routine.
 import { USER_CLIENT_ID, type NodeId, type Slot, type EventNumber } from '../../base/index.ts';
-import { formatBallot, sameBallot, clientOfSession, sameEntry } from '../../consensus/index.ts';
-import type { Ballot, Command, Entry } from '../../consensus/index.ts';
+import { formatBallot, sameBallot, clientOfSession, sameEntry, type Ballot, type Command, type Entry } from '../../consensus/index.ts';
 import type { Claim } from '../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, slotsOf, type MessageRef, type Round, type SlotEntry, type SlotVote } from '../claims/parts.ts';
 import { findChosenByQuorum, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage } from '../sim/index.ts';
@@ -19,8 +18,9 @@ import {
   commandsOf,
   ballotOf,
   isKnownAsChosen,
+  type Claims,
+  type StepContext,
 } from './step-context.ts';
-import type { Claims, StepContext } from './step-context.ts';
 import type { FollowedProposal } from './step-memory.ts';
 import { claimMissing, electoratesOf, explainWait, findMissingReplies, findReplies, queuedAt, tallyOpenRound } from './waits.ts';
 

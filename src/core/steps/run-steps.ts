@@ -3,8 +3,16 @@ import { USER_CLIENT_ID, type EventNumber } from '../../base/index.ts';
 import { DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
 import { clientOfSession, type Command } from '../../consensus/index.ts';
 import { membersOf } from '../claims/parts.ts';
-import { configuredQuorumSize, describeUnsafeQuorums, isConfiguredWitness, nodeStateReaderOf, repliesBeforeSync } from '../sim/index.ts';
-import type { AnyWorld, Violation, WorldConfig } from '../sim/index.ts';
+import {
+  configuredQuorumSize,
+  describeUnsafeQuorums,
+  isConfiguredWitness,
+  nodeStateReaderOf,
+  repliesBeforeSync,
+  type AnyWorld,
+  type Violation,
+  type WorldConfig,
+} from '../sim/index.ts';
 import { findPendingCommand } from './client-steps.ts';
 import { shownValues } from './common-note-steps.ts';
 import { explainConnectivity, findNodeWithQuorum, runningLeaders } from './connectivity.ts';

@@ -1,23 +1,34 @@
 // What the code that finds steps can see, and how it makes claims. A step is found as a list of claims, whose first is its headline.
 import type { EventNumber, NodeId, Slot } from '../../base/index.ts';
-import { NO_BALLOT, sameBallot } from '../../consensus/index.ts';
-import type { CommonNodeDecision, Configuration, QuorumPhase, Ballot, Command, CommandId } from '../../consensus/index.ts';
+import {
+  NO_BALLOT,
+  sameBallot,
+  type CommonNodeDecision,
+  type Configuration,
+  type QuorumPhase,
+  type Ballot,
+  type Command,
+  type CommandId,
+} from '../../consensus/index.ts';
 import type { Claim, ClaimFields, ClaimKind } from '../claims/claim.ts';
 import type { QueueReason } from '../claims/client-claims.ts';
 import type { IdeaName } from '../claims/ideas.ts';
 import type { Electorate, MessageRef, Round, StepWords, SlotEntry } from '../claims/parts.ts';
 import type { StepMemory } from './step-memory.ts';
-import { messageBallotOf, messageSlotOf, messageSpecOf, nodeStateReaderOf } from '../sim/index.ts';
-import type {
-  WorldConfig,
-  AnyInFlightMessage,
-  EventRecord,
-  Flight,
-  InvariantChecks,
-  AnyProtocol,
-  World,
-  AnyMessageType,
-  AnyWorld,
+import {
+  messageBallotOf,
+  messageSlotOf,
+  messageSpecOf,
+  nodeStateReaderOf,
+  type WorldConfig,
+  type AnyInFlightMessage,
+  type EventRecord,
+  type Flight,
+  type InvariantChecks,
+  type AnyProtocol,
+  type World,
+  type AnyMessageType,
+  type AnyWorld,
 } from '../sim/index.ts';
 
 export type Claims = readonly Claim[];

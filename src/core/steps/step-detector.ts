@@ -5,8 +5,16 @@ import { protocolStepsOf } from '../../protocols/steps.ts';
 import type { Claim } from '../claims/claim.ts';
 import { slotsOf, type SlotEntry, type SlotVote, type Vocabulary } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
-import { isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyEventRecord, AnyInFlightMessage, InputJournalEntry, NodeEvent, WorldConfig, SimulationInput } from '../sim/index.ts';
+import {
+  isUnsafeConfig,
+  nodeStateReaderOf,
+  type AnyEventRecord,
+  type AnyInFlightMessage,
+  type InputJournalEntry,
+  type NodeEvent,
+  type WorldConfig,
+  type SimulationInput,
+} from '../sim/index.ts';
 import type { Step, StepContent } from '../view/board/step.ts';
 import { findClientSteps } from './client-steps.ts';
 import { explainConnectivity, findNodeWithQuorum } from './connectivity.ts';

@@ -3,8 +3,16 @@
 import type { Address, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/index.ts';
 import { sameEntry, type Ballot, type Entry, type Configuration } from '../../consensus/index.ts';
 import type { ClientCommand, LossReason, SlotEntry, SlotVote } from '../claims/parts.ts';
-import { isHeartbeat, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyProtocol, EventRecord, Flight, InFlightMessageAction, NodeEvent, World } from '../sim/index.ts';
+import {
+  isHeartbeat,
+  nodeStateReaderOf,
+  type AnyProtocol,
+  type EventRecord,
+  type Flight,
+  type InFlightMessageAction,
+  type NodeEvent,
+  type World,
+} from '../sim/index.ts';
 
 /** A topic that repeats by itself, such as a resend on a lossy network, is new again after this many events without it. */
 export const TOPIC_INTERVAL_EVENTS = 1024;

@@ -1,7 +1,14 @@
 // Predicates for stepping by event, delivery, newly chosen slot or phase start. Stepping to the next major event depends on event
 // descriptions (`src/core/narration`), so the caller supplies that predicate.
-import { messageHasType, messageSpecOf, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyEventRecord, AnyInFlightMessage, AnyMessage, AnyWorld } from '../sim/index.ts';
+import {
+  messageHasType,
+  messageSpecOf,
+  nodeStateReaderOf,
+  type AnyEventRecord,
+  type AnyInFlightMessage,
+  type AnyMessage,
+  type AnyWorld,
+} from '../sim/index.ts';
 import { frameBuilderOf } from '../view/protocol-view.ts';
 import { protocolInfoOf } from '../../protocols/catalog.ts';
 import { sameBallot } from '../../consensus/index.ts';

@@ -3,8 +3,14 @@ import { isClient, type Address, type EventNumber, type NodeId } from '../../bas
 import { protocolInfoOf } from '../../protocols/catalog.ts';
 import type { Claim } from '../claims/claim.ts';
 import { isOnItsWay, makeTally, membersOf, type Electorate, type MissingReply, type Round, type Tally } from '../claims/parts.ts';
-import { lossAffectsLink } from '../sim/index.ts';
-import type { AnyInFlightMessage, AnyMessage, AnyMessageType, AnyProtocol, AnyWorld } from '../sim/index.ts';
+import {
+  lossAffectsLink,
+  type AnyInFlightMessage,
+  type AnyMessage,
+  type AnyMessageType,
+  type AnyProtocol,
+  type AnyWorld,
+} from '../sim/index.ts';
 import { claim, onePerLink, toMessageRef, type Claims, type StepContext } from './step-context.ts';
 import type { FinishedMessage } from './step-memory.ts';
 

@@ -1,7 +1,20 @@
 // Tokenizer and value parsers for scenarios and tables: nodes, ballots, durations, percentages and operations. Invalid input throws a
 // `ParseError`, which `tryParse` converts to a `Result` for callers.
-import { errorResult, ok, ms, USER_CLIENT_ID, notate, parseBallotIn, parseNodeName } from '../../base/index.ts';
-import type { Result, Address, Micros, NodeId, Slot, Notation } from '../../base/index.ts';
+import {
+  errorResult,
+  ok,
+  ms,
+  USER_CLIENT_ID,
+  notate,
+  parseBallotIn,
+  parseNodeName,
+  type Result,
+  type Address,
+  type Micros,
+  type NodeId,
+  type Slot,
+  type Notation,
+} from '../../base/index.ts';
 import { raftTermToBallot, formatOperation, type Ballot, type Operation } from '../../consensus/index.ts';
 
 /** Thrown for invalid scenario text. The message gives the found and the expected text. */

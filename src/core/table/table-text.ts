@@ -4,11 +4,28 @@ import { protocolNames, protocolUiTextsOf, type ProtocolName } from '../../proto
 import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, type LogTable, hasTerms } from './log-table.ts';
 import { readPrintedLogs } from './printed-state.ts';
 import { splitTableText } from './split-table-text.ts';
-import { columnHeading, gridToTable, isBlankCell, notateCells, splitEntryCell, stateColumnsOf, tableToGrid } from './table-grid.ts';
-import type { TableGrid } from './table-grid.ts';
+import {
+  columnHeading,
+  gridToTable,
+  isBlankCell,
+  notateCells,
+  splitEntryCell,
+  stateColumnsOf,
+  tableToGrid,
+  type TableGrid,
+} from './table-grid.ts';
 import { listTypedNames, namesToNotation, type NamedNode } from './table-notation.ts';
-import { catchRefusal, isEntry, quote, refuse, TableTextError, toIgnoredLine } from './table-source.ts';
-import type { Column, SourceLine, TextRow } from './table-source.ts';
+import {
+  catchRefusal,
+  isEntry,
+  quote,
+  refuse,
+  TableTextError,
+  toIgnoredLine,
+  type Column,
+  type SourceLine,
+  type TextRow,
+} from './table-source.ts';
 import { findTableLayout, type TableLayout } from './table-layout.ts';
 import { renumberTable, type NodeCells } from './table-numbering.ts';
 

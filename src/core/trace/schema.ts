@@ -6,8 +6,20 @@ import type { ReadMode } from '../../consensus/index.ts';
 import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 import { BOARD_VIEWS, ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
-import { ALL_RULE_SWITCHES, CONFIG_FIELD_NAMES, MESSAGE_TYPES, parseWorldConfig, toStoredConfig } from '../sim/index.ts';
-import type { AnyProtocol, DiskRow, InputJournalEntry, RunHeader, SimulationInput, StoredConfig, WorldConfig } from '../sim/index.ts';
+import {
+  ALL_RULE_SWITCHES,
+  CONFIG_FIELD_NAMES,
+  MESSAGE_TYPES,
+  parseWorldConfig,
+  toStoredConfig,
+  type AnyProtocol,
+  type DiskRow,
+  type InputJournalEntry,
+  type RunHeader,
+  type SimulationInput,
+  type StoredConfig,
+  type WorldConfig,
+} from '../sim/index.ts';
 import { MAX_TEXT_FIELD_LENGTH } from '../sim/field-spec.ts';
 import type { ProtocolDiskRecord, DiskRecordFormat } from '../sim/record-format.ts';
 import { isJsonObject } from './read-lines.ts';

@@ -5,12 +5,31 @@ import { formatInteger } from '../../base/index.ts';
 import { ANNOTATION_LIMITS, pickAnnotations, type Bookmark } from '../history/run-annotations.ts';
 import { MAX_BRANCHES, type TraceDigest } from '../history/branch.ts';
 import type { Run, RunBranch } from '../history/run.ts';
-import { ENGINE_VERSION, maxSessionsPerClient, unsupportedSwitchError } from '../sim/index.ts';
-import type { DiskRow, InputJournalEntry, WorldConfig } from '../sim/index.ts';
+import {
+  ENGINE_VERSION,
+  maxSessionsPerClient,
+  unsupportedSwitchError,
+  type DiskRow,
+  type InputJournalEntry,
+  type WorldConfig,
+} from '../sim/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { quoteForError, isJsonObject, rejectTrace, type JsonObject } from './read-lines.ts';
 import { RUN_DATA_LIMITS, eventNumberSchema as count, nodeIdSchema } from './value-schemas.ts';
-import * as runSchemas from './schema.ts';
+import {
+  authorSchema,
+  bookmarkSchema,
+  branchSchema,
+  diskRecordFormatOf,
+  diskRowSchema,
+  notationSchema,
+  runNotesSchema,
+  storedConfigSchema,
+  studentIdSchema,
+  titleSchema,
+  traceJournalEntrySchema,
+  validateWithSchema,
+} from './schema.ts';
 import { findLaterSyntax, upgradeTraceHeader } from './upgrade.ts';
 import { TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceFile } from './version.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
@@ -22,17 +41,17 @@ export const traceHeaderLineSchema = v.strictObject({
   format: v.literal(TRACE_FORMAT),
   version: count,
   engine: count,
-  title: runSchemas.titleSchema,
-  author: runSchemas.authorSchema,
-  notes: runSchemas.runNotesSchema,
-  notation: v.exactOptional(runSchemas.notationSchema),
+  title: titleSchema,
+  author: authorSchema,
+  notes: runNotesSchema,
+  notation: v.exactOptional(notationSchema),
   scripted: v.exactOptional(count),
-  student: v.exactOptional(runSchemas.studentIdSchema),
+  student: v.exactOptional(studentIdSchema),
   seed: count,
   config: v.unknown(),
 });
 export const traceDiskLineSchema = v.strictObject({ type: v.literal('disk'), node: nodeIdSchema });
-export const traceBookmarkLineSchema = v.strictObject({ type: v.literal('bookmark'), ...runSchemas.bookmarkSchema.entries });
+export const traceBookmarkLineSchema = v.strictObject({ type: v.literal('bookmark'), ...bookmarkSchema.entries });
 export const traceDigestLineSchema = v.strictObject({
   type: v.literal('digest'),
   branch: count,
@@ -130,7 +149,7 @@ export class TraceReader {
   }
 
   private parse<T>(schema: v.GenericSchema<unknown, T>, found: unknown): T {
-    const parsed = runSchemas.validateWithSchema(schema, `Line ${this.lines}`, found);
+    const parsed = validateWithSchema(schema, `Line ${this.lines}`, found);
     return parsed.ok ? parsed.value : rejectTrace(parsed.error);
   }
 
@@ -148,7 +167,7 @@ export class TraceReader {
     // The seed and the engine version move into the configuration.
     const { seed, engine, config: found, ...header } = this.parse(traceHeaderLineSchema, upgradeTraceHeader(version, line));
     const seeded = isJsonObject(found) ? { ...found, seed: Object.hasOwn(found, 'seed') ? 'a second time' : seed } : found;
-    const config = { ...this.parse(v.object({ config: runSchemas.storedConfigSchema }), { config: seeded }).config, engine };
+    const config = { ...this.parse(v.object({ config: storedConfigSchema }), { config: seeded }).config, engine };
     if (engine > ENGINE_VERSION)
       this.reject(`found a run of engine ${engine}; expected at most ${ENGINE_VERSION}. A newer Synod made this run.`);
     this.rejectIf(unsupportedSwitchError(config));
@@ -166,18 +185,18 @@ export class TraceReader {
 
   private readRow({ type: _type, ...rest }: JsonObject): void {
     const rows = this.disks.at(-1) ?? this.reject('found a row; expected a line of type disk before it.');
-    const row = this.parse(runSchemas.diskRowSchema, rest);
+    const row = this.parse(diskRowSchema, rest);
     const last = rows.at(-1)?.lsn ?? 0;
     if (row.lsn <= last) this.reject(`found record ${row.lsn} after record ${last}; expected a higher number.`);
     const { protocol } = this.header!.config;
     const { record } = row;
-    if (record.type !== 'identity' && runSchemas.diskRecordFormatOf(record) !== protocolSimulationOf({ protocol }).records)
+    if (record.type !== 'identity' && diskRecordFormatOf(record) !== protocolSimulationOf({ protocol }).records)
       this.reject(`found a record of type ${record.type}; expected one that ${protocolUiTextsOf({ protocol }).title} writes.`);
     rows.push(row);
   }
 
   private readBranch({ type: _type, ...rest }: JsonObject): void {
-    const b = this.parse(runSchemas.branchSchema, rest);
+    const b = this.parse(branchSchema, rest);
     if (this.branches.size >= MAX_BRANCHES) this.reject(`found too many branches; expected at most ${MAX_BRANCHES}.`);
     if (this.branches.has(b.id)) this.reject(`found branch ${b.id} a second time; expected it once.`);
     this.checkPlacement(b);
@@ -212,7 +231,7 @@ export class TraceReader {
     const { branch, journal } = this.findBranch(id);
     if (++this.inputs > RUN_DATA_LIMITS.inputs)
       this.reject(`found too many inputs; expected at most ${formatInteger(RUN_DATA_LIMITS.inputs)}.`);
-    const entry = this.parse(runSchemas.traceJournalEntrySchema, rest);
+    const entry = this.parse(traceJournalEntrySchema, rest);
     const { event, at } = entry;
     if (event < branch.forkEvent || event >= branch.tip)
       this.reject(

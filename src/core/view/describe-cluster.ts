@@ -1,7 +1,16 @@
 // Text alternative of the cluster diagram, for screen readers and accessible names. Contains exactly the information that the diagram
 // shows.
-import { capitalize, formatDuration, formatWordList, formatNodeList, pluralize, formatAddress, USER_CLIENT_ID } from '../../base/index.ts';
-import type { Address, Micros } from '../../base/index.ts';
+import {
+  capitalize,
+  formatDuration,
+  formatWordList,
+  formatNodeList,
+  pluralize,
+  formatAddress,
+  USER_CLIENT_ID,
+  type Address,
+  type Micros,
+} from '../../base/index.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
 import type { ClientViewModel, DiskRecordViewModel, MessageViewModel, Frame, HeldMessageViewModel, NodeViewModel } from './frame.ts';

@@ -1,7 +1,19 @@
 // Converts an in-flight message to display data: shape, direction, color, label and formatted fields.
 import { NO_BALLOT, formatCommandId } from '../../consensus/index.ts';
-import { logEntryInMessage, messageBallotOf, messageKindOf, messageSlotOf, messageSpecOf, nodeStateReaderOf } from '../sim/index.ts';
-import type { AnyInFlightMessage, AnyMessage, AnyProtocol, AnyWorld, MessageKind, OutgoingMessage } from '../sim/index.ts';
+import {
+  logEntryInMessage,
+  messageBallotOf,
+  messageKindOf,
+  messageSlotOf,
+  messageSpecOf,
+  nodeStateReaderOf,
+  type AnyInFlightMessage,
+  type AnyMessage,
+  type AnyProtocol,
+  type AnyWorld,
+  type MessageKind,
+  type OutgoingMessage,
+} from '../sim/index.ts';
 import type { MessageViewModel, MessageShape, HeldMessageViewModel } from './frame.ts';
 import { toBallotViewModel, entryCommandName } from './labels.ts';
 import { frameBuilderOf } from './protocol-view.ts';

@@ -19,8 +19,10 @@ import {
   diskReplayMicros,
   diskRowsBetween,
   hasOnlyDisk,
+  type DiskRow,
+  type AnyWorld,
+  type AnySimNode,
 } from '../sim/index.ts';
-import type { DiskRow, AnyWorld, AnySimNode } from '../sim/index.ts';
 
 /** Maximum number of messages awaiting a sync that are listed individually. */
 const MAX_HELD = 12;

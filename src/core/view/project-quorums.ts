@@ -2,8 +2,14 @@
 import { majorityOf, type NodeId } from '../../base/index.ts';
 import { compareBallots, sameEntry, type Vote } from '../../consensus/index.ts';
 import { isQuorum, makeTally, type Electorate } from '../claims/parts.ts';
-import { findChosenByQuorum, nodeStateReaderOf, syncedVotes } from '../sim/index.ts';
-import type { AnySimNode, AnyWorld, ChosenValueLookup } from '../sim/index.ts';
+import {
+  findChosenByQuorum,
+  nodeStateReaderOf,
+  syncedVotes,
+  type AnySimNode,
+  type AnyWorld,
+  type ChosenValueLookup,
+} from '../sim/index.ts';
 import type { EarlierQuorum } from './board/board-frame.ts';
 import type { LogViewModel, NodeViewModel, SideViewModel } from './frame.ts';
 import { toBallotViewModel } from './labels.ts';

@@ -1,7 +1,14 @@
 // Decodes a file as plain text, or explains why it is not text. The page and the CLI read every scenario, challenge and trace through this
 // module. Callers validate the content.
-import { MAX_SCENARIO_CHARACTERS, MAX_TRACE_CHARACTERS, formatInteger, findTraceUrlParams, ok, errorResult } from '../../base/index.ts';
-import type { Result } from '../../base/index.ts';
+import {
+  MAX_SCENARIO_CHARACTERS,
+  MAX_TRACE_CHARACTERS,
+  formatInteger,
+  findTraceUrlParams,
+  ok,
+  errorResult,
+  type Result,
+} from '../../base/index.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
 import { looksLikeLesson, looksLikeScenario } from '../../core/syntax/detect-format.ts';
 import { EMBEDDED_JSON, normalizeImportedText, NON_LF_LINE_ENDINGS, stripAnsiColors } from '../../core/scenario/clean-text.ts';

@@ -9,14 +9,24 @@ import {
   microsSchema,
   nodeIdSchema,
 } from '../../core/trace/value-schemas.ts';
-import * as runSchemas from '../../core/trace/schema.ts';
+import {
+  authorSchema,
+  bookmarkSchema,
+  journalEntrySchema,
+  notationSchema,
+  runNotesSchema,
+  simConfigSchema,
+  simInputSchema,
+  titleSchema,
+  validateWithSchema,
+} from '../../core/trace/schema.ts';
 import type { EventFilterCategory } from '../../core/narration/described-event.ts';
 import { BOARD_VIEWS } from '../../core/history/run-annotations.ts';
 
 const REQUEST_LIMITS = { text: 2_000, scenario: 200_000, trace: 100_000_000, count: 2_000, slots: 512, journal: 10_000 } as const;
 
 const shortText = text(REQUEST_LIMITS.text);
-const runTitle = v.pipe(runSchemas.titleSchema, v.minLength(1));
+const runTitle = v.pipe(titleSchema, v.minLength(1));
 const speed = v.pipe(v.number(), v.minValue(0.0001), v.maxValue(100_000));
 const slot: v.GenericSchema<number, Slot> = integer(1, 1_000_000_000);
 const branch = integer(0, 1_000_000_000);
@@ -79,7 +89,7 @@ const requestSchema = v.variant('type', [
   // Starts a new run. The previous run stays stored.
   withFields('open-scenario', { title: shortText, scenario: text(REQUEST_LIMITS.scenario) }),
   // `at` is the virtual time to display first. Defaults to the start.
-  withFields('open-config', { title: shortText, config: runSchemas.simConfigSchema, at: v.optional(microsSchema) }),
+  withFields('open-config', { title: shortText, config: simConfigSchema, at: v.optional(microsSchema) }),
   withFields('open-trace', { name: shortText, text: text(REQUEST_LIMITS.trace) }),
   // Exports the run as trace text.
   withoutFields('save'),
@@ -127,7 +137,7 @@ const requestSchema = v.variant('type', [
   withFields('holds', { condition: shortText }),
   // Applies a user action at the displayed state. An action in the past forks a branch.
   // `joined` means that the input is part of the same user gesture as the previous input, so one undo reverts both.
-  withFields('input', { input: runSchemas.simInputSchema, joined: v.optional(v.boolean()) }),
+  withFields('input', { input: simInputSchema, joined: v.optional(v.boolean()) }),
   // Sets which slots the log grid shows. A null `firstSlot` follows the end of the log.
   withFields('view', { firstSlot: v.nullable(slot), slots: integer(1, REQUEST_LIMITS.slots) }),
   withFields('events', { from: eventNumberSchema, count }),
@@ -169,22 +179,22 @@ const requestSchema = v.variant('type', [
     branch,
     event: eventNumberSchema,
     name: shortText,
-    journal: v.pipe(v.array(runSchemas.journalEntrySchema), v.maxLength(REQUEST_LIMITS.journal)),
+    journal: v.pipe(v.array(journalEntrySchema), v.maxLength(REQUEST_LIMITS.journal)),
     tip: eventNumberSchema,
   }),
   withoutFields('undo'),
-  withFields('about', { title: runTitle, author: runSchemas.authorSchema, notes: runSchemas.runNotesSchema }),
+  withFields('about', { title: runTitle, author: authorSchema, notes: runNotesSchema }),
   // Replaces the run's notation. An empty line removes it.
-  withFields('notation', { notation: runSchemas.notationSchema }),
+  withFields('notation', { notation: notationSchema }),
   // Adds a bookmark, or replaces the text of the bookmark at that event.
-  withFields('put-bookmark', { bookmark: runSchemas.bookmarkSchema }),
+  withFields('put-bookmark', { bookmark: bookmarkSchema }),
   withFields('remove-bookmark', { branch, event: eventNumberSchema }),
   // Checks whether the client history up to the displayed event is linearizable (invariant I10).
   withoutFields('check-history'),
   // Returns the current branch's metrics over time, up to its last event.
   withoutFields('trend'),
   // Exports the run up to the displayed event as an assignment file, with the question and goals in a bookmark at that event.
-  withFields('assignment', { title: runSchemas.bookmarkSchema.entries.title, text: runSchemas.bookmarkSchema.entries.text }),
+  withFields('assignment', { title: bookmarkSchema.entries.title, text: bookmarkSchema.entries.text }),
   // Reports which goals were met on the displayed branch after event `from` and by virtual time `by`.
   withFields('goals', { goals: v.pipe(v.array(shortText), v.maxLength(100)), from: eventNumberSchema, by: v.nullable(microsSchema) }),
   // Returns the digest of the displayed state, for tests and the console.
@@ -199,5 +209,5 @@ export type EngineRequest = DeepReadonly<v.InferOutput<typeof requestSchema>>;
 
 /** Returns the validated request, or an error naming the invalid field, its value and the expected value. */
 export function validateEngineRequest(message: unknown): Result<EngineRequest> {
-  return runSchemas.validateWithSchema(requestSchema, 'The request', message);
+  return validateWithSchema(requestSchema, 'The request', message);
 }

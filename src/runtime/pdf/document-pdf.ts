@@ -1,7 +1,20 @@
 // Lays out a print document and writes it as a PDF. Blocks become rows of known height, which are then divided into pages.
-import * as print from '../../core/print/document.ts';
-import { PAGE_MARGIN, SIDE_FIGURE_GAP } from '../../core/print/document.ts';
-import type { PrintBlock, PrintDocument, PrintText, PrintSpan } from '../../core/print/document.ts';
+import {
+  boldText,
+  columnFractions,
+  figureScale,
+  listMarker,
+  optionLabel,
+  pageLabel,
+  paperSize,
+  toSpans,
+  PAGE_MARGIN,
+  SIDE_FIGURE_GAP,
+  type PrintBlock,
+  type PrintDocument,
+  type PrintText,
+  type PrintSpan,
+} from '../../core/print/document.ts';
 import { PRINT_COLORS } from '../../core/print/figure-style.ts';
 import { lineShape, rectShape, type ImageShape } from '../../core/view/drawing/shapes.ts';
 import { truncateToWidth } from '../../core/view/drawing/text-width.ts';
@@ -29,7 +42,7 @@ interface Row {
 
 export function writeDocumentPdf(document: PrintDocument, fonts: PdfFonts): Promise<Blob> {
   const file = new PdfFile(document.title, fonts);
-  const { width, height } = print.paperSize(document);
+  const { width, height } = paperSize(document);
   const layout = new BlockLayout(file, document, width - 2 * PAGE_MARGIN);
   const marginText = (text: string): string => truncateToWidth(text, MARGIN_TEXT_SIZE, width - 3 * PAGE_MARGIN);
   for (const [index, section] of document.sections.entries()) {
@@ -39,7 +52,7 @@ export function writeDocumentPdf(document: PrintDocument, fonts: PdfFonts): Prom
       file.addPage(width, height);
       file.text.draw([{ text: marginText(section.header ?? '') }], PAGE_MARGIN, PAGE_MARGIN - 16, MARGIN_TEXT_SIZE, PRINT_COLORS.ink3);
       for (const { row, top } of rows) row.draw?.(PAGE_MARGIN + top);
-      const footer = [{ text: `${marginText(print.pageLabel(section))} ${i + 1} of ${pages.length}` }];
+      const footer = [{ text: `${marginText(pageLabel(section))} ${i + 1} of ${pages.length}` }];
       const left = (width - file.text.measure(footer, MARGIN_TEXT_SIZE)) / 2;
       file.text.draw(footer, left, height - PAGE_MARGIN + 26, MARGIN_TEXT_SIZE, PRINT_COLORS.ink3);
     }
@@ -98,14 +111,14 @@ class BlockLayout {
   rows(block: PrintBlock): Row[] {
     switch (block.kind) {
       case 'heading': {
-        const lines = this.#text(print.boldText(block.text), 0, this.#width, this.#size * HEADING_SCALES[block.level - 1]!);
+        const lines = this.#text(boldText(block.text), 0, this.#width, this.#size * HEADING_SCALES[block.level - 1]!);
         return withGap(lines, 2 * BLOCK_GAP).map((row) => ({ ...row, keepWithNext: true }));
       }
       case 'paragraph':
         return withGap(this.#text(block.text, 0, this.#width), BLOCK_GAP);
       case 'figure': {
         const { image } = block;
-        const scale = print.figureScale(this.#document, image);
+        const scale = figureScale(this.#document, image);
         const draw = (top: number): void => this.#file.drawImage(image, PAGE_MARGIN + (this.#width - image.width * scale) / 2, top, scale);
         return [{ height: image.height * scale, gap: BLOCK_GAP, keepWithNext: false, draw }];
       }
@@ -129,18 +142,18 @@ class BlockLayout {
       case 'options': {
         const box = this.#shapes(0, [rectShape(1, this.#size - 7.5, 8, 8, 0, { stroke: PRINT_COLORS.ink, width: 0.6 })]);
         return block.options.flatMap((option, i) =>
-          withGap(sideBySide([this.#text(option, 35, this.#width - 35), this.#text(print.optionLabel(i), 15, Infinity), [box]]), 3),
+          withGap(sideBySide([this.#text(option, 35, this.#width - 35), this.#text(optionLabel(i), 15, Infinity), [box]]), 3),
         );
       }
       case 'list':
         return block.items.flatMap((item, i) =>
-          withGap(sideBySide([this.#text(item, 20, this.#width - 20), this.#text(print.listMarker(block.start, i), 2, Infinity)]), 3),
+          withGap(sideBySide([this.#text(item, 20, this.#width - 20), this.#text(listMarker(block.start, i), 2, Infinity)]), 3),
         );
       case 'table': {
         const edges = [0];
-        for (const fraction of print.columnFractions(block)) edges.push(edges.at(-1)! + fraction * this.#width);
+        for (const fraction of columnFractions(block)) edges.push(edges.at(-1)! + fraction * this.#width);
         const rows = block.rows.flatMap((row, i) => {
-          const cells = row.map((cell, k) => this.#text(i === 0 ? print.boldText(cell) : cell, edges[k]!, edges[k + 1]! - edges[k]! - 6));
+          const cells = row.map((cell, k) => this.#text(i === 0 ? boldText(cell) : cell, edges[k]!, edges[k + 1]! - edges[k]! - 6));
           return keptTogether([...sideBySide(cells), this.#shapes(4, [rule(0, this.#width, 2)])]);
         });
         return withGap(rows, BLOCK_GAP);
@@ -212,7 +225,7 @@ function wrapText(text: PrintText, width: number, measure: (spans: readonly Prin
   };
   // A word can consist of several spans, such as code followed by a comma.
   let word: PrintSpan[] = [];
-  for (const span of print.toSpans(text))
+  for (const span of toSpans(text))
     for (const token of span.text.match(TOKEN) ?? []) {
       if (token !== '\n') word.push({ ...span, text: token });
       if (!ENDS_WORD.test(token)) continue;

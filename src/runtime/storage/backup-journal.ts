@@ -4,8 +4,20 @@
 import { assert } from '../../base/index.ts';
 import type { StorageCommit, StorageCommitPoint, StorageCommitCounts, StoredRun } from './run-database.ts';
 import type { SyncFileHandle, FileDirectory } from './files.ts';
-import * as backupFormat from './backup-format.ts';
-import type { BackupJournalChange, BackupJournalContents, CommitRecord, ParsedBackupFile } from './backup-format.ts';
+import {
+  applyBackupChange,
+  COMMIT_RECORD_BYTES,
+  encodeBackupChange,
+  encodeBackupSnapshot,
+  encodeCommitRecord,
+  parseBackupFile,
+  readLatestCommitRecord,
+  toBackupContents,
+  type BackupJournalChange,
+  type BackupJournalContents,
+  type CommitRecord,
+  type ParsedBackupFile,
+} from './backup-format.ts';
 
 export interface LoadedBackupJournal {
   readonly copy: BackupJournalContents;
@@ -56,18 +68,18 @@ export class BackupJournal {
   private before: { readonly size: number; readonly copy: BackupJournalContents } | null = null;
 
   constructor([a, b, markFile]: readonly [SyncFileHandle, SyncFileHandle, SyncFileHandle]) {
-    const [inA, inB] = [backupFormat.parseBackupFile(textOf(a)), backupFormat.parseBackupFile(textOf(b))];
+    const [inA, inB] = [parseBackupFile(textOf(a)), parseBackupFile(textOf(b))];
     const isBNewer = (inB?.generation ?? 0) > (inA?.generation ?? 0);
     const newest = isBNewer ? inB : inA;
     [this.current, this.spare] = isBNewer ? [b, a] : [a, b];
     this.markFile = markFile;
     this.generation = newest?.generation ?? 0;
-    this.found = newest === null ? null : checkCompleteness(newest, backupFormat.readLatestCommitRecord(slotsOf(markFile)));
+    this.found = newest === null ? null : checkCompleteness(newest, readLatestCommitRecord(slotsOf(markFile)));
   }
 
   /** Replaces the backup journal's contents with this run. */
   begin(run: StoredRun, progress: StorageCommitCounts): void {
-    this.writeBase(backupFormat.toBackupContents(run, progress));
+    this.writeBase(toBackupContents(run, progress));
     this.mark(run.cut, progress);
     this.markFile.flush();
   }
@@ -76,13 +88,13 @@ export class BackupJournal {
   append({ dropJournal: drop = [], journal, branches, cut, about }: StorageCommit, progress: StorageCommitCounts): void {
     assert(this.copy !== null, 'a run has been begun before it is changed');
     const change = { drop, journal, branches, cut, progress, ...(about === undefined ? {} : { about }) };
-    const bytes = new TextEncoder().encode(backupFormat.encodeBackupChange(this.generation, this.lines, change));
+    const bytes = new TextEncoder().encode(encodeBackupChange(this.generation, this.lines, change));
     this.before = { size: this.size, copy: snapshot(this.copy, change) };
     this.current.write(bytes, this.size);
     this.current.flush();
     this.lines++;
     this.size += bytes.length;
-    backupFormat.applyBackupChange(this.copy, change);
+    applyBackupChange(this.copy, change);
   }
 
   /** Undoes the last `append` after the corresponding database transaction failed. */
@@ -98,8 +110,8 @@ export class BackupJournal {
   mark(cut: StorageCommitPoint, progress: StorageCommitCounts): void {
     assert(this.copy !== null, 'a run has been begun before it is marked');
     this.before = null;
-    const record = backupFormat.encodeCommitRecord({ session: this.copy.head.session, progress, cut });
-    this.markFile.write(new TextEncoder().encode(record), (progress.commits % 2) * backupFormat.COMMIT_RECORD_BYTES);
+    const record = encodeCommitRecord({ session: this.copy.head.session, progress, cut });
+    this.markFile.write(new TextEncoder().encode(record), (progress.commits % 2) * COMMIT_RECORD_BYTES);
     if (++this.marks % COMMITS_PER_FLUSH === 0) this.markFile.flush();
     if (this.size > this.baseSize * 2 + COMPACTION_SLACK_BYTES) this.writeBase(this.copy);
   }
@@ -116,7 +128,7 @@ export class BackupJournal {
   private writeBase(copy: BackupJournalContents): void {
     const { current: old, spare: file } = this;
     const generation = this.generation + 1;
-    const { text, lines } = backupFormat.encodeBackupSnapshot(generation, copy);
+    const { text, lines } = encodeBackupSnapshot(generation, copy);
     const bytes = new TextEncoder().encode(text);
     file.truncate(0);
     file.write(bytes, 0);
@@ -162,7 +174,5 @@ const textOf = (file: SyncFileHandle): string => new TextDecoder().decode(file.r
 
 function slotsOf(file: SyncFileHandle): readonly string[] {
   const bytes = file.readAll();
-  return [0, 1].map((n) =>
-    new TextDecoder().decode(bytes.slice(n * backupFormat.COMMIT_RECORD_BYTES, (n + 1) * backupFormat.COMMIT_RECORD_BYTES)),
-  );
+  return [0, 1].map((n) => new TextDecoder().decode(bytes.slice(n * COMMIT_RECORD_BYTES, (n + 1) * COMMIT_RECORD_BYTES)));
 }

@@ -2,8 +2,13 @@
 // other keyframe is dropped. The journal is always kept, so a full replay remains possible.
 import { digestValue, makeDigest, addTextToDigest, formatDigest, type EventNumber } from '../../base/index.ts';
 import { deserializeGraph, serializeGraph } from '../../base/graph-serializer.ts';
-import { captureBranchMetadata } from '../../core/history/branch.ts';
-import type { Branch, BranchMetadata, SavedBranchState, SavedBranchStates } from '../../core/history/branch.ts';
+import {
+  captureBranchMetadata,
+  type Branch,
+  type BranchMetadata,
+  type SavedBranchState,
+  type SavedBranchStates,
+} from '../../core/history/branch.ts';
 import { KEYFRAME_SAVE_INTERVAL, type Keyframe } from '../../core/history/keyframes.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { collectBranchInputs, type Run } from '../../core/history/run.ts';

@@ -12,8 +12,15 @@ import type { RunPresenceData, RunPresenceMarker } from './marker.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
 import { STORAGE_NOTICES } from './notices.ts';
 import { nextStorageSessionId, RunStore, type RunStoreDeps } from './persistent-store.ts';
-import { evaluateRecoveryReplay, planRecovery, restartFromDisks } from './recover.ts';
-import type { BackupJournalState, DatabaseState, RecoveryPlan, ReplayRecoveryDecision } from './recover.ts';
+import {
+  evaluateRecoveryReplay,
+  planRecovery,
+  restartFromDisks,
+  type BackupJournalState,
+  type DatabaseState,
+  type RecoveryPlan,
+  type ReplayRecoveryDecision,
+} from './recover.ts';
 import { NO_COMMITS, type RunDatabase, type StorageCommitPoint, type StoredRun } from './run-database.ts';
 import { makeRandomToken, type TabCoordinator } from './tab-ownership.ts';
 

@@ -2,8 +2,14 @@
 // effect only after that. open-store.ts handles data loss found at startup.
 import { assert, type NodeId } from '../../base/index.ts';
 import { StorageFailure, toStorageFailure, tryOrWarn } from './failure.ts';
-import { NO_COMMITS } from './run-database.ts';
-import type { StorageCommit, RunDatabase, StorageCommitCounts, StoredRow, StoredRun } from './run-database.ts';
+import {
+  NO_COMMITS,
+  type StorageCommit,
+  type RunDatabase,
+  type StorageCommitCounts,
+  type StoredRow,
+  type StoredRun,
+} from './run-database.ts';
 import type { RunPresenceMarker } from './marker.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
 import { STORAGE_NOTICES } from './notices.ts';

@@ -3,8 +3,15 @@
 import { assert, partitionPoint, type EventNumber, type Lsn } from '../../base/index.ts';
 import { pickAnnotations } from '../../core/history/run-annotations.ts';
 import type { StorageCommit, DiskChange, StorageCommitCounts, StoredRow, StoredRun, RunLoadResult } from './run-database.ts';
-import { encodeStoredEntry, encodeMetaRecord, toStoredHeader } from './store-layout.ts';
-import type { StoredJournalEntry, StoredMetaRecord, StoredRunAssembler, StoredCut } from './store-layout.ts';
+import {
+  encodeStoredEntry,
+  encodeMetaRecord,
+  toStoredHeader,
+  type StoredJournalEntry,
+  type StoredMetaRecord,
+  type StoredRunAssembler,
+  type StoredCut,
+} from './store-layout.ts';
 import { encodeStoredRow } from './row-codec.ts';
 
 export interface RunStoreIndex {

@@ -3,10 +3,23 @@
 import * as v from 'valibot';
 import { makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
 import { errorResult, type Result } from '../../base/index.ts';
-import { defaultConfigOf, isFrozenEngine, toStoredConfig } from '../../core/sim/index.ts';
-import type { DiskRow, InputJournalEntry, RunHeader } from '../../core/sim/index.ts';
+import {
+  defaultConfigOf,
+  isFrozenEngine,
+  toStoredConfig,
+  type DiskRow,
+  type InputJournalEntry,
+  type RunHeader,
+} from '../../core/sim/index.ts';
 import { eventNumberSchema, RUN_DATA_LIMITS, microsSchema } from '../../core/trace/value-schemas.ts';
-import * as runSchemas from '../../core/trace/schema.ts';
+import {
+  annotationsSchema,
+  branchSchema,
+  journalEntrySchema,
+  parseJsonWithSchema,
+  runHeaderSchema,
+  titleSchema,
+} from '../../core/trace/schema.ts';
 import type { StorageCommitPoint, RunLoadResult, StorageCommitCounts, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
 import type { RunBranch } from '../../core/history/run.ts';
@@ -31,7 +44,7 @@ const LAYOUT_VERSION = 1;
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(RUN_DATA_LIMITS.events));
 export const storageSessionIdSchema = v.pipe(v.string(), v.regex(/^\d{8}-[0-9a-f]{16}$/));
 export const branchesSchema: v.GenericSchema<unknown, RunBranch[]> = v.pipe(
-  v.array(runSchemas.branchSchema),
+  v.array(branchSchema),
   v.minLength(1),
   v.maxLength(RUN_DATA_LIMITS.branches),
 );
@@ -48,8 +61,8 @@ export const storedHeaderSchema = v.strictObject({
   engine: count,
   session: storageSessionIdSchema,
   /** The run's title when it was created. */
-  title: runSchemas.titleSchema,
-  header: runSchemas.runHeaderSchema,
+  title: titleSchema,
+  header: runHeaderSchema,
   /** See `StoredRun.needsReplay`. */
   needsReplay: v.exactOptional(v.literal(true)),
 });
@@ -164,13 +177,13 @@ export class StoredRunAssembler {
     const found = this.texts.find((t) => t.key === key);
     if (found === undefined) return errorResult(`${label} is missing.`);
     if (found.sum !== storageChecksum(key, String(found.text))) return errorResult(`${label} has a wrong checksum.`);
-    return runSchemas.parseJsonWithSchema(schema, label, found.text);
+    return parseJsonWithSchema(schema, label, found.text);
   }
 
   private readAbout(sum: string | null): RunAnnotations | null {
     if (sum === null) return null;
     const label = 'The run’s metadata';
-    const read = this.read('about', runSchemas.annotationsSchema, label);
+    const read = this.read('about', annotationsSchema, label);
     if (read.ok && this.texts.find((t) => t.key === 'about')!.sum === sum) return read.value;
     this.aboutWhole = false;
     this.reportDamage(read.ok ? `${label} is out of sync with the rest of the run.` : read.error);
@@ -229,7 +242,7 @@ function readEntry(entry: StoredJournalEntry): Result<InputJournalEntry> {
   const label = `Entry ${entry.n + 1} of the journal of branch ${entry.branch}`;
   if (entry.sum !== storageChecksum(`journal ${entry.branch} ${entry.n}`, String(entry.text)))
     return errorResult(`${label} has a wrong checksum.`);
-  return runSchemas.parseJsonWithSchema(runSchemas.journalEntrySchema, label, entry.text);
+  return parseJsonWithSchema(journalEntrySchema, label, entry.text);
 }
 
 /** Advances the tip of the branch that `cut` names to at least `cut.event`, the last stored position in the run. */

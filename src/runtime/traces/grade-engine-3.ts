@@ -7,8 +7,13 @@ import type { GradingChallenge, TraceGrade, TraceOperations, ChunkedTask } from 
 import { parseCondition, printCondition } from '../../core/scenario/condition.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
 import { isUserFacingError, UserFacingError } from '../host/rejected-error.ts';
-import { describeGoalResults, unwrapChallengeResult, readChallengeStartState, checkChallengeStartState } from './grade.ts';
-import type { TraceGrader } from './grade.ts';
+import {
+  describeGoalResults,
+  unwrapChallengeResult,
+  readChallengeStartState,
+  checkChallengeStartState,
+  type TraceGrader,
+} from './grade.ts';
 import { openTraceOrScenario } from './open-source.ts';
 
 /** The largest count that engine version 3 accepts in a scenario's `step` command. */

@@ -1,8 +1,16 @@
 // Buttons, chips and the keyboard shortcuts that they show.
 import type { LucideIcon } from 'lucide-react';
 import type { ComponentPropsWithRef, ReactNode } from 'react';
-import { findShortcut, formatShortcutKey, getCommand, isCharacterKey, resolveAppCommandText, runCommand } from '../state/commands.ts';
-import { toAriaKeyShortcuts, type ShortcutKey } from '../state/commands.ts';
+import {
+  findShortcut,
+  formatShortcutKey,
+  getCommand,
+  isCharacterKey,
+  resolveAppCommandText,
+  runCommand,
+  toAriaKeyShortcuts,
+  type ShortcutKey,
+} from '../state/commands.ts';
 import type { CommandId } from '../state/feature-registry.ts';
 import { useLock, useProtocolTexts, useRunState, type Permissions } from '../state/run-state.ts';
 import { useUiState } from '../state/ui-state.ts';

@@ -1,7 +1,6 @@
 // Panels and sections, their placeholders, and the boundaries that keep a part that is loading or has failed from affecting the others.
 import { EyeOff, X, type LucideIcon } from 'lucide-react';
-import { Component, createContext, Suspense, use, useId, type ReactNode } from 'react';
-import type { ComponentProps, ComponentType } from 'react';
+import { Component, createContext, Suspense, use, useId, type ReactNode, type ComponentProps, type ComponentType } from 'react';
 import { listFeatureHooks, type FeatureHooks } from '../state/feature-registry.ts';
 import { useIsHiddenByQuestion, type AnswerSource } from '../state/open-question.ts';
 import { reportDisplayError } from '../state/run-state.ts';

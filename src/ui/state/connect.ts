@@ -7,8 +7,15 @@ import type { EngineRequest, FallbackRun, RunLoadProgress } from '../../runtime/
 import { engine, type WorkerLike } from './engine-client.ts';
 import { listFeatureHooks } from './feature-registry.ts';
 import { frameSource, makeBrowserPaintDeps, makePaintScheduler, PlaybackSpeedMeter, type ViewUpdateMessage } from './frame-source.ts';
-import { bookmarkAt, bookmarksOnBranchPath, dismissNotice, reportDisplayError, showNotice, useRunState } from './run-state.ts';
-import type { RunState } from './run-state.ts';
+import {
+  bookmarkAt,
+  bookmarksOnBranchPath,
+  dismissNotice,
+  reportDisplayError,
+  showNotice,
+  useRunState,
+  type RunState,
+} from './run-state.ts';
 import { updateMotion } from './step-playback.ts';
 import { currentPlaybackPosition, getEngineStartOptions, handleRunTakenOver, rememberOpenRun } from './tab-state.ts';
 import { useUiState, type UiState } from './ui-state.ts';

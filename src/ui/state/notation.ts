@@ -1,7 +1,6 @@
 // Decides which notation the page displays: the open run's, then the user's, then the course's.
 import { create } from 'zustand';
-import { DEFAULT_NOTATION, isDefaultNotation, notationOf, printNotation, setCurrentNotation } from '../../base/index.ts';
-import type { Notation } from '../../base/index.ts';
+import { DEFAULT_NOTATION, isDefaultNotation, notationOf, printNotation, setCurrentNotation, type Notation } from '../../base/index.ts';
 import { notationForProtocol, DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
 import { engine } from './engine-client.ts';
 import { isOnFrozenEngine, useRunState } from './run-state.ts';

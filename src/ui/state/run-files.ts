@@ -1,7 +1,15 @@
 // Opens scenarios, configurations and trace files as runs, and saves the open run to a file.
 import { create } from 'zustand';
-import { errorMessageOf, errorResult, formatInteger, formatWordList, MAX_TEXT_FILE_BYTES, verbatim } from '../../base/index.ts';
-import type { Micros, Result } from '../../base/index.ts';
+import {
+  errorMessageOf,
+  errorResult,
+  formatInteger,
+  formatWordList,
+  MAX_TEXT_FILE_BYTES,
+  verbatim,
+  type Micros,
+  type Result,
+} from '../../base/index.ts';
 import { newestEngineWith } from '../../core/sim/engines.ts';
 import type { WorldConfig } from '../../core/sim/types.ts';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';

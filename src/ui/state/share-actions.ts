@@ -1,6 +1,18 @@
 // Turns a shared item into a URL, embed code or a standalone page, and tells the user whom a copied link works for.
-import { encodeReadableUrlValue, errorMessageOf, formatFragment, formatInteger, titleToFileName, withFragment } from '../../base/index.ts';
-import { errorResult, isDefaultNotation, notationOf, ok, verbatim, type Result } from '../../base/index.ts';
+import {
+  encodeReadableUrlValue,
+  errorMessageOf,
+  formatFragment,
+  formatInteger,
+  titleToFileName,
+  withFragment,
+  errorResult,
+  isDefaultNotation,
+  notationOf,
+  ok,
+  verbatim,
+  type Result,
+} from '../../base/index.ts';
 import { escapeHtml } from '../../core/trace/standalone-page.ts';
 import { downloadFile } from './download.ts';
 import { EngineLostError } from './engine-client.ts';

@@ -9,8 +9,12 @@ import { LinearizabilityChecker } from './client-checker.ts';
 import { DurabilityChecker } from './paxos-durability-checker.ts';
 import { parseEventLogHeader, parseEventLogLine, type EventLogHeader, type EventLogLine } from '../../../core/specification/event-file.ts';
 import { RaftPropertyChecker } from './raft-checker.ts';
-import { parseRaftEventHeader, parseRaftEventLine } from '../../../core/specification/raft-event-file.ts';
-import type { RaftEventHeader, RaftEventLine } from '../../../core/specification/raft-event-file.ts';
+import {
+  parseRaftEventHeader,
+  parseRaftEventLine,
+  type RaftEventHeader,
+  type RaftEventLine,
+} from '../../../core/specification/raft-event-file.ts';
 
 /** A one-sentence description of each safety rule, by rule name. A precondition that has no rule here is reported under its own name. */
 export const EVENT_LOG_RULES: Readonly<Record<string, string>> = {

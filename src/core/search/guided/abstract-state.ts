@@ -3,8 +3,13 @@
 import { nextUint32, majorityOf, type NodeId, type RandomStream } from '../../../base/index.ts';
 import { sameEntry, compareBallots, sameBallot, type Entry } from '../../../consensus/index.ts';
 import { localTime, nodeStateReaderOf, type InvariantChecks, type AnySimNode, type AnyWorld } from '../../sim/index.ts';
-import { excludesInitialMembers, firstUnchosenSlot, hasOutdatedConfiguration, newestAppliedConfiguration } from '../configurations.ts';
-import type { AppliedConfiguration } from '../configurations.ts';
+import {
+  excludesInitialMembers,
+  firstUnchosenSlot,
+  hasOutdatedConfiguration,
+  newestAppliedConfiguration,
+  type AppliedConfiguration,
+} from '../configurations.ts';
 
 /** A bitmask of hazards. */
 export type AbstractState = number;

@@ -1,15 +1,30 @@
 // The liveness check, modeled on the liveness mode of TigerBeetle's simulator. After a fault phase, only a core of nodes is repaired. The
 // other nodes keep or get permanent faults, and the cluster must make progress under load, also after each further disturbance.
-import { makeRandomStream, pickRandom, randomBelow, randomChance, randomBetween, formatAddress } from '../../../base/index.ts';
-import type { RandomStream, NodeId } from '../../../base/index.ts';
+import {
+  makeRandomStream,
+  pickRandom,
+  randomBelow,
+  randomChance,
+  randomBetween,
+  formatAddress,
+  type RandomStream,
+  type NodeId,
+} from '../../../base/index.ts';
 import { bugSearchAdapterOf } from '../../../protocols/search.ts';
 import { configuredQuorumSize, type SimulationInput } from '../../sim/index.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { newestAppliedConfiguration } from '../configurations.ts';
 import { MAX_SEARCH_NODES } from '../fault-injector.ts';
 import type { LivenessGuarantees } from '../protocol-search.ts';
-import { existingCutInputs, hubCutInputs, permanentFaultInputs, repairInputs, stableSettingInputs, TIMEOUT_MICROS } from './environment.ts';
-import type { FaultClass } from './environment.ts';
+import {
+  existingCutInputs,
+  hubCutInputs,
+  permanentFaultInputs,
+  repairInputs,
+  stableSettingInputs,
+  TIMEOUT_MICROS,
+  type FaultClass,
+} from './environment.ts';
 import { isMembershipKnown, isViableCore, possibleConfigurations, repairableNodes, replicasOf, shrinkCore } from './healthy-core.ts';
 import { awaitConvergence, awaitProgress, RECOVERY_TIMEOUTS, requireProgressBeforeRepair, runFor, workingLeader } from './progress.ts';
 

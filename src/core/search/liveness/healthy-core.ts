@@ -1,8 +1,14 @@
 // Selects the core: the nodes that the liveness check keeps healthy and connected, and that must be enough for the cluster to work.
 import { randomBelow, type RandomStream, type NodeId } from '../../../base/index.ts';
 import type { QuorumPhase } from '../../../consensus/index.ts';
-import { configuredQuorumSize, initialMembers, isConfiguredWitness, nodeStateReaderOf } from '../../sim/index.ts';
-import type { AnySimNode, AnyWorld } from '../../sim/index.ts';
+import {
+  configuredQuorumSize,
+  initialMembers,
+  isConfiguredWitness,
+  nodeStateReaderOf,
+  type AnySimNode,
+  type AnyWorld,
+} from '../../sim/index.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { newestAppliedConfiguration } from '../configurations.ts';
 

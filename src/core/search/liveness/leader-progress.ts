@@ -2,8 +2,14 @@
 // It judges by the simulator's state, never by what the leader has heard.
 import { isClient, type Micros, type NodeId } from '../../../base/index.ts';
 import { bugSearchAdapterOf } from '../../../protocols/search.ts';
-import { configuredQuorumSize, nodeStateReaderOf } from '../../sim/index.ts';
-import type { AnyEventRecord, AnySimNode, AnyWorld, WorldConfig } from '../../sim/index.ts';
+import {
+  configuredQuorumSize,
+  nodeStateReaderOf,
+  type AnyEventRecord,
+  type AnySimNode,
+  type AnyWorld,
+  type WorldConfig,
+} from '../../sim/index.ts';
 
 /** Thrown when a run misses a deadline. Like a failed assertion, it shows a bug in the protocol and ends the run. */
 export class StallError extends Error {}

@@ -1,7 +1,13 @@
 // Display specs for client messages, which all protocols share.
 import { formatAddress, pluralize } from '../../../base/index.ts';
-import { formatCommandId, formatOperation, formatSession } from '../../../consensus/index.ts';
-import type { OperationResult, ReadMode, ClientMessage } from '../../../consensus/index.ts';
+import {
+  formatCommandId,
+  formatOperation,
+  formatSession,
+  type OperationResult,
+  type ReadMode,
+  type ClientMessage,
+} from '../../../consensus/index.ts';
 import { formatSlotProgress, type MessageTable } from './spec.ts';
 
 export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {

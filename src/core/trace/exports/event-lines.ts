@@ -3,8 +3,14 @@
 import { formatAddress, type EventNumber } from '../../../base/index.ts';
 import { initialMembers, type AnyProtocol, type EventTrigger, type Flight, type RunHeader } from '../../sim/index.ts';
 import { protocolPresentationOf } from '../../../protocols/presentation.ts';
-import { eventToExportLines, inputToExportLines, timeoutToExportLines, toExternalJson } from './event-line-data.ts';
-import type { EventLineData, ProtocolEventLines } from './event-line-data.ts';
+import {
+  eventToExportLines,
+  inputToExportLines,
+  timeoutToExportLines,
+  toExternalJson,
+  type EventLineData,
+  type ProtocolEventLines,
+} from './event-line-data.ts';
 import { isEventDeferred, type ExecutedEvent, type ExportWriter } from './replay-events.ts';
 import { causingEventOf } from '../../narration/described-event.ts';
 

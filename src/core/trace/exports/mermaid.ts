@@ -2,8 +2,14 @@
 // Heartbeats and self-messages are omitted, and output stops at Mermaid's size limit.
 import { formatAddress, notate, type EventNumber } from '../../../base/index.ts';
 import { formatBallot, formatEntry } from '../../../consensus/index.ts';
-import { initialMembers, isHeartbeat, nodeStateReaderOf } from '../../sim/index.ts';
-import type { AnyInFlightMessage, NormalizedEventRecord, RunHeader } from '../../sim/index.ts';
+import {
+  initialMembers,
+  isHeartbeat,
+  nodeStateReaderOf,
+  type AnyInFlightMessage,
+  type NormalizedEventRecord,
+  type RunHeader,
+} from '../../sim/index.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
 import { isEventDeferred, type ExportWriter } from './replay-events.ts';

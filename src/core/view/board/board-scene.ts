@@ -1,6 +1,14 @@
 // The input that all parts of the board draw from, the messages and captions that they share, and its version without answers.
-import { appendAt, formatAddress, isClient } from '../../../base/index.ts';
-import type { Address, ClientId, Micros, NodeId, Slot } from '../../../base/index.ts';
+import {
+  appendAt,
+  formatAddress,
+  isClient,
+  type Address,
+  type ClientId,
+  type Micros,
+  type NodeId,
+  type Slot,
+} from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
 import { isStaleLeader, summarizeNode } from '../describe-cluster.ts';

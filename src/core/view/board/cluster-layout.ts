@@ -1,7 +1,16 @@
 // Positions of the board's cards, the routes between them, and the positions of labels on those routes.
 import type { Address } from '../../../base/units.ts';
-import { rectShape, roundCoordinate, textShape, vectorLength } from '../drawing/shapes.ts';
-import type { CenteredBox, RectShape, ShapeStyle, TextShape, Point } from '../drawing/shapes.ts';
+import {
+  rectShape,
+  roundCoordinate,
+  textShape,
+  vectorLength,
+  type CenteredBox,
+  type RectShape,
+  type ShapeStyle,
+  type TextShape,
+  type Point,
+} from '../drawing/shapes.ts';
 import { ANCHOR_SHARES, BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
 import type { BoardArea } from './board-scene.ts';
 

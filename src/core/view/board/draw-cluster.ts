@@ -4,8 +4,17 @@ import { pathShape, type CenteredBox, type ImageShape, type Point } from '../dra
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import type { Frame, NodeViewModel, AnswerViewModel } from '../frame.ts';
 import { clientsOfMessages, namedMessages, type BoardArea, type BoardScene } from './board-scene.ts';
-import { boxShape, crossPath, directionOf, fittedText, layOutCluster, pointBetween, routeBetween, toPath } from './cluster-layout.ts';
-import type { ClusterLayout } from './cluster-layout.ts';
+import {
+  boxShape,
+  crossPath,
+  directionOf,
+  fittedText,
+  layOutCluster,
+  pointBetween,
+  routeBetween,
+  toPath,
+  type ClusterLayout,
+} from './cluster-layout.ts';
 import { drawDisk } from './draw-disk.ts';
 import { drawTraffic } from './draw-flows.ts';
 import { drawGroupNotes, drawGroupShading, findNodeGroups, orderBySide } from './draw-groups.ts';

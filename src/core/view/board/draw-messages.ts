@@ -20,8 +20,10 @@ import {
   routeBetween,
   routeLength,
   toPath,
+  type ClusterLayout,
+  type LabelPosition,
+  type Route,
 } from './cluster-layout.ts';
-import type { ClusterLayout, LabelPosition, Route } from './cluster-layout.ts';
 import { fitValues } from './draw-cell.ts';
 import { findCarriedCheckpoint } from './log-content.ts';
 import type { StepMessage } from './step.ts';

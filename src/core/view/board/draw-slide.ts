@@ -4,8 +4,16 @@ import { formatTime, notate, pluralize, verbatim, type Micros } from '../../../b
 import type { BoardView, Bookmark, BookmarkQuestion } from '../../history/run-annotations.ts';
 import { describeLeadership } from '../describe-cluster.ts';
 import { THEME_COLORS, type ImageTheme, type ThemeColors } from '../drawing/colors.ts';
-import { lineShape, makeGroupShape, pathShape, rectShape, textShape } from '../drawing/shapes.ts';
-import type { ImageShape, ShapesWithHeight, VectorImage } from '../drawing/shapes.ts';
+import {
+  lineShape,
+  makeGroupShape,
+  pathShape,
+  rectShape,
+  textShape,
+  type ImageShape,
+  type ShapesWithHeight,
+  type VectorImage,
+} from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';
 import type { Frame } from '../frame.ts';
 import { answerOptionLetter } from '../labels.ts';

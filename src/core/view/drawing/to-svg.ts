@@ -1,7 +1,14 @@
 // Serializes shapes to a standalone SVG file with no style sheets, variables or external references. Text stays text. Avoids SVG 2 features
 // so that drawing and presentation programs render the file as browsers do.
-import { roundCoordinate } from './shapes.ts';
-import type { GroupShape, ImageShape, PathShape, RectShape, TextShape, VectorImage } from './shapes.ts';
+import {
+  roundCoordinate,
+  type GroupShape,
+  type ImageShape,
+  type PathShape,
+  type RectShape,
+  type TextShape,
+  type VectorImage,
+} from './shapes.ts';
 
 /** Line wrapping assumes Inter. `system-ui` is omitted because on Linux it can be a much wider font that overflows the image. */
 export const IMAGE_FONT_FAMILY = "'Inter Variable', Inter, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'DejaVu Sans', sans-serif";

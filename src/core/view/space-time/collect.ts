@@ -6,13 +6,30 @@ import type { ClientCommand } from '../../claims/parts.ts';
 import type { Moment } from '../../history/moment.ts';
 import { causingEventOf } from '../../narration/described-event.ts';
 import { timelineMarkersOf } from '../../narration/timeline-markers.ts';
-import { messageKindOf, nodeStateReaderOf } from '../../sim/index.ts';
-import type { AnyEventRecord, AnyInFlightMessage, AnySimNode, AnyWorld, NodeEvent } from '../../sim/index.ts';
+import {
+  messageKindOf,
+  nodeStateReaderOf,
+  type AnyEventRecord,
+  type AnyInFlightMessage,
+  type AnySimNode,
+  type AnyWorld,
+  type NodeEvent,
+} from '../../sim/index.ts';
 import { toBallotViewModel } from '../labels.ts';
 import { toMessageAppearance } from '../project-flight.ts';
 import { DiskSyncCollector } from './collect-disks.ts';
-import { clipMessage, isSameNodeState, MAX_DIAGRAM_MESSAGES } from './model.ts';
-import type { DiagramEvent, DiagramMessage, DiagramOperation, LearnedSlot, MessageOutcome, NodeStateSpan, SpaceTimeData } from './model.ts';
+import {
+  clipMessage,
+  isSameNodeState,
+  MAX_DIAGRAM_MESSAGES,
+  type DiagramEvent,
+  type DiagramMessage,
+  type DiagramOperation,
+  type LearnedSlot,
+  type MessageOutcome,
+  type NodeStateSpan,
+  type SpaceTimeData,
+} from './model.ts';
 
 /** Maximum number of quorums whose responses are tracked. The oldest is evicted first. */
 const MAX_TRACKED_QUORUMS = 2000;

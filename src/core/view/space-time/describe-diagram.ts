@@ -7,12 +7,18 @@ import {
   USER_CLIENT_ID,
   formatTime,
   formatAddress,
+  type Micros,
 } from '../../../base/index.ts';
-import type { Micros } from '../../../base/index.ts';
 import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
 import type { CausalPast } from './scene.ts';
-import { isMessageLost } from './model.ts';
-import type { DiagramEvent, DiagramMessage, DiagramDiskSync, SpaceTimeData, NodeStateSpan } from './model.ts';
+import {
+  isMessageLost,
+  type DiagramEvent,
+  type DiagramMessage,
+  type DiagramDiskSync,
+  type SpaceTimeData,
+  type NodeStateSpan,
+} from './model.ts';
 
 /** Maximum number of messages, syncs or events listed individually. */
 const MAX_LISTED = 40;

@@ -3,8 +3,16 @@
 import { isClient, type Address } from '../../../base/index.ts';
 import type { TimelineMarkerKind } from '../../narration/described-event.ts';
 import { nodeColor } from '../drawing/colors.ts';
-import { lineShape, makeGroupShape, pathShape, rectShape, segmentShapes, textShape } from '../drawing/shapes.ts';
-import type { ImageShape, ShapeStyle } from '../drawing/shapes.ts';
+import {
+  lineShape,
+  makeGroupShape,
+  pathShape,
+  rectShape,
+  segmentShapes,
+  textShape,
+  type ImageShape,
+  type ShapeStyle,
+} from '../drawing/shapes.ts';
 import { estimateTextWidth, type TextBox } from '../drawing/text-width.ts';
 import { circlePath, TIMELINE_MARKER_ICONS, type TimelineMarkerIconShape } from '../symbols.ts';
 import { clusterIconY, isClusterMarker, SLOT_BOX_HEIGHT, slotBoxTop } from './labels.ts';

@@ -1,12 +1,30 @@
 // Draws the space-time diagram, back to front: lanes, messages, an overlay that dims the future, past events, labels, axis and lane names.
 import { groupBy } from '../../../base/index.ts';
 import { nodeColor, ballotColor } from '../drawing/colors.ts';
-import { vectorLength, lineShape, makeGroupShape, rectShape, segmentShapes, textShape } from '../drawing/shapes.ts';
-import type { Point, ImageShape, TextShape } from '../drawing/shapes.ts';
+import {
+  vectorLength,
+  lineShape,
+  makeGroupShape,
+  rectShape,
+  segmentShapes,
+  textShape,
+  type Point,
+  type ImageShape,
+  type TextShape,
+} from '../drawing/shapes.ts';
 import { boxesOverlap, estimateTextWidth, type TextBox } from '../drawing/text-width.ts';
 import { messageShapePath, TIMELINE_MARKER_ICONS } from '../symbols.ts';
 import { formatTick, computeTimeTicks, type TimeAxisTicks } from '../ticks.ts';
-import * as lanes from './draw-lanes.ts';
+import {
+  drawCausalLaneSegments,
+  drawDiagramLanes,
+  drawEventIcons,
+  drawOperationLabels,
+  drawSlotBox,
+  drawSymbol,
+  hasHighlightedSlots,
+  withOpacity,
+} from './draw-lanes.ts';
 import { MAX_LABELED_FLIGHTS, PLAYHEAD_GAP, type DiagramLabel } from './labels.ts';
 import { visibleTimeRange, messageSegmentOf, type DiagramLane, type MessageSegment } from './layout.ts';
 import { isMessageLost, type DiagramMessage } from './model.ts';
@@ -26,16 +44,16 @@ export function drawSpaceTimeDiagram(diagram: DiagramScene): ImageShape[] {
   const flights = findVisibleFlights(scene);
   const shapes = [
     ...segmentShapes(tickLines, { stroke: colors.lineSoft }),
-    ...lanes.drawDiagramLanes(scene),
+    ...drawDiagramLanes(scene),
     ...drawFlightLines(scene, flights),
     ...drawFlightIcons(scene, flights, false),
-    ...lanes.drawCausalLaneSegments(scene),
-    ...lanes.drawEventIcons(scene, Math.floor(now) + 1, axis.to),
+    ...drawCausalLaneSegments(scene),
+    ...drawEventIcons(scene, Math.floor(now) + 1, axis.to),
     ...drawFutureOverlay(scene),
     // Draw past events after the overlay so that those on the playhead are not half dimmed.
     ...drawFlightIcons(scene, flights, true),
-    ...lanes.drawOperationLabels(scene),
-    ...lanes.drawEventIcons(scene, axis.from, Math.min(axis.to, now)),
+    ...drawOperationLabels(scene),
+    ...drawEventIcons(scene, axis.from, Math.min(axis.to, now)),
     ...findVisibleLabels(scene).flatMap((label) => drawLabel(scene, label)),
     ...drawTruncatedAreas(scene),
     ...drawAxis(scene, ticks),
@@ -89,7 +107,7 @@ function drawPlayhead({ layout, colors, now, scrolled, axis }: SceneWithAxis): I
   if (x < layout.gutter - 8 || x > layout.width + 8) return [];
   return [
     lineShape(x, y - k, x, y, { stroke: colors.ink, width: 1.6 }),
-    lanes.drawSymbol(`M${-k} ${-1.6 * k}H${k}V${-0.4 * k}L0 ${k}L${-k} ${-0.4 * k}Z`, x, y - k * 0.6, { fill: colors.ink }),
+    drawSymbol(`M${-k} ${-1.6 * k}H${k}V${-0.4 * k}L0 ${k}L${-k} ${-0.4 * k}Z`, x, y - k * 0.6, { fill: colors.ink }),
   ];
 }
 
@@ -156,12 +174,12 @@ function drawFlightIcons(scene: SceneWithAxis, flights: readonly VisibleFlight[]
     if (f.sentAt <= now !== sent) return [];
     if (isMessageLost(f)) {
       const style = { fill: colors.warn, opacity: highlightOpacity(highlight, isHighlighted) };
-      return lanes.drawSymbol(TIMELINE_MARKER_ICONS.lost.d, segment.x1 - 7 * scale, segment.y1 - 7 * scale, style, scale);
+      return drawSymbol(TIMELINE_MARKER_ICONS.lost.d, segment.x1 - 7 * scale, segment.y1 - 7 * scale, style, scale);
     }
     if (!isHighlighted && count > MAX_FLIGHTS_WITH_ICONS) return [];
     const [{ x, y }, color] = [iconPosition(scene, f, segment, r), ballotColor(colors, f.ballot)];
     const style = { fill: f.answer ? color : colors.surface, stroke: color, width: isHighlighted ? 2 : 1.4, opacity };
-    return lanes.drawSymbol(messageShapePath(f.shape, isHighlighted ? r * 1.25 : r), x, y, style);
+    return drawSymbol(messageShapePath(f.shape, isHighlighted ? r * 1.25 : r), x, y, style);
   });
 }
 
@@ -208,7 +226,7 @@ function drawLabel(scene: SceneWithAxis, label: DiagramLabel): ImageShape[] {
   const { left, right, top, bottom } = label.box;
   const [x, y, halo] = [(left + right) / 2, (top + bottom) / 2 + layout.unit * 0.3, colors.surface];
   const text = (fill: string, style: Partial<TextShape>, opacity = 1): ImageShape =>
-    lanes.withOpacity(textShape(x, y, label.text, layout.unit, fill, { anchor: 'middle', ...style }), opacity);
+    withOpacity(textShape(x, y, label.text, layout.unit, fill, { anchor: 'middle', ...style }), opacity);
   const isFuture = label.at > now;
   const opacityOf = (isHighlighted: boolean): number =>
     highlightOpacity(highlight, isHighlighted) * (isFuture ? 1 - FUTURE_OVERLAY_OPACITY : 1);
@@ -225,9 +243,9 @@ function drawLabel(scene: SceneWithAxis, label: DiagramLabel): ImageShape[] {
     case 'held':
       return [text(colors.ink3, { halo }, opacityOf(true))];
     case 'slots': {
-      const opacity = opacityOf(lanes.hasHighlightedSlots(scene, label.event));
+      const opacity = opacityOf(hasHighlightedSlots(scene, label.event));
       const fill = label.event.learned!.some(({ applied }) => applied) ? colors.onNode : colors.ink;
-      return [...lanes.drawSlotBox(scene, label.event, label.box, opacity), text(fill, { weight: 600 }, opacity)];
+      return [...drawSlotBox(scene, label.event, label.box, opacity), text(fill, { weight: 600 }, opacity)];
     }
   }
 }

@@ -9,9 +9,14 @@ import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Button, Chip, type ButtonProps } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { BranchComparisonView } from './BranchComparisonView.tsx';
-import { defaultComparisonBranch, layoutBranchTree } from './tree-layout.ts';
-import { countDescendants, describeBranchRange, findRowForNavigationKey } from './tree-layout.ts';
-import type { BranchTreeRow } from './tree-layout.ts';
+import {
+  defaultComparisonBranch,
+  layoutBranchTree,
+  countDescendants,
+  describeBranchRange,
+  findRowForNavigationKey,
+  type BranchTreeRow,
+} from './tree-layout.ts';
 import { formatTime, pluralize } from '../../../base/index.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
 import './branches.css';

@@ -4,7 +4,13 @@ import { changedConfigFields } from '../../../core/scenario/config-change.ts';
 import { defaultConfigOf, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
 import { settingsForRegions, DEPLOYMENT_PRESETS, suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
-import * as links from '../../sweep/model/measurement-link.ts';
+import {
+  describeHowToRemeasure,
+  formatLinkSettings,
+  formatMeasurementUrlHash,
+  invalidUrlParamError,
+  parseLinkSettings,
+} from '../../sweep/model/measurement-link.ts';
 
 export const COMPARISON_TOPIC_IDS = ['leader', 'costs', 'outages'] as const;
 export type ComparisonTopicId = (typeof COMPARISON_TOPIC_IDS)[number];
@@ -95,15 +101,15 @@ export interface ComparisonReport {
 
 /** Example: `#compare=costs&seeds=20&with=nodes=3+delay=5ms`. */
 export const comparisonFragment = ({ topic, seeds, cluster }: ProtocolComparison): string =>
-  links.formatMeasurementUrlHash({ compare: topic, seeds, with: links.formatLinkSettings(cluster) }, cluster.engine);
+  formatMeasurementUrlHash({ compare: topic, seeds, with: formatLinkSettings(cluster) }, cluster.engine);
 
 export function parseComparisonFragment(params: FragmentParams): Result<ProtocolComparison> {
   const topic = COMPARISON_TOPIC_IDS.find((t) => t === params.get('compare'));
-  if (topic === undefined) return links.invalidUrlParamError(params, 'compare', `one of ${COMPARISON_TOPIC_IDS.join(', ')}`);
+  if (topic === undefined) return invalidUrlParamError(params, 'compare', `one of ${COMPARISON_TOPIC_IDS.join(', ')}`);
   const seeds = Number(params.get('seeds') ?? DEFAULT_COMPARISON_SEEDS);
   if (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_COMPARISON_SEEDS)
-    return links.invalidUrlParamError(params, 'seeds', `1 to ${MAX_COMPARISON_SEEDS}`);
-  const settings = links.parseLinkSettings(params, (engine) => defaultProtocolComparison(topic, engine).cluster);
+    return invalidUrlParamError(params, 'seeds', `1 to ${MAX_COMPARISON_SEEDS}`);
+  const settings = parseLinkSettings(params, (engine) => defaultProtocolComparison(topic, engine).cluster);
   if (!settings.ok) return settings;
   const cluster = toComparisonCluster(topic === 'outages' ? {} : settings.value, settings.value.engine);
   const defaults = defaultConfigOf(cluster.engine);
@@ -114,7 +120,7 @@ export function parseComparisonFragment(params: FragmentParams): Result<Protocol
 }
 
 export function reportAsMarkdown(comparison: ProtocolComparison, { question, answer, tables, notes }: ComparisonReport): string {
-  const instructions = links.describeHowToRemeasure(comparisonFragment(comparison));
+  const instructions = describeHowToRemeasure(comparisonFragment(comparison));
   return `${[`## ${question}`, answer, ...tables.map(tableText), ...notes, instructions].join('\n\n')}\n`;
 }
 

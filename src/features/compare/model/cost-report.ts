@@ -1,11 +1,32 @@
 // Compares the cost of a command and of a leader crash in each protocol.
 import { formatDuration } from '../../../base/index.ts';
 import { describeSampleDifferences, MIN_SEEDS, TOO_FEW_SEEDS_TEXT, type NamedSample } from '../../../core/metrics/seed-statistics.ts';
-import { COMPARED_PROTOCOLS } from './comparison.ts';
-import type { ProtocolComparison, ComparisonReport, ComparisonTable, MeasuredRun } from './comparison.ts';
-import * as parts from './report-parts.ts';
-import { clientRegionsOf, measureSteadyState, measureEachSeed, FAILOVER_CLIENTS, measureFailover } from './trial.ts';
-import type { SteadyStateMeasurement, MeasurementTask, FailoverMeasurement } from './trial.ts';
+import {
+  COMPARED_PROTOCOLS,
+  type ProtocolComparison,
+  type ComparisonReport,
+  type ComparisonTable,
+  type MeasuredRun,
+} from './comparison.ts';
+import {
+  BLE_FOOTNOTE_TEXT,
+  describeCaveats,
+  describeComparisonCluster,
+  describeSeeds,
+  latencyColumnHeader,
+  resultCell,
+  sampleCell,
+} from './report-parts.ts';
+import {
+  clientRegionsOf,
+  measureSteadyState,
+  measureEachSeed,
+  FAILOVER_CLIENTS,
+  measureFailover,
+  type SteadyStateMeasurement,
+  type MeasurementTask,
+  type FailoverMeasurement,
+} from './trial.ts';
 
 interface Metric<Run> {
   readonly name: string;
@@ -43,7 +64,7 @@ export function* protocolCostReport({ cluster, seeds }: ProtocolComparison): Mea
     failovers.push(yield* measureEachSeed(config, seeds, (c) => measureFailover(c, `The leader crashes: ${name}`)));
   }
   const clientLatencies = clientRegionsOf(cluster).map((region, i): Metric<SteadyStateMeasurement> => ({
-    name: parts.latencyColumnHeader(region),
+    name: latencyColumnHeader(region),
     select: (s) => s.latencyMicros[i]!,
     format: formatDuration,
   }));
@@ -56,11 +77,11 @@ export function* protocolCostReport({ cluster, seeds }: ProtocolComparison): Mea
       buildTable(`When the leader crashes, with ${FAILOVER_CLIENTS} clients`, failovers, [...FAILOVER_TIMES, ...REPAIR_COUNTS]),
     ],
     notes: [
-      `${parts.describeComparisonCluster(cluster)} ${parts.describeSeeds(seeds)}`,
+      `${describeComparisonCluster(cluster)} ${describeSeeds(seeds)}`,
       'A new Multi-Paxos leader proposes every open slot again, and fills gaps with no-ops. A new Raft leader sends only the entries that a follower lacks, and begins its term with one no-op.',
       `The time to the first reply includes the client timeout of ${formatDuration(cluster.clientTimeoutMicros)}, after which a client tries another node.`,
-      `“Round trips” is the commit latency, including fsync, divided by the round-trip time to the nearest majority. ${parts.BLE_FOOTNOTE_TEXT}`,
-      ...parts.describeCaveats(cluster),
+      `“Round trips” is the commit latency, including fsync, divided by the round-trip time to the nearest majority. ${BLE_FOOTNOTE_TEXT}`,
+      ...describeCaveats(cluster),
     ],
   };
 }
@@ -80,10 +101,10 @@ function buildTable<Run extends { readonly run: MeasuredRun }>(
   const rows = metrics.map((metric, row) => {
     const samples = samplesOf(runs, metric);
     const cells = samples.map(({ sample }, i) => ({
-      ...parts.sampleCell(sample, metric.format),
+      ...sampleCell(sample, metric.format),
       ...(row === 0 && { run: runs[i]![0]!.run }),
     }));
-    return [{ text: metric.name }, ...cells, parts.resultCell(samples)];
+    return [{ text: metric.name }, ...cells, resultCell(samples)];
   });
   return { title, head: ['Metric', ...COMPARED_PROTOCOLS.map(({ name }) => name), 'Result'], rows };
 }

@@ -1,12 +1,25 @@
 // Measures commit latency with the leader in each region, to show whether a central leader is faster.
 import { formatDuration, formatWordList } from '../../../base/index.ts';
 import { CLOUD_LATENCY_SOURCE, initialMembers, isCloudRegion } from '../../../core/sim/index.ts';
-import * as geography from '../../../core/sim/regions.ts';
+import {
+  distinctRegionsOf,
+  hasRegions,
+  regionLabel,
+  regionOfAddress,
+  regionPlacementOf,
+  roundTripBetween,
+} from '../../../core/sim/regions.ts';
 import { COMPARED_PROTOCOLS, type ReportCell, type ProtocolComparison, type MeasuredRun, type ComparisonReport } from './comparison.ts';
 import { BLE_FOOTNOTE_TEXT, latencyColumnHeader, describeComparisonCluster, describeSeeds, sampleCell } from './report-parts.ts';
 import { clientRegionsOf, measureSteadyState, measureEachSeed, MeasurementSetupError, type MeasurementTask } from './trial.ts';
-import { compareSamples, MIN_SEEDS, sampleMean, TOO_FEW_SEEDS_TEXT } from '../../../core/metrics/seed-statistics.ts';
-import type { SampleOrder, SeedSample } from '../../../core/metrics/seed-statistics.ts';
+import {
+  compareSamples,
+  MIN_SEEDS,
+  sampleMean,
+  TOO_FEW_SEEDS_TEXT,
+  type SampleOrder,
+  type SeedSample,
+} from '../../../core/metrics/seed-statistics.ts';
 
 interface LeaderPlacement {
   readonly name: string;
@@ -18,16 +31,16 @@ interface LeaderPlacement {
 }
 
 export function* leaderPlacementReport({ cluster, seeds }: ProtocolComparison): MeasurementTask<ComparisonReport> {
-  const nodeRegions = geography.hasRegions(cluster) ? initialMembers(cluster.nodes).map((n) => geography.regionOfAddress(cluster, n)) : [];
+  const nodeRegions = hasRegions(cluster) ? initialMembers(cluster.nodes).map((n) => regionOfAddress(cluster, n)) : [];
   const regions = [...new Set(nodeRegions)];
   if (regions.length < 2) throw new MeasurementSetupError('All nodes are in one region. Move a node to another region.');
-  const distances = regions.map((a) => sampleMean(regions.map((b) => geography.roundTripBetween(cluster, a, b))));
+  const distances = regions.map((a) => sampleMean(regions.map((b) => roundTripBetween(cluster, a, b))));
   const middles = regions.filter((_, i) => distances[i] === Math.min(...distances));
   const measured: LeaderPlacement[][] = [];
   for (const contender of COMPARED_PROTOCOLS) {
     const placements: LeaderPlacement[] = [];
     for (const region of regions) {
-      const name = geography.regionLabel(region);
+      const name = regionLabel(region);
       const runs = yield* measureEachSeed({ ...cluster, ...contender.settings }, seeds, (c) =>
         measureSteadyState(c, nodeRegions.indexOf(region) + 1, `Leader in ${name}: ${contender.name}`),
       );
@@ -40,7 +53,7 @@ export function* leaderPlacementReport({ cluster, seeds }: ProtocolComparison): 
     measured.push(placements);
   }
   const head = ['Leader in', 'Commit latency', ...clientRegionsOf(cluster).map(latencyColumnHeader), 'Mean client latency'];
-  const except = geography.regionPlacementOf(cluster).roundTrips.length > 0 ? ', except those that you entered' : '';
+  const except = regionPlacementOf(cluster).roundTrips.length > 0 ? ', except those that you entered' : '';
   return {
     question: 'Does the cluster commit faster with the leader in the central region?',
     answer:
@@ -56,7 +69,7 @@ export function* leaderPlacementReport({ cluster, seeds }: ProtocolComparison): 
       'A commit waits only for the nearest majority. A client also waits for its own round trip to the leader.',
       `The central region has the shortest round trips to the other regions. The answer is based on the first table. The measurably lowest values of each column are highlighted. ${BLE_FOOTNOTE_TEXT}`,
       `${describeComparisonCluster(cluster)} ${describeSeeds(seeds)}`,
-      ...(geography.distinctRegionsOf(cluster).filter(isCloudRegion).length > 1
+      ...(distinctRegionsOf(cluster).filter(isCloudRegion).length > 1
         ? [`Round trips between cloud regions${except}: ${CLOUD_LATENCY_SOURCE}.`]
         : []),
     ],

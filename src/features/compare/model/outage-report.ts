@@ -3,8 +3,16 @@
 import { formatDuration, formatWordList, pluralize, type NodeId } from '../../../base/index.ts';
 import { formatSampleRange, sampleMean } from '../../../core/metrics/seed-statistics.ts';
 import { DEFAULT_CONFIG, defaultConfigOf, initialMembers, type SimulationInput, type WorldConfig } from '../../../core/sim/index.ts';
-import { COMPARED_MULTI_PAXOS, COMPARED_PAXOS_BLE, COMPARED_RAFT } from './comparison.ts';
-import type { ComparedProtocol, ComparisonReport, ComparisonTable, ProtocolComparison, ReportCell } from './comparison.ts';
+import {
+  COMPARED_MULTI_PAXOS,
+  COMPARED_PAXOS_BLE,
+  COMPARED_RAFT,
+  type ComparedProtocol,
+  type ComparisonReport,
+  type ComparisonTable,
+  type ProtocolComparison,
+  type ReportCell,
+} from './comparison.ts';
 import { BLE_FOOTNOTE_TEXT, describeCaveats, describeSeeds, resultCell } from './report-parts.ts';
 import { measureEachSeed, MeasurementTrial, type MeasurementTask } from './trial.ts';
 

@@ -2,8 +2,14 @@
 import { formatDuration, formatWordList, capitalize } from '../../../base/index.ts';
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { hasRegions, regionLabel, regionOfAddress } from '../../../core/sim/regions.ts';
-import { SEED_RULE_TEXT, describeSampleDifferences, formatSampleRange, sampleMean } from '../../../core/metrics/seed-statistics.ts';
-import type { NamedSample, SeedSample } from '../../../core/metrics/seed-statistics.ts';
+import {
+  SEED_RULE_TEXT,
+  describeSampleDifferences,
+  formatSampleRange,
+  sampleMean,
+  type NamedSample,
+  type SeedSample,
+} from '../../../core/metrics/seed-statistics.ts';
 import { describeImplementationDifferences } from '../../../protocols/differences.ts';
 import { COMPARED_PROTOCOLS, type ReportCell } from './comparison.ts';
 

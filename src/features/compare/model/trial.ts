@@ -2,9 +2,19 @@
 import type { Micros, NodeId, Slot } from '../../../base/index.ts';
 import { printClusterDirective, printInputDirective } from '../../../core/scenario/print-directive.ts';
 import { printMicros } from '../../../core/syntax/token-reader.ts';
-import { makeAnyWorld, initialMembers, nodeStateReaderOf } from '../../../core/sim/index.ts';
-import { hasRegions, linkDelay, regionPlacementOf, regionOfAddress } from '../../../core/sim/index.ts';
-import type { WorldConfig, AnyEventRecord, SimulationInput, AnyWorld } from '../../../core/sim/index.ts';
+import {
+  makeAnyWorld,
+  initialMembers,
+  nodeStateReaderOf,
+  hasRegions,
+  linkDelay,
+  regionPlacementOf,
+  regionOfAddress,
+  type WorldConfig,
+  type AnyEventRecord,
+  type SimulationInput,
+  type AnyWorld,
+} from '../../../core/sim/index.ts';
 import type { MeasuredRun } from './comparison.ts';
 import { RunMetricsCollector } from '../../../core/metrics/meter.ts';
 import { sampleMean } from '../../../core/metrics/seed-statistics.ts';

@@ -1,8 +1,16 @@
 // State of the protocol comparison: the request and report of each tab. One comparison at a time runs in a worker.
 import { create } from 'zustand';
 import { errorResult, ok, type Result } from '../../../base/index.ts';
-import { toComparisonCluster, defaultProtocolComparison, comparisonFragment, parseComparisonFragment } from '../model/comparison.ts';
-import type { ProtocolComparison, ComparisonReport, ComparisonTopicId, ReportCell } from '../model/comparison.ts';
+import {
+  toComparisonCluster,
+  defaultProtocolComparison,
+  comparisonFragment,
+  parseComparisonFragment,
+  type ProtocolComparison,
+  type ComparisonReport,
+  type ComparisonTopicId,
+  type ReportCell,
+} from '../model/comparison.ts';
 import { hasRegions } from '../../../core/sim/regions.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';

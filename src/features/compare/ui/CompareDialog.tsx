@@ -1,13 +1,27 @@
 // Dialog that compares the protocols by live measurement, with one tab per question and a terminology tab.
 import { useLayoutEffect } from 'react';
 import { Download, GitCompareArrows, Link, Play } from 'lucide-react';
-import { comparisonFragment, defaultProtocolComparison, reportAsMarkdown, toComparisonCluster } from '../model/comparison.ts';
-import { MAX_COMPARISON_SEEDS } from '../model/comparison.ts';
-import type { ComparisonReport, ComparisonTable, ComparisonTopicId, ProtocolComparison, ReportCell } from '../model/comparison.ts';
+import {
+  comparisonFragment,
+  defaultProtocolComparison,
+  reportAsMarkdown,
+  toComparisonCluster,
+  MAX_COMPARISON_SEEDS,
+  type ComparisonReport,
+  type ComparisonTable,
+  type ComparisonTopicId,
+  type ProtocolComparison,
+  type ReportCell,
+} from '../model/comparison.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
 import { copyMeasurementLink } from '../../sweep/state/measurement-links.ts';
-import { openComparedRun, showComparisonTab, useProtocolComparison, startComparison } from '../state/protocol-comparison.ts';
-import type { CompareTab } from '../state/protocol-comparison.ts';
+import {
+  openComparedRun,
+  showComparisonTab,
+  useProtocolComparison,
+  startComparison,
+  type CompareTab,
+} from '../state/protocol-comparison.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';

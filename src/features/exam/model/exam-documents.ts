@@ -1,8 +1,15 @@
 // Lays out an exam as two print documents: the sheets for students, and the answer key.
-import { currentNotation, isDefaultNotation, maxOf, pluralize } from '../../../base/index.ts';
-import { printNotation, verbatim, withNotation } from '../../../base/index.ts';
-import { boldText, notateDocument, optionLabel, toSpans } from '../../../core/print/document.ts';
-import type { PrintBlock, PrintDocument, PrintSection, PrintText } from '../../../core/print/document.ts';
+import { currentNotation, isDefaultNotation, maxOf, pluralize, printNotation, verbatim, withNotation } from '../../../base/index.ts';
+import {
+  boldText,
+  notateDocument,
+  optionLabel,
+  toSpans,
+  type PrintBlock,
+  type PrintDocument,
+  type PrintSection,
+  type PrintText,
+} from '../../../core/print/document.ts';
 import { drawLogTableFigure } from '../../../core/print/grid-figure.ts';
 import { notationForProtocol, protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { examTitleOf, formatQuestionSettings, showsOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';

@@ -1,6 +1,13 @@
 // Exports an exam as a Moodle question bank. The variants of a question share a category, from which a quiz can draw at random.
 import { notate } from '../../../base/index.ts';
-import * as moodle from '../../../core/print/moodle-xml.ts';
+import {
+  makeMoodleIdAllocator,
+  MOODLE_XML_END,
+  MOODLE_XML_START,
+  renderMoodleCategory,
+  renderMoodleEssay,
+  renderMoodleQuestion,
+} from '../../../core/print/moodle-xml.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 import { examTitleOf, showsOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
@@ -13,7 +20,7 @@ const paragraph = (text: string): string => `<p>${toHtml(text)}</p>`;
 const strong = (text: string): string => `<strong>${toHtml(text)}</strong>`;
 
 export function renderExamMoodleXml(request: ExamRequest, variants: readonly ExamVariant[]): string {
-  const allocateId = moodle.makeMoodleIdAllocator();
+  const allocateId = makeMoodleIdAllocator();
   // The seed keeps two exams with the same title apart.
   const examName = `${examTitleOf(request)} (seed ${request.seed}${request.edition === 1 ? '' : `, edition ${request.edition}`})`;
   // Moodle sorts names as text.
@@ -28,9 +35,9 @@ export function renderExamMoodleXml(request: ExamRequest, variants: readonly Exa
       return renderQuestion(notateQuestion(variant[index]!), settings, id, `${name}, variant ${pad(i + 1, variants.length)}`);
     });
     const path = [examName, `${name}: ${topicTitleOf(settings)} (${settings.difficulty})`];
-    return moodle.renderMoodleCategory(path, info) + questions.join('');
+    return renderMoodleCategory(path, info) + questions.join('');
   });
-  return moodle.MOODLE_XML_START + categories.join('') + moodle.MOODLE_XML_END;
+  return MOODLE_XML_START + categories.join('') + MOODLE_XML_END;
 }
 
 function renderQuestion(question: ExamQuestion, settings: QuestionSettings, id: string, name: string): string {
@@ -38,8 +45,8 @@ function renderQuestion(question: ExamQuestion, settings: QuestionSettings, id: 
   const html = `${paragraph(question.setup)}\n${renderLogTable(question.table)}\n<p>${strong(isOpen ? question.openPrompt : question.prompt)}</p>`;
   const common = { id, name, points, html, feedbackHtml: renderSolution(question) };
   const list = `\n<ul>${question.options.map(({ text }) => `<li>${toHtml(text)}</li>`).join('')}</ul>`;
-  if (isOpen) return moodle.renderMoodleEssay({ ...common, html: showsOptions(settings) ? html + list : html });
-  return moodle.renderMoodleQuestion({
+  if (isOpen) return renderMoodleEssay({ ...common, html: showsOptions(settings) ? html + list : html });
+  return renderMoodleQuestion({
     ...common,
     options: question.options.map((option, index) => {
       const right = index === question.correctIndex;

@@ -6,8 +6,14 @@ import { tableSolverOf } from '../../../protocols/tables.ts';
 import { findCorrectOptions, findFalsePaxosReasons } from './answer-check-testing.ts';
 import { generateVariants } from './exam.ts';
 import { generatePracticeQuestion, makeQuestionGenerator } from './generate-question.ts';
-import { correctOptionOf, formatQuestionKind, listQuestionKinds } from './question.ts';
-import type { ExamQuestion, QuestionEdition, QuestionKind } from './question.ts';
+import {
+  correctOptionOf,
+  formatQuestionKind,
+  listQuestionKinds,
+  type ExamQuestion,
+  type QuestionEdition,
+  type QuestionKind,
+} from './question.ts';
 import { beliefOf, listRecipes } from './recipes.ts';
 import { describeShape } from './balanced-options.ts';
 

@@ -2,8 +2,7 @@
 import { makeRandomStream, pickRandom, shuffled, type RandomStream } from '../../../base/index.ts';
 import { makeBalancedChooser } from './balanced-options.ts';
 import type { ItemSet } from './question-template.ts';
-import { formatQuestionKind } from './question.ts';
-import type { ExamQuestion, QuestionEdition, QuestionKind, QuestionOption } from './question.ts';
+import { formatQuestionKind, type ExamQuestion, type QuestionEdition, type QuestionKind, type QuestionOption } from './question.ts';
 import { listRecipes, type QuestionRecipe } from './recipes.ts';
 import { arrangeSteps, explainItems, listExposed, refuteAnswer, type OptionChoice } from './solution.ts';
 import { chooseFirstEditionOptions } from './first-edition-options.ts';

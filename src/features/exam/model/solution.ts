@@ -1,8 +1,15 @@
 // Solves a draft with the table solver, and turns the verdicts into the lines of a worked solution and the feedback for wrong options.
 import type { TableDecision } from '../../../core/table/table-solver.ts';
 import { tableSolverOf } from '../../../protocols/tables.ts';
-import { itemSetWhere, itemsIn, fitsForm } from './question-template.ts';
-import type { DraftItem, ItemSet, QuestionDraft, QuestionTemplate } from './question-template.ts';
+import {
+  itemSetWhere,
+  itemsIn,
+  fitsForm,
+  type DraftItem,
+  type ItemSet,
+  type QuestionDraft,
+  type QuestionTemplate,
+} from './question-template.ts';
 import type { SolutionStep } from './question.ts';
 
 export interface SolvedDraft {

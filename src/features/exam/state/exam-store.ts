@@ -10,8 +10,16 @@ import { downloadFile } from '../../../ui/state/download.ts';
 import { persistDraft } from '../../../ui/state/form-drafts.ts';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
 import type { ExamProgress } from '../job/exam-jobs.ts';
-import { DEFAULT_EXAM, EXAM_FORMATS, MAX_EXAM_QUESTIONS, MAX_EXAM_VARIANTS, MAX_QUESTION_DRAW } from '../model/exam-request.ts';
-import type { ExamContent, ExamRequest, QuestionSettings } from '../model/exam-request.ts';
+import {
+  DEFAULT_EXAM,
+  EXAM_FORMATS,
+  MAX_EXAM_QUESTIONS,
+  MAX_EXAM_VARIANTS,
+  MAX_QUESTION_DRAW,
+  type ExamContent,
+  type ExamRequest,
+  type QuestionSettings,
+} from '../model/exam-request.ts';
 import type { ExamVariant } from '../model/exam.ts';
 import { LATEST_QUESTION_EDITION, QUESTION_DIFFICULTIES, QUESTION_EDITIONS, QUESTION_TOPICS } from '../model/question.ts';
 import { listRecipes, sortByUse } from '../model/recipes.ts';

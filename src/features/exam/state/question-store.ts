@@ -7,9 +7,19 @@ import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { openScenarioAtTime } from '../../../ui/state/run-files.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 import { closeDialog, openDialog, useDialogFragments } from '../../../ui/state/ui-state.ts';
-import { formatQuestionKind, LATEST_QUESTION_EDITION, listQuestionKinds, MAX_QUESTION_SEED } from '../model/question.ts';
-import { QUESTION_EDITIONS, topicAfter } from '../model/question.ts';
-import type { ExamQuestion, PracticeQuestionId, QuestionDifficulty, QuestionTopic, SolutionStep } from '../model/question.ts';
+import {
+  formatQuestionKind,
+  LATEST_QUESTION_EDITION,
+  listQuestionKinds,
+  MAX_QUESTION_SEED,
+  QUESTION_EDITIONS,
+  topicAfter,
+  type ExamQuestion,
+  type PracticeQuestionId,
+  type QuestionDifficulty,
+  type QuestionTopic,
+  type SolutionStep,
+} from '../model/question.ts';
 import { randomSeed } from './random-seed.ts';
 
 export interface QuestionFilter {

@@ -10,8 +10,17 @@ import { Status } from '../../../ui/kit/Status.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { describeWrongOption, notateQuestion, topicTitleOf, type ExamQuestion } from '../model/question.ts';
-import * as questionStore from '../state/question-store.ts';
-import { useQuestionStore, type QuestionFilter } from '../state/question-store.ts';
+import {
+  changeQuestionFilter,
+  checkAnswer,
+  formatQuestionFragment,
+  nextQuestion,
+  playSolutionStep,
+  revealAnswer,
+  selectOption,
+  useQuestionStore,
+  type QuestionFilter,
+} from '../state/question-store.ts';
 import { DIFFICULTY_OPTIONS, PROTOCOL_OPTIONS, topicOptionsOf } from './kind-options.ts';
 import { QuestionStem } from './QuestionStem.tsx';
 import { WorkedSolution } from './WorkedSolution.tsx';
@@ -19,7 +28,7 @@ import { WorkedSolution } from './WorkedSolution.tsx';
 export function QuestionDialog() {
   const { filter, id, question, error, firstTries } = useQuestionStore();
   useEffect(() => {
-    if (useQuestionStore.getState().id === null) questionStore.nextQuestion();
+    if (useQuestionStore.getState().id === null) nextQuestion();
   }, []);
   const score = firstTries.length === 0 ? '' : ` · ${firstTries.filter(Boolean).length} of ${firstTries.length} correct on the first try`;
   return (
@@ -29,7 +38,7 @@ export function QuestionDialog() {
         {id !== null && (
           <div className="kit-row kit-note question-caption">
             <p>{`${topicTitleOf(id.kind)} · question ${id.seed}${score}`}</p>
-            <Button variant="quiet" size="sm" icon={Link} onClick={() => void copyQuestionLink(questionStore.formatQuestionFragment(id))}>
+            <Button variant="quiet" size="sm" icon={Link} onClick={() => void copyQuestionLink(formatQuestionFragment(id))}>
               Copy a link
             </Button>
           </div>
@@ -43,7 +52,7 @@ export function QuestionDialog() {
 }
 
 function FilterControls({ filter: { protocol, difficulty, topic } }: { readonly filter: QuestionFilter }) {
-  const change = questionStore.changeQuestionFilter;
+  const change = changeQuestionFilter;
   const topics: ChoiceOption<QuestionFilter['topic']>[] = [{ value: 'all', label: 'All topics' }, ...topicOptionsOf(protocol)];
   return (
     <div className="question-filter">
@@ -65,16 +74,16 @@ function QuestionActions() {
   const { question, selected, rejected, stage, error } = useQuestionStore();
   if (stage !== 'answering' || error !== '')
     return (
-      <Button variant="primary" icon={ArrowRight} onClick={questionStore.nextQuestion}>
+      <Button variant="primary" icon={ArrowRight} onClick={nextQuestion}>
         Next question
       </Button>
     );
   return (
     <>
-      <Button icon={Eye} disabled={question === null} onClick={questionStore.revealAnswer}>
+      <Button icon={Eye} disabled={question === null} onClick={revealAnswer}>
         Show the answer
       </Button>
-      <Button variant="primary" disabled={selected === null || rejected.includes(selected)} onClick={questionStore.checkAnswer}>
+      <Button variant="primary" disabled={selected === null || rejected.includes(selected)} onClick={checkAnswer}>
         Check
       </Button>
     </>
@@ -106,7 +115,7 @@ function AnswerForm({ question }: { readonly question: ExamQuestion }) {
           <legend>
             <TranslatableText text={question.prompt} />
           </legend>
-          <AnswerList answers={answers} labels="lowercase" isLocked={stage !== 'answering'} onChoose={questionStore.selectOption} />
+          <AnswerList answers={answers} labels="lowercase" isLocked={stage !== 'answering'} onChoose={selectOption} />
         </fieldset>
         <Status ref={verdict} className="question-verdict" data-outcome={outcome}>
           {isRejected && (
@@ -118,9 +127,7 @@ function AnswerForm({ question }: { readonly question: ExamQuestion }) {
           {stage === 'correct' && <b>Correct.</b>}
           {stage === 'revealed' && <span className="unseen">{`The answer is ${optionLabel(question.correctIndex)}.`}</span>}
         </Status>
-        {stage !== 'answering' && (
-          <WorkedSolution question={question} rejected={rejected} onPlay={(step) => void questionStore.playSolutionStep(step)} />
-        )}
+        {stage !== 'answering' && <WorkedSolution question={question} rejected={rejected} onPlay={(step) => void playSolutionStep(step)} />}
       </div>
     </div>
   );
@@ -131,6 +138,6 @@ function handleKey(event: KeyboardEvent): void {
   if (event.key !== 'Enter' || event.repeat || event.altKey || event.ctrlKey || event.metaKey) return;
   if (event.target instanceof HTMLButtonElement && event.target.ariaPressed !== 'true') return;
   event.preventDefault();
-  if (useQuestionStore.getState().stage === 'answering') questionStore.checkAnswer();
-  else questionStore.nextQuestion();
+  if (useQuestionStore.getState().stage === 'answering') checkAnswer();
+  else nextQuestion();
 }

@@ -3,10 +3,23 @@
 import { assert, type EventNumber, type Micros } from '../../../base/index.ts';
 import { EventQueue, EVENT_TIE_BREAK_ORDER, type ScheduledEvent } from '../../../core/sim/event-queue.ts';
 import { cloneSession, type SimClientSession } from '../../../core/sim/clients.ts';
-import { cloneSimNode, localTime } from '../../../core/sim/index.ts';
-import type { AnyEventRecord, AnyInFlightMessage, AnyProtocol, AnySimNode, AnyWorld, WorldConfig } from '../../../core/sim/index.ts';
-import { toReconfigureInput } from './actions.ts';
-import type { ExplorerClientAction, ExplorerMessage, ExplorerNodeAction, ElapsedTimes } from './actions.ts';
+import {
+  cloneSimNode,
+  localTime,
+  type AnyEventRecord,
+  type AnyInFlightMessage,
+  type AnyProtocol,
+  type AnySimNode,
+  type AnyWorld,
+  type WorldConfig,
+} from '../../../core/sim/index.ts';
+import {
+  toReconfigureInput,
+  type ExplorerClientAction,
+  type ExplorerMessage,
+  type ExplorerNodeAction,
+  type ElapsedTimes,
+} from './actions.ts';
 import type { TimestampMapper } from '../../../core/search/protocol-search.ts';
 import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 

@@ -1,7 +1,12 @@
 // Example: `#trace=…&event=12&explore=candidacies:1,crashes:1&condition=leader+n3`.
 import { ok, type FragmentParams, type Result } from '../../../base/index.ts';
-import { EXPLORATION_BOUND_NAMES, MODEL_CHECKER_FAULTS, MAX_FAULT_COUNT, ZERO_FAULT_COUNTS } from '../../../core/search/bounds.ts';
-import type { ModelCheckerFault } from '../../../core/search/bounds.ts';
+import {
+  EXPLORATION_BOUND_NAMES,
+  MODEL_CHECKER_FAULTS,
+  MAX_FAULT_COUNT,
+  ZERO_FAULT_COUNTS,
+  type ModelCheckerFault,
+} from '../../../core/search/bounds.ts';
 import { formatMeasurementUrlHash, invalidUrlParamError } from '../../sweep/model/measurement-link.ts';
 
 export interface ExplorationOptions {

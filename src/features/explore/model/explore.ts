@@ -3,8 +3,14 @@
 import type { Slot } from '../../../base/index.ts';
 import type { InvariantChecks, AnyWorld } from '../../../core/sim/types.ts';
 import type { ExplorerStep } from './actions.ts';
-import { EXPLORATION_BOUND_NAMES, packedFaultIncrement, unpackFaultCount } from '../../../core/search/bounds.ts';
-import type { ExplorationBoundName, ExplorationBounds, ModelCheckerFault } from '../../../core/search/bounds.ts';
+import {
+  EXPLORATION_BOUND_NAMES,
+  packedFaultIncrement,
+  unpackFaultCount,
+  type ExplorationBoundName,
+  type ExplorationBounds,
+  type ModelCheckerFault,
+} from '../../../core/search/bounds.ts';
 import { firstUnchosenSlot } from '../../../core/search/configurations.ts';
 import { ExplorerFindings, type ExplorerFinding, type ExplorerOutcome } from './findings.ts';
 import type { ReachabilityQuery } from './reachability-query.ts';

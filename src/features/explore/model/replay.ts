@@ -3,9 +3,18 @@
 import type { EventNumber, Micros, NodeId } from '../../../base/index.ts';
 import { formatEntry } from '../../../consensus/index.ts';
 import { conditionHolds } from '../../../core/scenario/condition.ts';
-import { localTime, localToGlobalDuration, nodeStateReaderOf } from '../../../core/sim/index.ts';
-import type { InvariantChecks, AnyEventRecord, AnyInFlightMessage } from '../../../core/sim/index.ts';
-import type { Violation, AnyWorld, SimulationInput, InputJournalEntry } from '../../../core/sim/index.ts';
+import {
+  localTime,
+  localToGlobalDuration,
+  nodeStateReaderOf,
+  type InvariantChecks,
+  type AnyEventRecord,
+  type AnyInFlightMessage,
+  type Violation,
+  type AnyWorld,
+  type SimulationInput,
+  type InputJournalEntry,
+} from '../../../core/sim/index.ts';
 import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
 import { toReconfigureInput, type ExplorerAction, type ExplorerMessage, type ExplorerStep } from './actions.ts';
 import { isStructurallyEqual } from './structural.ts';

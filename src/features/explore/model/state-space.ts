@@ -10,8 +10,13 @@ import type { ElapsedTimes, ExplorerAction, ExplorerClientAction, ExplorerMessag
 import type { ExplorationBounds, ModelCheckerFault } from '../../../core/search/bounds.ts';
 import { firstUncommittedSlot } from '../../../core/search/configurations.ts';
 import { IntTupleHashSet, memoizeByIntegers, ValueInterner } from './interner.ts';
-import { ExplorerActionExecutor, CLIENT_TIMER_CODES } from './action-executor.ts';
-import type { EventWithNodeState, ExplorerActionResult, StartingState } from './action-executor.ts';
+import {
+  ExplorerActionExecutor,
+  CLIENT_TIMER_CODES,
+  type EventWithNodeState,
+  type ExplorerActionResult,
+  type StartingState,
+} from './action-executor.ts';
 import { listMembershipChanges, listReads, makeExplorerCommand } from './requests.ts';
 import { makeStateKeys } from './state-keys.ts';
 

@@ -1,8 +1,15 @@
 // Decides how much a search has proved, and words the result for the page and the CLI. An outcome is called impossible only if every
 // bound that cut the search was chosen by the user.
 import { formatWordList, formatInteger } from '../../../base/index.ts';
-import { MAX_EXPLORED_STATES, MAX_FAULT_COUNT, MODEL_CHECKER_FAULT_LABELS, MODEL_CHECKER_FAULTS } from '../../../core/search/bounds.ts';
-import type { ExplorationBoundName, ExplorationBounds, ModelCheckerFault } from '../../../core/search/bounds.ts';
+import {
+  MAX_EXPLORED_STATES,
+  MAX_FAULT_COUNT,
+  MODEL_CHECKER_FAULT_LABELS,
+  MODEL_CHECKER_FAULTS,
+  type ExplorationBoundName,
+  type ExplorationBounds,
+  type ModelCheckerFault,
+} from '../../../core/search/bounds.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import type { ExplorationLimitation, ExplorationResult } from './explore.ts';
 import type { ExplorerOutcome } from './findings.ts';

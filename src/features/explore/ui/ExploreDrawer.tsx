@@ -16,9 +16,31 @@ import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx'
 import { downloadText } from '../../../ui/state/download.ts';
 import { useFrozenEngine, useProtocolTexts } from '../../../ui/state/run-state.ts';
 import type { ExplorationReport } from '../job/explore.ts';
-import * as verdicts from '../model/verdict.ts';
-import * as explorationStore from '../state/exploration.ts';
-import { useExploration, type ExplorationStart, type ExplorationState } from '../state/exploration.ts';
+import {
+  describeNoViolation,
+  describeSearchEnd,
+  describeSlotWithoutEntry,
+  describeUnconfirmedOutcome,
+  describeUnexplored,
+  describeUnreachedCondition,
+  isExhaustive,
+  LIMITATION_TEXTS,
+  listBoundsToRaise,
+} from '../model/verdict.ts';
+import {
+  BASIC_FAULTS,
+  copyExplorationLink,
+  isExploring,
+  playExploredPath,
+  raiseExplorationBound,
+  setExplorationCondition,
+  setExplorationFaultLimit,
+  startExploring,
+  stopExploring,
+  useExploration,
+  type ExplorationStart,
+  type ExplorationState,
+} from '../state/exploration.ts';
 import './explore.css';
 
 const ADVANCED_FAULTS: readonly ModelCheckerFault[] = ['reads', 'changes', 'copies', 'retries', 'timers', 'waits'];
@@ -27,7 +49,7 @@ const BUDGET_OPTIONS = [0, 1, 2, 3];
 function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
   const t = useProtocolTexts();
   const { options, stopping, showsAllBounds } = exploring;
-  const busy = explorationStore.isExploring(exploring);
+  const busy = isExploring(exploring);
   const renderBudget = (fault: ModelCheckerFault) => (
     <Segmented
       key={fault}
@@ -36,7 +58,7 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
       value={String(options.faults[fault])}
       options={[...new Set([...BUDGET_OPTIONS, options.faults[fault]])].map((n) => ({ value: String(n), label: n }))}
       disabled={busy}
-      onChange={(value) => explorationStore.setExplorationFaultLimit(fault, Number(value))}
+      onChange={(value) => setExplorationFaultLimit(fault, Number(value))}
     />
   );
   return (
@@ -44,14 +66,14 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
       className="kit-form"
       onSubmit={(e) => {
         e.preventDefault();
-        if (!busy) void explorationStore.startExploring();
+        if (!busy) void startExploring();
       }}
     >
       <p className="kit-sentence">
         Starting from the current event, the model checker tries every order in which messages can arrive or be lost. Set how many times
         each of these may also happen.
       </p>
-      <div className="kit-form explore-faults">{explorationStore.BASIC_FAULTS.map(renderBudget)}</div>
+      <div className="kit-form explore-faults">{BASIC_FAULTS.map(renderBudget)}</div>
       <details
         className="explore-more"
         open={showsAllBounds}
@@ -67,10 +89,10 @@ function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
         spellCheck={false}
         value={options.condition}
         disabled={busy}
-        onChange={(e) => explorationStore.setExplorationCondition(e.target.value)}
+        onChange={(e) => setExplorationCondition(e.target.value)}
       />
       {busy ? (
-        <Button icon={Square} disabled={stopping} data-key-target="explore" onClick={explorationStore.stopExploring}>
+        <Button icon={Square} disabled={stopping} data-key-target="explore" onClick={stopExploring}>
           {stopping ? 'Stopping' : 'Stop'}
         </Button>
       ) : (
@@ -98,7 +120,7 @@ export function ExploreDrawer() {
       )}
       {exploring.from !== null && exploring.report !== null && <ExplorationResults from={exploring.from} report={exploring.report} />}
       {exploring.stage === 'done' && (
-        <Button icon={Link} onClick={() => void explorationStore.copyExplorationLink(exploring.from!)}>
+        <Button icon={Link} onClick={() => void copyExplorationLink(exploring.from!)}>
           Copy a link to this exploration
         </Button>
       )}
@@ -119,11 +141,11 @@ function ExplorationResults({ from, report }: { readonly from: ExplorationStart;
   const slots = Array.from({ length: Math.min(bounds.slots - firstSlot + 1, MAX_LISTED_SLOTS) }, (_, i) => firstSlot + i);
   const violations = shown.filter(({ what }) => what.kind === 'violation');
   const answers = shown.filter(({ what }) => what.kind === 'condition');
-  const isProven = verdicts.isExhaustive(report) && report.unconfirmed.length === 0;
+  const isProven = isExhaustive(report) && report.unconfirmed.length === 0;
   return (
     <section ref={scrollToTop} className="kit-form explore-found" aria-label="Possible outcomes">
       <p className="explore-end" data-end={report.end ?? 'busy'} data-proven={isProven}>
-        <b>{verdicts.describeSearchEnd(report)}</b> {formatInteger(report.states)} states
+        <b>{describeSearchEnd(report)}</b> {formatInteger(report.states)} states
       </p>
       {report.warnings.length > 0 && <p className="kit-sentence">Warning: {renumberEvents(report.warnings.join(' '))}</p>}
       <p className="explore-root">{`From event ${formatInteger(from.event)}, at ${formatTime(from.at)} ms`}</p>
@@ -131,24 +153,24 @@ function ExplorationResults({ from, report }: { readonly from: ExplorationStart;
         {slots.map((slot) => {
           const entries = shown.filter(({ what }) => what.kind === 'chosen' && what.slot === slot);
           const position = `${capitalize(t.slot)} ${slot}`;
-          const label = entries.length > 0 ? `${position} can still hold` : verdicts.describeSlotWithoutEntry(report, position, slot);
+          const label = entries.length > 0 ? `${position} can still hold` : describeSlotWithoutEntry(report, position, slot);
           return <ResultGroup key={slot} label={label} paths={entries} subject={position} />;
         })}
         {condition !== null && (
           <ResultGroup
-            label={answers.length > 0 ? `Can “${condition}” still happen?` : verdicts.describeUnreachedCondition(report, condition)}
+            label={answers.length > 0 ? `Can “${condition}” still happen?` : describeUnreachedCondition(report, condition)}
             paths={answers}
             subject={condition}
           />
         )}
         <ResultGroup
-          label={violations.length > 0 ? 'An invariant can be violated' : verdicts.describeNoViolation(report)}
+          label={violations.length > 0 ? 'An invariant can be violated' : describeNoViolation(report)}
           paths={violations.slice(0, 1)}
         />
       </ul>
       {report.unconfirmed.map((outcome, i) => (
         <p key={i} className="kit-sentence">
-          {verdicts.describeUnconfirmedOutcome(outcome, t)}
+          {describeUnconfirmedOutcome(outcome, t)}
         </p>
       ))}
       {report.end !== null && report.end !== 'violation' && <SearchGaps report={report} />}
@@ -157,7 +179,7 @@ function ExplorationResults({ from, report }: { readonly from: ExplorationStart;
 }
 
 function SearchGaps({ report }: { readonly report: ExplorationReport }) {
-  const bounds = verdicts.listBoundsToRaise(report, protocolUiTextsOf(report));
+  const bounds = listBoundsToRaise(report, protocolUiTextsOf(report));
   return (
     <ul className="explore-gaps" aria-label="Limits of the search">
       {bounds.map(({ name, text, raised }) => (
@@ -167,7 +189,7 @@ function SearchGaps({ report }: { readonly report: ExplorationReport }) {
             <Button
               size="sm"
               aria-label={`Raise to ${formatInteger(raised)}: ${text}`}
-              onClick={() => void explorationStore.raiseExplorationBound(name, raised)}
+              onClick={() => void raiseExplorationBound(name, raised)}
             >
               Raise to {formatInteger(raised)}
             </Button>
@@ -175,9 +197,9 @@ function SearchGaps({ report }: { readonly report: ExplorationReport }) {
         </li>
       ))}
       {report.limitations.map((name) => (
-        <li key={name}>{verdicts.LIMITATION_TEXTS[name]}</li>
+        <li key={name}>{LIMITATION_TEXTS[name]}</li>
       ))}
-      <li>{verdicts.describeUnexplored(report)}</li>
+      <li>{describeUnexplored(report)}</li>
     </ul>
   );
 }
@@ -217,7 +239,7 @@ function ResultItem({ path: { what, steps, replayed, scenario }, subject }: { re
         : subject;
   const playAsBranch = async (): Promise<void> => {
     setBusy(true);
-    if (await explorationStore.playExploredPath(replayed, name)) closeDrawerOnPhone();
+    if (await playExploredPath(replayed, name)) closeDrawerOnPhone();
     setBusy(false);
   };
   return (
@@ -262,5 +284,5 @@ function describeExplorationStatus({ stage, report, stopping }: ExplorationState
   if (stopping) return 'Stopping.';
   if (stage === 'loading') return 'Loading the run.';
   if (stage === 'exploring') return 'Trying every order.';
-  return stage === 'done' ? `${verdicts.describeSearchEnd(report!)} Found ${pluralize(report!.shown.length, 'outcome')}.` : '';
+  return stage === 'done' ? `${describeSearchEnd(report!)} Found ${pluralize(report!.shown.length, 'outcome')}.` : '';
 }

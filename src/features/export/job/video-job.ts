@@ -15,8 +15,8 @@ import {
   countVideoFrames,
   MAX_VIDEO_FRAMES,
   videoFrameTime,
+  type VideoPlan,
 } from '../model/video-timing.ts';
-import type { VideoPlan } from '../model/video-timing.ts';
 import type { ExportedFile, LectureSource, VideoExportJob } from './export-types.ts';
 import { describePauses, listPauses, seekToPause } from './slides-job.ts';
 import { makeGifEncoder } from './gif.ts';

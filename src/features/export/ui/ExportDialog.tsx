@@ -4,8 +4,15 @@ import { useMemo, useState } from 'react';
 import { formatInteger } from '../../../base/index.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import { bookmarksOnBranchPath, useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
-import { cancelExport, updateExportOptions, startExport, startMainThreadExport, useExportState } from '../state/export-state.ts';
-import type { ExportJobStatus, ExportFormatId } from '../state/export-state.ts';
+import {
+  cancelExport,
+  updateExportOptions,
+  startExport,
+  startMainThreadExport,
+  useExportState,
+  type ExportJobStatus,
+  type ExportFormatId,
+} from '../state/export-state.ts';
 import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import { latestSimFrame } from '../../../ui/state/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';

@@ -6,8 +6,15 @@ import { estimateLessonMinutes } from '../../lessons/model/duration.ts';
 import { rightAnswerOf, type Lesson, type LessonQuestion, type LessonStop } from '../../lessons/model/lesson.ts';
 import { COURSE_QUESTIONS } from '../../lessons/model/questions.ts';
 import { renderBlocksHtml, renderFigureHtml, renderHtmlWithInlineStart, renderInlineHtml, toBase64 } from './markup.ts';
-import { illustrateQuestions, listWorksheetQuestions, worksheetInstructions, worksheetTitle } from './worksheet.ts';
-import type { IllustratedQuestion, WorksheetOptions, WorksheetQuestion } from './worksheet.ts';
+import {
+  illustrateQuestions,
+  listWorksheetQuestions,
+  worksheetInstructions,
+  worksheetTitle,
+  type IllustratedQuestion,
+  type WorksheetOptions,
+  type WorksheetQuestion,
+} from './worksheet.ts';
 
 const STYLE = `
 @page { margin: 16mm; }

@@ -1,7 +1,12 @@
 // HTML rendering shared by the Moodle export and the printed handouts.
 import { strToU8 } from 'fflate';
-import { isVoidElement, parseBlockMarkdown, parseInlineMarkdown } from '../../../core/markdown/markup.ts';
-import type { MarkupElement, MarkupNode } from '../../../core/markdown/markup.ts';
+import {
+  isVoidElement,
+  parseBlockMarkdown,
+  parseInlineMarkdown,
+  type MarkupElement,
+  type MarkupNode,
+} from '../../../core/markdown/markup.ts';
 import { toBase64url } from '../../../core/trace/compression.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';

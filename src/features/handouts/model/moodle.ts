@@ -1,22 +1,29 @@
 // Exports lesson questions as a question bank in Moodle XML format.
 import { rightAnswerOf, type Lesson, type LessonStop, type LessonQuestion } from '../../lessons/model/lesson.ts';
-import * as moodle from '../../../core/print/moodle-xml.ts';
-import type { MoodleIdAllocator, MoodleQuestion } from '../../../core/print/moodle-xml.ts';
+import {
+  makeMoodleIdAllocator,
+  MOODLE_XML_END,
+  MOODLE_XML_START,
+  renderMoodleCategory,
+  renderMoodleQuestion,
+  type MoodleIdAllocator,
+  type MoodleQuestion,
+} from '../../../core/print/moodle-xml.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { renderInlineHtml, renderBlocksHtml, renderFigureHtml, renderHtmlWithInlineStart, toBase64 } from './markup.ts';
 import { drawQuestionFigure, generateLessonFrames, listWorksheetQuestions, type LessonFrameSource } from './worksheet.ts';
 
 export function* generateMoodleXml(lessons: readonly Lesson[], frames: LessonFrameSource = generateLessonFrames): Generator<string> {
-  yield moodle.MOODLE_XML_START;
-  const allocateId = moodle.makeMoodleIdAllocator();
+  yield MOODLE_XML_START;
+  const allocateId = makeMoodleIdAllocator();
   for (const lesson of lessons) {
-    yield moodle.renderMoodleCategory([lesson.title], renderHtmlWithInlineStart(lesson.intro));
+    yield renderMoodleCategory([lesson.title], renderHtmlWithInlineStart(lesson.intro));
     let index = 0;
     for (const frame of frames(lesson)) yield renderStepQuestion(lesson, lesson.stops[index++]!, frame, allocateId);
     yield (lesson.reviewQuestions ?? []).map((question, i) => renderRecallQuestion(lesson, question, i + 1, allocateId)).join('');
   }
-  yield moodle.MOODLE_XML_END;
+  yield MOODLE_XML_END;
 }
 
 /**
@@ -35,7 +42,7 @@ function renderStepQuestion(lesson: Lesson, step: LessonStop, frame: Frame, allo
     figure === null ? '' : `<p>${renderFigureHtml(figure, `@@PLUGINFILE@@/${fileName}`)}</p>`,
     `<p><strong>${renderInlineHtml(question.ask)}</strong></p>`,
   ];
-  return moodle.renderMoodleQuestion({
+  return renderMoodleQuestion({
     id: allocateId(`${lesson.id}-${step.id}`),
     name: `${lesson.title}: ${step.title}${preparedText === undefined ? ' (ask separately)' : ''}`,
     html: parts.filter((part) => part !== '').join('\n'),
@@ -46,7 +53,7 @@ function renderStepQuestion(lesson: Lesson, step: LessonStop, frame: Frame, allo
 
 /** Renders a review question, which has no figure. */
 const renderRecallQuestion = (lesson: Lesson, question: LessonQuestion, number: number, allocateId: MoodleIdAllocator): string =>
-  moodle.renderMoodleQuestion({
+  renderMoodleQuestion({
     id: allocateId(`${lesson.id}-recall-${number}`),
     name: `${lesson.title}: recall ${number}`,
     html: `<p>${renderInlineHtml(question.ask)}</p>`,

@@ -1,11 +1,27 @@
 // Builds worksheets from a lesson's Markdown as a print document, for PDF and LaTeX.
-import { markupToPlainText, parseBlockMarkdown, parseInlineMarkdown } from '../../../core/markdown/markup.ts';
-import type { MarkupElement, MarkupNode } from '../../../core/markdown/markup.ts';
-import { boldText } from '../../../core/print/document.ts';
-import type { PrintBlock, PrintDocument, PrintSection, PrintSpan, PrintText } from '../../../core/print/document.ts';
+import {
+  markupToPlainText,
+  parseBlockMarkdown,
+  parseInlineMarkdown,
+  type MarkupElement,
+  type MarkupNode,
+} from '../../../core/markdown/markup.ts';
+import {
+  boldText,
+  type PrintBlock,
+  type PrintDocument,
+  type PrintSection,
+  type PrintSpan,
+  type PrintText,
+} from '../../../core/print/document.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
-import { illustrateQuestions, worksheetInstructions, worksheetTitle } from './worksheet.ts';
-import type { IllustratedQuestion, WorksheetOptions } from './worksheet.ts';
+import {
+  illustrateQuestions,
+  worksheetInstructions,
+  worksheetTitle,
+  type IllustratedQuestion,
+  type WorksheetOptions,
+} from './worksheet.ts';
 
 /** A figure that is wider than this many points leaves too little room for the question beside it. */
 const MAX_SIDE_FIGURE_WIDTH = 280;

@@ -1,6 +1,13 @@
 import { loadCsvFile, withEncoding, type CsvFile } from './csv-document.ts';
-import { fillGradebook, findGradeColumn, listGradeColumns, planFill } from './fill-gradebook.ts';
-import type { FillReport, FillChoices, FillPlan } from './fill-gradebook.ts';
+import {
+  fillGradebook,
+  findGradeColumn,
+  listGradeColumns,
+  planFill,
+  type FillReport,
+  type FillChoices,
+  type FillPlan,
+} from './fill-gradebook.ts';
 import { readGradebook, type Gradebook } from './read-gradebook.ts';
 import { maxPointsOf, NO_MARK, scoreClass, type ScoreInput } from './scores.ts';
 import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';

@@ -1,7 +1,16 @@
 // Recognizes the files that Moodle and Canvas export and import again.
 import { indexBy, type Result } from '../../../base/index.ts';
-import { cellAt, findCsvTable, parseGrade, plainInteger, splitHeader } from './csv-document.ts';
-import type { CsvDocument, CsvFile, CsvRow, DecimalSign } from './csv-document.ts';
+import {
+  cellAt,
+  findCsvTable,
+  parseGrade,
+  plainInteger,
+  splitHeader,
+  type CsvDocument,
+  type CsvFile,
+  type CsvRow,
+  type DecimalSign,
+} from './csv-document.ts';
 import { studentIdKey } from '../model/student-id.ts';
 
 export interface GradebookStudent {

@@ -6,9 +6,14 @@ import { readChallengeStartState, unwrapChallengeResult, checkChallengeStartStat
 import { executeBranchOrThrow, readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
 import { tryBlindStrategies, beginAttempt, type StartState, type BlindCheck } from '../model/blind-strategies.ts';
 import { readGradingAssignment, type GradableAssignment } from './load-assignment.ts';
-import type { AssignmentStart, NodeOrder, RecordedAction } from './rename-start.ts';
-import { createVariant, toBaseAssignment, classifyGoalCommands, listNodeOrders, listRotationsAndMirrors } from './variants.ts';
-import type { GoalCommands } from './variants.ts';
+import {
+  createVariant,
+  toBaseAssignment,
+  classifyGoalCommands,
+  listNodeOrders,
+  listRotationsAndMirrors,
+  type GoalCommands,
+} from './variants.ts';
 import { makeRandomStream, randomBelow, sameJson } from '../../../base/index.ts';
 import { replayJournal } from '../../../core/history/replay-journal.ts';
 import type { Run } from '../../../core/history/run.ts';
@@ -19,7 +24,18 @@ import { hasRegions } from '../../../core/sim/regions.ts';
 import type { AnyEventRecord, AnyWorld } from '../../../core/sim/types.ts';
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { formatBallot, formatEntry } from '../../../consensus/index.ts';
-import * as renaming from './rename-start.ts';
+import {
+  hasRenamableDisks,
+  invertOrder,
+  MAX_RENAMED_EVENTS,
+  recordActions,
+  renameNodesInText,
+  renameStartNodes,
+  repeatActions,
+  type AssignmentStart,
+  type NodeOrder,
+  type RecordedAction,
+} from './rename-start.ts';
 
 export const readAssignmentTrace = (trace: string): GradableAssignment => readGradingAssignment('The run', trace, () => '');
 
@@ -88,7 +104,7 @@ function* check(request: VariantCheckRequest): Generator<void, VariantCheck> {
     arrangements: listNodeOrders(assignment, start).length,
     needsSolution: false,
   };
-  if (variants !== 'on' || !renaming.hasRenamableDisks(start) || start.startEvent > renaming.MAX_RENAMED_EVENTS) return unchanged;
+  if (variants !== 'on' || !hasRenamableDisks(start) || start.startEvent > MAX_RENAMED_EVENTS) return unchanged;
   const base = yield* makeArrangement(assignment, start, initialMembers(start.header.config.nodes));
   if (![start.header.config, base.state.world.config].every(treatsNodesAlike)) return unchanged;
   const candidates = yield* listEquivalentArrangements(assignment, start, base);
@@ -109,7 +125,7 @@ interface Arrangement {
 
 /** `start` already has the renamed nodes. */
 function* makeArrangement({ goals }: GradableAssignment, start: AssignmentStart, order: NodeOrder): Generator<void, Arrangement> {
-  return { order, state: yield* replayToStart(start), goals: parseGoals(goals.map((goal) => renaming.renameNodesInText(order, goal))) };
+  return { order, state: yield* replayToStart(start), goals: parseGoals(goals.map((goal) => renameNodesInText(order, goal))) };
 }
 
 /** Lists orders other than the identity, without repeats. */
@@ -133,17 +149,14 @@ function* listEquivalentArrangements(
   const ballots = listBallots(baseLines);
   const found: Arrangement[] = [];
   for (const order of listCandidateOrders(base.order.length)) {
-    const rename = (text: string): string => renaming.renameNodesInText(order, text);
+    const rename = (text: string): string => renameNodesInText(order, text);
     const lines = baseLines.map(rename).sort();
     // The owner breaks a tie between ballots of the same round, and the higher ballot must stay the higher.
     if (!sameJson(listBallots(lines), ballots.map(rename))) continue;
-    const renamed = renaming.renameStartNodes(start, order);
+    const renamed = renameStartNodes(start, order);
     const arrangement = yield* makeArrangement(assignment, renamed, order);
     // Grading without the teacher's file recovers the base assignment from a variant.
-    if (
-      sameJson(describeState(arrangement.state.world), lines) &&
-      sameJson(renaming.renameStartNodes(renamed, renaming.invertOrder(order)), start)
-    )
+    if (sameJson(describeState(arrangement.state.world), lines) && sameJson(renameStartNodes(renamed, invertOrder(order)), start))
       found.push(arrangement);
     yield;
   }
@@ -179,10 +192,9 @@ function* findSolution(
     if (checkChallengeStartState(flattened, start) !== null) continue;
     const journal = flattened.journal.slice(start.journal.length);
     const attempt = beginAttempt(state, goals, by);
-    attempt.follow(replayJournal(attempt.world, journal, Math.min(flattened.events, start.startEvent + renaming.MAX_RENAMED_EVENTS)));
+    attempt.follow(replayJournal(attempt.world, journal, Math.min(flattened.events, start.startEvent + MAX_RENAMED_EVENTS)));
     const isAllowed = journal.every(({ event, input }) => event >= attempt.world.events || isInputAllowed(allowed, input));
-    if (isAllowed && attempt.listReached().every(Boolean))
-      return renaming.recordActions(state.world.clone(), journal, attempt.world.events);
+    if (isAllowed && attempt.listReached().every(Boolean)) return recordActions(state.world.clone(), journal, attempt.world.events);
     yield;
   }
   return null;
@@ -197,7 +209,7 @@ function* selectArrangements(
 ): Generator<void, readonly Arrangement[]> {
   const isSolvedWith = ({ state, goals }: Arrangement, order: NodeOrder): boolean => {
     const attempt = beginAttempt(state, goals, assignment.by);
-    attempt.follow(renaming.repeatActions(attempt.world, solution, order));
+    attempt.follow(repeatActions(attempt.world, solution, order));
     attempt.follow(playOn(attempt.world));
     return attempt.listReached().every(Boolean);
   };

@@ -12,8 +12,13 @@ import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { findChallengeWarnings } from '../../../runtime/traces/open-source.ts';
 import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
-import { findAssignmentInTrace, loadAssignment, readGradingAssignment, nullIfRejected } from './load-assignment.ts';
-import type { GradableAssignment } from './load-assignment.ts';
+import {
+  findAssignmentInTrace,
+  loadAssignment,
+  readGradingAssignment,
+  nullIfRejected,
+  type GradableAssignment,
+} from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
 import { findBaseAssignment, toBaseAssignment } from './variants.ts';
 

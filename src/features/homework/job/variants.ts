@@ -25,8 +25,9 @@ import {
   renameNodesInText,
   renameStartNodes,
   renameStartOperations,
+  type AssignmentStart,
+  type NodeOrder,
 } from './rename-start.ts';
-import type { AssignmentStart, NodeOrder } from './rename-start.ts';
 
 const VALUE_COUNT = 99;
 const COMMAND = /^([A-Za-z]\w{0,9})=([1-9]\d?)$/;

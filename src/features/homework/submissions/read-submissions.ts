@@ -2,8 +2,13 @@
 // message.
 import { errorMessageOf, formatInteger } from '../../../base/index.ts';
 import { detectBinaryFormat, findBinaryFormat } from '../../../runtime/files/file-kinds.ts';
-import { submissionAuthorOf, EXPECTED_SUBMISSION_MESSAGE, readSubmissionContent, makeUnusableSubmission } from './submission-content.ts';
-import type { SubmissionContent } from './submission-content.ts';
+import {
+  submissionAuthorOf,
+  EXPECTED_SUBMISSION_MESSAGE,
+  readSubmissionContent,
+  makeUnusableSubmission,
+  type SubmissionContent,
+} from './submission-content.ts';
 import { findSubmissionOwners, type SubmissionOwner, type SubmissionPathSegment } from './submission-owners.ts';
 import { FILE_HEADER_BYTES, isZip, openZip, type ByteSource } from './zip-reader.ts';
 

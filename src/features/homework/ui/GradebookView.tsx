@@ -17,8 +17,9 @@ import {
   listGradeColumns,
   listLockValues,
   planFill,
+  type FillReport,
+  type FillPlan,
 } from '../gradebook/fill-gradebook.ts';
-import type { FillReport, FillPlan } from '../gradebook/fill-gradebook.ts';
 import type { Gradebook, GradeColumn } from '../gradebook/read-gradebook.ts';
 import type { Score } from '../gradebook/scores.ts';
 import { importGradebook, assignGradebookRow, updateGradebookChoices, useGrading, type GradingState } from '../state/grading.ts';

@@ -17,8 +17,8 @@ import {
   recordAssignment,
   updateMark,
   withStoredAnswerPoints,
+  type EarlierMarks,
 } from '../state/marks.ts';
-import type { EarlierMarks } from '../state/marks.ts';
 import { gradingErrorOf, type GradeRow } from './grade-rows.ts';
 import { PointsField } from './PointsField.tsx';
 import { pluralize, truncateText, verbatim } from '../../../base/index.ts';

@@ -1,8 +1,13 @@
 // Reads one execution of a ShiViz log. The log's regular expressions come from the user and can take exponential time, so callers must
 // enforce `LOG_TIME_LIMIT_MS` from outside: the page terminates a worker, and the CLI uses a `vm` timeout.
 import { formatWordList, truncateText, errorResult, ok, formatInteger, type Result } from '../../../base/index.ts';
-import { isEventExpression, parseVectorClock, findVectorClocks, isHostAndClock } from '../../../core/trace/external-log.ts';
-import type { ClockInLine } from '../../../core/trace/external-log.ts';
+import {
+  isEventExpression,
+  parseVectorClock,
+  findVectorClocks,
+  isHostAndClock,
+  type ClockInLine,
+} from '../../../core/trace/external-log.ts';
 import { orderCausally, type LoggedEvent, type VectorClockLog } from './causal-order.ts';
 
 // Finds the events of a vector clock log that comes without a regular expression. docs/reference/exports.md lists the layouts.

@@ -13,8 +13,14 @@ import {
 } from '../../../ui/state/run-state.ts';
 import { getCurrentBookmark, respondToBookmark, revealAnswer, useBookmarkResponses } from '../../../ui/state/open-question.ts';
 import { frameSource, latestSimFrame } from '../../../ui/state/frame-source.ts';
-import { goToBookmark, moveInSequence, stopStepPlayback, useSequenceGuide } from '../../../ui/state/step-playback.ts';
-import type { BookmarkLocation, StepTarget } from '../../../ui/state/step-playback.ts';
+import {
+  goToBookmark,
+  moveInSequence,
+  stopStepPlayback,
+  useSequenceGuide,
+  type BookmarkLocation,
+  type StepTarget,
+} from '../../../ui/state/step-playback.ts';
 import { leaveLesson, selectPhoneLessonTab, useUiState } from '../../../ui/state/ui-state.ts';
 import type { LessonResumePoint } from './lesson-lecture.ts';
 import { closeProjector, connectProjector, markProjectorOpening, useAudience } from './projector.ts';

@@ -2,8 +2,15 @@
 import { FAILSAFE_SCHEMA, loadAll, YAMLException } from 'js-yaml';
 import { normalizeImportedText, NON_LF_LINE_ENDINGS } from '../../../core/scenario/clean-text.ts';
 import { truncateForDiagnostic, type DiagnosticCollector } from './diagnostics.ts';
-import { isFieldAllowedIn, LESSON_HEADER_FIELDS, listAllowedFields, parseLessonField, parseLessonSpeed } from './lesson-fields.ts';
-import type { LessonField, LessonSection } from './lesson-fields.ts';
+import {
+  isFieldAllowedIn,
+  LESSON_HEADER_FIELDS,
+  listAllowedFields,
+  parseLessonField,
+  parseLessonSpeed,
+  type LessonField,
+  type LessonSection,
+} from './lesson-fields.ts';
 import { titleToLessonId } from '../../../base/index.ts';
 import { isScenarioCode } from './lesson-scenarios.ts';
 import { indentOf, outdent, prepareLessonSource } from './lesson-source.ts';

@@ -6,11 +6,17 @@ import { parseCondition } from '../../../core/scenario/condition-syntax.ts';
 import { parseEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { DiagnosticCollector, MAX_DIAGNOSTICS, truncateForDiagnostic, type LessonDiagnostic } from './diagnostics.ts';
 import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
-import { LESSON_FIELD_LABELS, parseHighlightField, parseLessonSpeed } from './lesson-fields.ts';
-import type { LessonField } from './lesson-fields.ts';
-import * as lessonScenarios from './lesson-scenarios.ts';
-import { WORKSHEET_MODES } from './lesson.ts';
-import type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
+import { LESSON_FIELD_LABELS, parseHighlightField, parseLessonSpeed, type LessonField } from './lesson-fields.ts';
+import {
+  buildLineAlignedScenario,
+  declaredNotation,
+  findLessonGoalWarnings,
+  findLinesWithoutEffect,
+  findScenarioErrors,
+  parseLessonStopTransition,
+  scenarioLinesByLessonStop,
+} from './lesson-scenarios.ts';
+import { WORKSHEET_MODES, type Lesson, type LessonStop, type LessonQuestion } from './lesson.ts';
 import { blocksToPlainText } from '../../../core/markdown/markup.ts';
 import { lastLessonStopPerRun } from './stop-scenario.ts';
 import type { QuestionKind, SourceLine } from './lesson-lines.ts';
@@ -87,18 +93,18 @@ class LessonParser {
 
   private scenarios(lesson: Lesson, head: SectionDraft): readonly string[] {
     const engineLine = (head.fields.get('engine') ?? head).line;
-    const scenarios = lessonScenarios
-      .scenarioLinesByLessonStop(this.stops.map((s) => s.scenario))
-      .map((run) => lessonScenarios.buildLineAlignedScenario(run, lesson, head.line, engineLine));
+    const scenarios = scenarioLinesByLessonStop(this.stops.map((s) => s.scenario)).map((run) =>
+      buildLineAlignedScenario(run, lesson, head.line, engineLine),
+    );
     const found: LessonDiagnostic[] = [];
     for (const last of lastLessonStopPerRun(lesson)) {
-      found.push(...lessonScenarios.findScenarioErrors(scenarios[last]!, MAX_DIAGNOSTICS - found.length));
-      for (const { line, message } of lessonScenarios.findLinesWithoutEffect(scenarios[last]!)) this.diagnostics.warn(line, message);
+      found.push(...findScenarioErrors(scenarios[last]!, MAX_DIAGNOSTICS - found.length));
+      for (const { line, message } of findLinesWithoutEffect(scenarios[last]!)) this.diagnostics.warn(line, message);
     }
     for (const [i, { fields }] of this.stops.entries()) {
       const goal = fields.get('goal');
       if (goal !== undefined)
-        for (const warning of lessonScenarios.findLessonGoalWarnings(lesson.stops[i]!.task?.goal ?? goal.text, scenarios[i]!))
+        for (const warning of findLessonGoalWarnings(lesson.stops[i]!.task?.goal ?? goal.text, scenarios[i]!))
           this.diagnostics.warn(goal.line, warning);
     }
     for (const { line, message } of found) this.reportError(line, message);
@@ -208,8 +214,8 @@ class LessonParser {
     if (head === null) return null;
     if (this.stops.length === 0) this.reportError(head.line, 'The lesson has no steps. Add a step heading, such as “## No leader yet”.');
     if (this.stops.length === 0) return null;
-    const runs = lessonScenarios.scenarioLinesByLessonStop(this.stops.map((s) => s.scenario));
-    const stops = this.stops.map((s, i) => this.stop(s, i, lessonScenarios.declaredNotation(runs[i]!.map((l) => l.text))));
+    const runs = scenarioLinesByLessonStop(this.stops.map((s) => s.scenario));
+    const stops = this.stops.map((s, i) => this.stop(s, i, declaredNotation(runs[i]!.map((l) => l.text))));
     const field = (name: LessonField): string | undefined => head.fields.get(name)?.text;
     const list = (name: LessonField): string[] => (field(name) ?? '').split(/[\s,]+/).filter((w) => w !== '');
     const reviewQuestions = this.reviewDrafts.map((r) => this.question(r));
@@ -247,7 +253,7 @@ class LessonParser {
         part.exampleLine,
         'This code block is only shown, and the step has no scenario. To run the block, start it with ```scenario.',
       );
-    const transition = lessonScenarios.parseLessonStopTransition(part.scenario, index === 0, notation);
+    const transition = parseLessonStopTransition(part.scenario, index === 0, notation);
     const speed = this.numberField(part, 'speed');
     return {
       id: part.id,

@@ -1,6 +1,11 @@
 // Queries on the simulated cluster that keep the assertions of the lesson tests short.
-import { computeRecentMetrics, makeRunCounters, updateRunCounters } from '../../../core/metrics/counters.ts';
-import type { RecentMetrics, RunCounters } from '../../../core/metrics/counters.ts';
+import {
+  computeRecentMetrics,
+  makeRunCounters,
+  updateRunCounters,
+  type RecentMetrics,
+  type RunCounters,
+} from '../../../core/metrics/counters.ts';
 import { formatBallot } from '../../../consensus/ballot.ts';
 import { formatEntry } from '../../../consensus/entry.ts';
 import type { Message, MessageType } from '../../../protocols/paxos/algorithm/messages.ts';

@@ -3,8 +3,12 @@ import { create } from 'zustand';
 import { sameJson } from '../../../base/index.ts';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { CONTENT_STATE_FIELDS, contentItemsOfKind, contentKindFromKey } from '../../../ui/state/content/content-items.ts';
-import type { ContentItemMap } from '../../../ui/state/content/content-items.ts';
+import {
+  CONTENT_STATE_FIELDS,
+  contentItemsOfKind,
+  contentKindFromKey,
+  type ContentItemMap,
+} from '../../../ui/state/content/content-items.ts';
 import { ContentStore } from '../../../ui/state/content/content-store.ts';
 import {
   PREFERENCES_KEY,

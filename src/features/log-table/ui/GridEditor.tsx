@@ -1,8 +1,15 @@
 // The editable cells of a table. Arrow keys and Enter move between cells, as in a spreadsheet. A Raft log can also be typed as one line.
 import { useRef, type ClipboardEvent, type KeyboardEvent } from 'react';
 import { flushSync } from 'react-dom';
-import { cellName, columnHeading, MAX_CELL_CHARACTERS, parseEntryCell, stateColumnsOf } from '../../../core/table/table-grid.ts';
-import type { CellError, TableGrid } from '../../../core/table/table-grid.ts';
+import {
+  cellName,
+  columnHeading,
+  MAX_CELL_CHARACTERS,
+  parseEntryCell,
+  stateColumnsOf,
+  type CellError,
+  type TableGrid,
+} from '../../../core/table/table-grid.ts';
 import { displayNotationOf } from '../../../core/table/table-notation.ts';
 import { hasTerms } from '../../../core/table/log-table.ts';
 import { toBallotViewModel } from '../../../core/view/labels.ts';

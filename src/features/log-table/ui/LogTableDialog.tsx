@@ -15,7 +15,17 @@ import { readMessageRows } from '../model/messages/message-rows.ts';
 import { printMessageRows } from '../model/messages/print-messages.ts';
 import { playFinding, saveMarkdown, saveScenario, saveTableFigure, startRunFromTable, tableScenarioText } from '../state/table-actions.ts';
 import { useTableAnswers } from '../state/use-table-answers.ts';
-import * as editor from '../state/table-editor.ts';
+import {
+  adoptRunProtocol,
+  importRunLogs,
+  importTableText,
+  replaceGrid,
+  setPastedText,
+  showTableMessage,
+  undoTableEdit,
+  useTableEditor,
+  withCurrentNames,
+} from '../state/table-editor.ts';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextArea } from '../../../ui/kit/Field.tsx';
 import { printMarkdownTable } from '../../../core/table/table-text.ts';
@@ -30,7 +40,7 @@ import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { TABLE_EXAMPLES } from '../model/examples.ts';
 
 export function LogTableDialog() {
-  const { grid, reading: gridReading, messageText, pastedText, message } = editor.useTableEditor();
+  const { grid, reading: gridReading, messageText, pastedText, message } = useTableEditor();
   const hintId = useId();
   // An assignment records or forbids the use of a solver, so the student must ask for the answers.
   const [maySolve, setMaySolve] = useState(() => !isAssignmentOpen());
@@ -45,12 +55,12 @@ export function LogTableDialog() {
   const finding = possibility?.findings[0];
   const [ownNotation, reading] = [messages?.notation ?? grid.notation ?? {}, messages?.reading ?? gridReading];
   const notation = displayNotationOf({ protocol: grid.protocol, notation: ownNotation });
-  useEffect(() => editor.adoptRunProtocol(), []);
+  useEffect(() => adoptRunProtocol(), []);
   useEffect(listenForPastedTables, []);
   const askForAnswers = async (): Promise<void> => {
     const allowed = await requestSolver('table-solver');
     setMaySolve(allowed);
-    if (!allowed) editor.showTableMessage('The table solver is not available in this assignment.', true);
+    if (!allowed) showTableMessage('The table solver is not available in this assignment.', true);
   };
   const play = (played: TableFinding): Promise<void> => playFinding(table, played, ownNotation);
   // The grid's answers could be mistaken for those of the text in the paste form.
@@ -179,8 +189,8 @@ function listenForPastedTables(): () => void {
     if (event.target instanceof HTMLInputElement || event.target instanceof HTMLTextAreaElement || text === '') return;
     // A spreadsheet also copies an image of its cells, which the page would try to open as a file.
     event.stopPropagation();
-    const error = editor.importTableText(text);
-    if (error !== '') editor.showTableMessage(error, true);
+    const error = importTableText(text);
+    if (error !== '') showTableMessage(error, true);
   };
   document.addEventListener('paste', paste);
   return () => document.removeEventListener('paste', paste);
@@ -190,9 +200,9 @@ function listenForPastedTables(): () => void {
 function PasteForm({ text }: { readonly text: string }) {
   const [error, setError] = useState('');
   const submit = (): void => {
-    const problem = editor.importTableText(text);
+    const problem = importTableText(text);
     setError(problem);
-    if (problem === '') editor.setPastedText(null);
+    if (problem === '') setPastedText(null);
   };
   return (
     <div className="log-table-paste">
@@ -203,7 +213,7 @@ function PasteForm({ text }: { readonly text: string }) {
         spellCheck={false}
         autoFocus
         value={text}
-        onChange={(event) => editor.setPastedText(event.target.value)}
+        onChange={(event) => setPastedText(event.target.value)}
       />
       <ErrorMessage text={error} />
       <Button size="sm" variant="primary" disabled={text.trim() === ''} onClick={submit}>
@@ -216,12 +226,12 @@ function PasteForm({ text }: { readonly text: string }) {
 const EXAMPLE_ITEMS = TABLE_EXAMPLES.map(({ title, description, text }) => ({
   label: title,
   sentence: description,
-  run: () => void editor.importTableText(text),
+  run: () => void importTableText(text),
 }));
 
 /** The controls above the grid: the sources of a table, its protocol and its size. */
 function TableToolbar() {
-  const { grid, undoStack, messageText, pastedText } = editor.useTableEditor();
+  const { grid, undoStack, messageText, pastedText } = useTableEditor();
   const [nodes, slots] = [grid.cells.length, slotCountOf(grid)];
   return (
     <>
@@ -235,24 +245,24 @@ function TableToolbar() {
           size="sm"
           icon={ClipboardPaste}
           pressed={pastedText !== null}
-          onClick={() => editor.setPastedText(pastedText === null ? '' : null)}
+          onClick={() => setPastedText(pastedText === null ? '' : null)}
         >
           Paste a table
         </Button>
         <Button size="sm" icon={FolderOpen} onClick={openFilePicker}>
           Open a file
         </Button>
-        <Button size="sm" onClick={() => void editor.importRunLogs()}>
+        <Button size="sm" onClick={() => void importRunLogs()}>
           Use the current run’s logs
         </Button>
-        <IconButton size="sm" variant="quiet" icon={Undo2} label="Undo" disabled={undoStack.length === 0} onClick={editor.undoTableEdit} />
+        <IconButton size="sm" variant="quiet" icon={Undo2} label="Undo" disabled={undoStack.length === 0} onClick={undoTableEdit} />
         <IconButton
           size="sm"
           variant="quiet"
           icon={Eraser}
           label="Clear the table"
           disabled={isGridEmpty(grid) && messageText === null}
-          onClick={() => editor.replaceGrid(editor.withCurrentNames(makeEmptyGrid(grid.protocol, nodes, slots)), null)}
+          onClick={() => replaceGrid(withCurrentNames(makeEmptyGrid(grid.protocol, nodes, slots)), null)}
         />
       </div>
       {messageText === null && (
@@ -262,21 +272,21 @@ function TableToolbar() {
             label="Protocol"
             value={grid.protocol}
             options={protocolNames().map((protocol) => ({ value: protocol, label: protocolUiTextsOf({ protocol }).title }))}
-            onChange={(protocol) => editor.replaceGrid(changeGridProtocol(grid, protocol))}
+            onChange={(protocol) => replaceGrid(changeGridProtocol(grid, protocol))}
           />
           <Stepper
             label="Nodes"
             noun="node"
             value={nodes}
             max={MAX_TABLE_NODES}
-            onChange={(n) => editor.replaceGrid(resizeGrid(grid, n, slots))}
+            onChange={(n) => replaceGrid(resizeGrid(grid, n, slots))}
           />
           <Stepper
             label={hasTerms(grid) ? 'Entries' : 'Slots'}
             noun="column"
             value={slots}
             max={MAX_TABLE_SLOTS}
-            onChange={(n) => editor.replaceGrid(resizeGrid(grid, nodes, n))}
+            onChange={(n) => replaceGrid(resizeGrid(grid, nodes, n))}
           />
         </div>
       )}

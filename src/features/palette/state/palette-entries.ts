@@ -14,8 +14,14 @@ import { resumeLesson } from '../../lessons/state/player.ts';
 import { GLOSSARY_PAGE_ID, GUIDE_PAGES } from '../../user-guide/model/guide-pages.ts';
 import { openUserGuide } from '../../user-guide/state/guide-location.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
-import { CONFIG_FIELDS, describeRuleSwitch, ENGINE_VERSION, REGION_SETTINGS_HEADING, ruleSwitchesOf } from '../../../core/sim/index.ts';
-import type { ConfigFieldName } from '../../../core/sim/index.ts';
+import {
+  CONFIG_FIELDS,
+  describeRuleSwitch,
+  ENGINE_VERSION,
+  REGION_SETTINGS_HEADING,
+  ruleSwitchesOf,
+  type ConfigFieldName,
+} from '../../../core/sim/index.ts';
 import { DEFAULT_PROTOCOL, protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
 import { describeSetting, formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import { revealSetting } from '../../../ui/kit/focus.ts';

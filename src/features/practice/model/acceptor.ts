@@ -6,8 +6,19 @@ import type { MessageType } from '../../../protocols/paxos/algorithm/messages.ts
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
 import { beginDiskReplay } from '../../../protocols/paxos/algorithm/recovery.ts';
-import { labelEntry, NONE_OF_THESE_CHOICE, simulateNodeStep, incomingMessage, messagesToSend, incomingSender } from './decision.ts';
-import type { PracticeChoice, QuestionLister, PracticeQuestion, MessageToSend, PracticeDecisionPoint } from './decision.ts';
+import {
+  labelEntry,
+  NONE_OF_THESE_CHOICE,
+  simulateNodeStep,
+  incomingMessage,
+  messagesToSend,
+  incomingSender,
+  type PracticeChoice,
+  type QuestionLister,
+  type PracticeQuestion,
+  type MessageToSend,
+  type PracticeDecisionPoint,
+} from './decision.ts';
 import { paxosAlgorithmOf } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 import type { PaxosNodeEffect } from '../../../protocols/paxos/algorithm/effects.ts';
 

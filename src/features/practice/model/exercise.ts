@@ -8,8 +8,7 @@ import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts
 import { describeEvent } from '../../../core/narration/describe.ts';
 import { prepareQuestions, acceptQuestions, heartbeatQuestions } from './acceptor.ts';
 import { timeoutQuestions, promiseQuestions, rejectQuestions, acceptedQuestions, requestQuestions } from './proposer.ts';
-import { computeCorrectAnswers } from './decision.ts';
-import type { PracticeAnswers, PracticeQuestion, PracticeDecisionPoint } from './decision.ts';
+import { computeCorrectAnswers, type PracticeAnswers, type PracticeQuestion, type PracticeDecisionPoint } from './decision.ts';
 import { findExposedMisconceptions, type MisconceptionName } from './misconceptions.ts';
 import { generatePracticeRun, type ExerciseEdition } from './random-run.ts';
 import { isInstructive, MIN_STEPS, selectByCategory, selectByMisconception, type StepCandidate } from './step-selection.ts';

@@ -1,12 +1,27 @@
 // Explains the correct answer to each exercise question in terms of the ballots, slots and entries of the situation.
 import { formatNodeList, formatWordList, pluralize, formatAddress, majorityOf, type Slot } from '../../../base/index.ts';
-import { compareBallots, formatBallot, sameBallot, formatEntry, formatOperation, nodeBit } from '../../../consensus/index.ts';
-import type { Ballot, Entry } from '../../../consensus/index.ts';
+import {
+  compareBallots,
+  formatBallot,
+  sameBallot,
+  formatEntry,
+  formatOperation,
+  nodeBit,
+  type Ballot,
+  type Entry,
+} from '../../../consensus/index.ts';
 import { activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
 import { isSynced, slotsBetween } from './acceptor.ts';
 import { reportedVotesIn, isPendingCommand } from './proposer.ts';
-import { quoteCommand, computeCorrectAnswers, NONE_OF_THESE_CHOICE, incomingMessage, incomingSender } from './decision.ts';
-import type { PracticeAnswers, PracticeDecisionPoint } from './decision.ts';
+import {
+  quoteCommand,
+  computeCorrectAnswers,
+  NONE_OF_THESE_CHOICE,
+  incomingMessage,
+  incomingSender,
+  type PracticeAnswers,
+  type PracticeDecisionPoint,
+} from './decision.ts';
 import type { ExerciseStep, Decision } from './exercise.ts';
 
 interface ExplanationContext {

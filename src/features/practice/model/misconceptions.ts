@@ -4,8 +4,15 @@ import { compareBallots, formatBallot, sameBallot, formatEntry } from '../../../
 import type { ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';
 import { toSlotChoiceIds } from './acceptor.ts';
 import { reportedVotesIn, type VoteReport } from './proposer.ts';
-import { applicableQuestions, gradePracticeAnswers, NONE_OF_THESE_CHOICE, incomingMessage } from './decision.ts';
-import type { PracticeAnswers, PracticeQuestion, PracticeDecisionPoint } from './decision.ts';
+import {
+  applicableQuestions,
+  gradePracticeAnswers,
+  NONE_OF_THESE_CHOICE,
+  incomingMessage,
+  type PracticeAnswers,
+  type PracticeQuestion,
+  type PracticeDecisionPoint,
+} from './decision.ts';
 
 /** Returns the choices of a student who holds the misconception, or null if it does not apply to the situation. */
 type MistakenAnswer = (s: PracticeDecisionPoint, question: PracticeQuestion) => readonly string[] | null;

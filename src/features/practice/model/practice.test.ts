@@ -16,8 +16,8 @@ import {
   simulateNodeStep,
   recordFirstAttempt,
   rulesToPractice,
+  type PracticeAnswers,
 } from './decision.ts';
-import type { PracticeAnswers } from './decision.ts';
 import { PRACTICE_LEVELS, makeExercise, type ExerciseStep } from './exercise.ts';
 import { sameBallot } from '../../../consensus/ballot.ts';
 import { describeNodeKnowledge } from './node-knowledge.ts';

@@ -1,14 +1,32 @@
 // Exercise questions for a candidate or leader: its ballot, when it sends Prepares, whether it is elected, what it proposes, when it steps
 // down, and which slots are chosen and can be applied.
 import type { NodeId, Slot } from '../../../base/index.ts';
-import { compareBallots, formatBallot, sameBallot, formatEntry, nodeBit, formatOperation } from '../../../consensus/index.ts';
-import type { Ballot, ClientRequest } from '../../../consensus/index.ts';
+import {
+  compareBallots,
+  formatBallot,
+  sameBallot,
+  formatEntry,
+  nodeBit,
+  formatOperation,
+  type Ballot,
+  type ClientRequest,
+} from '../../../consensus/index.ts';
 import { activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
 import type { PaxosNodeEffect } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { PromiseMessage, ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';
 import { slotsBetween, toSlotChoiceIds, makeSlotAnswerChoice } from './acceptor.ts';
-import { incomingMessage, messagesToSend, incomingSender, quoteCommand, labelEntry, NONE_OF_THESE_CHOICE } from './decision.ts';
-import type { QuestionLister, PracticeQuestion, PracticeDecisionPoint, PracticeChoice } from './decision.ts';
+import {
+  incomingMessage,
+  messagesToSend,
+  incomingSender,
+  quoteCommand,
+  labelEntry,
+  NONE_OF_THESE_CHOICE,
+  type QuestionLister,
+  type PracticeQuestion,
+  type PracticeDecisionPoint,
+  type PracticeChoice,
+} from './decision.ts';
 import { paxosAlgorithmOf } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 import type { LeaderState } from '../../../protocols/paxos/algorithm/node.ts';
 

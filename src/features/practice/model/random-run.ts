@@ -1,7 +1,17 @@
 // Generates a seeded run for exercises. Links fail and recover while the leader proposes, so votes are scattered when another node takes
 // over. The run is recorded as a scenario so that the user can inspect it afterward.
-import { randomBelow, randomBetween, randomChance, makeRandomStream, pickRandom, ms, majorityOf } from '../../../base/index.ts';
-import type { RandomStream, Micros, NodeId } from '../../../base/index.ts';
+import {
+  randomBelow,
+  randomBetween,
+  randomChance,
+  makeRandomStream,
+  pickRandom,
+  ms,
+  majorityOf,
+  type RandomStream,
+  type Micros,
+  type NodeId,
+} from '../../../base/index.ts';
 import { printClusterDirective, printInputDirective } from '../../../core/scenario/print-directive.ts';
 import { ScenarioRunner, type EventRecordListener } from '../../../core/scenario/runner.ts';
 import { printMicros } from '../../../core/syntax/token-reader.ts';

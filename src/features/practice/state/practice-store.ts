@@ -8,10 +8,20 @@ import {
   gradePracticeAnswers,
   NONE_OF_THESE_CHOICE,
   recordFirstAttempt,
+  type PracticeMistake,
+  type PracticeAnswers,
+  type PracticeQuestion,
+  type ScoresByRule,
 } from '../model/decision.ts';
-import type { PracticeMistake, PracticeAnswers, PracticeQuestion, ScoresByRule } from '../model/decision.ts';
-import { CURRENT_EXERCISE_EDITION, MAX_EXERCISE_SEED, PRACTICE_LEVELS, makeExercise } from '../model/exercise.ts';
-import type { PracticeExercise, PracticeLevel, ExerciseStep } from '../model/exercise.ts';
+import {
+  CURRENT_EXERCISE_EDITION,
+  MAX_EXERCISE_SEED,
+  PRACTICE_LEVELS,
+  makeExercise,
+  type PracticeExercise,
+  type PracticeLevel,
+  type ExerciseStep,
+} from '../model/exercise.ts';
 import { explainAnswer } from '../model/explanations.ts';
 import { EXERCISE_EDITIONS, type ExerciseEdition } from '../model/random-run.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';

@@ -10,8 +10,14 @@ import { openDialog } from '../../../ui/state/ui-state.ts';
 import { AnswerList } from '../../../ui/kit/AnswerList.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { isClient, formatAddress, pluralize, type Address, type NodeId } from '../../../base/index.ts';
-import * as practiceStore from '../state/practice-store.ts';
-import { usePracticeStore } from '../state/practice-store.ts';
+import {
+  checkExerciseAnswers,
+  findActiveQuestion,
+  isStepFinished,
+  nextExerciseStep,
+  selectExerciseChoice,
+  usePracticeStore,
+} from '../state/practice-store.ts';
 import { explainAnswer } from '../model/explanations.ts';
 import { describeMessageFields, describeNodeKnowledge, type NodeKnowledge, type NodeFacts } from '../model/node-knowledge.ts';
 import { RuleDetails } from './RuleDetails.tsx';
@@ -56,16 +62,16 @@ function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
 function QuestionField({ step, question }: { readonly step: ExerciseStep; readonly question: PracticeQuestion }) {
   const { answers: given, stage, mistake } = usePracticeStore();
   const chosen = given[question.id] ?? [];
-  const isLocked = practiceStore.isStepFinished(stage);
-  const hasNumberKeys = !isLocked && question === practiceStore.findActiveQuestion(step.questions, given);
+  const isLocked = isStepFinished(stage);
+  const hasNumberKeys = !isLocked && question === findActiveQuestion(step.questions, given);
   const choices = question.choices.map(({ id, text }) => ({ content: text, isChosen: chosen.includes(id) }));
   const choose = (index: number, isByKey: boolean): void => {
     const { id, text } = question.choices[index]!;
-    practiceStore.selectExerciseChoice(question, id);
+    selectExerciseChoice(question, id);
     if (!isByKey) return;
     // The buttons do not have focus, so announce the selection and the next question to screen readers.
     const { answers } = usePracticeStore.getState();
-    const next = practiceStore.findActiveQuestion(step.questions, answers);
+    const next = findActiveQuestion(step.questions, answers);
     const state = answers[question.id]?.includes(id) === true ? '' : ', deselected';
     queueAnnouncement('selection', `${text}${state}. ${next === undefined || next === question ? '' : next.prompt}`);
   };
@@ -103,7 +109,7 @@ function MoveFeedback({ step }: { readonly step: ExerciseStep }) {
           {differsFromEngine(answers, step) && `The rules allow your answer, but the simulator does this instead: ${step.description}`}
         </p>
       )}
-      {practiceStore.isStepFinished(stage) && (
+      {isStepFinished(stage) && (
         <ul className="kit-stack-tight practice-reasons">
           {applicableQuestions(step.questions, answers).map(({ id }) => (
             <li key={id}>{explainAnswer(step, id, answers)}</li>
@@ -152,11 +158,11 @@ export function ExerciseStepView({ exercise, step }: { readonly exercise: Practi
 function handleEnter(event: KeyboardEvent): void {
   const target = event.target as HTMLElement;
   if (event.key !== 'Enter' || event.altKey || event.ctrlKey || event.metaKey || target.tagName === 'SUMMARY') return;
-  const finished = practiceStore.isStepFinished(usePracticeStore.getState().stage);
+  const finished = isStepFinished(usePracticeStore.getState().stage);
   if (!finished && target.ariaPressed === 'false') return;
   event.preventDefault();
-  if (finished) practiceStore.nextExerciseStep();
-  else practiceStore.checkExerciseAnswers();
+  if (finished) nextExerciseStep();
+  else checkExerciseAnswers();
 }
 
 /** Shows the node's local state and log, and nothing that only other nodes know. */

@@ -10,8 +10,19 @@ import { NumberField } from '../../../ui/kit/Field.tsx';
 import { formatRuleLabel, RuleDetails } from './RuleDetails.tsx';
 import { MAX_EXERCISE_SEED, PRACTICE_LEVELS, type ExerciseStep, type PracticeExercise } from '../model/exercise.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import * as practiceStore from '../state/practice-store.ts';
-import { usePracticeStore } from '../state/practice-store.ts';
+import {
+  checkExerciseAnswers,
+  currentExerciseStep,
+  formatExerciseFragment,
+  isStepFinished,
+  nextExerciseStep,
+  openExerciseRun,
+  randomExerciseSeed,
+  restartExercise,
+  revealExerciseAnswer,
+  startExercise,
+  usePracticeStore,
+} from '../state/practice-store.ts';
 import { ExerciseStepView } from './ExerciseStepView.tsx';
 import './practice.css';
 import { capitalize, formatWordList } from '../../../base/index.ts';
@@ -22,7 +33,7 @@ const MAX_RULES_SHOWN = 3;
 
 export function PracticeDialog() {
   const { exercise, at } = usePracticeStore();
-  const [seed, setSeed] = useState(practiceStore.randomExerciseSeed);
+  const [seed, setSeed] = useState(randomExerciseSeed);
   const weakRules = rulesToPractice(useUiState((c) => c.practised)).slice(0, MAX_RULES_SHOWN);
   return (
     <Dialog title="Practice" width="wide">
@@ -48,7 +59,7 @@ export function PracticeDialog() {
             key={level.id}
             title={`${level.difficulty}: ${level.title}`}
             description={level.description}
-            onOpen={() => void practiceStore.startExercise(level, seed)}
+            onOpen={() => void startExercise(level, seed)}
           />
         ))}
       </ul>
@@ -67,31 +78,27 @@ export function PracticeDialog() {
 
 function PracticeFooter({ step }: { readonly step: ExerciseStep }) {
   const { stage, answers, exercise, at } = usePracticeStore();
-  if (practiceStore.isStepFinished(stage))
+  if (isStepFinished(stage))
     return (
       <>
         <Button
           icon={Network}
           tooltip="Opens the run at this event. You can return to the exercise afterward."
-          onClick={() => void practiceStore.openExerciseRun()}
+          onClick={() => void openExerciseRun()}
         >
           See the whole cluster
         </Button>
-        <Button variant="primary" icon={ArrowRight} onClick={practiceStore.nextExerciseStep}>
+        <Button variant="primary" icon={ArrowRight} onClick={nextExerciseStep}>
           {at + 1 === exercise?.steps.length ? 'Finish' : 'Next'}
         </Button>
       </>
     );
   return (
     <>
-      <Button icon={Eye} onClick={practiceStore.revealExerciseAnswer}>
+      <Button icon={Eye} onClick={revealExerciseAnswer}>
         Show the answer
       </Button>
-      <Button
-        variant="primary"
-        disabled={stage === 'wrong' || !isFullyAnswered(step.questions, answers)}
-        onClick={practiceStore.checkExerciseAnswers}
-      >
+      <Button variant="primary" disabled={stage === 'wrong' || !isFullyAnswered(step.questions, answers)} onClick={checkExerciseAnswers}>
         Check
       </Button>
     </>
@@ -101,7 +108,7 @@ function PracticeFooter({ step }: { readonly step: ExerciseStep }) {
 export function ExerciseDialog() {
   const state = usePracticeStore();
   const { exercise, at } = state;
-  const step = practiceStore.currentExerciseStep(state);
+  const step = currentExerciseStep(state);
   if (exercise === null) return <PracticeDialog />;
   if (step === null)
     return (
@@ -120,7 +127,7 @@ export function ExerciseDialog() {
 function ExerciseSummary({ exercise }: { readonly exercise: PracticeExercise }) {
   const { firstTries, scores, mistakeExplanations, showingSolution } = usePracticeStore();
   const weakRules = rulesToPractice(scores);
-  const build = () => ({ title: 'Be the node', fragment: practiceStore.formatExerciseFragment(exercise) });
+  const build = () => ({ title: 'Be the node', fragment: formatExerciseFragment(exercise) });
   const copyLink = (): void => void copyShareLink({ subject: 'exercise', description: 'The link opens the same exercise.', build });
   return (
     <div className="kit-sections practice-finish">
@@ -150,11 +157,11 @@ function ExerciseSummary({ exercise }: { readonly exercise: PracticeExercise }) 
       )}
       <p className="kit-row-wrap">
         {!showingSolution && <FeatureSlot slot="PathItemEnd" kind="Exercise" name={exercise.level.id} />}
-        <Button onClick={() => void practiceStore.startExercise(exercise.level, practiceStore.randomExerciseSeed())}>New exercise</Button>
-        <Button icon={RotateCcw} onClick={() => practiceStore.restartExercise(false)}>
+        <Button onClick={() => void startExercise(exercise.level, randomExerciseSeed())}>New exercise</Button>
+        <Button icon={RotateCcw} onClick={() => restartExercise(false)}>
           Try again
         </Button>
-        <Button icon={Eye} onClick={() => practiceStore.restartExercise(true)}>
+        <Button icon={Eye} onClick={() => restartExercise(true)}>
           Show the solution
         </Button>
         <Button onClick={() => openDialog('practice')}>Change level</Button>

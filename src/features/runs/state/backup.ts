@@ -3,8 +3,13 @@ import { create } from 'zustand';
 import { sameJson, formatWordList, pluralize } from '../../../base/index.ts';
 import { MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } from './backup-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { contentIdFromKey, isValidContentItem, uniqueLessonKey, contentKindFromKey } from '../../../ui/state/content/content-items.ts';
-import type { ContentItem } from '../../../ui/state/content/content-items.ts';
+import {
+  contentIdFromKey,
+  isValidContentItem,
+  uniqueLessonKey,
+  contentKindFromKey,
+  type ContentItem,
+} from '../../../ui/state/content/content-items.ts';
 import { lessonContentStore } from '../../lessons/state/content.ts';
 import { downloadFile } from '../../../ui/state/download.ts';
 import { engine } from '../../../ui/state/engine-client.ts';

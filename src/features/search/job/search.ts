@@ -1,11 +1,22 @@
 import { DEFAULT_FUZZ_OPTIONS } from '../../../core/search/run-seed.ts';
-import { addTotals, emptyFuzzTotals, coverageRarestFirst, unexercisedOptionPairs } from '../../../core/search/search-totals.ts';
-import type { FuzzTotals } from '../../../core/search/search-totals.ts';
+import {
+  addTotals,
+  emptyFuzzTotals,
+  coverageRarestFirst,
+  unexercisedOptionPairs,
+  type FuzzTotals,
+} from '../../../core/search/search-totals.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { summarizeFailingSeed, counterexampleSizeOf, shrinkUntil, toReplayableCounterexample } from './search-findings.ts';
-import type { CounterexampleSize, FailingSeedSummary } from './search-findings.ts';
+import {
+  summarizeFailingSeed,
+  counterexampleSizeOf,
+  shrinkUntil,
+  toReplayableCounterexample,
+  type CounterexampleSize,
+  type FailingSeedSummary,
+} from './search-findings.ts';
 import { searchSeedWithExplorer } from '../model/search-with-explorer.ts';
 
 /** The protocol, the rule to disable and the seed range of a search. */

@@ -18,7 +18,18 @@ import type { FailingSeedSummary, ReplayableRun } from '../job/search-findings.t
 import type { RandomSearchProgress, RandomSearchResult, ViolationSearchRequest } from '../job/search.ts';
 import * as searchStore from '../state/search.ts';
 import { MAX_RANDOM_SEARCH_SEED, MAX_SEEDS_PER_SEARCH, useRandomSearch, type RandomSearchState } from '../state/search.ts';
-import * as searchText from './describe-search.ts';
+import {
+  counterexampleSizeRows,
+  describeFailingSeed,
+  describeNoViolationCaveat,
+  describeNoViolationFound,
+  describeRandomSearchStatus,
+  formatCounterexampleSize,
+  formatEventsPerSecond,
+  formatOccurrences,
+  summarizeFuzzCoverage,
+  toFuzzCommand,
+} from './describe-search.ts';
 import './search.css';
 
 export function SearchDrawer() {
@@ -27,7 +38,7 @@ export function SearchDrawer() {
   return (
     <div className="kit-sections">
       <SearchForm search={search} />
-      <Status className="unseen">{searchText.describeRandomSearchStatus(search)}</Status>
+      <Status className="unseen">{describeRandomSearchStatus(search)}</Status>
       {stage === 'failed' && (
         <p className="kit-stack-loose search-failed" role="alert">
           <b>Testing stopped with an error:</b> {error} The results so far are shown below. You can start again.
@@ -47,19 +58,19 @@ function SearchProgressView({ search, progress }: { readonly search: RandomSearc
   const { activeRequest, stage, found, smaller } = search;
   const t = protocolUiTextsOf(activeRequest!);
   const total = activeRequest!.last - activeRequest!.first + 1;
-  const rate = stage === 'seeds' ? searchText.formatEventsPerSecond(progress) : '';
+  const rate = stage === 'seeds' ? formatEventsPerSecond(progress) : '';
   return (
     <div ref={stage === 'seeds' ? reveal : undefined} className="search-progress">
       {stage === 'smaller' && found !== null && (
         <Section title="Minimizing the run">
           <p>
-            <b>{searchText.describeFailingSeed(found)}</b> {found.message}
+            <b>{describeFailingSeed(found)}</b> {found.message}
           </p>
           <Bar label="Minimization progress" value={smaller?.attempts ?? 0} of={smaller?.maxAttempts ?? 1} />
           <p className="kit-sentence">
             {smaller === null
-              ? `The run has ${searchText.formatCounterexampleSize(found.size)}.`
-              : `Attempt ${formatInteger(smaller.attempts)} of at most ${formatInteger(smaller.maxAttempts)}: reduced from ${searchText.formatCounterexampleSize(found.size)} to ${searchText.formatCounterexampleSize(smaller.size)}.`}
+              ? `The run has ${formatCounterexampleSize(found.size)}.`
+              : `Attempt ${formatInteger(smaller.attempts)} of at most ${formatInteger(smaller.maxAttempts)}: reduced from ${formatCounterexampleSize(found.size)} to ${formatCounterexampleSize(smaller.size)}.`}
           </p>
         </Section>
       )}
@@ -88,7 +99,7 @@ function Bar({ label, value, of }: { readonly label: string; readonly value: num
 /** Shows which corner cases and pairs of options the search reached. The search proves nothing about cases that it did not reach. */
 function CoverageDetails({ progress }: { readonly progress: RandomSearchProgress }) {
   const pairs = progress.unexercisedPairs;
-  const { reached, seldom } = searchText.summarizeFuzzCoverage(progress, MAX_RARE_CASES);
+  const { reached, seldom } = summarizeFuzzCoverage(progress, MAX_RARE_CASES);
   return (
     <>
       <details className="search-corners">
@@ -100,7 +111,7 @@ function CoverageDetails({ progress }: { readonly progress: RandomSearchProgress
           {seldom.map(([mark, n]) => (
             <li key={mark}>
               <span>{mark}</span>
-              <b data-never={n === 0 || undefined}>{searchText.formatOccurrences(n)}</b>
+              <b data-never={n === 0 || undefined}>{formatOccurrences(n)}</b>
             </li>
           ))}
         </ul>
@@ -219,10 +230,10 @@ function ViolationCard({ result }: { readonly result: Extract<RandomSearchResult
   const { found, small, stopped, play } = result;
   const shown = small ?? found;
   return (
-    <section ref={reveal} className="kit-stack search-found" aria-label={searchText.describeFailingSeed(found)}>
+    <section ref={reveal} className="kit-stack search-found" aria-label={describeFailingSeed(found)}>
       <h3>
         <OctagonAlert className="kit-icon" aria-hidden />
-        {searchText.describeFailingSeed(found)}
+        {describeFailingSeed(found)}
       </h3>
       <p>{shown.message}</p>
       {shown.facts.length > 0 && <TextList as="ol" className="kit-stack search-facts" items={shown.facts.map(renumberEvents)} />}
@@ -230,7 +241,7 @@ function ViolationCard({ result }: { readonly result: Extract<RandomSearchResult
       <table className="kit-table-compact search-sizes">
         <TableHead columns={['Size of the run', 'Original', small !== null && (stopped ? 'Partly minimized' : 'Minimized')]} />
         <tbody>
-          {searchText.counterexampleSizeRows(found.size, small?.size ?? null).map(([name, before, after]) => (
+          {counterexampleSizeRows(found.size, small?.size ?? null).map(([name, before, after]) => (
             <tr key={name}>
               <th scope="row">{name}</th>
               <td>{before}</td>
@@ -302,7 +313,7 @@ function NoViolationCard({ result, query }: { readonly result: RandomSearchResul
   const { progress, stopped } = result;
   const from = stopped ? query.first + progress.seeds : query.last + 1;
   const to = Math.min(searchStore.MAX_RANDOM_SEARCH_SEED, stopped ? query.last : from + query.last - query.first);
-  const commandWords = searchText.toFuzzCommand(query).split(' ');
+  const commandWords = toFuzzCommand(query).split(' ');
   const searchNextRange = (): void => {
     searchStore.updateRandomSearchRequest({ ...query, first: from, last: to });
     searchStore.startRandomSearch();
@@ -313,8 +324,8 @@ function NoViolationCard({ result, query }: { readonly result: RandomSearchResul
         <CircleCheck className="kit-icon" aria-hidden />
         No failure found
       </h3>
-      <p>{searchText.describeNoViolationFound(progress, stopped)}</p>
-      <p className="kit-sentence">{searchText.describeNoViolationCaveat(query, stopped)}</p>
+      <p>{describeNoViolationFound(progress, stopped)}</p>
+      <p className="kit-sentence">{describeNoViolationCaveat(query, stopped)}</p>
       {from <= to && (
         <Button size="sm" onClick={searchNextRange}>
           Continue with seeds {formatInteger(from)} to {formatInteger(to)}

@@ -1,7 +1,13 @@
 import * as v from 'valibot';
 import type { Micros } from '../../../base/index.ts';
-import { configWithSetting, measureSweepPoint, effectiveWarmUpMicros } from '../model/sweep.ts';
-import type { SettingValue, ParameterSweep, SweepPoint } from '../model/sweep.ts';
+import {
+  configWithSetting,
+  measureSweepPoint,
+  effectiveWarmUpMicros,
+  type SettingValue,
+  type ParameterSweep,
+  type SweepPoint,
+} from '../model/sweep.ts';
 import { checkSweepValues, SWEEP_DURATION_BOUNDS, SWEEP_SEED_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS } from '../model/sweep-options.ts';
 import { validateWithSchema, simConfigSchema } from '../../../core/trace/schema.ts';
 import { UserFacingError, unwrapOrReject } from '../../../runtime/host/rejected-error.ts';

@@ -1,7 +1,14 @@
 // Shared code for links to parameter sweeps, comparisons and explorations. A link contains only the parameters and the engine version, so
 // opening the link recomputes the results.
-import { encodeReadableUrlValue, formatFragment, ok, errorResult } from '../../../base/index.ts';
-import type { FragmentParams, UrlFragmentInput, Result } from '../../../base/index.ts';
+import {
+  encodeReadableUrlValue,
+  formatFragment,
+  ok,
+  errorResult,
+  type FragmentParams,
+  type UrlFragmentInput,
+  type Result,
+} from '../../../base/index.ts';
 import { parseWorldConfig, toStoredConfig, defaultConfigOf, type WorldConfig } from '../../../core/sim/config.ts';
 import { changedConfigFields, printConfigChange, parseConfigChange } from '../../../core/scenario/config-change.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION, newestEngineWith } from '../../../core/sim/engines.ts';

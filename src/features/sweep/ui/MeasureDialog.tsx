@@ -21,8 +21,17 @@ import { describeHowToRemeasure } from '../model/measurement-link.ts';
 import { formatSweepUrlHash, SWEEP_PRESETS, type SweepPreset } from '../model/sweep-options.ts';
 import type { SweepPoint } from '../model/sweep.ts';
 import { copyMeasurementLink } from '../state/measurement-links.ts';
-import * as sweepStore from '../state/sweep-store.ts';
-import { highlightSweepValue, openSweepValue, useSweepStore, type SweepResult } from '../state/sweep-store.ts';
+import {
+  applySweepPreset,
+  buildSweep,
+  clearPreviousSweep,
+  startSweep,
+  stopSweep,
+  highlightSweepValue,
+  openSweepValue,
+  useSweepStore,
+  type SweepResult,
+} from '../state/sweep-store.ts';
 import { sweepToCsv } from './csv.ts';
 import { MeasureForm } from './MeasureForm.tsx';
 import { buildSweepCharts, sampleOfPoint, summarizeSweep } from './sweep-charts.ts';
@@ -38,12 +47,12 @@ export function MeasureDialog() {
   if (run === undefined) return <Dialog title="Measure" text="The cluster is still starting. Open this dialog again in a moment." />;
   const working = stage === 'working';
   const start = (): void => {
-    sweepStore.startSweep(sweepStore.buildSweep(useSweepStore.getState().request, run));
+    startSweep(buildSweep(useSweepStore.getState().request, run));
     // On narrow screens the results are below the form, so scroll them into view.
     if (matchMedia('(max-width: 60rem)').matches) results.current?.scrollIntoView({ block: 'start' });
   };
   const startPreset = (preset: SweepPreset): void => {
-    sweepStore.applySweepPreset(preset);
+    applySweepPreset(preset);
     setValid(true);
     start();
   };
@@ -59,7 +68,7 @@ export function MeasureDialog() {
             variant={working ? 'plain' : 'primary'}
             icon={working ? Square : ChartSpline}
             disabled={!working && !valid}
-            onClick={working ? sweepStore.stopSweep : start}
+            onClick={working ? stopSweep : start}
           >
             {working ? 'Stop' : 'Measure'}
           </Button>
@@ -120,7 +129,7 @@ function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly b
       {before !== null && (
         <p className="kit-sentence">
           The faint line is the previous sweep{describeDifference(before.sweep.base, base, field)}.{' '}
-          <button type="button" className="measure-forget" onClick={sweepStore.clearPreviousSweep}>
+          <button type="button" className="measure-forget" onClick={clearPreviousSweep}>
             Hide it
           </button>
         </p>

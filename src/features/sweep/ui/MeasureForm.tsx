@@ -3,8 +3,14 @@ import { useState } from 'react';
 import { X } from 'lucide-react';
 import { CONFIG_FIELDS, type WorldConfig } from '../../../core/sim/index.ts';
 import type { ParameterSweep } from '../model/sweep.ts';
-import { SWEEP_PRESETS, SWEEP_DURATION_BOUNDS, SWEEP_SEED_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS } from '../model/sweep-options.ts';
-import type { SweepPreset } from '../model/sweep-options.ts';
+import {
+  SWEEP_PRESETS,
+  SWEEP_DURATION_BOUNDS,
+  SWEEP_SEED_BOUNDS,
+  SWEEPABLE_FIELDS,
+  WARM_UP_BOUNDS,
+  type SweepPreset,
+} from '../model/sweep-options.ts';
 import { buildSweep, updateSweepRequest, useSweepStore } from '../state/sweep-store.ts';
 import { changedConfigFields } from '../../../core/scenario/config-change.ts';
 import { describeSetting, formatFieldValue } from '../../../ui/panels/controls/field-values.ts';

@@ -4,8 +4,14 @@ import { useRef, type MouseEvent } from 'react';
 import { line } from 'd3-shape';
 import type { ConfigFieldName } from '../../../core/sim/types.ts';
 import type { SettingValue } from '../model/sweep.ts';
-import { findNearestValue, makeSweepXAxis, makeYAxis } from '../../../ui/kit/axis.ts';
-import type { ChartDimensions, ChartXAxis, ChartYAxis } from '../../../ui/kit/axis.ts';
+import {
+  findNearestValue,
+  makeSweepXAxis,
+  makeYAxis,
+  type ChartDimensions,
+  type ChartXAxis,
+  type ChartYAxis,
+} from '../../../ui/kit/axis.ts';
 import { useElementMetrics } from '../../../ui/kit/observe-size.ts';
 import { formatInteger } from '../../../base/index.ts';
 import { describeSweepChart, type SweepChartData, type SweepChartPoint } from './sweep-charts.ts';

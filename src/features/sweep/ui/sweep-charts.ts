@@ -5,8 +5,14 @@ import { runsOfPoint, type SettingValue, type SweepPoint } from '../model/sweep.
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
-import { compareSamples, formatSampleRange, MIN_SEEDS, sampleMean, TOO_FEW_SEEDS_TEXT } from '../../../core/metrics/seed-statistics.ts';
-import type { SeedSample } from '../../../core/metrics/seed-statistics.ts';
+import {
+  compareSamples,
+  formatSampleRange,
+  MIN_SEEDS,
+  sampleMean,
+  TOO_FEW_SEEDS_TEXT,
+  type SeedSample,
+} from '../../../core/metrics/seed-statistics.ts';
 
 export type SweepChartPoint = readonly [value: SettingValue, y: number | null];
 

@@ -4,8 +4,14 @@ import { formatInteger, titleToFileName, type Micros } from '../../../base/index
 import { toFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace, writeTrace } from '../../../core/trace/trace-file.ts';
 import { parseComparisonSpec } from '../model/comparison-spec.ts';
-import { describeStepAction, describeStepTrigger, printTriggerCondition, whatIfScriptToScenario } from '../model/what-if-script.ts';
-import type { WhatIfScript, WhatIfStep } from '../model/what-if-script.ts';
+import {
+  describeStepAction,
+  describeStepTrigger,
+  printTriggerCondition,
+  whatIfScriptToScenario,
+  type WhatIfScript,
+  type WhatIfStep,
+} from '../model/what-if-script.ts';
 import { MAX_WHAT_IF_EVENTS, deriveWhatIfScript } from '../model/derive-script.ts';
 import { runWhatIf, type WhatIfResult, type WhatIfProgress } from '../model/what-if.ts';
 import { prepareTraceExport } from '../../../runtime/host/replay-trace.ts';

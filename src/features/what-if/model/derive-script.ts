@@ -6,8 +6,16 @@ import { Moment } from '../../../core/history/moment.ts';
 import { conditionHolds, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { inputToDirective, type ActionDirective } from '../../../core/scenario/print-directive.ts';
 import { matchesMessagePattern, type MessagePattern } from '../../../core/scenario/message-pattern.ts';
-import { findCurrentLeader, highestLogSlot, isHeartbeat, maxLinkDelay, messageSlotOf } from '../../../core/sim/index.ts';
-import type { AnyWorld, InputJournalEntry, SimulationInput } from '../../../core/sim/index.ts';
+import {
+  findCurrentLeader,
+  highestLogSlot,
+  isHeartbeat,
+  maxLinkDelay,
+  messageSlotOf,
+  type AnyWorld,
+  type InputJournalEntry,
+  type SimulationInput,
+} from '../../../core/sim/index.ts';
 import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { messageTypesWithRole } from '../../../protocols/catalog.ts';
 import type { WhatIfStep, WhatIfScript } from './what-if-script.ts';

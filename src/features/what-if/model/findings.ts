@@ -9,8 +9,14 @@ import { formatOperation, formatEntry, NOOP } from '../../../consensus/index.ts'
 import { invariantNameOf } from '../../../protocols/help.ts';
 import { formatOneDecimal, type SeedRepetitions } from './seed-repetitions.ts';
 import type { ScriptReplayResult } from './replay-script.ts';
-import { runMetricsOf } from './run-outcome.ts';
-import type { ChosenSlotRecord, ElectionRecord, RunMetricName, RunOutcomeTracker, WriteOutcome } from './run-outcome.ts';
+import {
+  runMetricsOf,
+  type ChosenSlotRecord,
+  type ElectionRecord,
+  type RunMetricName,
+  type RunOutcomeTracker,
+  type WriteOutcome,
+} from './run-outcome.ts';
 import { describeStepAction, type WhatIfScript } from './what-if-script.ts';
 
 export interface CompletedRunResult {

@@ -2,8 +2,15 @@
 // and without the change, and both runs are measured up to the same virtual time.
 import { formatDuration, formatWordList, type EventNumber, type Micros } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
-import { compareSamples, MIN_SEEDS, formatSampleRange, sampleMean, SEED_RULE_TEXT } from '../../../core/metrics/seed-statistics.ts';
-import type { SampleOrder, SeedSample } from '../../../core/metrics/seed-statistics.ts';
+import {
+  compareSamples,
+  MIN_SEEDS,
+  formatSampleRange,
+  sampleMean,
+  SEED_RULE_TEXT,
+  type SampleOrder,
+  type SeedSample,
+} from '../../../core/metrics/seed-statistics.ts';
 import { applyConfigChange, configChangeToInputs, type ConfigChange } from '../../../core/scenario/config-change.ts';
 import type { RunHeader } from '../../../core/sim/types.ts';
 import { adaptStepToOtherProtocol, type WhatIfScript, type WhatIfStep } from './what-if-script.ts';

@@ -1,7 +1,19 @@
 // A what-if script lists the actions of a run, each with a trigger condition, so that they can be replayed in another run. An action is
 // triggered when its condition first holds after the previous action.
-import { capitalize, formatDuration, formatWordList, pluralize, formatAddress, sameJson, errorResult } from '../../../base/index.ts';
-import type { EventNumber, Micros, NodeId, Slot, Result } from '../../../base/index.ts';
+import {
+  capitalize,
+  formatDuration,
+  formatWordList,
+  pluralize,
+  formatAddress,
+  sameJson,
+  errorResult,
+  type EventNumber,
+  type Micros,
+  type NodeId,
+  type Slot,
+  type Result,
+} from '../../../base/index.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
 import { MESSAGE_ROLES } from '../../../core/narration/protocol-texts.ts';
 import { printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';

@@ -4,11 +4,22 @@ import { ok, errorResult, type Result, type EventNumber, type Micros } from '../
 import { Timeline, type TimelineObserver } from '../../../core/history/timeline.ts';
 import { maxLinkDelay, type WorldConfig, type InputJournalEntry, type RunHeader } from '../../../core/sim/index.ts';
 import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
-import { applyConfigChange, canApplyWithoutRestart } from '../../../core/scenario/config-change.ts';
-import { changedConfigFields, configChangeToInputs, undoesConfigChange } from '../../../core/scenario/config-change.ts';
+import {
+  applyConfigChange,
+  canApplyWithoutRestart,
+  changedConfigFields,
+  configChangeToInputs,
+  undoesConfigChange,
+} from '../../../core/scenario/config-change.ts';
 import type { WhatIfComparisonSpec } from './comparison-spec.ts';
-import { firstRunDifference, compareRunResults } from './findings.ts';
-import type { RunDifference, WhatIfFinding, RunPair, CompletedRunResult } from './findings.ts';
+import {
+  firstRunDifference,
+  compareRunResults,
+  type RunDifference,
+  type WhatIfFinding,
+  type RunPair,
+  type CompletedRunResult,
+} from './findings.ts';
 import { adaptStepToOtherProtocol, type WhatIfScript, type WhatIfStep } from './what-if-script.ts';
 import { replayWhatIfScript, type ScriptReplayResult } from './replay-script.ts';
 import { repeatWithOtherSeeds, type SeedRepetitions } from './seed-repetitions.ts';

@@ -2,8 +2,14 @@
 import { useEffect, useRef } from 'react';
 import { Flag, Pause, Play, SkipBack, StepBack, StepForward } from 'lucide-react';
 import { formatTime, type Micros } from '../../../base/index.ts';
-import * as playback from '../state/dual-playback.ts';
-import { dualFrameSources, useDualPlayback } from '../state/dual-playback.ts';
+import {
+  seekBothRuns,
+  setDualPlaybackSpeed,
+  stepBothRuns,
+  toggleDualPlayback,
+  dualFrameSources,
+  useDualPlayback,
+} from '../state/dual-playback.ts';
 import type { WhatIfViewModel } from '../job/what-if.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { formatSpeed } from '../../../ui/kit/format.ts';
@@ -49,22 +55,17 @@ function Controls({ difference }: Pick<WhatIfViewModel, 'difference'>) {
   const speed = useDualPlayback((s) => s.speed);
   return (
     <div className="transport" role="group" aria-label="Timeline of both runs">
-      <IconButton icon={SkipBack} label="Rewind both runs" onClick={() => playback.seekBothRuns(0)} />
-      <IconButton icon={StepBack} label="Step both runs back" onClick={() => playback.stepBothRuns(-1)} />
-      <button
-        type="button"
-        className="transport-play"
-        aria-label={playing ? 'Pause both' : 'Play both'}
-        onClick={playback.toggleDualPlayback}
-      >
+      <IconButton icon={SkipBack} label="Rewind both runs" onClick={() => seekBothRuns(0)} />
+      <IconButton icon={StepBack} label="Step both runs back" onClick={() => stepBothRuns(-1)} />
+      <button type="button" className="transport-play" aria-label={playing ? 'Pause both' : 'Play both'} onClick={toggleDualPlayback}>
         {playing ? <Pause aria-hidden /> : <Play aria-hidden />}
       </button>
-      <IconButton icon={StepForward} label="Step both runs forward" onClick={() => playback.stepBothRuns(1)} />
+      <IconButton icon={StepForward} label="Step both runs forward" onClick={() => stepBothRuns(1)} />
       {difference !== null && <SeekDifferenceButton at={difference.at} />}
       <Menu
         items={[
           { heading: 'Simulated time per second' },
-          ...PLAYBACK_SPEEDS.map((s) => ({ label: formatSpeed(s), checked: s === speed, run: () => playback.setDualPlaybackSpeed(s) })),
+          ...PLAYBACK_SPEEDS.map((s) => ({ label: formatSpeed(s), checked: s === speed, run: () => setDualPlaybackSpeed(s) })),
         ]}
       >
         <Button className="mono" aria-label={`Speed ${formatSpeed(speed)}. ${describeSpeed(speed)}`}>
@@ -81,7 +82,7 @@ function Controls({ difference }: Pick<WhatIfViewModel, 'difference'>) {
 
 function SeekDifferenceButton({ at }: { readonly at: Micros }) {
   const phone = useLayoutMode() === 'phone';
-  const go = (): void => playback.seekBothRuns(at);
+  const go = (): void => seekBothRuns(at);
   if (phone) return <IconButton icon={Flag} label="First difference" onClick={go} />;
   return (
     <Button icon={Flag} onClick={go}>
@@ -140,7 +141,7 @@ function Tracks({ result: { sides, until, difference }, texts }: ComparisonTimel
         aria-valuemax={until}
         aria-valuenow={at ?? 0}
         aria-valuetext={at === null ? 'playing' : `${formatTime(at)} ms`}
-        {...makeScrubHandlers((offset) => playback.seekBothRuns((offset / Math.max(1, width)) * until))}
+        {...makeScrubHandlers((offset) => seekBothRuns((offset / Math.max(1, width)) * until))}
       >
         {sides.map(renderLane)}
         <div ref={paintPlayhead} className="two-tracks-head" />

@@ -21,8 +21,15 @@ import { copyRunLink } from '../../../ui/state/actions.ts';
 import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import type { WhatIfViewModel } from '../job/what-if.ts';
 import { dualFrameSources, seekBothRuns, stepBothRuns, toggleDualPlayback, useDualPlayback } from '../state/dual-playback.ts';
-import { dismissWhatIfDialog, disposeWhatIf, openWhatIf, useWhatIf } from '../state/what-if.ts';
-import { exportWhatIf, returnToWhatIfForm, startWhatIfComparison } from '../state/what-if.ts';
+import {
+  dismissWhatIfDialog,
+  disposeWhatIf,
+  openWhatIf,
+  useWhatIf,
+  exportWhatIf,
+  returnToWhatIfForm,
+  startWhatIfComparison,
+} from '../state/what-if.ts';
 import { ComparisonTimeline } from './ComparisonTimeline.tsx';
 import { WhatIfForm } from './WhatIfForm.tsx';
 import './what-if.css';

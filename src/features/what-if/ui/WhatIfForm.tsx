@@ -3,15 +3,26 @@
 import { useState } from 'react';
 import { ChevronRight, Pencil, Undo2 } from 'lucide-react';
 import { formatTime, currentNotation, notateSyntax } from '../../../base/index.ts';
-import { CONFIG_FIELDS, DEFAULT_CONFIG, describeRuleSwitch, ruleSwitchesOf } from '../../../core/sim/index.ts';
-import type { ConfigFieldName, WorldConfig } from '../../../core/sim/index.ts';
+import {
+  CONFIG_FIELDS,
+  DEFAULT_CONFIG,
+  describeRuleSwitch,
+  ruleSwitchesOf,
+  type ConfigFieldName,
+  type WorldConfig,
+} from '../../../core/sim/index.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
 import { canApplyWithoutRestart, type ConfigChange } from '../../../core/scenario/config-change.ts';
 import { FieldControl } from '../../../ui/panels/controls/FieldControl.tsx';
-import { configFieldsInGroup, formatFieldValue, formatRuleName } from '../../../ui/panels/controls/field-values.ts';
-import type { ConfigFieldGroup, FieldValue } from '../../../ui/panels/controls/field-values.ts';
+import {
+  configFieldsInGroup,
+  formatFieldValue,
+  formatRuleName,
+  type ConfigFieldGroup,
+  type FieldValue,
+} from '../../../ui/panels/controls/field-values.ts';
 import { Segmented, Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { parseCondition } from '../../../core/scenario/condition.ts';

@@ -1,8 +1,14 @@
 // Cluster membership (rules M1–M7). Configurations are immutable, are chosen through the log, and each take effect from a given slot.
 import type { NodeId } from '../../../base/index.ts';
 import type { LeaderState, PaxosNode } from './node.ts';
-import { isWitness, quorumSize, configurationForSlot, countMembersInMask } from '../../../consensus/index.ts';
-import type { QuorumPhase, Configuration } from '../../../consensus/index.ts';
+import {
+  isWitness,
+  quorumSize,
+  configurationForSlot,
+  countMembersInMask,
+  type QuorumPhase,
+  type Configuration,
+} from '../../../consensus/index.ts';
 
 /** Returns the configuration that governs the next unchosen slot. */
 export const governingConfiguration = (node: PaxosNode): Configuration => configurationForSlot(node, node.commitIndex + 1);

@@ -9,8 +9,8 @@ import {
   configurationForSlot,
   countMembersInMask,
   nodeBit,
+  type Entry,
 } from '../../../consensus/index.ts';
-import type { Entry } from '../../../consensus/index.ts';
 import { storeVote, writeThenSend } from './acceptor.ts';
 import { activeConfigurations, isQuorum, isQuorumOfAllConfigs, requiredVotes } from './configuration.ts';
 import { type PaxosDecisionOfKind, type PaxosNodeEffect, reportIgnoredMessage } from './effects.ts';

@@ -3,8 +3,16 @@ import type { Address, Micros } from '../../../base/index.ts';
 import { startElection } from './election.ts';
 import { isMember } from './configuration.ts';
 import type { PaxosNodeEffect, PaxosDecisionOfKind } from './effects.ts';
-import { isWitness, sendRedirect, sendReply, replyIfDuplicate, fixedTimerEffect } from '../../../consensus/index.ts';
-import type { Command, ClientRequest, PendingRequest } from '../../../consensus/index.ts';
+import {
+  isWitness,
+  sendRedirect,
+  sendReply,
+  replyIfDuplicate,
+  fixedTimerEffect,
+  type Command,
+  type ClientRequest,
+  type PendingRequest,
+} from '../../../consensus/index.ts';
 import { mayPropose, propose } from './leader.ts';
 import type { LeaderState, PaxosNode } from './node.ts';
 import { onRead } from './extensions/reads.ts';

@@ -5,8 +5,12 @@ import { formatDigest, type NodeId, type SessionId, type Slot } from '../../../b
 import { formatCommandId, formatEntry, sameEntry, type AppliedCommandOutcome, type OperationResult } from '../../../consensus/index.ts';
 import type { ChosenEntryTracker } from './choice-tracker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';
-import { makeInvariantFinding, formatOperationResult } from '../../../core/checks/findings.ts';
-import type { InvariantFinding, InvariantCheckCounts } from '../../../core/checks/findings.ts';
+import {
+  makeInvariantFinding,
+  formatOperationResult,
+  type InvariantFinding,
+  type InvariantCheckCounts,
+} from '../../../core/checks/findings.ts';
 import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
 
 /** The result reported by the first node to apply a slot. Immutable. */

@@ -2,10 +2,26 @@
 // chosen). It observes proposals and votes, never a node's internal state.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import { appendAt, type EventNumber, type NodeId, type Slot } from '../../../base/index.ts';
-import { formatEventPrefix, makeInvariantFinding, nodesInBitmask, formatNodesOrNobody } from '../../../core/checks/findings.ts';
-import type { InvariantFinding, InvariantCheckCounts } from '../../../core/checks/findings.ts';
-import { compareBallots, formatBallot, sameBallot, formatEntry, sameEntry } from '../../../consensus/index.ts';
-import type { Ballot, Vote, Entry, Configuration, QuorumSettings } from '../../../consensus/index.ts';
+import {
+  formatEventPrefix,
+  makeInvariantFinding,
+  nodesInBitmask,
+  formatNodesOrNobody,
+  type InvariantFinding,
+  type InvariantCheckCounts,
+} from '../../../core/checks/findings.ts';
+import {
+  compareBallots,
+  formatBallot,
+  sameBallot,
+  formatEntry,
+  sameEntry,
+  type Ballot,
+  type Vote,
+  type Entry,
+  type Configuration,
+  type QuorumSettings,
+} from '../../../consensus/index.ts';
 
 /** A slot's chosen entry, set by the first quorum of votes in one ballot. Immutable. */
 export interface ChosenEntry extends Vote {

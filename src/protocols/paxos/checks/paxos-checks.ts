@@ -14,8 +14,12 @@ import { initCheckersFromDisks } from './seed-from-disks.ts';
 import { AcceptorPromiseChecker } from './promise-checker.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { emptyInvariantCounts } from './titles.ts';
-import { makeInvariantFinding, formatNodesOrNobody } from '../../../core/checks/findings.ts';
-import type { InvariantFinding, InvariantCheckCounts } from '../../../core/checks/findings.ts';
+import {
+  makeInvariantFinding,
+  formatNodesOrNobody,
+  type InvariantFinding,
+  type InvariantCheckCounts,
+} from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { nodeBitmask, type Ballot, type Vote } from '../../../consensus/index.ts';
 

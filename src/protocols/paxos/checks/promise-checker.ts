@@ -10,8 +10,9 @@ import {
   makeInvariantFinding,
   formatEncodedBallot,
   ownerOfEncodedBallot,
+  type InvariantFinding,
+  type InvariantCheckCounts,
 } from '../../../core/checks/findings.ts';
-import type { InvariantFinding, InvariantCheckCounts } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 type Commitment = 'promise' | 'vote';

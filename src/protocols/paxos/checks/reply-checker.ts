@@ -1,8 +1,15 @@
 // Checks replies to clients: I9 (an answered command is chosen and survives every crash) and the second half of I8 (the reply matches the
 // result of the command's single execution).
 import type { EventNumber, NodeId, SessionId, Slot } from '../../../base/index.ts';
-import { formatBallot, formatCommandId, formatEntry, nodeBitmask } from '../../../consensus/index.ts';
-import type { ClientReply, Entry, OperationResult } from '../../../consensus/index.ts';
+import {
+  formatBallot,
+  formatCommandId,
+  formatEntry,
+  nodeBitmask,
+  type ClientReply,
+  type Entry,
+  type OperationResult,
+} from '../../../consensus/index.ts';
 import type { SimNode } from '../../../core/sim/types.ts';
 import type { ApplyChecker } from './apply-checker.ts';
 import type { ChosenEntryTracker } from './choice-tracker.ts';
@@ -13,8 +20,9 @@ import {
   makeInvariantFinding,
   formatNodesOrNobody,
   formatOperationResult,
+  type InvariantFinding,
+  type InvariantCheckCounts,
 } from '../../../core/checks/findings.ts';
-import type { InvariantFinding, InvariantCheckCounts } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** A client session's last chosen command. Immutable. */

@@ -3,10 +3,22 @@ import { formatAddress, formatDigest, type NodeId } from '../../../base/index.ts
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { configuredQuorumSize, hasFlexibleQuorums, isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import type { EventRecord, Flight, SimNode, World } from '../../../core/sim/types.ts';
-import { stateMachineNoteToLine, type EventLineData, type ProtocolEventLines } from '../../../core/trace/exports/event-line-data.ts';
-import { toExternalJson } from '../../../core/trace/exports/event-line-data.ts';
-import { isRunning, itfByNode, itfEntry, itfInt, itfMessage, itfSet, itfTuple } from '../../../core/trace/exports/itf-values.ts';
-import type { ItfModel } from '../../../core/trace/exports/itf-values.ts';
+import {
+  stateMachineNoteToLine,
+  toExternalJson,
+  type EventLineData,
+  type ProtocolEventLines,
+} from '../../../core/trace/exports/event-line-data.ts';
+import {
+  isRunning,
+  itfByNode,
+  itfEntry,
+  itfInt,
+  itfMessage,
+  itfSet,
+  itfTuple,
+  type ItfModel,
+} from '../../../core/trace/exports/itf-values.ts';
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import { compareBallots, formatBallot, NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
 import type { PaxosDecision } from '../algorithm/effects.ts';

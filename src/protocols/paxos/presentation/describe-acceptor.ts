@@ -2,7 +2,13 @@
 import { pluralize, formatPossessive } from '../../../base/index.ts';
 import { formatBallot, sameBallot } from '../../../consensus/index.ts';
 import type { PromiseMessage } from '../algorithm/messages.ts';
-import * as narration from '../../../core/narration/narration-helpers.ts';
+import {
+  actorSentence,
+  eventFilterForMessageType,
+  firstCommandName,
+  formatEntryPhrase,
+  formatSlotRanges,
+} from '../../../core/narration/narration-helpers.ts';
 import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import { type PaxosEventContext, type NoteDescribers, hasDecision, actingNode, isActingNodeLeader } from './narration.ts';
 
@@ -16,7 +22,7 @@ export const ACCEPTOR_DESCRIBERS = {
     const predicate = sameBallot(n.ballot, n.previous)
       ? `repeats its promise for ballot ${ballot}.`
       : `promises ballot ${ballot}, ${why}. ${describeReportedVotes(n.votes, reported, c)}`;
-    return narration.actorSentence(predicate + describeSyncWait(c, 'Promise'), {
+    return actorSentence(predicate + describeSyncWait(c, 'Promise'), {
       weight: 60,
       rules: ['A1', 'A2', 'D2'],
       topics: ['phase1'],
@@ -29,16 +35,16 @@ export const ACCEPTOR_DESCRIBERS = {
     const n = notes[0];
     if (hasDecision(c, 'propose')) return null;
     const isInLog = n.slot > (actingNode(c)?.log.floor ?? 0);
-    const vote = `for ${narration.formatEntryPhrase(n.entry)} in slot ${n.slot} (ballot ${formatBallot(n.ballot)})`;
+    const vote = `for ${formatEntryPhrase(n.entry)} in slot ${n.slot} (ballot ${formatBallot(n.ballot)})`;
     const predicate = n.again
       ? `already has a ${isInLog ? 'vote' : 'checkpoint that covers the vote'} ${vote}.`
       : `votes ${vote} and writes the vote to its log.`;
-    return narration.actorSentence(predicate + describeSyncWait(c, 'Accepted'), {
+    return actorSentence(predicate + describeSyncWait(c, 'Accepted'), {
       weight: 60,
       rules: ['A3', 'D3'],
       topics: ['phase2', 'disk'],
       slot: n.slot,
-      command: narration.firstCommandName(n.entry),
+      command: firstCommandName(n.entry),
     });
   },
 
@@ -50,10 +56,10 @@ export const ACCEPTOR_DESCRIBERS = {
     const where = n.slot === undefined ? '' : ` for slot ${n.slot}`;
     const higher = n.what === 'Heartbeat' ? 'a ballot that it has promised or followed' : 'its last promise';
     const predicate = `rejects ${whose}${where}, because ballot ${formatBallot(n.ballot)} is lower than ${higher} (${formatBallot(n.promised)}).`;
-    return narration.actorSentence(predicate, {
+    return actorSentence(predicate, {
       weight: 62,
       rules: [rule, 'D4'],
-      topics: [narration.eventFilterForMessageType(n.what)],
+      topics: [eventFilterForMessageType(n.what)],
       interest: 'notable',
       ...(n.slot === undefined ? {} : { slot: n.slot }),
     });
@@ -61,7 +67,7 @@ export const ACCEPTOR_DESCRIBERS = {
 
   follow([n]) {
     const predicate = `now follows n${n.leader}, the leader of ballot ${formatBallot(n.ballot)}.`;
-    return narration.actorSentence(predicate, { weight: 20, rules: ['A5'], topics: ['election'] });
+    return actorSentence(predicate, { weight: 20, rules: ['A5'], topics: ['election'] });
   },
 
   ignore([n], c) {
@@ -70,10 +76,10 @@ export const ACCEPTOR_DESCRIBERS = {
       h.kind === 'deliver' ? `${h.flight.from === h.flight.to ? 'its own' : formatPossessive(h.flight.from)} ${n.what}` : `the ${n.what}`;
     const damaged = n.why === 'damaged';
     const predicate = `ignores ${what}, because ${ignoreReason(n, c)}.`;
-    return narration.actorSentence(predicate, {
+    return actorSentence(predicate, {
       weight: 30,
       rules: damaged ? ['D7', 'D8'] : n.why === 'removed' ? ['A4'] : n.why === 'witness' ? ['W3'] : n.why === 'old-members' ? ['M1'] : [],
-      topics: [narration.eventFilterForMessageType(n.what)],
+      topics: [eventFilterForMessageType(n.what)],
     });
   },
 } satisfies Partial<NoteDescribers>;
@@ -86,7 +92,7 @@ function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c:
       : '';
   if (count === 0) return `It has no votes to report${from}.`;
   if (votes.length === 0) return `It reports ${pluralize(count, 'vote')}.`;
-  return `It reports its ${count === 1 ? 'vote' : 'votes'} in ${narration.formatSlotRanges(votes.map((v) => v.slot))}.`;
+  return `It reports its ${count === 1 ? 'vote' : 'votes'} in ${formatSlotRanges(votes.map((v) => v.slot))}.`;
 }
 
 function ignoreReason(n: PaxosDecisionOfKind<'ignore'>, c: PaxosEventContext): string {

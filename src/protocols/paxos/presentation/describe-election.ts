@@ -1,7 +1,14 @@
 // Describes elections, a new leader's first proposals, and leadership transfers (rules E1–E9, D1, L1–L7, H1–H3).
 import { formatWordList, pluralize, formatAddress, type Slot } from '../../../base/index.ts';
-import * as narration from '../../../core/narration/narration-helpers.ts';
-import type { EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
+import {
+  actorSentence,
+  firstCommandName,
+  formatEntryPhrase,
+  formatNodeNames,
+  formatSlotRanges,
+  makeSentence,
+  type EventDescriptionPart,
+} from '../../../core/narration/narration-helpers.ts';
 import { localTime, repliesBeforeSync } from '../../../core/sim/index.ts';
 import { formatBallot, formatShortEntry } from '../../../consensus/index.ts';
 import type { CandidacyReason, PaxosDecisionOfKind, TransferRejectionReason } from '../algorithm/effects.ts';
@@ -16,20 +23,20 @@ export const ELECTION_DESCRIBERS = {
     switch (n.stage) {
       case 'asked': {
         const predicate = `starts a pre-vote, because ${candidacyReason(n.why!, c)}. It asks the other nodes whether they would promise ballot ${ballot}.`;
-        return narration.actorSentence(predicate, { ...base, weight: 64, interest: 'notable' });
+        return actorSentence(predicate, { ...base, weight: 64, interest: 'notable' });
       }
       case 'granted': {
         const predicate = `grants ${formatAddress(n.node)} a pre-vote for ballot ${ballot}. A pre-vote is not a promise.`;
-        return narration.actorSentence(predicate, { ...base, weight: 51 });
+        return actorSentence(predicate, { ...base, weight: 51 });
       }
       case 'refused':
-        return narration.actorSentence(`denies ${formatAddress(n.node)} a pre-vote, because ${preVoteDenialReason(c)}.`, {
+        return actorSentence(`denies ${formatAddress(n.node)} a pre-vote, because ${preVoteDenialReason(c)}.`, {
           ...base,
           weight: 51,
         });
       case 'counted': {
         const predicate = `receives ${formatAddress(n.node)}’s pre-vote reply (${n.granted === true ? 'yes' : 'no'}). It has ${n.count} of the ${n.needed} pre-votes that it needs.`;
-        return narration.actorSentence(predicate, { ...base, weight: 50 });
+        return actorSentence(predicate, { ...base, weight: 50 });
       }
     }
   },
@@ -50,7 +57,7 @@ export const ELECTION_DESCRIBERS = {
           elected: ['E8', `elects ballot ${ballot}, the highest among the quorum-connected nodes that it can reach`],
         } as const
       )[n.stage];
-      return narration.actorSentence(`${phrase}.`, { weight: 60, note: n, rules: [rule], topics: ['election'], interest: 'notable' });
+      return actorSentence(`${phrase}.`, { weight: 60, note: n, rules: [rule], topics: ['election'], interest: 'notable' });
     });
   },
 
@@ -68,7 +75,7 @@ export const ELECTION_DESCRIBERS = {
     const prepares = c.record.held > 0 ? ' It will send Prepare after the fsync of its own promise.' : '';
     const where = n.firstSlot === 1 ? 'all slots' : `slot ${n.firstSlot} and later, since earlier slots are chosen`;
     const predicate = `starts an election with ballot ${formatBallot(n.ballot)}, because ${candidacyReason(n.why, c)}. Phase 1 covers ${where}.${prepares}`;
-    return narration.actorSentence(predicate, {
+    return actorSentence(predicate, {
       weight: after ? 9 : 75,
       rules: [...rules, 'D1'],
       topics: ['election', 'phase1'],
@@ -86,12 +93,12 @@ export const ELECTION_DESCRIBERS = {
     const ballot = formatBallot(n.ballot);
     const metadata = { weight: 50, topics: ['phase1'] } as const;
     if (n.by !== c.record.actor)
-      return narration.actorSentence(`receives n${n.by}’s Promise for ballot ${ballot}. ${tally}.`, { ...metadata, rules: ['L1'] });
+      return actorSentence(`receives n${n.by}’s Promise for ballot ${ballot}. ${tally}.`, { ...metadata, rules: ['L1'] });
     const { config } = c.world;
     const skipsSync =
       repliesBeforeSync(config) || config.switches.some((name) => name === 'promise-before-sync' || name === 'reuse-ballot');
     const rest = `own promise for ballot ${ballot} is now ${skipsSync ? 'acknowledged' : 'durable'}. ${tally}.`;
-    return narration.makeSentence((s) => `${s.own} ${rest}`, { ...metadata, rules: ['D1', 'L1'] });
+    return makeSentence((s) => `${s.own} ${rest}`, { ...metadata, rules: ['D1', 'L1'] });
   },
 
   lead([n]) {
@@ -99,8 +106,8 @@ export const ELECTION_DESCRIBERS = {
     const predicate =
       n.quorum.length === 0
         ? `becomes the leader of ballot ${ballot} without any promises, because Phase 1 is disabled.`
-        : `becomes the leader of ballot ${ballot}, with promises from a quorum (${narration.formatNodeNames(n.quorum)}).`;
-    return narration.actorSentence(predicate, { weight: 80, rules: ['L1'], topics: ['election', 'phase1'], interest: 'landmark' });
+        : `becomes the leader of ballot ${ballot}, with promises from a quorum (${formatNodeNames(n.quorum)}).`;
+    return actorSentence(predicate, { weight: 80, rules: ['L1'], topics: ['election', 'phase1'], interest: 'landmark' });
   },
 
   'step-down'([n]) {
@@ -113,7 +120,7 @@ export const ELECTION_DESCRIBERS = {
       transfer: 'its successor is ready',
     }[n.why];
     const predicate = `${leader ? 'steps down as the leader of' : 'abandons its election with'} ballot ${formatBallot(n.ballot)}, because ${why}.`;
-    return narration.actorSentence(predicate, {
+    return actorSentence(predicate, {
       weight: leader ? 74 : 61,
       rules: [{ 'higher-ballot': 'L7', overtaken: 'L7', 'no-quorum': 'E6', 'cannot-learn': 'L2', transfer: 'H2' }[n.why]],
       topics: ['election'],
@@ -123,13 +130,13 @@ export const ELECTION_DESCRIBERS = {
 
   abdicate([n]) {
     const predicate = `gives up ballot ${formatBallot(n.ballot)}, because Basic Paxos has no stable leader.`;
-    return narration.actorSentence(predicate, { weight: 10, rules: ['E4'], topics: ['election'] });
+    return actorSentence(predicate, { weight: 10, rules: ['E4'], topics: ['election'] });
   },
 
   'lose-leader'([n], c) {
     const then = c.world.config.election === 'lazy' ? ' In lazy mode, the next request starts an election.' : '';
     const predicate = `has not heard from n${n.leader} within its election timeout, and no longer considers it the leader.${then}`;
-    return narration.actorSentence(predicate, {
+    return actorSentence(predicate, {
       weight: 55,
       rules: [c.world.config.election === 'ble' ? 'E8' : 'E3'],
       topics: ['election'],
@@ -143,7 +150,7 @@ export const ELECTION_DESCRIBERS = {
     const noQuorum = timedOut ? 'times out without a quorum and ' : '';
     const attempts = `${pluralize(n.attempts, 'failed attempt')}${n.attempts === 1 ? '' : ' in a row'}`;
     const predicate = `${noQuorum}backs off for ${ble ? 'a few probe rounds' : 'a random time'} before its next election (${attempts}).`;
-    return narration.actorSentence(predicate, {
+    return actorSentence(predicate, {
       weight: 15,
       rules: [ble ? 'E9' : 'E2'],
       topics: ['election'],
@@ -167,8 +174,8 @@ export const ELECTION_DESCRIBERS = {
   },
 
   thrifty([n]) {
-    const predicate = `will send Accept only to the fastest quorum (${narration.formatNodeNames(n.quorum)}).`;
-    return narration.actorSentence(predicate, { weight: 42, rules: ['F4'], topics: ['phase2'], interest: 'notable' });
+    const predicate = `will send Accept only to the fastest quorum (${formatNodeNames(n.quorum)}).`;
+    return actorSentence(predicate, { weight: 42, rules: ['F4'], topics: ['phase2'], interest: 'notable' });
   },
 } satisfies Partial<NoteDescribers>;
 
@@ -202,8 +209,8 @@ function proposalKind({ why, from, entry }: PaxosDecisionOfKind<'propose'>): str
 
 function describeWindowNoops(notes: readonly PaxosDecisionOfKind<'propose'>[]): EventDescriptionPart {
   const slots = notes.map((n) => n.slot);
-  const predicate = `proposes ${slots.length === 1 ? 'a no-op' : 'no-ops'} in ${narration.formatSlotRanges(slots)}, so that the membership change takes effect without further commands.`;
-  return narration.actorSentence(predicate, {
+  const predicate = `proposes ${slots.length === 1 ? 'a no-op' : 'no-ops'} in ${formatSlotRanges(slots)}, so that the membership change takes effect without further commands.`;
+  return actorSentence(predicate, {
     weight: 37,
     rules: ['M3'],
     topics: ['membership', 'phase2'],
@@ -215,8 +222,8 @@ function describeWindowNoops(notes: readonly PaxosDecisionOfKind<'propose'>[]): 
 // Only engine 5 discards a reported change.
 function describeDiscardedChanges(notes: readonly PaxosDecisionOfKind<'propose'>[]): EventDescriptionPart {
   const slots = notes.map((n) => n.slot);
-  const predicate = `proposes a no-op in ${narration.formatSlotRanges(slots)} instead of the reported stop-the-world change. A higher ballot has since used later slots under the old members, so that change was never chosen.`;
-  return narration.actorSentence(predicate, {
+  const predicate = `proposes a no-op in ${formatSlotRanges(slots)} instead of the reported stop-the-world change. A higher ballot has since used later slots under the old members, so that change was never chosen.`;
+  return actorSentence(predicate, {
     weight: 90,
     rules: ['M2', 'L3'],
     topics: ['membership'],
@@ -231,34 +238,32 @@ function describeNoopProposals(notes: readonly PaxosDecisionOfKind<'propose'>[],
   const own = c.world.config.switches.includes('own-value');
   const noops = slots.length === 1 ? 'a no-op' : 'no-ops';
   const predicate = own
-    ? `proposes ${noops} in ${narration.formatSlotRanges(slots)} (ballot ${ballot}) regardless of any reported votes, because the rule to adopt them is disabled.`
-    : `proposes ${noops} in ${narration.formatSlotRanges(slots)} (ballot ${ballot}), because no promise reported a vote there.`;
-  return narration.actorSentence(predicate, { weight: 70, rules: ['L3'], topics: ['phase2'], interest: 'landmark', slot: slots[0]! });
+    ? `proposes ${noops} in ${formatSlotRanges(slots)} (ballot ${ballot}) regardless of any reported votes, because the rule to adopt them is disabled.`
+    : `proposes ${noops} in ${formatSlotRanges(slots)} (ballot ${ballot}), because no promise reported a vote there.`;
+  return actorSentence(predicate, { weight: 70, rules: ['L3'], topics: ['phase2'], interest: 'landmark', slot: slots[0]! });
 }
 
 function describeAdoptedProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], c: PaxosEventContext): EventDescriptionPart {
   const first = notes[0]!;
-  const bySlot = (n: PaxosDecisionOfKind<'propose'>): string => `${narration.formatEntryPhrase(n.entry)} in slot ${n.slot}`;
+  const bySlot = (n: PaxosDecisionOfKind<'propose'>): string => `${formatEntryPhrase(n.entry)} in slot ${n.slot}`;
   const what =
-    notes.length <= 3
-      ? formatWordList(notes.map(bySlot))
-      : `the reported values in ${narration.formatSlotRanges(notes.map((n) => n.slot))}`;
+    notes.length <= 3 ? formatWordList(notes.map(bySlot)) : `the reported values in ${formatSlotRanges(notes.map((n) => n.slot))}`;
   const learning = c.record.happening.kind === 'timer';
   const anyVote = c.world.config.switches.includes('adopt-any-vote');
   const predicate = `adopts ${what}, ${anyVote ? 'without comparing the ballots of the reported votes, because that rule is disabled' : `because ${describeHighestBallot(notes)}`}.`;
-  return narration.actorSentence(predicate, {
+  return actorSentence(predicate, {
     weight: 68,
     rules: learning ? ['L2', 'L3'] : ['L3'],
     topics: ['phase2'],
     interest: 'landmark',
     slot: first.slot,
-    command: narration.firstCommandName(first.entry),
+    command: firstCommandName(first.entry),
   });
 }
 
 // Example: "that vote has the highest reported ballot (2.n1, from n2 and n4)". If the slots differ, only the ballots are listed.
 function describeHighestBallot(notes: readonly PaxosDecisionOfKind<'propose'>[]): string {
-  const of = (n: PaxosDecisionOfKind<'propose'>): string => `${formatBallot(n.from!)}, from ${narration.formatNodeNames(n.reporters!)}`;
+  const of = (n: PaxosDecisionOfKind<'propose'>): string => `${formatBallot(n.from!)}, from ${formatNodeNames(n.reporters!)}`;
   const all = new Set(notes.map(of));
   const ballots = [...new Set(notes.map((n) => formatBallot(n.from!)))];
   const detail = all.size === 1 ? of(notes[0]!) : formatWordList(ballots, 4);
@@ -271,17 +276,17 @@ function describeNewProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], 
   const what =
     notes.length <= 3
       ? formatWordList(notes.map((n) => `${formatShortEntry(n.entry)} in slot ${n.slot}`))
-      : `${pluralize(notes.length, 'command')} in ${narration.formatSlotRanges(slots)}`;
+      : `${pluralize(notes.length, 'command')} in ${formatSlotRanges(slots)}`;
   const early = c.record.sent.some((f) => f.message.type === 'Reply') && !hasDecision(c, 'apply');
   const predicate =
     `proposes ${what} (ballot ${formatBallot(first.ballot)}). ${describeOwnVote(slots, c)}` +
     (early ? ' It replies to the client before any other node has voted, because the rule to wait for a quorum is disabled.' : '');
-  return narration.actorSentence(predicate, {
+  return actorSentence(predicate, {
     weight: hasDecision(c, 'chosen') ? 39 : 57,
     rules: ['L4', 'D3'],
     topics: ['phase2'],
     slot: first.slot,
-    command: narration.firstCommandName(first.entry),
+    command: firstCommandName(first.entry),
   });
 }
 
@@ -314,7 +319,7 @@ export const describeLeaderTransfer = (notes: DecisionsOfKind<'transfer'>): Even
       sent: `tells ${to} to take over`,
       'given-up': `aborts the transfer to ${to} and remains the leader, because ${why}`,
     }[n.stage];
-    return narration.actorSentence(`${phrase}.`, {
+    return actorSentence(`${phrase}.`, {
       weight: 73,
       note: n,
       rules: [n.stage === 'sent' ? 'H2' : n.stage === 'preferred' ? 'H3' : 'H1'],

@@ -3,10 +3,25 @@ import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import { paxosAlgorithmOf } from '../simulation/multi-paxos.ts';
 import { formatExactDuration, formatWordList, pluralize, formatPossessive, formatAddress, type Slot } from '../../../base/index.ts';
 import { formatBallot, clientOfSession, formatCommandId, type CommandId } from '../../../consensus/index.ts';
-import { isOwnVoteCounted, hasDecision, actingNode } from './narration.ts';
-import type { DecisionsOfKind, NoteDescribers, PaxosEventContext } from './narration.ts';
-import * as narration from '../../../core/narration/narration-helpers.ts';
-import type { EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
+import {
+  isOwnVoteCounted,
+  hasDecision,
+  actingNode,
+  type DecisionsOfKind,
+  type NoteDescribers,
+  type PaxosEventContext,
+} from './narration.ts';
+import {
+  actorSentence,
+  firstCommandName,
+  fixedSentence,
+  formatEntryPhrase,
+  formatNodeNames,
+  formatSlotRanges,
+  formatSlotSpan,
+  makeSentence,
+  type EventDescriptionPart,
+} from '../../../core/narration/narration-helpers.ts';
 import { summarizeDamage } from '../../../core/narration/recovery.ts';
 
 export const LEARNING_DESCRIBERS = {
@@ -19,25 +34,25 @@ export const LEARNING_DESCRIBERS = {
       weight: 50,
       topics: ['phase2'],
       slot: n.slot,
-      ...(entry && { command: narration.firstCommandName(entry) }),
+      ...(entry && { command: firstCommandName(entry) }),
     } as const;
     if (n.by !== c.record.actor)
-      return narration.actorSentence(`receives n${n.by}’s Accepted for slot ${n.slot}. ${tally}`, { ...metadata, rules: ['R1'] });
+      return actorSentence(`receives n${n.by}’s Accepted for slot ${n.slot}. ${tally}`, { ...metadata, rules: ['R1'] });
     const skipsSync = repliesBeforeSync(c.world.config) || c.world.config.switches.includes('vote-before-sync');
     const exception = isOwnVoteCounted(c, n.slot) ? '' : ', but does not count, because it is not a member for that slot';
     const rest = `own vote in slot ${n.slot} is now ${skipsSync ? 'acknowledged' : 'durable'}${exception}. ${tally}`;
-    return narration.makeSentence((s) => `${s.own} ${rest}`, { ...metadata, rules: ['D3', 'R1'] });
+    return makeSentence((s) => `${s.own} ${rest}`, { ...metadata, rules: ['D3', 'R1'] });
   },
 
   chosen(notes, c) {
     const n = notes[0];
-    const sentence = narration.actorSentence(describeHowChosen(notes, c), {
+    const sentence = actorSentence(describeHowChosen(notes, c), {
       weight: n.how === 'commit-index' ? 56 : 65,
       rules: [n.how === 'quorum' ? 'R1' : 'R2'],
       topics: n.how === 'catch-up' ? ['chosen', 'catch-up'] : ['chosen'],
       interest: n.how === 'quorum' ? 'notable' : 'routine',
       slot: n.slot,
-      command: narration.firstCommandName(n.entry),
+      command: firstCommandName(n.entry),
     });
     const gap = n.how === 'quorum' ? describeGap(n.slot, c) : null;
     return gap === null ? [sentence] : [sentence, gap];
@@ -46,18 +61,18 @@ export const LEARNING_DESCRIBERS = {
   apply(notes, c) {
     const n = notes[0];
     const slots = notes.map((x) => x.slot);
-    const what = notes.length === 1 ? `${narration.formatEntryPhrase(n.entry)} (slot ${n.slot})` : narration.formatSlotRanges(slots);
+    const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} (slot ${n.slot})` : formatSlotRanges(slots);
     const repeats = notes.flatMap((x) => x.results.filter((r) => r.repeated));
     const replies = c.record.sent.filter((f) => f.message.type === 'Reply' && f.message.mode === 'log');
-    const answers = replies.length === 0 ? '' : ` and replies to ${narration.formatNodeNames([...new Set(replies.map((f) => f.to))])}`;
+    const answers = replies.length === 0 ? '' : ` and replies to ${formatNodeNames([...new Set(replies.map((f) => f.to))])}`;
     const predicate = `applies ${what}${answers}.${repeats.length === 0 ? '' : ` ${describeRepeats(repeats)}`}`;
-    return narration.actorSentence(predicate, {
+    return actorSentence(predicate, {
       weight: 40,
       rules: ['R3', ...(replies.length > 0 ? ['R4', 'D5'] : []), ...(repeats.length > 0 ? ['S2'] : [])],
       topics: replies.length > 0 ? ['applied', 'client'] : ['applied'],
       interest: repeats.length > 0 ? 'notable' : 'routine',
       slot: n.slot,
-      command: narration.firstCommandName(n.entry),
+      command: firstCommandName(n.entry),
     });
   },
 
@@ -75,7 +90,7 @@ export const LEARNING_DESCRIBERS = {
       membership: isLimitedByAlpha ? `α limits the window to ${pluralize(settings.alpha, 'slot')}` : 'a membership change is in progress',
     }[n.why];
     const predicate = `queues ${command}, because ${why}.`;
-    return narration.actorSentence(predicate, {
+    return actorSentence(predicate, {
       weight: 45,
       rules: [{ window: 'L4', learning: 'L2', 'no-leader': 'L1', batch: 'B1', membership: 'M2', transfer: 'H1' }[n.why]],
       topics: ['client'],
@@ -90,13 +105,13 @@ export const LEARNING_DESCRIBERS = {
       n.why === 'answered'
         ? `has already applied ${command}, so it resends the stored reply.`
         : `has already queued or proposed ${command}, so ${own} retry waits for the same reply.`;
-    return narration.actorSentence(predicate, { weight: 45, rules: ['S2'], topics: ['client'], interest: 'notable', command });
+    return actorSentence(predicate, { weight: 45, rules: ['S2'], topics: ['client'], interest: 'notable', command });
   },
 
   ask([n], c) {
     const leads = hasDecision(c, 'lead');
-    const predicate = `is behind, so it asks n${n.from} for the chosen ${n.upTo > n.fromSlot ? 'entries' : 'entry'} in ${narration.formatSlotSpan(n.fromSlot, n.upTo)}.`;
-    return narration.actorSentence(predicate, {
+    const predicate = `is behind, so it asks n${n.from} for the chosen ${n.upTo > n.fromSlot ? 'entries' : 'entry'} in ${formatSlotSpan(n.fromSlot, n.upTo)}.`;
+    return actorSentence(predicate, {
       weight: leads ? 72 : 46,
       rules: [leads ? 'L2' : 'R2'],
       topics: ['catch-up'],
@@ -107,16 +122,14 @@ export const LEARNING_DESCRIBERS = {
 
   resend([n], c) {
     const what =
-      n.what === 'Prepare'
-        ? 'its Prepare'
-        : `its ${n.slots.length === 1 ? 'Accept' : 'Accepts'} for ${narration.formatSlotRanges(n.slots)}`;
+      n.what === 'Prepare' ? 'its Prepare' : `its ${n.slots.length === 1 ? 'Accept' : 'Accepts'} for ${formatSlotRanges(n.slots)}`;
     const thrifty = n.what === 'Accept' && c.world.config.thrifty;
     const they = n.to.length === 1 ? 'which has' : 'which have';
     const held = c.record.held > 0 ? ' The messages are sent after the fsync of its promise.' : '';
     const predicate = thrifty
-      ? `times out waiting for votes, so it sends ${what} to every node that has not voted (${narration.formatNodeNames(n.to)}).`
-      : `resends ${what} to ${narration.formatNodeNames(n.to)}, ${they} not replied.${held}`;
-    return narration.actorSentence(predicate, {
+      ? `times out waiting for votes, so it sends ${what} to every node that has not voted (${formatNodeNames(n.to)}).`
+      : `resends ${what} to ${formatNodeNames(n.to)}, ${they} not replied.${held}`;
+    return actorSentence(predicate, {
       weight: 46,
       rules: thrifty ? ['L6', 'F4'] : ['L6'],
       topics: [n.what === 'Prepare' ? 'phase1' : 'phase2'],
@@ -136,7 +149,7 @@ export const LEARNING_DESCRIBERS = {
       n.damage === null
         ? `restarts and replays ${pluralize(n.replayed, 'record')} from its disk${took === 0 ? '' : ` in ${formatExactDuration(took)}`}. ${promised} ${known}.`
         : `restarts but cannot participate, because ${summarizeDamage(n.damage)}. It must not vote under its old identity.`;
-    return narration.actorSentence(predicate, {
+    return actorSentence(predicate, {
       weight: 90,
       rules: n.damage === null ? ['D7'] : ['D7', 'D8'],
       topics: ['fault', 'disk'],
@@ -148,10 +161,7 @@ export const LEARNING_DESCRIBERS = {
 function describeHowChosen(notes: DecisionsOfKind<'chosen'>, c: PaxosEventContext): string {
   const n = notes[0];
   const slots = notes.map((x) => x.slot);
-  const what =
-    notes.length === 1
-      ? `${narration.formatEntryPhrase(n.entry)} is chosen in slot ${n.slot}`
-      : `${narration.formatSlotRanges(slots)} are chosen`;
+  const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} is chosen in slot ${n.slot}` : `${formatSlotRanges(slots)} are chosen`;
   switch (n.how) {
     case 'quorum': {
       const count = c.record.notes.find((x) => x.kind === 'count');
@@ -177,8 +187,8 @@ function describeGap(slot: Slot, c: PaxosEventContext): EventDescriptionPart | n
   const missing: Slot[] = [];
   for (let s = node.commitIndex + 1; s < slot && missing.length < 64; s++) if (node.log.chosen(s) === undefined) missing.push(s);
   if (missing.length === 0) return null;
-  const predicate = `must wait for ${narration.formatSlotRanges(missing)} before it applies slot ${slot}.`;
-  return narration.actorSentence(predicate, { weight: 64, rules: ['R3'], topics: ['chosen'], interest: 'notable' });
+  const predicate = `must wait for ${formatSlotRanges(missing)} before it applies slot ${slot}.`;
+  return actorSentence(predicate, { weight: 64, rules: ['R3'], topics: ['chosen'], interest: 'notable' });
 }
 
 function describeRepeats(repeats: readonly CommandId[]): string {
@@ -194,13 +204,13 @@ function describeClusterRecovery(notes: DecisionsOfKind<'recover'>, c: PaxosEven
   const out =
     damaged.length === 0
       ? ''
-      : ` ${narration.formatNodeNames(damaged)} cannot participate, because ${damaged.length === 1 ? 'its disk is' : 'their disks are'} lost or corrupted.`;
+      : ` ${formatNodeNames(damaged)} cannot participate, because ${damaged.length === 1 ? 'its disk is' : 'their disks are'} lost or corrupted.`;
   const back =
     intact.length === 0
       ? ''
-      : `${narration.formatNodeNames(intact)} ${intact.length === 1 ? 'replays' : 'replay'} ${pluralize(records, 'record')} in total.`;
+      : `${formatNodeNames(intact)} ${intact.length === 1 ? 'replays' : 'replay'} ${pluralize(records, 'record')} in total.`;
   const text = `${back}${out}`.trim();
-  return narration.fixedSentence(text, {
+  return fixedSentence(text, {
     weight: 90,
     rules: damaged.length === 0 ? ['D7'] : ['D7', 'D8'],
     topics: ['fault', 'disk'],

@@ -11,8 +11,15 @@ import { LEARNING_DESCRIBERS } from './describe-learning.ts';
 import { MEMBERSHIP_DESCRIBERS } from './describe-membership.ts';
 import { READ_DESCRIBERS } from './describe-reads.ts';
 import type { PaxosDecisionKind, TimerName } from '../algorithm/effects.ts';
-import * as narration from '../../../core/narration/narration-helpers.ts';
-import type { ProtocolNarrator, EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
+import {
+  eventFilterForMessageType,
+  formatNodeNames,
+  formatSlotRanges,
+  makeRoutineDescription,
+  messageSlotAndCommand,
+  type ProtocolNarrator,
+  type EventDescriptionPart,
+} from '../../../core/narration/narration-helpers.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
 import { describeNoElection } from '../../../core/narration/describe-input.ts';
@@ -41,7 +48,7 @@ export const PAXOS_NARRATOR: ProtocolNarrator<MultiPaxos> = {
 };
 
 const nodeSentence = (node: Address, topic: EventFilterCategory, rules: readonly string[], phrase: string): EventDescriptionPart =>
-  narration.makeRoutineDescription(`${formatAddress(node)} ${phrase}.`, [topic], rules);
+  makeRoutineDescription(`${formatAddress(node)} ${phrase}.`, [topic], rules);
 
 function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: PaxosEventContext): EventDescriptionPart {
   const peer = formatAddress(from);
@@ -96,15 +103,15 @@ function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: Paxos
     case 'CatchUpRequest':
       return describeCatchUpReply(formatAddress(to), peer, m, c);
     default:
-      return nodeSentence(to, narration.eventFilterForMessageType(m.type), [], `receives ${peer}’s ${m.type}, which has no effect`);
+      return nodeSentence(to, eventFilterForMessageType(m.type), [], `receives ${peer}’s ${m.type}, which has no effect`);
   }
 }
 
 function describeCatchUpReply(nodeName: string, peer: string, m: CatchUpRequest, { record }: PaxosEventContext): EventDescriptionPart {
   const reply = record.sent.find((f) => f.message.type === 'CatchUpReply')?.message;
   const slots = reply?.type === 'CatchUpReply' ? reply.entries.map((_, i) => m.fromSlot + i) : [];
-  return narration.makeRoutineDescription(
-    `${nodeName} sends ${peer} the chosen ${slots.length === 1 ? 'entry' : 'entries'} in ${narration.formatSlotRanges(slots)}.`,
+  return makeRoutineDescription(
+    `${nodeName} sends ${peer} the chosen ${slots.length === 1 ? 'entry' : 'entries'} in ${formatSlotRanges(slots)}.`,
     ['catch-up'],
     ['R2'],
     { slot: m.fromSlot },
@@ -123,11 +130,11 @@ function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c:
     ...(types.has('CheckpointSaved') ? ['D6'] : []),
   ];
   const first = record.sent[0]?.message;
-  return narration.makeRoutineDescription(
+  return makeRoutineDescription(
     `${formatAddress(h.node)} completes an fsync of ${pluralize(h.rows, 'record')}${describeSyncedCheckpoint(record)}.${releasedText}`,
     ['disk'],
     rules,
-    first === undefined ? {} : narration.messageSlotAndCommand(first),
+    first === undefined ? {} : messageSlotAndCommand(first),
   );
 }
 
@@ -143,7 +150,7 @@ function describeReleasedMessages(c: PaxosEventContext): string {
   const parts: string[] = [];
   for (const type of new Set(out.map((f) => f.message.type))) {
     const flights = out.filter((f) => f.message.type === type);
-    parts.push(`${type}${formatSlotSuffix(flights)} to ${narration.formatNodeNames([...new Set(flights.map((f) => f.to))])}`);
+    parts.push(`${type}${formatSlotSuffix(flights)} to ${formatNodeNames([...new Set(flights.map((f) => f.to))])}`);
   }
   const sentText = parts.length === 0 ? '' : ` It now sends ${formatWordList(parts, 4)}.`;
   return sentText + describeOwnVotes(own, c);
@@ -160,7 +167,7 @@ function describeOwnVotes(own: readonly Flight<MultiPaxos>[], c: PaxosEventConte
 
 function formatSlotSuffix(flights: readonly Flight<MultiPaxos>[]): string {
   const slots = flights.flatMap((f) => ('slot' in f.message ? [f.message.slot] : []));
-  return slots.length === 0 ? '' : ` for ${narration.formatSlotRanges([...new Set(slots)])}`;
+  return slots.length === 0 ? '' : ` for ${formatSlotRanges([...new Set(slots)])}`;
 }
 
 function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, c: PaxosEventContext): EventDescriptionPart {
@@ -196,15 +203,15 @@ function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, 
       );
     }
     case 'lease':
-      return narration.makeRoutineDescription(
+      return makeRoutineDescription(
         `A follower lease that ${nodeName} granted has expired, so writes no longer wait for that follower’s vote.`,
         ['read'],
         ['Q4'],
       );
     case 'election':
-      return narration.makeRoutineDescription(`${nodeName} times out. ${describeNoElection(h.node, c.world)}`, ['election'], ['E1']);
+      return makeRoutineDescription(`${nodeName} times out. ${describeNoElection(h.node, c.world)}`, ['election'], ['E1']);
     case 'candidacy':
-      return narration.makeRoutineDescription(`${nodeName}’s candidate timeout expires without effect.`, ['election'], ['E1']);
+      return makeRoutineDescription(`${nodeName}’s candidate timeout expires without effect.`, ['election'], ['E1']);
   }
 }
 
@@ -227,5 +234,5 @@ function describeSentAccepts({ record }: PaxosEventContext): string {
   const slots = record.sent.flatMap(({ message: m }) => (m.type === 'Accept' ? [m.slot] : []));
   return slots.length === 0
     ? ''
-    : `Its Accepts for ${narration.formatSlotRanges([...new Set(slots)])} were already sent, because they do not wait for its own write.`;
+    : `Its Accepts for ${formatSlotRanges([...new Set(slots)])} were already sent, because they do not wait for its own write.`;
 }

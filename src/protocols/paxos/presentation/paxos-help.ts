@@ -1,7 +1,13 @@
 // The long texts of Multi-Paxos, and the settings, rule switches, messages and conditions that some of its configurations do not use.
 import type { ProtocolHelp } from '../../../core/narration/protocol-texts.ts';
-import { needsCheckpoints, needsLeases, noEffectIf, partialEffectIf } from '../../../core/sim/limitation.ts';
-import type { LimitationRule, ProtocolLimitations } from '../../../core/sim/limitation.ts';
+import {
+  needsCheckpoints,
+  needsLeases,
+  noEffectIf,
+  partialEffectIf,
+  type LimitationRule,
+  type ProtocolLimitations,
+} from '../../../core/sim/limitation.ts';
 import { isWitness } from '../../../consensus/index.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { PAXOS_RULE_SWITCHES, type PaxosRuleSwitch } from '../algorithm/switches.ts';

@@ -2,8 +2,16 @@
 // proportional to the visible slots, not to the log length.
 import { configurationForSlot, sameEntry, isWitness, formatBallot, sameBallot, type Entry } from '../../../consensus/index.ts';
 import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
-import { hasOnlyDisk, isConfiguredWitness, localTime, localToGlobalDuration, newestRecords } from '../../../core/sim/index.ts';
-import type { Flight, SimNode, World } from '../../../core/sim/index.ts';
+import {
+  hasOnlyDisk,
+  isConfiguredWitness,
+  localTime,
+  localToGlobalDuration,
+  newestRecords,
+  type Flight,
+  type SimNode,
+  type World,
+} from '../../../core/sim/index.ts';
 import { makeLogCell, toEntryRecord, EMPTY_CELL, CHECKPOINTED_CELL, LOG_GAP_CELL, toBallotViewModel } from '../../../core/view/labels.ts';
 import { clusterLastSlot, collectConfigurations, findLeaderOrMostCaughtUp, membersAtSlot, nodeLastSlot } from './paxos-extent.ts';
 import { lastSlotOnDisk, readRecoverableState, readStoredVotes, type StoredVote, type StoredVotes } from './stored-votes.ts';

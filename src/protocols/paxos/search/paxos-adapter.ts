@@ -3,8 +3,12 @@ import type { Message } from '../algorithm/messages.ts';
 import type { LeaderState, PaxosNode } from '../algorithm/node.ts';
 import { diskRecords, newestRecords } from '../../../core/sim/disk.ts';
 import type { SimNode, World } from '../../../core/sim/types.ts';
-import { DEADLINE_AGES } from '../../../core/search/protocol-search.ts';
-import type { ExplorationScope, ModelCheckerAdapter, TimestampMapper } from '../../../core/search/protocol-search.ts';
+import {
+  DEADLINE_AGES,
+  type ExplorationScope,
+  type ModelCheckerAdapter,
+  type TimestampMapper,
+} from '../../../core/search/protocol-search.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from '../simulation/multi-paxos.ts';
 
 interface PaxosScope extends ExplorationScope {

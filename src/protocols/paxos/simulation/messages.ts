@@ -2,8 +2,14 @@ import { formatDuration, formatNodeList, formatMembers, pluralize } from '../../
 import { formatBallot, formatShortEntry, formatEntry, type Ballot, type ClientMessage } from '../../../consensus/index.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import type { Message, PromiseMessage } from '../algorithm/messages.ts';
-import { formatSlotProgress, describeLogEntry, MAX_LISTED_ENTRIES, formatAndMoreSuffix } from '../../../core/sim/messages/spec.ts';
-import type { MessageFields, MessageTable } from '../../../core/sim/messages/spec.ts';
+import {
+  formatSlotProgress,
+  describeLogEntry,
+  MAX_LISTED_ENTRIES,
+  formatAndMoreSuffix,
+  type MessageFields,
+  type MessageTable,
+} from '../../../core/sim/messages/spec.ts';
 
 const ballotField = (m: { readonly ballot: Ballot }): MessageFields[number] => ['Ballot', formatBallot(m.ballot)];
 

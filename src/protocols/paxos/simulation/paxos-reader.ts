@@ -1,5 +1,12 @@
-import { configurationForSlot, sameBallot, compareBallots, isWitness, sameEntry } from '../../../consensus/index.ts';
-import type { Configuration, Vote } from '../../../consensus/index.ts';
+import {
+  configurationForSlot,
+  sameBallot,
+  compareBallots,
+  isWitness,
+  sameEntry,
+  type Configuration,
+  type Vote,
+} from '../../../consensus/index.ts';
 import { isObsoleteVote } from '../checks/choice-tracker.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from './multi-paxos.ts';

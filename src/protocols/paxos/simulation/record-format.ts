@@ -2,45 +2,57 @@ import * as v from 'valibot';
 import { formatBallot, formatEntry } from '../../../consensus/index.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 import type { DiskRecordFormat } from '../../../core/sim/record-format.ts';
-import * as schemas from '../../../core/trace/value-schemas.ts';
+import {
+  ballotRoundSchema,
+  bytesSchema,
+  digestSchema,
+  integerSchema,
+  logEntrySchema,
+  logIndexSchema,
+  machineStateSchema,
+  memberIdsSchema,
+  nodeIdSchema,
+  RUN_DATA_LIMITS,
+  slotSchema,
+} from '../../../core/trace/value-schemas.ts';
 import { formatCheckpointSummary } from './messages.ts';
 import { usesReleasedAlgorithm } from '../../../core/sim/engines.ts';
 import { pluralize } from '../../../base/index.ts';
 
-const ballot = v.strictObject({ round: schemas.ballotRoundSchema, node: schemas.integerSchema(0, schemas.RUN_DATA_LIMITS.nodes) });
+const ballot = v.strictObject({ round: ballotRoundSchema, node: integerSchema(0, RUN_DATA_LIMITS.nodes) });
 
 // Rule C2: the checkpoint schema. The digest is verified later, during recovery.
 const checkpoint = v.strictObject({
-  index: schemas.logIndexSchema,
-  state: schemas.machineStateSchema,
-  digest: schemas.digestSchema,
+  index: logIndexSchema,
+  state: machineStateSchema,
+  digest: digestSchema,
   configurations: v.pipe(
-    v.array(v.strictObject({ from: schemas.slotSchema, slot: schemas.logIndexSchema, members: schemas.memberIdsSchema })),
+    v.array(v.strictObject({ from: slotSchema, slot: logIndexSchema, members: memberIdsSchema })),
     v.minLength(1),
     v.maxLength(64),
   ),
-  retired: v.pipe(v.array(schemas.nodeIdSchema), v.maxLength(schemas.RUN_DATA_LIMITS.nodes)),
-  bytes: schemas.bytesSchema,
+  retired: v.pipe(v.array(nodeIdSchema), v.maxLength(RUN_DATA_LIMITS.nodes)),
+  bytes: bytesSchema,
 });
 
 export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
   schemas: [
-    v.strictObject({ type: v.literal('promise'), ballot, commitIndex: schemas.logIndexSchema }),
+    v.strictObject({ type: v.literal('promise'), ballot, commitIndex: logIndexSchema }),
     v.strictObject({
       type: v.literal('vote'),
       ballot,
-      slot: schemas.slotSchema,
-      entry: schemas.logEntrySchema,
-      commitIndex: schemas.logIndexSchema,
-      configuration: v.exactOptional(schemas.slotSchema),
+      slot: slotSchema,
+      entry: logEntrySchema,
+      commitIndex: logIndexSchema,
+      configuration: v.exactOptional(slotSchema),
     }),
     v.strictObject({
       type: v.literal('learned'),
-      slot: schemas.slotSchema,
-      entry: schemas.logEntrySchema,
-      commitIndex: schemas.logIndexSchema,
+      slot: slotSchema,
+      entry: logEntrySchema,
+      commitIndex: logIndexSchema,
     }),
-    v.strictObject({ type: v.literal('checkpoint'), checkpoint, ballot, commitIndex: schemas.logIndexSchema }),
+    v.strictObject({ type: v.literal('checkpoint'), checkpoint, ballot, commitIndex: logIndexSchema }),
   ],
   print(r) {
     switch (r.type) {

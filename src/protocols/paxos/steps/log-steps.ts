@@ -2,9 +2,25 @@
 import type { Slot } from '../../../base/index.ts';
 import { isQuorum, makeTally, membersOf, slotsOf } from '../../../core/claims/parts.ts';
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
-import * as proposalSteps from '../../../core/steps/proposal-steps.ts';
-import { claim, deliveredMessages, idea, sentMessages } from '../../../core/steps/step-context.ts';
-import type { Claims, NoteOfKind, StepContext } from '../../../core/steps/step-context.ts';
+import {
+  explainLearned,
+  explainProposal,
+  explainReplaced,
+  explainResend,
+  findFollowed,
+  followOpenRound,
+  isReallyChosen,
+  sentRequests,
+} from '../../../core/steps/proposal-steps.ts';
+import {
+  claim,
+  deliveredMessages,
+  idea,
+  sentMessages,
+  type Claims,
+  type NoteOfKind,
+  type StepContext,
+} from '../../../core/steps/step-context.ts';
 import { claimMissed, explainWait, findMissingReplies, tallyOpenRound } from '../../../core/steps/waits.ts';
 import { compareBallots, sameBallot, sameEntry, nodeBit, type Ballot } from '../../../consensus/index.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
@@ -15,7 +31,7 @@ type Note<K extends MultiPaxos['note']['kind']> = NoteOfKind<MultiPaxos, K>;
 
 export function explainNewProposals(c: Context, proposals: readonly Note<'propose'>[]): Claims {
   const { config } = c.world;
-  const claims = proposalSteps.explainProposal(c, proposals[0]!.ballot, proposals.map(toSlotEntry), false);
+  const claims = explainProposal(c, proposals[0]!.ballot, proposals.map(toSlotEntry), false);
   return claims.length === 1
     ? [...claims, ...idea(c, 'one-phase', config.election !== 'basic' && !config.switches.includes('skip-phase-1'))]
     : claims;
@@ -26,13 +42,11 @@ export function explainWindow(c: Context, proposals: readonly Note<'propose'>[])
   const { from } = c.memory.configurations.at(-1)!;
   const slots = slotsOf(proposals);
   if (slots.at(-1)! >= from || !c.memory.takeTopic(`window ${c.record.actor} ${from}`)) return [];
-  return [
-    claim(c, 'window', { leader: c.record.actor, slots, from, messages: proposalSteps.sentRequests(c, proposals[0]!.ballot, slots) }),
-  ];
+  return [claim(c, 'window', { leader: c.record.actor, slots, from, messages: sentRequests(c, proposals[0]!.ballot, slots) })];
 }
 
 export function explainQuorumChoices(c: Context, choices: readonly Note<'chosen'>[]): Claims[] {
-  const steps = proposalSteps.explainLearned(c, choices.at(-1)!.ballot, choices.map(toSlotEntry));
+  const steps = explainLearned(c, choices.at(-1)!.ballot, choices.map(toSlotEntry));
   const { happening, actor: leader } = c.record;
   if (happening.kind === 'timer' && happening.timer === 'lease') steps[0]?.splice(1, 0, claim(c, 'lease-expired', { leader }));
   const gap = explainGap(c, choices.at(-1)!);
@@ -53,13 +67,12 @@ function explainGap(c: Context, { slot: chosen, ballot, entry }: Note<'chosen'>)
   const missing = findMissingReplies(c, round, tally).map((f) => f.missing);
   const arriving = missing.flatMap((m) => (m.reason === 'in-flight' && m.message.to === leader ? [m.node] : []));
   if (isQuorum(makeTally(tally.electorates, (id) => tally.nodes.includes(id) || arriving.includes(id)))) return [];
-  const isNotable =
-    proposalSteps.findFollowed(c, ballot, round.slot) !== undefined || missing.some((m) => m.reason === 'lost' || m.reason === 'held');
+  const isNotable = findFollowed(c, ballot, round.slot) !== undefined || missing.some((m) => m.reason === 'lost' || m.reason === 'held');
   if (!isNotable || !c.memory.takeTopic('gap')) return [];
   c.memory.expect(`resend ${round.slot}`);
-  proposalSteps.followOpenRound(c, round);
+  followOpenRound(c, round);
   return [
-    claim(c, 'gap', { leader, chosen, open: round.slot, isChosen: proposalSteps.isReallyChosen(c, { slot: chosen, entry, ballot }) }),
+    claim(c, 'gap', { leader, chosen, open: round.slot, isChosen: isReallyChosen(c, { slot: chosen, entry, ballot }) }),
     ...explainWait(c, round, tally),
   ];
 }
@@ -82,7 +95,7 @@ export function explainLeaseWait(c: Context, ballot: Ballot, slot: Slot): Claims
 export function explainAcceptResend(c: Context, { slots }: Note<'resend'>): Claims {
   const { ballot, leadership } = c.world.node(c.record.actor).node;
   const open = slots.filter((slot) => leadership?.proposals.get(slot)?.chosen === false);
-  return open.length === 0 ? explainLeaseWait(c, ballot, slots[0]!) : proposalSteps.explainResend(c, ballot, open);
+  return open.length === 0 ? explainLeaseWait(c, ballot, slots[0]!) : explainResend(c, ballot, open);
 }
 
 export function explainCatchUpRequest(c: Context, { from, fromSlot: first, upTo: last }: Note<'ask'>): Claims {
@@ -127,7 +140,7 @@ export function explainCatchUp(c: Context, choices: readonly Note<'chosen'>[]): 
     const vote = node.log.vote(slot);
     return vote === undefined || sameEntry(vote.entry, entry) ? [] : [{ old: { slot, ballot: vote.ballot, entry: vote.entry }, entry }];
   });
-  const replaced = outdated.slice(0, 1).map(({ old, entry }) => proposalSteps.explainReplaced(c, old, entry));
+  const replaced = outdated.slice(0, 1).map(({ old, entry }) => explainReplaced(c, old, entry));
   if (c.memory.takeExpected(`catch-up ${id}`) === null) return replaced;
   const copy = claim(c, 'catch-up', { node: id, entries: choices.map(toSlotEntry), messages: deliveredMessages(c) });
   return [[copy, ...idea(c, 'catch-up', !isUnsafeConfig(c.world.config))], ...replaced];

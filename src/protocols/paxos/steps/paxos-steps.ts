@@ -3,16 +3,43 @@ import { nodesInBitmask } from '../../../core/checks/findings.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { explainRead } from '../../../core/steps/client-steps.ts';
 import { explainChangeStage, explainCommonNote, explainInstall, explainTransferStage } from '../../../core/steps/common-note-steps.ts';
-import * as electionSteps from '../../../core/steps/election-steps.ts';
+import {
+  explainCampaign,
+  explainElectionRequest,
+  explainFailedElection,
+  explainNoCampaign,
+  explainPreVote,
+  explainRefusal,
+  explainStepDown,
+  explainTwoLeaders,
+} from '../../../core/steps/election-steps.ts';
 import { explainVote, findFollowed } from '../../../core/steps/proposal-steps.ts';
-import { claim, deliveredMessages, groupAtFirst, idea, sentMessages, toMessageRef } from '../../../core/steps/step-context.ts';
-import type { Claims, NoteOfKind, ProtocolSteps, StepContext } from '../../../core/steps/step-context.ts';
+import {
+  claim,
+  deliveredMessages,
+  groupAtFirst,
+  idea,
+  sentMessages,
+  toMessageRef,
+  type Claims,
+  type NoteOfKind,
+  type ProtocolSteps,
+  type StepContext,
+} from '../../../core/steps/step-context.ts';
 import { compareBallots, configurationForSlot, formatBallot, sameBallot } from '../../../consensus/index.ts';
 import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
 import type { PaxosDecision } from '../algorithm/effects.ts';
 import { collectConfigurations } from '../presentation/paxos-extent.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-import * as logSteps from './log-steps.ts';
+import {
+  explainAcceptResend,
+  explainCatchUp,
+  explainCatchUpRequest,
+  explainLeaseWait,
+  explainNewProposals,
+  explainQuorumChoices,
+  explainWindow,
+} from './log-steps.ts';
 import { explainLead, explainRecovery } from './takeover-steps.ts';
 
 type Context = StepContext<MultiPaxos>;
@@ -22,24 +49,22 @@ function findSteps(c: Context, note: PaxosDecision): readonly Claims[] {
   const { notes, happening } = c.record;
   switch (note.kind) {
     case 'pre-vote':
-      return [note.stage === 'asked' ? electionSteps.explainPreVote(c) : note.stage === 'refused' ? explainPreVoteRefusal(c, note) : []];
+      return [note.stage === 'asked' ? explainPreVote(c) : note.stage === 'refused' ? explainPreVoteRefusal(c, note) : []];
     case 'candidate':
-      return [
-        electionSteps.explainCampaign(c, note.ballot, deliveredMessages(c)[0]?.type === 'PreVoteReply' ? 'pre-vote' : note.why, 'ballot'),
-      ];
+      return [explainCampaign(c, note.ballot, deliveredMessages(c)[0]?.type === 'PreVoteReply' ? 'pre-vote' : note.why, 'ballot')];
     case 'lease':
       return note.what === 'refused' && note.whose === 'leader' ? [explainLeaseBlock(c)] : [];
     case 'promised':
     case 'ignore':
       return [explainOldPromise(c, note.kind === 'promised')];
     case 'lead':
-      return [explainLead(c, note), electionSteps.explainTwoLeaders(c, note.ballot)];
+      return [explainLead(c, note), explainTwoLeaders(c, note.ballot)];
     case 'step-down':
       return [explainDeposed(c, note)];
     case 'abdicate':
       return [[claim(c, 'abdicate', { node: c.record.actor, ballot: note.ballot })]];
     case 'back-off':
-      return happening.kind === 'deliver' || notes.some((n) => n.kind === 'step-down') ? [] : [electionSteps.explainFailedElection(c)];
+      return happening.kind === 'deliver' || notes.some((n) => n.kind === 'step-down') ? [] : [explainFailedElection(c)];
     case 'propose':
       return explainProposals(c, note);
     case 'vote':
@@ -47,18 +72,16 @@ function findSteps(c: Context, note: PaxosDecision): readonly Claims[] {
     case 'refuse':
       return [explainRefusedAccept(c, note)];
     case 'count':
-      return note.count >= note.needed && !notes.some((n) => n.kind === 'chosen')
-        ? [logSteps.explainLeaseWait(c, note.ballot, note.slot)]
-        : [];
+      return note.count >= note.needed && !notes.some((n) => n.kind === 'chosen') ? [explainLeaseWait(c, note.ballot, note.slot)] : [];
     case 'chosen': {
       const choices = groupAtFirst(notes, note, (n): n is Note<'chosen'> => n.kind === 'chosen' && n.how === note.how);
       if (choices.length === 0 || note.how === 'commit-index') return [];
-      return note.how === 'quorum' ? logSteps.explainQuorumChoices(c, choices) : logSteps.explainCatchUp(c, choices);
+      return note.how === 'quorum' ? explainQuorumChoices(c, choices) : explainCatchUp(c, choices);
     }
     case 'resend':
-      return note.what === 'Accept' ? [logSteps.explainAcceptResend(c, note)] : [];
+      return note.what === 'Accept' ? [explainAcceptResend(c, note)] : [];
     case 'ask':
-      return [logSteps.explainCatchUpRequest(c, note)];
+      return [explainCatchUpRequest(c, note)];
     case 'install':
       return [explainInstall(c, note.from, note.index)];
     case 'read':
@@ -91,21 +114,21 @@ function explainProposals(c: Context, note: Note<'propose'>): readonly Claims[] 
   if (proposals.length === 0) return [];
   return purpose === 'recovery'
     ? explainRecovery(c, proposals)
-    : [(purpose === 'window' ? logSteps.explainWindow : logSteps.explainNewProposals)(c, proposals)];
+    : [(purpose === 'window' ? explainWindow : explainNewProposals)(c, proposals)];
 }
 
 function explainPreVoteRefusal(c: Context, { node: candidate }: Note<'pre-vote'>): Claims {
   const { node, clock } = c.world.node(c.record.actor);
   const silence = localTime(clock, c.world.now) - (node.heardAt ?? -Infinity);
   const hasHeard = node.leader !== candidate && silence < node.settings.electionTimeoutMicros;
-  return electionSteps.explainRefusal(c, candidate, true, { reason: node.role === 'leader' ? 'leads' : hasHeard ? 'heard' : 'lease' });
+  return explainRefusal(c, candidate, true, { reason: node.role === 'leader' ? 'leads' : hasHeard ? 'heard' : 'lease' });
 }
 
 function explainLeaseBlock(c: Context): Claims {
   const [request] = deliveredMessages(c);
-  if (request?.type === 'Prepare') return electionSteps.explainRefusal(c, request.from, false, { reason: 'lease' });
+  if (request?.type === 'Prepare') return explainRefusal(c, request.from, false, { reason: 'lease' });
   c.memory.expect(`lease ${c.record.actor}`);
-  return c.memory.takeTopic('election lease') ? electionSteps.explainNoCampaign(c, true) : [];
+  return c.memory.takeTopic('election lease') ? explainNoCampaign(c, true) : [];
 }
 
 function explainOldPromise(c: Context, isCounted: boolean): Claims {
@@ -123,7 +146,7 @@ function explainDeposed(c: Context, { ballot, seen, was, why }: Note<'step-down'
   if (why === 'transfer') return [];
   const { memory, record } = c;
   const isOutranked = why === 'higher-ballot';
-  const claims = electionSteps.explainStepDown(c, { was, ballot, why, seen: isOutranked ? seen : null });
+  const claims = explainStepDown(c, { was, ballot, why, seen: isOutranked ? seen : null });
   if (!isOutranked || claims.length === 0 || was === 'leader') return claims;
   memory.expect(`displaced ${record.actor} by ${seen.node}`);
   const earlier = memory.takeExpected(`displaced ${seen.node} by ${record.actor}`);
@@ -183,8 +206,7 @@ function explainTransfer(c: Context, { stage, to, why: reason }: Note<'transfer'
 
 function findElectionRequest(c: Context): Claims {
   const prepare = c.record.sent.find((f) => f.message.type === 'Prepare' && f.sentBy === c.record.number)?.message;
-  const claims =
-    prepare?.type === 'Prepare' ? electionSteps.explainElectionRequest(c, prepare.ballot, { firstSlot: prepare.firstSlot }) : [];
+  const claims = prepare?.type === 'Prepare' ? explainElectionRequest(c, prepare.ballot, { firstSlot: prepare.firstSlot }) : [];
   return claims.length === 0 ? [] : [...claims, ...idea(c, 'prepare')];
 }
 

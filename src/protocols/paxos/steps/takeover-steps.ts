@@ -4,8 +4,15 @@ import { slotsOf, type MessageRef, type Phase1, type SlotEntry } from '../../../
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
 import { explainElected } from '../../../core/steps/election-steps.ts';
 import { explainProposal } from '../../../core/steps/proposal-steps.ts';
-import { claim, deliveredMessages, idea, toMessageRef } from '../../../core/steps/step-context.ts';
-import type { Claims, NoteOfKind, StepContext } from '../../../core/steps/step-context.ts';
+import {
+  claim,
+  deliveredMessages,
+  idea,
+  toMessageRef,
+  type Claims,
+  type NoteOfKind,
+  type StepContext,
+} from '../../../core/steps/step-context.ts';
 import { compareBallots, formatBallot, sameBallot, sameEntry, nodeBit, type Ballot } from '../../../consensus/index.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 

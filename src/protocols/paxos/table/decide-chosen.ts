@@ -1,8 +1,18 @@
 // Decides whether a value is chosen. A table shows only the latest votes, so a quorum may have voted in one ballot although the table no
 // longer shows it.
 import { dependsOnHistory, isUnsolved, no, undecided, yes, type TableDecision } from '../../../core/table/table-solver.ts';
-import { isSearchable, NO_RANK, refinedModelOf, valueAt, votedRanks, votersAt, votesInSlot } from './table-model.ts';
-import type { Rank, SlotVotes, TableModel } from './table-model.ts';
+import {
+  isSearchable,
+  NO_RANK,
+  refinedModelOf,
+  valueAt,
+  votedRanks,
+  votersAt,
+  votesInSlot,
+  type Rank,
+  type SlotVotes,
+  type TableModel,
+} from './table-model.ts';
 import { countNodes, listNodes, nodesWhere, type NodeSet } from './node-sets.ts';
 import { describeBallot, describeOverwrittenVotes, describeQuorum, describeVotes, formatNodeSet } from './phrases.ts';
 import { decideSlotHistory, type SearchBudget, type SlotConstraints, type SlotHistory, type SlotProposal } from './slot-history.ts';

@@ -1,12 +1,28 @@
 // Decides the claims about the next leader: who can be elected, what it can propose, and which votes it can overwrite.
 import type { NodeId } from '../../../base/index.ts';
-import { dependsOnHistory, dependsOnVariant, formatNodesWithVerb, no, undecided, yes } from '../../../core/table/table-solver.ts';
-import type { TableDecision } from '../../../core/table/table-solver.ts';
+import {
+  dependsOnHistory,
+  dependsOnVariant,
+  formatNodesWithVerb,
+  no,
+  undecided,
+  yes,
+  type TableDecision,
+} from '../../../core/table/table-solver.ts';
 import { formatTableBallot, operationToValue } from '../../../core/table/table-value.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from '../../../consensus/index.ts';
 import { decideChosen } from './decide-chosen.ts';
-import { electingQuorums, highestRankAmong, isSearchable, NO_RANK, valueAt, votersAt } from './table-model.ts';
-import type { Rank, SlotVotes, TableModel } from './table-model.ts';
+import {
+  electingQuorums,
+  highestRankAmong,
+  isSearchable,
+  NO_RANK,
+  valueAt,
+  votersAt,
+  type Rank,
+  type SlotVotes,
+  type TableModel,
+} from './table-model.ts';
 import { countNodes, hasNode, isSubset, listNodes, nodesWhere, type NodeSet } from './node-sets.ts';
 import { describeBallot, describeQuorum, describeVotes, formatNodeSet, HIGHEST_VOTE_RULE } from './phrases.ts';
 import { budgetForClaim, findTableHistory, anyHistoryOf, type TableHistory } from './table-history.ts';

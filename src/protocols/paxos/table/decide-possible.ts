@@ -1,14 +1,30 @@
 // Decides whether some run reaches a table. The rules are those of textbook Paxos, which allows more than Synod's engine does: a textbook
 // proposer need not be an acceptor, need not vote for its own proposals, and may propose in any slots.
 import { formatWordList } from '../../../base/index.ts';
-import { dependsOnVariant, formatNodesWithVerb, isUnsolved, no, undecided, yes } from '../../../core/table/table-solver.ts';
-import type { TableDecision } from '../../../core/table/table-solver.ts';
+import {
+  dependsOnVariant,
+  formatNodesWithVerb,
+  isUnsolved,
+  no,
+  undecided,
+  yes,
+  type TableDecision,
+} from '../../../core/table/table-solver.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
 import { describeBallot, describeOverwrittenVotes, describeQuorum, describeVotes, formatNodeSet, HIGHEST_VOTE_RULE } from './phrases.ts';
 import { decideSlotHistory, proposalFilterOf, type SearchBudget } from './slot-history.ts';
 import { distinctSlots, findTableHistory, type TableHistory } from './table-history.ts';
-import { isSearchable, NO_RANK, refinedModelOf, valueAt, votedRanks, votersAt } from './table-model.ts';
-import type { Rank, SlotVotes, TableModel } from './table-model.ts';
+import {
+  isSearchable,
+  NO_RANK,
+  refinedModelOf,
+  valueAt,
+  votedRanks,
+  votersAt,
+  type Rank,
+  type SlotVotes,
+  type TableModel,
+} from './table-model.ts';
 import { countNodes, hasNode, listNodes, nodesWhere } from './node-sets.ts';
 
 const SEARCH_STEPS = 12_000;

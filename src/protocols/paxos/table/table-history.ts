@@ -3,8 +3,14 @@
 import { memoizeByObject } from '../../../base/index.ts';
 import { votersAt, type Rank, type SlotVotes, type TableModel } from './table-model.ts';
 import { countNodes, isSubset, nodesWhere, setOfNode, type NodeSet } from './node-sets.ts';
-import { findSlotHistory, proposalFilterOf } from './slot-history.ts';
-import type { SearchBudget, SlotConstraints, SlotHistory, SlotProposal } from './slot-history.ts';
+import {
+  findSlotHistory,
+  proposalFilterOf,
+  type SearchBudget,
+  type SlotConstraints,
+  type SlotHistory,
+  type SlotProposal,
+} from './slot-history.ts';
 
 /** The search budget of a table. It is divided among the distinct slots, so that a long table takes no longer to answer. */
 const TABLE_STEPS = 60_000;

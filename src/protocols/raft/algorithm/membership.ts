@@ -6,8 +6,16 @@ import type { RaftMembershipChangeStatus, RaftEffect, RaftRefusalReason } from '
 import { appendAsLeader, sendToRemovedServer } from './leader.ts';
 import type { RequestVote, VoteReply } from './messages.ts';
 import { becomeFollower, resetElectionTimer } from './roles.ts';
-import { hasLeader, isMembershipSettled, progressOf, isResponsive, makeFollowerProgress } from './server.ts';
-import type { FollowerProgress, RaftLeaderState, RaftServer } from './server.ts';
+import {
+  hasLeader,
+  isMembershipSettled,
+  progressOf,
+  isResponsive,
+  makeFollowerProgress,
+  type FollowerProgress,
+  type RaftLeaderState,
+  type RaftServer,
+} from './server.ts';
 
 /** Rule RM6: a change is aborted after this many catch-up rounds, or when a new server is silent for this many election timeouts. */
 export const MAX_CATCH_UP_ROUNDS = 10;

@@ -1,8 +1,14 @@
 // Client requests, which the leader deduplicates and answers after applying them (rules RQ1, RQ2), and reads that bypass the log (rules
 // RR1–RR3).
 import type { Address, Micros } from '../../../base/index.ts';
-import { sendReply, sendRedirect, replyIfDuplicate } from '../../../consensus/index.ts';
-import type { ClientRequest, PendingRequest, AppliedCommandOutcome } from '../../../consensus/index.ts';
+import {
+  sendReply,
+  sendRedirect,
+  replyIfDuplicate,
+  type ClientRequest,
+  type PendingRequest,
+  type AppliedCommandOutcome,
+} from '../../../consensus/index.ts';
 import type { RaftEffect } from './effects.ts';
 import { sendHeartbeats } from './leader.ts';
 import { raftLeaseExpiry } from './leases.ts';

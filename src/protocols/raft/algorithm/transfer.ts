@@ -6,8 +6,14 @@ import { startElection } from './candidate.ts';
 import { resignLeadership } from './roles.ts';
 import { MAX_ENTRIES_PER_MESSAGE, sendHeartbeats } from './leader.ts';
 import type { TimeoutNow } from './messages.ts';
-import { progressOf, isMembershipSettled, otherVoters } from './server.ts';
-import type { RaftLeaderState, RaftServer, RaftLeadershipTransfer } from './server.ts';
+import {
+  progressOf,
+  isMembershipSettled,
+  otherVoters,
+  type RaftLeaderState,
+  type RaftServer,
+  type RaftLeadershipTransfer,
+} from './server.ts';
 import { addFailedTakeover, NO_TAKEOVER_BACKOFF } from '../../../consensus/index.ts';
 
 /** Rule RT1: handles an operator's transfer request. */

@@ -9,8 +9,15 @@ import type { RaftLogEntry } from '../algorithm/log.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';
 import type { EventRecord, Flight, Violation, World, InvariantChecks } from '../../../core/sim/types.ts';
 import type { Raft } from '../simulation/raft.ts';
-import { CommitTracker, lastLogIndex, logEntryAt, logTermAt, readableRecords } from './commit-tracker.ts';
-import type { CommittedEntry, ReconstructedLog } from './commit-tracker.ts';
+import {
+  CommitTracker,
+  lastLogIndex,
+  logEntryAt,
+  logTermAt,
+  readableRecords,
+  type CommittedEntry,
+  type ReconstructedLog,
+} from './commit-tracker.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { makeInvariantFinding, type InvariantFinding, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
 

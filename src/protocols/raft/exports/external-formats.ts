@@ -1,8 +1,13 @@
 // The Raft parts of two exports: the facts of the event lines (docs/reference/event-lines.md), and the variables of an ITF trace.
 import { formatAddress, formatDigest, type NodeId, type Slot } from '../../../base/index.ts';
 import type { Flight, SimNode, World } from '../../../core/sim/types.ts';
-import { nameOrNull, stateMachineNoteToLine, toExternalJson } from '../../../core/trace/exports/event-line-data.ts';
-import type { EventLineData, ProtocolEventLines } from '../../../core/trace/exports/event-line-data.ts';
+import {
+  nameOrNull,
+  stateMachineNoteToLine,
+  toExternalJson,
+  type EventLineData,
+  type ProtocolEventLines,
+} from '../../../core/trace/exports/event-line-data.ts';
 import {
   isRunning,
   itfBool,

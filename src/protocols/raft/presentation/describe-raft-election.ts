@@ -1,7 +1,11 @@
 // Describes Raft elections, leadership transfers and membership changes.
 import { formatMembers } from '../../../base/index.ts';
-import { actorSentence, formatNodeNames } from '../../../core/narration/narration-helpers.ts';
-import type { EventDescriptionPart, NarrationContext } from '../../../core/narration/narration-helpers.ts';
+import {
+  actorSentence,
+  formatNodeNames,
+  type EventDescriptionPart,
+  type NarrationContext,
+} from '../../../core/narration/narration-helpers.ts';
 import type { EventRecord, World, WorldConfig } from '../../../core/sim/types.ts';
 import type { RaftDecision, RaftRefusalReason } from '../algorithm/effects.ts';
 import type { RequestVote } from '../algorithm/messages.ts';

@@ -4,10 +4,25 @@ import { formatCommandId, type CommandId } from '../../../consensus/index.ts';
 import type { Flight } from '../../../core/sim/types.ts';
 import type { Raft } from '../simulation/raft.ts';
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
-import { ELECTION_DESCRIBERS, type SingleNoteDescribers } from './describe-raft-election.ts';
-import type { RaftEventContext, RaftDecisionOfKind } from './describe-raft-election.ts';
-import * as narration from '../../../core/narration/narration-helpers.ts';
-import type { ProtocolNarrator, EventDescriptionPart } from '../../../core/narration/narration-helpers.ts';
+import {
+  ELECTION_DESCRIBERS,
+  type SingleNoteDescribers,
+  type RaftEventContext,
+  type RaftDecisionOfKind,
+} from './describe-raft-election.ts';
+import {
+  actorSentence,
+  eventFilterForMessage,
+  eventFilterForMessageType,
+  firstCommandName,
+  formatEntryPhrase,
+  formatMessageWithSender,
+  formatNodeNames,
+  makeRoutineDescription,
+  messageSlotAndCommand,
+  type ProtocolNarrator,
+  type EventDescriptionPart,
+} from '../../../core/narration/narration-helpers.ts';
 import type { RaftDecision, RaftTimer } from '../algorithm/effects.ts';
 import { describeNoElection } from '../../../core/narration/describe-input.ts';
 import { summarizeDamage } from '../../../core/narration/recovery.ts';
@@ -19,7 +34,7 @@ const serverSentence = (
   rules: readonly string[],
   phrase: string,
   more: Partial<EventDescriptionPart> = {},
-): EventDescriptionPart => narration.actorSentence(`${phrase}.`, { weight, topics: [topic], rules, ...more });
+): EventDescriptionPart => actorSentence(`${phrase}.`, { weight, topics: [topic], rules, ...more });
 
 const NOTABLE = { interest: 'notable' } as const;
 const LANDMARK = { interest: 'landmark' } as const;
@@ -63,9 +78,9 @@ const SINGLE_NOTE_DESCRIBERS = {
   ignore: (n, { record: { happening: h } }) =>
     serverSentence(
       30,
-      narration.eventFilterForMessageType(n.what),
+      eventFilterForMessageType(n.what),
       [n.why === 'damaged' ? 'RP2' : n.why === 'backing-off' ? 'RT4' : 'RE3'],
-      `ignores ${h.kind === 'deliver' && h.flight.from !== h.flight.to ? narration.formatMessageWithSender(h.flight.message, h.flight.from).replace(/^Your/, 'your') : `its own ${n.what}`}, because ${IGNORE_REASONS[n.why]}`,
+      `ignores ${h.kind === 'deliver' && h.flight.from !== h.flight.to ? formatMessageWithSender(h.flight.message, h.flight.from).replace(/^Your/, 'your') : `its own ${n.what}`}, because ${IGNORE_REASONS[n.why]}`,
     ),
 } satisfies SingleNoteDescribers;
 
@@ -76,7 +91,7 @@ function describeNotes(notes: readonly RaftDecision[], c: RaftEventContext): Eve
   if (kind === 'append') return describeAppend(notes as RaftDecisionOfKind<'append'>[]);
   if (kind === 'apply') return describeApply(notes as RaftDecisionOfKind<'apply'>[]);
   if (kind === 'resend') {
-    const receivers = narration.formatNodeNames((notes as RaftDecisionOfKind<'resend'>[]).map((n) => n.to));
+    const receivers = formatNodeNames((notes as RaftDecisionOfKind<'resend'>[]).map((n) => n.to));
     return serverSentence(50, 'phase2', ['RL2'], `resends entries to ${receivers}, because no reply has arrived`);
   }
   return notes.flatMap((note) => {
@@ -101,8 +116,7 @@ function describeRestart(
   notes: readonly RaftDecisionOfKind<'restart'>[],
   { record, world }: RaftEventContext,
 ): readonly EventDescriptionPart[] {
-  if (record.noteActors !== null)
-    return [narration.makeRoutineDescription('Every server restarts from its disk.', ['fault', 'disk'], ['RP1'])];
+  if (record.noteActors !== null) return [makeRoutineDescription('Every server restarts from its disk.', ['fault', 'disk'], ['RP1'])];
   if (record.worldNotes.some((n) => n.kind === 'added')) return [];
   const forgotten = world.config.switches.includes('forget-vote') ? ', and any vote that it has cast is lost' : '';
   return notes.map(({ damage, replayed, term }) =>
@@ -120,10 +134,10 @@ function describeRestart(
 
 function describeAppend(notes: readonly RaftDecisionOfKind<'append'>[]): readonly EventDescriptionPart[] {
   const { index, term, entry, why, removed, rewritten } = notes[0]!;
-  const about = { slot: index, command: narration.firstCommandName(entry) };
+  const about = { slot: index, command: firstCommandName(entry) };
   const what =
     notes.length === 1
-      ? `${narration.formatEntryPhrase(entry)} at index ${index} (term ${term})`
+      ? `${formatEntryPhrase(entry)} at index ${index} (term ${term})`
       : `${entries(notes.length)}, starting at index ${index}`;
   const reason = 'earlier entries are committed only together with an entry of its own term';
   if (why === 'first') return [serverSentence(60, 'phase2', ['RC2'], `appends ${what}, because ${reason}`, about)];
@@ -152,9 +166,9 @@ function describeCommit({ index, how, matched }: RaftDecisionOfKind<'commit'>): 
 function describeApply(notes: readonly RaftDecisionOfKind<'apply'>[]): EventDescriptionPart {
   const { slot, entry } = notes[0]!;
   const repeated = notes.some((n) => n.results.some((r) => r.repeated));
-  const what = notes.length === 1 ? narration.formatEntryPhrase(entry) : `entries ${slot} to ${notes.at(-1)!.slot}`;
+  const what = notes.length === 1 ? formatEntryPhrase(entry) : `entries ${slot} to ${notes.at(-1)!.slot}`;
   const phrase = `applies ${what}${repeated ? '. A duplicate request is not executed again' : ''}`;
-  return serverSentence(46, 'applied', repeated ? ['RC3', 'RQ2'] : ['RC3'], phrase, { slot, command: narration.firstCommandName(entry) });
+  return serverSentence(46, 'applied', repeated ? ['RC3', 'RQ2'] : ['RC3'], phrase, { slot, command: firstCommandName(entry) });
 }
 
 const CONFIRMATION_REASONS = {
@@ -177,10 +191,10 @@ function describeReadStage(n: RaftDecisionOfKind<'read'>, { record }: RaftEventC
 function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: RaftEventContext): EventDescriptionPart {
   const { term, commitIndex } = world.node(to).node;
   const toSentence = (rule: string, phrase: string): EventDescriptionPart =>
-    serverSentence(20, narration.eventFilterForMessage(m), [rule], phrase, narration.messageSlotAndCommand(m));
+    serverSentence(20, eventFilterForMessage(m), [rule], phrase, messageSlotAndCommand(m));
   const stored = (action: string, index: number): EventDescriptionPart =>
     toSentence('RC1', `${action} up to index ${index}, which is ${index <= commitIndex ? 'already committed' : 'not committed yet'}`);
-  const name = narration.formatMessageWithSender(m, from);
+  const name = formatMessageWithSender(m, from);
   if ((m.type === 'AppendEntries' || m.type === 'InstallSnapshot') && m.term < term)
     return toSentence('RE3', `rejects ${name}, because it is already in term ${term}`);
   if (m.type === 'AppendEntries')
@@ -190,7 +204,7 @@ function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: Raf
   if (m.type === 'Appended') return stored('now has its own log on disk', m.index);
   if (m.type === 'AppendReply' && m.match > 0) return stored(`receives n${from}’s AppendReply. n${from} has the log`, m.match);
   if (m.type === 'AppendReply' && m.refused === null) return toSentence('RE7', `receives n${from}’s AppendReply to its heartbeat`);
-  return serverSentence(20, narration.eventFilterForMessage(m), [], `receives ${name}`);
+  return serverSentence(20, eventFilterForMessage(m), [], `receives ${name}`);
 }
 
 /** Maps the Multi-Paxos rule IDs cited by shared client and disk sentences to their Raft equivalents. */
@@ -218,23 +232,19 @@ export const RAFT_NARRATOR: ProtocolNarrator<Raft> = {
     const leaving = record.sent.filter((f) => f.to !== node);
     const types = formatWordList([...new Set(leaving.map((f) => f.message.type))]);
     const releasedText =
-      leaving.length === 0 ? '' : ` It now sends ${types} to ${narration.formatNodeNames([...new Set(leaving.map((f) => f.to))])}.`;
-    return narration.makeRoutineDescription(
-      `n${node} completes an fsync of ${pluralize(rows, 'record')}.${releasedText}`,
-      ['disk'],
-      ['RP1'],
-    );
+      leaving.length === 0 ? '' : ` It now sends ${types} to ${formatNodeNames([...new Set(leaving.map((f) => f.to))])}.`;
+    return makeRoutineDescription(`n${node} completes an fsync of ${pluralize(rows, 'record')}.${releasedText}`, ['disk'], ['RP1']);
   },
   timer({ node, timer }, { world, record }) {
     const { term, commitIndex, role } = world.node(node).node;
     if (timer === 'heartbeat' && role === 'leader')
       return serverSentence(20, 'heartbeat', ['RE1', 'RC3'], `sends heartbeats (term ${term}, commit index ${commitIndex})`);
     if (record.sent.some((f) => f.message.type === 'RequestVote'))
-      return serverSentence(20, 'phase1', ['RE2'], `resends RequestVote to ${narration.formatNodeNames(record.sent.map((f) => f.to))}`);
-    if (timer === 'election') return narration.makeRoutineDescription(describeNoElection(node, world), ['election'], ['RE1']);
+      return serverSentence(20, 'phase1', ['RE2'], `resends RequestVote to ${formatNodeNames(record.sent.map((f) => f.to))}`);
+    if (timer === 'election') return makeRoutineDescription(describeNoElection(node, world), ['election'], ['RE1']);
     return timer === 'resend'
       ? serverSentence(20, 'phase2', ['RL2'], 'has nothing to resend')
-      : narration.makeRoutineDescription(`A timer of n${node} expires without effect.`, []);
+      : makeRoutineDescription(`A timer of n${node} expires without effect.`, []);
   },
   rulesFor: (code) => [SHARED_RULES[code] ?? code],
 };

@@ -3,8 +3,12 @@ import type { RaftMessage } from '../algorithm/messages.ts';
 import type { FollowerProgress, RaftServer } from '../algorithm/server.ts';
 import { raftAlgorithmOf, type Raft } from '../simulation/raft.ts';
 import type { SimNode } from '../../../core/sim/types.ts';
-import { DEADLINE_AGES } from '../../../core/search/protocol-search.ts';
-import type { ExplorationScope, ModelCheckerAdapter, TimestampMapper } from '../../../core/search/protocol-search.ts';
+import {
+  DEADLINE_AGES,
+  type ExplorationScope,
+  type ModelCheckerAdapter,
+  type TimestampMapper,
+} from '../../../core/search/protocol-search.ts';
 
 export const RAFT_EXPLORER_ADAPTER: ModelCheckerAdapter<Raft> = {
   mapTimestamps,

@@ -2,8 +2,13 @@ import { formatNodeList, type Slot } from '../../../base/index.ts';
 import { raftTermToBallot, formatShortEntry, formatEntry, type ClientMessage } from '../../../consensus/index.ts';
 import type { AppendEntries, RaftMessage } from '../algorithm/messages.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';
-import { describeLogEntry, MAX_LISTED_ENTRIES, formatAndMoreSuffix } from '../../../core/sim/messages/spec.ts';
-import type { MessageFields, MessageTable } from '../../../core/sim/messages/spec.ts';
+import {
+  describeLogEntry,
+  MAX_LISTED_ENTRIES,
+  formatAndMoreSuffix,
+  type MessageFields,
+  type MessageTable,
+} from '../../../core/sim/messages/spec.ts';
 
 const upTo = (index: Slot): string => (index === 0 ? 'nothing yet' : `index ${index}`);
 const entryAt = (index: Slot, term: number): string => (index === 0 ? 'none' : `index ${index}, term ${term}`);

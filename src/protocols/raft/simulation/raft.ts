@@ -12,8 +12,14 @@ import { MAX_CATCH_UP_ROUNDS } from '../algorithm/membership.ts';
 import type { RaftMessage } from '../algorithm/messages.ts';
 import type { RaftRecord } from '../algorithm/records.ts';
 import { recoverServer, replayRaftRecord, type beginRaftReplay } from '../algorithm/recovery.ts';
-import { cloneServer, isMembershipSettled, mayCampaign } from '../algorithm/server.ts';
-import type { FollowerProgress, RaftLeaderState, RaftServer } from '../algorithm/server.ts';
+import {
+  cloneServer,
+  isMembershipSettled,
+  mayCampaign,
+  type FollowerProgress,
+  type RaftLeaderState,
+  type RaftServer,
+} from '../algorithm/server.ts';
 import type { RaftSettings } from '../algorithm/settings.ts';
 import { stepRaftServer } from '../algorithm/step.ts';
 

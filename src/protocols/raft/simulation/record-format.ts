@@ -3,28 +3,39 @@ import { formatAddress } from '../../../base/index.ts';
 import { formatEntry } from '../../../consensus/index.ts';
 import { findRaftLogGap, type RaftRecord } from '../algorithm/records.ts';
 import type { DiskRecordFormat } from '../../../core/sim/record-format.ts';
-import * as schemas from '../../../core/trace/value-schemas.ts';
+import {
+  ballotRoundSchema,
+  bytesSchema,
+  digestSchema,
+  integerSchema,
+  logEntrySchema,
+  logIndexSchema,
+  machineStateSchema,
+  memberIdsSchema,
+  RUN_DATA_LIMITS,
+  slotSchema,
+} from '../../../core/trace/value-schemas.ts';
 
-const term = schemas.ballotRoundSchema;
-const votedFor = schemas.integerSchema(0, schemas.RUN_DATA_LIMITS.nodes);
+const term = ballotRoundSchema;
+const votedFor = integerSchema(0, RUN_DATA_LIMITS.nodes);
 const snapshot = v.strictObject({
-  index: schemas.logIndexSchema,
+  index: logIndexSchema,
   term,
   configuration: v.strictObject({
-    index: schemas.logIndexSchema,
-    members: schemas.memberIdsSchema,
-    old: v.nullable(schemas.memberIdsSchema),
+    index: logIndexSchema,
+    members: memberIdsSchema,
+    old: v.nullable(memberIdsSchema),
   }),
-  state: schemas.machineStateSchema,
-  digest: schemas.digestSchema,
-  bytes: schemas.bytesSchema,
+  state: machineStateSchema,
+  digest: digestSchema,
+  bytes: bytesSchema,
 });
 
 export const RAFT_RECORD_FORMAT: DiskRecordFormat<RaftRecord> = {
   schemas: [
     v.strictObject({ type: v.literal('term'), term, votedFor }),
-    v.strictObject({ type: v.literal('append'), index: schemas.slotSchema, term, entry: schemas.logEntrySchema }),
-    v.strictObject({ type: v.literal('snapshot'), snapshot, last: schemas.logIndexSchema, term, votedFor }),
+    v.strictObject({ type: v.literal('append'), index: slotSchema, term, entry: logEntrySchema }),
+    v.strictObject({ type: v.literal('snapshot'), snapshot, last: logIndexSchema, term, votedFor }),
   ],
   print(r) {
     switch (r.type) {

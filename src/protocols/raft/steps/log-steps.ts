@@ -3,9 +3,23 @@ import type { NodeId, Slot } from '../../../base/index.ts';
 import type { SlotEntry } from '../../../core/claims/parts.ts';
 import { isUnsafeConfig, type Flight } from '../../../core/sim/index.ts';
 import { reaches, runningLeaders } from '../../../core/steps/connectivity.ts';
-import * as proposalSteps from '../../../core/steps/proposal-steps.ts';
-import { claim, deliveredMessages, idea, toMessageRef } from '../../../core/steps/step-context.ts';
-import type { Claims, NoteOfKind, StepContext } from '../../../core/steps/step-context.ts';
+import {
+  explainLearned,
+  explainProposal,
+  explainResend,
+  explainVote,
+  sentRequests,
+  wasRequested,
+} from '../../../core/steps/proposal-steps.ts';
+import {
+  claim,
+  deliveredMessages,
+  idea,
+  toMessageRef,
+  type Claims,
+  type NoteOfKind,
+  type StepContext,
+} from '../../../core/steps/step-context.ts';
 import { claimMissed } from '../../../core/steps/waits.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { Raft } from '../simulation/raft.ts';
@@ -18,7 +32,7 @@ const range = (first: Slot, last: Slot): Slot[] => Array.from({ length: Math.max
 
 export function explainOwnEntries(c: Context, appends: readonly Note<'append'>[]): Claims {
   const { index, term, why, entry } = appends[0]!;
-  const claims = proposalSteps.explainProposal(c, raftTermToBallot(term), appends.map(toSlotEntry), why === 'first');
+  const claims = explainProposal(c, raftTermToBallot(term), appends.map(toSlotEntry), why === 'first');
   if (claims.length !== 1) return claims;
   if (entry.type === 'configuration') {
     const { id: leader, node } = c.world.node(c.record.actor);
@@ -44,7 +58,7 @@ export function explainCopiedEntries(c: Context, appends: readonly Note<'append'
   const messages = deliveredMessages(c);
   const deleted = rewritten === true ? range(node.log.last() + 1, index + removed - 1) : [];
   if (deleted.length > 0) return [[claim(c, 'truncated', { node: id, slots: deleted, messages })]];
-  const vote = proposalSteps.explainVote(c, { slot: index, ballot: raftTermToBallot(term), entry });
+  const vote = explainVote(c, { slot: index, ballot: raftTermToBallot(term), entry });
   const isRepair = appends.some((a) => c.memory.takeExpected(`repair ${id} ${a.index}`) !== null) && vote.length === 0;
   if (vote[0]?.kind === 'replaced' && removed > 1) return [[...vote, claim(c, 'suffix-deleted', { node: id, count: removed - 1 })]];
   return [isRepair ? [claim(c, 'catch-up', { node: id, entries: appends.map(toSlotEntry), messages })] : vote];
@@ -53,7 +67,7 @@ export function explainCopiedEntries(c: Context, appends: readonly Note<'append'
 export function explainCommit(c: Context, { index, how, matched }: Note<'commit'>): readonly Claims[] {
   const { record, world } = c;
   if (how === 'majority')
-    return proposalSteps.explainLearned(
+    return explainLearned(
       c,
       raftTermToBallot(world.node(record.actor).node.term),
       record.notes.flatMap((n) => (n.kind === 'apply' && n.slot <= index ? [{ slot: n.slot, entry: n.entry }] : [])),
@@ -117,16 +131,15 @@ const MAX_NAMED_SLOTS = 64;
 export function explainResends(c: Context, resends: readonly Note<'resend'>[]): Claims {
   const { id, node } = c.world.node(c.record.actor);
   const ballot = raftTermToBallot(node.term);
-  const countSent = (slot: Slot): number => proposalSteps.sentRequests(c, ballot, [slot]).length;
+  const countSent = (slot: Slot): number => sentRequests(c, ballot, [slot]).length;
   const isSent = (slot: Slot): boolean => countSent(slot) > 0;
   const sentFrom = (first: Slot): Slot[] =>
     range(first, Math.min(node.log.last(), first + MAX_NAMED_SLOTS)).filter((slot) => countSent(slot) === countSent(first));
   // A leader counts copies only for entries of its own term.
   const open = { node: id, ballot, slot: Math.max(node.commitIndex + 1, node.leadership?.first ?? 0) };
-  if (isSent(open.slot) && resends.some(({ to }) => proposalSteps.wasRequested(c, open, to)))
-    return proposalSteps.explainResend(c, ballot, sentFrom(open.slot));
+  if (isSent(open.slot) && resends.some(({ to }) => wasRequested(c, open, to))) return explainResend(c, ballot, sentFrom(open.slot));
   const useful = resends.filter(({ to, from }) => reaches(c.world, id, to) && isSent(from) && c.world.node(to).node.log.last() < from);
-  const claims = useful.length === 0 ? [] : proposalSteps.explainResend(c, ballot, sentFrom(useful[0]!.from));
+  const claims = useful.length === 0 ? [] : explainResend(c, ballot, sentFrom(useful[0]!.from));
   if (claims.length > 0) for (const { to, from } of useful) c.memory.expect(`repair ${to} ${from}`);
   return claims;
 }

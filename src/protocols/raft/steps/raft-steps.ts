@@ -4,9 +4,24 @@ import { nodesInBitmask } from '../../../core/checks/findings.ts';
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
 import { explainRead } from '../../../core/steps/client-steps.ts';
 import { explainChangeStage, explainCommonNote, explainInstall, explainTransferStage } from '../../../core/steps/common-note-steps.ts';
-import * as electionSteps from '../../../core/steps/election-steps.ts';
-import { claim, groupAtFirst, idea, sentMessages } from '../../../core/steps/step-context.ts';
-import type { Claims, NoteOfKind, ProtocolSteps, StepContext } from '../../../core/steps/step-context.ts';
+import {
+  explainCampaign,
+  explainElected,
+  explainFailedElection,
+  explainPreVote,
+  explainStepDown,
+  explainTwoLeaders,
+} from '../../../core/steps/election-steps.ts';
+import {
+  claim,
+  groupAtFirst,
+  idea,
+  sentMessages,
+  type Claims,
+  type NoteOfKind,
+  type ProtocolSteps,
+  type StepContext,
+} from '../../../core/steps/step-context.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
@@ -22,12 +37,9 @@ function findSteps(c: Context, note: RaftDecision): readonly Claims[] {
   const { notes, actor: node } = c.record;
   switch (note.kind) {
     case 'start-election': {
-      const failure = note.why === 'timeout' ? electionSteps.explainFailedElection(c) : [];
+      const failure = note.why === 'timeout' ? explainFailedElection(c) : [];
       const trigger = c.record.happening.kind === 'deliver' && notes.some((n) => n.kind === 'voted' && n.pre) ? 'pre-vote' : note.why;
-      return [
-        failure,
-        note.pre ? electionSteps.explainPreVote(c) : electionSteps.explainCampaign(c, raftTermToBallot(note.term), trigger, 'term'),
-      ];
+      return [failure, note.pre ? explainPreVote(c) : explainCampaign(c, raftTermToBallot(note.term), trigger, 'term')];
     }
     case 'ballot':
       return explainVoteDecision(c, note);
@@ -36,10 +48,7 @@ function findSteps(c: Context, note: RaftDecision): readonly Claims[] {
     case 'lead': {
       const ballot = raftTermToBallot(note.term);
       const isComplete = !isUnsafeConfig(c.world.config) && c.world.node(node).node.leadership?.first !== 1;
-      return [
-        [...electionSteps.explainElected(c, ballot, note.quorum), ...idea(c, 'complete-log', isComplete)],
-        electionSteps.explainTwoLeaders(c, ballot),
-      ];
+      return [[...explainElected(c, ballot, note.quorum), ...idea(c, 'complete-log', isComplete)], explainTwoLeaders(c, ballot)];
     }
     case 'resign':
       return [explainResignation(c, note)];
@@ -82,7 +91,7 @@ function explainResignation(c: Context, { term, why }: Note<'resign'>): Claims {
   if (why === 'removed')
     return [claim(c, 'change', { node: id, stage: 'handed-over', members: node.log.configuration().members, why: null })];
   const cause = why === 'higher-term' ? ({ why: 'higher-ballot', seen: raftTermToBallot(node.term) } as const) : { why, seen: null };
-  return electionSteps.explainStepDown(c, { was: 'leader', ballot: raftTermToBallot(term), ...cause });
+  return explainStepDown(c, { was: 'leader', ballot: raftTermToBallot(term), ...cause });
 }
 
 export const RAFT_STEPS: ProtocolSteps<Raft> = {

@@ -5,8 +5,18 @@ import { dependsOnHistory, formatNodesWithVerb, no, undecided, yes, type TableDe
 import { analyzeLoss, explainLoss } from './decide-future.ts';
 import { findHistoryWithVotes } from './history-search.ts';
 import { addCopies, finalTermOf, type History } from './history.ts';
-import { commitsInTerm, entryTermsOf, highestTermOf, holdersOf, lastTerm, prefixBeforeTerm, prefixOf, startsWith } from './table-logs.ts';
-import type { TableServer, TermLog } from './table-logs.ts';
+import {
+  commitsInTerm,
+  entryTermsOf,
+  highestTermOf,
+  holdersOf,
+  lastTerm,
+  prefixBeforeTerm,
+  prefixOf,
+  startsWith,
+  type TableServer,
+  type TermLog,
+} from './table-logs.ts';
 import { formatEntry } from './phrases.ts';
 import { isCommittedInEveryRun } from './refute-runs.ts';
 

@@ -1,8 +1,19 @@
 // Decides the claims about a table's future: who can be elected, which entries the next leader has, and which entries can be lost.
 import { formatNodeList, majorityOf, type NodeId, type Slot } from '../../../base/index.ts';
 import { formatNodesWithVerb, no, undecided, yes, type TableDecision } from '../../../core/table/table-solver.ts';
-import { commonPrefix, compareLogs, holdersOf, idsOf, lastTerm, logKey, otherServers, prefixOf, startsWith, termAt } from './table-logs.ts';
-import type { TermLog } from './table-logs.ts';
+import {
+  commonPrefix,
+  compareLogs,
+  holdersOf,
+  idsOf,
+  lastTerm,
+  logKey,
+  otherServers,
+  prefixOf,
+  startsWith,
+  termAt,
+  type TermLog,
+} from './table-logs.ts';
 import { formatEntry, formatLogEnd, VOTING_RULE } from './phrases.ts';
 
 // Rule RE4.

@@ -16,8 +16,9 @@ import {
   prefixBeforeTerm,
   prefixOf,
   termAt,
+  type TableServer,
+  type TermLog,
 } from './table-logs.ts';
-import type { TableServer, TermLog } from './table-logs.ts';
 import { formatEntry } from './phrases.ts';
 
 /** The user can have 64 unanswered commands, and a leader can have 64 uncommitted entries. */

@@ -13,8 +13,9 @@ import {
   prefixBeforeTerm,
   startsWith,
   voteInTerm,
+  type TableServer,
+  type TermLog,
 } from './table-logs.ts';
-import type { TableServer, TermLog } from './table-logs.ts';
 
 type LeaderChoice = Pick<Leadership, 'leader' | 'log' | 'logAfterCrash'>;
 

@@ -1,8 +1,18 @@
 // Executes a sequence of leaders under the rules of Raft, and accepts it only if it produces the table. Every "possible" verdict
 // rests on this check, so the search that proposes the sequence cannot cause a wrong "yes".
 import { maxOf, majorityOf, type NodeId } from '../../../base/index.ts';
-import { commonPrefix, compareLogs, EMPTY_LOG, idsOf, mayHaveReached, prefixBeforeTerm, startsWith, voteInTerm } from './table-logs.ts';
-import type { TableServer, TermLog } from './table-logs.ts';
+import {
+  commonPrefix,
+  compareLogs,
+  EMPTY_LOG,
+  idsOf,
+  mayHaveReached,
+  prefixBeforeTerm,
+  startsWith,
+  voteInTerm,
+  type TableServer,
+  type TermLog,
+} from './table-logs.ts';
 
 /**
  * In textbook Raft, a server stores its state before it sends a message. Synod's engine sends some messages before the fsync, so a leader

@@ -11,8 +11,9 @@ import {
   mostUpToDate,
   prefixBeforeTerm,
   startsWith,
+  type TableServer,
+  type TermLog,
 } from './table-logs.ts';
-import type { TableServer, TermLog } from './table-logs.ts';
 import { distinctByLog, markVisited, MAX_STATES, startSearch, undoTerm } from './history-search.ts';
 import { possibleLeaders } from './vote-rules.ts';
 

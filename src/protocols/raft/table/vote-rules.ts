@@ -11,8 +11,9 @@ import {
   prefixBeforeTerm,
   startsWith,
   voteInTerm,
+  type TableServer,
+  type TermLog,
 } from './table-logs.ts';
-import type { TableServer, TermLog } from './table-logs.ts';
 import { describeLogEnd, formatEntry, VOTING_RULE } from './phrases.ts';
 
 /** Returns the servers for which a majority may have voted in the term, whatever the logs were (rules RE1, RE5). */

@@ -17,8 +17,13 @@ import { seekToEvent, selectItem } from '../../state/actions.ts';
 import { revealNonlinearizableWindow, runLinearizabilityCheck, useLinearizabilityCheck } from '../../state/history-check.ts';
 import { currentBranchKey, currentProtocolTexts, useProtocolTexts, useRunState } from '../../state/run-state.ts';
 import { goToViolation } from '../../state/step-playback.ts';
-import * as geometry from '../timeline/layout.ts';
-import type { TimeToPixels } from '../timeline/layout.ts';
+import {
+  describeTimelineMarkers,
+  layoutLeaderSpans,
+  layoutTimelineMarkers,
+  markerColorIndex,
+  type TimeToPixels,
+} from '../timeline/layout.ts';
 import { LeaderBars } from '../timeline/LeaderBars.tsx';
 import { TimelineMarkerIcon } from '../timeline/marker-icons.tsx';
 import {
@@ -246,20 +251,20 @@ function HistoryWindowDiagram({ window }: { readonly window: NonlinearizableWind
       {run !== null && width > 0 && (
         <>
           <div className="window-marks">
-            {geometry.layoutTimelineMarkers(markersOf(RELEVANT_MARKERS), x, width, rem / 16).map((group) => (
+            {layoutTimelineMarkers(markersOf(RELEVANT_MARKERS), x, width, rem / 16).map((group) => (
               <span
                 key={group.mark.event}
                 className="window-mark"
                 style={{ left: Math.max(7, Math.min(width - 7, group.x)) }}
-                title={geometry.describeTimelineMarkers(group).join('; ')}
+                title={describeTimelineMarkers(group).join('; ')}
               >
-                <TimelineMarkerIcon kind={group.mark.kind} node={geometry.markerColorIndex(group.mark, run.leaderSpans)} />
+                <TimelineMarkerIcon kind={group.mark.kind} node={markerColorIndex(group.mark, run.leaderSpans)} />
                 {group.marks.length > 1 && <span className="mark-count">{group.marks.length}</span>}
               </span>
             ))}
           </div>
           <div className="window-leaders">
-            <LeaderBars spans={geometry.layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width, currentProtocolTexts())} />
+            <LeaderBars spans={layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width, currentProtocolTexts())} />
           </div>
         </>
       )}

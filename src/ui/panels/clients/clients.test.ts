@@ -13,8 +13,8 @@ import {
   MAX_RECENT_COMMANDS,
   parseClientResponseText,
   describeCommandStatus,
+  type RecentCommand,
 } from './CommandForm.tsx';
-import type { RecentCommand } from './CommandForm.tsx';
 
 describe('command form input', () => {
   test('parses into an operation', () => {

@@ -2,7 +2,7 @@
 // apply is omitted, or disabled with a reason.
 import { BatteryWarning, Crown, DatabaseZap, Eraser, FunnelX, HardDriveDownload, Play, Snail, Timer, Vote } from 'lucide-react';
 import type { MenuAction } from '../../kit/Menu.tsx';
-import * as actions from '../../state/actions.ts';
+import { requestElection, sendSimInput } from '../../state/actions.ts';
 import { canStartElection } from '../../../core/view/node-card.ts';
 import { type MessageViewModel, type Frame, type NodeViewModel } from '../../../core/view/frame.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
@@ -63,7 +63,7 @@ const transfer = (to: number): MenuAction => ({
   icon: Crown,
   sentence: 'The current leader transfers leadership to this node.',
   needs: 'elections',
-  run: () => actions.sendSimInput({ kind: 'transfer', to }),
+  run: () => sendSimInput({ kind: 'transfer', to }),
 });
 
 const election = (node: NodeViewModel): MenuAction =>
@@ -72,7 +72,7 @@ const election = (node: NodeViewModel): MenuAction =>
     icon: Vote,
     sentence: 'Forces an election, without a pre-vote.',
     needs: 'elections',
-    run: () => actions.requestElection(node.id),
+    run: () => requestElection(node.id),
   });
 
 const electionTimer = (node: NodeViewModel): MenuAction =>
@@ -81,7 +81,7 @@ const electionTimer = (node: NodeViewModel): MenuAction =>
     icon: Timer,
     sentence: 'The node times out now, with a pre-vote if that is on.',
     needs: 'elections',
-    run: () => actions.sendSimInput({ kind: 'election-timer', node: node.id }),
+    run: () => sendSimInput({ kind: 'election-timer', node: node.id }),
   });
 
 function disableUnlessElectable(node: NodeViewModel, action: MenuAction): MenuAction {
@@ -98,7 +98,7 @@ export const getDiskActions = (node: NodeViewModel): readonly MenuAction[] => [
     disabled: node.status === 'crashed',
     sentence: 'The current or next fsync takes 100 ms longer.',
     needs: 'disks',
-    run: () => actions.sendSimInput({ kind: 'stall', node: node.id, micros: STALL_MICROS }),
+    run: () => sendSimInput({ kind: 'stall', node: node.id, micros: STALL_MICROS }),
   },
   fillOrFreeDisk(node),
   ...(node.disk.battery === 'works' ? [failBattery(node)] : []),
@@ -119,7 +119,7 @@ const dropEvery = (loss: StandingLoss): MenuAction => ({
   icon: FunnelX,
   sentence: `Drops every ${formatStandingLoss(loss)} until you heal the links.`,
   needs: 'messages',
-  run: () => actions.sendSimInput({ kind: 'drop-every', ...loss }),
+  run: () => sendSimInput({ kind: 'drop-every', ...loss }),
 });
 
 export const fillOrFreeDisk = ({ id, disk }: NodeViewModel): MenuAction =>
@@ -130,14 +130,14 @@ export const fillOrFreeDisk = ({ id, disk }: NodeViewModel): MenuAction =>
         look: 'primary',
         sentence: 'Writes succeed again. If the node had stopped, it recovers from its disk.',
         needs: 'disks',
-        run: () => actions.sendSimInput({ kind: 'free-disk', node: id }),
+        run: () => sendSimInput({ kind: 'free-disk', node: id }),
       }
     : {
         label: 'Fill disk',
         icon: HardDriveDownload,
         sentence: 'The node’s next write fails, and the node stops.',
         needs: 'disks',
-        run: () => actions.sendSimInput({ kind: 'fill-disk', node: id }),
+        run: () => sendSimInput({ kind: 'fill-disk', node: id }),
       };
 
 export function failBattery({ id, disk }: NodeViewModel): MenuAction {
@@ -147,7 +147,7 @@ export function failBattery({ id, disk }: NodeViewModel): MenuAction {
     look: 'danger',
     sentence: 'The next crash loses the records that are only in the write cache, even if fsync reported success.',
     needs: 'disks',
-    run: () => actions.sendSimInput({ kind: 'battery-failure', node: id }),
+    run: () => sendSimInput({ kind: 'battery-failure', node: id }),
   };
   if (disk.battery === undefined) return disableAction(action, 'The battery-backed cache is turned off.');
   return disk.battery === 'works' ? action : disableAction(action, `The battery has failed. ${action.sentence}`);
@@ -160,7 +160,7 @@ export function loseDisk(node: NodeViewModel): MenuAction {
     look: 'danger',
     sentence: `Erases every record. The node must not vote again (rule ${protocolUiTextsOf(node).rules.lostDisk}), but can rejoin under a new identity.`,
     needs: 'disks',
-    run: () => actions.sendSimInput({ kind: 'lose-disk', node: node.id }),
+    run: () => sendSimInput({ kind: 'lose-disk', node: node.id }),
   };
   return node.status === 'crashed' ? action : disableAction(action, 'Crash the node first to erase its disk.');
 }

@@ -2,16 +2,29 @@
 // disabled safety rules). All but membership are generated from `CONFIG_FIELDS`.
 import { Hammer, Search, Play } from 'lucide-react';
 import { useState } from 'react';
-import { describeRuleSwitch, describeUnsafeQuorums, isUnsafeConfig, repliesBeforeSync, ruleSwitchesOf } from '../../../core/sim/index.ts';
-import type { ConfigFieldName, WorldConfig } from '../../../core/sim/index.ts';
+import {
+  describeRuleSwitch,
+  describeUnsafeQuorums,
+  isUnsafeConfig,
+  repliesBeforeSync,
+  ruleSwitchesOf,
+  type ConfigFieldName,
+  type WorldConfig,
+} from '../../../core/sim/index.ts';
 import { Section, FeatureSlot } from '../../kit/Panel.tsx';
 import { useRunState } from '../../state/run-state.ts';
 import { Button, CommandButton } from '../../kit/Button.tsx';
 import { ToggleSwitch } from '../../kit/ChoiceControls.tsx';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { protocolHelpOf } from '../../../protocols/help.ts';
-import * as worldDraft from './world-draft.ts';
-import { useConfigDraft } from './world-draft.ts';
+import {
+  applyDraftToConfig,
+  clearConfigDraft,
+  describeDraftChanges,
+  formatRunTitleFromConfig,
+  setDraftRuleSwitch,
+  useConfigDraft,
+} from './world-draft.ts';
 import { formatRuleName, unsectionedFields } from './field-values.ts';
 import { DraftConfigField, FieldSections, LiveFields, REQUIRES_NEW_RUN_HINT, APPLIES_IMMEDIATELY_HINT } from './FieldSections.tsx';
 import { MembershipControls } from './MembershipControls.tsx';
@@ -32,7 +45,7 @@ function RuleSwitches() {
   if (config === undefined) return null;
   const running = config.switches;
   // Disabled rules apply to the next simulation, whose protocol may differ from the running one.
-  const { protocol, switches: selected } = worldDraft.applyDraftToConfig(config, draft);
+  const { protocol, switches: selected } = applyDraftToConfig(config, draft);
   const added = selected.find((name) => !running.includes(name));
   const { family } = protocolUiTextsOf({ protocol });
   const { realWorldBugs } = protocolHelpOf({ protocol });
@@ -67,7 +80,7 @@ function RuleSwitches() {
                 : 'needs a new run'
             }
             needs="editing"
-            onChange={(on) => worldDraft.setDraftRuleSwitch(name, on, running)}
+            onChange={(on) => setDraftRuleSwitch(name, on, running)}
           />
         ))}
       </div>
@@ -161,15 +174,15 @@ function NewWorldBar() {
   const [confirming, setConfirming] = useState(false);
   const [error, setError] = useState('');
   if (running === null || readOnly) return null;
-  const changes = worldDraft.describeDraftChanges(running, draft);
+  const changes = describeDraftChanges(running, draft);
   if (changes.length === 0) return null;
-  const config = worldDraft.applyDraftToConfig(running, draft);
+  const config = applyDraftToConfig(running, draft);
   const broken = isUnsafeConfig(config);
   const begin = async (): Promise<void> => {
     setConfirming(false);
-    const opened = await openNewCluster(worldDraft.formatRunTitleFromConfig(config), config);
+    const opened = await openNewCluster(formatRunTitleFromConfig(config), config);
     setError(opened.ok ? '' : opened.error);
-    if (opened.ok) worldDraft.clearConfigDraft();
+    if (opened.ok) clearConfigDraft();
   };
   return (
     <div className="kit-stack controls-new" data-broken={broken || undefined} role="region" aria-label="New run">
@@ -179,7 +192,7 @@ function NewWorldBar() {
       </p>
       <ErrorMessage text={error} />
       <div className="controls-new-acts">
-        <Button size="sm" variant="quiet" onClick={worldDraft.clearConfigDraft}>
+        <Button size="sm" variant="quiet" onClick={clearConfigDraft}>
           Discard
         </Button>
         <Button

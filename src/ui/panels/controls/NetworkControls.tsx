@@ -2,8 +2,15 @@
 import { useState } from 'react';
 import { ArrowRight, Link2, Scissors } from 'lucide-react';
 import { formatAddress, type NodeId } from '../../../base/index.ts';
-import { formatStandingLoss, hasRegions, makeStandingLoss } from '../../../core/sim/index.ts';
-import type { ConfigFieldName, SimulationInput, StandingLoss, WorldConfig } from '../../../core/sim/index.ts';
+import {
+  formatStandingLoss,
+  hasRegions,
+  makeStandingLoss,
+  type ConfigFieldName,
+  type SimulationInput,
+  type StandingLoss,
+  type WorldConfig,
+} from '../../../core/sim/index.ts';
 import { suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import { describeStandingLosses } from '../../../core/view/describe-cluster.ts';
 import type { Frame } from '../../../core/view/frame.ts';

@@ -8,8 +8,13 @@ import { useUiState, openRulesDialog } from '../../state/ui-state.ts';
 import { EventListItem, ResumeFollowButton, useSelectedMessageEvents, type EventFeedProps } from './EventListItem.tsx';
 import type { LoadedEventRange } from './feed.ts';
 import { eventFilterKey, isFilterActive } from './filter.ts';
-import { useEventVirtualizer, useKeepPlayheadVisible, useLoadMoreEvents } from './use-list-scroll.ts';
-import type { FollowPlayheadState, EventListVirtualizer } from './use-list-scroll.ts';
+import {
+  useEventVirtualizer,
+  useKeepPlayheadVisible,
+  useLoadMoreEvents,
+  type FollowPlayheadState,
+  type EventListVirtualizer,
+} from './use-list-scroll.ts';
 import { collapseEventRows, buildEventRows, type EventListRow, type EventListRows } from './rows.ts';
 
 interface EventRowActions {

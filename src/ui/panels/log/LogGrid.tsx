@@ -8,8 +8,15 @@ import { useRunState } from '../../state/run-state.ts';
 import type { Frame, LogViewModel } from '../../../core/view/frame.ts';
 import { ToolButton, Chip } from '../../kit/Button.tsx';
 import { EmptyState, Panel } from '../../kit/Panel.tsx';
-import { firstSlotToReveal, findNodeWithGap, listLogGapSlots, firstSlotAfterScroll, nextLogGapSlot, maxFirstSlot } from './columns.ts';
-import type { LogGridPosition } from './columns.ts';
+import {
+  firstSlotToReveal,
+  findNodeWithGap,
+  listLogGapSlots,
+  firstSlotAfterScroll,
+  nextLogGapSlot,
+  maxFirstSlot,
+  type LogGridPosition,
+} from './columns.ts';
 import { capitalize } from '../../../base/index.ts';
 import { GroundTruthLabel } from './GridParts.tsx';
 import { SlotGrid, logCellAt } from './SlotGrid.tsx';

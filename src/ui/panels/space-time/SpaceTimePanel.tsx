@@ -13,8 +13,12 @@ import { ToolButton } from '../../kit/Button.tsx';
 import type { DiagramController } from './diagram-controller.ts';
 import { useUiState, type UiState } from '../../state/ui-state.ts';
 import { visibleTimeRange } from '../../../core/view/space-time/layout.ts';
-import { describeDiagramRange, describeCausalPast, describeTruncatedRange } from '../../../core/view/space-time/describe-diagram.ts';
-import type { DiagramDescription } from '../../../core/view/space-time/describe-diagram.ts';
+import {
+  describeDiagramRange,
+  describeCausalPast,
+  describeTruncatedRange,
+  type DiagramDescription,
+} from '../../../core/view/space-time/describe-diagram.ts';
 import { useDiagram, type UseDiagramResult } from './use-diagram.ts';
 import { TextList } from '../../kit/Lists.tsx';
 import './space-time.css';

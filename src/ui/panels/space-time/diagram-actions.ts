@@ -3,8 +3,12 @@
 import { useEffect, type RefObject } from 'react';
 import { select } from 'd3-selection';
 import { zoom as makeZoom, zoomIdentity, type D3ZoomEvent } from 'd3-zoom';
-import { findEventOnAdjacentLane, findAdjacentEvent, navigableEvents } from '../../../core/view/space-time/hit-test.ts';
-import type { DiagramHitTestResult } from '../../../core/view/space-time/hit-test.ts';
+import {
+  findEventOnAdjacentLane,
+  findAdjacentEvent,
+  navigableEvents,
+  type DiagramHitTestResult,
+} from '../../../core/view/space-time/hit-test.ts';
 import { MAX_DIAGRAM_SCALE, MIN_DIAGRAM_SCALE, visibleTimeRange } from '../../../core/view/space-time/layout.ts';
 import type { DiagramEvent, DiagramMessage } from '../../../core/view/space-time/model.ts';
 import { seekToEvent, selectWithoutTabSwitch } from '../../state/actions.ts';

@@ -4,11 +4,22 @@ import type { Micros } from '../../../base/index.ts';
 import { requestRepaint } from '../../state/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
-import { computeHighlight } from '../../../core/view/space-time/scene.ts';
-import type { DiagramHighlight, DiagramScene, DiagramSelection } from '../../../core/view/space-time/scene.ts';
+import { computeHighlight, type DiagramHighlight, type DiagramScene, type DiagramSelection } from '../../../core/view/space-time/scene.ts';
 import { placeDiagramLabels, type DiagramLabel } from '../../../core/view/space-time/labels.ts';
-import * as geometry from '../../../core/view/space-time/layout.ts';
-import type { DiagramLayout, DiagramViewport } from '../../../core/view/space-time/layout.ts';
+import {
+  clampDiagramScale,
+  clampViewportToRun,
+  followPlayhead,
+  initialDiagramScale,
+  isTooFastToAutoScroll,
+  layoutDiagram,
+  panTimeIntoView,
+  panToRangeEnd,
+  visibleTimeRange,
+  zoomViewport,
+  type DiagramLayout,
+  type DiagramViewport,
+} from '../../../core/view/space-time/layout.ts';
 import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
 import { extendDiagramToPlayhead } from '../../../core/view/space-time/extend-to-frame.ts';
 import type { DiagramDataLoader } from './diagram-loader.ts';
@@ -58,7 +69,7 @@ export class DiagramController {
 
   constructor(feed: DiagramDataLoader, scale: number | null) {
     this.#feed = feed;
-    if (scale !== null) this.#view = { scale: geometry.clampDiagramScale(scale), x: 0 };
+    if (scale !== null) this.#view = { scale: clampDiagramScale(scale), x: 0 };
   }
 
   /** The most recently drawn scene, used for hit testing, keyboard navigation and the text alternative. */
@@ -99,7 +110,7 @@ export class DiagramController {
     if (scene === null || this.#view === null) return;
     const { gutter, width } = scene.layout;
     const head = gutter + this.#view.x + (now / 1000) * this.#view.scale;
-    this.#move(geometry.zoomViewport(scene.layout, this.#view, factor, head > gutter && head < width ? head : (gutter + width) / 2));
+    this.#move(zoomViewport(scene.layout, this.#view, factor, head > gutter && head < width ? head : (gutter + width) / 2));
   }
 
   /** Pans by a fraction of the visible width. */
@@ -122,7 +133,7 @@ export class DiagramController {
   /** Scrolls a time into view. */
   reveal(t: Micros): void {
     if (this.#scene === null || this.#view === null) return;
-    const view = geometry.panTimeIntoView(this.#scene.layout, this.#view, t);
+    const view = panTimeIntoView(this.#scene.layout, this.#view, t);
     if (view === this.#view) return;
     this.follow(false);
     this.#move(view);
@@ -150,7 +161,7 @@ export class DiagramController {
   }
 
   #begin(frame: Frame): void {
-    const scale = this.#view?.scale ?? geometry.initialDiagramScale(frame.config, this.#size?.width ?? 0);
+    const scale = this.#view?.scale ?? initialDiagramScale(frame.config, this.#size?.width ?? 0);
     this.#view = { scale, x: -(frame.at / 1000) * scale + (this.#size?.width ?? 0) * 0.5 };
     this.onMoved(this.#view);
   }
@@ -164,20 +175,20 @@ export class DiagramController {
     fresh: SpaceTimeData | null,
   ): void {
     const before = this.#view!;
-    const fast = this.follows && playback.playing && geometry.isTooFastToAutoScroll(layout, before, playback.speed);
+    const fast = this.follows && playback.playing && isTooFastToAutoScroll(layout, before, playback.speed);
     if (fast !== this.fast) {
       this.fast = fast;
       this.onChange();
     }
     let view = before;
-    if (fast) view = fresh === null ? view : geometry.panToRangeEnd(layout, view, fresh.to);
-    else if (this.follows) view = geometry.followPlayhead(layout, view, t, playback.playing, options.reducedMotion);
-    view = geometry.clampViewportToRun(layout, view, Math.max(frame.at, t, this.#feed.loaded?.to ?? 0));
+    if (fast) view = fresh === null ? view : panToRangeEnd(layout, view, fresh.to);
+    else if (this.follows) view = followPlayhead(layout, view, t, playback.playing, options.reducedMotion);
+    view = clampViewportToRun(layout, view, Math.max(frame.at, t, this.#feed.loaded?.to ?? 0));
     if (view !== before) this.#move(view);
   }
 
   #need(layout: DiagramLayout, t: Micros, options: DiagramOptions, playback: DiagramPlayback): void {
-    const { from, to } = geometry.visibleTimeRange(layout, this.#view!);
+    const { from, to } = visibleTimeRange(layout, this.#view!);
     // When playback is too fast to draw continuously, request the time range that ends near the playhead.
     const shift = this.fast ? t - from - (to - from) * 0.9 : 0;
     const { key, tip } = playback;
@@ -193,7 +204,7 @@ export class DiagramController {
 
 // Takes the ID lists as strings, so that the memoized layout is reused across view updates with the same nodes.
 const layoutOf = (nodes: string, clients: string, size: DiagramSize, unfolded: boolean): DiagramLayout =>
-  geometry.layoutDiagram({ nodes: numbers(nodes), clients: numbers(clients) }, { ...size, unfolded });
+  layoutDiagram({ nodes: numbers(nodes), clients: numbers(clients) }, { ...size, unfolded });
 
 const numbers = (text: string): readonly number[] => (text === '' ? [] : text.split(' ').map(Number));
 

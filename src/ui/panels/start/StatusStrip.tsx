@@ -2,7 +2,7 @@
 // in the “Theme, panels and notation” dialog.
 import { useState } from 'react';
 import { Lightbulb, X } from 'lucide-react';
-import * as actions from '../../state/actions.ts';
+import { deliverInFlightMessage, seekToBranchTip, sendSimInput, stepPlayhead } from '../../state/actions.ts';
 import { useUiState, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button, KeyHint, ToolButton } from '../../kit/Button.tsx';
@@ -76,10 +76,10 @@ function SuggestionHint() {
 }
 
 function perform(action: SuggestedAction): void {
-  if ('node' in action) void actions.sendSimInput(action);
-  else if (action.kind === 'deliver') void actions.deliverInFlightMessage(action.flight);
-  else if (action.kind === 'heal') void actions.sendSimInput({ kind: 'heal' });
-  else if (action.kind === 'hurry') void actions.stepPlayhead('landmark', 1);
-  else if (action.kind === 'tip') void actions.seekToBranchTip();
+  if ('node' in action) void sendSimInput(action);
+  else if (action.kind === 'deliver') void deliverInFlightMessage(action.flight);
+  else if (action.kind === 'heal') void sendSimInput({ kind: 'heal' });
+  else if (action.kind === 'hurry') void stepPlayhead('landmark', 1);
+  else if (action.kind === 'tip') void seekToBranchTip();
   else openDrawer(action.kind === 'command' ? 'clients' : action.kind);
 }

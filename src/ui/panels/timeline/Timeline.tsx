@@ -9,8 +9,19 @@ import type { RunViewModel, BranchViewModel } from '../../../runtime/host/protoc
 import { formatTime, formatInteger, pluralize, verbatim, notate } from '../../../base/index.ts';
 import { goToBookmark } from '../../state/step-playback.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
-import * as geometry from './layout.ts';
-import type { BookmarkFlagGroup, TimelineMarkerGroup, BranchBarLayout } from './layout.ts';
+import {
+  describeTimelineMarkers,
+  layoutBookmarkFlags,
+  layoutBranches,
+  layoutLeaderSpans,
+  layoutTimelineMarkers,
+  markerColorIndex,
+  MAX_BRANCH_LANES,
+  timelineEndTime,
+  type BookmarkFlagGroup,
+  type TimelineMarkerGroup,
+  type BranchBarLayout,
+} from './layout.ts';
 import { useLinearizabilityCheck, nonlinearizableWindowFor } from '../../state/history-check.ts';
 import { operationTimeRange } from '../checks/history-report.ts';
 import { seekToEvent, removeBranch, renameBranch, switchBranch } from '../../state/actions.ts';
@@ -29,8 +40,8 @@ import { runCommand } from '../../state/commands.ts';
 /** An icon above the timeline that marks notable events. Hovering describes them, and clicking seeks to the most important one. */
 function MarkButton({ group }: { readonly group: TimelineMarkerGroup }) {
   const { mark, marks, x } = group;
-  const colorIndex = useRunState((s) => geometry.markerColorIndex(mark, s.run?.leaderSpans ?? []));
-  const text = `${formatTime(mark.at)} ms · ${geometry.describeTimelineMarkers(group).join('; ')}`;
+  const colorIndex = useRunState((s) => markerColorIndex(mark, s.run?.leaderSpans ?? []));
+  const text = `${formatTime(mark.at)} ms · ${describeTimelineMarkers(group).join('; ')}`;
   return (
     <Tooltip text={text}>
       {/* Not in the tab order: the timeline has keys for stepping between event markers, and its text alternative lists them. */}
@@ -119,7 +130,7 @@ export function Timeline() {
   const zoom = useTimelineZoom(box, width);
   const last = run?.branches.reduce((latest, b) => Math.max(latest, b.tipAt), run.tipAt) ?? 0;
   // If the playhead is at the branch's end, extend the timeline to the next scheduled event, or to the playhead if there is none.
-  const end = useRunState((s) => geometry.timelineEndTime(Math.max(last, s.live ? (s.frame?.nextAt ?? virtualNow()) : 0)));
+  const end = useRunState((s) => timelineEndTime(Math.max(last, s.live ? (s.frame?.nextAt ?? virtualNow()) : 0)));
   const x = useMemo(() => zoom.transform.rescaleX(scaleLinear([0, end], [0, width])), [zoom.transform, end, width]);
   return (
     <section className="timeline" aria-label="Timeline" data-zoomed={zoom.zoomed || undefined}>
@@ -135,7 +146,7 @@ export function Timeline() {
 }
 
 /** Number of branch lanes to reserve. Depends only on the branch count, so that the page does not shift while the view moves. */
-const lanesOf = (run: RunViewModel): number => Math.min(geometry.MAX_BRANCH_LANES, run.branches.filter((b) => !b.current).length);
+const lanesOf = (run: RunViewModel): number => Math.min(MAX_BRANCH_LANES, run.branches.filter((b) => !b.current).length);
 
 /** Width reserved for the "All branches" button to the right of the timeline's branch lanes. */
 const ALL_BRANCHES_PX = 100;
@@ -143,17 +154,14 @@ const ALL_BRANCHES_PX = 100;
 function TimelineContent({ run, width, rem, zoom, x }: TimelineView & { readonly run: RunViewModel; readonly rem: number }) {
   const scale = rem / 16;
   useFollow(zoom.reveal, x, width);
-  const marks = useMemo(() => geometry.layoutTimelineMarkers(run.marks, x, width, scale), [run.marks, x, width, scale]);
+  const marks = useMemo(() => layoutTimelineMarkers(run.marks, x, width, scale), [run.marks, x, width, scale]);
   const texts = useProtocolTexts();
   const leaderSpans = useMemo(
-    () => geometry.layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width, texts),
+    () => layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width, texts),
     [run.leaderSpans, run.tipAt, x, width, texts],
   );
-  const branches = useMemo(
-    () => geometry.layoutBranches(run.branches, x, width - ALL_BRANCHES_PX * scale, scale),
-    [run.branches, x, width, scale],
-  );
-  const flags = useMemo(() => geometry.layoutBookmarkFlags(bookmarksOnBranchPath(run), x, width, scale), [run, x, width, scale]);
+  const branches = useMemo(() => layoutBranches(run.branches, x, width - ALL_BRANCHES_PX * scale, scale), [run.branches, x, width, scale]);
+  const flags = useMemo(() => layoutBookmarkFlags(bookmarksOnBranchPath(run), x, width, scale), [run, x, width, scale]);
   return (
     <>
       <div className="marks">
@@ -224,7 +232,7 @@ export function describeLeaderSpans({ leaderSpans }: Pick<RunViewModel, 'leaderS
  * only in the branch tree.
  */
 function BranchBars({ boxes, readOnly }: { readonly boxes: readonly BranchBarLayout[]; readonly readOnly: boolean }) {
-  const drawn = boxes.filter((b) => b.lane < geometry.MAX_BRANCH_LANES);
+  const drawn = boxes.filter((b) => b.lane < MAX_BRANCH_LANES);
   if (boxes.length === 0) return null;
   return (
     <div className="branches">

@@ -7,7 +7,15 @@ import * as v from 'valibot';
 import { jsonChecksum } from '../../../base/index.ts';
 import { applyContentEdit, applyContentImport, isValidContentItem, CONTENT_STATE_FIELDS, type ContentItemMap } from './content-items.ts';
 import { PREFERENCES_KEY, LEGACY_LESSONS_KEY } from '../preferences.ts';
-import * as storage from '../local-storage.ts';
+import {
+  listLocalKeys,
+  localItemLength,
+  readLocalJson,
+  readPersistedStoreState,
+  removeLocalItem,
+  toRecordOrEmpty,
+  writeLocalJson,
+} from '../local-storage.ts';
 
 // A backup copy of the content rows in localStorage. Chromium may discard a site's IndexedDB after a crash, and this copy then refills it.
 const BACKUP_PREFIX = 'synod.mirror.';
@@ -19,21 +27,20 @@ const RowSchema = v.object({ key: v.string(), value: v.unknown(), revision: v.nu
 type UserContentRow = v.InferOutput<typeof RowSchema>;
 
 const readUserContentBackup = (): readonly UserContentRow[] =>
-  storage
-    .listLocalKeys(BACKUP_PREFIX)
-    .map((key) => storage.readLocalJson(key))
+  listLocalKeys(BACKUP_PREFIX)
+    .map((key) => readLocalJson(key))
     .filter((row) => v.is(RowSchema, row));
 
 /** Copies user content rows to localStorage if they are newer than the copies there. Returns whether all of them fit. */
 function writeUserContentBackup(rows: readonly UserContentRow[]): boolean {
   if (rows.length === 0) return true;
-  let used = storage.listLocalKeys(BACKUP_PREFIX).reduce((sum, key) => sum + storage.localItemLength(key), 0);
+  let used = listLocalKeys(BACKUP_PREFIX).reduce((sum, key) => sum + localItemLength(key), 0);
   let complete = true;
   for (const row of rows) {
-    const copy = storage.readLocalJson(BACKUP_PREFIX + row.key);
+    const copy = readLocalJson(BACKUP_PREFIX + row.key);
     if (v.is(RowSchema, copy) && copy.revision >= row.revision) continue;
-    const growth = JSON.stringify(row).length - storage.localItemLength(BACKUP_PREFIX + row.key);
-    if (used + growth <= MAX_BACKUP_CHARACTERS && storage.writeLocalJson(BACKUP_PREFIX + row.key, row)) used += growth;
+    const growth = JSON.stringify(row).length - localItemLength(BACKUP_PREFIX + row.key);
+    if (used + growth <= MAX_BACKUP_CHARACTERS && writeLocalJson(BACKUP_PREFIX + row.key, row)) used += growth;
     else complete = false;
   }
   return complete;
@@ -44,12 +51,12 @@ function writeUserContentBackup(rows: readonly UserContentRow[]): boolean {
  * use it. Each item is validated separately, so one invalid item does not affect the others.
  */
 function readLegacyUserContent(): readonly (readonly [key: string, value: unknown])[] {
-  const lessons = Object.values(storage.toRecordOrEmpty(storage.readPersistedStoreState(LEGACY_LESSONS_KEY)['lessons']))
-    .map(storage.toRecordOrEmpty)
+  const lessons = Object.values(toRecordOrEmpty(readPersistedStoreState(LEGACY_LESSONS_KEY)['lessons']))
+    .map(toRecordOrEmpty)
     .map(({ id, name, text }) => [`lesson/${String(id)}`, { name, text }] as const);
-  const choices = storage.readPersistedStoreState(PREFERENCES_KEY);
+  const choices = readPersistedStoreState(PREFERENCES_KEY);
   const progress = CONTENT_STATE_FIELDS.flatMap(([kind, field]) =>
-    Object.entries(storage.toRecordOrEmpty(choices[field])).map(([id, value]) => [`${kind}/${id}`, value] as const),
+    Object.entries(toRecordOrEmpty(choices[field])).map(([id, value]) => [`${kind}/${id}`, value] as const),
   );
   return [...lessons, ...progress].filter(([key, value]) => isValidContentItem(key, value));
 }
@@ -123,7 +130,7 @@ export class ContentStore {
     const change: Change = { type: 'edit', writer: this.writer, sequence: this.nextSequence(), key, before, after };
     const logKey = this.enqueue(change);
     // The write-ahead log must have no gaps: applying a later edit would mark the missing edit as applied.
-    if (this.hasUnsavedEdits || !storage.writeLocalJson(logKey, change)) this.unlogged.add(logKey);
+    if (this.hasUnsavedEdits || !writeLocalJson(logKey, change)) this.unlogged.add(logKey);
     this.publish();
     this.listener.edited?.(key, after);
     void this.sync();
@@ -154,8 +161,8 @@ export class ContentStore {
   }
 
   private async flush(): Promise<void> {
-    for (const logKey of storage.listLocalKeys(LOG_PREFIX)) {
-      const change = this.pending.has(logKey) ? null : storage.readLocalJson(logKey);
+    for (const logKey of listLocalKeys(LOG_PREFIX)) {
+      const change = this.pending.has(logKey) ? null : readLocalJson(logKey);
       if (isChange(change)) this.enqueue(change);
     }
     const batch = new Map(this.pending);
@@ -169,7 +176,7 @@ export class ContentStore {
     for (const logKey of batch.keys()) {
       this.pending.delete(logKey);
       this.unlogged.delete(logKey);
-      storage.removeLocalItem(logKey);
+      removeLocalItem(logKey);
     }
   }
 

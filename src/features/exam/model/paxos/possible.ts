@@ -1,6 +1,15 @@
 // “Which vote is impossible?” The table omits the last acceptor, and each option completes the table with one vote of that acceptor.
-import { maxOf, formatNodeList, majorityOf, pickRandom, randomBetween, shuffled } from '../../../../base/index.ts';
-import type { RandomStream, NodeId, Slot } from '../../../../base/index.ts';
+import {
+  maxOf,
+  formatNodeList,
+  majorityOf,
+  pickRandom,
+  randomBetween,
+  shuffled,
+  type RandomStream,
+  type NodeId,
+  type Slot,
+} from '../../../../base/index.ts';
 import type { LogTable, TableEntry, TableRow } from '../../../../core/table/log-table.ts';
 import { formatTableBallot } from '../../../../core/table/table-value.ts';
 import { DISTRACTOR_COUNT, draftExceptionOptions, pickDistractors } from '../exception-draft.ts';

@@ -1,9 +1,25 @@
 // The Multi-Paxos question templates.
-import { formatWordList, majorityOf, pickRandom, randomBetween, maxOf, pluralize } from '../../../../base/index.ts';
-import type { RandomStream, Slot } from '../../../../base/index.ts';
+import {
+  formatWordList,
+  majorityOf,
+  pickRandom,
+  randomBetween,
+  maxOf,
+  pluralize,
+  type RandomStream,
+  type Slot,
+} from '../../../../base/index.ts';
 import type { TableEntry, TableRow } from '../../../../core/table/log-table.ts';
-import { defineTemplate, firstItems, itemSetWhere, itemsIn } from '../question-template.ts';
-import type { DraftItem, DraftRequest, ItemSet, QuestionTemplate } from '../question-template.ts';
+import {
+  defineTemplate,
+  firstItems,
+  itemSetWhere,
+  itemsIn,
+  type DraftItem,
+  type DraftRequest,
+  type ItemSet,
+  type QuestionTemplate,
+} from '../question-template.ts';
 import { formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
 import type { QuestionDifficulty, QuestionTopic, Misconception, QuestionEdition } from '../question.ts';
 import { PAXOS_ELECTED } from './elected.ts';

@@ -4,8 +4,14 @@ import { pickRandom, randomBetween, shuffled } from '../../../../base/index.ts';
 import { defineTemplate } from '../question-template.ts';
 import { integersBetween, percentChance } from '../sampling.ts';
 import type { RaftServer, TermLog } from './logs.ts';
-import { draftLogOptions, explainFollowerLog, findLogMismatch, POSSIBLE_LOG_TOPIC, toLeaderDistractor } from './possible.ts';
-import type { Distractor } from './possible.ts';
+import {
+  draftLogOptions,
+  explainFollowerLog,
+  findLogMismatch,
+  POSSIBLE_LOG_TOPIC,
+  toLeaderDistractor,
+  type Distractor,
+} from './possible.ts';
 
 /** Three branches need three further servers that elect each of their leaders. The seventh server is hidden. */
 const VOTERS = 3;

@@ -3,8 +3,17 @@ import { majorityOf, maxOf, randomBetween } from '../../../../base/index.ts';
 import { countItems, defineTemplate, firstItems, itemSetWhere, itemsIn, type ItemSet } from '../question-template.ts';
 import type { QuestionDifficulty } from '../question.ts';
 import { integersBetween } from '../sampling.ts';
-import { canNextLeaderLack, countCopies, countLogsReaching, lastTermOf, logsConflict, serversWhere, toRaftTable } from './logs.ts';
-import type { RaftServer, TermLog } from './logs.ts';
+import {
+  canNextLeaderLack,
+  countCopies,
+  countLogsReaching,
+  lastTermOf,
+  logsConflict,
+  serversWhere,
+  toRaftTable,
+  type RaftServer,
+  type TermLog,
+} from './logs.ts';
 import { describeLogs, describeShare, explainCandidates, formatIndexRange, presentWithoutLeader } from './wording.ts';
 import { drawOldTermCluster, drawRaftCluster, RAFT_SIZES, type RaftClusterSize } from './random-cluster.ts';
 

@@ -4,8 +4,17 @@ import { DISTRACTOR_COUNT, draftExceptionOptions, pickDistractors } from '../exc
 import { defineTemplate, type DraftItem, type DraftRequest, type QuestionDraft } from '../question-template.ts';
 import { countWhere, integersBetween } from '../sampling.ts';
 import type { QuestionDifficulty } from '../question.ts';
-import { compareLogs, countSharedEntries, isPrefixOf, lastTermOf, logsConflict, toRaftTable, votersFor } from './logs.ts';
-import type { RaftServer, TermLog } from './logs.ts';
+import {
+  compareLogs,
+  countSharedEntries,
+  isPrefixOf,
+  lastTermOf,
+  logsConflict,
+  toRaftTable,
+  votersFor,
+  type RaftServer,
+  type TermLog,
+} from './logs.ts';
 import { BEST_LOG_ONLY, CELL_LEGEND, describeShare } from './wording.ts';
 import { drawRaftCluster, type RaftCluster, type RaftClusterSize } from './random-cluster.ts';
 

@@ -1,13 +1,20 @@
 // The Raft question templates.
 import { maxOf, formatNodeList, majorityOf, randomBetween, type NodeId } from '../../../../base/index.ts';
-import { countItems, defineTemplate, firstItems, itemSetWhere, itemsIn } from '../question-template.ts';
-import type { DraftItem, ItemSet, QuestionTemplate } from '../question-template.ts';
+import {
+  countItems,
+  defineTemplate,
+  firstItems,
+  itemSetWhere,
+  itemsIn,
+  type DraftItem,
+  type ItemSet,
+  type QuestionTemplate,
+} from '../question-template.ts';
 import { countWhere, formatAlternatives, integersBetween, mostCommon } from '../sampling.ts';
 import type { QuestionDifficulty, QuestionTopic } from '../question.ts';
 import { RAFT_BRANCHES } from './branches.ts';
 import { RAFT_COMMIT_TEMPLATES, RAFT_LOST } from './commit.ts';
-import { compareLogs, countCopies, countSharedEntries, lastTermOf } from './logs.ts';
-import { serversWhere, type TermLog } from './logs.ts';
+import { compareLogs, countCopies, countSharedEntries, lastTermOf, serversWhere, type TermLog } from './logs.ts';
 import { BEST_LOG_ONLY, explainCandidates, explainElection, formatIndexRange, presentWithoutLeader } from './wording.ts';
 import { RAFT_POSSIBLE } from './possible.ts';
 import { drawRaftCluster, RAFT_SIZES, type RaftClusterSize } from './random-cluster.ts';

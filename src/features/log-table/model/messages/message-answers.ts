@@ -2,8 +2,20 @@
 import { formatNodeList, formatWordList, majorityOf } from '../../../../base/index.ts';
 import type { TableAnswer, TableFinding } from '../../../../core/table/table-answers.ts';
 import { dependsOnHistory, formatNodesWithVerb, no, undecided, yes, type TableDecision } from '../../../../core/table/table-solver.ts';
-import { candidateValues, chosenRanks, deliveriesOf, findQuorum, freeValueOf, nodesOf, rankOfFreeValue } from './message-history.ts';
-import { scheduleDeliveries, selectByOutcome, type Delivery, type History, type Values } from './message-history.ts';
+import {
+  candidateValues,
+  chosenRanks,
+  deliveriesOf,
+  findQuorum,
+  freeValueOf,
+  nodesOf,
+  rankOfFreeValue,
+  scheduleDeliveries,
+  selectByOutcome,
+  type Delivery,
+  type History,
+  type Values,
+} from './message-history.ts';
 import { MAX_RUN_NODES, NO_RANK, splitBallot, type MessageRows, type Rank, type RowEvent } from './message-rows.ts';
 import { messageScenario } from './message-scenario.ts';
 

@@ -1,7 +1,16 @@
 // Reads that bypass the log (rules Q2–Q5): quorum-confirmed, lease-based or stale. They never affect which entries are chosen.
 import { assertNever, type Address, type Micros, type Slot } from '../../../../base/index.ts';
-import { compareBallots, NO_BALLOT, sameBallot, sendRedirect, sendReply } from '../../../../consensus/index.ts';
-import type { Ballot, ReadMode, ClientRequest, PendingRequest } from '../../../../consensus/index.ts';
+import {
+  compareBallots,
+  NO_BALLOT,
+  sameBallot,
+  sendRedirect,
+  sendReply,
+  type Ballot,
+  type ReadMode,
+  type ClientRequest,
+  type PendingRequest,
+} from '../../../../consensus/index.ts';
 import { type PaxosNodeEffect, reportIgnoredMessage } from '../effects.ts';
 import { acknowledgedRoundMask, sendHeartbeat } from '../heartbeats.ts';
 import { isPhase1Complete } from '../leader.ts';
