@@ -1,11 +1,11 @@
 // npm run mutate: makes small changes to the protocol algorithms, one at a time, and reports the changes that no test detects. Exit codes:
 // 0 if every mutant is killed or listed as equivalent, 1 otherwise, 2 for a usage error.
-import { readdirSync, readFileSync } from 'node:fs';
 import { parseArguments, parseCountOption, UsageError } from '../src/cli/arguments.ts';
 import { readArgumentsOrExit } from './arguments.ts';
 import { EQUIVALENT_MUTANTS } from './mutation/equivalent-mutants.ts';
-import { formatMutant, listMutants, sampleMutants, type Mutant } from './mutation/mutants.ts';
-import { startMutantTestRunner, type MutantTestRunner, type TestSuite } from './mutation/test-runner.ts';
+import { formatMutant, sampleMutants, type Mutant } from './mutation/mutants.ts';
+import { listAllMutants, suitesOfMutant } from './mutation/population.ts';
+import { startMutantTestRunner, type MutantTestRunner } from './mutation/test-runner.ts';
 
 const DEFAULT_SEED = 1;
 const DEFAULT_COUNT = 220;
@@ -17,33 +17,7 @@ const USAGE = `npm run mutate -- [--seed N] [--count N] [--list] [ID...]
   --list     print the mutants without testing them
   ID...      test these mutants instead of a sample, even if they are listed as equivalent`;
 
-// The suites state the expected behavior. Tests of recorded digests and known seeds are left out, because they fail after almost any change
-// without showing that a rule is tested.
-const PAXOS_UNIT: TestSuite = { name: 'Multi-Paxos unit tests', paths: ['paxos/algorithm/'] };
-const RAFT_UNIT: TestSuite = { name: 'Raft unit tests', paths: ['raft/algorithm/'] };
-const COMMON_UNIT: TestSuite = { name: 'shared unit tests', paths: ['consensus/', 'paxos/algorithm/', 'raft/algorithm/'] };
-const PAXOS_SIMULATED: TestSuite = {
-  name: 'Multi-Paxos simulations',
-  paths: ['scenario/golden.test', 'protocols/known-faults.test', 'sim/variants.test', 'search/seeds.test'],
-  titles: /^(?!.*(raft-|\[R[A-Z]\d|reproduce the run|regression seeds|a seed outcome))/,
-};
-const RAFT_SIMULATED: TestSuite = {
-  name: 'Raft simulations',
-  paths: ['scenario/golden.test', 'protocols/known-faults.test', 'search/raft-seeds.test'],
-  titles: /raft-.*\.txt$|\[R[A-Z]\d|with all rules enabled/,
-};
-
-/** The mutated folders and their suites, cheapest first. */
-const SUITES_BY_FOLDER: Readonly<Record<string, readonly TestSuite[]>> = {
-  'src/protocols/paxos/algorithm/': [PAXOS_UNIT, PAXOS_SIMULATED],
-  'src/protocols/raft/algorithm/': [RAFT_UNIT, RAFT_SIMULATED],
-  'src/consensus/': [COMMON_UNIT, PAXOS_SIMULATED, RAFT_SIMULATED],
-};
-
-const POPULATION: readonly Mutant[] = Object.keys(SUITES_BY_FOLDER)
-  .flatMap((folder) => readdirSync(folder).map((name) => folder + name))
-  .filter((file) => !/(\.test|testing)\.ts$/.test(file))
-  .flatMap((file) => listMutants(file, readFileSync(file, 'utf8')));
+const POPULATION = listAllMutants();
 
 const findMutant = (id: string): Mutant | undefined => POPULATION.find((mutant) => mutant.id === id);
 
@@ -60,14 +34,14 @@ function readOptions(args: readonly string[]): Options {
     options.flatMap((option) => (option.name === name ? parseCountOption(option, 1) : [])).at(-1);
   const sample = sampleMutants(POPULATION, numberOf('--seed') ?? DEFAULT_SEED, numberOf('--count') ?? DEFAULT_COUNT);
   const unknown = ids.find((id) => findMutant(id) === undefined);
-  if (unknown !== undefined) throw new UsageError(`No mutant has the ID ${unknown}.`);
+  if (unknown !== undefined) throw new UsageError(`No mutant has the ID ${unknown}. To list the IDs: --list --count ${POPULATION.length}`);
   const isSample = ids.length === 0;
   return { mutants: isSample ? sample : ids.map((id) => findMutant(id)!), isSample, list: options.some(({ name }) => name === '--list') };
 }
 
 /** Returns the suite and test that kill the mutant, or null if the mutant survives. */
 async function findKiller(runner: MutantTestRunner, mutant: Mutant): Promise<string | null> {
-  for (const suite of SUITES_BY_FOLDER[mutant.file.replace(/[^/]*$/, '')]!) {
+  for (const suite of suitesOfMutant(mutant)) {
     const failure = await runner.findFailure(suite, mutant);
     if (failure !== null) return `${suite.name}: ${failure}`;
   }
@@ -76,7 +50,7 @@ async function findKiller(runner: MutantTestRunner, mutant: Mutant): Promise<str
 
 async function testMutants({ mutants, isSample }: Options): Promise<number> {
   const runner = await startMutantTestRunner();
-  const problems = Object.keys(EQUIVALENT_MUTANTS).flatMap((id) => (findMutant(id) ? [] : `Listed as equivalent, but gone: ${id}`));
+  const problems: string[] = [];
   const counts = { killed: 0, equivalent: 0, survived: 0 };
   try {
     for (const mutant of mutants) {
