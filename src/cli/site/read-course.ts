@@ -1,13 +1,14 @@
 // Reads a course folder: its settings, and the files that are course material. Nothing else in the folder is ever published.
-import { readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
-import { notationOf, parseNotation, printNotation, titleToLessonId, truncateText } from '../../base/index.ts';
+import { statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { notationOf, printNotation, titleToLessonId } from '../../base/index.ts';
 import type { Course, CourseItem } from '../../features/learn/model/course.ts';
 import { isUserFacingError, UserFacingError } from '../../runtime/host/rejected-error.ts';
 import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
-import { readInputText } from '../files.ts';
 import { printStderr } from '../output.ts';
 import type { ProgressReporter } from '../progress-reporter.ts';
+import { selectCourseFiles } from './course-files.ts';
+import { SETTINGS_FILE } from './course-settings.ts';
 import { prepareMaterial, solvesAssignment } from './prepare-material.ts';
 
 export interface CourseReading {
@@ -17,7 +18,6 @@ export interface CourseReading {
   readonly errors: readonly string[];
 }
 
-const SETTINGS_FILE = 'course.txt';
 const MATERIAL_EXTENSION = /(\.synod)?\.(md|markdown|json|jsonl|synod|scenario|challenge|txt)$/i;
 /** Matches an item's ID. */
 const PRIVATE_NAME = /(^|-)(solutions?|solved|answers|submissions?|private|draft)\d*(-|$)|(^|-)key$|^readme$/;
@@ -27,18 +27,15 @@ const fileNameToId = (name: string): string => titleToLessonId(name.replace(MATE
 
 export async function readCourse(folder: string, reporter: ProgressReporter): Promise<CourseReading> {
   const itemsByPath = new Map<string, CourseItem>();
-  const omissions: string[] = [];
-  const errors: string[] = [];
-  let settings = { title: 'Course material', notation: '' };
-  for (const name of listVisibleNames(folder)) {
-    const path = join(folder, name);
+  const { settings, files, unlistedPaths, errors: listErrors } = selectCourseFiles(folder);
+  const omissions = unlistedPaths.map((path) => `${path}: ${SETTINGS_FILE} does not list it.`);
+  const errors = [...listErrors];
+  for (const { path } of files) {
+    const name = basename(path);
     try {
-      if (name.toLowerCase() === SETTINGS_FILE) settings = { ...settings, ...readSettings(path) };
-      else {
-        const material = findOmissionReason(path, name) ?? (await prepareMaterial(path, reporter));
-        if (typeof material === 'string') omissions.push(`${path}: ${material}`);
-        else itemsByPath.set(path, requireDistinct(path, { id: fileNameToId(name), ...material }, itemsByPath));
-      }
+      const material = findOmissionReason(path, name) ?? (await prepareMaterial(path, reporter));
+      if (typeof material === 'string') omissions.push(`${path}: ${material}`);
+      else itemsByPath.set(path, requireDistinct(path, { id: fileNameToId(name), ...material }, itemsByPath));
     } catch (error) {
       if (!isUserFacingError(error)) throw error;
       errors.push(error.message.startsWith(path) ? error.message : `${path}: ${error.message}`);
@@ -52,22 +49,13 @@ export async function readCourse(folder: string, reporter: ProgressReporter): Pr
         break;
       }
   for (const [path, item] of itemsByPath) warnOfOtherNotation(path, item, settings.notation);
-  return { course: { ...settings, items: [...itemsByPath.values()] }, omissions, errors };
+  return { course: { title: settings.title, notation: settings.notation, items: [...itemsByPath.values()] }, omissions, errors };
 }
 
 function warnOfOtherNotation(name: string, { kind, text }: CourseItem, line: string): void {
   const own = kind === 'Lesson' ? {} : notationOf(readTraceOrThrow({ name, text }).run.notation);
   if (printNotation({ ...notationOf(line), ...own }) !== printNotation({ ...own, ...notationOf(line) }))
     printStderr(`${name}: warning: its own notation, ${printNotation(own)}, takes precedence over that of ${SETTINGS_FILE}.`);
-}
-
-function listVisibleNames(folder: string): string[] {
-  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
-    throw new UserFacingError(`${folder} is not a folder; expected a folder of runs, lessons and assignments.`);
-  const { compare } = new Intl.Collator('en', { numeric: true });
-  return readdirSync(folder)
-    .filter((name) => !name.startsWith('.'))
-    .sort(compare);
 }
 
 function findOmissionReason(path: string, name: string): string | null {
@@ -86,21 +74,4 @@ function requireDistinct(path: string, item: CourseItem, others: ReadonlyMap<str
       throw new UserFacingError(`${path} has the same title as ${otherPath}, “${title}”. Change one of the titles.`);
   }
   return item;
-}
-
-function readSettings(path: string): { title?: string; notation?: string } {
-  const settings: { title?: string; notation?: string } = {};
-  for (const [index, line] of readInputText(path).split('\n').entries()) {
-    const [, word = '', rest = ''] = /^([^\s:]*):?\s*(.*)$/.exec(line.trim()) ?? [];
-    const fail = (message: string): UserFacingError => new UserFacingError(`${path}, line ${index + 1}: ${message}`);
-    const name = word.toLowerCase();
-    if (line.trim() === '' || name.startsWith('#')) continue;
-    if ((name !== 'title' && name !== 'notation') || rest === '')
-      throw fail(`found “${truncateText(line.trim(), 40)}”; expected title or notation, followed by its value.`);
-    if (name in settings) throw fail(`found a second ${name} line; expected only one.`);
-    const notation = name === 'notation' ? parseNotation(rest) : null;
-    if (notation?.ok === false) throw fail(notation.error);
-    settings[name] = notation === null ? rest : printNotation(notation.value);
-  }
-  return settings;
 }

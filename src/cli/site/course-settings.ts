@@ -1,0 +1,61 @@
+// Parses `course.txt`: the title and notation of a course, and the list of its files.
+import { parseNotation, printNotation, truncateText } from '../../base/index.ts';
+
+export const SETTINGS_FILE = 'course.txt';
+
+export interface ListEntry {
+  /** The path as typed, relative to the course folder. */
+  readonly name: string;
+  readonly line: number;
+  /** True for `publish-solution`, which confirms that students may see a solution. */
+  readonly allowsSolution: boolean;
+}
+
+export interface CourseSettings {
+  readonly title: string;
+  readonly notation: string;
+  /** The files to publish, in order. Null if the course has no list. */
+  readonly list: readonly ListEntry[] | null;
+  readonly errors: readonly { readonly line: number; readonly message: string }[];
+}
+
+const KEYWORDS = ['title', 'notation', 'publish', 'publish-solution'] as const;
+const DISABLED_ENTRY = /^#+\s*publish(?:-solution)?[:\s]+(.+)$/i;
+
+const unquote = (name: string): string => name.replace(/^["'“„‘](.+)["'”“’]$/, '$1');
+
+/** `fileExists` tells an entry that is commented out from a comment that only starts with the word “publish”. */
+export function parseCourseSettings(text: string, fileExists: (name: string) => boolean): CourseSettings {
+  const values = new Map<'title' | 'notation', string>();
+  const entries: ListEntry[] = [];
+  const errors: { line: number; message: string }[] = [];
+  const lines = text.split('\n').map((content) => content.trim());
+  for (const [index, content] of lines.entries()) {
+    if (content === '' || content.startsWith('#')) continue;
+    const line = index + 1;
+    const [, word = '', value = ''] = /^([^\s:]*):?\s*(.*)$/.exec(content) ?? [];
+    const keyword = KEYWORDS.find((each) => each === word.toLowerCase());
+    if (keyword === undefined || value === '') {
+      errors.push({ line, message: `found “${truncateText(content, 40)}”; expected title, notation or publish, followed by its value.` });
+    } else if (keyword === 'publish' || keyword === 'publish-solution') {
+      entries.push({ name: unquote(value), line, allowsSolution: keyword === 'publish-solution' });
+    } else if (values.has(keyword)) {
+      errors.push({ line, message: `found a second ${keyword} line; expected only one.` });
+    } else if (keyword === 'title') {
+      values.set(keyword, value);
+    } else {
+      const notation = parseNotation(value);
+      if (notation.ok) values.set(keyword, printNotation(notation.value));
+      else errors.push({ line, message: notation.error });
+    }
+  }
+  // Commenting out the last entry must not publish the whole folder.
+  const disabledNames = lines.flatMap((content) => DISABLED_ENTRY.exec(content)?.[1] ?? []).map(unquote);
+  const hasList = entries.length > 0 || disabledNames.some(fileExists);
+  return {
+    title: values.get('title') ?? 'Course material',
+    notation: values.get('notation') ?? '',
+    list: hasList ? entries : null,
+    errors,
+  };
+}
