@@ -4,9 +4,9 @@
 import { drainGenerator } from '../src/core/history/searching.ts';
 import { ok } from '../src/base/result.ts';
 import { ms, type Micros, type NodeId } from '../src/base/units.ts';
+import { DISK_PRESETS } from '../src/core/sim/disk-presets.ts';
 import { COMPARISON_TOPIC_IDS } from '../src/features/compare/model/comparison.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
-import { DISK_PRESETS } from '../src/core/sim/deployments.ts';
 import type { EventRecord } from '../src/core/sim/events.ts';
 import type { SimulationInput } from '../src/core/sim/inputs.ts';
 import { nodeStateReaderOf } from '../src/core/sim/reader.ts';

@@ -4,7 +4,7 @@ import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { searchBrokenLine } from '../features/search/state/break-line.ts';
 import { serveJobsInProcess } from '../runtime/jobs/testing.ts';
-import { startBoardRequests } from '../ui/state/connect.ts';
+import { startBoardRequests } from '../ui/state/board-request.ts';
 import { engine } from '../ui/state/engine-client.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import { useUiState } from '../ui/state/ui-state.ts';

@@ -1,6 +1,5 @@
 // `window.synod`: exposes the page's state and actions to the browser console and to tests.
 import {
-  openAndPlayScenario,
   pausePlayback,
   seekTime,
   seekToBranchTip,
@@ -13,9 +12,9 @@ import {
 } from '../ui/state/actions.ts';
 import { engine } from '../ui/state/engine-client.ts';
 import { latestSimFrame, virtualNow } from '../ui/state/frame-source.ts';
+import { openAndPlayScenario, isPresentingToClass } from '../ui/state/open-run.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import type { StandalonePageOptions } from '../ui/state/standalone-export.ts';
-import { isPresentingToClass } from '../ui/state/run-files.ts';
 
 let isStartupComplete = false;
 

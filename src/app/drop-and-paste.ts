@@ -2,7 +2,8 @@
 // demand.
 import { findUrlFragments, type FragmentParams } from '../base/index.ts';
 import { classifyText } from '../runtime/files/file-kinds.ts';
-import { EXPECTED_INPUT_HINT, openTraceFile, showImportError, useReplaceRunPrompt } from '../ui/state/run-files.ts';
+import { EXPECTED_INPUT_HINT, openTraceFile, showImportError } from '../ui/state/open-file.ts';
+import { useReplaceRunPrompt } from '../ui/state/unsaved-changes.ts';
 import { isSelfContainedLink, navigate } from './router.ts';
 import { listFeatureHooks, type DroppedFiles } from '../ui/state/feature-registry.ts';
 

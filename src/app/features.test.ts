@@ -1,7 +1,8 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { formatShortcutKey, listShortcuts, runCommand, toAriaKeyShortcuts } from '../ui/state/commands.ts';
+import { listShortcuts, runCommand } from '../ui/state/commands.ts';
 import { registerFeatures, featureRegistry } from '../ui/state/feature-registry.ts';
 import { PREFERENCES_KEY } from '../ui/state/preferences.ts';
+import { formatShortcutKey, toAriaKeyShortcuts } from '../ui/state/shortcut.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { listDrawerTabs } from './shell/drawer-groups.ts';
 import './features.ts';

@@ -1,10 +1,11 @@
 // Global key handler, which runs the registered commands. Text fields, dialogs and arrow-key widgets (sliders, menus, lists, tabs) keep
 // their own keys.
-import { findShortcut, getCommand, isCharacterKey, listShortcuts, runCommand } from '../ui/state/commands.ts';
+import { findShortcut, getCommand, listShortcuts, runCommand } from '../ui/state/commands.ts';
 import type { CommandId } from '../ui/state/feature-registry.ts';
+import { dismissNotice } from '../ui/state/notices.ts';
+import { isPresentingToClass } from '../ui/state/open-run.ts';
+import { isCharacterKey } from '../ui/state/shortcut.ts';
 import { closeDialog, closeDrawer, setEmbedMode, useUiState } from '../ui/state/ui-state.ts';
-import { isPresentingToClass } from '../ui/state/run-files.ts';
-import { dismissNotice } from '../ui/state/run-state.ts';
 
 export type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'repeat'>;
 

@@ -2,7 +2,7 @@
 // @module-tag slow
 import { act, screen } from '@testing-library/react';
 import { afterAll, expect, it } from 'vitest';
-import { openScenarioPaused } from '../ui/state/run-files.ts';
+import { openScenarioPaused } from '../ui/state/open-run.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import { openDialog, useUiState } from '../ui/state/ui-state.ts';
 import { closePage, renderPage, settle } from './page-testing.tsx';

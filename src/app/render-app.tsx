@@ -4,15 +4,15 @@ import '../ui/base.css';
 import '../ui/kit/layout.css';
 import { StrictMode, type ReactNode } from 'react';
 import type { Root } from 'react-dom/client';
+import { ErrorBoundary } from '../ui/kit/Boundaries.tsx';
+import { startBoardRequests } from '../ui/state/board-request.ts';
 import { watchNotation } from '../ui/state/notation.ts';
-import { ErrorBoundary } from '../ui/kit/Panel.tsx';
 import { installFocusRecovery } from '../ui/kit/focus.ts';
+import { saveRunAsFile } from '../ui/state/save-run.ts';
 import { Shell } from './shell/Shell.tsx';
 import { installConsoleApi } from './console.ts';
 import { installShortcuts } from './keyboard.ts';
 import { applyAppearance } from './theme.ts';
-import { startBoardRequests } from '../ui/state/connect.ts';
-import { saveRunAsFile } from '../ui/state/actions.ts';
 import { Button } from '../ui/kit/Button.tsx';
 import './failure.css';
 

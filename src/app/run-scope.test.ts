@@ -5,9 +5,10 @@ import { playCounterexample, startRandomSearch, useRandomSearch } from '../featu
 import { useWhatIf } from '../features/what-if/state/what-if.ts';
 import { engine } from '../ui/state/engine-client.ts';
 import { useLinearizabilityCheck } from '../ui/state/history-check.ts';
-import { openScenarioPaused } from '../ui/state/run-files.ts';
-import { showNotice, useRunState, type PageNotice } from '../ui/state/run-state.ts';
-import { setUrlParam, useUrlParams } from '../ui/state/ui-state.ts';
+import { showNotice } from '../ui/state/notices.ts';
+import { openScenarioPaused } from '../ui/state/open-run.ts';
+import { useRunState, type PageNotice } from '../ui/state/run-state.ts';
+import { setUrlParam, useUrlParams } from '../ui/state/url-params.ts';
 
 const { jobSignals } = vi.hoisted(() => ({ jobSignals: [] as AbortSignal[] }));
 vi.mock('../runtime/jobs/run-job.ts', () => ({

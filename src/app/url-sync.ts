@@ -1,9 +1,11 @@
 // Formats the page's title and URL fragment, such as `#world=the-leader-dies&event=1204`. At the latest event the fragment includes `&now`,
 // so a reload resumes instead of seeking. page-history.ts writes the fragment, and router.ts reads it.
 import { titleToUrlSlug, formatInteger, formatTime, formatFragment } from '../base/index.ts';
-import { assignedBookmark, useRunState, type RunState } from '../ui/state/run-state.ts';
+import { assignedBookmark } from '../ui/state/bookmark-queries.ts';
+import { useRunState, type RunState } from '../ui/state/run-state.ts';
 import { isUserLessonId } from '../features/lessons/state/user-lessons.ts';
-import { useDialogFragments, useUiState, useUrlParams } from '../ui/state/ui-state.ts';
+import { useUiState } from '../ui/state/ui-state.ts';
+import { useDialogFragments, useUrlParams } from '../ui/state/url-params.ts';
 
 /** Page title in the audience view, where the run's title could reveal the outcome. */
 export const AUDIENCE_PAGE_TITLE = 'Synod, for the class';

@@ -2,6 +2,8 @@
 
 /** A virtual time or duration, in integer microseconds. */
 export type Micros = number & { readonly unit?: 'micros' };
+
+export const MICROS_PER_MILLI = 1000;
 /** A log position, starting at 1. */
 export type Slot = number & { readonly unit?: 'slot' };
 /** A node ID from 1 to 99, displayed as `n3`. */

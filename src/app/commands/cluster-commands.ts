@@ -8,11 +8,13 @@ import {
   sendSimInput,
   sendSimInputs,
   triggerPowerFailure,
-  crashAtNextWrite,
 } from '../../ui/state/actions.ts';
 import type { AppCommand } from '../../ui/state/commands.ts';
 import { latestSimFrame } from '../../ui/state/frame-source.ts';
-import { findLock, showNotice, useRunState, type Permissions, type RunState } from '../../ui/state/run-state.ts';
+import { findLockReason } from '../../ui/state/locks.ts';
+import { showNotice } from '../../ui/state/notices.ts';
+import { useRunState, type Permissions, type RunState } from '../../ui/state/run-state.ts';
+import { crashAtNextWrite } from '../../ui/state/run-until.ts';
 import { openDrawer, useUiState } from '../../ui/state/ui-state.ts';
 import { VIEW_COMMANDS } from './view-commands.ts';
 import { crashLeaderMidWrite } from '../../ui/state/step-playback.ts';
@@ -166,7 +168,7 @@ function onLeader(needs: Permissions, action: (node: number) => Promise<void>): 
   return () => {
     const leader = latestSimFrame()?.leader ?? null;
     if (leader !== null) return action(leader.node);
-    const lock = findLock(useRunState.getState(), needs);
+    const lock = findLockReason(useRunState.getState(), needs);
     if (lock !== undefined) return showKeyHint('The action was not applied', lock);
     showKeyHint('There is no leader', 'Wait for the election, or choose a node under Experiment > Cluster.');
   };

@@ -2,9 +2,10 @@
 import { Download, FolderOpen, Keyboard, Link, Shapes } from 'lucide-react';
 import { focusNextRegion } from '../../ui/kit/focus.ts';
 import { openFilePicker } from '../../ui/kit/HiddenFileInput.tsx';
-import { copyRunLink, saveRunAsFile } from '../../ui/state/actions.ts';
 import { opensDrawer, type AppCommand } from '../../ui/state/commands.ts';
 import type { DrawerName } from '../../ui/state/feature-registry.ts';
+import { saveRunAsFile } from '../../ui/state/save-run.ts';
+import { copyRunLink } from '../../ui/state/share.ts';
 import { cycleTheme, openDialog, toggleDrawer } from '../../ui/state/ui-state.ts';
 
 /** The drawers of Shift+1 to Shift+9. These keys are a released interface. */

@@ -1,8 +1,8 @@
 // Commands that start a new run from the settings of the open run.
 import type { BuiltInScenario } from '../../core/scenario/first-visit-scenarios.ts';
 import { DEFAULT_PROTOCOL, PROTOCOL_CATALOG, protocolInfoOf, type ProtocolName } from '../../protocols/catalog.ts';
-import { openAndPlayScenario, openNewCluster } from '../../ui/state/actions.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
+import { openAndPlayScenario, openNewCluster } from '../../ui/state/open-run.ts';
 import { useRunState, type RunState } from '../../ui/state/run-state.ts';
 
 const SEED_RANGE = 100_000;

@@ -2,10 +2,13 @@
 import type { ReactNode } from 'react';
 import { ChevronDown, CircleQuestionMark, Search, Share2, OctagonAlert, ShieldCheck, type LucideIcon } from 'lucide-react';
 import { verbatim } from '../../base/index.ts';
+import { Chip } from '../../ui/kit/Chip.tsx';
+import { KeyHint } from '../../ui/kit/KeyHint.tsx';
+import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import { toggleDrawer, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
-import { useProtocolTexts, useRunState, type RunState } from '../../ui/state/run-state.ts';
+import { useRunState, type RunState } from '../../ui/state/run-state.ts';
 import { runCommand } from '../../ui/state/commands.ts';
-import { Button, Chip, KeyHint, type ButtonProps } from '../../ui/kit/Button.tsx';
+import { Button, type ButtonProps } from '../../ui/kit/Button.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { standalonePageData } from '../../ui/state/standalone.ts';

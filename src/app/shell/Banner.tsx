@@ -1,7 +1,8 @@
 // One full-width status banner.
 import { ChevronDown, ChevronUp, type LucideIcon } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
-import { Button, CommandButton, ToolButton } from '../../ui/kit/Button.tsx';
+import { Button, ToolButton } from '../../ui/kit/Button.tsx';
+import { CommandButton } from '../../ui/kit/CommandButton.tsx';
 import type { CommandId } from '../../ui/state/feature-registry.ts';
 import type { NoticeAction } from '../../ui/state/run-state.ts';
 

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import { Menu, type MenuItem } from '../../ui/kit/Menu.tsx';
 import { getCommand, listMenuSections, resolveAppCommandText, TASK_MENUS, type MenuName } from '../../ui/state/commands.ts';
-import { useProtocolTexts } from '../../ui/state/run-state.ts';
+import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 
 export function CommandMenu({ name, children }: { readonly name: MenuName; readonly children: ReactElement }) {
   const texts = useProtocolTexts();

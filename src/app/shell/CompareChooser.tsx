@@ -2,7 +2,7 @@
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { ListCard } from '../../ui/kit/Lists.tsx';
 import { getCommand, listMenuSections, resolveAppCommandText, runCommand } from '../../ui/state/commands.ts';
-import { useProtocolTexts } from '../../ui/state/run-state.ts';
+import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 
 export function CompareChooser() {
   const texts = useProtocolTexts();

@@ -1,8 +1,10 @@
 // Shows the open dialog. Each dialog is loaded on first use, and closes if it fails.
 import { createElement, type ReactNode } from 'react';
+import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
+import { FeatureSlot } from '../../ui/kit/FeatureSlot.tsx';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { closeDialog, useUiState } from '../../ui/state/ui-state.ts';
-import { FeatureSlot, NoticeBoundary } from '../../ui/kit/Panel.tsx';
-import { featureRegistry, lazyComponent } from '../../ui/state/feature-registry.ts';
+import { featureRegistry } from '../../ui/state/feature-registry.ts';
 import { useLinkDialog } from '../../ui/state/share.ts';
 
 const LinkDialog = lazyComponent(async () => (await import('./LinkDialog.tsx')).LinkDialog);

@@ -1,11 +1,13 @@
 // Side drawer that opens from a menu. Its content is loaded on first use.
 import { Suspense, useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 import { ChartSpline, X } from 'lucide-react';
+import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
+import { CommandButton } from '../../ui/kit/CommandButton.tsx';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { closeDrawer, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
-import { PanelBoundary } from '../../ui/kit/Panel.tsx';
-import { CommandButton, ToolButton } from '../../ui/kit/Button.tsx';
+import { ToolButton } from '../../ui/kit/Button.tsx';
 import { captureFocusChain, restoreFocus } from '../../ui/kit/focus.ts';
-import { type DrawerName, featureRegistry, lazyComponent } from '../../ui/state/feature-registry.ts';
+import { featureRegistry, type DrawerName } from '../../ui/state/feature-registry.ts';
 import { listDrawerTabs } from './drawer-groups.ts';
 import './drawer.css';
 

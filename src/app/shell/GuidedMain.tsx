@@ -2,11 +2,12 @@
 // turns with the explanation, and an open drawer takes the place of everything.
 import { useEffect, useRef } from 'react';
 import { ChevronDown, ChevronUp } from 'lucide-react';
-import { NoticeBoundary } from '../../ui/kit/Panel.tsx';
+import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Button } from '../../ui/kit/Button.tsx';
-import { lazyComponent, useInstructionPanel } from '../../ui/state/feature-registry.ts';
+import { useInstructionPanel } from '../../ui/state/feature-registry.ts';
 import { usePhoneLayout, type LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { GuidedView } from '../../ui/panels/guided/GuidedView.tsx';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { selectPhoneTab, useUiState } from '../../ui/state/ui-state.ts';
 import { StatusBanners } from './StatusBanners.tsx';

@@ -1,10 +1,11 @@
 // Lists the keyboard shortcuts, generated from the table that handles them, with a switch to disable letter shortcuts.
-import { KeyCap, useEnabledShortcut } from '../../ui/kit/Button.tsx';
 import { ToggleSwitch } from '../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
-import { listShortcuts, resolveAppCommandText, type ListedShortcut, type Shortcut } from '../../ui/state/commands.ts';
+import { KeyCap, useEnabledShortcut } from '../../ui/kit/KeyHint.tsx';
+import { listShortcuts, resolveAppCommandText, type ListedShortcut } from '../../ui/state/commands.ts';
 import type { CommandId } from '../../ui/state/feature-registry.ts';
-import { useProtocolTexts } from '../../ui/state/run-state.ts';
+import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
+import type { Shortcut } from '../../ui/state/shortcut.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import './help.css';
 

@@ -9,7 +9,8 @@ import { protocolHelpOf } from '../../protocols/help.ts';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { SvgShapes } from '../../ui/kit/SvgShapes.tsx';
 import { TimelineMarkerIcon } from '../../ui/panels/timeline/marker-icons.tsx';
-import { useProtocolTexts, useRunState } from '../../ui/state/run-state.ts';
+import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
+import { useRunState } from '../../ui/state/run-state.ts';
 import './help.css';
 
 export function LegendDialog() {

@@ -5,11 +5,12 @@ import { Button } from '../../ui/kit/Button.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { TextField } from '../../ui/kit/Field.tsx';
 import { Status } from '../../ui/kit/Status.tsx';
-import { useLinkDialog, writeToClipboard, type BuiltLink } from '../../ui/state/share.ts';
+import { writeToClipboard } from '../../ui/state/clipboard.ts';
+import { parseCourseAddress } from '../../ui/state/link-address.ts';
+import { useLinkDialog, type BuiltLink } from '../../ui/state/share.ts';
 import {
   describeChatLinkLimits,
   MAX_LINK_LENGTH,
-  parseCourseAddress,
   describeExcessLength,
   describeLimitedReach,
   formatEmbedCode,

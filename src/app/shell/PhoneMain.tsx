@@ -1,16 +1,17 @@
 // Main area of All panels on a phone: the cluster above one tabbed panel. An open drawer replaces the panel. See phone.css for the layout.
 import type { ComponentType } from 'react';
 import { Tabs } from 'radix-ui';
+import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { selectPhoneTab, useUiState, type PhoneTab } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { PanelBoundary } from '../../ui/kit/Panel.tsx';
 import { ClusterPanel } from '../../ui/panels/cluster/ClusterPanel.tsx';
 import { StatusBanners } from './StatusBanners.tsx';
 import { Drawer } from './Drawer.tsx';
 import { clusterSizeCategory, usePhoneLayout } from '../../ui/kit/layout-mode.ts';
 import { EventList, Inspector, PanelPlaceholder, ClusterDiagramHints } from './Workspace.tsx';
 import { firstDrawerInGroup } from './drawer-groups.ts';
-import { lazyComponent, useInstructionPanel } from '../../ui/state/feature-registry.ts';
+import { useInstructionPanel } from '../../ui/state/feature-registry.ts';
 import { TeachingPanel } from './TeachingPanel.tsx';
 import './phone.css';
 

@@ -1,15 +1,15 @@
 // Full-width banners for disabled protocol rules, a violation and its cause, a halted engine and a read-only run.
 import { Lock, OctagonAlert } from 'lucide-react';
 import { violatedInvariantName } from '../../core/view/labels.ts';
-import { saveRunAsFile } from '../../ui/state/actions.ts';
+import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
+import { migrateToCurrentEngine } from '../../ui/state/open-run.ts';
+import { takeOverRun, useOtherTabs } from '../../ui/state/other-tabs.ts';
+import { saveRunAsFile } from '../../ui/state/save-run.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
-import { takeOverRun, useOtherTabs } from '../../ui/state/tab-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { formatEventNumber, renumberEvents } from '../../base/index.ts';
-import { migrateToCurrentEngine } from '../../ui/state/run-files.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
-import { NoticeBoundary } from '../../ui/kit/Panel.tsx';
-import { lazyComponent } from '../../ui/state/feature-registry.ts';
 import { isUnsafeConfig } from '../../core/sim/unsafe-config.ts';
 import { Banner } from './Banner.tsx';
 import { useIsHiddenByQuestion } from '../../ui/state/open-question.ts';

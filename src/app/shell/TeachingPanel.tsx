@@ -1,4 +1,4 @@
-import { PanelBoundary } from '../../ui/kit/Panel.tsx';
+import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import type { InstructionPanelSpec } from '../../ui/state/feature-registry.ts';
 
 export function TeachingPanel({ guide }: { readonly guide: InstructionPanelSpec }) {

@@ -3,13 +3,16 @@
 // corner if they are closed, so selecting never shifts the layout. Panels can be resized, closed, and reopened from the right edge.
 import { Fragment, useMemo } from 'react';
 import { Panel, Separator, Group, type Layout, type LayoutChangedMeta, type PanelProps } from 'react-resizable-panels';
+import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
+import { FeatureSlot } from '../../ui/kit/FeatureSlot.tsx';
 import { selectItem } from '../../ui/state/actions.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { setPanelOpen, useUiState, type PanelName } from '../../ui/state/ui-state.ts';
-import { FeatureSlot, NoticeBoundary, PanelBoundary, PanelCloseContext } from '../../ui/kit/Panel.tsx';
+import { PanelCloseContext } from '../../ui/kit/Panel.tsx';
 import { ClusterPanel } from '../../ui/panels/cluster/ClusterPanel.tsx';
 import { StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
-import { lazyComponent, useInstructionPanel, type InstructionPanelSpec } from '../../ui/state/feature-registry.ts';
+import { useInstructionPanel, type InstructionPanelSpec } from '../../ui/state/feature-registry.ts';
 import { TeachingPanel } from './TeachingPanel.tsx';
 import './workspace.css';
 

@@ -1,6 +1,7 @@
 // Screen reader announcements for a run. While paused, the last event is announced. Playback is too fast for that, so only chosen slots,
 // inputs and faults are. Leader changes are always announced.
 import { findCurrentBookmark, getCurrentBookmark, isHiddenByQuestion } from '../../ui/state/open-question.ts';
+import { useSequenceGuide } from '../../ui/state/sequence-guide.ts';
 import { useUiState, type SelectedItem } from '../../ui/state/ui-state.ts';
 import type { RunState } from '../../ui/state/run-state.ts';
 import { queueAnnouncement } from '../../ui/state/announcements.ts';
@@ -10,7 +11,6 @@ import type { Frame } from '../../core/view/frame.ts';
 import { describeInFlightMessage, describeNodeFrame } from '../../core/view/describe-cluster.ts';
 import { formatSpeed } from '../../ui/kit/format.ts';
 import { explainFrame } from '../../ui/panels/guided/explain-frame.ts';
-import { useSequenceGuide } from '../../ui/state/step-playback.ts';
 import { protocolUiTextsOf } from '../../protocols/catalog.ts';
 import { capitalize } from '../../base/index.ts';
 

@@ -11,6 +11,7 @@ import { partialConfigSchema, simInputSchema, titleSchema, validateWithSchema } 
 import { integerSchema, microsSchema, nodeIdSchema } from '../trace/value-schemas.ts';
 import { consumeCondition } from './condition-syntax.ts';
 import { MAX_INPUT_REPEATS, type ScenarioDirective } from './directive.ts';
+import { findDuplicateKey } from './duplicate-key.ts';
 import { looksLikeJsonObject } from './engine-line.ts';
 import { parseMessagePattern, printMessagePattern } from './message-pattern.ts';
 import { scenarioDefaultsOf } from './options.ts';
@@ -132,25 +133,6 @@ const nonDefaultFields = (config: StoredConfig, defaults: StoredConfig): object 
 export function writeScenarioText(s: Scenario): Result<string> {
   const read = readScenarioJson(writeScenarioJson(s));
   return read.ok ? ok(`${read.value.blocks.flatMap((b) => b.source).join('\n')}\n`) : read;
-}
-
-const STRING_OR_BRACE = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[{}]/g;
-
-/** Returns the first key that occurs twice in one object of valid JSON. `JSON.parse` silently keeps only the last value of such a key. */
-export function findDuplicateKey(json: string): { readonly key: string; readonly line: number } | null {
-  const openObjects: Set<string>[] = [];
-  for (const match of json.matchAll(STRING_OR_BRACE)) {
-    const [token, quoted, colon] = match;
-    if (token === '{') openObjects.push(new Set());
-    else if (token === '}') openObjects.pop();
-    else if (colon !== undefined) {
-      const key = JSON.parse(quoted!) as string;
-      const keys = openObjects.at(-1)!;
-      if (keys.has(key)) return { key, line: json.slice(0, match.index).split('\n').length };
-      keys.add(key);
-    }
-  }
-  return null;
 }
 
 const boundedLineSchema = (maxLength: number) =>

@@ -1,4 +1,4 @@
-// Presets for regions and disks, and timeouts suited to high-latency links.
+// Presets for regions, and timeouts suited to high-latency links.
 import { ms, type Micros } from '../../base/index.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import type { NumberFieldSpec } from './field-spec.ts';
@@ -34,26 +34,3 @@ export function suggestLongerTimeouts(config: WorldConfig): Partial<WorldConfig>
     }),
   );
 }
-
-export type DiskPresetSettings = Pick<WorldConfig, 'syncMicros' | 'diskKibPerSecond' | 'battery'>;
-export const DISK_PRESET_FIELDS: readonly (keyof DiskPresetSettings)[] = ['syncMicros', 'diskKibPerSecond', 'battery'];
-
-export interface DiskPreset {
-  readonly value: string;
-  readonly label: string;
-  readonly settings: DiskPresetSettings;
-}
-
-/**
- * Approximate typical values. An NVMe disk with power-loss protection syncs in 0.1 ms or less. Without that protection, as in most laptops,
- * a sync takes a millisecond or more, like other SSDs.
- */
-export const DISK_PRESETS: readonly DiskPreset[] = [
-  { value: 'nvme', label: 'NVMe', settings: { syncMicros: 100, diskKibPerSecond: 2_000_000, battery: false } },
-  { value: 'ssd', label: 'SSD', settings: { syncMicros: 1000, diskKibPerSecond: 500_000, battery: false } },
-  { value: 'spinning', label: 'Spinning', settings: { syncMicros: 8000, diskKibPerSecond: 250_000, battery: false } },
-  { value: 'battery', label: 'Battery', settings: { syncMicros: 8000, diskKibPerSecond: 250_000, battery: true } },
-];
-
-export const findDiskPresetId = (config: DiskPresetSettings): string =>
-  DISK_PRESETS.find(({ settings }) => DISK_PRESET_FIELDS.every((f) => settings[f] === config[f]))?.value ?? '';

@@ -1,7 +1,4 @@
-// Engine versions, and the known faults that runs of earlier engines meet. `WorldConfig.engine` selects the rules of a run.
-import type { EventNumber } from '../../base/index.ts';
-import type { KnownFault } from '../../consensus/known-faults.ts';
-import type { AnyEventRecord } from './events.ts';
+// Engine versions. `WorldConfig.engine` selects the rules of a run.
 
 /** Version of the simulator's behavior. Increment it when a digest of a released run would change. */
 export const ENGINE_VERSION = 6;
@@ -35,17 +32,3 @@ export const hasRuleSwitch = (engine: number, name: string): boolean => firstEng
 
 /** Returns the newest engine that has the rules of all these switches. A run that names no engine uses it. */
 export const newestEngineWith = (switches: readonly string[]): number => Math.min(ENGINE_VERSION, ...switches.map(lastEngineOf));
-
-/** The first event at which a node acted on a known fault. */
-export interface KnownFaultOccurrence {
-  readonly fault: KnownFault;
-  readonly event: EventNumber;
-}
-
-/** Adds the event's new faults, which a node would forget in a crash. Returns `seen` itself if there are none. */
-export function addKnownFaults(seen: readonly KnownFaultOccurrence[], { notes, number }: AnyEventRecord): readonly KnownFaultOccurrence[] {
-  let all = seen;
-  for (const note of notes)
-    if (note.kind === 'known-fault' && !all.some(({ fault }) => fault === note.fault)) all = [...all, { fault: note.fault, event: number }];
-  return all;
-}

@@ -40,13 +40,14 @@ import {
 import { initialMembers, type WorldConfig } from './config.ts';
 import { maxSessionsPerClient } from './disk.ts';
 import { EventRecorder, mixEventIntoDigest } from './event-recorder.ts';
+import { addKnownFaults, type KnownFaultOccurrence } from './known-fault-log.ts';
 import type { EventRecord, Flight, EventTrigger, SimulatorNote, SimulationInput, RunHeader, AnyProtocol, Protocol } from './types.ts';
 import { applyWorldInput } from './apply-input.ts';
 import { Network } from './network.ts';
 import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNodeWake } from './node-host.ts';
 import { bootNode, cloneSimNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 import { protocolSimulationOf } from '../../protocols/simulation.ts';
-import { addKnownFaults, ENGINE_VERSION, type KnownFaultOccurrence } from './engines.ts';
+import { ENGINE_VERSION } from './engines.ts';
 
 /** One simulated cluster with its network and clients. Mutable; `clone()` returns an independent copy that shares immutable data. */
 export class World<P extends AnyProtocol> {

@@ -4,7 +4,8 @@ import { KNOWN_FAULTS, type KnownFault } from '../../consensus/known-faults.ts';
 import { checkLinearizability } from '../checks/linearizability/check.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import { isUnsafeConfig } from '../sim/config.ts';
-import { ENGINE_VERSION, type AnyEventRecord, type KnownFaultOccurrence, type Violation } from '../sim/index.ts';
+import { ENGINE_VERSION, type AnyEventRecord, type Violation } from '../sim/index.ts';
+import type { KnownFaultOccurrence } from '../sim/known-fault-log.ts';
 import { replayFlattenedRun, type FlattenedRun } from './exports/replay-events.ts';
 import { completeFrozenConfig } from './upgrade.ts';
 

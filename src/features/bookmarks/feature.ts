@@ -1,8 +1,9 @@
 // Bookmarks, and a run's title, author and notes.
 import { BookmarkPlus } from 'lucide-react';
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
 import { BookmarkSlot } from '../../ui/panels/guided/Explanation.tsx';
 import { isRunEditable, opensDrawer } from '../../ui/state/commands.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 
 export const bookmarksManifest: Feature<{
   dialogs: 'bookmark';

@@ -1,6 +1,7 @@
 // The tree of a run's branches, and the comparison of two branches.
 import { GitFork } from 'lucide-react';
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import { compareWithCurrentBranch, setComparisonProgress } from './state/branch-comparison.ts';
 

@@ -1,7 +1,8 @@
 // Compares leader placements and protocols by measurement.
 import { Columns2, Scale } from 'lucide-react';
 import { createElement } from 'react';
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 const CompareDialog = lazyComponent(async () => (await import('./ui/CompareDialog.tsx')).CompareDialog);

@@ -1,6 +1,7 @@
 // Exports a run as images, video, slides or text.
 import { FileOutput } from 'lucide-react';
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import type { ExportDialogOptions } from './state/export-state.ts';
 

@@ -1,5 +1,6 @@
 // Worksheets, teacher notes and Moodle quizzes generated from lessons. The dialog also hosts the form for generated exams.
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 export const handoutsManifest: Feature<{ dialogs: 'handouts'; commands: 'handouts' }> = {

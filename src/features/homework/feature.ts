@@ -1,5 +1,6 @@
 // Assignments: creating, solving and grading them.
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import { setAssignmentPanelOpen, useIsAssignmentPanelOpen } from './state/active-assignment.ts';
 

@@ -1,6 +1,7 @@
 // The learning path: one order through the lessons, exercises and assignments.
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
 import { opensDrawer } from '../../ui/state/commands.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { announcedCourse, applyCourseNotation } from './state/announced-course.ts';
 import { GettingStartedHint } from './ui/GettingStartedHint.tsx';
 

@@ -1,6 +1,7 @@
 // Registers the interactive lessons and the lesson editor.
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { useNotation } from '../../ui/state/notation.ts';
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
 import { opensDrawer } from '../../ui/state/commands.ts';
 import { leaveLesson, useUiState } from '../../ui/state/ui-state.ts';
 import { looksLikeLesson } from '../../core/syntax/detect-format.ts';

@@ -1,5 +1,6 @@
 // Edits a table of logs, answers questions about it, and starts runs from it.
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog, useUiState } from '../../ui/state/ui-state.ts';
 
 export const logTableManifest: Feature<{ dialogs: 'votes'; commands: 'votes' }> = {

@@ -1,7 +1,8 @@
 // The command palette: one search over commands, settings, scenarios, lessons and help.
 import { Search } from 'lucide-react';
 import { focusWhenRendered } from '../../ui/kit/focus.ts';
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 export const paletteManifest: Feature<{ dialogs: 'palette'; commands: 'palette' }> = {

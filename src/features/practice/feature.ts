@@ -1,5 +1,6 @@
 // Exercises in which the user makes the decisions of one node.
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 export const practiceManifest: Feature<{ dialogs: 'practice' | 'exercise'; commands: 'practice'; routes: 'practise' }> = {

@@ -1,5 +1,6 @@
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
 import { opensDrawer } from '../../ui/state/commands.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 
 export const storedRunsManifest: Feature<{ drawers: 'runs'; commands: 'runs' }> = {
   drawers: {

@@ -1,5 +1,6 @@
 // Parameter sweeps: one setting is varied and the results are charted.
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 export const sweepManifest: Feature<{ dialogs: 'measure'; commands: 'measure'; routes: 'measure' }> = {

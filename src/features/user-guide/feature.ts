@@ -1,5 +1,6 @@
 // Shows docs/guide and the glossary inside the page, so that they are available offline.
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
 export const userGuideManifest: Feature<{ dialogs: 'user-guide'; commands: 'userGuide'; routes: 'guide' }> = {

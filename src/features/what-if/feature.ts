@@ -1,6 +1,7 @@
 // Replays a run with other settings and shows both runs side by side.
 import { GitCompareArrows } from 'lucide-react';
-import { lazyComponent, type Feature } from '../../ui/state/feature-registry.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import { isRunReady } from '../../ui/state/commands.ts';
 

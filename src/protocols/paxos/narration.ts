@@ -1,6 +1,7 @@
 // The part of the presentation that describes and exports events. A worker loads it after it has started.
 import type { ProtocolPresentation } from '../../core/trace/protocol-presentation.ts';
-import { PAXOS_EVENT_LINES, PaxosItfModel } from './exports/external-formats.ts';
+import { PAXOS_EVENT_LINES } from './exports/event-lines.ts';
+import { PaxosItfModel } from './exports/itf.ts';
 import { PAXOS_NARRATOR } from './presentation/describe-paxos.ts';
 import { describePaxosRecovery } from './presentation/describe-recovery.ts';
 import { formatPaxosDecision } from './presentation/format-paxos-notes.ts';

@@ -1,5 +1,6 @@
 import type { ProtocolPresentation } from '../../core/trace/protocol-presentation.ts';
-import { RAFT_EVENT_LINES, RaftItfModel } from './exports/external-formats.ts';
+import { RAFT_EVENT_LINES } from './exports/event-lines.ts';
+import { RaftItfModel } from './exports/itf.ts';
 import { describeRaftRecovery } from './presentation/describe-raft-recovery.ts';
 import { RAFT_NARRATOR } from './presentation/describe-raft.ts';
 import { formatRaftDecision } from './presentation/format-raft-notes.ts';

@@ -1,25 +1,21 @@
 // Read-only handlers for events, slots, stored rows, recoveries, metrics, the digest, the client history, assignments and the space-time
 // diagram. Events are recovered by replay.
 import { formatAddress, formatDigest, notate, notationOf, titleToFileName, type NodeId, type Notation } from '../../base/index.ts';
-import type { EventNumber } from '../../base/units.ts';
 import { describeClientOperation, formatClientResult, type NonLinearizableWindow } from '../../core/checks/linearizability/check.ts';
 import type { ClientOperation } from '../../core/checks/linearizability/client-history.ts';
 import { checkTimelineLinearizable } from '../../core/history/client-log.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { replayEventRange } from '../../core/history/searching.ts';
-import type { Timeline } from '../../core/history/timeline.ts';
 import { TrendCollector } from '../../core/metrics/trend.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import { diskRowsAtRecovery, recoveredNodes } from '../../core/narration/recovery.ts';
 import { parseCondition } from '../../core/scenario/condition.ts';
 import { GoalTracker, type TrackedGoal } from '../../core/scenario/goal-tracker.ts';
-import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type InputJournalEntry } from '../../core/sim/index.ts';
+import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../../core/sim/index.ts';
 import { answerWhy } from '../../core/steps/why/answer-why.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
 import { digestAfterReplay, truncatedRunDigests, truncateRun } from '../../core/trace/truncate-run.ts';
 import { toMessageFrame } from '../../core/view/project-flight.ts';
-import { SpaceTimeCollector } from '../../core/view/space-time/collect.ts';
-import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 import { notationForProtocol } from '../../protocols/catalog.ts';
 import { clientOfSession, formatCommandId, formatOperation } from '../../consensus/entry.ts';
 import { protocolPresentationOf } from '../../protocols/presentation.ts';
@@ -27,12 +23,12 @@ import { loadProtocols } from '../engines/load-protocols.ts';
 import type { RunStore } from '../storage/persistent-store.ts';
 import { encodeStoredRow } from '../storage/row-codec.ts';
 import type { StoredRow } from '../storage/run-database.ts';
-import type { EngineRequest } from './check-request.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import { queueQuery, type RequestHandlerMap } from './handler-context.ts';
 import type { LiveRun } from './live-run.ts';
 import type { EventFilter, HistoryOperation, NonlinearizableWindow } from './protocol.ts';
 import { unwrapOrReject, UserFacingError } from './rejected-error.ts';
+import { collectSpaceTimeData } from './space-time-query.ts';
 
 /** Real-time budget for one search request, after which it returns partial results. */
 const SEARCH_BUDGET_MS = 120;
@@ -269,47 +265,3 @@ const toHistoryOperation = (o: ClientOperation, wrong: boolean): HistoryOperatio
   answeredAt: o.answeredAt,
   wrong,
 });
-
-type SpaceTimeQuery = Extract<EngineRequest, { type: 'space-time' }>;
-
-/** Maximum events replayed for one diagram. At most `MAX_EVENTS_BEFORE` of them precede the query's focus time. */
-const MAX_SPACE_TIME_EVENTS = 8000;
-const MAX_EVENTS_BEFORE = 5000;
-const EVENTS_PER_YIELD = 200;
-
-/**
- * Collects a time range of the current branch for the space-time diagram. Replays on copies, so the run can continue. The number of events
- * is bounded, and the result reports any truncation. Copies the required state from the timeline, so the returned generator is independent
- * of it.
- */
-function collectSpaceTimeData(t: Timeline, query: SpaceTimeQuery): Generator<void, SpaceTimeData> {
-  const { current } = t;
-  const about = Math.max(query.from, Math.min(query.about, query.to));
-  const focusEvent = t.momentOfTime(current, about).event;
-  const start = t.momentOfTime(current, Math.max(0, query.from - 1));
-  const earlier = focusEvent - start.event > MAX_EVENTS_BEFORE;
-  const moment = earlier ? t.momentOf(current, focusEvent - MAX_EVENTS_BEFORE) : start;
-  return collect(moment, [...current.journal], current.tipEvent, { ...query, about }, earlier);
-}
-
-function* collect(
-  moment: Moment,
-  journal: readonly InputJournalEntry[],
-  tip: EventNumber,
-  { to, about, heartbeats }: SpaceTimeQuery,
-  earlier: boolean,
-): Generator<void, SpaceTimeData> {
-  const collector = new SpaceTimeCollector(moment, heartbeats);
-  const last = Math.min(tip, moment.event + MAX_SPACE_TIME_EVENTS);
-  for (let at = moment.nextAt(journal); moment.event < last && at !== null && at <= to; at = moment.nextAt(journal)) {
-    const record = moment.step(journal);
-    if (record === null) break;
-    collector.add(record, moment);
-    if (moment.event % EVENTS_PER_YIELD === 0) yield;
-  }
-  const next = moment.nextAt(journal);
-  const later = moment.event < tip && next !== null && next <= to;
-  // Events after the branch tip have not been simulated yet, so end the time range there.
-  const end = moment.event >= tip || later ? moment.at : to;
-  return collector.finish(moment, end, about, { earlier, later });
-}

@@ -1,6 +1,7 @@
 // Browser storage backends: databases, files and Cache API records. Runs are namespaced by the path that Synod is served from, so two
 // deployments on one host do not overwrite each other.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import { openOpfs, snapshotOpfs } from './opfs.ts';
 import { NO_COMMITS, type RunDatabase, type StoredRun } from './run-database.ts';
 import { toStorageFailure } from './failure.ts';
 import { openIndexedDb } from './indexeddb.ts';
@@ -8,7 +9,6 @@ import { RunLibrary, makeMemoryRunList, type StoredRunEntry, type RunList } from
 import { openRunPresenceMarker } from './marker.ts';
 import { openKeyframeTable } from './keyframe-table.ts';
 import { openRunStore, type StoragePlatform } from './open-store.ts';
-import { openOpfs, snapshotOpfs } from './files.ts';
 import { makeRandomToken, openTabCoordinator } from './tab-ownership.ts';
 import { readRunWithoutDisks, type RunWithoutDisks } from './run-content.ts';
 import { BACKUP_JOURNAL_FILES, ALL_BACKUP_FILES, openBackupJournal } from './backup-journal.ts';

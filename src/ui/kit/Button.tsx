@@ -1,19 +1,10 @@
-// Buttons, chips and the keyboard shortcuts that they show.
 import type { LucideIcon } from 'lucide-react';
-import type { ComponentPropsWithRef, ReactNode } from 'react';
-import {
-  findShortcut,
-  formatShortcutKey,
-  getCommand,
-  isCharacterKey,
-  resolveAppCommandText,
-  runCommand,
-  toAriaKeyShortcuts,
-  type ShortcutKey,
-} from '../state/commands.ts';
+import type { ComponentPropsWithRef } from 'react';
 import type { CommandId } from '../state/feature-registry.ts';
-import { useLock, useProtocolTexts, useRunState, type Permissions } from '../state/run-state.ts';
-import { useUiState } from '../state/ui-state.ts';
+import { useLockReason } from '../state/locks.ts';
+import type { Permissions } from '../state/run-state.ts';
+import { toAriaKeyShortcuts } from '../state/shortcut.ts';
+import { useEnabledShortcut } from './KeyHint.tsx';
 import { Tooltip } from './Tooltip.tsx';
 import './kit.css';
 
@@ -42,7 +33,7 @@ interface IconButtonProps extends ButtonProps {
 }
 
 export function Button({ tooltip: description, tooltipSide = 'top', needs, ...rest }: ButtonProps) {
-  const lock = useLock(needs);
+  const lock = useLockReason(needs);
   const tooltip = lock ?? description;
   const button = <BaseButton {...rest} {...(lock !== undefined && { 'aria-disabled': true, onClick: undefined })} />;
   if (tooltip === undefined) return button;
@@ -76,77 +67,4 @@ function BaseButton({ icon: Icon, variant = 'plain', size = 'md', pressed, keys,
       {children}
     </button>
   );
-}
-
-/** A command supplies the label, icon, tooltip, shortcut, availability and action. Props override these values. */
-interface CommandButtonProps extends Omit<ButtonProps, 'keys' | 'onClick'> {
-  readonly command: CommandId;
-  readonly label?: string;
-}
-
-function useButtonProps({ command, disabled = false, ...overrides }: CommandButtonProps): ButtonProps & { readonly label: string } {
-  const { label, icon, tooltip, needs, isEnabled } = getCommand(command);
-  const texts = useProtocolTexts();
-  const enabled = useRunState((state) => isEnabled?.(state) ?? true);
-  return {
-    label,
-    icon,
-    tooltip: tooltip && resolveAppCommandText(tooltip, texts),
-    keys: command,
-    needs,
-    disabled: disabled || !enabled,
-    onClick: () => runCommand(command),
-    ...overrides,
-  };
-}
-
-export function CommandButton(props: CommandButtonProps) {
-  const { label, children = label, ...rest } = useButtonProps(props);
-  return <Button {...rest}>{children}</Button>;
-}
-
-export function CommandIconButton(props: CommandButtonProps) {
-  return <IconButton {...useButtonProps(props)} />;
-}
-
-export interface ChipProps extends Omit<ComponentPropsWithRef<'button'>, 'type'> {
-  readonly tone?: 'plain' | 'ok' | 'warn' | 'bad';
-  readonly icon?: LucideIcon | undefined;
-  /** ID of the node whose color the chip uses. */
-  readonly node?: number | undefined;
-  readonly children: ReactNode;
-}
-
-/** Pill-shaped label for a status or count. Renders as a button if `onClick` is set. */
-export function Chip({ tone = 'plain', icon: Icon, node, children, onClick, className, ...rest }: ChipProps) {
-  const content = (
-    <>
-      {Icon !== undefined && <Icon className="kit-icon" aria-hidden />}
-      {children}
-    </>
-  );
-  const shared = { className: `kit-chip${className === undefined ? '' : ` ${className}`}`, 'data-tone': tone, 'data-node': node };
-  // A non-interactive chip still forwards the ref and handlers that a tooltip trigger needs.
-  return onClick === undefined ? (
-    <span {...shared} {...(rest as ComponentPropsWithRef<'span'>)}>
-      {content}
-    </span>
-  ) : (
-    <button type="button" {...shared} onClick={onClick} {...rest}>
-      {content}
-    </button>
-  );
-}
-
-export function KeyHint({ shortcut }: { readonly shortcut: CommandId }) {
-  const key = useEnabledShortcut(shortcut);
-  return key !== undefined && <KeyCap value={key} />;
-}
-
-export const KeyCap = ({ value }: { readonly value: ShortcutKey }) => <kbd className="kit-key">{formatShortcutKey(value)}</kbd>;
-
-/** Returns the command's keyboard shortcut, or undefined if it has none or the user has disabled it. */
-export function useEnabledShortcut(command: CommandId | undefined): ShortcutKey | undefined {
-  const key = command === undefined ? undefined : findShortcut(command)?.key;
-  return useUiState((c) => (key !== undefined && (c.letterKeys || !isCharacterKey(key)) ? key : undefined));
 }

@@ -2,7 +2,8 @@
 import { Check, ChevronDown } from 'lucide-react';
 import { RadioGroup, Select as RadixSelect, Switch as RadixSwitch } from 'radix-ui';
 import { useId, type ReactNode } from 'react';
-import { useLock, type Permissions } from '../state/run-state.ts';
+import { useLockReason } from '../state/locks.ts';
+import type { Permissions } from '../state/run-state.ts';
 import './choose.css';
 
 export interface ChoiceOption<T extends string> {
@@ -33,7 +34,7 @@ export const listOptions = <T extends string>(options: ChoiceControlProps<T>['op
 
 export function Segmented<T extends string>({ value, options, onChange, disabled = false, needs, ...frame }: ChoiceControlProps<T>) {
   const id = useId();
-  const lock = useLock(needs);
+  const lock = useLockReason(needs);
   return (
     <ChoiceFieldLayout {...frame} id={id} lock={lock}>
       <RadioGroup.Root
@@ -83,7 +84,7 @@ interface SelectProps<T extends string> extends ChoiceControlProps<T> {
 export function Select<T extends string>({ value, options, onChange, ...rest }: SelectProps<T>) {
   const { disabled = false, needs, placeholder, defaultOpen = false, ...frame } = rest;
   const id = useId();
-  const lock = useLock(needs);
+  const lock = useLockReason(needs);
   return (
     <ChoiceFieldLayout {...frame} id={id} lock={lock}>
       <RadixSelect.Root
@@ -128,7 +129,7 @@ export interface SwitchProps extends Pick<ChoiceControlProps<string>, 'label' | 
 
 export function ToggleSwitch({ label, checked, onChange, sentence, note, disabled = false, needs, setting }: SwitchProps) {
   const id = useId();
-  const lock = useLock(needs);
+  const lock = useLockReason(needs);
   return (
     <div className="kit-choose" data-setting={setting} title={lock}>
       <div className="kit-switch-row">

@@ -2,11 +2,13 @@
 import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
-import { dismissNotice, useRunState } from '../state/run-state.ts';
+import { dismissNotice } from '../state/notices.ts';
+import { useCloseOnBack } from '../state/open-dialogs.ts';
+import { useRunState } from '../state/run-state.ts';
 import { ToolButton } from './Button.tsx';
 import { captureFocusChain, restoreFocus, type FocusChain } from './focus.ts';
 import { NoticeList } from './Notices.tsx';
-import { closeDialog, useCloseOnBack } from '../state/ui-state.ts';
+import { closeDialog } from '../state/ui-state.ts';
 import { hideTooltip } from './Tooltip.tsx';
 import './dialog.css';
 

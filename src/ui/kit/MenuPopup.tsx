@@ -1,11 +1,12 @@
 // Shared popup for all menus. Stays mounted once loaded, so that it handles the first key press.
 import { useEffect, useRef } from 'react';
 import { DropdownMenu } from 'radix-ui';
+import { findLockReason } from '../state/locks.ts';
 import { focusChainOf, restoreFocus, type FocusChain } from './focus.ts';
-import { KeyHint } from './Button.tsx';
+import { KeyHint } from './KeyHint.tsx';
 import { closeMenu, useMenu, type CommandMenuItem, type FocusableElement, type MenuAction, type MenuItem } from './Menu.tsx';
 import { getCommand, runCommand } from '../state/commands.ts';
-import { findLock, useRunState } from '../state/run-state.ts';
+import { useRunState } from '../state/run-state.ts';
 import './choose.css';
 
 export function MenuPopup() {
@@ -84,7 +85,7 @@ function Items({ items }: { readonly items: readonly MenuItem[] }) {
         </DropdownMenu.Label>
       );
     const { label, sentence, icon: Icon, keys, look, needs, disabled, checked, run } = 'command' in item ? toMenuAction(item) : item;
-    const lock = findLock(useRunState.getState(), needs);
+    const lock = findLockReason(useRunState.getState(), needs);
     // Each lock is explained once, so that the allowed actions stay in view.
     const note = lock === undefined ? sentence : statedLocks.has(lock) ? undefined : lock;
     statedLocks.add(lock);

@@ -3,7 +3,8 @@
 import { useId, useMemo, useState } from 'react';
 import { RotateCcw } from 'lucide-react';
 import { Slider as Radix } from 'radix-ui';
-import { useLock, type Permissions } from '../state/run-state.ts';
+import { useLockReason } from '../state/locks.ts';
+import type { Permissions } from '../state/run-state.ts';
 import { ToolButton } from './Button.tsx';
 import './slider.css';
 
@@ -36,7 +37,7 @@ const POSITIONS = 400;
 
 export function Slider(props: SliderProps) {
   const { label, value, min, max, unit = '', sentence, note, node, onChange, onCommit, defaultValue } = props;
-  const lock = useLock(props.needs);
+  const lock = useLockReason(props.needs);
   const disabled = props.disabled === true || lock !== undefined;
   const [drag, setDrag] = useState<number | null>(null);
   const id = useId();

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { Tooltip as Radix } from 'radix-ui';
-import { KeyHint } from './Button.tsx';
+import { KeyHint } from './KeyHint.tsx';
 import { cancelTooltipClose, hideTooltip, scheduleTooltipClose, useTooltipStore, type TooltipState } from './Tooltip.tsx';
 import './choose.css';
 

@@ -1,12 +1,13 @@
 // User actions. Each sends an engine request and resolves when it completes. None of them rejects: an error is shown as a notice.
-import { errorMessageOf, formatAddress, type EventNumber, type Micros, type NodeId } from '../../base/index.ts';
+import { errorMessageOf, type EventNumber, type Micros, type NodeId } from '../../base/index.ts';
 import type { ConfigFieldName, SimulationInput } from '../../core/sim/types.ts';
-import { violatedInvariantName } from '../../core/view/labels.ts';
 import type { MembershipPolicy, Operation, ReadMode } from '../../consensus/index.ts';
-import type { EngineReplies, EngineRequest, StepGranularity } from '../../runtime/host/protocol.ts';
+import type { EngineRequest, StepGranularity } from '../../runtime/host/protocol.ts';
+import { assignedBookmark, findAdjacentBookmark } from './bookmark-queries.ts';
 import { engine, EngineLostError } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';
-import { assignedBookmark, findAdjacentBookmark, showNotice, useRunState } from './run-state.ts';
+import { showNotice } from './notices.ts';
+import { useRunState } from './run-state.ts';
 import { standalonePageData } from './standalone.ts';
 import { coalesceCalls } from './throttle.ts';
 import { setPanelOpen, useUiState, type SelectedItem } from './ui-state.ts';
@@ -254,9 +255,6 @@ export function setHoveredCommand(command: string, flight: number | null = null)
   useUiState.setState({ hoverCommand: command, hoverFlight: flight });
 }
 
-export { copyRunLink } from './share.ts';
-export { openNewCluster, openAndPlayScenario, openScenarioPaused, openTraceFile, saveRunAsFile, type OpenRunResult } from './run-files.ts';
-
 const MAX_STEP_HISTORY = 500;
 /** The playhead position before each step, so that one key press undoes a step of any kind. Any other movement clears it. */
 const stepHistory: { readonly event: EventNumber; readonly at: Micros }[] = [];
@@ -295,44 +293,4 @@ async function undoLastStep(): Promise<boolean> {
   stepHistory.push(...before);
   await seeking;
   return true;
-}
-
-/** Evaluates a condition at the playhead, or returns the error message if the condition is invalid. */
-export async function checkConditionAtPlayhead(condition: string): Promise<EngineReplies['holds'] & { readonly refusal: string }> {
-  try {
-    return { ...(await engine.request('holds', { condition })), refusal: '' };
-  } catch (error) {
-    return { holds: false, refusal: error instanceof EngineLostError ? '' : errorMessageOf(error) };
-  }
-}
-
-/**
- * Advances until the condition holds: at the selected speed if `watch` is set, otherwise immediately. Returns whether the condition was
- * reached.
- */
-export async function runUntilCondition(condition: string, watch: boolean): Promise<boolean> {
-  const speed = watch ? useRunState.getState().speed : null;
-  try {
-    const { reached } = await engine.request('run-until', { condition, speed });
-    if (!reached) notifyNotReached(condition);
-    return reached;
-  } catch (error) {
-    if (!(error instanceof EngineLostError))
-      showNotice({ id: 'until', tone: 'error', title: 'Could not continue the run', text: errorMessageOf(error) });
-    return false;
-  }
-}
-
-function notifyNotReached(condition: string): void {
-  const { frame } = useRunState.getState();
-  const reason =
-    (frame?.violation ?? null) === null
-      ? 'The run was interrupted, or the condition did not hold within 100,000 events.'
-      : `The run stopped first, because ${violatedInvariantName(frame)} is violated.`;
-  showNotice({ id: 'until', title: `“${condition}” was not reached`, text: reason });
-}
-
-/** Rules D1–D3: advances to the node's next write and crashes the node before the write is synced. */
-export async function crashAtNextWrite(node: NodeId): Promise<void> {
-  if (await runUntilCondition(`write ${formatAddress(node)}`, false)) await crashNode(node);
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { buildBoardRequest } from './connect.ts';
+import { buildBoardRequest } from './board-request.ts';
 import { defaultView } from './preferences.ts';
 import { useRunState, type RunState } from './run-state.ts';
 import { useUiState, type UiState } from './ui-state.ts';

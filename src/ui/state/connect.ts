@@ -1,24 +1,23 @@
 // Connects the engine to the stores and reports engine state changes as notices. View data goes through `FrameSource` to the paint
 // callbacks and `useRunState`; run updates and notices go directly to `useRunState`.
 import { sameJson } from '../../base/index.ts';
-import type { BoardView } from '../../core/history/run-annotations.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
-import type { EngineRequest, FallbackRun, RunLoadProgress } from '../../runtime/host/protocol.ts';
+import type { FallbackRun, RunLoadProgress } from '../../runtime/host/protocol.ts';
+import { buildBoardRequest } from './board-request.ts';
+import { bookmarksOnBranchPath } from './bookmark-queries.ts';
 import { engine, type WorkerLike } from './engine-client.ts';
+import { reportDisplayError } from './error-reports.ts';
 import { listFeatureHooks } from './feature-registry.ts';
-import { frameSource, makeBrowserPaintDeps, makePaintScheduler, PlaybackSpeedMeter, type ViewUpdateMessage } from './frame-source.ts';
-import {
-  bookmarkAt,
-  bookmarksOnBranchPath,
-  dismissNotice,
-  reportDisplayError,
-  showNotice,
-  useRunState,
-  type RunState,
-} from './run-state.ts';
-import { updateMotion } from './step-playback.ts';
-import { currentPlaybackPosition, getEngineStartOptions, handleRunTakenOver, rememberOpenRun } from './tab-state.ts';
-import { useUiState, type UiState } from './ui-state.ts';
+import { frameSource, type ViewUpdateMessage } from './frame-source.ts';
+import { dismissNotice, showNotice } from './notices.ts';
+import { handleRunTakenOver } from './other-tabs.ts';
+import { currentPlaybackPosition } from './page-lifecycle.ts';
+import { makeBrowserPaintDeps, makePaintScheduler } from './paint-scheduler.ts';
+import { PlaybackSpeedMeter } from './playback-speed-meter.ts';
+import { useRunState } from './run-state.ts';
+import { updateMotion } from './step-motion.ts';
+import { getEngineStartOptions, rememberOpenRun } from './tab-state.ts';
+import { useUiState } from './ui-state.ts';
 
 /** Starts this window's render loop. `painted` is called when a view update is on screen and the worker may send the next. */
 export function startRenderLoop(painted: () => void): void {
@@ -114,40 +113,6 @@ function notifyRestarted(why: string): void {
     title: 'The engine was restarted from the stored run',
     text: `Reason: ${why}. No acknowledged data was lost. Press Play to continue.`,
   });
-}
-
-type BoardRequest = Omit<Extract<EngineRequest, { type: 'board' }>, 'type'>;
-
-/** A lesson step or bookmark overrides the user's choice. */
-function chooseBoardView({ lessonHighlight, lecture, boardView }: UiState, { run, frame }: RunState): BoardView {
-  const bookmark = run === null || frame === null || run.bookmarks.length === 0 ? undefined : bookmarkAt(run, frame.event);
-  return (lecture === 'off' ? lessonHighlight?.view : undefined) ?? bookmark?.view ?? boardView;
-}
-
-/** Decides what the board shows. The engine adds the matching data to its frames. */
-export function buildBoardRequest(ui: UiState, run: RunState): BoardRequest {
-  const isInLesson = ui.lesson !== '' && ui.lecture === 'off';
-  const isShown = ui.view === 'guided' || ui.embed || ui.lecture !== 'off';
-  return isShown
-    ? { view: chooseBoardView(ui, run), steps: true, slots: isInLesson ? (ui.lessonHighlight?.slots ?? []) : [] }
-    : { view: null, steps: false };
-}
-
-/** Keeps the engine informed from now on. A new run or worker may have a new host, which needs the request again. */
-export function startBoardRequests(): void {
-  let sent = '';
-  const update = (): void => {
-    const [ui, run] = [useUiState.getState(), useRunState.getState()];
-    if (run.engine !== 'ready' || ui.lecture === 'projector') return void (sent = '');
-    const request = buildBoardRequest(ui, run);
-    const key = request.view === null ? '' : JSON.stringify([request, run.run?.session]);
-    if (key === sent) return;
-    sent = key;
-    // A frozen engine rejects the request, and the board then draws its plain frames.
-    engine.request('board', request).catch(() => undefined);
-  };
-  useUiState.subscribe(update);
-  useRunState.subscribe(update);
 }
 
 /** An assignment's `allow` line applies from its bookmark on, as in the engine. The parser loads only for a run that has such a line. */

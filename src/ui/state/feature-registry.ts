@@ -1,10 +1,10 @@
 // The manifest type of a feature (features/*/feature.ts), and the registry through which src/ui uses features without importing them.
-import { lazy, type ComponentType } from 'react';
+import type { ComponentType } from 'react';
 import type { FragmentParams, Micros } from '../../base/index.ts';
 import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import type { AppCommand } from './commands.ts';
 import type { EngineListener } from './engine-client.ts';
-import type { OpenRunResult } from './run-files.ts';
+import type { OpenRunResult } from './open-run.ts';
 
 /** A drawer appears in a menu and in the palette through a command; see `opensDrawer`. */
 interface DrawerSpec {
@@ -155,7 +155,3 @@ export const useInstructionPanel = (): InstructionPanelSpec | null =>
   listFeatureHooks('guide')
     .filter((guide) => guide.useIsOpen())
     .at(-1) ?? null;
-
-/** Like React's `lazy`, for a named export: `lazyComponent(async () => (await import('../kit/Panel.tsx')).Panel)`. */
-export const lazyComponent = <Props extends object>(load: () => Promise<ComponentType<Props>>): ComponentType<Props> =>
-  lazy(async () => ({ default: await load() }));

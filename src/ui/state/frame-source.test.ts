@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Frame } from '../../core/view/frame.ts';
-import { FrameSource, makePaintScheduler, PlaybackSpeedMeter, type ViewUpdateMessage } from './frame-source.ts';
+import { FrameSource, type ViewUpdateMessage } from './frame-source.ts';
+import { makePaintScheduler } from './paint-scheduler.ts';
+import { PlaybackSpeedMeter } from './playback-speed-meter.ts';
 
 const message = (event: number, at: number, nextAt: number | null, rest: Partial<ViewUpdateMessage> = {}): ViewUpdateMessage => ({
   type: 'frame',

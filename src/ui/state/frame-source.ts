@@ -1,6 +1,6 @@
 // One animation loop shared by all paint callbacks. It holds the latest view data and playhead time, and runs only while something changes.
 // It acknowledges painted view updates to the worker and throttles updates to React.
-import type { Micros } from '../../base/index.ts';
+import { MICROS_PER_MILLI, type Micros } from '../../base/index.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import type { EngineWorkerMessage } from '../../runtime/host/protocol.ts';
 
@@ -28,7 +28,6 @@ const publishIntervalMs = (speed: number): number => (speed >= ANIMATION_CUTOFF_
 export const ANIMATION_CUTOFF_SPEED = 20;
 /** A view update that is late by less than this much real time does not move the playhead backward. */
 const BACKWARD_TOLERANCE_MS = 120;
-const MICROS_PER_MILLI = 1000;
 
 export class FrameSource {
   #host: RenderLoopDeps | null = null;
@@ -189,73 +188,3 @@ export const onPaint = (painter: PaintCallback): (() => void) => frameSource.onP
 export const latestSimFrame = (): Frame | null => frameSource.latestFrame();
 export const virtualNow = (): Micros => frameSource.virtualNow();
 export const requestRepaint = (): void => frameSource.invalidate();
-
-/** Time budget per frame, including layout and paint: half of a frame at 60 Hz. */
-const FRAME_BUDGET_MS = 8;
-/** Weight of the newest sample in the moving average of paint time. It is small, so that one slow animation frame has no effect. */
-const SMOOTHING_FACTOR = 1 / 16;
-
-export interface PaintSchedulerDeps {
-  beforePaint(run: () => void): void;
-  afterPaint(run: () => void): void;
-  /** Real time in ms. */
-  now(): number;
-}
-
-/**
- * Returns a `requestAnimationFrame` replacement. If painting takes more than half of the frame interval, it skips every other frame, so
- * that motion stays even and input stays responsive on slow machines.
- */
-export function makePaintScheduler(host: PaintSchedulerDeps): (run: () => void) => void {
-  let cost = 0;
-  const paint = (run: () => void): void => {
-    const startedAt = host.now();
-    host.afterPaint(() => (cost += SMOOTHING_FACTOR * (host.now() - startedAt - cost)));
-    run();
-  };
-  return (run) => host.beforePaint(() => (cost > FRAME_BUDGET_MS ? host.beforePaint(() => paint(run)) : paint(run)));
-}
-
-export function makeBrowserPaintDeps(): PaintSchedulerDeps {
-  const { port1, port2 } = new MessageChannel();
-  const waiting: (() => void)[] = [];
-  port1.onmessage = () => waiting.shift()?.();
-  return {
-    beforePaint: (run) => requestAnimationFrame(run),
-    // A `MessageChannel` message posted during an animation frame callback is delivered after the browser paints.
-    afterPaint: (run) => {
-      waiting.push(run);
-      port2.postMessage(null);
-    },
-    now: () => performance.now(),
-  };
-}
-
-/** Speed measurements over a shorter interval than this are too noisy. */
-const MIN_SAMPLE_MS = 1000;
-/** A measurement interval longer than this means that the page or the engine was suspended. */
-const MAX_SAMPLE_MS = 4000;
-/** Playback counts as keeping up if it achieves at least this fraction of the selected speed. */
-const REACHED_FRACTION = 0.9;
-
-type PlaybackSample = Pick<ViewUpdateMessage, 'shownAt' | 'playing' | 'speed'>;
-
-/** Measures the achieved playback speed once per second, because a busy machine may not reach the selected speed. */
-export class PlaybackSpeedMeter {
-  #from: { readonly sample: PlaybackSample; readonly now: number } | null = null;
-  #speed: number | null = null;
-
-  /** Records a view update at real time `now` (ms). Returns the achieved speed if it is below the selected speed, otherwise null. */
-  record(sample: PlaybackSample, now: number): number | null {
-    const from = this.#from;
-    const isContinuous =
-      from !== null && from.sample.playing && sample.playing && from.sample.speed === sample.speed && sample.shownAt >= from.sample.shownAt;
-    const elapsedMs = isContinuous ? now - from.now : 0;
-    if (isContinuous && elapsedMs < MIN_SAMPLE_MS) return this.#speed;
-    this.#from = { sample, now };
-    const speed =
-      isContinuous && elapsedMs < MAX_SAMPLE_MS ? (sample.shownAt - from.sample.shownAt) / MICROS_PER_MILLI / elapsedMs : sample.speed;
-    this.#speed = speed < REACHED_FRACTION * sample.speed ? speed : null;
-    return this.#speed;
-  }
-}

@@ -1,7 +1,7 @@
 // Registers the service worker (built by tools/offline) that caches all of the app's files for offline use. The page works normally if
 // registration fails.
 import { create } from 'zustand';
-import { showNotice } from './run-state.ts';
+import { showNotice } from './notices.ts';
 
 /** Service worker file name. Its location sets its scope. */
 export const OFFLINE_WORKER_FILE = 'offline.js';

@@ -2,7 +2,8 @@
 import { parseAssignment } from '../../core/scenario/assignment.ts';
 import { seekToEvent } from './actions.ts';
 import { runCommand } from './commands.ts';
-import { dismissNotice, showNotice, useRunState } from './run-state.ts';
+import { dismissNotice, showNotice } from './notices.ts';
+import { useRunState } from './run-state.ts';
 import { stopStepPlayback } from './step-playback.ts';
 import { useUiState } from './ui-state.ts';
 

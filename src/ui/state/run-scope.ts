@@ -1,6 +1,7 @@
-// Discards the results and notices of a run when another run replaces it. run-files.ts ends the scope after each successful open.
+// Discards the results and notices of a run when another run replaces it. open-run.ts ends the scope after each successful open.
 import { useRunState, type PageNotice } from './run-state.ts';
-import { closeDialog, useUiState, useUrlParams } from './ui-state.ts';
+import { closeDialog, useUiState } from './ui-state.ts';
+import { useUrlParams } from './url-params.ts';
 
 export interface RunScope {
   /** Keeps the state while `open` runs. For a result that opens a run itself, such as a counterexample. */

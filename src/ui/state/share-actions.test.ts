@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { describeChatLinkLimits, findLinkReach, parseCourseAddress } from './share-actions.ts';
+import { findLinkReach, parseCourseAddress } from './link-address.ts';
+import { describeChatLinkLimits } from './share-actions.ts';
 
 describe('the reach of a link', () => {
   it.each([

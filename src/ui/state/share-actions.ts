@@ -6,18 +6,17 @@ import {
   formatInteger,
   titleToFileName,
   withFragment,
-  errorResult,
   isDefaultNotation,
   notationOf,
-  ok,
   verbatim,
-  type Result,
 } from '../../base/index.ts';
 import { escapeHtml } from '../../core/trace/standalone-page.ts';
 import { downloadFile } from './download.ts';
 import { EngineLostError } from './engine-client.ts';
+import { findLinkReach } from './link-address.ts';
 import { useNotation } from './notation.ts';
-import { showNotice, type NoticeAction, type PageNotice } from './run-state.ts';
+import { showNotice } from './notices.ts';
+import type { NoticeAction, PageNotice } from './run-state.ts';
 import { buildLink, useLinkDialog, type BuiltLink, type SharedItem } from './share.ts';
 import { makeStandalonePage } from './standalone-export.ts';
 import { useUiState } from './ui-state.ts';
@@ -114,43 +113,6 @@ export async function saveAsWebPage(item: SharedItem): Promise<void> {
     notify({ tone: 'info', title: `Saved as ${verbatim(name)}`, text });
   } catch (error) {
     notifyFailure('The web page was not saved', error);
-  }
-}
-
-export type LinkReach = 'computer' | 'network' | 'public';
-
-// These patterns match host names as `URL` normalizes them.
-const LOOPBACK_HOST = /^((.*\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[(::1?|::ffff:7f\w\w:\w+)\])$/;
-/** Private, link-local and carrier-grade NAT ranges (RFC 1918, 3927, 6598, 4193 and 4291). */
-const PRIVATE_IP =
-  /^((10\.\d+|192\.168|172\.(1[6-9]|2\d|3[01])|169\.254|100\.(6[4-9]|[7-9]\d|1[01]\d|12[0-7]))(\.\d+){2}$|\[(f[cd]\w\w|fe[89ab]\w):)/;
-/** A name without a domain, or in a domain that the public DNS does not resolve. */
-const PRIVATE_NAME = /^[^.[]+$|\.(local|localdomain|lan|home|home\.arpa|internal)$/;
-
-export function findLinkReach(url: string): LinkReach {
-  const { protocol, hostname } = new URL(url);
-  const host = hostname.replace(/\.$/, '');
-  if (!/^https?:$/.test(protocol) || LOOPBACK_HOST.test(host)) return 'computer';
-  return PRIVATE_IP.test(host) || PRIVATE_NAME.test(host) ? 'network' : 'public';
-}
-
-/** Returns the URL of the course's page, or '' if the text has no host yet. The text may be any link into the course. */
-export function parseCourseAddress(typed: string): Result<string> {
-  const text = typed.trim();
-  if (['https://', 'http://'].some((scheme) => scheme.startsWith(text))) return ok('');
-  const url = tryParseUrl(text.includes('://') ? text : `https://${text}`);
-  if (url === null || !/^https?:$/.test(url.protocol) || /^[/\\.~]|^\w:\\/.test(text) || url.host.includes('%'))
-    return errorResult('Enter a web address, such as https://example.edu/course/.');
-  if (url.username + url.password !== '') return errorResult('Enter the address without a user name or password.');
-  // Without the slash, the page's relative URLs would resolve against the parent folder.
-  return ok(url.origin + url.pathname + (/(\/|\.html?)$/i.test(url.pathname) ? '' : '/'));
-}
-
-function tryParseUrl(text: string): URL | null {
-  try {
-    return new URL(text);
-  } catch {
-    return null;
   }
 }
 

@@ -5,10 +5,12 @@ import { deflateText, fromBase64url, inflateText, toBase64url } from '../../core
 import { parseAssignment } from '../../core/scenario/assignment.ts';
 import { toStudentTrace } from '../../core/scenario/student-copy.ts';
 import { engine } from './engine-client.ts';
-import { openTraceFile, type OpenRunResult } from './run-files.ts';
-import { showNotice, useRunState } from './run-state.ts';
+import { showNotice } from './notices.ts';
+import { openTraceFile } from './open-file.ts';
+import type { OpenRunResult } from './open-run.ts';
+import { useRunState } from './run-state.ts';
 import type { LinkContent } from './share.ts';
-import { useUrlParams } from './ui-state.ts';
+import { useUrlParams } from './url-params.ts';
 
 /** Maximum time to block the main thread: less than half of an animation frame. */
 const TIME_SLICE_MS = 7;

@@ -5,7 +5,8 @@ import { ALLOW_WORDS, describeAllowWord, LIVE_SETTINGS } from '../../core/scenar
 import { parseAssignment, printAssignment, SOLVER_NAMES, type SolverId } from '../../core/scenario/assignment.ts';
 import { requestOrShowError } from './actions.ts';
 import { engine } from './engine-client.ts';
-import { showNotice, useRunState, type RunState } from './run-state.ts';
+import { showNotice } from './notices.ts';
+import { useRunState, type RunState } from './run-state.ts';
 
 export const isAssignmentOpen = (): boolean =>
   useRunState.getState().run?.bookmarks.some(({ text }) => parseAssignment(text) !== null) ?? false;

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
 import { parsePreferences } from './preferences.ts';
 import { coalesceCalls } from './throttle.ts';
-import { describeUnsavedChanges, markRunSaved, useReplaceRunPrompt } from './run-files.ts';
 import { useRunState } from './run-state.ts';
+import { describeUnsavedChanges, markRunSaved, useReplaceRunPrompt } from './unsaved-changes.ts';
 
 describe('stored preferences', () => {
   it('keeps valid fields and drops invalid ones independently', () => {

@@ -2,17 +2,18 @@
 import { create } from 'zustand';
 import type { Bookmark } from '../../core/history/run-annotations.ts';
 import type { Violation } from '../../core/sim/types.ts';
-import { scheduleMotion, type Motion, type MotionSchedule } from '../../core/view/board/motion.ts';
-import { sequenceAround, type NearbySequence } from '../../core/view/board/sequence.ts';
-import { LAST_STEP_INDEX, stepSeconds, type StepPosition } from '../../core/view/board/step.ts';
-import type { Frame } from '../../core/view/frame.ts';
-import { isMotionReduced } from '../kit/reduced-motion.ts';
+import { sequenceAround } from '../../core/view/board/sequence.ts';
+import { LAST_STEP_INDEX, stepSeconds } from '../../core/view/board/step.ts';
 import { notifyForked, pausePlayback, requestOrShowError, seekToEvent, stepPlayhead, switchBranch } from './actions.ts';
+import { bookmarksOnBranchPath, isOnCurrentBranchPath } from './bookmark-queries.ts';
 import { engine } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';
+import { dismissNotice } from './notices.ts';
 import { getCurrentBookmark, revealAnswer } from './open-question.ts';
 import { scopeToRun } from './run-scope.ts';
-import { bookmarksOnBranchPath, dismissNotice, isOnCurrentBranchPath, isOnFrozenEngine, useRunState } from './run-state.ts';
+import { isOnFrozenEngine, useRunState } from './run-state.ts';
+import { useSequenceGuide, type StepTarget } from './sequence-guide.ts';
+import { selectForwardMotion, finishMotion } from './step-motion.ts';
 
 /** `hasControls` is true while the page shows the step controls, so that the arrow keys and Space move by steps. */
 export const useStepPlayback = create<{ readonly isPlaying: boolean; readonly hasControls: boolean }>()(() => ({
@@ -136,75 +137,3 @@ export async function crashLeaderMidWrite(): Promise<void> {
   const reply = await requestOrShowError('Could not crash the leader mid-write', () => engine.request('crash-mid-write'), 'info');
   if (typeof reply?.forked === 'number') notifyForked();
 }
-
-export type StepTarget = 'next' | 'previous' | StepPosition;
-
-/** A lesson or a lecture that leads through the sequence. The step bar, the arrow keys and Play all call its `move`. */
-export interface SequenceGuide {
-  /** Usually does the guide's own work at a stop, and otherwise calls `moveInSequence`. Resolves to false to end Play. */
-  readonly move: (to: StepTarget) => Promise<boolean>;
-  /** Replaces the run's sequence in the step bar. `move` then gets the positions of these items. */
-  readonly sequence?: NearbySequence;
-  /** Replaces the description of the last event where there is no step. */
-  readonly caption?: string;
-  /** Keeps the steps ahead out of the step bar, because they would give away what happens next. */
-  readonly hidesStepsAhead?: boolean;
-  readonly nextLabel?: string;
-  /** These two override whether the buttons are available, which otherwise depends on the neighboring steps. */
-  readonly hasNext?: boolean;
-  readonly hasPrevious?: boolean;
-}
-
-/** A guide sets itself here whenever one of its fields changes, and sets null when it closes. */
-export const useSequenceGuide = create<{ readonly guide: SequenceGuide | null }>()(() => ({ guide: null }));
-
-/** Sets the guide, and returns a function that removes it unless another guide has taken over. */
-export function setSequenceGuide(guide: SequenceGuide): () => void {
-  useSequenceGuide.setState({ guide });
-  return () => useSequenceGuide.setState((now) => (now.guide === guide ? { guide: null } : now));
-}
-
-/** The motion that the board plays after a move to another step. The other stores already describe the destination. */
-export interface PlayingMotion extends MotionSchedule {
-  readonly origin: Frame;
-  readonly destination: Frame;
-  /** The number of events that the motion leaves out. */
-  readonly skipped: number;
-  /** Real time in ms. */
-  readonly startedAt: number;
-}
-
-/** `motion` stays set while the step's new messages leave their senders. `isReplaying` ends before that, with the last event. */
-export const useStepMotion = create<{ readonly motion: PlayingMotion | null; readonly isReplaying: boolean }>()(() => ({
-  motion: null,
-  isReplaying: false,
-}));
-
-let timer: ReturnType<typeof setTimeout> | undefined;
-
-/** Starts, continues or ends the motion when `frame` replaces `origin` on screen. */
-export function updateMotion(origin: Frame | null, frame: Frame, motion: Motion | undefined): void {
-  // A motion that starts elsewhere belongs to a move that the page did not show.
-  if (motion === undefined || motion.from !== origin?.event || isMotionReduced()) {
-    if (motion !== undefined || frame.event !== origin?.event || frame.at !== origin.at || frame.board === undefined) finishMotion();
-    return;
-  }
-  const schedule = scheduleMotion(motion, frame);
-  const skipped = Math.abs(motion.to - motion.from) - motion.frames.length;
-  clearTimeout(timer);
-  // A timer also runs in a hidden window, such as the lecturer's behind the projector window.
-  timer = setTimeout(() => useStepMotion.setState({ isReplaying: false }), 1000 * schedule.seconds);
-  useStepMotion.setState({
-    motion: { ...schedule, origin, destination: frame, skipped, startedAt: performance.now() },
-    isReplaying: schedule.seconds > 0,
-  });
-}
-
-/** Shows the destination at once. */
-export function finishMotion(): void {
-  if (useStepMotion.getState().motion !== null) useStepMotion.setState({ motion: null, isReplaying: false });
-}
-
-/** Returns the motion while it is on its way to a later step, whose explanation must wait. */
-export const selectForwardMotion = ({ motion, isReplaying } = useStepMotion.getState()): PlayingMotion | null =>
-  isReplaying && motion!.destination.event > motion!.origin.event ? motion : null;

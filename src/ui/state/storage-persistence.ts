@@ -1,9 +1,10 @@
 // Requests persistent storage after the user's first action in a run or first edit of other content, and reminds Safari users to save
 // their work. No edit waits for the result, because some browsers prompt the user.
 import { create } from 'zustand';
+import { showNotice } from './notices.ts';
+import { saveRunAsFile } from './save-run.ts';
 import { useUiState } from './ui-state.ts';
-import { saveRunAsFile } from './run-files.ts';
-import { showNotice, useRunState } from './run-state.ts';
+import { useRunState } from './run-state.ts';
 
 interface StoragePersistence {
   /** Whether the browser has granted persistent storage, or null if unknown. */

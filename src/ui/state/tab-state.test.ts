@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { currentPlaybackPosition } from './tab-state.ts';
+import { currentPlaybackPosition } from './page-lifecycle.ts';
 import { useRunState } from './run-state.ts';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
 

@@ -1,6 +1,5 @@
 // UI state: selection, hover, panels and theme. Preferences are persisted on this device and validated when read; invalid values are
 // ignored.
-import { useEffect, useEffectEvent } from 'react';
 import { create } from 'zustand';
 import { immer } from 'zustand/middleware/immer';
 import type { ClientId, EventNumber, NodeId, Slot } from '../../base/index.ts';
@@ -166,24 +165,3 @@ export const setEmbedMode = (embed: boolean): void => useUiState.setState({ embe
 export const showAllPanels = (): void => useUiState.setState({ view: 'panels' });
 
 export const toggleGuidedView = (): void => useUiState.setState((c) => ({ view: c.view === 'guided' ? 'panels' : 'guided' }));
-
-/** Fragment parameters that features add to the page's URL and to links to the open run, such as an open comparison. */
-export const useUrlParams = create<Readonly<Record<string, string | null>>>()(() => ({}));
-
-/** Sets a parameter, or removes it if `value` is null. */
-export const setUrlParam = (name: string, value: string | null): void => useUrlParams.setState({ [name]: value });
-
-/** By dialog name, a self-contained fragment that replaces the page's URL while that dialog is open. */
-export const useDialogFragments = create<Readonly<Record<string, string | null>>>()(() => ({}));
-
-/** The mounted dialogs, so that the browser's Back button can close them. */
-export const useOpenDialogs = create<{ readonly closers: readonly (() => void)[] }>()(() => ({ closers: [] }));
-
-export function useCloseOnBack(onClose: () => void): void {
-  const close = useEffectEvent(onClose);
-  useEffect(() => {
-    const closer = (): void => close();
-    useOpenDialogs.setState(({ closers }) => ({ closers: [...closers, closer] }));
-    return () => useOpenDialogs.setState(({ closers }) => ({ closers: closers.filter((other) => other !== closer) }));
-  }, []);
-}

@@ -10,7 +10,7 @@ import {
   type Micros,
 } from '../../../base/index.ts';
 import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
-import type { CausalPast } from './scene.ts';
+import type { CausalPast } from './causes.ts';
 import {
   isMessageLost,
   type DiagramEvent,

@@ -6,7 +6,9 @@ import { pickBookmarkFields, type BoardView, type Bookmark, type BookmarkQuestio
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError, seekToEvent } from '../../../ui/state/actions.ts';
-import { bookmarkAt, findAdjacentBookmark, showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { bookmarkAt, findAdjacentBookmark } from '../../../ui/state/bookmark-queries.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { saveRunAnnotation } from '../../../ui/state/run-drafts.ts';

@@ -2,12 +2,15 @@
 import { pluralize, formatInteger, formatTime, verbatim } from '../../../base/index.ts';
 import { Bookmark, ChevronLeft, ChevronRight, Pencil, Trash2 } from 'lucide-react';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
-import { bookmarksOnBranchPath, bookmarksOnOtherBranches, findAdjacentBookmark, useRunState } from '../../../ui/state/run-state.ts';
+import { CommandButton, CommandIconButton } from '../../../ui/kit/CommandButton.tsx';
+import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
+import { bookmarksOnBranchPath, bookmarksOnOtherBranches, findAdjacentBookmark } from '../../../ui/state/bookmark-queries.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { goToBookmark } from '../../../ui/state/step-playback.ts';
 import { openBookmarkEditor, removeBookmark } from '../state/bookmarks.ts';
 import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
-import { CommandButton, CommandIconButton, IconButton } from '../../../ui/kit/Button.tsx';
-import { EmptyState, Section } from '../../../ui/kit/Panel.tsx';
+import { IconButton } from '../../../ui/kit/Button.tsx';
+import { Section } from '../../../ui/kit/Panel.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';

@@ -3,6 +3,7 @@ import { ArrowLeft } from 'lucide-react';
 import { Fragment, useState } from 'react';
 import { pluralize, capitalize, formatEventNumber, formatInteger, formatTime } from '../../../base/index.ts';
 import { showBranchEvent } from '../../../ui/state/actions.ts';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { stopBranchComparison, type BranchComparisonState } from '../state/branch-comparison.ts';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
@@ -11,7 +12,6 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
-import { useProtocolTexts } from '../../../ui/state/run-state.ts';
 import { TableHead } from '../../../ui/kit/Lists.tsx';
 
 export function BranchComparisonView({ comparing }: { readonly comparing: BranchComparisonState }) {

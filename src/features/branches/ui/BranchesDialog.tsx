@@ -1,12 +1,13 @@
 // Dialog with the run's branch tree, actions on the selected branch, and a comparison of two branches.
 import { CornerDownLeft, GitCompareArrows, Pencil, Trash2, OctagonAlert } from 'lucide-react';
 import { useEffect, useState, useRef, type KeyboardEvent, type RefObject } from 'react';
+import { Chip } from '../../../ui/kit/Chip.tsx';
 import { removeBranch, renameBranch, switchBranch } from '../../../ui/state/actions.ts';
 import { compareBranches, stopBranchComparison, useBranchComparison } from '../state/branch-comparison.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { Button, Chip, type ButtonProps } from '../../../ui/kit/Button.tsx';
+import { Button, type ButtonProps } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { BranchComparisonView } from './BranchComparisonView.tsx';
 import {

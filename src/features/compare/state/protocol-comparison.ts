@@ -1,6 +1,7 @@
 // State of the protocol comparison: the request and report of each tab. One comparison at a time runs in a worker.
 import { create } from 'zustand';
 import { errorResult, ok, type Result } from '../../../base/index.ts';
+import { openScenarioAtTime } from '../../../ui/state/open-run.ts';
 import {
   toComparisonCluster,
   defaultProtocolComparison,
@@ -16,7 +17,6 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { scopeToRun } from '../../../ui/state/run-scope.ts';
-import { openScenarioAtTime } from '../../../ui/state/run-files.ts';
 import { openDialog } from '../../../ui/state/ui-state.ts';
 import { makeMeasurementLinkHandler } from '../../sweep/state/measurement-links.ts';
 

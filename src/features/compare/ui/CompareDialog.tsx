@@ -1,6 +1,7 @@
 // Dialog that compares the protocols by live measurement, with one tab per question and a terminology tab.
 import { useLayoutEffect } from 'react';
 import { Download, GitCompareArrows, Link, Play } from 'lucide-react';
+import { downloadText } from '../../../ui/state/download.ts';
 import {
   comparisonFragment,
   defaultProtocolComparison,
@@ -13,7 +14,6 @@ import {
   type ProtocolComparison,
   type ReportCell,
 } from '../model/comparison.ts';
-import { downloadText } from '../../../ui/state/run-files.ts';
 import { copyMeasurementLink } from '../../sweep/state/measurement-links.ts';
 import {
   openComparedRun,

@@ -4,9 +4,10 @@ import { encodeReadableUrlValue, formatFragment, notate, type FragmentParams } f
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../protocols/catalog.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
-import { openScenarioAtTime } from '../../../ui/state/run-files.ts';
-import { showNotice } from '../../../ui/state/run-state.ts';
-import { closeDialog, openDialog, useDialogFragments } from '../../../ui/state/ui-state.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
+import { openScenarioAtTime } from '../../../ui/state/open-run.ts';
+import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
+import { useDialogFragments } from '../../../ui/state/url-params.ts';
 import {
   formatQuestionKind,
   LATEST_QUESTION_EDITION,

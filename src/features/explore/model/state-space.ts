@@ -9,7 +9,7 @@ import type { SimClientSession } from '../../../core/sim/clients.ts';
 import type { ElapsedTimes, ExplorerAction, ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './actions.ts';
 import type { ExplorationBounds, ModelCheckerFault } from '../../../core/search/bounds.ts';
 import { firstUncommittedSlot } from '../../../core/search/configurations.ts';
-import { IntTupleHashSet, memoizeByIntegers, ValueInterner } from './interner.ts';
+import { memoizeByIntegers, ValueInterner } from './interner.ts';
 import {
   ExplorerActionExecutor,
   CLIENT_TIMER_CODES,
@@ -19,6 +19,7 @@ import {
 } from './action-executor.ts';
 import { listMembershipChanges, listReads, makeExplorerCommand } from './requests.ts';
 import { makeStateKeys } from './state-keys.ts';
+import { IntTupleHashSet } from './state-table.ts';
 
 export interface ExplorerActionInfo {
   readonly act: ExplorerAction;

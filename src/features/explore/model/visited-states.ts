@@ -1,6 +1,6 @@
 // The states that the search has visited, in discovery order. A state that a visited state subsumes is not added.
 import { isWithinFaultCounts, ORDERED_FAULTS_MASK } from '../../../core/search/bounds.ts';
-import { hashIntegers, IntTupleHashSet } from './interner.ts';
+import { hashIntegers, IntTupleHashSet } from './state-table.ts';
 
 export interface ExplorerState {
   /** The interned IDs of each node, the clients and the checks. */

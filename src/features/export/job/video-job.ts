@@ -18,8 +18,8 @@ import {
   type VideoPlan,
 } from '../model/video-timing.ts';
 import type { ExportedFile, LectureSource, VideoExportJob } from './export-types.ts';
-import { describePauses, listPauses, seekToPause } from './slides-job.ts';
 import { makeGifEncoder } from './gif.ts';
+import { describePauses, listPauses, seekToPause } from './lecture-pauses.ts';
 
 export const exportVideo = (job: VideoExportJob, cursor: RunCursor, report: ProgressCallback): Promise<ExportedFile> =>
   job.source === undefined ? exportAtFixedSpeed(job, cursor, report) : exportLecture(job, job.source, cursor, report);

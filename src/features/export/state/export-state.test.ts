@@ -6,7 +6,7 @@ import { FakeJobWorker } from '../../../runtime/jobs/testing.ts';
 import { cancelExport, updateExportOptions, startExport, startMainThreadExport, useExportState } from './export-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
-vi.mock('../../../ui/state/run-files.ts', () => ({ downloadFile: (name: string) => downloads.push(name) }));
+vi.mock('../../../ui/state/download.ts', () => ({ downloadFile: (name: string) => downloads.push(name) }));
 vi.mock('./page-fonts.ts', () => ({ listPageFonts: () => [] }));
 
 const downloads: string[] = [];

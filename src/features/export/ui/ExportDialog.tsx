@@ -3,7 +3,8 @@ import { RadioGroup } from 'radix-ui';
 import { useMemo, useState } from 'react';
 import { formatInteger } from '../../../base/index.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
-import { bookmarksOnBranchPath, useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
+import { bookmarksOnBranchPath } from '../../../ui/state/bookmark-queries.ts';
+import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import {
   cancelExport,
   updateExportOptions,

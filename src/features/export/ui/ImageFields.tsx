@@ -6,7 +6,7 @@ import { SLIDE_SIZE } from '../../../core/view/board/draw-slide.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
 import { Select, ToggleSwitch, Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
-import { useProtocolTexts } from '../../../ui/state/run-state.ts';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import type { ImageFileFormat } from '../job/export-types.ts';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { ImagePreview } from './ImagePreview.tsx';

@@ -11,6 +11,7 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Segmented, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { engine } from '../../../ui/state/engine-client.ts';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useLatestReply } from '../../../ui/state/use-reply.ts';
 import { listLectureItems, listStills, precedesProposals, slideKeyOf, type SlidesAudience } from '../model/lecture-slides.ts';
 import { MAX_EXPORTED_STEPS } from '../model/video-timing.ts';
@@ -20,7 +21,6 @@ import { audienceOf, contentOf, listContents, offersStudentCopy, type ExportSett
 import { ExportThemeField, FileFormatField, ViewField } from './ImageFields.tsx';
 import { ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
-import { useProtocolTexts } from '../../../ui/state/run-state.ts';
 import type { EventRange } from '../job/export-types.ts';
 
 const DEFAULT_SLOTS = 6;

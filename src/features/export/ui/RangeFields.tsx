@@ -3,7 +3,7 @@ import { formatInteger, type EventNumber, type Slot } from '../../../base/index.
 import { Button } from '../../../ui/kit/Button.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
-import { useProtocolTexts } from '../../../ui/state/run-state.ts';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import type { EventRange } from '../job/export-types.ts';
 
 /** Default range length, short enough to review by hand. */

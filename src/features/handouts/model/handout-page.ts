@@ -1,20 +1,5 @@
-// Renders worksheets and notes for the teacher, each as a self-contained HTML file that is laid out for A4 and Letter.
-import { pluralize } from '../../../base/index.ts';
-import { optionLabel } from '../../../core/print/document.ts';
-import { escapeXml, toSvg } from '../../../core/view/drawing/to-svg.ts';
-import { estimateLessonMinutes } from '../../lessons/model/duration.ts';
-import { rightAnswerOf, type Lesson, type LessonQuestion, type LessonStop } from '../../lessons/model/lesson.ts';
-import { COURSE_QUESTIONS } from '../../lessons/model/questions.ts';
-import { renderBlocksHtml, renderFigureHtml, renderHtmlWithInlineStart, renderInlineHtml, toBase64 } from './markup.ts';
-import {
-  illustrateQuestions,
-  listWorksheetQuestions,
-  worksheetInstructions,
-  worksheetTitle,
-  type IllustratedQuestion,
-  type WorksheetOptions,
-  type WorksheetQuestion,
-} from './worksheet.ts';
+// The self-contained HTML page of a handout, laid out for A4 and Letter.
+import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 
 const STYLE = `
 @page { margin: 16mm; }
@@ -50,94 +35,8 @@ img { display: block; }
 @media screen { .lesson + .lesson { margin-top: 12mm; padding-top: 8mm; border-top: 0.3mm solid #d8dde4; } }
 `;
 
-function* generateHandoutPage(title: string, body: Iterable<string>): Generator<string> {
+export function* generateHandoutPage(title: string, body: Iterable<string>): Generator<string> {
   yield `<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<meta name="viewport" content="width=device-width, initial-scale=1">\n<title>${escapeXml(title)}</title>\n<style>${STYLE}</style>\n</head>\n<body>\n`;
   yield* body;
   yield '</body>\n</html>\n';
 }
-
-export const generateWorksheetHtml = (lessons: readonly Lesson[], options: WorksheetOptions): Generator<string> =>
-  generateHandoutPage(worksheetTitle(lessons), generateSheets(lessons, options));
-
-function* generateSheets(lessons: readonly Lesson[], { frames, onePerPage }: WorksheetOptions): Generator<string> {
-  for (const lesson of lessons) {
-    const questions = yield* illustrateQuestions(lesson, frames);
-    yield `<section class="lesson worksheet${onePerPage ? ' one-per-page' : ''}">
-<h1>${escapeXml(lesson.title)}</h1>
-<p class="blanks">Name <span></span> Date <span></span></p>
-<p class="note">${worksheetInstructions(lesson)}</p>
-${questions.map(renderQuestion).join('')}</section>
-`;
-  }
-}
-
-function renderQuestion({ number, text, ask, options, figure }: IllustratedQuestion): string {
-  return `<div class="question">
-<h2>Question ${number}</h2>
-${renderBlocksHtml(text)}
-<div class="prompt">
-${figure === null ? '' : renderFigureHtml(figure, `data:image/svg+xml;base64,${toBase64(toSvg(figure))}`)}
-<div>
-<p class="ask">${renderInlineHtml(ask)}</p>
-<ul class="options">
-${options.map((option, i) => `<li>${optionLabel(i)} <span>${renderInlineHtml(option.text)}</span></li>`).join('\n')}
-</ul>
-<p class="blanks">Reason: <span></span></p>
-<p class="blanks"><span></span></p>
-</div>
-</div>
-</div>
-`;
-}
-
-/** The notes have the learning goal, the duration, the worksheet's answer key, and each step's answer and common mistakes. */
-export const generateTeacherNotes = (lessons: readonly Lesson[]): Generator<string> =>
-  generateHandoutPage(`${lessons.length === 1 ? lessons[0]!.title : 'Synod'}: notes for the teacher`, lessons.map(renderLesson));
-
-function renderLesson(lesson: Lesson): string {
-  const worksheet = listWorksheetQuestions(lesson);
-  const topics = COURSE_QUESTIONS.filter(({ id }) => lesson.teaches.includes(id));
-  const facts = [
-    ['Learning goal', renderHtmlWithInlineStart(lesson.intro)],
-    ['Duration', `About ${pluralize(estimateLessonMinutes(lesson), 'minute')} of self-study`],
-    ['Questions covered', topics.map(({ ask }) => escapeXml(ask)).join('<br>')],
-    ['Worksheet key', worksheet.map(formatKeyEntry).join(', ')],
-  ] as const;
-  const steps = lesson.stops.map((step, i) => renderStep(step, i + 1, worksheet.find((question) => question.step === step)?.number));
-  return `<section class="lesson">
-<h1>${escapeXml(lesson.title)}</h1>
-<dl class="facts">
-${facts.flatMap(([name, html]) => (html === '' ? [] : [`<dt>${name}</dt><dd>${html}</dd>`])).join('\n')}
-</dl>
-${steps.join('')}</section>
-`;
-}
-
-const formatKeyEntry = ({ number, options }: WorksheetQuestion): string =>
-  `${number}&nbsp;${optionLabel(options.findIndex((option) => option.right))}`;
-
-function renderStep({ title, highlights, question, task }: LessonStop, number: number, worksheetNumber: number | undefined): string {
-  const labels = highlights.map(({ label }) => label).filter((label) => label !== '');
-  const lines = [
-    `<h2>Step ${number}: ${escapeXml(title)}</h2>`,
-    labels.length === 0 ? '' : `<p><strong>Show:</strong> ${labels.map(renderInlineHtml).join('; ')}.</p>`,
-    task === null ? '' : `<p><strong>Task:</strong> ${renderInlineHtml(task.ask)}</p>`,
-    question === null ? '' : renderAnswer(question, worksheetNumber),
-  ];
-  return `${lines.filter((line) => line !== '').join('\n')}\n`;
-}
-
-function renderAnswer(question: LessonQuestion, worksheetNumber: number | undefined): string {
-  const { text, reason } = rightAnswerOf(question);
-  const place = worksheetNumber === undefined ? 'not on the worksheet' : `worksheet question ${worksheetNumber}`;
-  const mistakes = question.options.filter(({ right }) => !right);
-  return `<p><strong>Ask</strong> (${place}): ${renderInlineHtml(question.ask)}</p>
-<div><strong>Correct answer:</strong> ${renderOption(text, reason)}</div>
-<h3>Common mistakes</h3>
-<ul>
-${mistakes.map((option) => `<li>${renderOption(option.text, option.feedback)}</li>`).join('\n')}
-</ul>`;
-}
-
-const renderOption = (text: string, explanation: string): string =>
-  `“${renderInlineHtml(text)}”${explanation === '' ? '' : ` – ${renderHtmlWithInlineStart([explanation])}`}`;

@@ -4,7 +4,7 @@ import { LESSONS } from '../../lessons/model/index.ts';
 import { rightAnswerOf, type Lesson } from '../../lessons/model/lesson.ts';
 import { simulateToLessonStop } from '../../lessons/model/testing.ts';
 import { toSvg } from '../../../core/view/drawing/to-svg.ts';
-import { markdownToPrintBlocks } from './worksheet-document.ts';
+import { markdownToPrintBlocks } from './markup-to-print.ts';
 import { drawQuestionFigure, generateLessonFrames } from './worksheet.ts';
 import { HANDOUT_FORMATS } from './handouts.ts';
 import { renderInlineHtml, toBase64 } from './markup.ts';

@@ -1,8 +1,9 @@
 // Lesson export formats for printing and for other tools.
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import { generateMoodleXml } from './moodle.ts';
+import { generateTeacherNotes } from './teacher-notes.ts';
+import { generateWorksheetHtml } from './worksheet-html.ts';
 import { generateLessonFrames, type WorksheetOptions } from './worksheet.ts';
-import { generateTeacherNotes, generateWorksheetHtml } from './handout-page.ts';
 
 export interface HandoutFormat {
   readonly id: 'moodle' | 'worksheet' | 'notes';

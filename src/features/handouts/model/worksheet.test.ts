@@ -5,8 +5,9 @@ import { getCourseLesson } from '../../lessons/model/course-testing.ts';
 import { inlineToPlainText, LESSONS, type Lesson } from '../../lessons/model/index.ts';
 import { parseLesson } from '../../lessons/model/parse-lesson.ts';
 import { generateMoodleXml } from './moodle.ts';
+import { generateTeacherNotes } from './teacher-notes.ts';
+import { generateWorksheetHtml } from './worksheet-html.ts';
 import { findWorksheetWarning, generateLessonFrames, listWorksheetQuestions, type WorksheetQuestion } from './worksheet.ts';
-import { generateTeacherNotes, generateWorksheetHtml } from './handout-page.ts';
 import { buildWorksheetDocument } from './worksheet-document.ts';
 
 function lessonOf(text: string): Lesson {

@@ -6,9 +6,10 @@ import { printRunHeader } from '../../../core/scenario/print-directive.ts';
 import { HostTestPage } from '../../../runtime/host/testing.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
-import { checkVariants, makeVariantFile, readAssignmentTrace, type VariantCheck } from './assignment-jobs.ts';
+import { makeVariantFile, readAssignmentTrace } from './assignment-jobs.ts';
 import { gradeClass, type GradingUpdate } from './grading.ts';
 import { translateForStudent } from './submission-testing.ts';
+import { checkVariants, type VariantCheck } from './variant-check.ts';
 
 /** A teacher's or student's actions: `crash n1`, `isolate n1`, `campaign n1`, `send x=4 n1` or `until CONDITION`. */
 async function perform(page: HostTestPage, actions: string): Promise<void> {

@@ -2,7 +2,8 @@
 // cheap pattern and loads the parser only on a match.
 import { useEffect, useState } from 'react';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
-import { assignedBookmark, useRunState } from '../../../ui/state/run-state.ts';
+import { assignedBookmark } from '../../../ui/state/bookmark-queries.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { selectPhoneLessonTab, useUiState } from '../../../ui/state/ui-state.ts';
 
 /** Returns the bookmark that holds the open run's assignment, or null. */

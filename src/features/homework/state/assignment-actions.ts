@@ -3,10 +3,11 @@ import { replaceUnsafeFileNameCharacters } from '../../../base/index.ts';
 import type { BookmarkViewModel, EngineReplies } from '../../../runtime/host/protocol.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { requestOrShowError, pausePlayback } from '../../../ui/state/actions.ts';
+import { downloadText } from '../../../ui/state/download.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { downloadText, openTraceFile } from '../../../ui/state/run-files.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
+import { openTraceFile } from '../../../ui/state/open-file.ts';
 import { buildTraceLink } from '../../../ui/state/share-link.ts';
-import { showNotice } from '../../../ui/state/run-state.ts';
 import type { SharedItem } from '../../../ui/state/share.ts';
 import { printDraft, useAssignmentDraft, type AssignmentDraft } from './assignment-draft.ts';
 

@@ -6,7 +6,8 @@ import { ALLOW_WORDS, DEFAULT_ALLOWED } from '../../../core/scenario/allowed-act
 import { parseAssignment, pointsOfGoal, printAssignment, withDefaultNodeNames } from '../../../core/scenario/assignment.ts';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { pausePlayback } from '../../../ui/state/actions.ts';
-import { bookmarkAt, useRunState } from '../../../ui/state/run-state.ts';
+import { bookmarkAt } from '../../../ui/state/bookmark-queries.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { persistDraft } from '../../../ui/state/form-drafts.ts';
 
 const WordsSchema = v.pipe(v.array(v.string()), v.readonly());

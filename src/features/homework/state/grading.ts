@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 import { jsonChecksum } from '../../../base/index.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
+import { openTraceFile } from '../../../ui/state/open-file.ts';
 import type { GradedSubmission, GradingCriteria, GradingUpdate } from '../job/grading.ts';
 import { withEncoding, type CsvFile } from '../gradebook/csv-document.ts';
 import type { FillChoices } from '../gradebook/fill-gradebook.ts';
@@ -12,7 +13,6 @@ import { seekToEvent } from '../../../ui/state/actions.ts';
 import { readAnswersFile, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { openTraceFile } from '../../../ui/state/run-files.ts';
 import { buildRoster, fileNameOf, mergeSubmissions, withUniqueStudentNames } from '../submissions/submission-roster.ts';
 import { SPREADSHEET_NAME } from '../submissions/submission-names.ts';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';

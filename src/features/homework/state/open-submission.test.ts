@@ -9,7 +9,7 @@ const MAIN = { id: 1, name: 'main' };
 const RUN = { id: 'first', acts: 2, title: 'Homework', author: '', notes: '', bookmarks: [], branches: [MAIN] };
 const showRun = (change: object): void => useRunState.setState({ run: { ...RUN, ...change } as unknown as RunViewModel });
 
-vi.mock('../../../ui/state/run-files.ts', () => ({ openTraceFile: () => Promise.resolve({ ok: true }) }));
+vi.mock('../../../ui/state/open-file.ts', () => ({ openTraceFile: () => Promise.resolve({ ok: true }) }));
 vi.mock('../../../ui/state/actions.ts', () => ({ seekToEvent: vi.fn() }));
 
 it.each([

@@ -2,19 +2,24 @@
 // grading. The answer and name are saved with the run as they are typed.
 import { useEffect, useLayoutEffect, useRef, useState, type SyntheticEvent } from 'react';
 import { ClipboardList, FileCheck, RotateCcw, X, ChevronLeft, ChevronRight, Table2, Check, Flag, Lightbulb } from 'lucide-react';
+import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
+import { FeatureSlot } from '../../../ui/kit/FeatureSlot.tsx';
+import { isOnCurrentBranchPath } from '../../../ui/state/bookmark-queries.ts';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
+import { setSequenceGuide } from '../../../ui/state/sequence-guide.ts';
+import { watchRun } from '../../../ui/state/watch-run.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
 import { errorMessageOf, formatTime, formatWordList, notateSyntax, pluralize, verbatim } from '../../../base/index.ts';
 import { describeAllowed } from '../../../core/scenario/allowed-actions.ts';
 import { parseAssignment, SOLVER_NAMES, pointsOfGoal, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
 import { downloadSubmission } from '../state/assignment-actions.ts';
-import { isOnCurrentBranchPath, useProtocolTexts, useRunState, watchRun } from '../../../ui/state/run-state.ts';
-import { goToBookmark, moveInSequence, setSequenceGuide } from '../../../ui/state/step-playback.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { goToBookmark, moveInSequence } from '../../../ui/state/step-playback.ts';
 import { useGrading, openSubmission } from '../state/grading.ts';
 import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
-import { Button, CommandButton, IconButton } from '../../../ui/kit/Button.tsx';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
-import { FeatureSlot } from '../../../ui/kit/Panel.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { focusLessonIfAllowed } from '../../../ui/kit/focus.ts';
 import { useRunMetadataForm } from '../../bookmarks/ui/use-run-metadata-form.ts';

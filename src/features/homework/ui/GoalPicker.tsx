@@ -7,7 +7,8 @@ import { protocolInfoOf } from '../../../protocols/catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
-import { useProtocolTexts, useRunState } from '../../../ui/state/run-state.ts';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { capitalize, currentNotation, notate } from '../../../base/index.ts';
 

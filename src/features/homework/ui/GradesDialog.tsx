@@ -2,13 +2,13 @@
 import { useState } from 'react';
 import { ClipboardCheck, Download, FileUp, FolderUp, Trash2, Check, X } from 'lucide-react';
 import { pluralize } from '../../../base/index.ts';
+import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
+import { downloadText } from '../../../ui/state/download.ts';
 import { useGrading, clearSubmissions, importAssignmentFiles, importSubmissionFiles } from '../state/grading.ts';
 import { buildRoster, fileNameOf, type RosterEntry } from '../submissions/submission-roster.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { EmptyState } from '../../../ui/kit/Panel.tsx';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
-import { downloadText } from '../../../ui/state/run-files.ts';
 import { ErrorMessage, Status } from '../../../ui/kit/Status.tsx';
 import type { CsvDecimalStyle } from '../../../ui/kit/csv.ts';
 import { formatGradesCsv, MAX_NAMES_PER_CSV_CELL, formatLessonAnswersCsv } from './grades-csv.ts';

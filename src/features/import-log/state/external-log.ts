@@ -4,8 +4,8 @@ import { errorResult } from '../../../base/index.ts';
 import { looksLikeVectorClockLog } from '../../../core/trace/external-log.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { JobWorker } from '../../../runtime/jobs/run-job.ts';
+import type { OpenRunResult } from '../../../ui/state/open-run.ts';
 import { openDialog } from '../../../ui/state/ui-state.ts';
-import type { OpenRunResult } from '../../../ui/state/run-files.ts';
 import { LOG_TIME_LIMIT_ERROR, LOG_TIME_LIMIT_MS, readLogHeader, type LogReading, type LogRequest } from '../model/read-log.ts';
 
 interface ExternalLogState {

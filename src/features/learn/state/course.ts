@@ -5,8 +5,10 @@ import { parseEventNumber, truncateText, type FragmentParams } from '../../../ba
 import { requestLessonFocus } from '../../../ui/kit/focus.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { openStoredRun, openTraceFile } from '../../../ui/state/run-files.ts';
-import { dismissNotice, showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { dismissNotice, showNotice } from '../../../ui/state/notices.ts';
+import { openTraceFile } from '../../../ui/state/open-file.ts';
+import { openStoredRun } from '../../../ui/state/open-run.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { closeDrawer, openDrawer } from '../../../ui/state/ui-state.ts';
 import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { resumeLesson } from '../../lessons/state/player.ts';

@@ -1,9 +1,10 @@
 // Points first-time visitors to the site's course, or else to the first lesson. Disappears once a lesson has been started or the hint is dismissed.
 import { GraduationCap, X } from 'lucide-react';
+import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useUserLessons } from '../../lessons/state/user-lessons.ts';
-import { CommandButton, ToolButton } from '../../../ui/kit/Button.tsx';
+import { ToolButton } from '../../../ui/kit/Button.tsx';
 import { useInstructionPanel } from '../../../ui/state/feature-registry.ts';
 import { announcedCourse } from '../state/announced-course.ts';
 import './getting-started.css';

@@ -2,8 +2,9 @@
 import { CircleCheck, ClipboardList, FolderOpen, Link, PencilLine, Play, RotateCcw, Trash2 } from 'lucide-react';
 import { useEffect, useState, type ReactNode } from 'react';
 import { formatFragment, formatWordList, pluralize, verbatim } from '../../../base/index.ts';
-import { Button, CommandButton, ToolButton } from '../../../ui/kit/Button.tsx';
+import { Button, ToolButton } from '../../../ui/kit/Button.tsx';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
+import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { ListCard } from '../../../ui/kit/Lists.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';

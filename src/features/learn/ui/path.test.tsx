@@ -2,8 +2,8 @@
 // @module-tag slow
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { openTraceFile } from '../../../ui/state/actions.ts';
 import { registerFeatures } from '../../../ui/state/feature-registry.ts';
+import { openTraceFile } from '../../../ui/state/open-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { restartLesson, resumeLesson } from '../../lessons/state/player.ts';
 import { learnManifest } from '../feature.ts';
@@ -13,7 +13,7 @@ import { continuePath, markPathItemDone } from '../state/path-progress.ts';
 import { CourseSection, PathDrawer } from './PathDrawer.tsx';
 import { PathItemEnd } from './PathItemEnd.tsx';
 
-vi.mock('../../../ui/state/actions.ts', () => ({ openTraceFile: vi.fn() }));
+vi.mock('../../../ui/state/open-file.ts', () => ({ openTraceFile: vi.fn() }));
 vi.mock('../../lessons/state/player.ts', () => ({ restartLesson: vi.fn(), resumeLesson: vi.fn() }));
 registerFeatures([learnManifest]);
 beforeEach(() => useUiState.setState({ drawer: 'lessons', lessons: {} }));

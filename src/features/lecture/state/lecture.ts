@@ -3,24 +3,14 @@
 import { create } from 'zustand';
 import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
 import { pausePlayback } from '../../../ui/state/actions.ts';
-import {
-  bookmarksOnBranchPath,
-  dismissNotice,
-  findAdjacentBookmark,
-  reportDisplayError,
-  showNotice,
-  useRunState,
-} from '../../../ui/state/run-state.ts';
+import { bookmarksOnBranchPath, findAdjacentBookmark } from '../../../ui/state/bookmark-queries.ts';
+import { reportDisplayError } from '../../../ui/state/error-reports.ts';
+import { dismissNotice, showNotice } from '../../../ui/state/notices.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { getCurrentBookmark, respondToBookmark, revealAnswer, useBookmarkResponses } from '../../../ui/state/open-question.ts';
 import { frameSource, latestSimFrame } from '../../../ui/state/frame-source.ts';
-import {
-  goToBookmark,
-  moveInSequence,
-  stopStepPlayback,
-  useSequenceGuide,
-  type BookmarkLocation,
-  type StepTarget,
-} from '../../../ui/state/step-playback.ts';
+import { useSequenceGuide, type StepTarget } from '../../../ui/state/sequence-guide.ts';
+import { goToBookmark, moveInSequence, stopStepPlayback, type BookmarkLocation } from '../../../ui/state/step-playback.ts';
 import { leaveLesson, selectPhoneLessonTab, useUiState } from '../../../ui/state/ui-state.ts';
 import type { LessonResumePoint } from './lesson-lecture.ts';
 import { closeProjector, connectProjector, markProjectorOpening, useAudience } from './projector.ts';

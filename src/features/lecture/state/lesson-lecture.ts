@@ -1,4 +1,5 @@
 // Presents the open lesson as a lecture: each run is executed in full, and lesson stops become bookmarks. Loaded on demand.
+import { openStoredRun } from '../../../ui/state/open-run.ts';
 import { lessonToBookmarks, withQuestionInSpeakerNotes } from '../../lessons/model/lesson-to-bookmarks.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
@@ -7,7 +8,6 @@ import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError } from '../../../ui/state/actions.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { openStoredRun } from '../../../ui/state/run-files.ts';
 import { legacyLessonEventCounts, openLessonRun, parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { useUserLessons } from '../../lessons/state/user-lessons.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';

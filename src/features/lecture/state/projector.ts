@@ -3,12 +3,13 @@
 import { create } from 'zustand';
 import { useNotation } from '../../../ui/state/notation.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
+import { finishMotion, useStepMotion } from '../../../ui/state/step-motion.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { frameSource, type ViewUpdateMessage } from '../../../ui/state/frame-source.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { useBookmarkResponses } from '../../../ui/state/open-question.ts';
-import { finishMotion, useShownRule, useStepMotion } from '../../../ui/state/step-playback.ts';
+import { useShownRule } from '../../../ui/state/step-playback.ts';
 
 export type ToProjectorMessage =
   | { readonly frame: ViewUpdateMessage }

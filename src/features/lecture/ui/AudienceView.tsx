@@ -1,13 +1,14 @@
 // Audience view: the board, a caption and the question. It reveals nothing after the playhead, and all text is at least 24 px at 1920 ×
 // 1080.
 import { ChevronLeft, ChevronRight, Code, Expand, MonitorUp, Pause, Play, SkipForward, X } from 'lucide-react';
+import { CommandIconButton } from '../../../ui/kit/CommandButton.tsx';
 import { runCommand } from '../../../ui/state/commands.ts';
 import { useShownRule, toggleRule, useStepPlayback } from '../../../ui/state/step-playback.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { endLecture, skipToNextBookmark } from '../state/lecture.ts';
 import { startPresenting, toggleFullScreen } from '../state/projector-window.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { CommandIconButton, IconButton } from '../../../ui/kit/Button.tsx';
+import { IconButton } from '../../../ui/kit/Button.tsx';
 import { Board } from '../../../ui/panels/guided/Board.tsx';
 import { explainFrame } from '../../../ui/panels/guided/explain-frame.ts';
 import { MotionNote } from '../../../ui/panels/guided/MotionNote.tsx';

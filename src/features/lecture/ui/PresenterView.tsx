@@ -4,6 +4,8 @@ import { ArrowLeft, ArrowRight, Eye, MonitorUp, Pencil, Presentation, SkipForwar
 import { verbatimQuestion } from '../../../core/view/board/draw-slide.ts';
 import { verbatim } from '../../../base/index.ts';
 import { formatTime } from '../../../base/units.ts';
+import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
+import { KeyHint } from '../../../ui/kit/KeyHint.tsx';
 import { openBookmarkEditor } from '../../bookmarks/state/bookmarks.ts';
 import { endLecture, findUpcomingBookmark, skipToNextBookmark, useLecture, type LectureState } from '../state/lecture.ts';
 import { useAudience, useProjector } from '../state/projector.ts';
@@ -12,7 +14,7 @@ import { useCurrentBookmark, type CurrentBookmark } from '../../../ui/state/open
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { AnswerList } from '../../../ui/kit/AnswerList.tsx';
-import { Button, CommandButton, IconButton, KeyHint } from '../../../ui/kit/Button.tsx';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import './lecture.css';
 

@@ -1,5 +1,7 @@
 // Lesson editor support: the starter example, saving and sharing, and the live preview, which reloads when a stop's scenario changes.
 import doc from '../../../../docs/reference/lessons.md?raw';
+import { downloadText } from '../../../ui/state/download.ts';
+import { dismissNotice } from '../../../ui/state/notices.ts';
 import { withEngineVersionField } from '../model/engine-field.ts';
 import { extractExampleLesson } from '../model/guide.ts';
 import { errorToDiagnostic } from '../model/lesson-scenarios.ts';
@@ -8,11 +10,9 @@ import { parseLesson } from '../model/parse-lesson.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { formatLessonFragment } from './lesson-links.ts';
 import type { SharedItem } from '../../../ui/state/share.ts';
-import { downloadText } from '../../../ui/state/run-files.ts';
 import { addUserLesson, UNTITLED_LESSON_NAME } from './lesson-edits.ts';
 import { selectLessonEngine, parseUserLesson } from './parse-user-lesson.ts';
 import { findUserLesson, useUserLessons } from './user-lessons.ts';
-import { dismissNotice } from '../../../ui/state/run-state.ts';
 import { lastLessonStopScenario, tryOpenLessonStop, useLesson } from './player.ts';
 import type { LessonDiagnostic } from '../model/diagnostics.ts';
 

@@ -1,6 +1,7 @@
 // Connects the content store to the page: shows its items in the zustand stores, saves changes to progress, and reports failures.
 import { create } from 'zustand';
 import { sameJson } from '../../../base/index.ts';
+import { dismissNotice, showNotice } from '../../../ui/state/notices.ts';
 import { standalonePageData } from '../../../ui/state/standalone.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import {
@@ -20,7 +21,6 @@ import {
 import { readPersistedStoreState, toRecordOrEmpty } from '../../../ui/state/local-storage.ts';
 import { findUserLesson, useUserLessons } from './user-lessons.ts';
 import { watchAnnotationDrafts } from '../../../ui/state/run-drafts.ts';
-import { dismissNotice, showNotice } from '../../../ui/state/run-state.ts';
 import { useStoragePersistence } from '../../../ui/state/storage-persistence.ts';
 
 export const lessonContentStore = new ContentStore(

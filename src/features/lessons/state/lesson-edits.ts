@@ -1,10 +1,10 @@
 import { verbatim } from '../../../base/index.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
 import { leaveLesson, useUiState } from '../../../ui/state/ui-state.ts';
 import type { ContentItem } from '../../../ui/state/content/content-items.ts';
 import { randomId } from '../../../ui/state/content/content-store.ts';
 import { lessonContentStore } from './content.ts';
 import { findUserLesson, useUserLessons, type UserLesson } from './user-lessons.ts';
-import { showNotice } from '../../../ui/state/run-state.ts';
 
 /** Returns the new lesson's ID. */
 export function addUserLesson(lesson: ContentItem<'lesson'>): string {

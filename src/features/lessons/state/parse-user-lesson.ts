@@ -1,4 +1,6 @@
 // Parses the user's lessons for the lesson player, caching the result until the text changes.
+import { showNotice } from '../../../ui/state/notices.ts';
+import { openScenarioPaused, type OpenRunResult } from '../../../ui/state/open-run.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { parseLesson, type LessonParseResult } from '../model/parse-lesson.ts';
 import { scenarioUpToLessonStop, lastLessonStopPerRun } from '../model/stop-scenario.ts';
@@ -7,8 +9,7 @@ import { declaredEngineVersion, appendEngineDirective } from '../../../core/scen
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { openScenarioPaused, type OpenRunResult } from '../../../ui/state/run-files.ts';
-import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { ENGINE_VERSION } from '../../../core/sim/engines.ts';
 
 interface ParsedUserLesson extends LessonParseResult {

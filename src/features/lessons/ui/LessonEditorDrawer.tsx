@@ -1,6 +1,7 @@
 // Lesson editor with a live preview. Reruns the scenario up to the lesson stop at the cursor and lists errors by line.
 import { useEffect, useRef, useState, memo, type KeyboardEvent, type RefObject } from 'react';
 import { Download, FileCode, FileText, Link, PencilLine, Play, TriangleAlert } from 'lucide-react';
+import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { estimateLessonMinutes } from '../model/index.ts';
 import type { LessonParseResult } from '../model/parse-lesson.ts';
 import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
@@ -10,7 +11,6 @@ import { saveAsWebPage } from '../../../ui/state/share-actions.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { pluralize } from '../../../base/index.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { EmptyState } from '../../../ui/kit/Panel.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';

@@ -3,12 +3,12 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { pluralize, verbatim } from '../../../base/index.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
 import { LESSONS } from '../model/index.ts';
 import { MAX_LESSON_LENGTH, parseLesson } from '../model/parse-lesson.ts';
 import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { addUserLesson, planLessonImport, replaceUserLesson, UNTITLED_LESSON_NAME } from '../state/lesson-edits.ts';
 import { usePendingLesson, useUserLessons, type QueuedLessonImport } from '../state/user-lessons.ts';
-import { showNotice } from '../../../ui/state/run-state.ts';
 import { parseUserLesson } from '../state/parse-user-lesson.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';

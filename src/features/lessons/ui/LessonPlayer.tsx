@@ -10,8 +10,9 @@ import { TextList } from '../../../ui/kit/Lists.tsx';
 import { fontSizeOf, observeSize } from '../../../ui/kit/observe-size.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { useRunState, watchRun } from '../../../ui/state/run-state.ts';
-import { moveInSequence, setSequenceGuide, type SequenceGuide, type StepTarget } from '../../../ui/state/step-playback.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { setSequenceGuide, type SequenceGuide, type StepTarget } from '../../../ui/state/sequence-guide.ts';
+import { moveInSequence } from '../../../ui/state/step-playback.ts';
 import {
   leaveLesson,
   openDialog,
@@ -23,6 +24,7 @@ import {
   showLogOrSpaceTimeView,
   useUiState,
 } from '../../../ui/state/ui-state.ts';
+import { watchRun } from '../../../ui/state/watch-run.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
 import { optionDisplayOrder, type Lesson, type LessonHighlight, type LessonTask } from '../model/lesson.ts';
 import { buildLessonSequence } from '../state/lesson-sequence.ts';

@@ -1,6 +1,8 @@
 // End-of-lesson screen: the prediction score, review questions from earlier lessons, and next steps.
 import { useEffect, useRef, useState } from 'react';
 import { Award, FileCheck, ArrowRight } from 'lucide-react';
+import { FeatureSlot } from '../../../ui/kit/FeatureSlot.tsx';
+import { downloadText } from '../../../ui/state/download.ts';
 import { LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { leaveLesson, toggleDrawer, useUiState } from '../../../ui/state/ui-state.ts';
@@ -8,10 +10,8 @@ import type { LessonProgress } from '../../../ui/state/content/content-items.ts'
 import { replaceUnsafeFileNameCharacters, verbatim } from '../../../base/index.ts';
 import { inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { writeAnswersFile } from '../state/answers.ts';
-import { downloadText } from '../../../ui/state/run-files.ts';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { FeatureSlot } from '../../../ui/kit/Panel.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { focusLessonIfAllowed } from '../../../ui/kit/focus.ts';
 import { restartLesson } from '../state/player.ts';

@@ -1,5 +1,5 @@
-import { NoticeBoundary } from '../../../ui/kit/Panel.tsx';
-import { lazyComponent } from '../../../ui/state/feature-registry.ts';
+import { NoticeBoundary } from '../../../ui/kit/Boundaries.tsx';
+import { lazyComponent } from '../../../ui/state/lazy-component.ts';
 import { usePendingLesson } from '../state/user-lessons.ts';
 
 const LessonImporter = lazyComponent(async () => (await import('./LessonImporter.tsx')).LessonImporter);

@@ -1,5 +1,6 @@
 // Opens a file in the table editor.
-import { showImportError, type OpenRunResult } from '../../../ui/state/run-files.ts';
+import { showImportError } from '../../../ui/state/open-file.ts';
+import type { OpenRunResult } from '../../../ui/state/open-run.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { MAX_WORKBOOK_BYTES } from '../../../runtime/files/workbook.ts';
 import { readTableFile } from './read-table-file.ts';

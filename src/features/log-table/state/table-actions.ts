@@ -6,7 +6,7 @@ import { withNotationLine } from '../../../core/table/table-notation.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { downloadFile, downloadText } from '../../../ui/state/download.ts';
-import { openAndPlayScenario, openScenarioAtTime, type OpenRunResult } from '../../../ui/state/run-files.ts';
+import { openAndPlayScenario, openScenarioAtTime, type OpenRunResult } from '../../../ui/state/open-run.ts';
 import type { TableFigureFormat } from '../job/table-jobs.ts';
 import { MESSAGE_RUN_TITLE } from '../model/messages/message-scenario.ts';
 import { showTableMessage } from './table-editor.ts';

@@ -6,7 +6,7 @@ import { gridToTable, type TableGrid } from '../../../core/table/table-grid.ts';
 import { displayNotationOf } from '../../../core/table/table-notation.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { EmptyState } from '../../../ui/kit/Panel.tsx';
+import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import type { MenuAction } from '../../../ui/kit/Menu.tsx';
 import { ErrorMessage, Status } from '../../../ui/kit/Status.tsx';
 import { isAssignmentOpen, requestSolver } from '../../../ui/state/solver-access.ts';

@@ -1,6 +1,6 @@
 // Edits rows of received messages as text, and shows how each row is read.
 import { nodeNameIn, verbatim } from '../../../base/index.ts';
-import { Chip } from '../../../ui/kit/Button.tsx';
+import { Chip } from '../../../ui/kit/Chip.tsx';
 import { TextArea } from '../../../ui/kit/Field.tsx';
 import type { MessageRows } from '../model/messages/message-rows.ts';
 import { deliveriesByRow, describeDelivery } from '../model/messages/print-messages.ts';

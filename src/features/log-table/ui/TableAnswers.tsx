@@ -4,7 +4,8 @@ import { Play } from 'lucide-react';
 import { capitalize, notate, pluralize, verbatim, type Notation } from '../../../base/index.ts';
 import type { TableAnswer, TableFinding } from '../../../core/table/table-answers.ts';
 import { describeReading, type TableReading } from '../../../core/table/table-text.ts';
-import { Button, Chip } from '../../../ui/kit/Button.tsx';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Chip } from '../../../ui/kit/Chip.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 
 /** Converts a sentence to the table's notation, and keeps the page from converting it again. */

@@ -6,7 +6,7 @@ import { setCurrentNotation } from '../../../base/index.ts';
 import { gridToTable } from '../../../core/table/table-grid.ts';
 import { tableFromText } from '../../../core/table/testing.ts';
 import { serveJobsInProcess } from '../../../runtime/jobs/testing.ts';
-import { openAndPlayScenario } from '../../../ui/state/run-files.ts';
+import { openAndPlayScenario } from '../../../ui/state/open-run.ts';
 import { isAssignmentOpen, requestSolver } from '../../../ui/state/solver-access.ts';
 import { exportTableFigure, solveTable } from '../job/table-jobs.ts';
 import { TABLE_EXAMPLES } from '../model/examples.ts';
@@ -14,7 +14,7 @@ import { useTableEditor } from '../state/table-editor.ts';
 import { LogTableDialog } from './LogTableDialog.tsx';
 
 vi.mock('../../../ui/state/solver-access.ts', () => ({ isAssignmentOpen: vi.fn(), requestSolver: vi.fn() }));
-vi.mock('../../../ui/state/run-files.ts', () => ({ openAndPlayScenario: vi.fn(() => ({ ok: true })) }));
+vi.mock('../../../ui/state/open-run.ts', () => ({ openAndPlayScenario: vi.fn(() => ({ ok: true })) }));
 serveJobsInProcess({ solveTable: () => Promise.resolve(solveTable) });
 beforeEach(() => {
   useTableEditor.setState(useTableEditor.getInitialState());

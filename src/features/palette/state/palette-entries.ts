@@ -3,10 +3,12 @@ import { markupToPlainText } from '../../../core/markdown/markup.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { toSearchableScenario } from '../../../ui/panels/start/find-scenarios.ts';
-import { openScenarioPaused } from '../../../ui/state/actions.ts';
 import { getCommand, listMenuSections, resolveAppCommandText, runCommand, TASK_MENUS } from '../../../ui/state/commands.ts';
 import { featureRegistry, type CommandId } from '../../../ui/state/feature-registry.ts';
-import { currentProtocolTexts, findLock, useRunState } from '../../../ui/state/run-state.ts';
+import { findLockReason } from '../../../ui/state/locks.ts';
+import { openScenarioPaused } from '../../../ui/state/open-run.ts';
+import { currentProtocolTexts } from '../../../ui/state/protocol-texts.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { PATH_ITEMS } from '../../learn/model/learning-path.ts';
 import { openPathItem } from '../../learn/state/path-progress.ts';
 import { LESSON_TEXTS } from '../../lessons/model/texts.ts';
@@ -62,9 +64,9 @@ function listCommandEntries(): readonly PaletteEntry[] {
       kind: 'Command',
       title: menu === undefined ? resolveAppCommandText(shortcut?.description ?? label, texts) : label,
       keywords: `${label} ${menu?.name ?? ''}`,
-      description: findLock(state, needs) ?? resolveAppCommandText(tooltip, texts),
+      description: findLockReason(state, needs) ?? resolveAppCommandText(tooltip, texts),
       command: id,
-      disabled: isEnabled?.(state) === false || findLock(state, needs) !== undefined,
+      disabled: isEnabled?.(state) === false || findLockReason(state, needs) !== undefined,
       run: () => runCommand(id),
     }));
 }

@@ -1,6 +1,9 @@
 // State of the current exercise. It outlives the dialog, so that the user can view the cluster and return.
 import { create } from 'zustand';
 import { formatFragment, type FragmentParams } from '../../../base/index.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
+import { openScenarioPaused } from '../../../ui/state/open-run.ts';
+import { useDialogFragments } from '../../../ui/state/url-params.ts';
 import {
   applicableQuestions,
   computeCorrectAnswers,
@@ -25,9 +28,7 @@ import {
 import { explainAnswer } from '../model/explanations.ts';
 import { EXERCISE_EDITIONS, type ExerciseEdition } from '../model/random-run.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
-import { openDialog, useDialogFragments, useUiState } from '../../../ui/state/ui-state.ts';
-import { openScenarioPaused } from '../../../ui/state/run-files.ts';
-import { showNotice } from '../../../ui/state/run-state.ts';
+import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { loadReleasedAlgorithms } from '../../../runtime/engines/load-released.ts';
 
 export interface PracticeState {

@@ -1,6 +1,7 @@
 // The choice of practice, and the "Be the node" exercise, in which the student decides what one node replies, persists and proposes.
 import { useState } from 'react';
 import { ArrowRight, Eye, Network, Link, RotateCcw } from 'lucide-react';
+import { FeatureSlot } from '../../../ui/kit/FeatureSlot.tsx';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
@@ -26,7 +27,6 @@ import {
 import { ExerciseStepView } from './ExerciseStepView.tsx';
 import './practice.css';
 import { capitalize, formatWordList } from '../../../base/index.ts';
-import { FeatureSlot } from '../../../ui/kit/Panel.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 
 const MAX_RULES_SHOWN = 3;

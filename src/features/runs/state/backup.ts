@@ -1,6 +1,7 @@
 // "Back up everything" and restore: all runs, lessons, answers and preferences in one file.
 import { create } from 'zustand';
 import { sameJson, formatWordList, pluralize } from '../../../base/index.ts';
+import { dismissNotice, showNotice } from '../../../ui/state/notices.ts';
 import { MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } from './backup-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import {
@@ -15,7 +16,7 @@ import { downloadFile } from '../../../ui/state/download.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { readPreferences, pickCrossTabPreferences } from '../../../ui/state/preferences.ts';
 import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
-import { dismissNotice, showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 
 export const useBackupStatus = create<{ readonly busy: boolean }>()(() => ({ busy: false }));
 

@@ -1,8 +1,9 @@
 // Recovery actions for when the engine cannot open a run.
 import { runJob } from '../../../runtime/jobs/run-job.ts';
+import { downloadText } from '../../../ui/state/download.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { downloadText } from '../../../ui/state/run-files.ts';
-import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { describeStorageJobError } from './run-storage.ts';
 import { appBasePath, getEngineStartOptions } from '../../../ui/state/tab-state.ts';
 

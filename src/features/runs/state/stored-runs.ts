@@ -2,11 +2,12 @@
 import { create } from 'zustand';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { requestOrShowError } from '../../../ui/state/actions.ts';
+import { downloadText } from '../../../ui/state/download.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { downloadText, openStoredRun } from '../../../ui/state/run-files.ts';
-import { queryOtherTabs } from '../../../ui/state/tab-state.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
+import { openStoredRun } from '../../../ui/state/open-run.ts';
+import { queryOtherTabs } from '../../../ui/state/other-tabs.ts';
 import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
-import { showNotice } from '../../../ui/state/run-state.ts';
 
 interface StoredRunsState {
   /** Null until the list of stored runs has been loaded for the first time. */

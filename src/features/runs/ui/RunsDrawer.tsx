@@ -1,6 +1,9 @@
 // "My runs" drawer: lists all runs stored in this browser, most recently used first.
 import { useEffect, useState } from 'react';
 import { Archive, ArchiveRestore, FolderClock, Globe, Download, Pencil, Trash2 } from 'lucide-react';
+import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
+import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
+import { useOtherTabs } from '../../../ui/state/other-tabs.ts';
 import { backUpEverything, useBackupStatus } from '../state/backup.ts';
 import { openDrawer } from '../../../ui/state/ui-state.ts';
 import { describeStoragePersistence, useStoragePersistence } from '../../../ui/state/storage-persistence.ts';
@@ -14,12 +17,10 @@ import {
 } from '../state/stored-runs.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
-import { Button, CommandButton, ToolButton } from '../../../ui/kit/Button.tsx';
-import { EmptyState } from '../../../ui/kit/Panel.tsx';
+import { Button, ToolButton } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { useOtherTabs } from '../../../ui/state/tab-state.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
 import { formatDuration, pluralize, verbatim } from '../../../base/index.ts';

@@ -1,17 +1,20 @@
 // State of the search for a violation. Each search runs in its own worker and continues when the drawer is closed. Loaded with the drawer.
 import { create } from 'zustand';
 import { ruleSwitchesOf } from '../../../core/sim/switches.ts';
+import { copyWithNotice } from '../../../ui/state/clipboard.ts';
+import { downloadText } from '../../../ui/state/download.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
+import { openTraceFile } from '../../../ui/state/open-file.ts';
+import { openScenarioAtTime, type OpenRunResult } from '../../../ui/state/open-run.ts';
 import type { RandomSearchProgress, RandomSearchResult, RandomSearchUpdate, ViolationSearchRequest } from '../job/search.ts';
 import type { FailingSeedSummary } from '../job/search-findings.ts';
 import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
-import { downloadText, openScenarioAtTime, openTraceFile, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { requestSolver } from '../../../ui/state/solver-access.ts';
 import { scopeToRun } from '../../../ui/state/run-scope.ts';
-import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
-import { copyWithNotice } from '../../../ui/state/share.ts';
 
 const IDLE = {
   stage: 'idle' as 'idle' | 'seeds' | 'smaller' | 'done' | 'failed',

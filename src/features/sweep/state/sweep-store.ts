@@ -2,12 +2,13 @@
 import { create } from 'zustand';
 import type { Micros } from '../../../base/index.ts';
 import { DEFAULT_CONFIG, ENGINE_VERSION, isFrozenEngine, type ConfigFieldName, type WorldConfig } from '../../../core/sim/index.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
+import { openNewCluster } from '../../../ui/state/open-run.ts';
 import { configWithSetting, type SettingValue, type ParameterSweep, type SweepPoint } from '../model/sweep.ts';
 import { SATURATING_WORKLOAD, defaultSweepValues, parseSweepUrlHash, type SweepPreset } from '../model/sweep-options.ts';
 import type { SweepUpdate } from '../job/sweep.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
-import { openNewCluster } from '../../../ui/state/run-files.ts';
-import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { MIN_SEEDS } from '../../../core/metrics/seed-statistics.ts';

@@ -3,9 +3,10 @@
 import { create } from 'zustand';
 import type { Micros } from '../../../base/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
+import { reportDisplayError } from '../../../ui/state/error-reports.ts';
+import { makeBrowserPaintDeps, makePaintScheduler } from '../../../ui/state/paint-scheduler.ts';
 import { coalesceCalls } from '../../../ui/state/throttle.ts';
-import { FrameSource, makeBrowserPaintDeps, makePaintScheduler } from '../../../ui/state/frame-source.ts';
-import { reportDisplayError } from '../../../ui/state/run-state.ts';
+import { FrameSource } from '../../../ui/state/frame-source.ts';
 import type { ComparisonFrames, ComparisonFramesRequest } from '../job/what-if.ts';
 
 interface DualPlaybackState {

@@ -4,18 +4,21 @@ import { create } from 'zustand';
 import { errorMessageOf, type EventNumber } from '../../../base/index.ts';
 import { printCondition, withDefaultNotation } from '../../../core/scenario/condition.ts';
 import type { ConfigChange } from '../../../core/scenario/config-change.ts';
+import { copyWithNotice } from '../../../ui/state/clipboard.ts';
+import { downloadText } from '../../../ui/state/download.ts';
+import { showNotice } from '../../../ui/state/notices.ts';
+import { openTraceFile } from '../../../ui/state/open-file.ts';
+import { setUrlParam, useUrlParams } from '../../../ui/state/url-params.ts';
 import { printComparisonSpec, parseComparisonSpec } from '../model/comparison-spec.ts';
 import type { WhatIfProgress } from '../model/what-if.ts';
 import type { ScriptActionDescription, WhatIfViewModel } from '../job/what-if.ts';
-import { closeDialog, setUrlParam, useUrlParams } from '../../../ui/state/ui-state.ts';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { downloadText, openTraceFile } from '../../../ui/state/run-files.ts';
 import { scopeToRun } from '../../../ui/state/run-scope.ts';
-import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { JobWorker } from '../../../runtime/jobs/run-job.ts';
 import { startDualPlayback, endDualPlayback } from './dual-playback.ts';
-import { copyWithNotice } from '../../../ui/state/share.ts';
 
 const INITIAL_STATE = {
   change: {} as ConfigChange,

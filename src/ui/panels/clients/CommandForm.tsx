@@ -12,7 +12,8 @@ import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { sendCommand } from '../../state/actions.ts';
-import { useLock, useRunState, type RunState } from '../../state/run-state.ts';
+import { useLockReason } from '../../state/locks.ts';
+import { useRunState, type RunState } from '../../state/run-state.ts';
 import { isConfigOptionAvailable, fieldChoiceLabel, describeFieldChoice } from '../controls/field-values.ts';
 import { engine } from '../../state/engine-client.ts';
 import type { ClientViewModel, Frame } from '../../../core/view/frame.ts';
@@ -70,7 +71,7 @@ function Form() {
   const [to, setTo] = useState(0);
   const [mode, setMode] = useState<ReadMode>('log');
   const [submitted, setSubmitted] = useState(false);
-  const lock = useLock('commands');
+  const lock = useLockReason('commands');
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
   const leader = useRunState((s) => s.frame?.leader?.node ?? 0);
   const target = to <= nodes ? to : 0;

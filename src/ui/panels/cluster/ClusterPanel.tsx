@@ -5,7 +5,7 @@ import type { BoardHighlight } from '../../../core/view/board/board-scene.ts';
 import { explainMessageCounts } from '../../../core/view/board/draw-flows.ts';
 import { describeLeadership } from '../../../core/view/describe-cluster.ts';
 import type { ClientViewModel, Frame } from '../../../core/view/frame.ts';
-import { CommandButton } from '../../kit/Button.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
 import { ContextMenu } from '../../kit/Menu.tsx';
 import { Panel } from '../../kit/Panel.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';

@@ -7,10 +7,10 @@ import { canStartElection } from '../../../core/view/node-card.ts';
 import { type MessageViewModel, type Frame, type NodeViewModel } from '../../../core/view/frame.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import { getCommand, resolveAppCommandText } from '../../state/commands.ts';
-import { currentProtocolTexts } from '../../state/run-state.ts';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { formatStandingLoss, type StandingLoss } from '../../../core/sim/standing-loss.ts';
+import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 
 export function clusterActionForCommand(command: CommandId, target?: number, look?: MenuAction['look']): MenuAction {
   const { label, icon, tooltip = label, needs, run } = getCommand(command);

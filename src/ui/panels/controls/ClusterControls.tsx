@@ -11,9 +11,12 @@ import {
   type ConfigFieldName,
   type WorldConfig,
 } from '../../../core/sim/index.ts';
-import { Section, FeatureSlot } from '../../kit/Panel.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
+import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
+import { Section } from '../../kit/Panel.tsx';
+import { openNewCluster } from '../../state/open-run.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { Button, CommandButton } from '../../kit/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
 import { ToggleSwitch } from '../../kit/ChoiceControls.tsx';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import { protocolHelpOf } from '../../../protocols/help.ts';
@@ -33,7 +36,6 @@ import type { NodeViewModel } from '../../../core/view/frame.ts';
 import { getCommand, runCommand } from '../../state/commands.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import './node-faults.css';
-import { openNewCluster } from '../../state/actions.ts';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { ErrorMessage } from '../../kit/Status.tsx';
 

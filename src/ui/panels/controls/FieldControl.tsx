@@ -3,7 +3,8 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { Dices, RotateCcw } from 'lucide-react';
 import { CONFIG_FIELDS, DEFAULT_CONFIG, validateConfigField, type ConfigFieldName } from '../../../core/sim/index.ts';
 import { setConfigField } from '../../state/actions.ts';
-import { useLock, useRunState, type Permissions } from '../../state/run-state.ts';
+import { useLockReason } from '../../state/locks.ts';
+import { useRunState, type Permissions } from '../../state/run-state.ts';
 import { IconButton } from '../../kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch } from '../../kit/ChoiceControls.tsx';
 import { NumberField, TextField, type NumberFieldProps } from '../../kit/Field.tsx';
@@ -41,7 +42,7 @@ const MAX_SHORT_LABEL_LENGTH = 5;
 
 /** `data-setting` lets the command palette find the control. */
 export function FieldControl(props: FieldControlProps) {
-  const lock = useLock(props.needs);
+  const lock = useLockReason(props.needs);
   return (
     <div className="controls-setting" data-setting={props.name} title={lock}>
       <FieldInput {...props} disabled={props.disabled === true || lock !== undefined} />

@@ -4,7 +4,7 @@ import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.
 import type { World } from '../../../core/sim/world.ts';
 import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import '../../../app/features.ts';
-import { formatRecordLabel, listDiskFaults } from './DiskControls.tsx';
+import { formatRecordLabel, listDiskFaults } from './DiskFaults.tsx';
 import {
   describePendingMemberChange,
   findMembersWithLostDisks,

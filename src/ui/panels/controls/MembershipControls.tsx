@@ -12,7 +12,8 @@ import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { addNode, replaceDamagedNode, sendSimInput } from '../../state/actions.ts';
-import { useLock, useRunState } from '../../state/run-state.ts';
+import { useLockReason } from '../../state/locks.ts';
+import { useRunState } from '../../state/run-state.ts';
 import { APPLIES_IMMEDIATELY_HINT } from './FieldSections.tsx';
 
 /** The cluster size is limited because votes are counted in a bit mask (core/sim/apply-input.ts). */
@@ -38,7 +39,7 @@ export function MembershipControls() {
 }
 
 function MembershipForm({ frame }: { readonly frame: Frame }) {
-  const lock = useLock('membership');
+  const lock = useLockReason('membership');
   const [edited, setEdited] = useState<readonly NodeId[] | null>(null);
   const [policy, setPolicy] = useState<MembershipPolicy>('alpha-window');
   const current = currentMembers(frame);

@@ -11,7 +11,7 @@ import { useRunState } from '../../state/run-state.ts';
 import { NetworkControls } from './NetworkControls.tsx';
 
 vi.mock('../../state/actions.ts', () => ({ sendSimInput: vi.fn() }));
-vi.mock('../../kit/Button.tsx', async (importOriginal) => ({ ...(await importOriginal()), CommandButton: () => null }));
+vi.mock('../../kit/CommandButton.tsx', () => ({ CommandButton: () => null }));
 
 afterEach(cleanup);
 

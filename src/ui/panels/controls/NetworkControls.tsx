@@ -14,11 +14,13 @@ import {
 import { suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import { describeStandingLosses } from '../../../core/view/describe-cluster.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { Button, CommandButton, ToolButton } from '../../kit/Button.tsx';
+import { Button, ToolButton } from '../../kit/Button.tsx';
 import { Select } from '../../kit/ChoiceControls.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { sendSimInput, sendSimInputs } from '../../state/actions.ts';
-import { useLock, useRunState } from '../../state/run-state.ts';
+import { useLockReason } from '../../state/locks.ts';
+import { useRunState } from '../../state/run-state.ts';
 import { RegionEditor } from '../regions/RegionEditor.tsx';
 import { applyRegionPreset } from '../regions/edits.ts';
 import { APPLIES_IMMEDIATELY_HINT, FieldSections, LiveFields } from './FieldSections.tsx';
@@ -117,7 +119,7 @@ const REGION_FIELDS = ['regions', 'clientRegions', 'roundTrips'] as const;
 function RegionControls() {
   const config = useRunState((s) => s.frame?.config);
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
-  const lock = useLock(REGION_FIELDS);
+  const lock = useLockReason(REGION_FIELDS);
   const unknown = useRunState((s) => s.frame?.unknownSettings?.includes('regions') === true);
   if (!config || unknown) return null;
   const set = (change: Partial<WorldConfig>): void => {
@@ -223,7 +225,7 @@ interface SideProps {
 }
 
 function Side({ title, nodes, frame, onMove }: SideProps) {
-  const lock = useLock('partitions');
+  const lock = useLockReason('partitions');
   const members = currentMembers(frame);
   return (
     <div className="kit-stack controls-side" role="group" aria-label={title}>

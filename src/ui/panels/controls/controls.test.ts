@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseWorldConfig, DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { DISK_PRESETS, findDiskPresetId } from '../../../core/sim/deployments.ts';
+import { DISK_PRESETS, findDiskPresetId } from '../../../core/sim/disk-presets.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { makeSliderScale } from '../../kit/Slider.tsx';

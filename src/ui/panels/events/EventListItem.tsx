@@ -1,6 +1,7 @@
 // Renders each kind of row in the event list, and the button that resumes following the playhead.
 import { ArrowUp, LocateFixed, CornerDownLeft } from 'lucide-react';
 import { memo, useMemo } from 'react';
+import { useMessageDetails } from '../../state/message-details.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -10,7 +11,6 @@ import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { MAX_EMPTY_RESULT_PAGES, type EventFeed, type LoadedEventRange } from './feed.ts';
 import type { FollowPlayheadState } from './use-list-scroll.ts';
 import { splitTextForHighlight, type EventListRow } from './rows.ts';
-import { useMessageDetails } from '../../state/use-reply.ts';
 
 export interface EventFeedProps {
   readonly range: LoadedEventRange;

@@ -8,14 +8,14 @@ import { describeBoard, drawBoard, type BoardDrawing } from '../../../core/view/
 import { ENTRY_SECONDS, sceneDuringMotion } from '../../../core/view/board/motion.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
+import { EmptyState } from '../../kit/EmptyState.tsx';
 import { TextList } from '../../kit/Lists.tsx';
-import { EmptyState } from '../../kit/Panel.tsx';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
-import { lazyComponent } from '../../state/feature-registry.ts';
 import { frameSource, type FrameSource } from '../../state/frame-source.ts';
+import { lazyComponent } from '../../state/lazy-component.ts';
 import { useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { finishMotion, useStepMotion, type PlayingMotion } from '../../state/step-playback.ts';
+import { finishMotion, useStepMotion, type PlayingMotion } from '../../state/step-motion.ts';
 import { useUiState, type UiState } from '../../state/ui-state.ts';
 import { useWhyQuestion, type OpenQuestion } from '../../state/why-question.ts';
 import { describeOpeningProgress } from '../start/describe-status.ts';

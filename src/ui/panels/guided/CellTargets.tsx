@@ -1,7 +1,7 @@
 // Invisible buttons over the cells of the board's log. They are one tab stop, and the arrow keys move between them.
 import { useState, type KeyboardEvent } from 'react';
 import type { BoardCell } from '../../../core/view/board/draw-log.ts';
-import { useProtocolTexts } from '../../state/run-state.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { askWhy, useWhyQuestion } from '../../state/why-question.ts';
 
 export function CellTargets({ cells }: { readonly cells: readonly BoardCell[] }) {

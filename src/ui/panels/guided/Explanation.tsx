@@ -1,13 +1,16 @@
 // The current step's headline and reason, and the buttons that show its rule and the legend.
 import { Suspense, type ReactNode } from 'react';
-import { Button, CommandButton } from '../../kit/Button.tsx';
-import { lazyComponent, useInstructionPanel } from '../../state/feature-registry.ts';
+import { Button } from '../../kit/Button.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
+import { useInstructionPanel } from '../../state/feature-registry.ts';
+import { lazyComponent } from '../../state/lazy-component.ts';
 import { useRunState } from '../../state/run-state.ts';
+import { useSequenceGuide } from '../../state/sequence-guide.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { returnToQuestion, useWhyQuestion } from '../../state/why-question.ts';
 import { explainFrame } from './explain-frame.ts';
 import { HIDDEN_EXPLANATION, useCurrentBookmark, useIsHiddenByQuestion } from '../../state/open-question.ts';
-import { useSequenceGuide, useStepPlayback } from '../../state/step-playback.ts';
+import { useStepPlayback } from '../../state/step-playback.ts';
 import { GlossaryText } from './GlossaryText.tsx';
 import { MotionNote } from './MotionNote.tsx';
 

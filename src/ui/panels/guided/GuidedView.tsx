@@ -1,7 +1,9 @@
 // The guided view: the board, a few actions, and the explanation of the current step. `StepBar` moves between the steps.
 import { Suspense, useState } from 'react';
-import { FeatureSlot, NoticeBoundary } from '../../kit/Panel.tsx';
-import { lazyComponent, type InstructionPanelSpec } from '../../state/feature-registry.ts';
+import { NoticeBoundary } from '../../kit/Boundaries.tsx';
+import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
+import type { InstructionPanelSpec } from '../../state/feature-registry.ts';
+import { lazyComponent } from '../../state/lazy-component.ts';
 import { useRunState, useFrozenEngine } from '../../state/run-state.ts';
 import { toggleRule, useShownRule, crashLeaderMidWrite } from '../../state/step-playback.ts';
 import { useUiState } from '../../state/ui-state.ts';

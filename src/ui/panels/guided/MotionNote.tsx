@@ -1,5 +1,5 @@
 import { formatDuration, pluralize } from '../../../base/format.ts';
-import { selectForwardMotion, useStepMotion } from '../../state/step-playback.ts';
+import { selectForwardMotion, useStepMotion } from '../../state/step-motion.ts';
 
 /** Hides its siblings, a step's text, until the board has shown the step. Screen readers get the text at once. */
 export function MotionNote() {

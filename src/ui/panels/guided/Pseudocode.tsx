@@ -6,9 +6,9 @@ import { ruleOfStep } from '../../../core/rules/rule-of-step.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { Button } from '../../kit/Button.tsx';
+import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { openRulesDialog, useUiState } from '../../state/ui-state.ts';
-import { FeatureSlot } from '../../kit/Panel.tsx';
 import './pseudocode.css';
 
 export function Pseudocode({ claims, config }: { readonly claims: readonly Claim[]; readonly config: WorldConfig }) {

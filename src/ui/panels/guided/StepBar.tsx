@@ -6,10 +6,12 @@ import { sequenceUpToQuestion, type NearbySequence, type SequenceItem } from '..
 import { estimateTextWidth } from '../../../core/view/drawing/text-width.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { useElementMetrics } from '../../kit/observe-size.ts';
+import { bookmarksOnBranchPath } from '../../state/bookmark-queries.ts';
 import { isRunReady } from '../../state/commands.ts';
 import { isUnanswered, useBookmarkResponses, useCurrentBookmark, useIsHiddenByQuestion } from '../../state/open-question.ts';
-import { bookmarksOnBranchPath, useRunState } from '../../state/run-state.ts';
-import { showStep, stopStepPlayback, toggleStepPlayback, useSequenceGuide, useStepPlayback } from '../../state/step-playback.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { useSequenceGuide } from '../../state/sequence-guide.ts';
+import { showStep, stopStepPlayback, toggleStepPlayback, useStepPlayback } from '../../state/step-playback.ts';
 import { setEmbedMode, useUiState } from '../../state/ui-state.ts';
 import './guided.css';
 

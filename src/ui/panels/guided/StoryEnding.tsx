@@ -1,7 +1,8 @@
 // What a visitor can do after an opening story: three experiments, and the path through the lessons.
 import type { Frame } from '../../../core/view/frame.ts';
 import { DEFAULT_PROTOCOL, PROTOCOL_CATALOG } from '../../../protocols/catalog.ts';
-import { Button, CommandButton } from '../../kit/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
 import { crashNode, restartNode } from '../../state/actions.ts';
 
 export function StoryEnding({ frame }: { readonly frame: Frame }) {

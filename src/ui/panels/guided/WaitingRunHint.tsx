@@ -4,7 +4,7 @@ import { Button } from '../../kit/Button.tsx';
 import { deliverInFlightMessage, requestElection } from '../../state/actions.ts';
 import { useInstructionPanel } from '../../state/feature-registry.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { useSequenceGuide } from '../../state/step-playback.ts';
+import { useSequenceGuide } from '../../state/sequence-guide.ts';
 import { suggestNextAction } from '../start/suggest.ts';
 
 export function WaitingRunHint({ frame }: { readonly frame: Frame }) {

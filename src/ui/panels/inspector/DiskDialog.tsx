@@ -1,6 +1,6 @@
 // Shows the stored rows and the state of one node's disk. Unlike the inspector, it is available in every view.
 import { Dialog } from '../../kit/Dialog.tsx';
-import { HiddenByQuestion } from '../../kit/Panel.tsx';
+import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
 import { useRunState } from '../../state/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { DiskDetails } from './DiskDetails.tsx';

@@ -2,10 +2,14 @@
 import { MousePointerClick } from 'lucide-react';
 import { explainRequestId } from '../../../core/narration/described-event.ts';
 import { formatEventNumber, formatAddress, formatTime, capitalize, pluralize } from '../../../base/index.ts';
+import { CommandButton } from '../../kit/CommandButton.tsx';
+import { EmptyState } from '../../kit/EmptyState.tsx';
+import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useUiState, type SelectedItem } from '../../state/ui-state.ts';
-import { currentBranchKey, isOnFrozenEngine, useProtocolTexts, useRunState } from '../../state/run-state.ts';
+import { currentBranchKey, isOnFrozenEngine, useRunState } from '../../state/run-state.ts';
 import type { Frame, ClientViewModel, NodeViewModel, LogCellViewModel } from '../../../core/view/frame.ts';
-import { EmptyState, HiddenByQuestion, Panel, Section } from '../../kit/Panel.tsx';
+import { Panel, Section } from '../../kit/Panel.tsx';
 import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
 import { describeClientFrame, describeNodeStatus } from '../../../core/view/describe-cluster.ts';
@@ -20,7 +24,7 @@ import {
 } from './PropertyList.tsx';
 import { seekToEvent, selectItem, showRecovery } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
-import { Button, CommandButton } from '../../kit/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
 import { useLatestReply } from '../../state/use-reply.ts';
 import { FlightDetails } from './FlightDetails.tsx';
 import { DiskDetails } from './DiskDetails.tsx';

@@ -1,9 +1,9 @@
 import type { CSSProperties } from 'react';
 import { capitalize } from '../../../base/index.ts';
-import { useProtocolTexts } from '../../state/run-state.ts';
 import type { Frame, LogViewModel } from '../../../core/view/frame.ts';
 import { formatCheckpointValues } from '../../../core/view/labels.ts';
 import { configurationStartSlots } from '../../../core/view/describe-log.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
 
 interface SlotNumberRowProps {
   readonly frame: Frame;

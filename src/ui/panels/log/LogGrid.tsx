@@ -2,12 +2,14 @@
 // log until the user scrolls it.
 import { useRef, useState, type ReactNode, type PointerEvent } from 'react';
 import { ArrowRightToLine, ChevronLeft, ChevronRight, Rows3 } from 'lucide-react';
+import { Chip } from '../../kit/Chip.tsx';
+import { EmptyState } from '../../kit/EmptyState.tsx';
 import { selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame, LogViewModel } from '../../../core/view/frame.ts';
-import { ToolButton, Chip } from '../../kit/Button.tsx';
-import { EmptyState, Panel } from '../../kit/Panel.tsx';
+import { ToolButton } from '../../kit/Button.tsx';
+import { Panel } from '../../kit/Panel.tsx';
 import {
   firstSlotToReveal,
   findNodeWithGap,

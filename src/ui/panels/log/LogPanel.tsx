@@ -1,12 +1,12 @@
 // Shows either the log or the space-time diagram, as selected in the header. The choice is persisted, but a lesson that highlights the log
 // overrides it.
 import { useEffect, useRef, useState } from 'react';
+import { PanelBoundary } from '../../kit/Boundaries.tsx';
+import { KeyHint } from '../../kit/KeyHint.tsx';
+import { lazyComponent } from '../../state/lazy-component.ts';
 import { showLogOrSpaceTimeView, useUiState, type UiState } from '../../state/ui-state.ts';
-import { PanelBoundary } from '../../kit/Panel.tsx';
-import { KeyHint } from '../../kit/Button.tsx';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { LogGrid } from './LogGrid.tsx';
-import { lazyComponent } from '../../state/feature-registry.ts';
 
 const SpaceTime = lazyComponent(async () => (await import('../space-time/SpaceTimePanel.tsx')).SpaceTimePanel);
 

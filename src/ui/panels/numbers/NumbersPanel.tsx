@@ -4,14 +4,16 @@ import { capitalize, formatDuration, formatInteger, formatTime, formatAddress } 
 import { Suspense } from 'react';
 import { ChartNoAxesColumn } from 'lucide-react';
 import type { RecentMetrics } from '../../../core/metrics/counters.ts';
-import { useRunState, useProtocolTexts } from '../../state/run-state.ts';
+import { CommandButton } from '../../kit/CommandButton.tsx';
+import { EmptyState } from '../../kit/EmptyState.tsx';
+import { lazyComponent } from '../../state/lazy-component.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { fieldChoiceLabel } from '../controls/field-values.ts';
-import { EmptyState, Section } from '../../kit/Panel.tsx';
+import { Section } from '../../kit/Panel.tsx';
 import { currentMembers } from '../controls/MembershipControls.tsx';
 import { describeReadCost, compareWithPredictedMetrics, describeThroughputLimits, type MetricComparison } from './model-comparison.ts';
-import { CommandButton } from '../../kit/Button.tsx';
-import { lazyComponent } from '../../state/feature-registry.ts';
 import { TableHead } from '../../kit/Lists.tsx';
 import './numbers.css';
 

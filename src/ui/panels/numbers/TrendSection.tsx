@@ -14,7 +14,8 @@ import { ErrorMessage } from '../../kit/Status.tsx';
 import { seekTime } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import { onPaint } from '../../state/frame-source.ts';
-import { useProtocolTexts, useRunState } from '../../state/run-state.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { useRunState } from '../../state/run-state.ts';
 import { coalesceCalls } from '../../state/throttle.ts';
 import {
   formatTrendBin,

@@ -1,10 +1,11 @@
 // Canvas of the space-time diagram, with its pointer and keyboard handling and its hover tooltip.
 import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent, type RefObject } from 'react';
 import { Waypoints } from 'lucide-react';
+import { EmptyState } from '../../kit/EmptyState.tsx';
 import { setHoveredCommand } from '../../state/actions.ts';
 import { requestRepaint } from '../../state/frame-source.ts';
 import { hitTestDiagram, type DiagramHitTestResult } from '../../../core/view/space-time/hit-test.ts';
-import { EmptyState } from '../../kit/Panel.tsx';
+import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import { diagramKeyAction, seekToDiagramItem, toggleDiagramSelection, usePanZoom } from './diagram-actions.ts';
 import type { DiagramController } from './diagram-controller.ts';
 import { useDiagramPainter } from './use-diagram.ts';
@@ -13,7 +14,6 @@ import { useReducedMotion } from '../../kit/reduced-motion.ts';
 import type { EventNumber } from '../../../base/index.ts';
 import { engine } from '../../state/engine-client.ts';
 import { summarizeDiagramEvent, describeDiagramMessage } from '../../../core/view/space-time/describe-diagram.ts';
-import { currentProtocolTexts } from '../../state/run-state.ts';
 
 interface DiagramCanvasProps {
   readonly diagram: DiagramController;

@@ -2,9 +2,12 @@
 // user moves the view.
 import { useEffect, useState, type ReactNode } from 'react';
 import { Waypoints, ArrowRightToLine, HeartPulse, ImageDown, Maximize2, Users, ZoomIn, ZoomOut } from 'lucide-react';
-import { computeHighlight, NO_SELECTION } from '../../../core/view/space-time/scene.ts';
-import { currentBranchKey, currentProtocolTexts, useProtocolTexts, useRunState } from '../../state/run-state.ts';
-import { EmptyState, HiddenByQuestion, Panel } from '../../kit/Panel.tsx';
+import { computeHighlight, NO_SELECTION } from '../../../core/view/space-time/causes.ts';
+import { EmptyState } from '../../kit/EmptyState.tsx';
+import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
+import { currentProtocolTexts, useProtocolTexts } from '../../state/protocol-texts.ts';
+import { currentBranchKey, useRunState } from '../../state/run-state.ts';
+import { Panel } from '../../kit/Panel.tsx';
 import { findSelectedDiagramItem, resetDiagramView, exportDiagram, zoomDiagram, DIAGRAM_ZOOM_STEP } from './diagram-actions.ts';
 import { diagramItemEventNumber, describeDiagramItem, useEventDescription, DiagramCanvas } from './DiagramCanvas.tsx';
 import { Status } from '../../kit/Status.tsx';

@@ -1,10 +1,11 @@
 // View state and rendering of the space-time diagram, outside React. On each paint it updates the view, requests the needed data and draws
 // on the canvas. React is notified only of infrequent changes.
 import type { Micros } from '../../../base/index.ts';
+import { computeHighlight, type DiagramHighlight, type DiagramSelection } from '../../../core/view/space-time/causes.ts';
 import { requestRepaint } from '../../state/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
-import { computeHighlight, type DiagramHighlight, type DiagramScene, type DiagramSelection } from '../../../core/view/space-time/scene.ts';
+import type { DiagramScene } from '../../../core/view/space-time/scene.ts';
 import { placeDiagramLabels, type DiagramLabel } from '../../../core/view/space-time/labels.ts';
 import {
   clampDiagramScale,

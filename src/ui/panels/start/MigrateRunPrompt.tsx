@@ -1,8 +1,8 @@
 // Explains that a run uses an earlier engine, and offers to migrate it to the current engine.
 import { useState } from 'react';
-import { migrateToCurrentEngine } from '../../state/run-files.ts';
 import { Button } from '../../kit/Button.tsx';
 import { ENGINE_VERSION, isFrozenEngine } from '../../../core/sim/engines.ts';
+import { migrateToCurrentEngine } from '../../state/open-run.ts';
 import './start.css';
 
 export function MigrateRunPrompt({ version }: { readonly version: number }) {

@@ -2,10 +2,11 @@
 // in the “Theme, panels and notation” dialog.
 import { useState } from 'react';
 import { Lightbulb, X } from 'lucide-react';
+import { KeyHint } from '../../kit/KeyHint.tsx';
 import { deliverInFlightMessage, seekToBranchTip, sendSimInput, stepPlayhead } from '../../state/actions.ts';
 import { useUiState, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { Button, KeyHint, ToolButton } from '../../kit/Button.tsx';
+import { Button, ToolButton } from '../../kit/Button.tsx';
 import { formatSimulationStatus, describeOpeningProgress } from './describe-status.ts';
 import { suggestNextAction, type SuggestedAction } from './suggest.ts';
 import { useInstructionPanel } from '../../state/feature-registry.ts';

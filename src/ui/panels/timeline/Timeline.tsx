@@ -3,7 +3,9 @@
 import { Maximize2, ZoomIn, ZoomOut, CornerDownLeft, Ellipsis, GitCompareArrows, Pencil, Trash2 } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { scaleLinear } from 'd3-scale';
-import { bookmarksOnBranchPath, currentProtocolTexts, useProtocolTexts, useRunState } from '../../state/run-state.ts';
+import { bookmarksOnBranchPath } from '../../state/bookmark-queries.ts';
+import { currentProtocolTexts, useProtocolTexts } from '../../state/protocol-texts.ts';
+import { useRunState } from '../../state/run-state.ts';
 import { virtualNow } from '../../state/frame-source.ts';
 import type { RunViewModel, BranchViewModel } from '../../../runtime/host/protocol.ts';
 import { formatTime, formatInteger, pluralize, verbatim, notate } from '../../../base/index.ts';

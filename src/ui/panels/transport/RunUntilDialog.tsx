@@ -3,9 +3,10 @@
 import { useState, type ChangeEvent } from 'react';
 import { Goal, Play } from 'lucide-react';
 import { toDefaultCondition } from '../../../core/scenario/condition.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { checkConditionAtPlayhead, runUntilCondition } from '../../state/run-until.ts';
 import { closeDialog } from '../../state/ui-state.ts';
-import { useProtocolTexts, useRunState } from '../../state/run-state.ts';
-import { checkConditionAtPlayhead, runUntilCondition } from '../../state/actions.ts';
+import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { TextField } from '../../kit/Field.tsx';

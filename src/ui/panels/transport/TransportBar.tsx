@@ -1,8 +1,10 @@
 // Playback controls: step back, play, step forward, fast-forward and speed, plus the playhead position.
 import { useState } from 'react';
 import { Pause, Play, GitBranch, ChevronDown } from 'lucide-react';
+import { CommandButton, CommandIconButton } from '../../kit/CommandButton.tsx';
+import { KeyHint } from '../../kit/KeyHint.tsx';
 import { useRunState } from '../../state/run-state.ts';
-import { CommandButton, CommandIconButton, IconButton, KeyHint } from '../../kit/Button.tsx';
+import { IconButton } from '../../kit/Button.tsx';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import type { LayoutMode } from '../../kit/layout-mode.ts';
 import { pluralize, formatInteger, formatTime } from '../../../base/index.ts';

@@ -1,13 +1,7 @@
-// The Raft parts of two exports: the facts of the event lines (docs/reference/event-lines.md), and the variables of an ITF trace.
-import { formatAddress, formatDigest, type NodeId, type Slot } from '../../../base/index.ts';
+// The Raft variables of an ITF trace, named as in Figure 2 of the paper. The term, vote and log are those on disk, matching a specification
+// whose servers never forget them. Pre-votes, heartbeats, reads and clients are omitted.
+import type { NodeId, Slot } from '../../../base/index.ts';
 import type { Flight, SimNode, World } from '../../../core/sim/types.ts';
-import {
-  nameOrNull,
-  stateMachineNoteToLine,
-  toExternalJson,
-  type EventLineData,
-  type ProtocolEventLines,
-} from '../../../core/trace/exports/event-line-data.ts';
 import {
   isRunning,
   itfBool,
@@ -22,45 +16,9 @@ import {
   itfString,
   type ItfModel,
 } from '../../../core/trace/exports/itf-values.ts';
-import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
-import type { RaftDecision } from '../algorithm/effects.ts';
 import type { RaftLogEntry } from '../algorithm/log.ts';
 import { beginRaftReplay } from '../algorithm/recovery.ts';
 import { raftAlgorithmOf, type Raft } from '../simulation/raft.ts';
-
-export const RAFT_EVENT_LINES: ProtocolEventLines<Raft> = { headerFields: () => ({ protocol: 'raft' }), noteToLines };
-
-function noteToLines(
-  n: RaftDecision,
-  by: NodeId,
-  { record, world }: Pick<ExecutedEvent<Raft>, 'record' | 'world'>,
-): readonly EventLineData[] {
-  const node = formatAddress(by);
-  const { term, votedFor, log, snapshot } = world.node(by).node;
-  switch (n.kind) {
-    case 'restart': {
-      const { replayed, applied, damage } = n;
-      const recovered = { term: n.term, votedFor: nameOrNull(votedFor), lastIndex: log.last(), lastTerm: log.lastTerm() };
-      return [{ kind: 'restart', node, replayed, ...recovered, applied, checkpoint: snapshot?.index ?? 0, damage }];
-    }
-    case 'lead':
-      return [{ kind: 'lead', node, term: n.term }];
-    case 'resign':
-      return [{ kind: 'step-down', node, term: n.term }];
-    case 'append':
-      return [{ kind: 'append', node, index: n.index, term: n.term, entry: toExternalJson(n.entry) }];
-    case 'commit':
-      return [{ kind: 'commit', node, index: n.index, term }];
-    case 'apply':
-    case 'checkpoint':
-    case 'truncate':
-      return [stateMachineNoteToLine(n, by, record, snapshot?.digest ?? 0)];
-    case 'install':
-      return [{ kind: 'install', node, index: n.index, term: snapshot!.term, digest: formatDigest(n.digest), from: formatAddress(n.from) }];
-    default:
-      return [];
-  }
-}
 
 // The Raft variables of an ITF trace, named as in Figure 2 of the paper. The term, vote and log are those on disk, matching a specification
 // whose servers never forget them. Pre-votes, heartbeats, reads and clients are omitted.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunViewModel } from '../../runtime/host/protocol.ts';
-import { bookmarkAt, bookmarksOnBranchPath, bookmarksOnOtherBranches, findAdjacentBookmark } from './run-state.ts';
+import { bookmarkAt, bookmarksOnBranchPath, bookmarksOnOtherBranches, findAdjacentBookmark } from './bookmark-queries.ts';
 
 const branch = (id: number, parent: number | null, forkEvent: number, current = false) => ({ id, parent, forkEvent, current });
 const bookmark = (branchId: number, event: number) => ({

@@ -1,0 +1,60 @@
+// Reads the positions at which slides or a video pause from a run: its steps, its bookmarks, or both.
+import { pluralize } from '../../../base/index.ts';
+import type { BoardView } from '../../../core/history/run-annotations.ts';
+import { isQuestionSlide, type LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
+import type { Step } from '../../../core/view/board/step.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import type { LogViewport } from '../../../core/view/project-log.ts';
+import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
+import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
+import { listLecturePauses, precedesProposals, type LecturePause, type SlidesAudience } from '../model/lecture-slides.ts';
+import { MAX_EXPORTED_STEPS } from '../model/video-timing.ts';
+import type { LectureSource } from './export-types.ts';
+
+interface PauseOnBoard extends LecturePause {
+  /** Which of the event's steps to draw, or null for the plain state. */
+  readonly stepIndex: number | null;
+  readonly view: BoardView;
+  readonly slots: LogViewport | undefined;
+}
+
+export function listPauses(source: LectureSource, cursor: RunCursor, audience: SlidesAudience): readonly PauseOnBoard[] {
+  const bookmarks =
+    'bookmarks' in source ? source.bookmarks : source.stops?.filter(({ event }) => event >= source.from && event <= source.to);
+  const steps = 'bookmarks' in source ? [] : readSteps(cursor, source.from, source.to);
+  const pauses = listLecturePauses(steps, bookmarks ?? [], audience, source.edits);
+  if (pauses.length === 0) throw new UserFacingError('No step is selected.');
+  return pauses.map((pause) => ({
+    ...pause,
+    stepIndex: pause.stop === null ? pause.index : (pause.stop.step ?? null),
+    view: pause.stop?.view ?? source.view ?? 'both',
+    slots: source.edits?.slots ?? undefined,
+  }));
+}
+
+function readSteps(cursor: RunCursor, from: number, to: number): Step[] {
+  if (cursor.steps === undefined)
+    throw new UserFacingError('This run uses an engine that has no steps. Add bookmarks, or replay the run on the current engine.');
+  const steps: Step[] = [];
+  for (const step of cursor.steps(from, to))
+    if (steps.push(step) > MAX_EXPORTED_STEPS)
+      throw new UserFacingError(
+        `These events have more than ${MAX_EXPORTED_STEPS} steps. Choose a range that ends at event ${steps.at(-2)!.event - 1} or earlier.`,
+      );
+  if (steps.length === 0) throw new UserFacingError(`There is no step from event ${from} to event ${to}. Choose more events.`);
+  return steps;
+}
+
+/** Advances the cursor to the pause, and returns the frame for one of its stills. */
+export function seekToPause(cursor: RunCursor, pause: PauseOnBoard, shown: LectureSlideContent, report: ProgressCallback): Frame {
+  const { event, stepIndex, view, slots } = pause;
+  cursor.to(event, report);
+  const firstStep = stepIndex === null && isQuestionSlide(shown) ? cursor.board?.(view, 0, slots) : undefined;
+  const board = firstStep !== undefined && precedesProposals(firstStep) ? firstStep : cursor.board?.(view, stepIndex, slots);
+  return { ...cursor.frame(), ...(board && { board }) };
+}
+
+export function describePauses(pauses: readonly LecturePause[]): string {
+  const [steps, bookmarks] = [pauses.filter(({ step }) => step !== null).length, pauses.filter(({ stop }) => stop !== null).length];
+  return [...(steps > 0 ? [pluralize(steps, 'step')] : []), ...(bookmarks > 0 ? [pluralize(bookmarks, 'bookmark')] : [])].join(' and ');
+}

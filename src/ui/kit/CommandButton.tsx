@@ -1,0 +1,37 @@
+// Buttons that take their label, icon, tooltip, shortcut, availability and action from a command. Props override these values.
+import { getCommand, resolveAppCommandText, runCommand } from '../state/commands.ts';
+import type { CommandId } from '../state/feature-registry.ts';
+import { useProtocolTexts } from '../state/protocol-texts.ts';
+import { useRunState } from '../state/run-state.ts';
+import { Button, IconButton, type ButtonProps } from './Button.tsx';
+
+/** A command supplies the label, icon, tooltip, shortcut, availability and action. Props override these values. */
+interface CommandButtonProps extends Omit<ButtonProps, 'keys' | 'onClick'> {
+  readonly command: CommandId;
+  readonly label?: string;
+}
+
+function useButtonProps({ command, disabled = false, ...overrides }: CommandButtonProps): ButtonProps & { readonly label: string } {
+  const { label, icon, tooltip, needs, isEnabled } = getCommand(command);
+  const texts = useProtocolTexts();
+  const enabled = useRunState((state) => isEnabled?.(state) ?? true);
+  return {
+    label,
+    icon,
+    tooltip: tooltip && resolveAppCommandText(tooltip, texts),
+    keys: command,
+    needs,
+    disabled: disabled || !enabled,
+    onClick: () => runCommand(command),
+    ...overrides,
+  };
+}
+
+export function CommandButton(props: CommandButtonProps) {
+  const { label, children = label, ...rest } = useButtonProps(props);
+  return <Button {...rest}>{children}</Button>;
+}
+
+export function CommandIconButton(props: CommandButtonProps) {
+  return <IconButton {...useButtonProps(props)} />;
+}

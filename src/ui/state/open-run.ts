@@ -1,0 +1,105 @@
+// Replaces the open run with a scenario, a stored run or a new cluster.
+import { errorMessageOf, verbatim, type Micros } from '../../base/index.ts';
+import { newestEngineWith } from '../../core/sim/engines.ts';
+import type { WorldConfig } from '../../core/sim/types.ts';
+import { engine, EngineLostError } from './engine-client.ts';
+import { showNotice } from './notices.ts';
+import { endRunScope } from './run-scope.ts';
+import { useRunState } from './run-state.ts';
+import { saveRunAsFile } from './save-run.ts';
+import { leaveLesson, useUiState } from './ui-state.ts';
+import { confirmReplaceRun } from './unsaved-changes.ts';
+
+/** Result of opening a run. On failure, `error` is a message for the caller to display. */
+export type OpenRunResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
+
+interface OpenRunOptions {
+  /** Whether to ask for confirmation if replacing the open run could lose work. */
+  readonly confirm?: boolean;
+  /** Keeps the current lesson open. Opening any other run closes it. */
+  readonly forLesson?: boolean;
+}
+
+export async function replaceRun(
+  label: string,
+  request: () => Promise<unknown>,
+  { confirm: ask = true, forLesson = false }: OpenRunOptions = {},
+): Promise<OpenRunResult> {
+  const oldNotices = useRunState.getState().notices;
+  const answer = ask ? await confirmReplaceRun(label) : 'replace';
+  if (answer === 'keep') return { ok: false, error: 'The current run was kept.' };
+  if (answer === 'save-first') await saveRunAsFile();
+  useRunState.setState(({ pendingOpens }) => ({ pendingOpens: pendingOpens + 1 }));
+  try {
+    await request();
+  } catch (error) {
+    const text = errorMessageOf(error);
+    if (!(error instanceof EngineLostError)) showNotice({ id: 'open', tone: 'error', title: `${label} was not opened`, text });
+    return { ok: false, error: text };
+  } finally {
+    useRunState.setState(({ pendingOpens }) => ({ pendingOpens: pendingOpens - 1 }));
+  }
+  endRunScope(oldNotices);
+  if (!forLesson) leaveLesson();
+  return { ok: true };
+}
+
+/** Returns whether the page is being presented to a class. Runs then open paused. */
+export const isPresentingToClass = ({ presenter, lecture } = useUiState.getState()): boolean => presenter || lecture !== 'off';
+
+/** The guided view waits for the user to press Next. */
+export const startsPaused = (ui = useUiState.getState()): boolean => isPresentingToClass(ui) || ui.view === 'guided' || ui.embed;
+
+// Plays the newly opened run, unless it starts paused. A finished run stays at its end.
+const playOrPause = (paused = startsPaused()): Promise<null> =>
+  paused ? engine.request('pause') : engine.request('play', { speed: useRunState.getState().speed, mayStand: true });
+
+const openScenario = (
+  title: string,
+  scenario: string,
+  afterOpening: () => Promise<unknown>,
+  options?: OpenRunOptions,
+): Promise<OpenRunResult> =>
+  replaceRun(`“${verbatim(title)}”`, () => engine.request('open-scenario', { title, scenario }).then(afterOpening), options);
+
+/** Opens a scenario and plays it at the selected speed. It stays paused when presenting and in the guided view. */
+export const openAndPlayScenario = (title: string, text: string, paused?: boolean): Promise<OpenRunResult> =>
+  openScenario(title, text, () => playOrPause(paused));
+
+/** Opens a scenario, seeks back to virtual time `at` and plays toward its end. */
+export const openScenarioAtTime = (title: string, text: string, at: Micros): Promise<OpenRunResult> =>
+  openScenario(title, text, () => engine.request('seek-time', { at }).then(() => playOrPause()));
+
+/** Opens a built-in scenario, or a lesson's run up to a lesson stop, and leaves it paused. */
+export const openScenarioPaused = (title: string, text: string, options?: OpenRunOptions): Promise<OpenRunResult> =>
+  openScenario(title, text, () => engine.request('pause'), options);
+
+/** Opens a stored run, paused where it was left. */
+export const openStoredRun = (run: string, title: string, options?: OpenRunOptions): Promise<OpenRunResult> =>
+  replaceRun(`“${verbatim(title)}”`, () => engine.request('open-run', { run }), options);
+
+/** Opens a new cluster at virtual time `at` and plays it. `version` replaces the engine of the run that `config` was taken from. */
+export async function openNewCluster(
+  title: string,
+  config: WorldConfig,
+  at: Micros = 0,
+  version = newestEngineWith(config.switches),
+): Promise<OpenRunResult> {
+  return replaceRun('The new run', async () => {
+    await engine.request('open-config', { title, config: { ...config, engine: version }, at });
+    await playOrPause();
+  });
+}
+
+/** Migrates the open run to the current engine as a new run, keeping the original. */
+export async function migrateToCurrentEngine(): Promise<OpenRunResult> {
+  const title = useRunState.getState().run?.title ?? '';
+  return replaceRun(`“${verbatim(title)}” on the current engine`, async () => {
+    const { says } = await engine.request('move-run');
+    showNotice({
+      id: 'moved',
+      title: 'The run now uses the current engine',
+      text: `${says} The original stays in My runs.`,
+    });
+  });
+}
