@@ -27,7 +27,8 @@ export function install() {
   if (existsSync(STAMP_FILE) && readFileSync(STAMP_FILE, 'utf8') === lockHash) return;
   console.log('Installing dependencies.');
   // On Windows, npm is a batch file and needs a shell. The command contains no path, so nothing needs quoting.
-  const { status } = run('npm ci --include=dev --no-audit --no-fund', [], { shell: true });
+  // During `npm install --global`, this command inherits the global mode through the environment, and `npm ci` rejects that mode.
+  const { status } = run('npm ci --global=false --location=project --include=dev --no-audit --no-fund', [], { shell: true });
   if (status !== 0) {
     console.error(`npm ci failed with exit code ${status}. See its output above.`);
     process.exit(status ?? 1);
