@@ -115,7 +115,11 @@ export const FILL_OPTIONS = {
     'the grade for full points, if the gradebook does not state it (default: unscaled points, or 100 in a new Moodle column)',
   ),
   scaleTo: grade('a grade for full points that is below the maximum in the gradebook'),
-  decimal: choice('D', ['point', 'comma'], 'write grades with a decimal point or comma (default: as in the gradebook)'),
+  decimal: choice(
+    'D',
+    ['point', 'comma'],
+    'write grades with a decimal point or comma (default: as in the gradebook; a new Moodle column always gets a point)',
+  ),
   locked: text('W', 'text', 'the word in a Moodle worksheet that says that a grade cannot be changed, or none'),
   replace: flag('replace grades and feedback that the gradebook already has'),
 };

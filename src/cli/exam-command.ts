@@ -1,6 +1,6 @@
 // `synod exam`: generates variants of an exam with an answer key.
 import { randomInt } from 'node:crypto';
-import { extname, format as formatPath, parse as parsePath, resolve } from 'node:path';
+import { extname, format as formatPath, parse as parsePath } from 'node:path';
 import type { PrintDocument } from '../core/print/document.ts';
 import { toLatex } from '../core/print/to-latex.ts';
 import { buildAnswerKey, buildExamSheets } from '../features/exam/model/exam-documents.ts';
@@ -20,6 +20,7 @@ import { EXIT_CODES, type CommandOptions, type ExitCode } from './commands.ts';
 import { parseExamQuestions } from './exam-options.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
+import { isSameFile, rejectInputAsOutput } from './input-protection.ts';
 
 const FORMATS_BY_EXTENSION: Readonly<Record<string, ExamFormat>> = { '.tex': 'latex', '.xml': 'moodle' };
 
@@ -38,7 +39,7 @@ export async function examCommand(options: CommandOptions<'exam'>): Promise<Exit
   };
   checkUsage(request, options);
   const keyFile = request.format === 'moodle' ? null : (key ?? defaultKeyFile(out!));
-  if (keyFile !== null && resolve(keyFile) === resolve(out ?? '-'))
+  if (keyFile !== null && isSameFile(keyFile, out ?? '-'))
     throw new UserFacingError(`${keyFile} is named for both the sheets and the answer key; expected two files.`);
   const work = async (reporter: ProgressReporter): Promise<void> => {
     const variants: ExamVariant[] = [];
@@ -48,6 +49,7 @@ export async function examCommand(options: CommandOptions<'exam'>): Promise<Exit
     }
     if (keyFile === null) return writeOutput(out, [renderExamMoodleXml(request, variants)], reporter);
     const sheets = await render(buildExamSheets(request, variants), request.format);
+    rejectInputAsOutput(out);
     // The key is written first, so that there are never sheets without a key.
     await writeOutput(keyFile, [await render(buildAnswerKey(request, variants), request.format)], reporter);
     await writeOutput(out, [sheets], reporter);

@@ -38,15 +38,21 @@ import type { ProtocolUiStrings } from '../core/narration/protocol-texts.ts';
 import { BOUND_OPTIONS, EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { runTask, withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { printStderr, printStdout, writeOutput, printJson } from './output.ts';
-import { withEngineVersion, readTraceSource } from './files.ts';
+import { withEngineVersion, readTraceSource, makeRunFormatTest } from './files.ts';
 import { findViolationCause } from '../core/trace/describe-engine-faults.ts';
 import { formatViolationCause } from '../runtime/traces/describe-run.ts';
 import { isFrozenEngine } from '../core/sim/engines.ts';
+import { rejectInputAsOutput } from './input-protection.ts';
 
 type ResultWithCoverage = ExplorationResult & SearchCoverage;
 
+const isTraceFile = makeRunFormatTest('trace');
+const isTextScenarioFile = makeRunFormatTest('text scenario');
+
 export async function exploreCommand(o: CommandOptions<'explore'>): Promise<ExitCode> {
   const { title, course } = await openOnBuiltInEngine(o.files[0]!);
+  rejectInputAsOutput(o.out, isTraceFile);
+  rejectInputAsOutput(o.scenario, isTextScenarioFile);
   const event = o.event ?? course.events;
   if (event > course.events) throw new UserFacingError(`--event is ${event}; expected at most ${course.events}, where the scenario ends.`);
   const work = async (reporter: ProgressReporter) => {
@@ -54,7 +60,8 @@ export async function exploreCommand(o: CommandOptions<'explore'>): Promise<Exit
     for (const warning of search.warnings) printStderr(`warning: ${warning}`);
     const explored = await runTask(search.work, reporter, ({ states }) => reporter.report(states, search.bounds.states));
     const result = { ...explored, chosenBounds: Object.keys(givenBounds(o)) as ExplorationBoundName[] };
-    if (o.out !== null) await writeOutput(o.out, [writeTrace(toRunWithBranches(title, course, event, result), new Map())], reporter);
+    if (o.out !== null)
+      await writeOutput(o.out, [writeTrace(toRunWithBranches(title, course, event, result), new Map())], reporter, isTraceFile);
     if (o.scenario !== null) await writeScenario(o.scenario, search, result, reporter);
     return { search, result };
   };
@@ -74,7 +81,7 @@ async function writeScenario(
 ): Promise<void> {
   const violation = shown.find(({ what }) => what.kind === 'violation');
   const written = violation === undefined ? errorResult('The search found no violation.') : search.toScenario(violation.replayed);
-  if (written.ok) await writeOutput(file, [written.value], reporter);
+  if (written.ok) await writeOutput(file, [written.value], reporter, isTextScenarioFile);
   else printStderr(`warning: No scenario was written. ${written.error}`);
 }
 

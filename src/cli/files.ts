@@ -9,6 +9,8 @@ import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.
 import { hasErrorCode, printStderr } from './output.ts';
 import { chooseEngine, type ChooseEngineOptions, type EngineChoice } from '../runtime/engines/choose-engine.ts';
 import { detectTraceEngine, isTraceText } from '../runtime/engines/trace-engine.ts';
+import { looksLikeJsonObject } from '../core/scenario/engine-line.ts';
+import { recordInput, type FormatTest } from './input-protection.ts';
 
 const CHUNK_BYTES = 1 << 20;
 
@@ -65,6 +67,7 @@ function* readChunks(path: string): Generator<Buffer> {
   let fd = 0;
   try {
     if (path !== '-') fd = openSync(path, 'r');
+    recordInput(path);
     for (let n = readChunk(fd, chunk); n > 0; n = readChunk(fd, chunk)) yield chunk.subarray(0, n);
   } catch (error) {
     throw toReadError(path, error);
@@ -103,6 +106,18 @@ export function readScenarioText(name: string, accepted: readonly FileKind[] = [
   const text = name.startsWith('world:') ? unwrapOrReject(builtInScenarioText(name.slice('world:'.length))) : readInputText(name);
   rejectWrongKind(name, text, accepted);
   return text;
+}
+
+type RunFormat = 'trace' | 'text scenario' | 'JSON scenario';
+
+function runFormatOf(text: string): RunFormat {
+  if (isTraceText(text)) return 'trace';
+  return looksLikeJsonObject(text) ? 'JSON scenario' : 'text scenario';
+}
+
+/** For a command whose only input is a trace or a scenario. */
+export function makeRunFormatTest(format: RunFormat): FormatTest {
+  return (path) => runFormatOf(readInputText(path)) === format;
 }
 
 /** Reads a file or built-in scenario as input for an engine. */

@@ -18,6 +18,7 @@ import { readScenarioText, warningPrinterFor } from './files.ts';
 import {
   checkGradebookUsage,
   checkMatchedSubmissions,
+  makeGradebookFormatTest,
   planFillWithOptions,
   readCsvArgument,
   readGradebookWithOptions,
@@ -45,6 +46,7 @@ import { makeUnusableSubmission } from '../features/homework/submissions/submiss
 import { UNKNOWN_SUBMISSION_OWNER } from '../features/homework/submissions/submission-owners.ts';
 import type { ByteSource } from '../features/homework/submissions/zip-reader.ts';
 import { unwrapOrReject, catchRejection } from '../runtime/host/rejected-error.ts';
+import { recordInput, rejectInputAsOutput } from './input-protection.ts';
 
 type ScoreFields = Pick<Score, 'idCheck' | 'goalPoints' | 'answerPoints' | 'points' | 'maxPoints' | 'comment'>;
 
@@ -78,6 +80,8 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
   const gradebook = options.gradebook === null ? null : readGradebookWithOptions(await readCsv(options.gradebook), options);
   const marksFile =
     options.marks === null ? null : unwrapOrReject(readMarksFile(await readCsv(options.marks), challenge.answerPoints ?? 0));
+  const isCsvGradebook = makeGradebookFormatTest(options);
+  rejectInputAsOutput(out, isCsvGradebook);
   const criteria = { ...challenge, answerPoints: marksFile?.maxAnswerPoints ?? challenge.answerPoints ?? 0 };
   const plan = gradebook === null || out === null ? null : planFillWithOptions(gradebook, challenge.title, maxPointsOf(criteria), options);
   if (challenge.notice) printStderr(challenge.notice);
@@ -92,7 +96,8 @@ export async function gradeCommand(options: CommandOptions<'grade'>): Promise<Ex
     const score = { idCheck, goalPoints, answerPoints, points, maxPoints, comment, feedback: feedbackOf(scores[i]!) };
     return { trace: path, student, ...grade, studentId, late, variantId, solversUsed, emptyAnswer, ...score };
   });
-  const filled = gradebook === null || plan === null || out === null ? null : await writeGradebook(gradebook, plan, scores, out);
+  const filled =
+    gradebook === null || plan === null || out === null ? null : await writeGradebook(gradebook, plan, scores, out, isCsvGradebook);
   const summary = filled?.summary ?? '';
   if (!json) process.stdout.write(sanitizeForTerminal(formatGradeTable(challenge, grades) + listOtherFiles(otherFiles) + summary));
   printJson({ challenge: challenge.title, grades, otherFiles, ...(filled !== null && { gradebook: filled.result }) });
@@ -224,6 +229,7 @@ function filesOf(name: string): readonly SubmissionInputFile[] {
 function walk(path: string, ancestors: readonly string[]): readonly SubmissionInputFile[] {
   try {
     const stats = statSync(path);
+    recordInput(path);
     if (stats.isFile()) return [{ path, source: fileSource(path, stats.size) }];
     const real = realpathSync(path);
     return ancestors.includes(real) ? [] : readdirSync(path).flatMap((name) => walk(join(path, name), [...ancestors, real]));

@@ -12,6 +12,7 @@ import {
   listGradeColumns,
   listLockValues,
   planFill,
+  requiresDecimalPoint,
   type FillReport,
   type FillPlan,
 } from '../features/homework/gradebook/fill-gradebook.ts';
@@ -24,6 +25,8 @@ import { FILL_OPTIONS, type CommandOptions } from './commands.ts';
 import { readInputBytes } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
+import { findBinaryFormat } from '../runtime/files/file-kinds.ts';
+import { isSameFile, type FormatTest } from './input-protection.ts';
 
 interface GradebookResult extends FillReport, Pick<FillPlan, 'decimalSign'> {
   readonly format: Gradebook['format'];
@@ -99,6 +102,8 @@ export function planFillWithOptions(gradebook: Gradebook, title: string, maxPoin
   const statesMax = gradebook.format !== 'moodle-gradebook' && Boolean(column.max);
   if (statesMax && (maxGrade ?? column.max) !== column.max)
     printStderr(`--max-grade is ignored, because the gradebook states the maximum ${column.max}. For a lower grade, use --scale-to.`);
+  if (decimal === 'comma' && requiresDecimalPoint(gradebook, column))
+    printStderr(`--decimal comma is ignored. ${describeDecimalSign(gradebook, column)}`);
   const plan = planFill(gradebook, column, maxPoints, {
     replace,
     decimalSign: decimal === null ? undefined : decimal === 'point' ? '.' : ',',
@@ -111,15 +116,26 @@ export function planFillWithOptions(gradebook: Gradebook, title: string, maxPoin
   throw new UserFacingError(`${plan.problem.message} Give the right value with ${option}.`);
 }
 
+/** Accepts the gradebook unless it is a workbook, and the output of an earlier call that was saved among the submissions. */
+export function makeGradebookFormatTest({ gradebook, marks }: CommandOptions<'grade'>): FormatTest {
+  return (path) => {
+    const bytes = readInputBytes(path);
+    if (findBinaryFormat(bytes) !== undefined || (marks !== null && isSameFile(path, marks))) return false;
+    if (gradebook !== null && isSameFile(path, gradebook)) return true;
+    return readGradebook({ name: path, sheets: [{ name: '', bytes }], encoding: 'utf-8' }).ok;
+  };
+}
+
 /** Returns the result for the JSON output, and as text. */
 export async function writeGradebook(
   gradebook: Gradebook,
   plan: FillPlan,
   scores: readonly Score[],
   out: string,
+  isCsvGradebook: FormatTest,
 ): Promise<{ readonly result: GradebookResult; readonly summary: string }> {
   const { bytes, report } = fillGradebook(gradebook, scores, plan);
-  await withProgress(out, false, (reporter) => writeOutput(out, [bytes], reporter));
+  await withProgress(out, false, (reporter) => writeOutput(out, [bytes], reporter, isCsvGradebook));
   if (/\.xlsx$/i.test(out))
     printStderr('The filled gradebook is CSV, although --out ends in .xlsx. Rename it to .csv before you import it.');
   const suggestions = [...new Map(scores.flatMap(({ name, suggestedStudent: student }) => (student === null ? [] : [[name, student]])))];
@@ -151,7 +167,7 @@ function formatSummary(gradebook: Gradebook, plan: FillPlan, result: GradebookRe
     `Wrote ${pluralize(result.filled.length, 'grade')} into the column "${result.column}" of ${result.out}. Full points give the grade ${result.maxGrade}.`,
     `  Maximum (${gradebook.format !== 'moodle-gradebook' && plan.column.max ? '--scale-to' : '--max-grade'}): ${plan.maxGradeSource}`,
     `  Feedback column (--feedback-column): ${quoted(result.feedbackColumn)}`,
-    `  Decimal sign (--decimal): ${plan.decimalSign === '.' ? 'point' : 'comma'}. ${describeDecimalSign(gradebook)}`,
+    `  Decimal sign (--decimal): ${plan.decimalSign === '.' ? 'point' : 'comma'}. ${describeDecimalSign(gradebook, plan.column)}`,
     ...list('  Name columns (--name-column)', nameFields?.map(quoted) ?? []),
     ...list('  Value that locks a grade (--locked)', lockIndex === undefined ? [] : [quoted(plan.lockedValue)]),
     ...result.inexactMatches.map(

@@ -10,6 +10,7 @@ import { parseOptions } from './options.ts';
 import { printStdout, printStderr } from './output.ts';
 import { PACKAGE_ROOT } from './built-page.ts';
 import { InterruptedError } from './progress-reporter.ts';
+import { clearRecordedInputs } from './input-protection.ts';
 
 /** A handler throws `UsageError` for an invalid combination of options, before it reads or writes a file. */
 type CommandHandler<Name extends CommandName> = (options: CommandOptions<Name>) => Promise<ExitCode>;
@@ -70,6 +71,7 @@ async function runCommand<Name extends CommandName>(name: Name, args: readonly s
     );
   if (files.filter((file) => file === '-').length > 1) throw new UsageError('Standard input is named twice, but can be read only once.');
   const handler = await COMMAND_LOADERS[name]();
+  clearRecordedInputs();
   setCurrentNotation(('notation' in options && (options.notation as Notation | null)) || {});
   return handler(options).finally(() => setCurrentNotation({}));
 }

@@ -1,10 +1,11 @@
 // CLI output. Files are written atomically (to a temporary file, then renamed). Writes to stdout tolerate a slow or closed pipe.
-import { closeSync, existsSync, fsyncSync, openSync, realpathSync, renameSync, rmSync, statSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync, statSync, writeSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import type { ProgressReporter } from './progress-reporter.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import type { ChunkedTask } from '../runtime/engines/engine.ts';
+import { rejectInputAsOutput, resolveLinks, type FormatTest } from './input-protection.ts';
 
 /** Messages quote the user's files, so control characters are replaced. */
 export const printStderr = (line: string): boolean => process.stderr.write(`${sanitizeForTerminal(line)}\n`);
@@ -16,13 +17,19 @@ const STANDARD_OUTPUT = 1;
 const BATCH_CHARS = 65_536;
 const FULL_PIPE_RETRY_MS = 5;
 
-/** Writes the chunks atomically to the file `out`, or to stdout if `out` is null or `-`. */
-export async function writeOutput(out: string | null, texts: Iterable<string | Uint8Array>, reporter: ProgressReporter): Promise<void> {
+/** Writes the chunks atomically to the file `out`, or to stdout if `out` is null or `-`. An input is replaced only if it passes `hasOutputFormat`. */
+export async function writeOutput(
+  out: string | null,
+  texts: Iterable<string | Uint8Array>,
+  reporter: ProgressReporter,
+  hasOutputFormat?: FormatTest,
+): Promise<void> {
+  rejectInputAsOutput(out, hasOutputFormat);
   const target = out === null || out === '-' ? null : out;
   try {
     if (target === null) await writeAll(STANDARD_OUTPUT, texts, reporter);
     else if (isSpecialFile(target)) await writeInPlace(target, texts, reporter);
-    else await writeAtomically(existsSync(target) ? realpathSync(target) : target, texts, reporter);
+    else await writeAtomically(existsSync(target) ? resolveLinks(target) : target, texts, reporter);
   } catch (error) {
     if (hasErrorCode(error, 'EPIPE')) return; // The reader closed the pipe.
     if (error instanceof Error && 'code' in error)

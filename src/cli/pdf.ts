@@ -9,6 +9,7 @@ import { writeImagesPdf } from '../runtime/pdf/pdf-file.ts';
 import type { PdfFonts, SystemFont } from '../runtime/pdf/pdf-text.ts';
 import { PACKAGE_ROOT } from './built-page.ts';
 import type { VectorImage } from '../core/view/drawing/shapes.ts';
+import { recordInput } from './input-protection.ts';
 
 export const createDocumentPdf = async (document: PrintDocument): Promise<Uint8Array> =>
   new Uint8Array(await (await writeDocumentPdf(document, loadFonts())).arrayBuffer());
@@ -58,6 +59,7 @@ function findSystemFont(codePoint: number): SystemFont | null {
   const match = spawnSync('fc-match', ['--format', '%{file}\n%{postscriptname}', pattern], { encoding: 'utf8' });
   for (const [path = '', name] of [...(match.status === 0 ? [match.stdout.split('\n')] : []), ...WELL_KNOWN_FONTS]) {
     try {
+      recordInput(path);
       const font = { bytes: readFileSync(path), ...(/\.[ot]tc$/i.test(path) && name !== undefined ? { postscriptName: name } : {}) };
       if (openFont(font.bytes, font.postscriptName).hasGlyphForCodePoint(codePoint)) return font;
     } catch {

@@ -16,7 +16,7 @@ import { executeBranchOrThrow, wrapAssertionFailures } from '../runtime/traces/o
 import { formatViolationCause } from '../runtime/traces/describe-run.ts';
 import { formatViolationLine } from '../core/checks/findings.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
-import { readTraceSource, engineForScenario, warningPrinterFor } from './files.ts';
+import { makeRunFormatTest, readTraceSource, engineForScenario, warningPrinterFor } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { describeEngineFaults, describeMissedViolation, isUnexpectedViolation } from '../core/trace/describe-engine-faults.ts';
@@ -103,7 +103,8 @@ export async function scenarioCommand({ files, json, out }: CommandOptions<'scen
   const prefix = `${files[0]!}: `;
   const scenario = unwrapOrReject(await readWithEngine(readTraceSource(files[0]!, null, ['scenario'])), prefix);
   const text = json ? writeScenarioJson(scenario) : unwrapOrReject(writeScenarioText(scenario), prefix);
-  await withProgress('scenario', false, (reporter) => writeOutput(out, [text], reporter));
+  const hasOutputFormat = makeRunFormatTest(json ? 'JSON scenario' : 'text scenario');
+  await withProgress('scenario', false, (reporter) => writeOutput(out, [text], reporter, hasOutputFormat));
   return EXIT_CODES.success;
 }
 

@@ -9,10 +9,11 @@ import { printStderr, printStdout } from './output.ts';
 import { withProgress } from './progress-reporter.ts';
 import { readCourse } from './site/read-course.ts';
 import { requireSiteFolder, writeSite } from './site/write-site.ts';
+import { resolveLinks } from './input-protection.ts';
 
 export async function siteCommand({ files: [folder], out, progress }: CommandOptions<'site'>): Promise<ExitCode> {
   if (out === '-' || (out === null && folder === undefined)) throw new UsageError('site needs --out with a folder, or a course to check.');
-  if (out !== null && folder !== undefined && isInside(out, folder))
+  if (out !== null && folder !== undefined && (isInside(out, folder) || isInside(resolveLinks(out), resolveLinks(folder))))
     throw new UsageError(`The course ${folder} is inside ${out}, so all its files would be uploaded. Choose another folder for --out.`);
   try {
     if (out !== null) requireSiteFolder(out);

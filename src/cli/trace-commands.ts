@@ -5,7 +5,7 @@ import { isUserFacingError, UserFacingError } from '../runtime/host/rejected-err
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
-import { readTraceSource, withEngineVersion } from './files.ts';
+import { makeRunFormatTest, readTraceSource, withEngineVersion } from './files.ts';
 import { printStderr, printStdout, streamEngineTask, writeOutput } from './output.ts';
 import { withProgress, runEngineTask } from './progress-reporter.ts';
 import { migrateTrace } from '../runtime/traces/migrate.ts';
@@ -52,7 +52,7 @@ export async function moveCommand({ files, out, progress }: CommandOptions<'move
   const traces = await loadTraceOperations(source);
   const { says } = await withProgress('move', progress, async (reporter) => {
     const moved = await runEngineTask(migrateTrace(source, traces), reporter);
-    await writeOutput(out, [moved.text], reporter);
+    await writeOutput(out, [moved.text], reporter, makeRunFormatTest('trace'));
     return moved;
   });
   printStderr(`${source.name}: ${says}`);

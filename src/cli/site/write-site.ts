@@ -4,6 +4,7 @@ import { dirname, join, sep } from 'node:path';
 import { escapeHtml } from '../../core/trace/standalone-page.ts';
 import { COURSE_FILE, type Course } from '../../features/learn/model/course.ts';
 import { UserFacingError } from '../../runtime/host/rejected-error.ts';
+import { rejectInputAsOutput } from '../input-protection.ts';
 
 /** Lists the files of the site, one per line. */
 const FILE_LIST = '.synod-site';
@@ -34,6 +35,7 @@ export function writeSite(appFolder: string, course: Course | null, folder: stri
   if (conflict !== undefined)
     throw new UserFacingError(`${join(folder, conflict)} would be replaced, but Synod did not write it. Move it.`);
   const obsolete = present.filter((name) => listed.has(name) && !files.has(name));
+  for (const name of [FILE_LIST, ...files.keys(), ...obsolete]) rejectInputAsOutput(join(folder, name));
   // Listing the files first lets the next call complete an interrupted one.
   writeFileSync(listPath, [...files.keys(), ...obsolete].join('\n'));
   // The folder may be in use by a server, so the page comes after the assets that it names.

@@ -39,10 +39,15 @@ export function describeGradebook({ format, students, document: { sheetName } }:
   return `${FORMAT_NAMES[format]} with ${pluralize(students.length, 'student')}${workbook}.`;
 }
 
-export const describeDecimalSign = ({ decimalSign }: Gradebook): string =>
-  decimalSign === null
-    ? 'The file has no decimals. The platform accepts a point in every language.'
-    : `The file uses a decimal ${decimalSign === '.' ? 'point' : 'comma'}.`;
+/** Moodle's import converts a decimal comma only for a grade item that already exists. */
+export const requiresDecimalPoint = (gradebook: Gradebook, column: GradeColumn): boolean =>
+  gradebook.format === 'moodle-gradebook' && isNewColumn(gradebook, column);
+
+export function describeDecimalSign(gradebook: Gradebook, column: GradeColumn): string {
+  if (requiresDecimalPoint(gradebook, column)) return 'Moodle needs a decimal point in a new column.';
+  if (gradebook.decimalSign === null) return 'The file has no decimals. The platform accepts a point in every language.';
+  return `The file uses a decimal ${gradebook.decimalSign === '.' ? 'point' : 'comma'}.`;
+}
 
 export const listFeedbackIndexes = ({ feedbackIndexes }: Gradebook, column: GradeColumn): readonly number[] =>
   feedbackIndexes.filter((index) => index !== column.index);
@@ -104,7 +109,7 @@ export function planFill(gradebook: Gradebook, column: GradeColumn, maxPoints: n
     column,
     feedbackIndex: choices.feedbackIndex === undefined ? column.feedbackIndex : choices.feedbackIndex,
     maxGrade,
-    decimalSign: choices.decimalSign ?? gradebook.decimalSign ?? '.',
+    decimalSign: requiresDecimalPoint(gradebook, column) ? '.' : (choices.decimalSign ?? gradebook.decimalSign ?? '.'),
     lockedValue: lockedValue ?? '',
     replace: choices.replace ?? false,
     maxGradeSource: describeMax(gradebook, column, choices.maxGrade),

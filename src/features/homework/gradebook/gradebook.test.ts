@@ -329,3 +329,9 @@ Participant 2,Ben,Submitted,${grade},${max},Yes,-`;
     expect(read('Student,ID,Section,Quiz （7）\nPoints Possible,,,5.00E+00\nAda,1,A,').columns).toMatchObject([{ max: 5 }]);
   });
 });
+
+it.each([undefined, ',' as const])('writes a decimal comma only into an existing Moodle column (chosen sign: %s)', (decimalSign) => {
+  const german = 'Vorname;Nachname;E-Mail;Test: Quiz (Punkte);Zeit\nAda;Lovelace;ada@example.edu;7,50;1772366400';
+  expect(fill(german, [ADA], { decimalSign }).text).toMatch(/;7,50;1772366400;62\.50$/);
+  expect(fill(german.replace('Quiz', 'Homework 1'), [ADA], { decimalSign, replace: true }).text).toContain(';5,00;');
+});

@@ -67,6 +67,13 @@ it('cannot save before the teacher has chosen a column', async () => {
   expect(status()).toContain('give the grade 100');
 });
 
+it('offers only a decimal point for a new Moodle column', async () => {
+  await show(GRADEBOOK.replace(',-,', ',"7,50",'));
+  expect(select('Number format')).toMatchObject({ textContent: 'Decimal comma (7,50)', disabled: false });
+  choose('Grade column', 'New column: Homework 1');
+  expect(select('Number format')).toMatchObject({ textContent: 'Decimal point (7.50)', disabled: true });
+});
+
 it.each([
   [GRADEBOOK, 2, ''],
   ['a,b', undefined, expect.stringContaining('grades.xlsx is not a gradebook')],

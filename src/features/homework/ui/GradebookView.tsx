@@ -7,6 +7,7 @@ import { Status, ErrorMessage } from '../../../ui/kit/Status.tsx';
 import { downloadFile } from '../../../ui/state/download.ts';
 import {
   describeDecimalSign,
+  requiresDecimalPoint,
   describeGradebook,
   describeStudent,
   fillGradebook,
@@ -275,7 +276,8 @@ function ColumnSettings({ gradebook, plan }: { readonly gradebook: Gradebook; re
       </div>
       <Select
         label="Number format"
-        sentence={describeDecimalSign(gradebook)}
+        sentence={describeDecimalSign(gradebook, plan.column)}
+        disabled={requiresDecimalPoint(gradebook, plan.column)}
         value={plan.decimalSign}
         options={{ '.': 'Decimal point (7.50)', ',': 'Decimal comma (7,50)' }}
         onChange={(decimalSign) => updateGradebookChoices({ decimalSign })}
