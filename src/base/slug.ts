@@ -1,7 +1,7 @@
 // Derives URL slugs, IDs and file names from titles. Existing URLs, stored progress and file names depend on the exact output, so the three
 // variants cannot be merged.
 
-const stripAccents = (text: string): string => text.normalize('NFKD').replace(/\p{M}+/gu, '');
+export const stripAccents = (text: string): string => text.normalize('NFKD').replace(/\p{M}+/gu, '');
 
 const hyphenate = (text: string, separators: RegExp, maxLength: number): string =>
   text.replace(separators, '-').replace(/^-|-$/g, '').slice(0, maxLength);

@@ -1,6 +1,5 @@
 // `synod site`: validates a course folder, and writes the app and the course as a static site.
 import { isAbsolute, relative } from 'node:path';
-import { pluralize } from '../base/index.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { UsageError } from './arguments.ts';
 import { resolveCurrentDist } from './built-page.ts';
@@ -10,6 +9,9 @@ import { withProgress } from './progress-reporter.ts';
 import { readCourse } from './site/read-course.ts';
 import { requireSiteFolder, writeSite } from './site/write-site.ts';
 import { resolveLinks } from './input-protection.ts';
+
+const NO_LIST_NOTICE =
+  'The course has no list, so Synod chose its files. To choose them yourself, add a line “publish FILE” to course.txt for each.';
 
 export async function siteCommand({ files: [folder], out, progress }: CommandOptions<'site'>): Promise<ExitCode> {
   if (out === '-' || (out === null && folder === undefined)) throw new UsageError('site needs --out with a folder, or a course to check.');
@@ -21,10 +23,13 @@ export async function siteCommand({ files: [folder], out, progress }: CommandOpt
     const { course = null, omissions = [], errors = [] } = reading ?? {};
     for (const omission of omissions) printStderr(`Not published: ${omission}`);
     if (errors.length > 0) {
-      printStderr(`${errors.join('\n')}\nNothing was written. Correct ${pluralize(errors.length, 'file')}, or move them to a subfolder.`);
+      printStderr(
+        `${errors.join('\n')}\nNothing was written. Correct the errors, or ${reading?.hasList === true ? 'remove these files from the list' : 'move these files to a subfolder'}.`,
+      );
       return EXIT_CODES.problemFound;
     }
     if (course?.items.length === 0) printStderr(`warning: ${folder} has no run, lesson or assignment to publish.`);
+    if (reading?.hasList === false) printStderr(NO_LIST_NOTICE);
     if (out !== null) writeSite(resolveCurrentDist(), course, out);
     for (const { id, kind, title } of course?.items ?? []) printStdout(`${`#course=${id}`.padEnd(32)} ${kind}: ${title}`);
     if (out === null) printStderr('The course has no errors. To write the site, add --out FOLDER.');

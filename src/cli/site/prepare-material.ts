@@ -2,18 +2,18 @@
 // neither the file's comments nor presenter notes.
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { currentNotation, formatFragment, formatWordList, notationOf, printNotation, sameJson, truncateText } from '../../base/index.ts';
+import { currentNotation, formatFragment, formatWordList, notationOf, printNotation, truncateText } from '../../base/index.ts';
 import { ANNOTATION_LIMITS } from '../../core/history/run-annotations.ts';
 import { drainGenerator } from '../../core/history/searching.ts';
 import { isUnstartedHomework, printAssignment } from '../../core/scenario/assignment.ts';
 import { appendEngineDirective } from '../../core/scenario/engine-line.ts';
 import { toStudentTrace } from '../../core/scenario/student-copy.ts';
-import { isFrozenEngine } from '../../core/sim/engines.ts';
+import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { deflateText, toBase64url } from '../../core/trace/compression.ts';
 import { buildStandalonePage, STANDALONE_HTML_FILENAME, type EmbeddedRun } from '../../core/trace/standalone-page.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
 import { truncatedRunDigests, truncateRun } from '../../core/trace/truncate-run.ts';
-import { findAssignmentInTrace, loadAssignment } from '../../features/homework/job/load-assignment.ts';
+import { findAssignmentInTrace, loadAssignment, type GradableAssignment } from '../../features/homework/job/load-assignment.ts';
 import type { CourseItem } from '../../features/learn/model/course.ts';
 import { withEngineVersionField } from '../../features/lessons/model/engine-field.ts';
 import { parseLesson } from '../../features/lessons/model/parse-lesson.ts';
@@ -24,39 +24,62 @@ import { readTraceOrThrow } from '../../runtime/traces/open-source.ts';
 import { classifyText, describeFileKind } from '../../runtime/files/file-kinds.ts';
 import { resolveDistFile } from '../built-page.ts';
 import type { CommandOptions } from '../commands.ts';
-import { engineForScenario, readInputText, readScenarioText } from '../files.ts';
+import { engineForScenario, readScenarioText } from '../files.ts';
 import { printLessonWarnings, validateLessonOnAnyEngine } from '../lesson-command.ts';
 import { printStderr } from '../output.ts';
 import { runEngineTask, type ProgressReporter } from '../progress-reporter.ts';
 import { recordScenarioTrace } from '../run-command.ts';
 import { withOptionNotation } from '../run-notation.ts';
+import { lastLessonStopPerRun } from '../../features/lessons/model/stop-scenario.ts';
+import { removeAuthorNotes } from './lesson-text.ts';
 
-type Material = Omit<CourseItem, 'id'>;
+export interface Material {
+  /** What students receive. */
+  readonly item: Omit<CourseItem, 'id'>;
+  readonly engine: number;
+  /** The traces or scenarios that a run or a lesson shows. */
+  readonly runs: readonly string[];
+  /** An assignment as published, and as written if it is a challenge. Only a challenge's scenario can start on another engine. */
+  readonly challenges: readonly GradableAssignment[];
+}
 
 const MAX_DESCRIPTION_LENGTH = 160;
 
-/** Returns the reason instead if the file must not be published. @throws UserFacingError if the file is invalid */
-export async function prepareMaterial(path: string, reporter: ProgressReporter): Promise<Material | string> {
-  const text = readInputText(path);
+export function isMarkdownFile(path: string, text: string): boolean {
   const kind = classifyText(text);
-  if (kind === 'lesson' || (kind === null && /\.(md|markdown)$/i.test(path))) return prepareLesson(path, text);
-  if (kind === 'challenge') return prepareTrace(path, await challengeToTrace(path, text, reporter), reporter);
-  if (kind === 'trace' || kind === 'scenario' || (kind === null && !/\.txt$/i.test(path)))
-    return prepareTrace(path, (await toTrace(path, text, reporter)).trace, reporter);
+  return kind === 'lesson' || (kind === null && /\.(md|markdown)$/i.test(path));
+}
+
+/** Returns the reason instead if the file must not be published. @throws UserFacingError if the file is invalid */
+export async function prepareMaterial(path: string, text: string, reporter: ProgressReporter): Promise<Material | string> {
+  if (isMarkdownFile(path, text)) return prepareLesson(path, text);
+  const kind = classifyText(text);
+  if (kind === 'challenge') {
+    const challenge = await loadChallenge(path, text);
+    const material = await prepareTrace(path, await challengeToTrace(path, challenge, reporter), reporter);
+    return typeof material === 'string' ? material : { ...material, challenges: [...material.challenges, challenge] };
+  }
+  if (kind === 'trace' || kind === 'scenario' || (kind === null && !/\.txt$/i.test(path))) {
+    const material = await prepareTrace(path, (await toTrace(path, text, reporter)).trace, reporter);
+    return typeof material === 'string' || isTraceText(text) ? material : { ...material, runs: [text] };
+  }
   return kind === null ? 'it is not a run, a lesson or an assignment.' : `it ${describeFileKind(kind)}.`;
 }
 
 async function prepareLesson(path: string, text: string): Promise<Material> {
   const read = parseLesson(text);
-  const { mistakes, engine } = await validateLessonOnAnyEngine(path, read);
+  const { mistakes, engine = ENGINE_VERSION } = await validateLessonOnAnyEngine(path, read);
   if (read.lesson === null || mistakes.length > 0)
     throw new UserFacingError(mistakes.map(({ line, message }) => `${path}:${line}: ${message}`).join('\n'));
   printLessonWarnings(path, read);
-  // The pattern also matches in code, where the lesson shows the text.
-  const withoutComments = text.replaceAll(/^[^\S\n]*<!--(?:(?!-->)[^])*-->[^\S\n]*\n|<!--[^]*?-->/gm, '');
-  const published = sameJson(parseLesson(withoutComments).lesson, read.lesson) ? withoutComments : text;
+  const published = removeAuthorNotes(text, read.lesson.title);
   if (/<!--|-->/.test(published)) printStderr(`${path}: warning: some comments could not be removed, so students can read them.`);
-  return { kind: 'Lesson', title: read.lesson.title, description: read.lesson.about, text: withEngineVersionField(published, engine) };
+  return {
+    item: { kind: 'Lesson', title: read.lesson.title, description: read.lesson.about, text: withEngineVersionField(published, engine) },
+    engine,
+    runs: lastLessonStopPerRun(read.lesson).map((stop) => read.scenarios[stop]!),
+    challenges: [],
+  };
 }
 
 /** `end` is null for a saved run. A scenario can end before the first event, but its trace cannot. */
@@ -67,9 +90,11 @@ async function toTrace(name: string, text: string, reporter: ProgressReporter): 
   return { trace, end: choice.runs[0]!.course.events };
 }
 
+const loadChallenge = (path: string, text: string): Promise<GradableAssignment> =>
+  loadAssignment(path, text, (file) => readScenarioText(resolve(dirname(path), file)));
+
 /** Returns the file that Make an assignment would save. */
-async function challengeToTrace(path: string, text: string, reporter: ProgressReporter): Promise<string> {
-  const assignment = await loadAssignment(path, text, (file) => readScenarioText(resolve(dirname(path), file)));
+async function challengeToTrace(path: string, assignment: GradableAssignment, reporter: ProgressReporter): Promise<string> {
   const { scenario, engine, title } = assignment;
   const start = engine === null || isTraceText(scenario) ? scenario : appendEngineDirective(scenario, engine);
   const { trace, end } = await toTrace(path, start, reporter);
@@ -97,19 +122,12 @@ async function prepareTrace(name: string, text: string, reporter: ProgressReport
   const extras = [author !== '' && 'its author', notes !== '' && 'its notes', branches.length > 1 && `its ${branches.length} branches`];
   if (extras.some(Boolean)) printStderr(`${name}: warning: students can see ${formatWordList(extras.filter((extra) => extra !== false))}.`);
   const description = truncateText(assignment?.question.split('\n')[0] ?? '', MAX_DESCRIPTION_LENGTH);
-  return { kind: assignment === null ? 'Run' : 'Assignment', title: assignment?.title ?? title, description, text: toStudentTrace(text) };
-}
-
-/** Whether any branch of a run would pass as a submission. Both arguments are valid traces. */
-export async function solvesAssignment(run: string, assignment: string, reporter: ProgressReporter): Promise<boolean> {
-  const source = { name: 'The run', text: run };
-  const challenge = findAssignmentInTrace(readTraceOrThrow({ name: 'The assignment', text: assignment }))!;
-  const engine = detectTraceEngine(run);
-  if (engine !== detectTraceEngine(assignment) || isFrozenEngine(engine)) return false;
-  const grade = (await loadTraceOperations(source)).grader(challenge, engine);
-  for (const { id } of readTraceOrThrow(source).run.branches)
-    if ((await runEngineTask(grade({ ...source, branch: id }), reporter)).verdict === 'passed') return true;
-  return false;
+  return {
+    item: { kind: assignment === null ? 'Run' : 'Assignment', title: assignment?.title ?? title, description, text: toStudentTrace(text) },
+    engine: detectTraceEngine(text),
+    runs: assignment === null ? [text] : [],
+    challenges: assignment === null ? [] : [assignment],
+  };
 }
 
 /** `synod export --format html`: a run, an assignment or a lesson as a standalone page. */
@@ -126,7 +144,7 @@ async function readContent({ files, event, studentCopy }: CommandOptions<'export
   const text = readScenarioText(name, ['trace', 'scenario', 'challenge', 'lesson']);
   const kind = classifyText(text);
   if (kind === 'lesson') {
-    const lesson = await prepareLesson(name, text);
+    const { item: lesson } = await prepareLesson(name, text);
     const fragment = formatFragment({
       notation: printNotation(currentNotation()) || null,
       'lesson-text': toBase64url(drainGenerator(deflateText(lesson.text))),
@@ -134,7 +152,9 @@ async function readContent({ files, event, studentCopy }: CommandOptions<'export
     return { title: lesson.title, trace: '', fragment };
   }
   const trace = withOptionNotation(
-    kind === 'challenge' ? await challengeToTrace(name, text, reporter) : (await toTrace(name, text, reporter)).trace,
+    kind === 'challenge'
+      ? await challengeToTrace(name, await loadChallenge(name, text), reporter)
+      : (await toTrace(name, text, reporter)).trace,
   );
   const { title } = readTraceOrThrow({ name, text: trace }).run;
   const withoutNotes = toStudentTrace(trace);

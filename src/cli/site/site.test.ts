@@ -10,6 +10,8 @@ import { withProgress } from '../progress-reporter.ts';
 import { runCli, useTempFolder } from '../testing.ts';
 import { readCourse } from './read-course.ts';
 import { writeSite } from './write-site.ts';
+import { parseLesson } from '../../features/lessons/model/parse-lesson.ts';
+import { AVAILABLE_ENGINES } from '../../runtime/engines/load.ts';
 
 const START = 'cluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\n';
 const CHALLENGE = `# SECRET\ntitle Elect n3\nquestion Make n3 the leader.\ngoal leader n3\nfrom below\n${START}# SECRET\n`;
@@ -87,7 +89,7 @@ describe('a course folder', () => {
       'exam.pdf: it is not a run, a lesson or an ',
       'grades.txt: it looks like a gradebook.',
       'homework_Solution2.md: its name suggests t',
-      'old: subfolders are never published.',
+      'old: it is a subfolder.',
       'README.md: its name suggests that it is no',
       'week-2.scenario: it solves the assignment ',
     ]);
@@ -138,6 +140,118 @@ describe('a course folder', () => {
       'same title',
     ])
       expect(err).toContain(part);
+  });
+});
+
+const idsOf = ({ course }: { readonly course: Course }): string[] => course.items.map(({ id }) => id);
+const lessonWith = (scenario: string): string => `# Week 2\n\n## Step\n\n\`\`\`scenario\n${scenario}\`\`\`\n\nText.\n`;
+const NOTES = '# Marks\n\nFor the staff.\n\n## Results\n\nAda has 2 points.\n';
+
+describe('the list in course.txt', () => {
+  it('selects the files and their order, and the others are named but not read', async () => {
+    const reading = await read({
+      'course.txt': `publish z #1.txt\r\nPublish: "Übung 1.txt"\npublish .\\week 1\\01-a.md\npublish ${'é'.normalize('NFD')}.txt`,
+      'z #1.txt': START,
+      ['Übung 1.txt'.normalize('NFD')]: CHALLENGE,
+      'é.txt': START,
+      'week 1/01-a.md': LESSON,
+      'week 1/b.md': LESSON,
+      'broken.synod': '\0',
+    });
+    expect([reading.errors, idsOf(reading)]).toEqual([[], ['z-1', 'ubung-1', 'a', 'e']]);
+    expect(reading.omissions).toEqual(['broken.synod', 'b.md'].map((name) => expect.stringContaining(`${name}: course.txt does not list`)));
+  });
+
+  it.each([
+    ['publish lectrue.txt', 'perhaps you mean “lecture.txt”'],
+    ['publish Lecture.txt', 'perhaps you mean “lecture.txt”'],
+    ['publish lecture', 'perhaps you mean “lecture.txt”'],
+    ['publish *.md', 'has no “*.md”'],
+    ['publsh lecture.txt', 'expected title, notation or publish'],
+    ['publish', 'followed by its value'],
+    ['publish lecture.txt\npublish ./lecture.txt', 'already listed on line 1'],
+    ['publish old/../../lecture.txt', 'inside the course folder'],
+    ['publish /lecture.txt', 'inside the course folder'],
+    ['publish C:\\lecture.txt', 'inside the course folder'],
+    ['publish old', 'is a folder'],
+    ['publish course.txt', 'cannot list itself'],
+    ['publish old/exam.pdf', 'it is not a run'],
+  ])('rejects %j', async (list, message) => {
+    const { errors } = await read({ 'course.txt': list, 'lecture.txt': START, 'old/exam.pdf': '%PDF' });
+    expect(errors).toEqual([expect.stringContaining(message)]);
+  });
+
+  it('stays in force when its last entry is commented out', async () => {
+    expect(idsOf(await read({ 'course.txt': '# publish a.txt', 'a.txt': START }))).toEqual([]);
+    expect(idsOf(await read({ 'course.txt': '# publish on Monday', 'a.txt': START }))).toEqual(['a']);
+  });
+
+  it('turns guesses into warnings', async () => {
+    const folder = makeFolder({ 'course.txt': 'publish answers.md', 'answers.md': NOTES.replace('Marks', 'Answer key') });
+    const { code, out, err } = await runCli(['site', folder]);
+    expect([code, out, err.match(/warning: it is listed/g)?.length]).toEqual([0, expect.stringContaining('#course=answers'), 3]);
+  });
+
+  it('publishes a solution only with publish-solution, and never a student’s work', async () => {
+    const assignment = (await read({ 'a.txt': CHALLENGE })).course.items[0]!.text;
+    const files = { 'a.txt': CHALLENGE, 'b.txt': SOLUTION, 'c.synod': editTrace(assignment, () => ({ author: 'Ada' })) };
+    const readWith = (line: string): ReturnType<typeof read> => read({ ...files, 'course.txt': `${line}\npublish a.txt` });
+    expect((await readWith('publish b.txt')).errors).toEqual([expect.stringContaining('it solves the assignment')]);
+    expect(idsOf(await readWith('publish-solution b.txt'))).toEqual(['b', 'a']);
+    expect((await readWith('publish-solution c.synod')).errors).toEqual([expect.stringContaining('contains work on an assignment')]);
+  });
+});
+
+describe('a solution', () => {
+  const ACTIONS = 'crash n1\nrun 500ms\ntimeout n3\nrun until leader n3\n';
+
+  it.each(AVAILABLE_ENGINES)('is recognized on engine %i, as a scenario, a saved run and a lesson', async (engine) => {
+    const start = `engine ${engine}\n${START}`;
+    const reading = await read({
+      'a.txt': start + ACTIONS,
+      'b.synod': await record(start + ACTIONS),
+      'c.md': `${lessonWith(start)}\n## Act\n\n~~~scenario\n${ACTIONS}~~~\n\n## Another run\n\n~~~scenario\n${start}~~~\n`,
+      'lecture.md': lessonWith(start),
+      'task.txt': CHALLENGE,
+    });
+    expect([reading.errors, idsOf(reading)]).toEqual([[], ['lecture', 'task']]);
+    expect(reading.omissions).toEqual(Array(3).fill(expect.stringContaining('it solves the assignment')));
+  });
+
+  it.each(['engine 3', 'engine 5', 'variants on', 'allow nothing'])('is recognized for a saved assignment with “%s”', async (line) => {
+    const assignment = (await read({ 'a.txt': CHALLENGE.replace('from below', `${line}\nfrom below`) })).course.items[0]!.text;
+    const { omissions } = await read({ 'a.synod': assignment, 'b.md': lessonWith(START + ACTIONS) });
+    expect(omissions).toEqual([expect.stringContaining('b.md: it solves the assignment')]);
+  });
+});
+
+describe('Markdown in a folder without a list', () => {
+  it.each([
+    ['notes', NOTES, 'without a scenario'],
+    ['notes without headings', 'Remember the exam.', 'without a scenario'],
+    ['notes with a checklist', `---\nlang: en\n---\n${NOTES}\n- [x] Ada\n- Done: marking\n- Goal: finish soon\n`, 'without a scenario'],
+    ['an exam', `${NOTES}\n### Question: How many?\n\nTwo.\n\n~~~\n~~~\n`, 'without a scenario'],
+    ['a draft', `---\ndraft: true\n---\n${LESSON}`, 'a draft'],
+    ['a draft with errors', `---\ntitle: a: b\nDraft: "yes" # for now\n---\n${lessonWith('crash n77\n')}`, 'a draft'],
+    ['an unpublished page', `---\npublished: false\n---\n${LESSON}`, 'a draft'],
+    ['a titled solution', LESSON.replace('Majorities', 'Solution to Homework 1'), 'its title'],
+  ])('is left out and named if it is %s', async (_, text, reason) => {
+    expect(await read({ 'a.md': text })).toMatchObject({ course: { items: [] }, errors: [], omissions: [expect.stringContaining(reason)] });
+  });
+
+  it.each([
+    ['a question', `${NOTES}\n### Question: How many?\n\n- [ ] One\n- [x] Two\n  > Right.\n`],
+    ['a field', NOTES.replace('## ', '- Engine: 6\n\n## ')],
+    ['a scenario without a language', LESSON.replace('```scenario', '```')],
+  ])('is a lesson if it has %s', async (_, text) => expect(idsOf(await read({ 'a.md': text }))).toEqual(['a']));
+
+  it.each(['\n', '\r\n'])('loses its scenario comments and unused front matter, and nothing else (%j)', async (newline) => {
+    const fields = 'title: \'One: "two"\'\nengine: 5\nbuilds_on: [gaps, race]';
+    const body = (scenario: string): string => `${lessonWith(scenario).replace('# Week 2', '')}\n~~~sh\n# Shown\nls\n~~~\n`;
+    const source = `---\n# SECRET\ndraft: false\nnotes: |\n  SECRET\n${fields} # SECRET\n---\n${body(`\n# SECRET\n${START}  # SECRET\n`)}`;
+    const { text } = (await read({ 'a.md': source.replaceAll('\n', newline) })).course.items[0]!;
+    expect(text).not.toContain('SECRET');
+    expect(parseLesson(text).lesson).toEqual(parseLesson(`---\n${fields}\n---\n${body(START)}`).lesson);
   });
 });
 

@@ -74,7 +74,7 @@ export class SubmissionGrader {
 
   private async gradeOn(engine: number, source: TraceOperationInput, drive: TaskDriver): Promise<TraceGrade> {
     const traces = await loadTraceOperations({ ...source, engine });
-    if (!this.graders.has(engine)) this.graders.set(engine, graderFor(engine, traces, this.challenge));
+    if (!this.graders.has(engine)) this.graders.set(engine, makeGraderForEngine(engine, traces, this.challenge));
     const replayed = await drive(this.graders.get(engine)!(source));
     const graded =
       replayed.acts === 0 ? replayed : checkActions(replayed, traces.walk(source).course.journal.slice(-replayed.acts), this.challenge);
@@ -107,7 +107,7 @@ function checkActions(grade: TraceGrade, actions: readonly InputJournalEntry[], 
 }
 
 /** If the engine cannot run the challenge, the grader rejects every submission from that engine. */
-function graderFor(engine: number, traces: TraceOperations, challenge: GradingChallenge): TraceGrader {
+export function makeGraderForEngine(engine: number, traces: TraceOperations, challenge: GradingChallenge): TraceGrader {
   try {
     return engine === 3 ? makeEngine3Grader(traces, challenge) : traces.grader(challenge, engine);
   } catch (error) {

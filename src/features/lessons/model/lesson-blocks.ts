@@ -1,5 +1,4 @@
 // Classifies the Markdown blocks of a lesson as titles, fields, scenarios, questions, options, replies or prose.
-import { FAILSAFE_SCHEMA, loadAll, YAMLException } from 'js-yaml';
 import { normalizeImportedText, NON_LF_LINE_ENDINGS } from '../../../core/scenario/clean-text.ts';
 import { truncateForDiagnostic, type DiagnosticCollector } from './diagnostics.ts';
 import {
@@ -24,6 +23,7 @@ import {
 } from '../../../core/markdown/markdown-parser.ts';
 import { inlineToPlainText, isEmbeddedImage, isSafeLink } from '../../../core/markdown/markup.ts';
 import { parseOptionItem, parseQuestionHeading, splitHeading, type QuestionKind, type SourceLine } from './lesson-lines.ts';
+import { readFrontMatter } from './front-matter.ts';
 
 export type LessonBlock = SourceLine &
   (
@@ -38,14 +38,16 @@ export type LessonBlock = SourceLine &
 /** Each Markdown block gets a copy of the link definitions that it uses. This limits the total length of the copies. */
 const MAX_DEFINITION_CHARACTERS = 2_000_000;
 
-/** Returns no blocks if the text exceeds a limit of the Markdown parser. */
-export function readLessonBlocks(text: string, diagnostics: DiagnosticCollector): readonly LessonBlock[] {
-  const lines = text
+export const splitLessonLines = (text: string): readonly string[] =>
+  text
     .replace(/^\ufeff/, '')
     .replace(NON_LF_LINE_ENDINGS, '\n')
-    .replaceAll('\u00a0', ' ')
     .split('\n');
-  const { length, values } = readFrontMatter(lines, ['title', 'lang', ...LESSON_HEADER_FIELDS], diagnostics);
+
+/** Returns no blocks if the text exceeds a limit of the Markdown parser. */
+export function readLessonBlocks(text: string, diagnostics: DiagnosticCollector): readonly LessonBlock[] {
+  const lines = splitLessonLines(text.replaceAll('\u00a0', ' '));
+  const { length, values } = readFrontMatter(lines, diagnostics);
   const source = prepareLessonSource(lines, length, diagnostics);
   try {
     return withFrontMatter(new Classifier(diagnostics).classify(source), values);
@@ -243,56 +245,6 @@ class Classifier {
 
 /** The value of a field that is not Markdown, without enclosing backticks or the escapes that formatters add. */
 const literalValue = (value: string): string => /^`([^`]+)`$/.exec(value)?.[1] ?? value.replace(/\\([*_])/g, '$1').replaceAll('\n', ' ');
-
-interface FrontMatter {
-  /** Number of front matter lines, including the closing delimiter; 0 if there is no front matter. */
-  readonly length: number;
-  /** Top-level values as text. Keys are lowercase, with spaces in place of `-` and `_`. */
-  readonly values: ReadonlyMap<string, SourceLine>;
-}
-
-const normalizeKey = (key: string): string => key.toLowerCase().replace(/[-_]/g, ' ').replace(/["']/g, '').trimEnd();
-
-/** Returns only the front matter keys listed in `keys`. Other keys are left to other Markdown tools. */
-function readFrontMatter(lines: readonly string[], keys: readonly string[], diagnostics: DiagnosticCollector): FrontMatter {
-  const values = new Map<string, SourceLine>();
-  const start = lines.findIndex((line) => line.trim() !== '');
-  if (lines[start]?.trim() !== '---') return { length: 0, values };
-  const end = lines.findIndex((line, i) => i > start && /^(---|\.\.\.)\s*$/.test(line));
-  if (end < 0) {
-    diagnostics.error(start + 1, 'The front matter is not closed; expected a line “---” after it.');
-    return { length: start + 1, values };
-  }
-  const yaml = lines.slice(start + 1, end);
-  const firstLine = start + 2;
-  const data = new Map(parseEntries(yaml.join('\n'), firstLine, diagnostics).map(([key, value]) => [normalizeKey(key), value]));
-  for (const key of keys) {
-    const value = data.get(key) ?? '';
-    if (value === '') continue;
-    const index = yaml.findIndex((text) => normalizeKey(text.split(':')[0]!) === key);
-    const line = firstLine + Math.max(0, index);
-    // YAML aliases can repeat a long value many times, so duplicates are dropped.
-    const items = [...new Set<unknown>([value].flat())];
-    if (items.some((item) => typeof item !== 'string'))
-      diagnostics.error(line, `Found nested values under “${key}”; expected text or a list.`);
-    else if (items.length > 0) values.set(key, { line, text: items.join(', ').replace(/\s+/g, ' ').trim() });
-  }
-  return { length: end + 1, values };
-}
-
-function parseEntries(yaml: string, firstLine: number, diagnostics: DiagnosticCollector): [string, unknown][] {
-  try {
-    const [data] = loadAll(yaml, { schema: FAILSAFE_SCHEMA });
-    return typeof data === 'object' && data !== null ? Object.entries(data) : [];
-  } catch (error) {
-    const yamlError = error instanceof YAMLException ? error : null;
-    diagnostics.warn(
-      firstLine + (yamlError?.mark?.line ?? 0),
-      `The front matter is ignored because it is not valid YAML: ${yamlError?.reason ?? String(error)}.`,
-    );
-    return [];
-  }
-}
 
 const TEXT_WARNINGS: readonly (readonly [pattern: RegExp, warning: string])[] = [
   [/%%/, 'Students will see the text between “%%” marks. To hide a note, write “<!-- note -->”.'],
