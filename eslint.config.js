@@ -66,14 +66,16 @@ const IMPORT_ZONES = [
   forbid(`core/!(${CORE_ORDER.join('|')})`, 'core/**', 'Add the folder to CORE_ORDER.'),
   forbid('protocols/*/algorithm', '!(base|consensus|protocols)/**', 'An algorithm depends only on base and consensus.'),
   forbid('protocols/*/algorithm', 'protocols/*/!(algorithm)/**', 'An algorithm does not depend on its adapters.'),
-  forbid('protocols/*/algorithm', 'protocols/*.ts', 'An algorithm does not depend on the registries.'),
+  forbid('protocols/*/algorithm', 'protocols/*.ts', 'An algorithm does not depend on the modules that list all protocols.'),
   forbid('protocols/*/algorithm', 'protocols/*/*.ts', 'An algorithm does not depend on its entry files.'),
   {
     target: 'src/protocols/paxos/algorithm/{acceptor,candidate,leader,learner}.ts',
     from: 'src/protocols/paxos/algorithm/extensions/**',
     message: 'The four roles reach the extensions only through hooks.ts.',
   },
-  ...PROTOCOLS.map((name) => forbid(`protocols/!(${name}|released)`, `protocols/${name}/**`, 'A protocol imports no other protocol.')),
+  ...PROTOCOLS.map((name) =>
+    forbid(`protocols/!(${name}|register|released)`, `protocols/${name}/**`, 'A protocol imports no other protocol.'),
+  ),
   {
     target: 'src/protocols/released/**',
     from: 'src/{!(base|consensus|protocols)/**,protocols/*.ts,protocols/!(released)/**}',
@@ -82,18 +84,20 @@ const IMPORT_ZONES = [
   },
   {
     target: [
-      'src/{!(protocols|runtime),protocols/!(released),runtime/!(engines)}/**/*',
-      'src/{protocols/!(released-algorithms),runtime/engines/!(load-released)}.ts',
+      'src/{!(protocols|runtime),protocols/!(register|released),runtime/!(engines)}/**/*',
+      'src/{protocols/!(released-algorithms),protocols/register/!(all),runtime/engines/!(load-released)}.ts',
     ],
     from: 'src/protocols/released/**',
     message: 'The page loads the released algorithms on demand. Use paxosAlgorithmOf or raftAlgorithmOf.',
   },
   forbid(
     '{!(protocols|features),features/!(practice|compare)}',
-    'protocols/!(released)/**/*',
-    'Only the registries in src/protocols name a protocol. The exercises and the comparison are about specific protocols.',
+    'protocols/!(register|released)/**/*',
+    'Only src/protocols names a protocol. The exercises and the comparison are about specific protocols.',
   ),
-  forbid('{protocols,core}', '{runtime,ui,features,api}/**', 'protocols and core depend on no higher layer.'),
+  forbid('core', '!(base|consensus|core)/**', 'core depends on no higher layer. Entry points register the protocols.'),
+  forbid('protocols', '{runtime,ui,features,api}/**', 'protocols depends on no higher layer.'),
+  forbid('{ui,features}', 'protocols/register/**', 'Await loadProtocols (runtime/engines/load-protocols.ts) before creating a world.'),
   forbid('runtime', '{ui,features,api}/**', 'runtime depends on no higher layer.'),
   forbid('ui', 'features/**', 'ui uses features only through their manifests (ui/state/feature-registry.ts).'),
   forbid('features', 'features/*/feature.ts', 'Only app/features.ts imports a manifest.'),
@@ -143,7 +147,7 @@ export default tseslint.config(
     rules: {
       '@typescript-eslint/ban-ts-comment': ['error', { 'ts-expect-error': true }],
       '@typescript-eslint/consistent-type-imports': 'error',
-      '@typescript-eslint/no-empty-object-type': ['error', { allowWithName: '^JobRegistry$' }],
+      '@typescript-eslint/no-empty-object-type': ['error', { allowWithName: '^(JobRegistry|RuleSwitchesByProtocol)$' }],
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],
       eqeqeq: 'error',
       'no-empty': 'error',

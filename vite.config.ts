@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
-import { inlineEntryPlugin, onDemandStubsPlugin, preloadPagePlugin } from './tools/first-load-plugins.ts';
+import { inlineEntryPlugin, preloadPagePlugin } from './tools/first-load-plugins.ts';
 import { licenseNoticePlugins } from './tools/license-notices.ts';
 import { offlinePlugin } from './tools/offline/build.ts';
 import { browserCheckPlugin, BROWSER_TARGETS } from './tools/browser-support.ts';
@@ -15,7 +15,7 @@ const PAGE = ['src/{ui,app}/**/*.test.{ts,tsx}', 'src/features/*/{state,submissi
 const ISOLATED = findTestFiles(['src/ui', 'src/app', 'src/features'], /@vitest-environment|vi\.(mock|doMock)\(/);
 const TESTS = {
   environment: 'node',
-  setupFiles: ['tools/property-test-seed.ts'],
+  setupFiles: ['tools/property-test-seed.ts', 'src/protocols/register/all.ts'],
   environmentOptions: { happyDOM: { settings: { device: { prefersReducedMotion: 'reduce' } } } },
   // The timeouts only catch hung tests. They are long because a busy machine may be slow.
   testTimeout: 600_000,
@@ -32,7 +32,7 @@ export default defineConfig({
   plugins: [react(), browserCheckPlugin(), preloadPagePlugin(), inlineEntryPlugin(), standalonePagePlugin(), main, offlinePlugin()],
   worker: {
     format: 'es',
-    plugins: () => [onDemandStubsPlugin(), workers],
+    plugins: () => [workers],
     rolldownOptions: {
       output: {
         // e2e/start.spec.ts checks the size of the files with this prefix.
@@ -42,8 +42,7 @@ export default defineConfig({
         // entry point, because a browser may evaluate a worker's entry point again when a job's chunk imports it.
         codeSplitting: {
           groups: [
-            { name: 'engine', test: /[\\/]src[\\/]runtime[\\/]/, tags: ['$initial'] },
-            { name: 'deferred', test: /[\\/]deferred-code\.ts$/ },
+            { name: 'engine', test: /[\\/]src[\\/](protocols|runtime)[\\/]/, tags: ['$initial'] },
             { name: 'video-encoder', test: /[\\/]node_modules[\\/]mediabunny[\\/]/ },
             // Other exports also use fflate, and must not load the PDF library with it.
             { name: 'compression', test: /(?<!fontkit)[\\/]node_modules[\\/]fflate[\\/]/ },
@@ -90,7 +89,8 @@ export default defineConfig({
       { name: 'soak', description: 'Runs only in npm run test:all.' },
     ],
     projects: [
-      // Engine modules have no global state, so test files can share them. Without isolation, the tests take a third of the time.
+      // These files share their modules, which cuts their time to a third. The only global state in them is the current notation and the
+      // loaded protocols, and a test that changes either must restore it.
       {
         extends: true,
         test: {
@@ -110,7 +110,7 @@ export default defineConfig({
           include: PAGE,
           exclude: ISOLATED,
           isolate: false,
-          setupFiles: [...TESTS.setupFiles, 'tools/reset-modules.ts'],
+          setupFiles: ['tools/reset-modules.ts', ...TESTS.setupFiles],
         },
       },
       {

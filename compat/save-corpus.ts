@@ -1,4 +1,5 @@
 // Saves the current engine's compatibility corpus, which released.test.ts checks: npx tsx compat/save-corpus.ts [FOLDER]
+import '../src/protocols/register/all.ts';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

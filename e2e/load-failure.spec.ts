@@ -29,27 +29,19 @@ test('a page whose own code fails to load says so', async ({ page }) => {
 test.describe('on a first visit', () => {
   test.use({ storageState: { cookies: [], origins: [] } });
 
-  test('the engine says so if its deferred code fails to load, and keeps the stored run', async ({ page }) => {
-    const next = page.getByRole('button', { name: 'Next', exact: true });
+  test('the engine says so if Raft fails to load, and keeps the stored run', async ({ page }) => {
     const headline = page.locator('[aria-label="Explanation"] h2');
-    const error = page.getByText('A part of the simulator could not be loaded.').first();
-    const failLoads = () => page.route('**/worker-deferred-*.js', (route) => route.fulfill({ status: 404 }));
-    await failLoads();
-    await page.goto('.');
-    await next.click();
-    await expect(error).toBeVisible();
+    await page.goto('./#world=raft-intro');
+    await expect(page).toHaveTitle(/Raft/);
     const first = (await headline.textContent())!;
-
-    await page.unrouteAll();
-    await page.reload();
-    await next.click();
+    await page.getByRole('button', { name: 'Next', exact: true }).click();
     await expect(headline).not.toHaveText(first);
     await expect(page).toHaveURL(/event=[1-9]|&now/);
     const second = (await headline.textContent())!;
 
-    await failLoads();
+    await page.route('**/worker-current-engine-*.js', (route) => route.fulfill({ status: 404 }));
     await page.reload();
-    await expect(error).toBeVisible();
+    await expect(page.getByText('A part of the simulator could not be loaded.').first()).toBeVisible();
     await page.unrouteAll();
     await page.reload();
     await expect(headline).toHaveText(second);

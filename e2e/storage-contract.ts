@@ -1,4 +1,5 @@
 // Test page that runs the storage contract suite in a worker and displays the results.
+import '../src/protocols/register/all.ts';
 import type { StorageSuiteResult } from './storage-suite.ts';
 
 declare global {

@@ -4,7 +4,7 @@ import type { LogTable } from '../src/core/table/log-table.ts';
 import { answerTable } from '../src/core/table/table-answers.ts';
 import { randomPossibleTable } from '../src/protocols/paxos/table/testing.ts';
 import { makeTable, randomLogs } from '../src/protocols/raft/table/testing.ts';
-import { tableSolverOf } from '../src/protocols/tables.ts';
+import { tableSolverOf } from '../src/core/table/table-solver.ts';
 import { metricWithUpperLimit, type BenchMetric, type BenchParams } from './bench-sections.ts';
 
 const NODES = 7;

@@ -1,4 +1,5 @@
 // Runs the same benchmark cases as in Node inside a browser worker, and posts the results back.
+import '../src/protocols/register/all.ts';
 import { benchmarkModelChecker, benchmarkEventCost, benchmarkSeeks, type BenchParams } from './bench-sections.ts';
 
 const scope = globalThis as unknown as {

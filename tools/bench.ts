@@ -2,6 +2,7 @@
 // so they are comparable across machines. Sections are interleaved over several rounds, and the best round is reported.
 // --long: events in the run that is closed and reopened. --json: machine-readable output. --quick: shorter runs. --node: skip the browser.
 // --page: only the whole page. --first-step: only its first load. --baseline: another built page, which is measured too.
+import '../src/protocols/register/all.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';

@@ -1,16 +1,5 @@
 // Build plugins that shorten the first load.
-import { fileURLToPath } from 'node:url';
 import type { Plugin, Rolldown } from 'vite';
-
-const STUBS = fileURLToPath(new URL('../src/protocols/on-demand-stubs.ts', import.meta.url));
-const WORDS_STUB = fileURLToPath(new URL('../src/base/notation/proposal-words-stub.ts', import.meta.url));
-
-/** Keeps the registries' `#on-demand/` imports out of the worker's first chunk. */
-export const onDemandStubsPlugin = (): Plugin => ({
-  name: 'synod:on-demand-stubs',
-  enforce: 'pre',
-  resolveId: { filter: { id: /^#on-demand\// }, handler: (id) => (id.endsWith('/proposal-words.ts') ? WORDS_STUB : STUBS) },
-});
 
 /** Lets the HTML request the page's chunk and styles, which the entry script would request one round trip later. */
 export const preloadPagePlugin = (): Plugin => ({

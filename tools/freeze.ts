@@ -1,5 +1,6 @@
 // npm run freeze: bundles the current engine into one file. Use it only before a change that is too large to guard by engine version
 // (docs/development/releasing.md), because the runs of a frozen engine get no later views or features.
+import '../src/protocols/register/all.ts';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';

@@ -3,7 +3,7 @@ import type { InputJournalEntry } from '../src/core/sim/inputs.ts';
 import { CheckedRun } from '../src/core/search/checked-run.ts';
 import { FaultInjector } from '../src/core/search/fault-injector.ts';
 import { randomSearchConfig } from '../src/core/search/random-config.ts';
-import { protocolNames } from '../src/protocols/catalog.ts';
+import { protocolNames } from '../src/core/sim/protocol-catalog.ts';
 import { type FuzzSeedOutcome, DEFAULT_FUZZ_OPTIONS, baseConfigOf, finishRun, injectFaults } from '../src/core/search/run-seed.ts';
 import { type FuzzTotals, emptyFuzzTotals, addTotals } from '../src/core/search/search-totals.ts';
 import { drainGenerator } from '../src/core/history/searching.ts';

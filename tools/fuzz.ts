@@ -1,10 +1,10 @@
 // npm run fuzz: simulates random clusters with random faults, checks the invariants, and requires that every request is eventually
 // answered. Exit codes: 0 if nothing is found, 1 if a failure is found (printed with its seed, event, invariant, explanation and facts), 2
 // for a usage error.
+import '../src/protocols/register/all.ts';
 import { fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { ProtocolName } from '../src/protocols/catalog.ts';
 import { DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../src/core/search/run-seed.ts';
 import { runSeedOnBothProtocols, mergeFuzzTotals, shrinkFailingRun, stalledRunToScenario } from './fuzz-runs.ts';
 import type { FailingRun } from '../src/core/search/shrink.ts';
@@ -17,7 +17,6 @@ import {
   type FuzzTotals,
 } from '../src/core/search/search-totals.ts';
 import { describeIllegalAction } from '../src/core/search/trace-validation.ts';
-import type { AnyRuleSwitch } from '../src/protocols/help.ts';
 import { describeRuleSwitch, ruleSwitchesOf, unsupportedSwitchError } from '../src/core/sim/switches.ts';
 import { minimizedRunTitle, violatingRunToScenario } from '../src/core/scenario/write-scenario.ts';
 import {
@@ -33,6 +32,7 @@ import { readArgumentsOrExit } from './arguments.ts';
 import { searchSeedWithExplorer } from '../src/features/search/model/search-with-explorer.ts';
 import { shrinkStalledRun } from './shrink-stall.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION, newestEngineWith } from '../src/core/sim/engines.ts';
+import type { ProtocolName, AnyRuleSwitch } from '../src/core/sim/protocol-registry.ts';
 
 const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NAME] [--engine N] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
 

@@ -1,6 +1,7 @@
 // npm run measure: prints tables measured on the real engine in virtual time, so they are identical on every machine. Covers messages and
 // round trips per command, leader churn, throughput, latency and crash loss by disk and sync policy, membership change pauses, and recovery
 // with and without checkpoints.
+import '../src/protocols/register/all.ts';
 import { drainGenerator } from '../src/core/history/searching.ts';
 import { ok } from '../src/base/result.ts';
 import { ms, type Micros, type NodeId } from '../src/base/units.ts';

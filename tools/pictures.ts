@@ -1,6 +1,7 @@
 // npm run pictures: takes PNG screenshots of every UI state of the built page in every screen size and theme, and prints automatically
 // detected layout problems. With --against, lists the screenshots that differ from a baseline, so that only those need review.
 // With --docs, regenerates the pictures of the documentation.
+import '../src/protocols/register/all.ts';
 import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';

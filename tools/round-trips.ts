@@ -1,5 +1,6 @@
 // npm run round-trips [-- --seeds 1..1000]
 // Saves, reopens and replays every built-in scenario, every lesson and one random run per seed. Exits with 1 if any digest differs.
+import '../src/protocols/register/all.ts';
 import { parseArguments, parseRangeOption } from '../src/cli/arguments.ts';
 import { readArgumentsOrExit } from './arguments.ts';
 import { ROUND_TRIP_SCENARIOS, checkScenarioRoundTrip, checkSeededRunSaveLoad, type RoundTripResult } from './round-trip.ts';

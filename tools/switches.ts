@@ -1,16 +1,17 @@
 // npm run switches: for each rule switch, measures which invariant catches the bug, how many seeds that takes (the median of several
 // searches with different starting seeds), and how far the history shrinks. Exits with 1 if a search runs out of seeds.
+import '../src/protocols/register/all.ts';
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { DEFAULT_FUZZ_OPTIONS } from '../src/core/search/run-seed.ts';
 import type { FailingRun } from '../src/core/search/shrink.ts';
 import { shrinkFailingRun } from './fuzz-runs.ts';
-import { protocolNames, type ProtocolName } from '../src/protocols/catalog.ts';
-import type { AnyRuleSwitch } from '../src/protocols/help.ts';
+import { protocolNames } from '../src/core/sim/protocol-catalog.ts';
 import { ALL_RULE_SWITCHES, ruleSwitchesOf } from '../src/core/sim/switches.ts';
 import { parseChoiceOption, parseCountOption, parseArguments } from '../src/cli/arguments.ts';
 import { readArgumentsOrExit } from './arguments.ts';
 import { searchSeedWithExplorer } from '../src/features/search/model/search-with-explorer.ts';
+import type { ProtocolName, AnyRuleSwitch } from '../src/core/sim/protocol-registry.ts';
 
 const USAGE = `npm run switches -- [--protocol NAME] [--searches N] [--switch NAME] [--jobs N] [--json]
 

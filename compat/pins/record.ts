@@ -1,4 +1,5 @@
 // Records the commands, the library and the seeds of a release from its checkout. Run it in the project's root.
+import '../../src/protocols/register/all.ts';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

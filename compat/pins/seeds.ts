@@ -58,6 +58,7 @@ const GENERATOR_MODULES = [
 
 export async function loadGenerators(checkout: string): Promise<Generators> {
   const load = (path: string): Promise<object> => import(pathToFileURL(resolve(checkout, 'src', path)).href) as Promise<object>;
+  await load('api/index.ts'); // As an entry point, the library registers the checkout's protocols.
   return Object.assign({}, ...(await Promise.all(GENERATOR_MODULES.map(load)))) as Generators;
 }
 

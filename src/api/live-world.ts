@@ -1,4 +1,5 @@
 // Implements the public `World` interface with a scenario script that accepts more lines at any time.
+import '../protocols/register/all.ts';
 import { formatAddress, type Result, type Slot } from '../base/index.ts';
 import { makeRunAnnotations } from '../core/history/run-annotations.ts';
 import { parseCondition } from '../core/scenario/condition.ts';

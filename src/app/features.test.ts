@@ -64,6 +64,7 @@ describe('drawers', () => {
     const preferences = JSON.stringify({ state: { drawer: stored } });
     vi.stubGlobal('localStorage', { getItem: (key: string) => (key === PREFERENCES_KEY ? preferences : null), setItem: vi.fn() });
     vi.resetModules();
+    await import('../protocols/register/definitions.ts');
     await import('./features.ts');
     expect((await import('../ui/state/ui-state.ts')).useUiState.getState().drawer).toBe(restored);
   });

@@ -1,4 +1,5 @@
 // App entry point. The build puts it into the HTML, together with React's renderer. The rest of the page follows in other files.
+import '../protocols/register/definitions.ts';
 import { createRoot } from 'react-dom/client';
 import { makeEngineWorker, makeWorker } from './workers.ts';
 

@@ -39,6 +39,7 @@ function makeWorker(): WorkerLike {
 
 async function openTab(start: RunStartOptions = { fresh: true }) {
   vi.resetModules();
+  await import('../protocols/register/all.ts');
   (await import('../runtime/jobs/testing.ts')).serveJobsInProcess(STORAGE_JOBS);
   const events = new EventTarget();
   const modules = {

@@ -8,7 +8,7 @@ import { EXPORT_FORMATS } from '../core/trace/exports/formats.ts';
 import { DEFAULT_EXAM, EXAM_FORMATS, MAX_EXAM_VARIANTS } from '../features/exam/model/exam-request.ts';
 import { QUESTION_EDITIONS } from '../features/exam/model/question.ts';
 import { LEGACY_ENCODING_NAMES } from '../features/homework/gradebook/legacy-encodings.ts';
-import { protocolNames, protocolUiTextsOf } from '../protocols/catalog.ts';
+import { protocolNames, protocolUiTextsOf } from '../core/sim/protocol-catalog.ts';
 import { parseRangeOption, throwInvalidValue, UsageError, type ParsedOption } from './arguments.ts';
 import {
   choice,

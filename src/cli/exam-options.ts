@@ -9,7 +9,7 @@ import {
 } from '../features/exam/model/exam-request.ts';
 import { formatQuestionKind, QUESTION_DIFFICULTIES, QUESTION_TOPICS, type QuestionEdition } from '../features/exam/model/question.ts';
 import { beliefOf, listRecipes } from '../features/exam/model/recipes.ts';
-import { protocolNames } from '../protocols/catalog.ts';
+import { protocolNames } from '../core/sim/protocol-catalog.ts';
 import { UsageError } from './arguments.ts';
 
 /**

@@ -1,4 +1,5 @@
 // Parses the command line and runs its command. Each command is imported lazily to keep startup fast.
+import '../protocols/register/all.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pluralize, setCurrentNotation, type Notation } from '../base/index.ts';

@@ -1,6 +1,6 @@
 // Combines the notation of a trace or scenario with that of `--notation`, which takes precedence.
 import { currentNotation, printNotation, setCurrentNotation } from '../base/index.ts';
-import { notationForProtocol } from '../protocols/catalog.ts';
+import { notationForProtocol } from '../core/sim/protocol-catalog.ts';
 import { isFrozenEngine } from '../core/sim/engines.ts';
 import { readTrace, writeTrace } from '../core/trace/trace-file.ts';
 import { readRunSettings } from '../runtime/traces/open-source.ts';

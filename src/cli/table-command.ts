@@ -17,8 +17,8 @@ import { answerMessageRows } from '../features/log-table/model/messages/message-
 import { readMessageRows, type MessageRows } from '../features/log-table/model/messages/message-rows.ts';
 import { printMessageRows } from '../features/log-table/model/messages/print-messages.ts';
 import { readTableFile } from '../features/log-table/state/read-table-file.ts';
-import { notationForProtocol, DEFAULT_PROTOCOL, protocolUiTextsOf } from '../protocols/catalog.ts';
-import { tableSolverOf } from '../protocols/tables.ts';
+import { notationForProtocol, protocolUiTextsOf } from '../core/sim/protocol-catalog.ts';
+import { tableSolverOf } from '../core/table/table-solver.ts';
 import type { TraceOperationInput } from '../runtime/engines/engine.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
 import { UserFacingError, unwrapOrReject } from '../runtime/host/rejected-error.ts';
@@ -29,6 +29,7 @@ import { displayNameOf, readInputBytes, readTraceSource, rejectWrongKind, withEn
 import { printStderr, printStdout, printJson } from './output.ts';
 import { printRunNotation } from './run-notation.ts';
 import { isFrozenEngine } from '../core/sim/engines.ts';
+import { DEFAULT_PROTOCOL } from '../core/sim/protocol-registry.ts';
 
 /** A table of logs or rows of messages. A run has no reading. */
 interface ReadSubject {

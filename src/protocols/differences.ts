@@ -3,7 +3,7 @@
 import { formatWordList } from '../base/index.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../core/sim/config.ts';
 import { CONFIG_FIELDS, CONFIG_FIELD_NAMES } from '../core/sim/fields.ts';
-import { protocolUsesSetting } from './catalog.ts';
+import { protocolUsesSetting } from '../core/sim/protocol-catalog.ts';
 
 /** `config` is the configuration of the Multi-Paxos run, with the α that is in effect. */
 const DIFFERENCES: readonly (readonly [applies: (config: WorldConfig) => boolean, text: string])[] = [

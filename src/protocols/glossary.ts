@@ -1,7 +1,56 @@
-// Glossary entries that apply to one protocol. The shared entries are in core/narration/glossary.ts.
-import type { ProtocolName } from './catalog.ts';
+// The user's glossary. Help, the user guide and the command palette all read it.
+import type { ProtocolName } from '../core/sim/protocol-registry.ts';
 
-export const PROTOCOL_TERMS: Readonly<Record<ProtocolName, Readonly<Record<string, string>>>> = {
+export interface GlossaryEntry {
+  readonly term: string;
+  readonly definition: string;
+  /** The protocol that the definition applies to. Absent if it applies to every protocol. */
+  readonly protocol?: ProtocolName;
+}
+
+const SHARED_TERMS: Readonly<Record<string, string>> = {
+  applied: 'Executed by the state machine. Every node applies the same entries in log order.',
+  branch: 'An alternative history of a run. An action in the past starts a new branch and keeps the old one.',
+  candidate: 'A node that has started an election and is waiting for a quorum.',
+  'check quorum': 'A rule that makes a leader step down when it stops hearing from a quorum.',
+  'commit index': 'The position in the log up to which a node knows that every entry is final.',
+  consensus: 'Agreement among several nodes on one value, or on one sequence of commands, despite crashes and lost messages.',
+  'election timeout': 'How long a follower waits without hearing from a leader before it starts an election.',
+  failover:
+    'The replacement of a failed leader. A follower times out, wins an election, and completes the old leader’s unfinished entries.',
+  follower: 'A node that stores the entries that the leader sends.',
+  fsync:
+    'The system call that flushes written data to disk. A crash can lose data that is not yet synced, so a node waits for the fsync before it acknowledges a write.',
+  'group commit': 'Making several log records durable with one fsync.',
+  heartbeat: 'A periodic message that tells the followers that the leader is alive.',
+  invariant: 'A safety property that must hold at all times. Synod checks its invariants after every event.',
+  leader: 'The node that puts client commands in order and replicates them to the other nodes.',
+  learner: 'A node that receives the log but does not vote, such as a new node that is catching up.',
+  lease: 'A time-limited right to serve reads without contacting a quorum. Leases are safe only if clock drift is bounded.',
+  linearizability:
+    'The guarantee that every operation appears to take effect at one instant between its request and its reply. It rules out stale reads.',
+  livelock:
+    'A state in which nodes keep working but make no progress, as when dueling candidates keep preempting each other. Randomized timeouts end it.',
+  liveness: 'The property that the cluster eventually makes progress. Consensus provides it only while a quorum can communicate in time.',
+  'log compaction': 'Truncating old log entries once the state that they produced is saved on disk.',
+  partition: 'A network failure that prevents some nodes from reaching others.',
+  'pre-vote':
+    'A poll before an election. A node starts the election only if a quorum has also lost the leader, so one disconnected node cannot depose a healthy leader.',
+  quorum:
+    'A set of nodes that is large enough to make a decision, usually a majority: two of three, or three of five. Any two majorities share a node.',
+  reconfiguration: 'Adding, removing or replacing the members of a running cluster. Also called a membership change.',
+  run: 'One execution of the simulator. The same settings, seed and actions always produce the same run.',
+  scenario: 'A script that sets up a cluster and runs it to a starting point.',
+  session:
+    'The record of a client’s latest request and its reply. Nodes use it to detect a retry, so that each command executes at most once.',
+  'split brain':
+    'Two nodes act as the leader at the same time, usually after a partition. Intersecting quorums keep this safe, because only one of the two can commit new entries.',
+  'state machine replication': 'Keeping copies of a service identical by applying the same commands in the same order on every node.',
+  'torn write': 'A log record that a crash left partly written. Recovery detects it by its checksum and discards it.',
+  'write-ahead log': 'The append-only file in which a node records its state changes, so that it can recover them after a crash.',
+};
+
+const PROTOCOL_TERMS: Readonly<Record<ProtocolName, Readonly<Record<string, string>>>> = {
   'multi-paxos': {
     Accept: 'The Phase 2 request, in which the leader asks the nodes to vote for an entry in a slot. The reply is Accepted.',
     acceptor: 'The role that makes promises and casts votes. In Synod, each member is both an acceptor and a potential leader.',
@@ -33,3 +82,13 @@ export const PROTOCOL_TERMS: Readonly<Record<ProtocolName, Readonly<Record<strin
     vote: 'A node’s support for one candidate in one term. The candidate’s log must be at least as up to date as the voter’s.',
   },
 };
+
+/** All entries in alphabetical order. */
+export const GLOSSARY: readonly GlossaryEntry[] = [
+  ...Object.entries(SHARED_TERMS).map(([term, definition]) => ({ term, definition })),
+  ...Object.entries(PROTOCOL_TERMS).flatMap(([protocol, terms]) =>
+    Object.entries(terms).map(([term, definition]) => ({ term, definition, protocol: protocol as ProtocolName })),
+  ),
+].toSorted((a, b) => Number(a.term.toLowerCase() > b.term.toLowerCase()) - Number(a.term.toLowerCase() < b.term.toLowerCase()));
+
+export const glossaryOf = (name: ProtocolName): readonly GlossaryEntry[] => GLOSSARY.filter(({ protocol = name }) => protocol === name);

@@ -1,11 +1,10 @@
-// Holds the node algorithms of engines 4 and 5. Under Node.js they are always present, so the library and the CLI need no loading step. A
-// page or worker gets them from `runtime/engines/load-released.ts`.
-import { RELEASED_ALGORITHMS } from '#preloaded-algorithms';
+// Holds the node algorithms of engines 4 and 5, once `register/all.ts` or `runtime/engines/load-released.ts` has loaded them.
+import type { RELEASED_ALGORITHMS } from './released/index.ts';
 import { assert } from '../base/assert.ts';
 
 type ReleasedAlgorithms = typeof RELEASED_ALGORITHMS;
 
-let installed: ReleasedAlgorithms | null = RELEASED_ALGORITHMS;
+let installed: ReleasedAlgorithms | null = null;
 
 export function setReleasedAlgorithms(algorithms: ReleasedAlgorithms | null): void {
   installed = algorithms;

@@ -1,8 +1,8 @@
-// Registry of each protocol's rules as pseudocode. Only the page loads it, on demand.
+// Each protocol's rules as pseudocode. Only the page loads it, on demand.
 import type { RuleCatalog } from '../core/rules/rule.ts';
-import { DEFAULT_PROTOCOL, type HasProtocolName, type ProtocolName } from './catalog.ts';
 import { PAXOS_RULES } from './paxos/presentation/paxos-rules.ts';
 import { RAFT_RULES } from './raft/presentation/raft-rules.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName, type HasProtocolName } from '../core/sim/protocol-registry.ts';
 
 const RULE_CATALOGS: Readonly<Record<ProtocolName, RuleCatalog>> = { 'multi-paxos': PAXOS_RULES, raft: RAFT_RULES };
 

@@ -3,11 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../base/tier-testing.ts';
 import type { LogTable } from '../core/table/log-table.ts';
 import { answerTable, type TableFinding } from '../core/table/table-answers.ts';
-import { isUnsolved } from '../core/table/table-solver.ts';
+import { isUnsolved, tableSolverOf } from '../core/table/table-solver.ts';
 import { replayDemonstration } from '../core/table/testing.ts';
 import { inventedPaxosTable } from './paxos/table/testing.ts';
 import { inventedRaftTable } from './raft/table/testing.ts';
-import { tableSolverOf } from './tables.ts';
 
 const CLUSTER_SIZES = [3, 5, 7];
 const TABLES_PER_SIZE = 600;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../src/base/tier-testing.ts';
-import { protocolNames } from '../../src/protocols/catalog.ts';
+import { protocolNames } from '../../src/core/sim/protocol-catalog.ts';
 import { checkPlantedErrors, checkRun, listScenarios, scenarioToRun, type RunResult } from './check-run.ts';
 import { ERROR_TYPES } from './plant-errors.ts';
 import { makeRandomRun } from './random-runs.ts';

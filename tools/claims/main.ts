@@ -1,8 +1,9 @@
 // npm run claims: checks every claim in the steps of random runs and scenarios. Exits with 1 if a claim is false.
+import '../../src/protocols/register/all.ts';
 import { readFileSync } from 'node:fs';
 import { parseArguments, parseChoiceOption, parseRangeOption, parseTextOption } from '../../src/cli/arguments.ts';
 import { readArgumentsOrExit } from '../arguments.ts';
-import { protocolNames, type ProtocolName } from '../../src/protocols/catalog.ts';
+import { protocolNames } from '../../src/core/sim/protocol-catalog.ts';
 import { CLAIM_KINDS } from './check-claims.ts';
 import { checkPlantedErrors, checkRun, listScenarios, nameOf, scenarioToRun, type RunResult } from './check-run.ts';
 import { range } from './ensure.ts';
@@ -10,6 +11,7 @@ import { IDEA_NAMES } from './idea-checks.ts';
 import { ERROR_TYPES } from './plant-errors.ts';
 import { makeRandomRun, type RunToCheck } from './random-runs.ts';
 import type { RunEvent } from './run-record.ts';
+import type { ProtocolName } from '../../src/core/sim/protocol-registry.ts';
 
 const USAGE = `npm run claims -- [SCENARIO...] [--scenarios] [--seeds A..B] [--protocol NAME] [--kind KIND] [--plant] [--events]
 

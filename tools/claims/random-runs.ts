@@ -11,9 +11,9 @@ import type { InputJournalEntry, RunHeader, SimulationInput } from '../../src/co
 import { networkMessageTypesOf } from '../../src/core/sim/messages/table.ts';
 import { ruleSwitchesOf } from '../../src/core/sim/switches.ts';
 import type { AnyWorld } from '../../src/core/sim/world.ts';
-import type { ProtocolName } from '../../src/protocols/catalog.ts';
 import type { Operation } from '../../src/consensus/entry.ts';
-import { bugSearchAdapterOf } from '../../src/protocols/search.ts';
+import { bugSearchAdapterOf } from '../../src/core/search/protocol-search.ts';
+import type { ProtocolName } from '../../src/core/sim/protocol-registry.ts';
 
 export interface RunToCheck {
   readonly header: RunHeader;

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { protocolNames, protocolUiTextsOf } from '../../src/protocols/catalog.ts';
-import { protocolHelpOf } from '../../src/protocols/help.ts';
+import { protocolNames, protocolUiTextsOf, protocolHelpOf } from '../../src/core/sim/protocol-catalog.ts';
 
 const SECTIONS = readFileSync('docs/reference/invariants.md', 'utf8').split(/^## /m);
 

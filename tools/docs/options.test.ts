@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { printOptionValue } from '../../src/core/scenario/options.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName } from '../../src/core/sim/fields.ts';
 import { describeRuleSwitch, ruleSwitchesOf } from '../../src/core/sim/switches.ts';
-import { protocolNames, protocolUsesSetting } from '../../src/protocols/catalog.ts';
+import { protocolNames, protocolUsesSetting } from '../../src/core/sim/protocol-catalog.ts';
 
 const PAGE = 'docs/reference/options.md';
 const GENERATED_PART = /(?<=<!-- BEGIN GENERATED.*-->\n)[^]*(?=<!-- END GENERATED -->)/;

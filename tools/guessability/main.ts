@@ -1,5 +1,6 @@
 // npm run guessability: measures how well a student scores on generated exam questions without knowing the protocols. The method is in
 // docs/reference/measurements.md.
+import '../../src/protocols/register/all.ts';
 import { parseArguments, parseCountOption, parseTextOption } from '../../src/cli/arguments.ts';
 import { generateVariants } from '../../src/features/exam/model/exam.ts';
 import {

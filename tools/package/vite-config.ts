@@ -41,6 +41,8 @@ export default defineConfig({
       output: {
         entryFileNames: '[name].js',
         chunkFileNames: 'parts/[name]-[hash].js',
+        // One chunk keeps the order of its modules, in which the protocols are registered before anything reads them.
+        codeSplitting: { groups: [{ name: 'engine', test: /[\\/]protocols[\\/]register[\\/]/ }] },
         banner: ({ name }) => (name === 'synod' ? '#!/usr/bin/env node' : ''),
       },
     },

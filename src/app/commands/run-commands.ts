@@ -1,9 +1,10 @@
 // Commands that start a new run from the settings of the open run.
 import type { BuiltInScenario } from '../../core/scenario/first-visit-scenarios.ts';
-import { DEFAULT_PROTOCOL, PROTOCOL_CATALOG, protocolInfoOf, type ProtocolName } from '../../protocols/catalog.ts';
+import { protocolInfoOf } from '../../core/sim/protocol-catalog.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { openAndPlayScenario, openNewCluster } from '../../ui/state/open-run.ts';
 import { useRunState, type RunState } from '../../ui/state/run-state.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName } from '../../core/sim/protocol-registry.ts';
 
 const SEED_RANGE = 100_000;
 
@@ -30,8 +31,8 @@ async function rerun(nextSeed: (seed: number) => number): Promise<void> {
 }
 
 function protocolCommand(protocol: ProtocolName, order: number): AppCommand {
-  const { title } = PROTOCOL_CATALOG[protocol].texts;
-  const isChecked = ({ frame }: RunState): boolean => protocolInfoOf(frame?.config) === PROTOCOL_CATALOG[protocol];
+  const { title } = protocolInfoOf({ protocol }).texts;
+  const isChecked = ({ frame }: RunState): boolean => protocolInfoOf(frame?.config) === protocolInfoOf({ protocol });
   return {
     label: title,
     tooltip: (texts) => (texts.title === title ? 'The protocol of this run.' : `Starts a ${title} run with the same settings.`),
@@ -44,7 +45,7 @@ function protocolCommand(protocol: ProtocolName, order: number): AppCommand {
       if (state.frame === null || isChecked(state)) return;
       const { findBuiltInScenario } = await import('../../core/scenario/built-in-scenarios.ts');
       // Changing the protocol of an opening story tells the same story.
-      const storyOf = (name: ProtocolName): BuiltInScenario => findBuiltInScenario(PROTOCOL_CATALOG[name].texts.storyId)!;
+      const storyOf = (name: ProtocolName): BuiltInScenario => findBuiltInScenario(protocolInfoOf({ protocol: name }).texts.storyId)!;
       if (state.run?.title === storyOf(state.frame.config.protocol ?? DEFAULT_PROTOCOL).title)
         return void (await openAndPlayScenario(storyOf(protocol).title, storyOf(protocol).text));
       // This also drops the broken rules that the other protocol does not have.

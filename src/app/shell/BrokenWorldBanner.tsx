@@ -4,7 +4,7 @@ import { repliesBeforeSync } from '../../core/sim/config.ts';
 import { describeUnsafeQuorums } from '../../core/sim/quorums.ts';
 import { describeRuleSwitch } from '../../core/sim/switches.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import { Banner } from './Banner.tsx';
 
 const EARLY_REPLY_WARNINGS = {

@@ -1,9 +1,8 @@
 // Help drawer: an introduction, links to the user guide and the legend, and the glossary.
 import type { ReactNode } from 'react';
 import { BookOpen } from 'lucide-react';
-import { glossaryOf } from '../../core/narration/glossary.ts';
+import { glossaryOf } from '../../protocols/glossary.ts';
 import { openUserGuide } from '../../features/user-guide/state/guide-location.ts';
-import { DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
 import { Button } from '../../ui/kit/Button.tsx';
 import { CommandButton } from '../../ui/kit/CommandButton.tsx';
 import { Fact } from '../../ui/kit/Lists.tsx';
@@ -13,6 +12,7 @@ import { useOfflineReady } from '../../ui/state/offline.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { EssentialShortcuts } from './KeysDialog.tsx';
 import './help.css';
+import { DEFAULT_PROTOCOL } from '../../core/sim/protocol-registry.ts';
 
 export function HelpDrawer(): ReactNode {
   const offline = useOfflineReady();

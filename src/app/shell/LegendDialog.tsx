@@ -5,7 +5,7 @@ import { buildLegend, SAMPLE_AREA } from '../../core/view/board/legend.ts';
 import { ENTRY_NOTATIONS, explainEntryText } from '../../core/view/describe-log.ts';
 import { CSS_THEME_COLORS } from '../../core/view/drawing/colors.ts';
 import { TIMELINE_MARKER_ICONS, TIMELINE_MARKER_KINDS } from '../../core/view/symbols.ts';
-import { protocolHelpOf } from '../../protocols/help.ts';
+import { protocolHelpOf } from '../../core/sim/protocol-catalog.ts';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { SvgShapes } from '../../ui/kit/SvgShapes.tsx';
 import { TimelineMarkerIcon } from '../../ui/panels/timeline/marker-icons.tsx';

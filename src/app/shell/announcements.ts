@@ -11,7 +11,7 @@ import type { Frame } from '../../core/view/frame.ts';
 import { describeInFlightMessage, describeNodeFrame } from '../../core/view/describe-cluster.ts';
 import { formatSpeed } from '../../ui/kit/format.ts';
 import { explainFrame } from '../../ui/panels/guided/explain-frame.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import { capitalize } from '../../base/index.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed'>;

@@ -2,10 +2,7 @@
 // is displayed: in the JSX runtime, in `textShape`, in `notateDocument` and in the CLI's output.
 import type { NodeId } from '../units.ts';
 import { isDefaultNotation, longestNameLength, nodeNameIn, parseNodeName, type Notation } from './notation.ts';
-import { toProposalWords } from '#on-demand/base/notation/proposal-words.ts';
-
-/** A worker starts without the phrases, and gets them from `loadProtocols`. */
-export const WORD_CONVERTERS = { proposal: toProposalWords };
+import { toProposalWords } from './proposal-words.ts';
 
 /** `keepsWords` turns off the choice of words, for text about Raft and for scenario syntax. */
 export type AppliedNotation = Notation & { readonly keepsWords?: boolean };
@@ -74,7 +71,7 @@ export function notate(text: string, notation = current): string {
 }
 
 function convert(text: string, notation: AppliedNotation): string {
-  const worded = notation.words === 'proposal' && notation.keepsWords !== true ? WORD_CONVERTERS.proposal(text) : text;
+  const worded = notation.words === 'proposal' && notation.keepsWords !== true ? toProposalWords(text) : text;
   const named = worded.replace(NODE_OR_BALLOT, (_, round: string | undefined, node: string) =>
     round === undefined ? nodeNameIn(notation, Number(node)) : formatBallotIn(notation, Number(round), Number(node)),
   );

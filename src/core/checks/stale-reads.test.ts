@@ -1,12 +1,12 @@
 // Compares the per-event check of I10 with the linearizability checker, on runs in which deposed leaders answer reads.
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, pickRandom, randomBelow } from '../../base/prng.ts';
-import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { Operation } from '../../consensus/entry.ts';
 import { ScenarioRunner } from '../scenario/runner.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { checkLinearizability } from './linearizability/check.ts';
 import { ClientHistory } from './linearizability/client-history.ts';
+import type { ProtocolName } from '../sim/protocol-registry.ts';
 
 /** Sends commands for one key to random nodes, and keeps isolating the leader. Continues past a violation. */
 function runWithStaleLeaders(protocol: ProtocolName, seed: number) {

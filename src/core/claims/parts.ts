@@ -20,7 +20,7 @@ import {
   type Entry,
   type Operation,
 } from '../../consensus/index.ts';
-import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 import type { AnyMessageType } from '../sim/messages/table.ts';
 import { formatNodeNames, formatSlotRanges } from '../narration/narration-helpers.ts';
 

@@ -1,8 +1,6 @@
 // Claims about the run as a whole: routine, its end, and violations.
 import { formatDuration, formatWordList, pluralize, renumberEvents, type Micros, type NodeId, type Slot } from '../../base/index.ts';
-import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { Ballot } from '../../consensus/index.ts';
-import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { lowercaseFirst } from '../narration/describe-input.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { describeRuleSwitch, type Violation } from '../sim/index.ts';
@@ -20,6 +18,7 @@ import {
   type MessageRef,
   type Wordings,
 } from './parts.ts';
+import type { ProtocolName, AnyRuleSwitch } from '../sim/protocol-registry.ts';
 
 const MAX_NAMED_CONDITIONS = 4;
 

@@ -1,6 +1,6 @@
 // What a node is waiting for. A wait follows from the current state alone, so every frame has it.
 import { formatNodeList, pluralize, type NodeId, type Slot } from '../../base/index.ts';
-import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 
 interface WaitDetails {
   readonly slot: Slot;

@@ -10,7 +10,7 @@ import { CONFIG_FIELD_NAMES, ReleasedEngineChecks, World } from '../sim/index.ts
 import { EventRecorder } from '../sim/event-recorder.ts';
 import { Network } from '../sim/network.ts';
 import { Moment } from './moment.ts';
-import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
+import { PROTOCOL_SIMULATIONS } from '../sim/protocol.ts';
 
 /** Version of the simulation state's in-memory layout, excluding the configuration fields. */
 export const SNAPSHOT_VERSION = 6;
@@ -35,7 +35,7 @@ const CORE_CLASSES: SerializableClasses = {
 /** A worker may load a protocol after this module. */
 const listClasses = (): SerializableClasses => ({
   ...CORE_CLASSES,
-  ...Object.fromEntries(Object.values(PROTOCOL_SIMULATIONS).flatMap((s) => Object.entries(s.classes))),
+  ...Object.fromEntries(PROTOCOL_SIMULATIONS.values().flatMap((s) => Object.entries(s.classes))),
 });
 
 export const serializeSimState = (moment: Moment): string => serializeGraph(moment, listClasses());

@@ -1,5 +1,5 @@
 import type { AnyEventRecord, SimulationInput, InputJournalEntry } from '../sim/types.ts';
-import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 import type { RunAnnotations } from './run-annotations.ts';
 import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';

@@ -4,7 +4,7 @@ import type { Micros } from '../../base/index.ts';
 import { repliesBeforeSync, BATTERY_CACHE_SYNC_MICROS, type WorldConfig } from '../sim/config.ts';
 import { transferMicros, acceptMessageBytes } from '../sim/sizes.ts';
 import { hasRegions } from '../sim/regions.ts';
-import { protocolInfoOf, protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolInfoOf, protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 
 interface CapacityPrediction {
   /** Time from proposal to commit on an idle cluster. Includes Phase 1 in Basic mode. */

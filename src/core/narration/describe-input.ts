@@ -1,6 +1,6 @@
 // The label, description, event list topic and timeline marker of each kind of input.
 import { capitalize, formatAddress, formatExactDuration, formatTime, type NodeId } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { formatShortOperation, type ReadMode } from '../../consensus/index.ts';
 import {
   CONFIG_FIELDS,
@@ -12,7 +12,7 @@ import {
   type InFlightMessageAction,
   type SimulationInput,
 } from '../sim/index.ts';
-import type { ProtocolUiStrings } from './protocol-texts.ts';
+import type { ProtocolUiStrings, TimelineMarkerKind } from '../sim/protocol-texts.ts';
 import {
   formatNodeNames,
   formatMessageWithSender,
@@ -20,7 +20,7 @@ import {
   type NarrationContext,
   type EventDescriptionPart,
 } from './narration-helpers.ts';
-import type { EventFilterCategory, TimelineMarkerKind } from './described-event.ts';
+import type { EventFilterCategory } from './described-event.ts';
 
 type InputText<Input> = (input: Input, t: ProtocolUiStrings) => string;
 type InputTexts = { readonly [K in SimulationInput['kind']]: InputText<Extract<SimulationInput, { kind: K }>> };

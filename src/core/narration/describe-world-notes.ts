@@ -11,12 +11,12 @@ import {
   makeRoutineDescription,
   messageSlotAndCommand,
   READ_MODE_RULES,
+  narratorOf,
   type EventDescriptionPart,
   type NarrationContext,
 } from './narration-helpers.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import type { ProtocolUiStrings } from './protocol-texts.ts';
-import { protocolPresentationOf } from '../../protocols/presentation.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 
 type WorldNote = SimulatorNote<AnyProtocol>;
 type WorldNoteOf<K extends WorldNote['kind']> = Extract<WorldNote, { kind: K }>;
@@ -99,7 +99,7 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
     return makeRoutineDescription(`n${n.node} is busy, so ${describeQueuedEvent(c)} is queued${behind}.`, ['network'], [], { weight: 60 });
   },
   'disk-full'(n, c) {
-    const sent = protocolPresentationOf(c.world.config).narrator.sentBeforeFailure?.(c) ?? '';
+    const sent = narratorOf(c.world.config).sentBeforeFailure?.(c) ?? '';
     const left = sent === '' ? '' : ` ${sent}`;
     const text = `n${n.node} stops, because its disk is full and a write failed. Messages that depend on the write are not sent.${left}`;
     return fixedSentence(text, { weight: 93, rules: ['D2', 'D3'], topics: ['fault', 'disk'], interest: 'landmark' });

@@ -9,7 +9,7 @@ import type { DescribedEvent } from './described-event.ts';
 import { describeEvent } from './describe.ts';
 import { DESCRIBED_DECISION_KINDS } from '../../protocols/paxos/presentation/describe-paxos.ts';
 import { makeNodeActionInput, runTestScript, SCRIPTED_TEST_RUNS, makePutCommandInput } from '../trace/testing.ts';
-import { PAXOS_UI_STRINGS } from '../../protocols/paxos/catalog.ts';
+import { PAXOS_UI_STRINGS } from '../../protocols/paxos/definition.ts';
 import { describeInput } from './describe-input.ts';
 import { timelineMarkersOf } from './timeline-markers.ts';
 

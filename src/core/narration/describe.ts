@@ -2,7 +2,6 @@
 // sentences follow the order of what happened. Uses only the event record and the world state after the event.
 import { formatAddress, formatPossessive, formatTime, groupBy, isClient, USER_CLIENT_ID } from '../../base/index.ts';
 import { clientOfSession, formatCommandId, type ClientRequest } from '../../consensus/index.ts';
-import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import {
   isConfiguredWitness,
   nodeStateReaderOf,
@@ -27,6 +26,7 @@ import {
   makeRoutineDescription,
   messageSlotAndCommand,
   subjectFormsForAddress,
+  narratorOf,
   type EventDescriptionPart,
   type NarrationContext,
   type ProtocolNarrator,
@@ -34,8 +34,6 @@ import {
 import { recoveredNodes } from './recovery.ts';
 
 const MAX_SENTENCES = 5;
-
-const narratorOf = (world: AnyWorld): ProtocolNarrator<AnyProtocol> => protocolPresentationOf(world.config).narrator;
 
 /** Describes an event. `world` is the state after the event. */
 export function describeEvent(record: AnyEventRecord, world: AnyWorld): DescribedEvent {
@@ -54,9 +52,9 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
     at: record.at,
     actor: record.actor,
     text: explainsId ? `${text} ${explainRequestId(command)}` : text,
-    rules: [...new Set(parts.flatMap((s) => s.rules).flatMap(narratorOf(world).rulesFor))],
+    rules: [...new Set(parts.flatMap((s) => s.rules).flatMap(narratorOf(world.config).rulesFor))],
     cause: causingEventOf(record),
-    causeText: describeEventCause(record, narratorOf(world)),
+    causeText: describeEventCause(record, narratorOf(world.config)),
     interest: highestInterest(parts),
     topics: [...new Set(parts.flatMap((s) => s.topics))],
     command,
@@ -116,7 +114,7 @@ function describeNotes(c: NarrationContext<AnyProtocol>): EventDescriptionPart[]
   const parts: { readonly part: EventDescriptionPart; readonly position: number }[] = [];
   for (const notes of groups.values()) {
     if (c.record.noteActors !== null && !isRecovery(notes, c)) continue; // When many nodes act in one event, describe only their recovery.
-    for (const part of [narratorOf(c.world).notes(notes, c) ?? []].flat())
+    for (const part of [narratorOf(c.world.config).notes(notes, c) ?? []].flat())
       parts.push({ part, position: c.record.notes.indexOf(part.note ?? notes[0]!) });
   }
   return parts.sort((a, b) => a.position - b.position).map(({ part }) => part);
@@ -124,7 +122,7 @@ function describeNotes(c: NarrationContext<AnyProtocol>): EventDescriptionPart[]
 
 /** `hasSentences` is true if other sentences already describe the event. Returns null if there is nothing to add. */
 function describeEventTrigger(c: NarrationContext<AnyProtocol>, hasSentences: boolean): EventDescriptionPart | null {
-  const [h, narrator] = [c.record.happening, narratorOf(c.world)];
+  const [h, narrator] = [c.record.happening, narratorOf(c.world.config)];
   if (h.kind === 'lose') return describeLostMessage(h, c);
   if (h.kind === 'input') return c.record.worldNotes.some((n) => n.kind === 'refused') ? null : describeInputEvent(h.input, c);
   if (hasSentences) return null;

@@ -1,6 +1,7 @@
 // An event description, as used by the event list, screen readers, exports and scenarios.
 import type { Address, EventNumber, Micros } from '../../base/index.ts';
 import type { AnyEventRecord } from '../sim/types.ts';
+import type { TimelineMarkerKind } from '../sim/protocol-texts.ts';
 
 export interface DescribedEvent {
   readonly event: EventNumber;
@@ -44,25 +45,10 @@ export type EventFilterCategory =
 export interface TimelineMarker {
   readonly event: EventNumber;
   readonly at: Micros;
-  readonly kind:
-    | 'crash'
-    | 'restart'
-    | 'election'
-    | 'filled'
-    | 'adopted'
-    | 'installed'
-    | 'membership'
-    | 'lost'
-    | 'cut'
-    | 'healed'
-    | 'violation'
-    | 'power-failure'
-    | 'input';
+  readonly kind: TimelineMarkerKind;
   readonly actor: Address;
   readonly text: string;
 }
-
-export type TimelineMarkerKind = TimelineMarker['kind'];
 
 /** Explains a request ID such as `c1#7` or `you/2#1`. Returns '' for any other text. */
 export function explainRequestId(id: string): string {

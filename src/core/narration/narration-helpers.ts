@@ -25,6 +25,7 @@ import {
   type World,
 } from '../sim/index.ts';
 import type { DescribedEvent, EventFilterCategory } from './described-event.ts';
+import { ProtocolRegistry, type HasProtocolName } from '../sim/protocol-registry.ts';
 
 export interface NarrationContext<P extends AnyProtocol> {
   readonly record: EventRecord<P>;
@@ -154,3 +155,7 @@ export const READ_MODE_LABELS: Readonly<Record<ReadMode, string>> = {
   'follower-lease': 'follower lease read',
   stale: 'stale read',
 };
+
+export const PROTOCOL_NARRATORS = new ProtocolRegistry<ProtocolNarrator<AnyProtocol>>('narrator');
+
+export const narratorOf = ({ protocol }: HasProtocolName): ProtocolNarrator<AnyProtocol> => PROTOCOL_NARRATORS.get(protocol);

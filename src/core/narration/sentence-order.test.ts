@@ -1,12 +1,12 @@
 // Checks that the sentences of an event follow the order of the node's notes. The test finds each step in the text by its wording.
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
-import type { ProtocolName } from '../../protocols/catalog.ts';
 import { executeScenario } from '../scenario/open-scenario.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../search/run-seed.ts';
 import { makeAnyWorld } from '../sim/world.ts';
 import { describeEvent } from './describe.ts';
+import type { ProtocolName } from '../sim/protocol-registry.ts';
 
 /** The wording for each note, by kind or by kind and stage. */
 const WORDING: Readonly<Record<ProtocolName, Readonly<Record<string, RegExp>>>> = {

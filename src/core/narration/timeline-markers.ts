@@ -15,8 +15,8 @@ import type { TimelineMarker } from './described-event.ts';
 import { describeInput, INPUT_KINDS } from './describe-input.ts';
 import { recoveredNodes } from './recovery.ts';
 import { formatEntryPhrase, formatNodeNames, formatSlotRanges, formatMessageWithSender } from './narration-helpers.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import type { ProtocolUiStrings } from './protocol-texts.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 
 type MarkerText = [kind: TimelineMarker['kind'], text: string];
 

@@ -1,6 +1,6 @@
 // Draws one moment of a run as a black-and-white figure for print.
 import { capitalize, formatAddress, notate, verbatim, type Slot } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { focusOfStep } from '../view/board/board-frame.ts';
 import { isNodeDown, namedMessages, summarizeCluster, withoutAnswers, type BoardScene } from '../view/board/board-scene.ts';

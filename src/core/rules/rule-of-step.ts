@@ -1,15 +1,14 @@
 // Finds the rule that a step shows. It sees only the step's claims and the configuration, and marks a line as executed only if a claim
 // establishes that. An unmarked line may or may not have been executed.
 import type { NodeId } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { formatBallot } from '../../consensus/index.ts';
-import type { AnyRuleSwitch } from '../../protocols/help.ts';
-import { ruleCatalogOf } from '../../protocols/rules.ts';
 import type { Claim, ClaimKind } from '../claims/claim.ts';
 import { nameEntries, nameEntry, nameOperation, nameSlots, slotsOf, type Tally } from '../claims/parts.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { lastEngineOf, repliesBeforeSync, type WorldConfig } from '../sim/index.ts';
 import type { RuleCatalog, RuleName } from './rule.ts';
+import type { AnyRuleSwitch } from '../sim/protocol-registry.ts';
 
 interface RuleLine {
   readonly code: string;
@@ -138,8 +137,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
 const findUse = <K extends ClaimKind>(claim: Claim<K>, t: Protocol): RuleUse | undefined => RULE_USES[claim.kind]?.(claim, t);
 
 /** The first claim that has a rule selects it. Later claims about the same rule at the same node add their lines. */
-export function ruleOfStep(claims: readonly Claim[], config: WorldConfig): StepRule {
-  const catalog = ruleCatalogOf(config);
+export function ruleOfStep(claims: readonly Claim[], config: WorldConfig, catalog: RuleCatalog): StepRule {
   const uses = claims
     .flatMap((claim) => findUse(claim, { slot: protocolUiTextsOf(config).slot, catalog }) ?? [])
     .filter((use) => use.rule in catalog);

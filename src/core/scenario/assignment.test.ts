@@ -3,7 +3,7 @@ import { parseAssignment, printAssignment } from './assignment.ts';
 import { isChallengeFileText, parseChallenge } from './challenge.ts';
 import { parseCondition } from './condition.ts';
 import { describeCondition } from './describe-condition.ts';
-import { PAXOS_UI_STRINGS } from '../../protocols/paxos/catalog.ts';
+import { PAXOS_UI_STRINGS } from '../../protocols/paxos/definition.ts';
 
 const describeGoal = (goal: string): string => {
   const read = parseCondition(goal);

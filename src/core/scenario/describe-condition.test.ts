@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { parseCondition } from './condition.ts';
 import { describeCondition } from './describe-condition.ts';
-import { PAXOS_UI_STRINGS } from '../../protocols/paxos/catalog.ts';
-import { RAFT_UI_STRINGS } from '../../protocols/raft/catalog.ts';
+import { PAXOS_UI_STRINGS } from '../../protocols/paxos/definition.ts';
+import { RAFT_UI_STRINGS } from '../../protocols/raft/definition.ts';
 
 it.each([
   ['chosen 3 slot=vote', 'slot=vote is chosen in slot 3', 'slot=vote is committed at index 3'],

@@ -10,7 +10,7 @@ import {
   type Address,
 } from '../../base/index.ts';
 import { formatBallot } from '../../consensus/index.ts';
-import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { CLIENT_EVENTS, type EventCondition } from './occurrences.ts';
 import { printMessagePattern } from './message-pattern.ts';

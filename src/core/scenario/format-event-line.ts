@@ -2,13 +2,13 @@
 // core/narration/describe.ts for prose.
 import { assertNever, isClient, formatAddress, type Address, type Micros, type NodeId } from '../../base/index.ts';
 import { formatOperation } from '../../consensus/index.ts';
-import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { EventTrigger, SimulatorNote, AnyInFlightMessage, AnyMessage, AnyEventRecord, AnyProtocol } from '../sim/types.ts';
 import { isHeartbeat, printMessage } from '../sim/messages/table.ts';
 import type { TraceLevel } from './directive.ts';
 import { formatDiskRecord } from '../trace/schema.ts';
-import { protocolPresentationOf } from '../../protocols/presentation.ts';
-import { protocolSimulationOf } from '../../protocols/simulation.ts';
+import { protocolPresentationOf } from '../trace/protocol-presentation.ts';
+import { protocolSimulationOf } from '../sim/protocol.ts';
+import type { ProtocolName } from '../sim/protocol-registry.ts';
 
 /** Formats an event as one line, or returns null if the verbosity `level` omits the event. */
 export function formatEventLine(record: AnyEventRecord, level: TraceLevel, protocol: ProtocolName): string | null {

@@ -1,7 +1,7 @@
 // Builds a run's initial disks from a scenario's `holds` lines, and recovers those lines from the disks.
 import { canonicalJson, errorResult, ok, partitionPoint, type Result, type NodeId, type Slot } from '../../base/index.ts';
-import { protocolSimulationOf } from '../../protocols/simulation.ts';
-import { tableSolverOf } from '../../protocols/tables.ts';
+import { protocolSimulationOf } from '../sim/protocol.ts';
+import { tableSolverOf } from '../table/table-solver.ts';
 import type { WorldConfig } from '../sim/types.ts';
 import { hasTerms, holdsLinesToTable, type LogTable } from '../table/log-table.ts';
 import { entryCommandText } from '../table/table-value.ts';

@@ -18,7 +18,7 @@ import { MAX_EVENTS_PER_WAIT, ScenarioRunner, type RunnerStopReason } from './ru
 import { formatWorldState, type ShowDirectiveTarget } from './show.ts';
 import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
 import { printMicros } from '../syntax/token-reader.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { formatViolationLine } from '../checks/findings.ts';
 import type { Scenario, ScenarioBlock } from './parse-scenario.ts';
 

@@ -4,7 +4,6 @@ import { parseNodeName, type Micros, type NodeId, type Notation } from '../../ba
 import { DEFAULT_CONFIG, defaultConfigOf, validateConfigField, type WorldConfig, type ConfigFieldName } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import { parseRoundTrip } from '../sim/regions.ts';
-import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { ALL_RULE_SWITCHES } from '../sim/switches.ts';
 import {
   DuplicateSettingGuard,
@@ -15,6 +14,7 @@ import {
   throwUnexpectedToken,
 } from '../syntax/token-reader.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../sim/engines.ts';
+import type { AnyRuleSwitch } from '../sim/protocol-registry.ts';
 
 /** The option name of each configurable field. `nodes` has none because it is derived from the node list. */
 export const CONFIG_OPTION_NAMES = Object.fromEntries(

@@ -4,11 +4,10 @@ import { MAX_SCENARIO_CHARACTERS, ok, errorResult, notationOf, type Result, type
 import { DEFAULT_CONFIG, newestEngineWith, type RunHeader, type WorldConfig } from '../sim/index.ts';
 import { isDirective, parseDirective, type ScenarioDirective } from './directive.ts';
 import { tryParse, TokenReader, isPlainValue } from '../syntax/token-reader.ts';
-import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import type { HoldsLine } from '../table/holds-line.ts';
 import { holdsLinesToDisks } from './initial-disks.ts';
 import { hasTerms } from '../table/log-table.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf, protocolInfoOf } from '../sim/protocol-catalog.ts';
 import { scenarioDefaultsOf } from './options.ts';
 
 interface ScenarioStep {
@@ -176,9 +175,7 @@ const holdsLinesOf = (steps: readonly ScenarioStep[]): readonly { readonly where
 
 function findUnsupportedHoldsLine(steps: readonly ScenarioStep[]): string | null {
   const config = configOf(steps);
-  const line = holdsLinesOf(steps).find(
-    ({ held }) => held.hasTerms !== hasTerms(config) || protocolSimulationOf(config).tableDisks === undefined,
-  );
+  const line = holdsLinesOf(steps).find(({ held }) => held.hasTerms !== hasTerms(config) || !protocolInfoOf(config).supportsTables);
   if (line === undefined) return null;
   const [found, expected] = line.held.hasTerms
     ? ['a term or a log', 'promised 3.n1, voted 1 3.n1 x=4, or protocol=raft in the cluster line']

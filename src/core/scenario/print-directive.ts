@@ -16,9 +16,9 @@ import { printHoldsLine } from '../table/holds-line.ts';
 import { disksToHoldsLines } from './initial-disks.ts';
 import { printMicros, throwUnexpectedToken } from '../syntax/token-reader.ts';
 import { hasTerms } from '../table/log-table.ts';
-import type { HasProtocolName } from '../../protocols/catalog.ts';
 import { messageBallotOf, messageSlotOf } from '../sim/messages/table.ts';
 import type { AnyWorld } from '../sim/types.ts';
+import type { HasProtocolName } from '../sim/protocol-registry.ts';
 
 export function printDirective(d: ScenarioDirective): string {
   switch (d.kind) {

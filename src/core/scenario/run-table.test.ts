@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Result } from '../../base/result.ts';
-import { protocolNames } from '../../protocols/catalog.ts';
-import { tableSolverOf } from '../../protocols/tables.ts';
+import { protocolNames } from '../sim/protocol-catalog.ts';
+import { tableSolverOf } from '../table/table-solver.ts';
 import { drainGenerator } from '../history/searching.ts';
 import { loadAndSetUpScenario } from './open-scenario.ts';
 import type { LogTable } from '../table/log-table.ts';

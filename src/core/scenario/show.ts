@@ -16,7 +16,7 @@ import {
 } from '../sim/index.ts';
 import { printOperationResult } from '../sim/messages/client.ts';
 import { formatDiskRecord } from '../trace/schema.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { printTimeInMillis } from './format-event-line.ts';
 
 export const SHOW_DIRECTIVE_TARGETS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { randomBetween, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
-import { protocolNames } from '../../protocols/catalog.ts';
+import { protocolNames } from '../sim/protocol-catalog.ts';
 import { DEFAULT_CONFIG, type ConfigFieldName, type WorldConfig } from '../sim/config.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';

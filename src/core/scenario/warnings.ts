@@ -1,9 +1,8 @@
 // Finds the options, directives, message patterns and conditions of a scenario that cannot have an effect in its protocol or
 // configuration, and does the same for goals and other single conditions. Nothing is executed. Settings can change during a run, so a
 // line is reported only if no `set` line helps it.
-import { protocolInfoOf, protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolInfoOf, protocolUiTextsOf, protocolHelpOf } from '../sim/protocol-catalog.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
-import { protocolHelpOf } from '../../protocols/help.ts';
 import { DEFAULT_CONFIG, type ConfigFieldName, type WorldConfig } from '../sim/config.ts';
 import type { ConfigFieldSpec } from '../sim/field-spec.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';

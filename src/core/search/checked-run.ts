@@ -11,9 +11,8 @@ import {
   type AnyWorld,
 } from '../sim/index.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
-import { bugSearchAdapterOf } from '../../protocols/search.ts';
+import { bugSearchAdapterOf, type CoverageCounter } from './protocol-search.ts';
 import { LeaderProgressCheck } from './liveness/leader-progress.ts';
-import type { CoverageCounter } from './protocol-search.ts';
 import { countSharedCoverage } from './shared-coverage.ts';
 import { TraceValidation } from './trace-validation.ts';
 import { checkLinearizability } from '../checks/linearizability/check.ts';

@@ -1,7 +1,7 @@
 // Searches for a short continuation of a given run that violates an invariant. It tries the run's own future first, and then
 // alternates between the steps of the guided search and the faults of the random search.
 import { AssertionFailure, makeRandomStream, randomBelow } from '../../base/index.ts';
-import { bugSearchAdapterOf } from '../../protocols/search.ts';
+import { bugSearchAdapterOf } from './protocol-search.ts';
 import type { InputJournalEntry } from '../sim/types.ts';
 import { randomStepMix, runRandomStep } from './guided/random-step.ts';
 import { Replay, type FailingRun, type RunStart } from './shrink.ts';

@@ -13,8 +13,8 @@ import {
   type AnySimNode,
   type AnyWorld,
 } from '../sim/index.ts';
-import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { newestAppliedConfiguration } from './configurations.ts';
+import type { AnyRuleSwitch } from '../sim/protocol-registry.ts';
 
 type Inputs = readonly SimulationInput[];
 

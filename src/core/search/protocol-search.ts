@@ -1,9 +1,10 @@
 // The hooks that a protocol gives the random search and the model checker. docs/reference/model-checker.md explains why the model
 // checker's hooks are sound.
 import type { Micros, NodeId } from '../../base/index.ts';
-import type { AnyProtocol, EventRecord, SimNode, World, WorldConfig } from '../sim/types.ts';
+import type { AnyProtocol, EventRecord, SimNode, World, WorldConfig, AnyWorld } from '../sim/types.ts';
 import type { ModelCheckerFault } from './bounds.ts';
 import type { FaultInjector } from './fault-injector.ts';
+import { ProtocolRegistry, type HasProtocolName } from '../sim/protocol-registry.ts';
 
 /** Counts how often one fuzzing run reaches each coverage point (a named protocol situation). */
 export interface CoverageCounter<P extends AnyProtocol> {
@@ -99,3 +100,10 @@ export interface ModelCheckerAdapter<P extends AnyProtocol = AnyProtocol> {
 
 /** The ages for a timestamp that is a deadline: just before it, and at it. */
 export const DEADLINE_AGES: readonly Micros[] = [-1, 0];
+
+export const PROTOCOL_SEARCHES = new ProtocolRegistry<ProtocolVerificationHooks<AnyProtocol>>('search adapter');
+
+export const bugSearchAdapterOf = ({ protocol }: HasProtocolName): ProtocolVerificationHooks<AnyProtocol> =>
+  PROTOCOL_SEARCHES.get(protocol);
+
+export const modelCheckerAdapterFor = (world: AnyWorld): ModelCheckerAdapter => bugSearchAdapterOf(world.config).explorer;

@@ -2,7 +2,7 @@
 // timeouts close to a round trip, and early retries.
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream, type Micros } from '../../base/index.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import type { AnyRuleSwitch } from '../../protocols/help.ts';
+import type { AnyRuleSwitch } from '../sim/protocol-registry.ts';
 
 const NODES = [1, 2, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 5, 5, 5, 5, 6, 7, 7, 9];
 const ELECTIONS = ['eager', 'eager', 'eager', 'eager', 'lazy', 'basic'] as const;

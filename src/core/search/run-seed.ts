@@ -21,9 +21,8 @@ import { checkLiveness } from './liveness/check-liveness.ts';
 import { TraceValidation, type IllegalAction } from './trace-validation.ts';
 import { StallError } from './liveness/leader-progress.ts';
 import { replayJournal } from '../history/replay-journal.ts';
-import { bugSearchAdapterOf } from '../../protocols/search.ts';
-import { DEFAULT_PROTOCOL, type ProtocolName } from '../../protocols/catalog.ts';
-import type { AnyRuleSwitch } from '../../protocols/help.ts';
+import { bugSearchAdapterOf } from './protocol-search.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName, type AnyRuleSwitch } from '../sim/protocol-registry.ts';
 
 export interface FuzzOptions {
   /** Defaults to Multi-Paxos. */

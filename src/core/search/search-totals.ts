@@ -1,10 +1,10 @@
-import { protocolUiTextsOf, type ProtocolName } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import type { CheckedRun } from './checked-run.ts';
 import { SHARED_COVERAGE } from './shared-coverage.ts';
 import type { FuzzSeedOutcome } from './run-seed.ts';
-import { bugSearchAdapterOf } from '../../protocols/search.ts';
+import { bugSearchAdapterOf, type SearchOption } from './protocol-search.ts';
 import { hasRegions, type WorldConfig } from '../sim/index.ts';
-import type { SearchOption } from './protocol-search.ts';
+import type { ProtocolName } from '../sim/protocol-registry.ts';
 
 // Pairwise coverage of options. An option counts only if the run used it: a lease must confirm a read, and a witness must vote.
 const SHARED_OPTIONS: readonly SearchOption[] = [

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { protocolNames, type ProtocolName } from '../../protocols/catalog.ts';
+import { protocolNames } from '../sim/protocol-catalog.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { loadAndSetUpScenario, type LoadedScenario } from '../scenario/open-scenario.ts';
 import { findBuiltInScenario } from '../scenario/built-in-scenarios.ts';
@@ -13,6 +13,7 @@ import { CheckedRun } from './checked-run.ts';
 import { runToOutcome } from './run-seed.ts';
 import { applyAtRecordedTimes } from '../../../tools/fuzz-runs.ts';
 import { TraceValidation, type IllegalAction } from './trace-validation.ts';
+import type { ProtocolName } from '../sim/protocol-registry.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../${path}.txt`, import.meta.url), 'utf8');
 const golden = (name: string): string => read(`scenario/testdata/broken-${name}`);

@@ -1,7 +1,7 @@
 // Checks a run of the random search against its protocol's specification (docs/reference/specifications.md). It gives the validator the
 // event lines of the export that affect an action, without writing or parsing JSON.
 import { formatAddress, type EventNumber } from '../../base/index.ts';
-import { protocolPresentationOf } from '../../protocols/presentation.ts';
+import { protocolPresentationOf } from '../trace/protocol-presentation.ts';
 import type { AnyEventRecord, AnyProtocol, AnyWorld } from '../sim/types.ts';
 import { makeValidator, type Validator } from '../specification/validator.ts';
 import { eventToExportLines, toExternalJson, type ProtocolEventLines } from '../trace/exports/event-line-data.ts';

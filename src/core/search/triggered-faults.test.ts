@@ -1,12 +1,12 @@
 // After a change to the triggered faults, `npm run fuzz -- --engine 5 --all` finds new seeds.
 import { describe, expect, it } from 'vitest';
-import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { KnownFault } from '../../consensus/known-faults.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { makeAnyWorld } from '../sim/world.ts';
 import { DEFAULT_FUZZ_OPTIONS } from './run-seed.ts';
 import { searchSeed } from './search-seed.ts';
 import { runTriggeredFaults } from './triggered-faults.ts';
+import type { ProtocolName } from '../sim/protocol-registry.ts';
 
 const STALLS: readonly (readonly [KnownFault, ProtocolName, seed: number, reason: RegExp])[] = [
   ['wait-for-checkpoint', 'multi-paxos', 110, /^n\d leads a responsive quorum/],

@@ -2,9 +2,9 @@
 import { errorResult, ok, truncateText, type Micros, type NodeId, type Result } from '../../base/index.ts';
 import { MAX_TEXT_FIELD_LENGTH, type FieldValueOf } from './field-spec.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName, type ConfigFieldTable } from './fields.ts';
-import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import { ALL_RULE_SWITCHES, ruleSwitchesOf, unsupportedSwitchError } from './switches.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION, FILE_VERSION_BY_ENGINE, newestEngineWith } from './engines.ts';
+import type { AnyRuleSwitch } from './protocol-registry.ts';
 
 export type { ConfigFieldName };
 

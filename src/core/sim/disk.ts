@@ -15,6 +15,8 @@ import { sessionIndexOf, type Vote } from '../../consensus/index.ts';
 import { BATTERY_CACHE_SYNC_MICROS, type WorldConfig } from './config.ts';
 import type { DiskRow, AnyProtocol, OutgoingMessage, Protocol, NodeStateReader } from './types.ts';
 import { transferMicros } from './sizes.ts';
+import { PROTOCOL_DEFINITIONS } from './protocol-catalog.ts';
+import type { RunHeader } from './inputs.ts';
 
 /** A disk sync (fsync) in progress. */
 export interface DiskSync {
@@ -263,11 +265,12 @@ export function* newestRecords<P extends AnyProtocol>({ rows }: SimDisk<P>, end 
   for (let i = end - 1; i >= Math.max(0, start); i--) if (rows.get(i)!.flaw === undefined) yield rows.get(i)!.record;
 }
 
-/** Returns the highest number of sessions that any client has opened, according to the commands and checkpoints on these disks. */
-export function maxSessionsPerClient(rules: AnyRules, disks: readonly (readonly DiskRow<AnyProtocol>[])[]): number {
+/** Returns the highest number of sessions that any client has opened, according to the commands and checkpoints on the initial disks. */
+export function maxSessionsPerClient({ config, disks = [] }: RunHeader): number {
+  const { records } = PROTOCOL_DEFINITIONS.get(config.protocol);
   let used = 0;
   for (const rows of disks)
-    for (const { record } of rows) for (const session of rules.sessionsIn(record)) used = Math.max(used, sessionIndexOf(session) + 1);
+    for (const { record } of rows) for (const session of records.sessionsIn(record)) used = Math.max(used, sessionIndexOf(session) + 1);
   return used;
 }
 

@@ -12,7 +12,8 @@ import {
   type ConfigFieldSpec,
 } from './field-spec.ts';
 import { REGION_FIELDS } from './regions.ts';
-import { DEFAULT_PROTOCOL, protocolNames } from '../../protocols/catalog.ts';
+import { protocolNames } from './protocol-catalog.ts';
+import { DEFAULT_PROTOCOL } from './protocol-registry.ts';
 
 const CLUSTER_FIELDS = fieldGroup('cluster', {
   seed: {

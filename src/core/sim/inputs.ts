@@ -2,10 +2,10 @@
 // run.
 import type { EventNumber, Lsn, Micros, NodeId } from '../../base/index.ts';
 import type { MembershipPolicy, Operation, ReadMode } from '../../consensus/index.ts';
-import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import type { WorldConfig, AnyProtocol } from './types.ts';
 import type { ConfigFieldName } from './config.ts';
 import type { StandingLoss } from './standing-loss.ts';
+import type { AnyRuleSwitch } from './protocol-registry.ts';
 
 export type SimulationInput =
   /** Changes a configuration field while the simulation runs. */

@@ -1,6 +1,6 @@
 // Hosts a pure protocol node: feeds it inputs and performs its requested sends, writes and timers on the simulated CPU, disk and clock.
 import { randomBetween, randomChance, type EventNumber, type Micros } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from './protocol-catalog.ts';
 import { EVENT_TIE_BREAK_ORDER, type ScheduledEvent as ScheduledOf } from './event-queue.ts';
 import { repliesBeforeSync } from './config.ts';
 import {

@@ -1,14 +1,12 @@
 // The interface between the simulator and a consensus protocol. Nodes recover from disk records, handle one input at a time and return
 // effects. The network, disks, clocks, clients and faults depend only on this interface.
 import type { SerializableClasses } from '../../base/graph-serializer.ts';
-import type { Digest, Micros, NodeId, SessionId, Slot } from '../../base/index.ts';
+import type { Digest, Micros, NodeId, Slot } from '../../base/index.ts';
 import type { AddressedMessage, GenericNodeInput, HostEffect } from '../../consensus/index.ts';
 import type { CommonSettings, DisabledRules } from '../../consensus/settings.ts';
-import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import type { WorldConfig, InvariantChecks, NodeStateReader, World } from './types.ts';
-import type { MessageSpec } from './messages/spec.ts';
-import type { DiskRecordFormat } from './record-format.ts';
 import type { TableDiskCodec } from './table-disks.ts';
+import { ProtocolRegistry, type AnyRuleSwitch, type HasProtocolName } from './protocol-registry.ts';
 
 /**
  * The node, message, trace event, disk record and timer types of each protocol. A protocol adds its entry by module augmentation, so shared
@@ -53,20 +51,20 @@ export interface Protocol<P extends AnyProtocol> {
   checkpointIn(record: P['record']): Slot;
   /** True if a later checkpoint at `index` makes this record redundant (rule D6). */
   isCovered(record: P['record'], index: Slot): boolean;
-  sessionsIn(record: P['record']): readonly SessionId[];
 }
 
 /** Everything needed to run, check and store a protocol. Each protocol exports one from its `simulation.ts`. */
 export interface ProtocolSimulation<P extends AnyProtocol> {
   readonly rules: Protocol<P>;
   readonly reader: NodeStateReader<P>;
-  /** The messages between nodes, by type. Types must be unique across protocols, because scenarios name them without a protocol. */
-  readonly messages: Readonly<Record<string, MessageSpec<P['message']>>>;
-  readonly records: DiskRecordFormat<P['record']>;
   /** Serializable protocol classes by name. Snapshots store these names, so renaming a key needs a new `SNAPSHOT_VERSION`. */
   readonly classes: SerializableClasses;
   /** Creates the invariant checks. Called before the world's first event. */
   makeChecks(world: World<P>, asReleased: boolean): InvariantChecks;
-  /** Present if a scenario can declare the initial disks with `holds` lines. */
+  /** Required if the protocol has the capability `supportsTables`. */
   readonly tableDisks?: TableDiskCodec;
 }
+
+export const PROTOCOL_SIMULATIONS = new ProtocolRegistry<ProtocolSimulation<AnyProtocol>>('simulation');
+
+export const protocolSimulationOf = ({ protocol }: HasProtocolName): ProtocolSimulation<AnyProtocol> => PROTOCOL_SIMULATIONS.get(protocol);

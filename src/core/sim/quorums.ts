@@ -2,7 +2,7 @@
 import { majorityOf, type NodeId } from '../../base/index.ts';
 import { isWitness, quorumSize, type QuorumPhase, type QuorumSettings } from '../../consensus/index.ts';
 import type { WorldConfig } from './config.ts';
-import { protocolInfoOf } from '../../protocols/catalog.ts';
+import { protocolInfoOf } from './protocol-catalog.ts';
 
 /** Extracts the quorum settings. A protocol without flexible quorums gets majorities and no witnesses. */
 export const quorumSettings = (c: WorldConfig): QuorumSettings =>

@@ -3,7 +3,7 @@
 import type { Micros, NodeId, Slot } from '../../base/index.ts';
 import { compareBallots, type Ballot, type Entry, type Vote } from '../../consensus/index.ts';
 import type { StateMachineDump } from '../../consensus/state-machine.ts';
-import { protocolSimulationOf } from '../../protocols/simulation.ts';
+import { protocolSimulationOf } from './protocol.ts';
 import { localTime } from './clock.ts';
 import type {
   WorldConfig,

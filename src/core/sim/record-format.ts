@@ -1,6 +1,7 @@
 // Defines how a protocol's disk records are validated, stored and printed.
 import type * as v from 'valibot';
 import type { WorldConfig } from './config.ts';
+import type { SessionId } from '../../base/index.ts';
 
 /** A protocol's disk records, excluding the `identity` record, which all protocols share and common code handles. */
 export type ProtocolDiskRecord<R> = Exclude<R, { readonly type: 'identity' }>;
@@ -19,6 +20,8 @@ export interface DiskRecordFormat<R> {
   readonly schemas: readonly RecordSchema<R>[];
   /** Formats a record for scenario output, such as `vote 3 1.n1 x=4`. */
   print(record: ProtocolDiskRecord<R>): string;
+  /** Lists the client sessions that the record's commands or checkpoint name. */
+  sessionsIn(record: R): readonly SessionId[];
   /** Explains why no node of this run could have written this sequence of records, or returns null. */
   findDiskError?(records: readonly R[], config: WorldConfig): string | null;
 }

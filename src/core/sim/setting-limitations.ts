@@ -1,6 +1,5 @@
 // Finds settings that have no effect, or only part of it, because of the protocol or of other settings.
-import { protocolUiTextsOf, protocolUsesSetting } from '../../protocols/catalog.ts';
-import { protocolHelpOf } from '../../protocols/help.ts';
+import { protocolUiTextsOf, protocolUsesSetting, protocolHelpOf } from './protocol-catalog.ts';
 import type { ConfigFieldName } from './config.ts';
 import {
   needsCheckpoints,

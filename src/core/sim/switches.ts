@@ -1,7 +1,7 @@
 // Rule switches of all protocols. Each switch disables one protocol rule.
-import { protocolNames, type ProtocolName } from '../../protocols/catalog.ts';
-import { protocolHelpOf, type AnyRuleSwitch } from '../../protocols/help.ts';
+import { protocolNames, protocolHelpOf } from './protocol-catalog.ts';
 import { ENGINE_VERSION, firstEngineOf, hasRuleSwitch, lastEngineOf, newestEngineWith } from './engines.ts';
+import type { ProtocolName, AnyRuleSwitch } from './protocol-registry.ts';
 
 /** Lists the protocol's switches on one engine, or on any engine if `engine` is omitted. */
 export const ruleSwitchesOf = (protocol: ProtocolName, engine?: number): readonly AnyRuleSwitch[] =>

@@ -1,7 +1,6 @@
 // Checks whether a run can start from a header, and whether an input can be applied to a world in its current state.
 import { formatAddress, isClient, type Micros, type NodeId } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import { protocolSimulationOf } from '../../protocols/simulation.ts';
+import { protocolUiTextsOf, PROTOCOL_DEFINITIONS } from './protocol-catalog.ts';
 import { validateConfigField } from './config.ts';
 import { CONFIG_FIELDS } from './fields.ts';
 import type { RunHeader, SimulationInput, AnyWorld } from './types.ts';
@@ -100,7 +99,7 @@ function validateCampaignTerm(world: AnyWorld, { node, round, proposer }: Extrac
 
 /** Explains why the header's engine cannot start a run with its rule switches and disks, or returns null. */
 export function findRunHeaderError({ config, disks = [] }: RunHeader): string | null {
-  const { records } = protocolSimulationOf(config);
+  const { records } = PROTOCOL_DEFINITIONS.get(config.protocol);
   for (const [i, rows] of disks.entries()) {
     const error =
       records.findDiskError?.(

@@ -46,7 +46,7 @@ import { applyWorldInput } from './apply-input.ts';
 import { Network } from './network.ts';
 import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNodeWake } from './node-host.ts';
 import { bootNode, cloneSimNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
-import { protocolSimulationOf } from '../../protocols/simulation.ts';
+import { protocolSimulationOf } from './protocol.ts';
 import { ENGINE_VERSION } from './engines.ts';
 
 /** One simulated cluster with its network and clients. Mutable; `clone()` returns an independent copy that shares immutable data. */
@@ -78,7 +78,7 @@ export class World<P extends AnyProtocol> {
   /** First client session index of this run. Earlier runs on the same disks used the lower indexes. */
   private readonly firstSession: number;
 
-  constructor(rules: Protocol<P>, header: RunHeader<P>, firstSession = maxSessionsPerClient(rules, header.disks ?? [])) {
+  constructor(rules: Protocol<P>, header: RunHeader<P>, firstSession = maxSessionsPerClient(header)) {
     this.rules = rules;
     this.header = header;
     this.config = header.config;

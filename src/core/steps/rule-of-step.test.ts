@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { ruleOfStep } from '../rules/rule-of-step.ts';
 import { openSteppedScenario } from './testing.ts';
+import { ruleCatalogOf } from '../../protocols/rules.ts';
 
 function rulesOf(scenario: string) {
   const { index, source, start } = openSteppedScenario(scenario);
   const { config } = source.momentAt(0).world;
-  return [...index.between(0, start + 600)].map(({ kind, claims }) => ({ kind, ...ruleOfStep(claims, config) }));
+  return [...index.between(0, start + 600)].map(({ kind, claims }) => ({ kind, ...ruleOfStep(claims, config, ruleCatalogOf(config)) }));
 }
 
 describe('the rule of a step', () => {

@@ -1,6 +1,5 @@
 // The steps about a run as a whole: its start, a violation, and the summary of a run that has settled.
 import { USER_CLIENT_ID, type EventNumber } from '../../base/index.ts';
-import { DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
 import { clientOfSession, type Command } from '../../consensus/index.ts';
 import { membersOf } from '../claims/parts.ts';
 import {
@@ -17,6 +16,7 @@ import { findPendingCommand } from './client-steps.ts';
 import { shownValues } from './common-note-steps.ts';
 import { explainConnectivity, findNodeWithQuorum, runningLeaders } from './connectivity.ts';
 import { claim, isSameCommand, ballotOf, type Claims, type StepContext } from './step-context.ts';
+import { DEFAULT_PROTOCOL } from '../sim/protocol-registry.ts';
 
 /** The invariants that judge a reply. */
 const REPLY_INVARIANTS: ReadonlySet<string> = new Set(['I8', 'I9', 'I10', 'I11']);

@@ -1,12 +1,12 @@
 // Finds the moment at which a rule that is switched off would have prevented a violation, by replaying the run with the rule restored.
 import type { EventNumber } from '../../base/index.ts';
-import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { MessageRef } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type InputJournalEntry } from '../sim/index.ts';
 import { deliveredMessages, onePerLink, toMessageRef } from './step-context.ts';
 import type { StepSource } from './step-index.ts';
+import type { AnyRuleSwitch } from '../sim/protocol-registry.ts';
 
 /** A replay continues this many events past the violation, so that a mere delay of the violation does not count as preventing it. */
 const EXTRA_EVENTS = 64;

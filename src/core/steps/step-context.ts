@@ -30,6 +30,7 @@ import {
   type AnyMessageType,
   type AnyWorld,
 } from '../sim/index.ts';
+import { ProtocolRegistry, type HasProtocolName } from '../sim/protocol-registry.ts';
 
 export type Claims = readonly Claim[];
 
@@ -135,3 +136,7 @@ export function isKnownAsChosen(world: AnyWorld, slot: Slot): boolean {
   const reader = nodeStateReaderOf(world);
   return world.nodes.some((n) => n.status !== 'crashed' && (n.node.commitIndex >= slot || reader.chosen(n.node, slot) !== undefined));
 }
+
+export const PROTOCOL_STEPS = new ProtocolRegistry<ProtocolSteps<AnyProtocol>>('step detection');
+
+export const protocolStepsOf = ({ protocol }: HasProtocolName): ProtocolSteps<AnyProtocol> => PROTOCOL_STEPS.get(protocol);

@@ -1,7 +1,7 @@
 // Groups a sequence of events into steps. Notable events become steps of their own, and everything between them is summarized as routine.
 import { capitalize, USER_CLIENT_ID, type EventNumber, type Slot } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import { protocolStepsOf } from '../../protocols/steps.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { protocolStepsOf, claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
 import type { Claim } from '../claims/claim.ts';
 import { slotsOf, type SlotEntry, type SlotVote, type Vocabulary } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
@@ -23,7 +23,6 @@ import { claimQueued, explainCrash, explainDropped, explainInput, explainWatched
 import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyChosen } from './proposal-steps.ts';
 import { renderStep } from './render-step.ts';
 import { explainStart, explainViolation, summarizeRun } from './run-steps.ts';
-import { claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
 import { StepMemory } from './step-memory.ts';
 
 const NORMAL_OPERATION = 'Normal operation';

@@ -1,6 +1,6 @@
 // Establishes why a reply is missing, from the messages in flight, the disks, the links, and what became of earlier messages.
 import { isClient, type Address, type EventNumber, type NodeId } from '../../base/index.ts';
-import { protocolInfoOf } from '../../protocols/catalog.ts';
+import { protocolInfoOf } from '../sim/protocol-catalog.ts';
 import type { Claim } from '../claims/claim.ts';
 import { isOnItsWay, makeTally, membersOf, type Electorate, type MissingReply, type Round, type Tally } from '../claims/parts.ts';
 import {

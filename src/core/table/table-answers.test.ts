@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { tableSolverOf } from '../../protocols/tables.ts';
+import { tableSolverOf } from './table-solver.ts';
 import { answerTable, type TableAnswer } from './table-answers.ts';
 import { tableFromText } from './testing.ts';
 

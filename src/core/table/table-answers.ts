@@ -1,6 +1,6 @@
 // Answers the five usual questions about a table of logs. Each answer lists the claims that a solver decided, with their reasons.
 import { capitalize, formatNodeList, type NodeId, type Slot } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { compareBallots } from '../../consensus/index.ts';
 import { hasTerms, type LogTable, type TableEntry } from './log-table.ts';
 import { formatTableBallot } from './table-value.ts';

@@ -1,10 +1,11 @@
 // A table of logs as the text of its cells. The editor and the text formats share this form, because it can hold invalid cells.
 import { capitalize, notate, parseNodeName, type NodeId, type Notation } from '../../base/index.ts';
-import { protocolUiTextsOf, type HasProtocolName } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { NO_BALLOT, type Ballot } from '../../consensus/index.ts';
 import { hasTerms, type LogTable, type TableEntry, type TableRow } from './log-table.ts';
 import { displayNotationOf } from './table-notation.ts';
 import { formatTableBallot, normalizeValue, parseTableBallot } from './table-value.ts';
+import type { HasProtocolName } from '../sim/protocol-registry.ts';
 
 export const MAX_CELL_CHARACTERS = 100;
 

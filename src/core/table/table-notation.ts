@@ -1,6 +1,7 @@
 // Keeps the notation in which a table was typed. The table, its answers and its scenarios use the default notation until they are displayed.
 import { currentNotation, maxOf, nodeNamesToField, printNotation, type NodeId, type Notation } from '../../base/index.ts';
-import { notationForProtocol, DEFAULT_PROTOCOL, type HasProtocolName } from '../../protocols/catalog.ts';
+import { notationForProtocol } from '../sim/protocol-catalog.ts';
+import { DEFAULT_PROTOCOL, type HasProtocolName } from '../sim/protocol-registry.ts';
 
 export interface NamedNode {
   readonly name: string;

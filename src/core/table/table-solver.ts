@@ -2,6 +2,7 @@
 // codes, because students read it without the specification.
 import { formatNodeList, type NodeId, type Slot } from '../../base/index.ts';
 import type { LogTable } from './log-table.ts';
+import { ProtocolRegistry, type HasProtocolName } from '../sim/protocol-registry.ts';
 
 export type TableClaim =
   /** Some run of the protocol reaches the table. */
@@ -58,3 +59,7 @@ export const isUnsolved = (decision: TableDecision): boolean =>
 /** Formats nodes as the subject of a verb: `n1 has`, `n1 and n2 have`. */
 export const formatNodesWithVerb = (nodes: readonly NodeId[], singular: string, plural: string): string =>
   `${formatNodeList(nodes)} ${nodes.length === 1 ? singular : plural}`;
+
+export const TABLE_SOLVERS = new ProtocolRegistry<TableSolver>('table solver');
+
+export const tableSolverOf = ({ protocol }: HasProtocolName): TableSolver => TABLE_SOLVERS.get(protocol);

@@ -1,6 +1,6 @@
 // Reads a table of logs from pasted text or a file, and prints a table as Markdown. docs/reference/tables.md describes the formats.
 import { maxOf, errorResult, formatInteger, nodeNameIn, nodeNamesToField, notate, type Notation, type Result } from '../../base/index.ts';
-import { protocolNames, protocolUiTextsOf, type ProtocolName } from '../../protocols/catalog.ts';
+import { protocolNames, protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, type LogTable, hasTerms } from './log-table.ts';
 import { readPrintedLogs } from './printed-state.ts';
 import { splitTableText } from './split-table-text.ts';
@@ -28,6 +28,7 @@ import {
 } from './table-source.ts';
 import { findTableLayout, type TableLayout } from './table-layout.ts';
 import { renumberTable, type NodeCells } from './table-numbering.ts';
+import type { ProtocolName } from '../sim/protocol-registry.ts';
 
 export const MAX_TABLE_CHARACTERS = 200_000;
 export const TEXT_TOO_LONG = `The text is too long for a table; expected at most ${formatInteger(MAX_TABLE_CHARACTERS)} characters.`;

@@ -1,12 +1,12 @@
 // Test support for tables of logs.
 import { expect } from 'vitest';
-import { DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
 import { executeScenario } from '../scenario/open-scenario.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import type { LogTable } from './log-table.ts';
 import { gridToTable } from './table-grid.ts';
 import type { TableClaim, TableSolver } from './table-solver.ts';
 import { readTableText } from './table-text.ts';
+import { DEFAULT_PROTOCOL } from '../sim/protocol-registry.ts';
 
 /** Parses a table in any text format. Throws the message that a user would see. */
 export function tableFromText(text: string): LogTable {

@@ -3,7 +3,6 @@
 import * as v from 'valibot';
 import { errorResult, ok, formatAddress, USER_CLIENT_ID, parseNotation, type Result } from '../../base/index.ts';
 import type { ReadMode } from '../../consensus/index.ts';
-import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 import { BOARD_VIEWS, ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
 import {
@@ -34,6 +33,7 @@ import {
   RUN_DATA_LIMITS,
   boundedStringSchema as text,
 } from './value-schemas.ts';
+import { PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
 
 const lsn = integer(1, RUN_DATA_LIMITS.lsn);
 
@@ -44,7 +44,7 @@ const identitySchema = v.strictObject({ type: v.literal('identity'), node, incar
 /** Accepts the disk records of every protocol, because a stored record does not name its protocol. */
 export const diskRecordSchema: v.GenericSchema<unknown, AnyProtocol['record']> = v.variant('type', [
   identitySchema,
-  ...Object.values(PROTOCOL_SIMULATIONS).flatMap((s) => s.records.schemas),
+  ...PROTOCOL_DEFINITIONS.values().flatMap((s) => s.records.schemas),
 ]);
 
 export const diskRowSchema: v.GenericSchema<unknown, DiskRow> = v.strictObject({
@@ -240,7 +240,7 @@ export function parseJsonWithSchema<T>(schema: v.GenericSchema<unknown, T>, what
 type AnyRecord = AnyProtocol['record'];
 
 const FORMATS = new Map(
-  Object.values(PROTOCOL_SIMULATIONS).flatMap(({ records }) => records.schemas.map((s) => [s.entries.type.literal, records])),
+  PROTOCOL_DEFINITIONS.values().flatMap(({ records }) => records.schemas.map((s) => [s.entries.type.literal, records])),
 );
 
 export const diskRecordFormatOf = (record: ProtocolDiskRecord<AnyRecord>): DiskRecordFormat<AnyRecord> => FORMATS.get(record.type)!;

@@ -13,7 +13,7 @@ import {
   type InputJournalEntry,
   type WorldConfig,
 } from '../sim/index.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf, PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
 import { quoteForError, isJsonObject, rejectTrace, type JsonObject } from './read-lines.ts';
 import { RUN_DATA_LIMITS, eventNumberSchema as count, nodeIdSchema } from './value-schemas.ts';
 import {
@@ -32,7 +32,6 @@ import {
 } from './schema.ts';
 import { findLaterSyntax, upgradeTraceHeader } from './upgrade.ts';
 import { TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceFile } from './version.ts';
-import { protocolSimulationOf } from '../../protocols/simulation.ts';
 import { findRunHeaderError } from '../sim/validate-input.ts';
 
 // Schemas for the lines of the current trace file version. The header is validated in parts so that errors name the exact field.
@@ -114,7 +113,7 @@ export class TraceReader {
     const { config, scripted, student } = this.header;
     const error = findRunHeaderError({ config, disks: this.disks });
     if (error !== null) rejectTrace(error);
-    const used = maxSessionsPerClient(protocolSimulationOf(config).rules, this.disks);
+    const used = maxSessionsPerClient({ config, disks: this.disks });
     if (used > RUN_DATA_LIMITS.sessionsUsed)
       rejectTrace(
         `The disks: found session number ${formatInteger(used)} of a client; expected at most ${formatInteger(RUN_DATA_LIMITS.sessionsUsed)}, to leave numbers for new sessions.`,
@@ -190,7 +189,7 @@ export class TraceReader {
     if (row.lsn <= last) this.reject(`found record ${row.lsn} after record ${last}; expected a higher number.`);
     const { protocol } = this.header!.config;
     const { record } = row;
-    if (record.type !== 'identity' && diskRecordFormatOf(record) !== protocolSimulationOf({ protocol }).records)
+    if (record.type !== 'identity' && diskRecordFormatOf(record) !== PROTOCOL_DEFINITIONS.get(protocol).records)
       this.reject(`found a record of type ${record.type}; expected one that ${protocolUiTextsOf({ protocol }).title} writes.`);
     rows.push(row);
   }

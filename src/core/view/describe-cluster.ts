@@ -11,8 +11,8 @@ import {
   type Address,
   type Micros,
 } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 import type { ClientViewModel, DiskRecordViewModel, MessageViewModel, Frame, HeldMessageViewModel, NodeViewModel } from './frame.ts';
 import { formatStandingLoss } from '../sim/standing-loss.ts';
 

@@ -1,7 +1,7 @@
 // Text for the log grid: cell labels, and cell and row descriptions for screen readers and the line below the grid.
 import { formatAddress, formatNodeList, type Slot } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
-import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 import type { LogCellViewModel, LogViewModel, NodeViewModel } from './frame.ts';
 import { spellOutCell } from './labels.ts';
 

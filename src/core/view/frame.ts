@@ -4,11 +4,11 @@ import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } 
 import type { RecentMetrics } from '../metrics/counters.ts';
 import type { ComparisonStats } from '../metrics/protocol-stats.ts';
 import type { ReadMode } from '../../consensus/index.ts';
-import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { WorldConfig, Violation, FollowerIndexes } from '../sim/types.ts';
 import type { PowerFailureLoss } from '../metrics/crash-cost.ts';
 import type { BoardFrame } from './board/board-frame.ts';
 import type { StandingLoss } from '../sim/standing-loss.ts';
+import type { ProtocolName } from '../sim/protocol-registry.ts';
 
 /** A ballot for display. `node` determines the color, and `text` is always shown with the color. */
 export interface BallotViewModel {

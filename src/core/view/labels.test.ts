@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { PROTOCOL_HELP } from '../../protocols/help.ts';
 import { formatInvariantName } from './labels.ts';
 import { explainRequestId } from '../narration/described-event.ts';
+import { PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
 
 it.each([
   ['c1#7', 'c1#7 is request 7 from c1.'],
@@ -13,8 +13,9 @@ it.each([
 });
 
 it('has a name for every invariant', () => {
-  for (const { checkTitles } of Object.values(PROTOCOL_HELP))
-    for (const [id, title] of Object.entries(checkTitles)) expect(formatInvariantName(id, title)).toMatch(/^[A-Z].{4,30} \([IR]\d+\)$/);
+  for (const { help } of PROTOCOL_DEFINITIONS.values())
+    for (const [id, title] of Object.entries(help.checkTitles))
+      expect(formatInvariantName(id, title)).toMatch(/^[A-Z].{4,30} \([IR]\d+\)$/);
 });
 
 it('falls back to the ID for a title without a name', () => {

@@ -1,8 +1,9 @@
 // Short labels for ballots, commands, log cells and answer options, and the constructors of log cells that all protocols share.
 import { pluralize } from '../../base/index.ts';
 import { formatBallot, formatCommandId, formatEntry, type Ballot, type Entry } from '../../consensus/index.ts';
-import type { ProtocolUiStrings } from '../narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 import type { BallotViewModel, CheckpointContents, DiskRecordViewModel, Frame, LogCellViewModel } from './frame.ts';
+import { PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
 
 /** Number of colors that Raft terms cycle through, since a term has no owner. */
 const TERM_COLOR_COUNT = 9;
@@ -31,6 +32,10 @@ export function formatInvariantName(id: string, title = ''): string {
   const name = /^([^:]+): /.exec(title)?.[1];
   return name === undefined ? `Invariant ${id}` : `${name} (${id})`;
 }
+
+/** Names an invariant of any protocol. An ID has the same meaning in every protocol. */
+export const invariantNameOf = (id: string): string =>
+  formatInvariantName(id, PROTOCOL_DEFINITIONS.values().find(({ help }) => id in help.checkTitles)?.help.checkTitles[id]);
 
 /** Names the invariant that the run has violated. Returns '' if all invariants hold. */
 export function violatedInvariantName(frame: Pick<Frame, 'violation' | 'missedViolation' | 'checks'> | null): string {

@@ -12,7 +12,7 @@ import { buildLeaderFrame, buildNodeFrame } from './project-node.ts';
 import { markConfigurations, projectSides } from './project-quorums.ts';
 import { describeOperationResult } from '../sim/messages/client.ts';
 import { frameBuilderOf } from './protocol-view.ts';
-import { protocolHelpOf } from '../../protocols/help.ts';
+import { protocolHelpOf } from '../sim/protocol-catalog.ts';
 
 /** Describes an operation's result for the user, such as `x=4: done, version 3`. */
 function describeKvResultForUser(o: Operation, r: OperationResult): string {

@@ -1,6 +1,6 @@
 // Builds the display data for one node and its disk. A crashed node shows only its disk state.
 import { formatDuration } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { NO_BALLOT } from '../../consensus/index.ts';
 import type { StateMachine } from '../../consensus/state-machine.ts';
 import { wordWait, type Wait } from '../claims/wait-claims.ts';

@@ -4,9 +4,9 @@ import type { Configuration } from '../../consensus/index.ts';
 import type { StateMachineDump } from '../../consensus/state-machine.ts';
 import type { Wait } from '../claims/wait-claims.ts';
 import type { AnyProtocol, SimNode, AnyWorld, World, Flight } from '../sim/types.ts';
-import { protocolPresentationOf } from '../../protocols/presentation.ts';
 import type { Electorate } from '../claims/parts.ts';
 import type { DiskRecordViewModel, LogCellViewModel, LogViewModel, NodeViewModel, MessageShape } from './frame.ts';
+import { ProtocolRegistry } from '../sim/protocol-registry.ts';
 
 export type ProtocolNodeFields = Omit<NodeViewModel, 'id' | 'status' | 'disk' | 'queued' | 'cutTo' | 'waitsFor'>;
 
@@ -30,4 +30,6 @@ export interface ProtocolFrameBuilder<P extends AnyProtocol> {
   flightShape?(world: World<P>, flight: Flight<P>): MessageShape | null;
 }
 
-export const frameBuilderOf = (world: AnyWorld): ProtocolFrameBuilder<AnyProtocol> => protocolPresentationOf(world.config).view;
+export const FRAME_BUILDERS = new ProtocolRegistry<ProtocolFrameBuilder<AnyProtocol>>('frame builder');
+
+export const frameBuilderOf = (world: AnyWorld): ProtocolFrameBuilder<AnyProtocol> => FRAME_BUILDERS.get(world.config.protocol);

@@ -7,16 +7,12 @@ import { PaxosChecks } from './checks/paxos-checks.ts';
 import { AcceptorPromiseChecker } from './checks/promise-checker.ts';
 import { ReplyChecker } from './checks/reply-checker.ts';
 import { PAXOS_TABLE_DISKS } from './simulation/table-disks.ts';
-import { PAXOS_MESSAGE_METADATA } from './simulation/messages.ts';
 import { MULTI_PAXOS, MultiPaxosProtocol, type MultiPaxos } from './simulation/multi-paxos.ts';
 import { PAXOS_STATE_READER } from './simulation/paxos-reader.ts';
-import { PAXOS_RECORD_FORMAT } from './simulation/record-format.ts';
 
 export const PAXOS_SIMULATION: ProtocolSimulation<MultiPaxos> = {
   rules: MULTI_PAXOS,
   reader: PAXOS_STATE_READER,
-  messages: PAXOS_MESSAGE_METADATA,
-  records: PAXOS_RECORD_FORMAT,
   classes: {
     Answers: ReplyChecker,
     Applied: ApplyChecker,

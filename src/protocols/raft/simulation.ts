@@ -1,18 +1,14 @@
 import type { ProtocolSimulation } from '../../core/sim/protocol.ts';
 import { RaftLog } from './algorithm/log.ts';
 import { RaftChecks } from './checks/raft-checks.ts';
-import { RAFT_MESSAGE_METADATA } from './simulation/messages.ts';
 import { RAFT_STATE_READER } from './simulation/raft-reader.ts';
 import { RAFT, RaftProtocol, type Raft } from './simulation/raft.ts';
-import { RAFT_RECORD_FORMAT } from './simulation/record-format.ts';
 import { RAFT_TABLE_DISKS } from './simulation/table-disks.ts';
 import { CommitTracker } from './checks/commit-tracker.ts';
 
 export const RAFT_SIMULATION: ProtocolSimulation<Raft> = {
   rules: RAFT,
   reader: RAFT_STATE_READER,
-  messages: RAFT_MESSAGE_METADATA,
-  records: RAFT_RECORD_FORMAT,
   classes: { CommitTracker, RaftChecks, RaftLog, RaftRules: RaftProtocol },
   makeChecks: (world, asReleased) => new RaftChecks(world, asReleased),
   tableDisks: RAFT_TABLE_DISKS,

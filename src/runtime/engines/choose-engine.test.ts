@@ -127,6 +127,7 @@ describe('the fallback', () => {
       BUILT_IN_ENGINES: [4],
       newestEngineWith: () => 4,
     }));
+    await import('../../protocols/register/all.ts');
     const released = await import('./choose-engine.ts').finally(() => {
       vi.doUnmock('../../core/sim/engines.ts');
       vi.resetModules();

@@ -1,69 +1,45 @@
-// A worker starts with stubs for Raft, the table solvers and the deferred code. Whatever uses them must load them first.
-import { afterEach, beforeEach, expect, it } from 'vitest';
+// A thread starts with only a part of the protocols. Each test imports new modules, as a new worker or page does.
+// @module-tag slow
+import { afterAll, expect, it, vi } from 'vitest';
+import { makeWorld } from '../../api/index.ts';
 import { DEFAULT_SCENARIO, GUIDED_SCENARIO } from '../../core/scenario/first-visit-scenarios.ts';
-import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
-import { registerProtocols } from '../../protocols/on-demand.ts';
-import * as stubs from '../../protocols/on-demand-stubs.ts';
-import { PAXOS_NARRATION } from '../../protocols/paxos/narration.ts';
-import { PAXOS_PRESENTATION } from '../../protocols/paxos/presentation.ts';
-import { protocolStepsOf } from '../../protocols/steps.ts';
-import { DEFERRED_HANDLERS } from '../host/deferred-handlers.ts';
-import { makeEngineRouter } from '../host/router.ts';
+import { DEFAULT_CONFIG, defaultConfigOf } from '../../core/sim/config.ts';
+import { protocolNames } from '../../core/sim/protocol-catalog.ts';
 import { sleep } from '../host/sleep.ts';
 import { FakeBrowserStorage, HostTestPage, TEST_SCENARIO } from '../host/testing.ts';
-import { makeJobServer } from '../jobs/serve-jobs.ts';
-import { loadProtocols } from './load-protocols.ts';
-import { requestHandlers } from '../host/host.ts';
 
-const RAFT = 'cluster 3 protocol=raft\nrun until leader';
-const TABLE = 'cluster 3\nholds n1 promised 1.n1, voted 1 1.n1 x=1';
+const SCENARIOS = [
+  ['Raft', 'cluster 3 protocol=raft\nrun until leader'],
+  ['a table', 'cluster 3\nholds n1 promised 1.n1, voted 1 1.n1 x=1'],
+];
 
-function unload(): void {
-  registerProtocols(stubs);
-  for (const key of Object.keys(PAXOS_NARRATION)) Reflect.deleteProperty(PAXOS_PRESENTATION, key);
-  for (const key of Object.keys(DEFERRED_HANDLERS)) Reflect.deleteProperty(requestHandlers, key);
+async function startWorker() {
+  vi.resetModules();
+  await import('../../protocols/register/default-protocol.ts');
 }
 
-const isLoaded = (): boolean => protocolStepsOf({ protocol: 'raft' }) !== null;
-const openPage = (device = new FakeBrowserStorage(), start = {}): Promise<HostTestPage> =>
-  HostTestPage.open(device, start, makeEngineRouter);
+async function openPage(device = new FakeBrowserStorage(), start = {}) {
+  await startWorker();
+  return HostTestPage.open(device, start, (await import('../host/router.ts')).makeEngineRouter);
+}
 
-beforeEach(unload);
-afterEach(loadProtocols);
+const listLoadedProtocols = async () => (await import('../../core/sim/protocol.ts')).PROTOCOL_SIMULATIONS.names();
 
-it.each(['both', 'space-time', 'chart'] as const)('shows the first step in view %s without the deferred code', async (view) => {
-  const page = await openPage(undefined, { fallback: { title: GUIDED_SCENARIO.title, scenario: GUIDED_SCENARIO.text } });
-  await page.request('board', { view, steps: true });
-  expect(page.frame.frame.board?.step).toMatchObject({ event: 0 });
-  expect(PAXOS_PRESENTATION.narrator).toBeUndefined();
-});
-
-it('keeps the order of the requests that wait for the deferred code', async () => {
-  const page = await openPage();
-  unload();
-  const replies: string[] = [];
-  const requests = { speed: page.request('speed', { speed: 2 }), board: page.request('board', { view: null, steps: false }) };
-  await Promise.all(Object.entries(requests).map(([type, reply]) => reply.then(() => replies.push(type))));
-  expect(replies).toEqual(['speed', 'board']);
-});
+afterAll(() => void vi.resetModules());
 
 it.each([GUIDED_SCENARIO, DEFAULT_SCENARIO])('loads no protocol to step through or resume “$title”', async ({ title, text }) => {
   const page = await openPage(undefined, { fallback: { title, scenario: text } });
   await page.request('board', { view: 'cluster', steps: true });
   expect(await page.request('show-step', { to: 'next' })).toEqual({ moved: true });
+  expect(await listLoadedProtocols()).toEqual(['multi-paxos']);
   page.kill();
-  unload();
   expect((await openPage(page.device)).frame.frame.event).toBeGreaterThan(0);
-  expect(isLoaded()).toBe(false);
+  expect(await listLoadedProtocols()).toEqual(['multi-paxos']);
 });
 
-it.each([
-  ['Raft', RAFT],
-  ['a table', TABLE],
-])('loads them for the scenario, the stored run and the trace of %s', async (_, scenario) => {
+it.each(SCENARIOS)('loads the protocols for the scenario, the stored run and the trace of %s', async (_, scenario) => {
+  await (await openPage()).request('choose-engine', { scenarios: [scenario] });
   const page = await openPage();
-  await page.request('choose-engine', { scenarios: [scenario] });
-  unload();
   await page.request('open-scenario', { title: 'Opened', scenario });
   const { digest } = await page.request('digest');
   const trace = { ...(await page.request('save')), event: null };
@@ -72,23 +48,49 @@ it.each([
     [page.device, { title: '', scenario: TEST_SCENARIO }],
     [undefined, { title: '', scenario: TEST_SCENARIO, trace }],
   ] as const) {
-    unload();
     const reopened = await openPage(device, { fallback });
     expect(await reopened.request('digest')).toMatchObject({ digest });
-    expect(isLoaded()).toBe(true);
   }
 });
 
-it('loads them for a new Raft cluster', async () => {
+it('loads Raft for a new cluster', async () => {
   const page = await openPage();
   await page.request('open-config', { title: 'New', config: { ...DEFAULT_CONFIG, protocol: 'raft' } });
   expect(page.frame.frame.config.protocol).toBe('raft');
 });
 
-it('loads them before any job', async () => {
-  const loaders = { probe: async () => async () => isLoaded() };
+it('loads every part of every protocol, and the earlier engines, before any job', async () => {
+  await startWorker();
+  const { makeJobServer } = await import('../jobs/serve-jobs.ts');
+  const { makeAnyWorld } = await import('../../core/sim/world.ts');
+  const registries = [
+    (await import('../../core/sim/protocol.ts')).PROTOCOL_SIMULATIONS,
+    (await import('../../core/view/protocol-view.ts')).FRAME_BUILDERS,
+    (await import('../../core/steps/step-context.ts')).PROTOCOL_STEPS,
+    (await import('../../core/table/table-solver.ts')).TABLE_SOLVERS,
+    (await import('../../core/search/protocol-search.ts')).PROTOCOL_SEARCHES,
+  ];
+  const probe = async () => ({
+    engine: makeAnyWorld({ config: defaultConfigOf(4) }).config.engine,
+    names: registries.map((registry) => registry.names()),
+  });
   const reply = await new Promise((resolve) =>
-    makeJobServer(loaders, resolve, { now: () => 0, sleep })({ type: 'run', id: 1, name: 'probe', input: null }),
+    makeJobServer({ probe: async () => probe }, resolve, { now: () => 0, sleep })({ type: 'run', id: 1, name: 'probe', input: null }),
   );
-  expect(reply).toEqual({ type: 'result', id: 1, result: true });
+  expect(reply).toEqual({ type: 'result', id: 1, result: { engine: 4, names: registries.map(protocolNames) } });
+});
+
+it.each(SCENARIOS)('lets the page parse the scenario and the trace of %s, and run it only after loading', async (_, scenario) => {
+  vi.resetModules();
+  await import('../../protocols/register/definitions.ts');
+  const { parseScenario } = await import('../../core/scenario/parse-scenario.ts');
+  const { readTrace } = await import('../../core/trace/trace-file.ts');
+  const { makeAnyWorld } = await import('../../core/sim/world.ts');
+  expect(parseScenario(scenario).ok).toBe(true);
+  const trace = readTrace(makeWorld(scenario).trace());
+  if (!trace.ok) throw new Error(trace.error);
+  const { header } = trace.value.run;
+  expect(() => makeAnyWorld(header)).toThrow(`The simulation of ${header.config.protocol} is not loaded`);
+  await (await import('./load-protocols.ts')).loadProtocols();
+  expect(makeAnyWorld(header).nodes).toHaveLength(3);
 });

@@ -8,9 +8,7 @@ import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { makeAnyWorld } from '../../core/sim/world.ts';
 import { releasedAlgorithms, setReleasedAlgorithms } from '../../protocols/released-algorithms.ts';
 import { makeEngineRouter } from '../host/router.ts';
-import { sleep } from '../host/sleep.ts';
 import { FakeBrowserStorage, HostTestPage, TEST_SCENARIO } from '../host/testing.ts';
-import { makeJobServer } from '../jobs/serve-jobs.ts';
 import { loadReleasedAlgorithms } from './load-released.ts';
 import { ENGINE_4_ONLY_SCENARIO } from './testing.ts';
 import { unwrapOrReject } from '../host/rejected-error.ts';
@@ -71,12 +69,4 @@ it('loads them for a new cluster, and again when its stored run is resumed or ex
 it('loads them for the trace of a link or a standalone page', async () => {
   const fallback = { title: '', scenario: TEST_SCENARIO, trace: { name: 'link', text: TRACE, event: null } };
   expect(engineOf(await openPage(undefined, { fallback }))).toBe(5);
-});
-
-it('loads them before any job', async () => {
-  const loaders = { probe: async () => async () => makeAnyWorld({ config: defaultConfigOf(4) }).nodes.length };
-  const reply = await new Promise((resolve) =>
-    makeJobServer(loaders, resolve, { now: () => 0, sleep })({ type: 'run', id: 1, name: 'probe', input: null }),
-  );
-  expect(reply).toEqual({ type: 'result', id: 1, result: defaultConfigOf(4).nodes });
 });

@@ -3,7 +3,7 @@ import { findForkParent } from '../../core/history/branch.ts';
 import { restoreDeletedBranches } from '../../core/history/restore.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
 import { describeNodeRefusal } from '../../core/narration/describe.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import { beginBranchComparison } from './compare-branches.ts';
 import { queueMutation, queueQuery, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
 import { assertRunWritable, type LiveRun } from './live-run.ts';

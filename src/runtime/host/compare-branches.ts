@@ -1,5 +1,4 @@
 // Compares two branches by replaying copies of both, to find the divergence point, the first differing event and each outcome.
-import { invariantNameOf } from '../../protocols/help.ts';
 import { formatDigest, type EventNumber, type Micros } from '../../base/index.ts';
 import { branchInputsFrom, findDivergenceEvent, type Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
@@ -7,13 +6,14 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import type { InputJournalEntry, AnySimNode, AnyWorld } from '../../core/sim/types.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import { sameEntry } from '../../consensus/entry.ts';
 import { formatEntryPhrase } from '../../core/narration/narration-helpers.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../../core/view/project-node.ts';
 import type { ComparedBranch, BranchComparison } from './protocol.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
+import { invariantNameOf } from '../../core/view/labels.ts';
 
 export function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment) {
   const leader = buildLeaderFrame(world);

@@ -2,7 +2,7 @@ import type { Moment } from '../../core/history/moment.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import { describeEvent } from '../../core/narration/describe.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
-import { invariantNameOf } from '../../protocols/help.ts';
+import { invariantNameOf } from '../../core/view/labels.ts';
 
 /** Describes an event, including any invariant violation found at it. `moment` is the state just after the event. */
 export function describeEventWithViolation(record: AnyEventRecord, moment: Moment): DescribedEvent {

@@ -23,6 +23,7 @@ export async function importWithMockNextEngine<T>(load: () => Promise<T>): Promi
     return { ...actual, makeRandomStream: (seed: number, name: string) => actual.makeRandomStream(seed + 1, name) };
   });
   try {
+    await import('../../protocols/register/all.ts');
     return await load();
   } finally {
     vi.doUnmock('../../core/sim/engines.ts');

@@ -1,6 +1,5 @@
 // The engine side of the page protocol. Every request gets exactly one reply, a value or an error, after its changes have been sent. The
 // host only dispatches to handlers. It runs in the worker, and in tests with a fake clock.
-import { DEFERRED_HANDLERS } from '#on-demand/runtime/host/deferred-handlers.ts';
 import { AssertionFailure, errorMessageOf } from '../../base/index.ts';
 import type { EngineHost } from '../engines/engine.ts';
 import { validateEngineRequest } from './check-request.ts';
@@ -13,20 +12,21 @@ import { PageUpdateSender } from './update-sender.ts';
 import type { RequestHandlerMap, EngineHostDeps, HandlerContext, RequestHandler } from './handler-context.ts';
 import { boardHandlers } from './board-handlers.ts';
 import { handleEngineStart } from './open-run.ts';
+import { actionHandlers } from './action-handlers.ts';
+import { openHandlers } from './open-handlers.ts';
+import { playbackHandlers } from './playback-handlers.ts';
+import { queryHandlers } from './query-handlers.ts';
 
 export const requestHandlers: RequestHandlerMap = {
-  ...DEFERRED_HANDLERS,
+  ...actionHandlers,
+  ...openHandlers,
+  ...playbackHandlers,
+  ...queryHandlers,
   ...boardHandlers,
   start: handleEngineStart,
   'choose-engine': () => Promise.reject(new UserFacingError('Only the router can choose an engine.')),
   painted: (context) => context.sender.painted(),
 };
-
-/** The requests that lead to the first step. All others may need the deferred code. */
-const STARTUP_REQUESTS: readonly EngineRequest['type'][] = ['start', 'board', 'painted'];
-
-export const mustWaitForDeferredCode = ({ type }: EngineRequest): boolean =>
-  !STARTUP_REQUESTS.includes(type) && !('play' in requestHandlers);
 
 /** Requests that cancel a long step or a run-until in progress. */
 const CANCELING_REQUESTS: readonly EngineRequest['type'][] = [

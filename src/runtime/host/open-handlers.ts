@@ -1,14 +1,12 @@
 // Handlers that open and save runs, and manage the runs stored in this browser. A new run replaces the open one only once it is ready, so a
 // failed open changes nothing.
-import { notationOf, printNotation, errorResult, ok, titleToFileName, type Result } from '../../base/index.ts';
+import { notationOf, printNotation, titleToFileName } from '../../base/index.ts';
 import { ANNOTATION_LIMITS, makeRunAnnotations, pickAnnotations } from '../../core/history/run-annotations.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
 import { isChallengeFileText, parseChallenge } from '../../core/scenario/challenge.ts';
 import { isScenarioFile } from '../../core/syntax/detect-format.ts';
-import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
-import { loadProtocols } from '../engines/load-protocols.ts';
-import { loadAlgorithmsOf } from '../engines/load-released.ts';
+import { writeTrace } from '../../core/trace/trace-file.ts';
 import type { RunLibrary } from '../storage/library.ts';
 import { queueQuery, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
 import {
@@ -18,11 +16,12 @@ import {
   timelineFromHeader,
   timelineFromScenario,
   updateRunListEntry,
+  timelineFromTrace,
   type TimelineToOpen,
 } from './open-run.ts';
 import { loadChallengeStart } from './plan-opening.ts';
 import { unwrapOrReject, UserFacingError } from './rejected-error.ts';
-import { prepareTraceExport, replayTraceFile, type ReplayedTrace } from './replay-trace.ts';
+import { prepareTraceExport } from './replay-trace.ts';
 
 /** Maximum state digests per branch in a share link, because digests do not compress. */
 const MAX_LINK_DIGESTS = 8;
@@ -121,21 +120,6 @@ const libraryOf = (context: HandlerContext): RunLibrary => {
 function timelineToTraceFile(timeline: Timeline): { readonly name: string; readonly text: string } {
   const { run, digests } = prepareTraceExport(timeline);
   return { name: `${titleToFileName(timeline.annotations.title)}.synod.json`, text: writeTrace(run, digests) };
-}
-
-/** Replays a trace as far as it can be verified. The returned `note` is a message about any part that could not be verified. */
-export async function timelineFromTrace(
-  context: HandlerContext,
-  name: string,
-  text: string,
-): Promise<Result<TimelineToOpen & ReplayedTrace>> {
-  await loadProtocols();
-  const file = readTrace(text);
-  if (!file.ok) return file;
-  await loadAlgorithmsOf(file.value.run.header.config.engine);
-  const replayed = await replayTraceFile(context, file.value);
-  context.sender.opened();
-  return replayed.ok ? ok({ ...replayed.value, at: replayed.value.timeline.shown.at }) : errorResult(`${name}: ${replayed.error}`);
 }
 
 /** Opens a homework challenge at its start, with its question and goals in a bookmark. Errors name the invalid line. */

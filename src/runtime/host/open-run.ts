@@ -1,6 +1,6 @@
 // Makes a run the open run, and handles the `start` request. A new run is executed and then stored. A stored run is replayed from its latest
 // persisted keyframe to its commit point, and verified against the stored rows.
-import { ok, printNotation, type Result } from '../../base/index.ts';
+import { ok, printNotation, errorResult, type Result } from '../../base/index.ts';
 import { KEYFRAME_SAVE_INTERVAL } from '../../core/history/keyframes.ts';
 import { restoreTimeline } from '../../core/history/restore.ts';
 import { makeRunAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
@@ -10,7 +10,7 @@ import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
 import type { InputJournalEntry, RunHeader } from '../../core/sim/inputs.ts';
 import { findStory } from '../../core/steps/story.ts';
-import { loadCodeForRun, loadDeferredCode } from '../engines/load-protocols.ts';
+import { loadCodeForRun, loadProtocols } from '../engines/load-protocols.ts';
 import { loadAlgorithmsOf } from '../engines/load-released.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions, StoreReplayFunction } from '../storage/open-store.ts';
@@ -20,6 +20,8 @@ import type { HandlerContext, RequestHandler } from './handler-context.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
 import type { FallbackRun, LastViewedPosition } from './protocol.ts';
 import { unwrapOrReject } from './rejected-error.ts';
+import { readTrace } from '../../core/trace/trace-file.ts';
+import { replayTraceFile, type ReplayedTrace } from './replay-trace.ts';
 
 /** A newly created timeline, positioned at the first state to display. */
 export interface TimelineToOpen extends TimelineWithObserver {
@@ -37,6 +39,21 @@ export async function timelineFromScenario(context: HandlerContext, title: strin
   if (findStory(runTitle) === undefined) return created;
   created.timeline.seek(0);
   return { ...created, at: 0 };
+}
+
+/** Replays a trace as far as it can be verified. The returned `note` is a message about any part that could not be verified. */
+export async function timelineFromTrace(
+  context: HandlerContext,
+  name: string,
+  text: string,
+): Promise<Result<TimelineToOpen & ReplayedTrace>> {
+  await loadProtocols();
+  const file = readTrace(text);
+  if (!file.ok) return file;
+  await loadAlgorithmsOf(file.value.run.header.config.engine);
+  const replayed = await replayTraceFile(context, file.value);
+  context.sender.opened();
+  return replayed.ok ? ok({ ...replayed.value, at: replayed.value.timeline.shown.at }) : errorResult(`${name}: ${replayed.error}`);
 }
 
 export async function timelineFromHeader(
@@ -125,7 +142,7 @@ export async function openAndReplay<T extends OpenedStore>(
 ): Promise<{ readonly opened: T; readonly executed: TimelineWithObserver | null }> {
   let executed: TimelineWithObserver | null = null;
   const replay: StoreReplayFunction = async (run, branch, event, past) => {
-    await Promise.all([loadDeferredCode(), loadCodeForRun(run.header)]);
+    await loadCodeForRun(run.header);
     const branches = run.branches.map((b) => (b.id === branch ? { ...b, tip: event } : b));
     const restored = await restoreFromKeyframes(context, { ...run, branches, current: branch }, past);
     if (!restored.ok) return { ok: false, why: restored.error };
@@ -142,9 +159,6 @@ export async function openAndReplay<T extends OpenedStore>(
 
 // Opens the fallback run, used when no run is stored. If its trace is invalid, notifies the user and opens its scenario.
 async function openFallback(context: HandlerContext, { title, scenario, trace }: FallbackRun): Promise<TimelineToOpen> {
-  // A story opens before its first event, so its first frame needs no narration.
-  if (trace === undefined && findStory(title) !== undefined) return timelineFromScenario(context, title, scenario);
-  const { timelineFromTrace } = await loadDeferredCode();
   if (trace === undefined) return timelineFromScenario(context, title, scenario);
   const { name, text, event } = trace;
   const opened = await timelineFromTrace(context, name, text);

@@ -16,10 +16,9 @@ import { answerWhy } from '../../core/steps/why/answer-why.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
 import { digestAfterReplay, truncatedRunDigests, truncateRun } from '../../core/trace/truncate-run.ts';
 import { toMessageFrame } from '../../core/view/project-flight.ts';
-import { notationForProtocol } from '../../protocols/catalog.ts';
+import { notationForProtocol } from '../../core/sim/protocol-catalog.ts';
 import { clientOfSession, formatCommandId, formatOperation } from '../../consensus/entry.ts';
-import { protocolPresentationOf } from '../../protocols/presentation.ts';
-import { loadProtocols } from '../engines/load-protocols.ts';
+import { protocolPresentationOf } from '../../core/trace/protocol-presentation.ts';
 import type { RunStore } from '../storage/persistent-store.ts';
 import { encodeStoredRow } from '../storage/row-codec.ts';
 import type { StoredRow } from '../storage/run-database.ts';
@@ -70,7 +69,6 @@ export const queryHandlers = {
   /** Finds events that match a filter, newest first. */
   'find-events': (context, { filter, before, limit }) =>
     queueQuery(context, async ({ timeline: t }) => {
-      if (filter.text !== '' && t.annotations.notation !== '') await loadProtocols();
       const match = makeEventMatcher(filter, notationForProtocol(notationOf(t.annotations.notation), t.header.config.protocol));
       const until = context.deps.now() + SEARCH_BUDGET_MS;
       const requestsAtStart = context.interactiveRequests;

@@ -6,7 +6,6 @@ import type { Result } from '../../base/result.ts';
 import { deserializeSimState, serializeSimState } from '../../core/history/snapshot.ts';
 import { Timeline } from '../../core/history/timeline.ts';
 import { findCurrentLeader } from '../../core/sim/reader.ts';
-import type { ProtocolName } from '../../protocols/catalog.ts';
 import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from '../../core/search/run-seed.ts';
 import { decodeStoredRow, encodeStoredRow } from '../storage/row-codec.ts';
 import type { FlattenedRun } from '../../core/trace/exports/replay-events.ts';
@@ -22,6 +21,7 @@ import { prepareTraceExport } from './replay-trace.ts';
 import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { buildDisplayedFrame } from './update-sender.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
+import type { ProtocolName } from '../../core/sim/protocol-registry.ts';
 
 const PAXOS_WORDS = /\b(ballots?|slots?|chosen|promise[sd]?|checkpoints?|acceptors?|Phase|Copy at|undefined|NaN)\b/i;
 const SPEC = readFileSync(new URL('../../protocols/raft/SPEC.md', import.meta.url), 'utf8');

@@ -5,19 +5,19 @@ import type { SimulatorEngine, EngineHost, ChunkedTask, EngineDeps } from '../en
 import { rewriteConditionForEngine3 } from '../engines/legacy-scenario.ts';
 import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion, loadEngine } from '../engines/load.ts';
-import { loadDeferredCode, loadProtocols } from '../engines/load-protocols.ts';
+import { loadProtocols } from '../engines/load-protocols.ts';
 import { describeEngineLoadFailure } from '../engines/load-released.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import { validateEngineRequest } from './check-request.ts';
 import { upgradeLegacyMessage } from './legacy-messages.ts';
-import { makeHost, PLAYBACK_REQUESTS, mustWaitForDeferredCode, requestHandlers, hasRequestId } from './host.ts';
-import type { OpenRunPlan } from './plan-opening.ts';
+import { makeHost, PLAYBACK_REQUESTS, requestHandlers, hasRequestId } from './host.ts';
 import type { EngineWorkerMessage, EngineReplies, EngineRequest, EngineRequestMessage as Message } from './protocol.ts';
 import { EngineHostRunLibrary } from './host-library.ts';
 import type { MigrationResult } from '../traces/migrate.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../../core/sim/engines.ts';
 import type { EngineHostDeps } from './handler-context.ts';
 import { SerialQueue } from './serial-queue.ts';
+import { chooseEngineForPage, chooseEngineForOpenRequest, type OpenRunPlan } from './plan-opening.ts';
 
 /** Delays each reply until the latest UI update has been sent. Engine 3 replies first, but the page needs the update first. */
 function withDeferredReplies(engine: Pick<SimulatorEngine, 'makeHost'>, deps: EngineDeps): EngineHost {
@@ -84,7 +84,6 @@ class EngineRouter {
     if (isMessage(message)) this.rememberViewRequest(message);
     if (!isMessage(message)) current?.host.receive(message);
     else if (current === null) this.bufferDuring(message, this.start(message));
-    else if (mustWaitForDeferredCode(message)) this.bufferDuring(message, this.retryWithDeferredCode(message));
     else if (message.type === 'choose-engine') this.bufferDuring(message, this.choose(message));
     else if (message.type === 'move-run' && current.runEngine !== ENGINE_VERSION)
       this.bufferDuring(message, this.migrate(message, current));
@@ -126,11 +125,6 @@ class EngineRouter {
       .catch(this.deps.failed);
   }
 
-  private async retryWithDeferredCode(message: Message): Promise<void> {
-    await loadDeferredCode();
-    this.bufferedMessages!.unshift(message);
-  }
-
   private reject({ id }: Message, error: string): void {
     this.deps.post({ type: 'reply', id, ok: false, error });
   }
@@ -163,14 +157,14 @@ class EngineRouter {
 
   private async choose(message: Extract<Message, { type: 'choose-engine' }>): Promise<void> {
     unwrapOrReject(validateEngineRequest(message));
-    const [{ chooseEngineForPage }] = await Promise.all([loadDeferredCode(), loadProtocols()]);
+    await loadProtocols();
     this.deps.post({ type: 'reply', id: message.id, ok: true, value: await chooseEngineForPage(message.scenarios) });
   }
 
   private async plan(request: Message): Promise<OpenRunPlan> {
     if (request.type === 'open-trace' || request.type === 'open-scenario') {
       unwrapOrReject(validateEngineRequest(request));
-      const [{ chooseEngineForOpenRequest }] = await Promise.all([loadDeferredCode(), loadProtocols()]);
+      await loadProtocols();
       return chooseEngineForOpenRequest(request);
     }
     const runEngine = 'run' in request ? await this.storedRunEngine(request.run) : null;

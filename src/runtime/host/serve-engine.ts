@@ -1,5 +1,4 @@
 // Connects the engine host to the worker's messages, clock and stores.
-import { loadDeferredCode } from '../engines/load-protocols.ts';
 import type { RunLibrary } from '../storage/library.ts';
 import type { EngineWorkerMessage } from './protocol.ts';
 import { makeEngineRouter } from './router.ts';
@@ -24,6 +23,4 @@ export function serveEngine(openLibrary: (home: string) => RunLibrary): void {
   });
   scope.onmessage = (event) => host.receive(event.data);
   scope.postMessage({ type: 'loaded' });
-  // The first request that needs this code reports a failure.
-  loadDeferredCode().catch(() => undefined);
 }

@@ -1,6 +1,5 @@
 // Collects each branch's timeline markers and leader spans as events occur. Both are bounded: the least important markers are dropped
 // first, and their number is reported.
-import { invariantNameOf } from '../../protocols/help.ts';
 import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
@@ -10,6 +9,7 @@ import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { timelineMarkersOf } from '../../core/narration/timeline-markers.ts';
 import type { LeaderSpan, RunViewModel } from './protocol.ts';
 import type { TimelineObserver } from '../../core/history/timeline-options.ts';
+import { invariantNameOf } from '../../core/view/labels.ts';
 
 const MAX_MARKS = 600;
 const MAX_LEADER_SPANS = 400;

@@ -3,8 +3,6 @@ import { errorMessageOf, setCurrentNotation } from '../../base/index.ts';
 import { SerialQueue, type Clock } from '../host/serial-queue.ts';
 import { sleep } from '../host/sleep.ts';
 import { JOB_LOAD_ERROR, type JobContext, type JobLoaders, type JobReply, type JobRequest } from './job.ts';
-import { loadProtocols } from '../engines/load-protocols.ts';
-import { loadReleasedAlgorithms } from '../engines/load-released.ts';
 
 const PROGRESS_INTERVAL_MS = 120;
 const HEARTBEAT_INTERVAL_MS = 5000;
@@ -40,7 +38,7 @@ export function makeJobServer(loaders: JobLoaders, post: (reply: JobReply) => vo
       const load = loaders[name];
       if (load === undefined) throw new Error(`The job “${name}” is not available in this page.`);
       // A job's input can name any engine and protocol, at any depth, so every job gets all of them.
-      const [job] = await Promise.all([load(), loadReleasedAlgorithms(), loadProtocols()]).catch((cause: unknown) =>
+      const [job] = await Promise.all([load(), import('../../protocols/register/all.ts')]).catch((cause: unknown) =>
         Promise.reject(new Error(JOB_LOAD_ERROR, { cause })),
       );
       const context = makeJobContext(clock, (progress) => post({ type: 'progress', id, progress }), stopSignal);

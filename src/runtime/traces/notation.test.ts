@@ -1,7 +1,7 @@
 // Checks the texts, pictures and exports of the built-in scenarios in a course's notation.
 import { describe, expect, it } from 'vitest';
 import { notate, USER_CLIENT_ID, withNotation } from '../../base/index.ts';
-import { notationForProtocol } from '../../protocols/catalog.ts';
+import { notationForProtocol } from '../../core/sim/protocol-catalog.ts';
 import { COURSE_NOTATION, findDefaultNotation } from '../../base/notation/testing.ts';
 import { BOARD_VIEWS } from '../../core/history/run-annotations.ts';
 import { drawRunFigure, hasFigureData } from '../../core/print/run-figure.ts';
@@ -14,6 +14,7 @@ import { drawPicture, explainMoment } from '../../core/view/board/draw-slide.ts'
 import { toSvg } from '../../core/view/drawing/to-svg.ts';
 import { currentTraceOperations } from './current-traces.ts';
 import { makeRunCursor } from './run-walker.ts';
+import { ruleCatalogOf } from '../../protocols/rules.ts';
 
 const MAX_EVENTS = 600;
 const SLOW_TIER = ['intro', 'raft-intro', 'own-value'];
@@ -38,7 +39,7 @@ function collectTexts(text: string): string[] {
   const kinds = new Set<string>();
   for (const step of cursor.steps!(0, MAX_EVENTS)) {
     while (cursor.event < step.event && cursor.on() !== null) prose.push(cursor.said()!.text);
-    const { title, heading, lines } = ruleOfStep(step.claims, config);
+    const { title, heading, lines } = ruleOfStep(step.claims, config, ruleCatalogOf(config));
     prose.push(step.episode, step.label, step.headline, ...step.sentences, title, heading);
     prose.push(...lines.flatMap(({ code, values }) => [code, values ?? '']));
     if (kinds.has(step.kind)) continue;

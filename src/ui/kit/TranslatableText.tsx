@@ -1,9 +1,9 @@
 // Prose in which node names, ballots, requests, writes and message names are excluded from browser translation.
 import type { ReactNode } from 'react';
 import { notate, verbatim } from '../../base/index.ts';
-import { PROTOCOL_CATALOG } from '../../protocols/catalog.ts';
+import { PROTOCOL_DEFINITIONS } from '../../core/sim/protocol-catalog.ts';
 
-const MESSAGE_NAMES = Object.values(PROTOCOL_CATALOG).flatMap(({ messageRoles }) => Object.values(messageRoles).flat());
+const MESSAGE_NAMES = PROTOCOL_DEFINITIONS.values().flatMap(({ info }) => Object.values(info.messageRoles).flat());
 
 /** Has one capturing group, so `split` returns the identifiers at odd indexes. The last alternative matches names such as CatchUpReply. */
 const IDENTIFIER = new RegExp(

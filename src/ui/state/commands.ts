@@ -1,6 +1,6 @@
 // A command is one user action. The key handler, the shortcut list, tooltips, buttons and menu items all read its definition.
 import type { LucideIcon } from 'lucide-react';
-import type { ProtocolUiStrings } from '../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../core/sim/protocol-texts.ts';
 import { featureRegistry, type CommandId, type DrawerName } from './feature-registry.ts';
 import type { Permissions, RunState } from './run-state.ts';
 import type { Shortcut } from './shortcut.ts';

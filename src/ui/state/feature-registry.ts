@@ -1,10 +1,10 @@
 // The manifest type of a feature (features/*/feature.ts), and the registry through which src/ui uses features without importing them.
 import type { ComponentType } from 'react';
 import type { FragmentParams, Micros } from '../../base/index.ts';
-import type { AnyRuleSwitch } from '../../protocols/help.ts';
 import type { AppCommand } from './commands.ts';
 import type { EngineListener } from './engine-client.ts';
 import type { OpenRunResult } from './open-run.ts';
+import type { AnyRuleSwitch } from '../../core/sim/protocol-registry.ts';
 
 /** A drawer appears in a menu and in the palette through a command; see `opensDrawer`. */
 interface DrawerSpec {

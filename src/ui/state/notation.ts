@@ -1,10 +1,11 @@
 // Decides which notation the page displays: the open run's, then the user's, then the course's.
 import { create } from 'zustand';
 import { DEFAULT_NOTATION, isDefaultNotation, notationOf, printNotation, setCurrentNotation, type Notation } from '../../base/index.ts';
-import { notationForProtocol, DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
+import { notationForProtocol } from '../../core/sim/protocol-catalog.ts';
 import { engine } from './engine-client.ts';
 import { isOnFrozenEngine, useRunState } from './run-state.ts';
 import { useUiState } from './ui-state.ts';
+import { DEFAULT_PROTOCOL } from '../../core/sim/protocol-registry.ts';
 
 interface NotationState {
   /** The default of a published course. */

@@ -1,6 +1,6 @@
 // The vocabulary of the open run's protocol.
-import type { ProtocolUiStrings } from '../../core/narration/protocol-texts.ts';
-import { protocolUiTextsOf } from '../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../../core/sim/protocol-texts.ts';
+import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import { useRunState } from './run-state.ts';
 
 export const useProtocolTexts = (): ProtocolUiStrings => useRunState((s) => protocolUiTextsOf(s.frame?.config));

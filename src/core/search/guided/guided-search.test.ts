@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { protocolNames } from '../../../protocols/catalog.ts';
-import { bugSearchAdapterOf } from '../../../protocols/search.ts';
+import { protocolNames } from '../../sim/protocol-catalog.ts';
+import { bugSearchAdapterOf } from '../protocol-search.ts';
 import { DEFAULT_CONFIG, isUnsafeConfig, parseWorldConfig } from '../../sim/config.ts';
 import { OptionPairCollector, possibleOptionPairs, coverageRarestFirst, emptyFuzzTotals } from '../search-totals.ts';
 import { baseConfigOf, DEFAULT_FUZZ_OPTIONS, replayRun } from '../run-seed.ts';

@@ -1,7 +1,7 @@
 // Generates the cluster of a guided search: few nodes, little load and a reliable network, so that logs stay short and almost every event
 // belongs to a step of the search. Options are drawn independently, so that every pair of options occurs.
 import { makeRandomStream, pickRandom, randomBelow, randomChance, type RandomStream, type Micros } from '../../../base/index.ts';
-import { protocolInfoOf, protocolNames } from '../../../protocols/catalog.ts';
+import { protocolInfoOf, protocolNames } from '../../sim/protocol-catalog.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../sim/config.ts';
 
 /** An upper bound on the time for a request, a sync and the reply in a quiet cluster. */

@@ -1,13 +1,13 @@
 // @module-tag slow
 // The liveness check must find each stall of engine 4. After a change to the search, `npm run fuzz -- --engine 4 --progress` finds new seeds.
 import { describe, expect, it } from 'vitest';
-import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { KnownFault } from '../../../consensus/known-faults.ts';
 import { replayJournal } from '../../history/replay-journal.ts';
 import { runScenario } from '../../scenario/testing.ts';
 import { makeAnyWorld } from '../../sim/world.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed, type FuzzSeedOutcome } from '../run-seed.ts';
 import { stalledRunToScenario } from '../../../../tools/fuzz-runs.ts';
+import type { ProtocolName } from '../../sim/protocol-registry.ts';
 
 const runThorough = (protocol: ProtocolName, seed: number, engine: number): FuzzSeedOutcome =>
   runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol, engine, progress: true });

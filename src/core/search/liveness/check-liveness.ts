@@ -10,12 +10,11 @@ import {
   type RandomStream,
   type NodeId,
 } from '../../../base/index.ts';
-import { bugSearchAdapterOf } from '../../../protocols/search.ts';
+import { bugSearchAdapterOf, type LivenessGuarantees } from '../protocol-search.ts';
 import { configuredQuorumSize, type SimulationInput } from '../../sim/index.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { newestAppliedConfiguration } from '../configurations.ts';
 import { MAX_SEARCH_NODES } from '../fault-injector.ts';
-import type { LivenessGuarantees } from '../protocol-search.ts';
 import {
   existingCutInputs,
   hubCutInputs,

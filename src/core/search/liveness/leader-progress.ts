@@ -1,7 +1,7 @@
 // A check that runs throughout every run: a leader with waiting commands and a responsive quorum must commit or step down within a bound.
 // It judges by the simulator's state, never by what the leader has heard.
 import { isClient, type Micros, type NodeId } from '../../../base/index.ts';
-import { bugSearchAdapterOf } from '../../../protocols/search.ts';
+import { bugSearchAdapterOf } from '../protocol-search.ts';
 import {
   configuredQuorumSize,
   nodeStateReaderOf,

@@ -1,7 +1,7 @@
 // Runs a cluster until it has shown progress, or until a deadline. docs/development/random-search.md explains the conditions and bounds.
 import { makeRandomStream, randomBelow, formatAddress, USER_CLIENT_ID, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
 import { formatBallot, formatOperation } from '../../../consensus/index.ts';
-import { bugSearchAdapterOf } from '../../../protocols/search.ts';
+import { bugSearchAdapterOf } from '../protocol-search.ts';
 import { nodeStateReaderOf, type AnySimNode, type AnyWorld } from '../../sim/index.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { newestAppliedConfiguration } from '../configurations.ts';

@@ -4,13 +4,13 @@ import { raftTermToBallot, type Ballot, type Entry } from '../../../consensus/in
 import type { AnyMessage } from '../events.ts';
 import { CLIENT_MESSAGES } from './client.ts';
 import type { MessageKind, MessageSpec } from './spec.ts';
-import { PROTOCOL_SIMULATIONS } from '../../../protocols/simulation.ts';
-import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
+import { protocolNames, PROTOCOL_DEFINITIONS } from '../protocol-catalog.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName } from '../protocol-registry.ts';
 
 export type AnyMessageType = AnyMessage['type'];
 
 const TABLE: Readonly<Record<string, MessageSpec<AnyMessage>>> = Object.fromEntries(
-  [...Object.values(PROTOCOL_SIMULATIONS).map((s) => s.messages), CLIENT_MESSAGES].flatMap((messages) => Object.entries(messages)),
+  [...PROTOCOL_DEFINITIONS.values().map((s) => s.messages), CLIENT_MESSAGES].flatMap((messages) => Object.entries(messages)),
 );
 
 export const MESSAGE_TYPES = Object.keys(TABLE) as readonly AnyMessageType[];
@@ -19,11 +19,11 @@ export const messageSpecOf = ({ type }: { readonly type: AnyMessageType }): Mess
 
 /** Returns the protocol whose terminology describes this message type. Client messages use the default protocol. */
 export const protocolOfMessage = (type: string): ProtocolName =>
-  protocolNames().find((name) => type in PROTOCOL_SIMULATIONS[name].messages) ?? DEFAULT_PROTOCOL;
+  protocolNames().find((name) => type in PROTOCOL_DEFINITIONS.get(name).messages) ?? DEFAULT_PROTOCOL;
 
 /** Whether a pattern with this message type can match in a run of the protocol. */
 export function protocolSendsMessage({ protocol }: { readonly protocol: ProtocolName }, type: AnyMessageType): boolean {
-  const { messages } = PROTOCOL_SIMULATIONS[protocol];
+  const { messages } = PROTOCOL_DEFINITIONS.get(protocol);
   return type in CLIENT_MESSAGES || type in messages || Object.values(messages).some((spec) => spec.alias?.type === type);
 }
 

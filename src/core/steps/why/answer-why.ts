@@ -1,8 +1,8 @@
 // Answers "Why?" about a log cell, a node or a client: claims about the present, and the earlier events that led to it.
 import type { ClientId, EventNumber, NodeId, Slot } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
 import type { CommandId } from '../../../consensus/index.ts';
-import { protocolStepsOf } from '../../../protocols/steps.ts';
+import { protocolStepsOf } from '../step-context.ts';
 import { wordClaim, type Claim } from '../../claims/claim.ts';
 import type { MissingReply } from '../../claims/parts.ts';
 import type { Step, StepPosition } from '../../view/board/step.ts';

@@ -1,13 +1,12 @@
 // The past that an answer to "Why?" can draw on: a replay of the recent events, and the steps. Both are bounded, so an answer takes the
 // same time anywhere in a run.
 import type { EventNumber, Micros, NodeId } from '../../../base/index.ts';
-import { protocolStepsOf } from '../../../protocols/steps.ts';
+import { protocolStepsOf, type Claims, type StepContext } from '../step-context.ts';
 import type { Claim } from '../../claims/claim.ts';
 import type { ClientCommand } from '../../claims/parts.ts';
 import type { Moment } from '../../history/moment.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type NodeEvent } from '../../sim/index.ts';
 import type { Step } from '../../view/board/step.ts';
-import type { Claims, StepContext } from '../step-context.ts';
 import type { StepIndex, StepSource } from '../step-index.ts';
 import { StepMemory } from '../step-memory.ts';
 

@@ -2,7 +2,7 @@
 // Output is streamed while the run executes.
 import { formatAddress, type EventNumber } from '../../../base/index.ts';
 import { initialMembers, type AnyProtocol, type EventTrigger, type Flight, type RunHeader } from '../../sim/index.ts';
-import { protocolPresentationOf } from '../../../protocols/presentation.ts';
+import { protocolPresentationOf } from '../protocol-presentation.ts';
 import {
   eventToExportLines,
   inputToExportLines,

@@ -1,6 +1,6 @@
 // Exports a run in the Informal Trace Format for TLA+ tools, with one state per change of a variable. The protocol's `ItfModel` defines the
 // variables.
-import { protocolPresentationOf } from '../../../protocols/presentation.ts';
+import { protocolPresentationOf } from '../protocol-presentation.ts';
 import { makeAnyWorld, type AnyEventRecord, type AnyProtocol, type AnyWorld, type RunHeader } from '../../sim/index.ts';
 import { isRunning, itfNode, itfSet } from './itf-values.ts';
 import type { ExecutedEvent, ExportWriter } from './replay-events.ts';

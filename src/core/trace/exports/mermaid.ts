@@ -10,8 +10,8 @@ import {
   type NormalizedEventRecord,
   type RunHeader,
 } from '../../sim/index.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
+import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import type { ProtocolUiStrings } from '../../sim/protocol-texts.ts';
 import { isEventDeferred, type ExportWriter } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
 

@@ -9,8 +9,8 @@ import {
   type NodeId,
   type Slot,
 } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
+import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import type { ProtocolUiStrings } from '../../sim/protocol-texts.ts';
 import { isStaleLeader, summarizeNode } from '../describe-cluster.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
 import type { Frame, MessageViewModel, NodeViewModel } from '../frame.ts';

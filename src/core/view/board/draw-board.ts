@@ -1,5 +1,5 @@
 // Draws the board in one of its views. The guided view, lessons, the projector, embeds, slides and video all use this drawing.
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
 import type { BoardView } from '../../history/run-annotations.ts';
 import { describeClusterDiagram, describeCuts, describeDiskRecords } from '../describe-cluster.ts';
 import type { ThemeColors } from '../drawing/colors.ts';

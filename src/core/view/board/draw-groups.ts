@@ -1,5 +1,5 @@
 // Shades groups of nodes, and names them under the cluster: the sides of a partition, or the two quorums that overlap at a takeover.
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
 import { describeStandingLosses } from '../describe-cluster.ts';
 import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
 import { pathShape, type CenteredBox, type ImageShape, type ShapesWithHeight } from '../drawing/shapes.ts';

@@ -1,6 +1,6 @@
 // Draws the board's log: a few large slots with their values and ballots. At a takeover, the rows show what each promise reported, and the
 // last row shows what the new leader proposes.
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
 import { nodeColor } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, pathShape, rectShape, textShape, type ImageShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';

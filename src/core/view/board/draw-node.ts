@@ -1,6 +1,6 @@
 // Draws a node's card: its role, applied values, election timer and tags, and one line about what it is doing.
 import { formatDuration, notate, type Micros } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
 import { ballotColor, mixColors, nodeColor, type ThemeColors } from '../drawing/colors.ts';
 import { makeGroupShape, pathShape, roundCoordinate, type CenteredBox, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';

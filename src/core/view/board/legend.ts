@@ -1,7 +1,6 @@
 // The legend of the board. Its samples come from the functions that draw the board, and a test checks that it has every drawn style.
 import { capitalize } from '../../../base/format.ts';
-import { protocolInfoOf, protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import { protocolHelpOf } from '../../../protocols/help.ts';
+import { protocolInfoOf, protocolUiTextsOf, protocolHelpOf } from '../../sim/protocol-catalog.ts';
 import { nodeColor, type ThemeColors } from '../drawing/colors.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import type { DiskRecordViewModel, Frame, LogCellViewModel, MessageViewModel, NodeViewModel } from '../frame.ts';

@@ -1,5 +1,5 @@
 // What the board's log says, apart from its layout. The drawing, its description and the figure for print share it.
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
 import type { CheckpointContents, LogCellViewModel, LogViewModel } from '../frame.ts';
 import { EMPTY_CELL, formatCheckpointValues, isKnownChosen, spellOutCell } from '../labels.ts';
 import { isViolationAhead } from './board-frame.ts';

@@ -9,7 +9,7 @@ import {
   formatAddress,
   type Micros,
 } from '../../../base/index.ts';
-import type { ProtocolUiStrings } from '../../narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../sim/protocol-texts.ts';
 import type { CausalPast } from './causes.ts';
 import {
   isMessageLost,

@@ -1,7 +1,6 @@
 // Draws the lanes of the space-time diagram. A node's band has the color of the leader it follows, and is opaque while it leads. Lanes also
 // show crashes, pauses, syncs and client operations.
 import { isClient, type Address } from '../../../base/index.ts';
-import type { TimelineMarkerKind } from '../../narration/described-event.ts';
 import { nodeColor } from '../drawing/colors.ts';
 import {
   lineShape,
@@ -19,6 +18,7 @@ import { clusterIconY, isClusterMarker, SLOT_BOX_HEIGHT, slotBoxTop } from './la
 import { OPERATION_BAR_HALF_HEIGHT, type DiagramLane } from './layout.ts';
 import type { DiagramEvent, DiagramOperation, DiagramDiskSync, NodeStateSpan } from './model.ts';
 import { highlightOpacity, type SceneWithAxis } from './scene.ts';
+import type { TimelineMarkerKind } from '../../sim/protocol-texts.ts';
 
 const FOLLOWER_OPACITY = 0.34;
 const PAUSED_OPACITY = 0.25;

@@ -11,7 +11,7 @@ import type { ComparedBranch, BranchComparison, RunOutcomeSummary } from '../../
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { TableHead } from '../../../ui/kit/Lists.tsx';
 
 export function BranchComparisonView({ comparing }: { readonly comparing: BranchComparisonState }) {

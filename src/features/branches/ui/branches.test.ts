@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { BranchViewModel, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
-import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/catalog.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/definition.ts';
 import { buildOutcomeRows } from './BranchComparisonView.tsx';
 import {
   defaultComparisonBranch,

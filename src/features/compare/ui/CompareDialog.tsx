@@ -36,7 +36,7 @@ import { RegionEditor } from '../../../ui/panels/regions/RegionEditor.tsx';
 import { MIN_SEEDS } from '../../../core/metrics/seed-statistics.ts';
 import { TableHead, TextList } from '../../../ui/kit/Lists.tsx';
 import { formatTime, pluralize } from '../../../base/index.ts';
-import { notateAbout } from '../../../protocols/catalog.ts';
+import { notateAbout } from '../../../core/sim/protocol-catalog.ts';
 import { measureProtocolDifferences, type ProtocolDifferenceMetric } from './topic-measurements.ts';
 import { PROTOCOL_DIFFERENCES, type ProtocolDifferenceName } from './comparison-topics.ts';
 import './compare.css';

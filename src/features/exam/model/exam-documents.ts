@@ -11,7 +11,7 @@ import {
   type PrintText,
 } from '../../../core/print/document.ts';
 import { drawLogTableFigure } from '../../../core/print/grid-figure.ts';
-import { notationForProtocol, protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { notationForProtocol, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { examTitleOf, formatQuestionSettings, showsOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
 import { correctOptionOf, describeMisconception, notateQuestion, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';

@@ -1,6 +1,6 @@
 // The settings of an exam and their limits. This module is small, so that forms and the command-line help need not load the generator.
-import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../protocols/catalog.ts';
 import { formatQuestionKind, QUESTION_TOPICS, type QuestionDifficulty, type QuestionEdition, type QuestionKind } from './question.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 export const MAX_EXAM_VARIANTS = 100;
 export const MAX_EXAM_QUESTIONS = 10;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { makeRandomStream } from '../../../base/prng.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import { replayDemonstration } from '../../../core/table/testing.ts';
-import { tableSolverOf } from '../../../protocols/tables.ts';
+import { tableSolverOf } from '../../../core/table/table-solver.ts';
 import { findCorrectOptions, findFalsePaxosReasons } from './answer-check-testing.ts';
 import { generateVariants } from './exam.ts';
 import { generatePracticeQuestion, makeQuestionGenerator } from './generate-question.ts';

@@ -1,7 +1,8 @@
 // A generated multiple-choice question about a table of logs.
 import type { LogTable } from '../../../core/table/log-table.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
-import { notateAbout, protocolNames, type ProtocolName } from '../../../protocols/catalog.ts';
+import { notateAbout, protocolNames } from '../../../core/sim/protocol-catalog.ts';
+import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 export const QUESTION_TOPICS = ['possible', 'chosen', 'elected', 'proposed', 'lost'] as const;
 export type QuestionTopic = (typeof QUESTION_TOPICS)[number];

@@ -1,10 +1,10 @@
 // Lists what a question can test. This module loads the templates but not the solvers, so the exam form can import it.
-import type { ProtocolName } from '../../../protocols/catalog.ts';
 import { PAXOS_TEMPLATES } from './paxos/templates.ts';
 import type { QuestionTemplate } from './question-template.ts';
 import type { QuestionEdition, QuestionKind, QuestionTopic } from './question.ts';
 import { RAFT_TEMPLATES } from './raft/templates.ts';
 import { countWhere } from './sampling.ts';
+import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 const TEMPLATES: Readonly<Record<ProtocolName, Readonly<Record<QuestionTopic, readonly QuestionTemplate[]>>>> = {
   'multi-paxos': PAXOS_TEMPLATES,

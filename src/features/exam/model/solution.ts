@@ -1,6 +1,5 @@
 // Solves a draft with the table solver, and turns the verdicts into the lines of a worked solution and the feedback for wrong options.
-import type { TableDecision } from '../../../core/table/table-solver.ts';
-import { tableSolverOf } from '../../../protocols/tables.ts';
+import { tableSolverOf, type TableDecision } from '../../../core/table/table-solver.ts';
 import {
   itemSetWhere,
   itemsIn,

@@ -1,7 +1,7 @@
 // The text of a question's table, for the HTML tables in the page and in Moodle.
 import { maxOf, capitalize } from '../../../base/index.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { formatBallot, type Ballot } from '../../../consensus/index.ts';
 import { integersBetween } from './sampling.ts';
 

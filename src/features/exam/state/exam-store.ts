@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { create } from 'zustand';
 import { sameJson } from '../../../base/index.ts';
 import { MAX_POINTS } from '../../../core/scenario/assignment.ts';
-import { protocolNames } from '../../../protocols/catalog.ts';
+import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { downloadFile } from '../../../ui/state/download.ts';

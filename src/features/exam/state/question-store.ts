@@ -1,7 +1,6 @@
 // The current practice question. It outlives the dialog, so that the student can watch a run and return.
 import { create } from 'zustand';
 import { encodeReadableUrlValue, formatFragment, notate, type FragmentParams } from '../../../base/index.ts';
-import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../protocols/catalog.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { showNotice } from '../../../ui/state/notices.ts';
@@ -22,6 +21,7 @@ import {
   type SolutionStep,
 } from '../model/question.ts';
 import { randomSeed } from './random-seed.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 export interface QuestionFilter {
   readonly protocol: ProtocolName;

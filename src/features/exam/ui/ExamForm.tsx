@@ -3,7 +3,7 @@ import { Download, Plus, Shuffle, Trash2, Undo2 } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
 import { pluralize } from '../../../base/index.ts';
 import { optionLabel } from '../../../core/print/document.ts';
-import { notateAbout } from '../../../protocols/catalog.ts';
+import { notateAbout } from '../../../core/sim/protocol-catalog.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../../ui/kit/Field.tsx';

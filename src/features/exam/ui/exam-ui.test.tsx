@@ -143,6 +143,7 @@ describe('exam form', () => {
     const { edition: _edition, ...request } = { ...DEFAULT_EXAM, title: 'Stored', seed: 0 };
     sessionStorage.setItem('synod form exam', JSON.stringify({ request }));
     vi.resetModules();
+    await import('../../../protocols/register/definitions.ts');
     const restored = (await import('../state/exam-store.ts')).useExamStore.getState().request;
     expect([restored.title, restored.edition, restored.questions]).toEqual(['Stored', 1, DEFAULT_EXAM.questions]);
   });

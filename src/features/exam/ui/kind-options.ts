@@ -1,8 +1,9 @@
 // The options of the controls that select a kind of question.
 import { capitalize } from '../../../base/index.ts';
-import { protocolNames, protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
+import { protocolNames, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
 import { QUESTION_DIFFICULTIES, QUESTION_TOPICS, topicTitleOf, type QuestionDifficulty, type QuestionTopic } from '../model/question.ts';
+import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 export const PROTOCOL_OPTIONS: readonly ChoiceOption<ProtocolName>[] = protocolNames().map((protocol) => ({
   value: protocol,

@@ -20,8 +20,7 @@ import {
   type ExplorerNodeAction,
   type ElapsedTimes,
 } from './actions.ts';
-import type { TimestampMapper } from '../../../core/search/protocol-search.ts';
-import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
+import { modelCheckerAdapterFor, type TimestampMapper } from '../../../core/search/protocol-search.ts';
 
 // Covers every timing of a node's timeouts without storing time in the state. Before an action, each timestamp is replaced by an object
 // that picks an age when the node first reads it. The action is repeated until every combination of the ages that were read is tried.

@@ -15,7 +15,7 @@ import {
   type SimulationInput,
   type InputJournalEntry,
 } from '../../../core/sim/index.ts';
-import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
+import { modelCheckerAdapterFor } from '../../../core/search/protocol-search.ts';
 import { toReconfigureInput, type ExplorerAction, type ExplorerMessage, type ExplorerStep } from './actions.ts';
 import { isStructurallyEqual } from './structural.ts';
 import type { ExplorerOutcome } from './findings.ts';

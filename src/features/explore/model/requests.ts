@@ -1,7 +1,7 @@
 // The commands, reads and membership changes that the model checker requests itself.
 import type { NodeId } from '../../../base/index.ts';
 import { nodeStateReaderOf, type AnyWorld } from '../../../core/sim/index.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { ReadMode, Operation } from '../../../consensus/index.ts';
 import type { ExplorerAction } from './actions.ts';
 

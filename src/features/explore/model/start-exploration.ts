@@ -4,8 +4,7 @@ import { formatViolationLine } from '../../../core/checks/findings.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { parseCondition, printCondition } from '../../../core/scenario/condition.ts';
 import type { InvariantChecks, InputJournalEntry, RunHeader, AnyWorld } from '../../../core/sim/types.ts';
-import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
-import type { ProtocolName } from '../../../protocols/catalog.ts';
+import { modelCheckerAdapterFor } from '../../../core/search/protocol-search.ts';
 import { checkExplorationBounds, MODEL_CHECKER_FAULT_LABELS, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import { exploreStates } from './explore.ts';
 import { ReachabilityQuery } from './reachability-query.ts';
@@ -15,6 +14,7 @@ import { MAX_NODES_FOR_CHANGES } from './requests.ts';
 import { firstUnchosenSlot, firstUncommittedSlot } from '../../../core/search/configurations.ts';
 import { hasLeases } from './state-space.ts';
 import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
+import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 export interface ExplorationSetup {
   readonly header: RunHeader;

@@ -3,8 +3,7 @@
 import { isClient, type NodeId, type Slot } from '../../../base/index.ts';
 import { formatEntry } from '../../../consensus/index.ts';
 import type { InvariantChecks, Violation, AnySimNode, AnyWorld, WorldConfig } from '../../../core/sim/types.ts';
-import type { ExplorationScope, StateAbstraction } from '../../../core/search/protocol-search.ts';
-import { modelCheckerAdapterFor } from '../../../protocols/search.ts';
+import { modelCheckerAdapterFor, type ExplorationScope, type StateAbstraction } from '../../../core/search/protocol-search.ts';
 import type { SimClientSession } from '../../../core/sim/clients.ts';
 import type { ElapsedTimes, ExplorerAction, ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './actions.ts';
 import type { ExplorationBounds, ModelCheckerFault } from '../../../core/search/bounds.ts';

@@ -5,7 +5,7 @@ import { tableToScenario } from '../../../core/table/log-table.ts';
 import { entryOperation } from '../../../core/table/table-value.ts';
 import { formatEntry, formatOperation, NOOP } from '../../../consensus/entry.ts';
 import { randomPossibleTable } from '../../../protocols/paxos/table/testing.ts';
-import { tableSolverOf } from '../../../protocols/tables.ts';
+import { tableSolverOf } from '../../../core/table/table-solver.ts';
 import { makeExplorerCommand } from './requests.ts';
 import { exploreScenario } from './testing.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EXPLORATION_BOUND_NAMES, MODEL_CHECKER_FAULTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { exploreScenario } from './testing.ts';
 import {
   describeNoViolation,

@@ -10,7 +10,7 @@ import {
   type ExplorationBounds,
   type ModelCheckerFault,
 } from '../../../core/search/bounds.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import type { ExplorationLimitation, ExplorationResult } from './explore.ts';
 import type { ExplorerOutcome } from './findings.ts';
 

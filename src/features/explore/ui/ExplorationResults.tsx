@@ -3,8 +3,7 @@
 import { Download, OctagonAlert, Play } from 'lucide-react';
 import { useState } from 'react';
 import { capitalize, formatInteger, formatTime, pluralize, renumberEvents } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import { invariantNameOf } from '../../../protocols/help.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { TextList } from '../../../ui/kit/Lists.tsx';
@@ -22,6 +21,7 @@ import {
   listBoundsToRaise,
 } from '../model/verdict.ts';
 import { playExploredPath, raiseExplorationBound, type ExplorationStart, type ExplorationState } from '../state/exploration.ts';
+import { invariantNameOf } from '../../../core/view/labels.ts';
 
 /** A link can ask for any slot bound. */
 const MAX_LISTED_SLOTS = 1_000;

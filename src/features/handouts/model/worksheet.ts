@@ -14,7 +14,7 @@ import { boardLogOf } from '../../../core/view/board/log-content.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { buildViewFrame } from '../../../core/view/project-frame.ts';
-import { notationForProtocol } from '../../../protocols/catalog.ts';
+import { notationForProtocol } from '../../../core/sim/protocol-catalog.ts';
 import { declaredNotation } from '../../lessons/model/lesson-scenarios.ts';
 import { optionDisplayOrder, type Lesson, type LessonQuestion, type LessonStop } from '../../lessons/model/lesson.ts';
 import { lastLessonStopPerRun, visitLessonStops } from '../../lessons/model/stop-scenario.ts';

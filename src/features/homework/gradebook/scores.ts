@@ -3,12 +3,13 @@ import { currentNotation, formatWordList, notate, notationOf } from '../../../ba
 import { LIVE_SETTINGS } from '../../../core/scenario/allowed-actions.ts';
 import { pointsOfGoal, SOLVER_NAMES, type SolverId } from '../../../core/scenario/assignment.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { notationForProtocol, DEFAULT_PROTOCOL, protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
+import { notationForProtocol, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { TraceGrade } from '../../../runtime/engines/engine.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { describeGoal } from '../model/describe-goal.ts';
 import { checkStudentIds, matchStudents, ownerKeyOf, type IdCheck, type SubmissionIdentity } from './match-students.ts';
 import type { Gradebook, GradebookStudent } from './read-gradebook.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 /** The teacher's decisions about one submission. */
 export interface Mark {

@@ -6,7 +6,7 @@ import { isChallengeFileText } from '../../../core/scenario/challenge.ts';
 import { toStoredConfig } from '../../../core/sim/config.ts';
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import { protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { TraceGrade } from '../../../runtime/engines/engine.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
@@ -21,6 +21,7 @@ import {
 } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
 import { findBaseAssignment, toBaseAssignment } from './variants.ts';
+import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 export interface GradingRequest {
   /** Text of the assignment file. If null, the assignment found in most submissions is used. */

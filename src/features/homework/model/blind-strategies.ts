@@ -6,7 +6,7 @@ import { isInputAllowed, LIVE_SETTINGS } from '../../../core/scenario/allowed-ac
 import type { HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { CONFIG_FIELDS, type ConfigFieldName } from '../../../core/sim/fields.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { AnyEventRecord, Violation, SimulationInput, AnyWorld, InvariantChecks } from '../../../core/sim/types.ts';
 import { GoalTracker } from '../../../core/scenario/goal-tracker.ts';
 

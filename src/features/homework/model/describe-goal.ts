@@ -1,6 +1,6 @@
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { describeCondition } from '../../../core/scenario/describe-condition.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 
 export const formatPoints = (points: number): string => `${points} ${points === 1 ? 'point' : 'points'}`;
 

@@ -7,7 +7,7 @@ import { configFieldLabel } from '../../../core/narration/describe-input.ts';
 import { ACTION_GROUPS, LIVE_SETTINGS } from '../../../core/scenario/allowed-actions.ts';
 import { STUDENT_ID_NAMES, withDefaultNodeNames } from '../../../core/scenario/assignment.ts';
 import { findGoalWarnings } from '../../../core/scenario/warnings.ts';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Select, ToggleSwitch } from '../../../ui/kit/ChoiceControls.tsx';

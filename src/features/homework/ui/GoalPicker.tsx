@@ -3,13 +3,13 @@ import { useState } from 'react';
 import { Plus } from 'lucide-react';
 import { parseCondition, withDefaultNotation } from '../../../core/scenario/condition.ts';
 import { describeCondition } from '../../../core/scenario/describe-condition.ts';
-import { protocolInfoOf } from '../../../protocols/catalog.ts';
+import { protocolInfoOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { capitalize, currentNotation, notate } from '../../../base/index.ts';
 
 type GoalFieldName = 'slot' | 'node' | 'command' | 'ballot' | 'text';

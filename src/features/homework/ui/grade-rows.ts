@@ -4,7 +4,7 @@ import type { GradingState } from '../state/grading.ts';
 import { buildRoster, displayNameOf, type RosterEntry } from '../submissions/submission-roster.ts';
 import type { GradedSubmission } from '../job/grading.ts';
 import { scoreClass, type Mark, type Score } from '../gradebook/scores.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { describeGoal } from '../model/describe-goal.ts';
 import { nameLettersKey } from '../model/student-id.ts';
 import { assignmentKeyOf, markKeyOf, readMark, withStoredAnswerPoints } from '../state/marks.ts';

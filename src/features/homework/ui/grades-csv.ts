@@ -2,11 +2,11 @@
 // students who chose it.
 import { tallyClassAnswers, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 import { formatCsv, type CsvDecimalStyle, type CsvCell } from '../../../ui/kit/csv.ts';
-import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import { feedbackOf, inNotationOf } from '../gradebook/scores.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { describeGradingGoals, type GradeRow } from './grade-rows.ts';
 import { toReleasedWording } from './released-goal-headings.ts';
+import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 
 const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
 

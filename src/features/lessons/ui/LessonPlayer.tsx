@@ -3,7 +3,6 @@ import { CircleCheck, CornerUpLeft, Eye, GraduationCap, OctagonAlert, ShieldChec
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { renumberEvents, verbatim } from '../../../base/index.ts';
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
-import { invariantNameOf } from '../../../protocols/help.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { focusLessonIfAllowed } from '../../../ui/kit/focus.ts';
 import { TextList } from '../../../ui/kit/Lists.tsx';
@@ -37,6 +36,7 @@ import { LessonSummary } from './LessonSummary.tsx';
 import { PaxosRolesTable } from './PaxosRolesTable.tsx';
 import { PredictionFeedback, PredictionQuestion } from './PredictionQuestion.tsx';
 import './lesson.css';
+import { invariantNameOf } from '../../../core/view/labels.ts';
 
 /** Matches a scenario setting that disables a protocol rule. */
 const BROKEN_RULE_PATTERN = /\bbreak=|\bsync-policy=(early|background)/;

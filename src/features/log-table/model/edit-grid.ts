@@ -1,7 +1,7 @@
 // Edits of a table's grid. Each function returns a new grid.
 import { MAX_TABLE_SLOTS } from '../../../core/table/log-table.ts';
 import { stateColumnsOf, type TableGrid } from '../../../core/table/table-grid.ts';
-import type { ProtocolName } from '../../../protocols/catalog.ts';
+import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 export const slotCountOf = (grid: TableGrid): number => grid.cells[0]!.length - stateColumnsOf(grid).length;
 

@@ -1,8 +1,8 @@
 // Decides whether a text is a table of logs or rows of received messages.
 import { ok, type Result } from '../../../base/index.ts';
 import { readTableText, type PastedTable } from '../../../core/table/table-text.ts';
-import type { ProtocolName } from '../../../protocols/catalog.ts';
 import { looksLikeMessageRows } from './messages/message-rows.ts';
+import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 /** Rows of messages stay text, which may still have errors, because the editor edits them as text. */
 export type TableInput = PastedTable | { readonly messageText: string };

@@ -2,11 +2,11 @@
 import { formatWordList, errorResult, ok, type Result } from '../../../base/index.ts';
 import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { MAX_TABLE_CHARACTERS, TEXT_TOO_LONG } from '../../../core/table/table-text.ts';
-import type { ProtocolName } from '../../../protocols/catalog.ts';
 import { classifyText, describeBinaryFile, describeWrongKind, type FileKind } from '../../../runtime/files/file-kinds.ts';
 import { decodeTextFile, detectEncoding } from '../../../runtime/files/file-text.ts';
 import { isWorkbook, readWorkbook, sheetToCsv } from '../../../runtime/files/workbook.ts';
 import { readTableInput, type TableInput } from '../model/table-input.ts';
+import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 /** A line that only a scenario has. */
 const SCENARIO_LINE = /^[^\S\n]*(cluster|holds|engine|run|timeout|command|step) \S+( |\s*$)/m;

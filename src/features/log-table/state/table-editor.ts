@@ -6,13 +6,14 @@ import { MAX_TABLE_NODES } from '../../../core/table/log-table.ts';
 import { notateCells, tableToGrid, type TableGrid } from '../../../core/table/table-grid.ts';
 import { displayNotationOf, namesToNotation } from '../../../core/table/table-notation.ts';
 import { describeAssumedProtocol, type TableReading } from '../../../core/table/table-text.ts';
-import { DEFAULT_PROTOCOL, protocolNames } from '../../../protocols/catalog.ts';
+import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { persistDraft } from '../../../ui/state/form-drafts.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { isGridEmpty, makeEmptyGrid, setCells, slotCountOf } from '../model/edit-grid.ts';
 import { readTableInput, type TableInput } from '../model/table-input.ts';
+import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 
 interface EditedTable {
   readonly grid: TableGrid;

@@ -35,7 +35,7 @@ import { GridEditor } from './GridEditor.tsx';
 import { MessageEditor } from './MessageEditor.tsx';
 import { displaySentence, ReadingSummary, TableAnswers } from './TableAnswers.tsx';
 import './log-table.css';
-import { protocolNames, protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolNames, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { TABLE_EXAMPLES } from '../model/examples.ts';
 

@@ -76,6 +76,7 @@ it('restores the table and the text of the paste form after a reload', async () 
   fireEvent.change(screen.getByLabelText(/Spreadsheet cells/), { target: { value: 'S1 3' } });
   const { grid, reading } = useTableEditor.getState();
   vi.resetModules();
+  await import('../../../protocols/register/definitions.ts');
   const reloaded = (await import('../state/table-editor.ts')).useTableEditor;
   expect(reloaded).not.toBe(useTableEditor);
   expect(reloaded.getState()).toMatchObject({ grid, reading, pastedText: 'S1 3' });

@@ -24,10 +24,11 @@ import {
   ruleSwitchesOf,
   type ConfigFieldName,
 } from '../../../core/sim/index.ts';
-import { DEFAULT_PROTOCOL, protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 import { describeSetting, formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import { revealSetting } from '../../../ui/kit/focus.ts';
 import type { Searchable } from '../../../core/text-search/rank-matches.ts';
+import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 
 export interface PaletteEntry extends Searchable {
   /** Unique among the entries of one kind. */

@@ -30,6 +30,7 @@ import { EXERCISE_EDITIONS, type ExerciseEdition } from '../model/random-run.ts'
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { loadReleasedAlgorithms } from '../../../runtime/engines/load-released.ts';
+import { loadProtocols } from '../../../runtime/engines/load-protocols.ts';
 
 export interface PracticeState {
   /** Null if no exercise has been started. */
@@ -65,7 +66,7 @@ usePracticeStore.subscribe(({ exercise }, before) => {
 export const randomExerciseSeed = (): number => 1 + Math.floor(Math.random() * MAX_EXERCISE_SEED);
 
 export async function startExercise(level: PracticeLevel, seed: number, edition?: ExerciseEdition): Promise<void> {
-  await loadReleasedAlgorithms(); // Every edition runs on a released engine.
+  await Promise.all([loadProtocols(), loadReleasedAlgorithms()]); // Every edition runs on a released engine.
   usePracticeStore.setState({ exercise: makeExercise(level, seed, edition), ...INITIAL_EXERCISE_STATE });
   openDialog('exercise');
 }

@@ -9,10 +9,10 @@ import { CHAPTER_EVENTS } from '../../../core/steps/step-detector.ts';
 import { sequentialStepSource, StepIndex } from '../../../core/steps/step-index.ts';
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { shrinkUntil, writeLinearTrace } from './search-findings.ts';
+import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 const SEARCH_MILLIS = 2_000;
 const SHRINK_MILLIS = 1_000;

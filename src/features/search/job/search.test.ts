@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { PAXOS_COVERAGE } from '../../../protocols/paxos/search/paxos-coverage.ts';
-import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { searchForViolation, type RandomSearchResult, type RandomSearchUpdate } from './search.ts';
 import { SHARED_COVERAGE } from '../../../core/search/shared-coverage.ts';
+import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 /** Runs a search, and asks it to stop at the first progress update of type `stopAt`. */
 async function runSearch(switchName: AnyRuleSwitch | null, first: number, last: number, stopAt?: RandomSearchUpdate['type']) {

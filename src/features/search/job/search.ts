@@ -6,8 +6,6 @@ import {
   unexercisedOptionPairs,
   type FuzzTotals,
 } from '../../../core/search/search-totals.ts';
-import type { ProtocolName } from '../../../protocols/catalog.ts';
-import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import {
   summarizeFailingSeed,
@@ -18,6 +16,7 @@ import {
   type FailingSeedSummary,
 } from './search-findings.ts';
 import { searchSeedWithExplorer } from '../model/search-with-explorer.ts';
+import type { ProtocolName, AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 /** The protocol, the rule to disable and the seed range of a search. */
 export interface ViolationSearchRequest {

@@ -6,13 +6,14 @@ import { makeSteppedRun, openSteppedScenario } from '../../../core/steps/testing
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import type { Step } from '../../../core/view/board/step.ts';
-import { protocolNames } from '../../../protocols/catalog.ts';
-import type { AnyRuleSwitch } from '../../../protocols/help.ts';
+import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { ruleExampleOf } from './break-line.ts';
 import { breakLine, runRuleExample, type BrokenRun } from '../job/break-line.ts';
 import { writeLinearTrace } from '../job/search-findings.ts';
 import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
+import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
+import { ruleCatalogOf } from '../../../protocols/rules.ts';
 
 function stepsOfTrace({ trace }: BrokenRun): Step[] {
   const { header, journal, events } = toFlattenedRun(unwrapOrReject(readTrace(trace)).run, 0);
@@ -50,7 +51,9 @@ it.each([
   const shown = scenarios.flatMap((scenario) => {
     const { index, source, start } = openSteppedScenario(scenario);
     const { config } = source.momentAt(0).world;
-    return [...index.between(0, start)].flatMap(({ claims }) => ruleOfStep(claims, config).lines.map((line) => line.ruleSwitch));
+    return [...index.between(0, start)].flatMap(({ claims }) =>
+      ruleOfStep(claims, config, ruleCatalogOf(config)).lines.map((line) => line.ruleSwitch),
+    );
   });
   expect(ruleSwitchesOf(protocol).filter((name) => !shown.includes(name))).toEqual([]);
 });

@@ -2,8 +2,7 @@
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { isFrozenEngine, unsupportedSwitchError } from '../../../core/sim/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { DEFAULT_PROTOCOL, protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
-import { protocolHelpOf, type AnyRuleSwitch } from '../../../protocols/help.ts';
+import { protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { seekToEvent } from '../../../ui/state/actions.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
@@ -14,6 +13,7 @@ import { requestSolver } from '../../../ui/state/solver-access.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import type { BrokenRun } from '../job/break-line.ts';
 import EXAMPLES from './rule-examples.txt?raw';
+import { DEFAULT_PROTOCOL, type ProtocolName, type AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 export interface BrokenLineOutcome extends BrokenRun {
   /** Why the result is a stored example, or null if it continues the open run. */

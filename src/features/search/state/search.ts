@@ -14,7 +14,8 @@ import { scopeToRun } from '../../../ui/state/run-scope.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
-import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
+import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 const IDLE = {
   stage: 'idle' as 'idle' | 'seeds' | 'smaller' | 'done' | 'failed',

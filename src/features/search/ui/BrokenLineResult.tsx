@@ -1,13 +1,13 @@
 // The progress and result of "Break this line". The search runs while this component is mounted.
 import { useEffect, useState } from 'react';
 import { pluralize } from '../../../base/index.ts';
-import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { reveal } from '../../../ui/kit/focus.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 import { openBrokenRun, searchBrokenLine, type BrokenLineOutcome } from '../state/break-line.ts';
 import './broken-line.css';
+import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 export function BrokenLineResult({ ruleSwitch }: { readonly ruleSwitch: AnyRuleSwitch }) {
   const [attempts, setAttempts] = useState(0);

@@ -3,8 +3,7 @@ import { Hammer, Search, Square } from 'lucide-react';
 import { useState, type SyntheticEvent } from 'react';
 import { capitalize, formatInteger } from '../../../base/index.ts';
 import { describeRuleSwitch, newestEngineWith, ruleSwitchesOf } from '../../../core/sim/index.ts';
-import { protocolNames, protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import { protocolHelpOf, type AnyRuleSwitch } from '../../../protocols/help.ts';
+import { protocolNames, protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Segmented, Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField, validateIntegerInput } from '../../../ui/kit/Field.tsx';
@@ -26,6 +25,7 @@ import {
 } from './describe-search.ts';
 import { ViolationCard, NoViolationCard } from './ViolationCard.tsx';
 import './search.css';
+import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 export function SearchDrawer() {
   const search = useRandomSearch();

@@ -4,7 +4,7 @@ import { validateConfigField, defaultConfigOf, type WorldConfig, type ConfigFiel
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue, ParameterSweep } from './sweep.ts';
 import { maxLinkDelay } from '../../../core/sim/regions.ts';
-import type { ProtocolHelp, ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolHelp, ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { printMicros, readMicros } from '../../../core/syntax/token-reader.ts';
 import { formatMeasurementUrlHash, invalidUrlParamError, parseLinkSettings, formatLinkSettings } from './measurement-link.ts';
 

@@ -15,7 +15,7 @@ import { MIN_SEEDS } from '../../../core/metrics/seed-statistics.ts';
 import { scopeToRun } from '../../../ui/state/run-scope.ts';
 import { changedConfigFields } from '../../../core/scenario/config-change.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { formatSweepValue } from '../ui/values.ts';
 import { makeMeasurementLinkHandler } from './measurement-links.ts';
 

@@ -3,8 +3,8 @@ import { formatWordList, formatDuration } from '../../../base/index.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
 import { runsOfPoint, type SettingValue, type SweepPoint } from '../model/sweep.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
+import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 import {
   compareSamples,
   formatSampleRange,

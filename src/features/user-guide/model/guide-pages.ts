@@ -2,8 +2,8 @@
 // Converts the Markdown files of docs/guide and the glossary to pages with sections and working links.
 import { parseBlockTokens, parseInlineTokens, type MarkdownTokenNode } from '../../../core/markdown/markdown-parser.ts';
 import { isSafeLink, markupToPlainText, tokensToMarkup, type MarkupNode } from '../../../core/markdown/markup.ts';
-import { GLOSSARY, type GlossaryEntry } from '../../../core/narration/glossary.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { GLOSSARY, type GlossaryEntry } from '../../../protocols/glossary.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 
 interface GuideSection {
   readonly heading: string;

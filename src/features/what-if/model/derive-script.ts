@@ -17,7 +17,7 @@ import {
   type SimulationInput,
 } from '../../../core/sim/index.ts';
 import type { FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
-import { messageTypesWithRole } from '../../../protocols/catalog.ts';
+import { messageTypesWithRole } from '../../../core/sim/protocol-catalog.ts';
 import type { WhatIfStep, WhatIfScript } from './what-if-script.ts';
 
 /** Longer runs would take too long to process (over about ten seconds). */

@@ -4,9 +4,8 @@ import { formatDuration, pluralize, formatAddress, formatInteger, formatTime, ty
 import { findBottleneck, predictSteadyLoad, type ThroughputBottleneck } from '../../../core/metrics/performance-model.ts';
 import { formatNodeNames } from '../../../core/narration/narration-helpers.ts';
 import type { WorldConfig, Violation } from '../../../core/sim/types.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { formatOperation, formatEntry, NOOP } from '../../../consensus/index.ts';
-import { invariantNameOf } from '../../../protocols/help.ts';
 import { formatOneDecimal, type SeedRepetitions } from './seed-repetitions.ts';
 import type { ScriptReplayResult } from './replay-script.ts';
 import {
@@ -18,6 +17,7 @@ import {
   type WriteOutcome,
 } from './run-outcome.ts';
 import { describeStepAction, type WhatIfScript } from './what-if-script.ts';
+import { invariantNameOf } from '../../../core/view/labels.ts';
 
 export interface CompletedRunResult {
   readonly config: WorldConfig;

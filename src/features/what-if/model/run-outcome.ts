@@ -3,9 +3,9 @@
 import { USER_CLIENT_ID, type Micros, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
 import type { Moment } from '../../../core/history/moment.ts';
 import { clientOfSession, formatCommandId, formatEntry, type Command, type Entry, type Operation } from '../../../consensus/index.ts';
-import type { ProtocolName } from '../../../protocols/catalog.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type NodeEvent } from '../../../core/sim/index.ts';
 import { RunMetricsCollector } from '../../../core/metrics/meter.ts';
+import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 export interface ElectionRecord {
   readonly at: Micros;

@@ -21,7 +21,7 @@ import { layoutTimelineMarkers, layoutLeaderSpans, describeTimelineMarkers, mark
 import { TimelineMarkerIcon } from '../../../ui/panels/timeline/marker-icons.tsx';
 import { describeSpeed } from '../../../ui/panels/transport/SpeedControls.tsx';
 import { PLAYBACK_SPEEDS } from '../../../ui/state/actions.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { makeScrubHandlers } from '../../../ui/kit/scrub.ts';
 import { LeaderBars } from '../../../ui/panels/timeline/LeaderBars.tsx';
 import '../../../ui/panels/timeline/timeline.css';

@@ -2,11 +2,11 @@
 import { useState } from 'react';
 import { formatTime } from '../../../base/index.ts';
 import { configFieldLabel } from '../../../core/narration/describe-input.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import type { ConfigChange } from '../../../core/scenario/config-change.ts';
 import type { ConfigFieldName } from '../../../core/sim/types.ts';
 import { describeLeadership } from '../../../core/view/describe-cluster.ts';
-import { DEFAULT_PROTOCOL, protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { clusterSizeCategory, useLayoutMode } from '../../../ui/kit/layout-mode.ts';
@@ -19,6 +19,7 @@ import type { WhatIfViewModel } from '../job/what-if.ts';
 import { dualFrameSources, useDualPlayback } from '../state/dual-playback.ts';
 import { useWhatIf } from '../state/what-if.ts';
 import { ComparisonTimeline } from './ComparisonTimeline.tsx';
+import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 
 export function WhatIfComparison({ result, change }: { readonly result: WhatIfViewModel; readonly change: ConfigChange }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);

@@ -11,7 +11,6 @@ import {
   type ConfigFieldName,
   type WorldConfig,
 } from '../../../core/sim/index.ts';
-import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
 import { canApplyWithoutRestart, type ConfigChange } from '../../../core/scenario/config-change.ts';
@@ -28,6 +27,7 @@ import { TextField } from '../../../ui/kit/Field.tsx';
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import type { ScriptActionDescription } from '../job/what-if.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
+import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 const COMMON_FIELDS: readonly ConfigFieldName[] = ['protocol', 'syncMicros', 'delayMicros', 'window', 'nodes'];
 const GROUP_TITLES: Record<ConfigFieldGroup, string> = { cluster: 'Cluster', network: 'Network', disks: 'Disks', clients: 'Clients' };

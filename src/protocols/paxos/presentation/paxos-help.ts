@@ -1,5 +1,5 @@
 // The long texts of Multi-Paxos, and the settings, rule switches, messages and conditions that some of its configurations do not use.
-import type { ProtocolHelp } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolHelp } from '../../../core/sim/protocol-texts.ts';
 import {
   needsCheckpoints,
   needsLeases,

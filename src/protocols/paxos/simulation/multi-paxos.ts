@@ -1,5 +1,5 @@
 // Adapts the Multi-Paxos implementation in `algorithm/` to the simulator's `Protocol` interface.
-import { addIntegerToDigest, type Digest, type Micros, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
+import { addIntegerToDigest, type Digest, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
 import { usesReleasedAlgorithm } from '../../../core/sim/engines.ts';
 import type { Protocol } from '../../../core/sim/types.ts';
 import { clientMessageBytes, entryBytes, bytesWithEnvelope, ENVELOPE_BYTES } from '../../../core/sim/sizes.ts';
@@ -88,13 +88,6 @@ export class MultiPaxosProtocol implements Protocol<MultiPaxos> {
   // A checkpoint supersedes votes and learned entries up to its index, older checkpoints, and promises (it includes the promise).
   isCovered(record: DiskRecord, index: Slot): boolean {
     return record.type === 'vote' || record.type === 'learned' ? record.slot <= index : record.type !== 'identity';
-  }
-
-  sessionsIn(record: DiskRecord): readonly SessionId[] {
-    if (record.type === 'checkpoint') return record.checkpoint.state.sessions.map(([session]) => session);
-    return (record.type === 'vote' || record.type === 'learned') && record.entry.type === 'commands'
-      ? record.entry.commands.map((c) => c.session)
-      : [];
   }
 }
 

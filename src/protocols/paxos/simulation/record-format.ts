@@ -54,6 +54,12 @@ export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
     }),
     v.strictObject({ type: v.literal('checkpoint'), checkpoint, ballot, commitIndex: logIndexSchema }),
   ],
+  sessionsIn(record) {
+    if (record.type === 'checkpoint') return record.checkpoint.state.sessions.map(([session]) => session);
+    return (record.type === 'vote' || record.type === 'learned') && record.entry.type === 'commands'
+      ? record.entry.commands.map((c) => c.session)
+      : [];
+  },
   print(r) {
     switch (r.type) {
       case 'promise':

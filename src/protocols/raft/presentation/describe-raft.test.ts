@@ -8,7 +8,7 @@ import { isClient } from '../../../base/units.ts';
 import { messageSpecOf } from '../../../core/sim/messages/table.ts';
 import { makeAnyWorld } from '../../../core/sim/world.ts';
 import { describeInput } from '../../../core/narration/describe-input.ts';
-import { RAFT_UI_STRINGS } from '../catalog.ts';
+import { RAFT_UI_STRINGS } from '../definition.ts';
 
 const PAXOS_WORDS = /\b(ballots?|slots?|chosen|promise[sd]?|checkpoints?)\b|α/i;
 const firstWord = (text: string): string => /^[\w-]+/.exec(text)![0].toLowerCase();

@@ -1,6 +1,6 @@
 // Builds Raft view data (`ProtocolFrameBuilder`): server cards and each server's log. Colors identify terms.
 import { majorityOf, type Slot } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { raftTermToBallot, type Configuration } from '../../../consensus/index.ts';
 import { countVotes, votersOf } from '../algorithm/configuration.ts';
 import type { RaftServer } from '../algorithm/server.ts';

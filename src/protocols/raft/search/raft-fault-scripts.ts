@@ -2,10 +2,10 @@
 // run against correct Raft.
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream, type NodeId } from '../../../base/index.ts';
 import type { WorldConfig, SimulationInput, AnyWorld } from '../../../core/sim/types.ts';
-import type { AnyRuleSwitch } from '../../help.ts';
 import type { FaultScriptFactory, FaultScript } from '../../../core/search/fault-injector.ts';
 import { LOW_LATENCY_CONFIG } from '../../../core/search/random-config.ts';
 import { newestAppliedConfiguration } from '../../../core/search/configurations.ts';
+import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 const MAX_WAIT_EVENTS = 120;
 

@@ -2,10 +2,10 @@
 // search must find a violation.
 import { describe, expect, it } from 'vitest';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
-import type { AnyRuleSwitch } from '../../help.ts';
 import { failingRunOf, RAFT_VIOLATION_SEEDS } from '../../../core/search/known-seeds-testing.ts';
 import { replayRun, runFuzzSeed, DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
 import { runSeedOnBothProtocols, shrinkFailingRun } from '../../../../tools/fuzz-runs.ts';
+import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 const runRaftSeed = (seed: number): FuzzSeedOutcome => runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' });
 

@@ -1,5 +1,5 @@
 // Adapts the Raft implementation in `algorithm/` to the simulator's `Protocol` interface.
-import { addIntegerToDigest, type Digest, type Micros, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
+import { addIntegerToDigest, type Digest, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
 import { usesReleasedAlgorithm } from '../../../core/sim/engines.ts';
 import type { Protocol } from '../../../core/sim/types.ts';
 import { clientMessageBytes, ENVELOPE_BYTES, bytesWithEnvelope } from '../../../core/sim/sizes.ts';
@@ -89,11 +89,6 @@ export class RaftProtocol implements Protocol<Raft> {
   // A snapshot supersedes entries up to its index, older snapshots, and term records (it includes the term and vote).
   isCovered(r: RaftRecord, index: Slot): boolean {
     return r.type === 'append' ? r.index <= index : r.type !== 'identity';
-  }
-
-  sessionsIn(r: RaftRecord): readonly SessionId[] {
-    if (r.type === 'snapshot') return r.snapshot.state.sessions.map(([session]) => session);
-    return r.type === 'append' && r.entry.type === 'commands' ? r.entry.commands.map((c) => c.session) : [];
   }
 }
 

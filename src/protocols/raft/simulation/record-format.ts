@@ -37,6 +37,10 @@ export const RAFT_RECORD_FORMAT: DiskRecordFormat<RaftRecord> = {
     v.strictObject({ type: v.literal('append'), index: slotSchema, term, entry: logEntrySchema }),
     v.strictObject({ type: v.literal('snapshot'), snapshot, last: logIndexSchema, term, votedFor }),
   ],
+  sessionsIn(r) {
+    if (r.type === 'snapshot') return r.snapshot.state.sessions.map(([session]) => session);
+    return r.type === 'append' && r.entry.type === 'commands' ? r.entry.commands.map((c) => c.session) : [];
+  },
   print(r) {
     switch (r.type) {
       case 'term':

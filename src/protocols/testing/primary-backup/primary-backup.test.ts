@@ -1,25 +1,29 @@
 // Tests that a third protocol works once it is added to the protocol registries, without any change to shared code.
 import { afterAll, expect, it, vi } from 'vitest';
+import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 // Test files share their modules, so this file extends a private copy of the registries.
 vi.resetModules();
 afterAll(() => void vi.resetModules());
 
-const { PROTOCOL_CATALOG, protocolInfoOf } = await import('../../catalog.ts');
-const { PROTOCOL_HELP, protocolHelpOf } = await import('../../help.ts');
-const raft = protocolInfoOf({ protocol: 'raft' });
-Object.assign(PROTOCOL_CATALOG, { 'primary-backup': { ...raft, texts: { ...raft.texts, title: 'Primary-backup' } } });
-Object.assign(PROTOCOL_HELP, {
-  'primary-backup': {
-    ...protocolHelpOf({ protocol: 'raft' }),
+await import('../../register/definitions.ts');
+const { PROTOCOL_DEFINITIONS } = await import('../../../core/sim/protocol-catalog.ts');
+const { PRIMARY_BACKUP_FORMATS, PRIMARY_BACKUP_SIMULATION } = await import('./simulation.ts');
+const NAME = 'primary-backup' as ProtocolName;
+const { info, help } = PROTOCOL_DEFINITIONS.get('raft');
+PROTOCOL_DEFINITIONS.register(NAME, {
+  ...PRIMARY_BACKUP_FORMATS,
+  info: { ...info, supportsTables: false, texts: { ...info.texts, title: 'Primary-backup' } },
+  help: {
+    ...help,
     switches: { 'skip-backups': 'The primary commits an entry without waiting for the backups.' },
     checkTitles: { P1: 'An applied entry is on every disk.' },
   },
 });
-const { PROTOCOL_SIMULATIONS } = await import('../../simulation.ts');
-Object.assign(PROTOCOL_SIMULATIONS, { 'primary-backup': (await import('./simulation.ts')).PRIMARY_BACKUP_SIMULATION });
-const { PROTOCOL_PRESENTATIONS } = await import('../../presentation.ts');
-Object.assign(PROTOCOL_PRESENTATIONS, { 'primary-backup': (await import('./presentation.ts')).PRIMARY_BACKUP_PRESENTATION });
+const { PROTOCOL_SIMULATIONS } = await import('../../../core/sim/protocol.ts');
+PROTOCOL_SIMULATIONS.register(NAME, PRIMARY_BACKUP_SIMULATION);
+const { registerPresentation } = await import('../../../core/trace/protocol-presentation.ts');
+registerPresentation(NAME, (await import('./presentation.ts')).PRIMARY_BACKUP_PRESENTATION);
 
 const { makeWorld } = await import('../../../api/index.ts');
 const { Moment } = await import('../../../core/history/moment.ts');

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { addIntegerToDigest, type Digest } from '../../../base/digest.ts';
-import type { NodeId, SessionId, Slot } from '../../../base/units.ts';
+import type { NodeId, Slot } from '../../../base/units.ts';
 import { makeInvariantFinding } from '../../../core/checks/findings.ts';
 import type { InvariantChecks } from '../../../core/sim/invariant-checks.ts';
 import { syncedVotes } from '../../../core/sim/disk.ts';
@@ -28,6 +28,7 @@ import {
   type PrimaryBackupSettings,
   type PrimaryBackupTimer,
 } from './algorithm.ts';
+import type { ProtocolDefinition } from '../../../core/sim/protocol-catalog.ts';
 
 export interface PrimaryBackup {
   readonly node: PrimaryBackupNode;
@@ -82,9 +83,6 @@ class BackupRules implements Protocol<PrimaryBackup> {
   }
   isCovered(): boolean {
     return false;
-  }
-  sessionsIn(r: PrimaryBackupRecord): readonly SessionId[] {
-    return r.type === 'copy' && r.entry.type === 'commands' ? r.entry.commands.map((c) => c.session) : [];
   }
 }
 
@@ -171,11 +169,17 @@ const MESSAGES: MessageTable<Exclude<PrimaryBackupMessage, ClientMessage>> = {
 export const PRIMARY_BACKUP_SIMULATION: ProtocolSimulation<PrimaryBackup> = {
   rules: new BackupRules(),
   reader: BACKUP_READER,
+  classes: { BackupChecks, BackupLog: PrimaryBackupLog, BackupRules },
+  makeChecks: () => new BackupChecks(),
+};
+
+export const PRIMARY_BACKUP_FORMATS: Pick<ProtocolDefinition<PrimaryBackup>, 'messages' | 'records'> = {
   messages: MESSAGES,
   records: {
     schemas: [v.strictObject({ type: v.literal('copy'), index: slotSchema, entry: logEntrySchema })],
+    sessionsIn(r) {
+      return r.type === 'copy' && r.entry.type === 'commands' ? r.entry.commands.map((c) => c.session) : [];
+    },
     print: (r) => `copy ${r.index} ${formatEntry(r.entry)}`,
   },
-  classes: { BackupChecks, BackupLog: PrimaryBackupLog, BackupRules },
-  makeChecks: () => new BackupChecks(),
 };

@@ -3,7 +3,6 @@
 import { Check, CircleDashed, OctagonAlert, ScanSearch, ZoomIn } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { formatTime } from '../../../base/index.ts';
-import type { TimelineMarkerKind } from '../../../core/narration/described-event.ts';
 import type { LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../kit/Button.tsx';
 import { useElementMetrics } from '../../kit/observe-size.ts';
@@ -31,6 +30,7 @@ import {
   operationTimeRange,
   type OperationTimeRange,
 } from './history-report.ts';
+import type { TimelineMarkerKind } from '../../../core/sim/protocol-texts.ts';
 
 export function HistoryCheck({ at }: { readonly at: number }) {
   const { report, branchKey: of, errorMessage: refusal, busy } = useLinearizabilityCheck();

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { HistoryOperation, LinearizabilityReport } from '../../../runtime/host/protocol.ts';
-import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/catalog.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/definition.ts';
 import {
   layoutOperationBars,
   formatOperationLabel,

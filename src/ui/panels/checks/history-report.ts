@@ -1,7 +1,7 @@
 // Formats the client history check result and lays out its operations as bars.
 import { maxOf, minOf, pluralize, formatInteger, formatAddress, type Micros } from '../../../base/index.ts';
 import type { HistoryOperation, LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 
 export function classifyHistoryReport({ window, undecided, operations }: LinearizabilityReport): keyof typeof VERDICTS {
   if (window !== null) return 'not';

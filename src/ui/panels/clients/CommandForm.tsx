@@ -5,7 +5,6 @@ import { shallow } from 'zustand/shallow';
 import { BARE_VALUE_KEY } from '../../../core/syntax/token-reader.ts';
 import { ok, errorResult, USER_CLIENT_ID, currentNotation, type Result, type Micros } from '../../../base/index.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import type { ReadMode, Operation } from '../../../consensus/index.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
@@ -18,6 +17,7 @@ import { isConfigOptionAvailable, fieldChoiceLabel, describeFieldChoice } from '
 import { engine } from '../../state/engine-client.ts';
 import type { ClientViewModel, Frame } from '../../../core/view/frame.ts';
 import './clients.css';
+import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 
 const OPERATIONS: readonly { readonly value: Operation['op']; readonly label: string; readonly description: string }[] = [
   { value: 'put', label: 'put', description: 'Sets the key to the value.' },

@@ -18,8 +18,7 @@ import { openNewCluster } from '../../state/open-run.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { ToggleSwitch } from '../../kit/ChoiceControls.tsx';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import { protocolHelpOf } from '../../../protocols/help.ts';
+import { protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
 import {
   applyDraftToConfig,
   clearConfigDraft,

@@ -9,7 +9,7 @@ import {
   type WorldConfig,
 } from '../../../core/sim/config.ts';
 import { DISK_PRESET_FIELDS, DISK_PRESETS, findDiskPresetId, type DiskPreset } from '../../../core/sim/disk-presets.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Slider } from '../../kit/Slider.tsx';

@@ -20,9 +20,10 @@ import {
   type FieldValue,
 } from './field-values.ts';
 import './controls.css';
-import { type ProtocolName, protocolUiTextsOf, DEFAULT_PROTOCOL, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 import { describeLimitation, findSettingLimitation } from '../../../core/sim/setting-limitations.ts';
 import type { Frame } from '../../../core/view/frame.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 interface FieldControlProps {
   readonly name: ConfigFieldName;

@@ -4,8 +4,8 @@ import { capitalize, formatDuration, formatInteger, groupBy } from '../../../bas
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
 import type { ConfigFieldSpec } from '../../../core/sim/field-spec.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { protocolHelpOf, type AnyRuleSwitch } from '../../../protocols/help.ts';
-import { protocolUiTextsOf, protocolNames, protocolUsesSetting, type ProtocolName } from '../../../protocols/catalog.ts';
+import { protocolHelpOf, protocolUiTextsOf, protocolNames, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import type { ProtocolName, AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 export type FieldValue = number | string | boolean;
 export type ConfigFieldGroup = ConfigFieldSpec['group'];

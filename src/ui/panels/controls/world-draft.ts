@@ -2,10 +2,10 @@
 import { create } from 'zustand';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/types.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { ALL_RULE_SWITCHES, ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { formatRuleName, formatFieldValue, type FieldValue } from './field-values.ts';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
+import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
 export interface ConfigDraft {
   readonly fields: Partial<Record<ConfigFieldName, FieldValue>>;

@@ -1,7 +1,7 @@
 import type { EventFilterCategory } from '../../../core/narration/described-event.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { formatEventNumber, formatInteger, formatAddress, capitalize } from '../../../base/index.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import type { LoadedEventRange } from './feed.ts';
 
 export const eventTopicLabels = (t: ProtocolUiStrings): readonly (readonly [EventFilterCategory, string])[] => [

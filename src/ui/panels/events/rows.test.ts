@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
-import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/catalog.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/definition.ts';
 import { eventFilterKey, DEFAULT_EVENT_FILTER, describeEventFilter, describeMatchCount } from './filter.ts';
 import { countLaterEvents, collapseEventRows, buildEventRows, eventRowKey, splitTextForHighlight } from './rows.ts';
 import { buildEventFeedQuery } from './EventList.tsx';

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { glossaryOf } from '../../../core/narration/glossary.ts';
+import { glossaryOf } from '../../../protocols/glossary.ts';
 import { useTooltipStore } from '../../kit/Tooltip.tsx';
 import { GlossaryText, listLinkedTerms } from './GlossaryText.tsx';
 

@@ -1,11 +1,12 @@
 // Prose in which a technical term opens its definition. The definitions load on first use.
 import { useEffect, type KeyboardEvent, type MouseEvent } from 'react';
 import { capitalize, notate, verbatim } from '../../../base/index.ts';
-import { DEFAULT_PROTOCOL, protocolUiTextsOf, type ProtocolName } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { hideTooltip, showTooltip, useTooltipStore } from '../../kit/Tooltip.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { queueAnnouncement } from '../../state/announcements.ts';
 import { useRunState } from '../../state/run-state.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 /** Glossary terms that a step may use. A pattern after the colon matches the term's forms, which by default are singular and plural. */
 const SHARED =
@@ -55,7 +56,7 @@ function hideDefinition(): void {
 }
 
 async function showDefinition(from: HTMLElement, protocol: ProtocolName): Promise<void> {
-  const { glossaryOf } = await import('../../../core/narration/glossary.ts');
+  const { glossaryOf } = await import('../../../protocols/glossary.ts');
   const entry = glossaryOf(protocol).find(({ term }) => term === from.dataset['term']);
   if (entry === undefined || !from.isConnected) return;
   const text = `${capitalize(entry.term)}: ${entry.definition}`;

@@ -4,17 +4,18 @@ import { notate } from '../../../base/index.ts';
 import type { Claim } from '../../../core/claims/claim.ts';
 import { ruleOfStep } from '../../../core/rules/rule-of-step.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
-import type { AnyRuleSwitch } from '../../../protocols/help.ts';
 import { Button } from '../../kit/Button.tsx';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { openRulesDialog, useUiState } from '../../state/ui-state.ts';
 import './pseudocode.css';
+import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
+import { ruleCatalogOf } from '../../../protocols/rules.ts';
 
 export function Pseudocode({ claims, config }: { readonly claims: readonly Claim[]; readonly config: WorldConfig }) {
   const isReadOnly = useUiState((c) => c.embed || c.lecture === 'hall' || c.lecture === 'projector');
   const [broken, setBroken] = useState<AnyRuleSwitch | null>(null);
-  const { title, codes, heading, lines } = ruleOfStep(claims, config);
+  const { title, codes, heading, lines } = ruleOfStep(claims, config, ruleCatalogOf(config));
   return (
     <div className="pseudocode" role="group" aria-label="Rule">
       <div className="pseudocode-title">

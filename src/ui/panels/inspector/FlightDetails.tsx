@@ -9,7 +9,7 @@ import { messageShapeLabel, messageShapePath } from '../../../core/view/symbols.
 import { Section } from '../../kit/Panel.tsx';
 import { useMessageDetails, type MessageDetails } from '../../state/message-details.ts';
 import { getMessageActions } from '../cluster/cluster-actions.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { InspectorActions, InspectorSummary, NodeName, PropertyList, seekAction } from './PropertyList.tsx';
 import { ballotCssColor } from '../../../core/view/drawing/colors.ts';
 

@@ -10,8 +10,8 @@ import { useUiState, type SelectedItem } from '../../state/ui-state.ts';
 import { currentBranchKey, isOnFrozenEngine, useRunState } from '../../state/run-state.ts';
 import type { Frame, ClientViewModel, NodeViewModel, LogCellViewModel } from '../../../core/view/frame.ts';
 import { Panel, Section } from '../../kit/Panel.tsx';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { describeClientFrame, describeNodeStatus } from '../../../core/view/describe-cluster.ts';
 import {
   BallotLabel,

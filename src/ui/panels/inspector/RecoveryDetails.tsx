@@ -8,7 +8,7 @@ import type { RecoveredState, RecoveryStep } from '../../../core/narration/recov
 import { ToolButton } from '../../kit/Button.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { formatInteger, formatTime } from '../../../base/index.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { InspectorActions, InspectorSummary, seekAction } from './PropertyList.tsx';

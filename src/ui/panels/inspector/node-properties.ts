@@ -1,8 +1,8 @@
 // Optional inspector entries for a node: membership, checkpoint, leases, clock, processor and network card.
 import { capitalize, formatDuration, pluralize, formatInteger, formatTime, formatAddress } from '../../../base/index.ts';
 import type { CheckpointViewModel, Frame, LeaseViewModel, NodeViewModel } from '../../../core/view/frame.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 
 type Entry = readonly [name: string, value: string];
 

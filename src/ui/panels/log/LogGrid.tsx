@@ -34,7 +34,7 @@ import {
 } from '../../../core/view/describe-log.ts';
 import { describeCheckpoint } from '../../../core/view/board/log-content.ts';
 import { formatCellKey } from '../../../core/view/labels.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { Board } from '../guided/Board.tsx';
 import './log.css';

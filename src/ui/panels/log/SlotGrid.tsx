@@ -5,7 +5,7 @@ import { shallow } from 'zustand/shallow';
 import { setHoveredCommand, selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import type { LogCellViewModel, Frame } from '../../../core/view/frame.ts';
-import { protocolUiTextsOf } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { firstSlotToReveal, moveGridFocus, nodeOfLogRow, visibleSlotRange, nearestVisibleCell, type LogGridPosition } from './columns.ts';
 import { CheckpointLabel, LogGridBackground, SlotNumberRow, GroundTruthLabel } from './GridParts.tsx';
 import { useRunState } from '../../state/run-state.ts';
@@ -13,7 +13,7 @@ import type { GridSize } from './use-grid-size.ts';
 import { scrollLogTo } from './use-log-scroll.ts';
 import { notate, type Slot } from '../../../base/index.ts';
 import { describeGroundTruthCell, describeLogCell, logCellLabel, logRowRoleLabel } from '../../../core/view/describe-log.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 
 // A memoized cell of the log grid. The grid handles clicks and keys by event delegation.
 interface LogCellProps {

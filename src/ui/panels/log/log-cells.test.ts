@@ -14,7 +14,7 @@ import {
   formatProposalWindow,
   abbreviateEntry,
 } from '../../../core/view/describe-log.ts';
-import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/catalog.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/definition.ts';
 
 const cell = (part: Partial<LogCellViewModel>): LogCellViewModel => ({
   state: 'voted',

@@ -12,7 +12,7 @@ import {
   describeThroughputLimits,
 } from './model-comparison.ts';
 import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
-import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/catalog.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/definition.ts';
 
 function measured(change: Partial<WorldConfig>, events: number) {
   const world = makePaxosWorld({

@@ -6,8 +6,8 @@ import type { ReadMode } from '../../../consensus/index.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
 import { predictSteadyLoad, predictCapacity, findUnmodeledFeature } from '../../../core/metrics/performance-model.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
+import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 
 export interface MetricComparison {
   readonly name: string;

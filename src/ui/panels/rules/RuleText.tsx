@@ -1,11 +1,11 @@
 // Displays the text of one rule from SPEC.md.
 import { notate } from '../../../base/index.ts';
 import { parseInlineMarkdown } from '../../../core/markdown/markup.ts';
-import type { ProtocolName } from '../../../protocols/catalog.ts';
 import { Markup } from '../../kit/Markup.tsx';
-import { protocolHelpOf } from '../../../protocols/help.ts';
+import { protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
 import { parseSpecRules } from './rules.ts';
 import './rules.css';
+import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 const SPECS = import.meta.glob<string>('./*/SPEC.md', { base: '../../../protocols', query: '?raw', import: 'default', eager: true });
 const RULES = new Map(Object.entries(SPECS).map(([path, spec]) => [path, parseSpecRules(spec)]));

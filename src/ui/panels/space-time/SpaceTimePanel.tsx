@@ -11,7 +11,7 @@ import { Panel } from '../../kit/Panel.tsx';
 import { findSelectedDiagramItem, resetDiagramView, exportDiagram, zoomDiagram, DIAGRAM_ZOOM_STEP } from './diagram-actions.ts';
 import { diagramItemEventNumber, describeDiagramItem, useEventDescription, DiagramCanvas } from './DiagramCanvas.tsx';
 import { Status } from '../../kit/Status.tsx';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { ToolButton } from '../../kit/Button.tsx';
 import type { DiagramController } from './diagram-controller.ts';
 import { useUiState, type UiState } from '../../state/ui-state.ts';

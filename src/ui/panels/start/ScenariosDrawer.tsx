@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { Play, RotateCcw, SlidersHorizontal, Table2 } from 'lucide-react';
 import { pluralize } from '../../../base/index.ts';
-import { notateAbout, protocolNames } from '../../../protocols/catalog.ts';
+import { notateAbout, protocolNames } from '../../../core/sim/protocol-catalog.ts';
 import { BUILT_IN_SCENARIOS, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { startPlayback } from '../../state/actions.ts';

@@ -5,7 +5,7 @@ import { formatNodeList, formatInteger } from '../../../base/index.ts';
 import { hasFlexibleQuorums, configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunOpeningStatus } from '../../state/run-state.ts';
-import { protocolUiTextsOf, protocolUsesSetting } from '../../../protocols/catalog.ts';
+import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protocol-catalog.ts';
 import { describeStandingLosses } from '../../../core/view/describe-cluster.ts';
 
 export function formatSimulationStatus(frame: Frame, playing: boolean): string {

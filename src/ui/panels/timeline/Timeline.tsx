@@ -33,7 +33,7 @@ import { TimelineTrack, visiblePlayheadX, type TimelineView } from './TimelineTr
 import { useTimelineZoom, TIMELINE_ZOOM_STEP } from './use-timeline-zoom.ts';
 import { useElementMetrics } from '../../kit/observe-size.ts';
 import { ToolButton } from '../../kit/Button.tsx';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import './timeline.css';
 import { Menu, type MenuItem } from '../../kit/Menu.tsx';
 import { RenameField } from './RenameField.tsx';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { BranchViewModel, LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { formatTick } from '../../../core/view/ticks.ts';
-import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/catalog.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/definition.ts';
 import {
   layoutBranches,
   layoutTimelineMarkers,

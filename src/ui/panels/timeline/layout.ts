@@ -4,7 +4,7 @@ import type { Micros } from '../../../base/index.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { BookmarkViewModel, BranchViewModel, LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { TIMELINE_MARKER_KINDS } from '../../../core/view/symbols.ts';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 
 export type TimeToPixels = (at: Micros) => number;
 

@@ -11,9 +11,9 @@ import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { capitalize, type Slot } from '../../../base/index.ts';
-import { protocolInfoOf } from '../../../protocols/catalog.ts';
+import { protocolInfoOf } from '../../../core/sim/protocol-catalog.ts';
 import './until.css';
-import type { ProtocolUiStrings } from '../../../core/narration/protocol-texts.ts';
+import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { ErrorMessage } from '../../kit/Status.tsx';
 
 /** Preset targets of the "Run until" dialog, and their conditions in the scenario language. */

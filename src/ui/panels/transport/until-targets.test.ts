@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseCondition } from '../../../core/scenario/condition.ts';
-import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/catalog.ts';
+import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/definition.ts';
 import { runUntilTargets, toRunUntilCondition } from './RunUntilDialog.tsx';
 
 test.each(runUntilTargets(PAXOS_UI_STRINGS).map((a) => a.name))('%s is a valid scenario condition', (name) => {

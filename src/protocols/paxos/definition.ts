@@ -1,4 +1,10 @@
-import type { ProtocolInfo, ProtocolUiStrings } from '../../core/narration/protocol-texts.ts';
+import type { ProtocolInfo, ProtocolUiStrings } from '../../core/sim/protocol-texts.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol-catalog.ts';
+import type { PaxosRuleSwitch } from './algorithm/switches.ts';
+import { PAXOS_HELP } from './presentation/paxos-help.ts';
+import { PAXOS_MESSAGE_METADATA } from './simulation/messages.ts';
+import type { MultiPaxos } from './simulation/multi-paxos.ts';
+import { PAXOS_RECORD_FORMAT } from './simulation/record-format.ts';
 
 export const PAXOS_UI_STRINGS: ProtocolUiStrings = {
   title: 'Multi-Paxos',
@@ -57,7 +63,7 @@ export const PAXOS_UI_STRINGS: ProtocolUiStrings = {
   diskEmptied: 'its promises and votes are lost',
 };
 
-export const PAXOS_CATALOG_ENTRY: ProtocolInfo = {
+const PAXOS_INFO: ProtocolInfo = {
   texts: PAXOS_UI_STRINGS,
   messageRoles: {
     electionRequest: 'Prepare',
@@ -82,5 +88,19 @@ export const PAXOS_CATALOG_ENTRY: ProtocolInfo = {
   ],
   supportsPerformanceModel: true,
   supportsLogGaps: true,
+  supportsTables: true,
   supportsProposalWords: true,
 };
+
+export const PAXOS_DEFINITION: ProtocolDefinition<MultiPaxos> = {
+  info: PAXOS_INFO,
+  help: PAXOS_HELP,
+  messages: PAXOS_MESSAGE_METADATA,
+  records: PAXOS_RECORD_FORMAT,
+};
+
+declare module '../../core/sim/protocol-registry.ts' {
+  interface RuleSwitchesByProtocol {
+    readonly 'multi-paxos': PaxosRuleSwitch;
+  }
+}

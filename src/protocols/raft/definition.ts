@@ -1,4 +1,10 @@
-import type { ProtocolInfo, ProtocolUiStrings } from '../../core/narration/protocol-texts.ts';
+import type { ProtocolInfo, ProtocolUiStrings } from '../../core/sim/protocol-texts.ts';
+import type { ProtocolDefinition } from '../../core/sim/protocol-catalog.ts';
+import type { RaftRuleSwitch } from './algorithm/settings.ts';
+import { RAFT_HELP } from './presentation/raft-help.ts';
+import { RAFT_MESSAGE_METADATA } from './simulation/messages.ts';
+import type { Raft } from './simulation/raft.ts';
+import { RAFT_RECORD_FORMAT } from './simulation/record-format.ts';
 
 export const RAFT_UI_STRINGS: ProtocolUiStrings = {
   title: 'Raft',
@@ -58,7 +64,7 @@ export const RAFT_UI_STRINGS: ProtocolUiStrings = {
   diskEmptied: 'its term, its vote and its log are lost',
 };
 
-export const RAFT_CATALOG_ENTRY: ProtocolInfo = {
+const RAFT_INFO: ProtocolInfo = {
   texts: RAFT_UI_STRINGS,
   messageRoles: {
     electionRequest: 'RequestVote',
@@ -72,5 +78,19 @@ export const RAFT_CATALOG_ENTRY: ProtocolInfo = {
   // The performance model does not cover followers that reject reordered entries, which the leader then resends in a batch.
   supportsPerformanceModel: false,
   supportsLogGaps: false,
+  supportsTables: true,
   supportsProposalWords: false,
 };
+
+export const RAFT_DEFINITION: ProtocolDefinition<Raft> = {
+  info: RAFT_INFO,
+  help: RAFT_HELP,
+  messages: RAFT_MESSAGE_METADATA,
+  records: RAFT_RECORD_FORMAT,
+};
+
+declare module '../../core/sim/protocol-registry.ts' {
+  interface RuleSwitchesByProtocol {
+    readonly raft: RaftRuleSwitch;
+  }
+}

@@ -1,11 +1,10 @@
 // The capabilities and UI strings that differ between protocols. Each protocol implements these interfaces. Properties are named after the
 // Multi-Paxos term, and the comments give the Raft text as an example.
-import type { ProtocolLimitations } from '../sim/limitation.ts';
-import type { AnyMessageType } from '../sim/messages/table.ts';
-import type { ConfigFieldName } from '../sim/types.ts';
-import type { TimelineMarkerKind } from './described-event.ts';
+import type { ProtocolLimitations } from './limitation.ts';
+import type { AnyMessageType } from './messages/table.ts';
+import type { ConfigFieldName } from './types.ts';
 
-/** Short protocol-specific UI strings, included in the initial bundle. Look them up with `protocolUiTextsOf`. */
+/** Short protocol-specific UI strings. Look them up with `protocolUiTextsOf`. */
 export interface ProtocolUiStrings {
   readonly title: string;
   /** The algorithm's name in the warning about disabled protocol rules, as in "this is not Paxos". */
@@ -84,7 +83,23 @@ export interface ProtocolUiStrings {
   readonly diskEmptied: string;
 }
 
-/** Long help texts, kept out of the initial bundle: only lazily loaded UI may import them. Look them up with `protocolHelpOf`. */
+/** The kinds of event that the timeline marks. */
+export type TimelineMarkerKind =
+  | 'crash'
+  | 'restart'
+  | 'election'
+  | 'filled'
+  | 'adopted'
+  | 'installed'
+  | 'membership'
+  | 'lost'
+  | 'cut'
+  | 'healed'
+  | 'violation'
+  | 'power-failure'
+  | 'input';
+
+/** Long help texts. Look them up with `protocolHelpOf`. */
 export interface ProtocolHelp {
   /** Path of the specification, relative to `src/protocols`. */
   readonly specFile: string;
@@ -121,7 +136,7 @@ export interface ProtocolHelp {
 export const MESSAGE_ROLES = ['electionRequest', 'electionReply', 'replicate', 'replicateReply', 'installSnapshot', 'transfer'] as const;
 export type MessageRole = (typeof MESSAGE_ROLES)[number];
 
-/** A protocol's labels and capabilities. Each protocol exports this from its `catalog.ts`, which is in the initial bundle. */
+/** A protocol's labels and capabilities. Look them up with `protocolInfoOf`. */
 export interface ProtocolInfo {
   readonly texts: ProtocolUiStrings;
   /** Maps generic message roles, such as `electionRequest`, to this protocol's message types. */
@@ -132,6 +147,8 @@ export interface ProtocolInfo {
   readonly supportsPerformanceModel: boolean;
   /** Whether a slot can be chosen before a lower slot. */
   readonly supportsLogGaps: boolean;
+  /** Whether a scenario can declare the initial disks with `holds` lines. */
+  readonly supportsTables: boolean;
   /** Whether a notation can replace “ballot” and “vote”. In Raft, a vote is something else. */
   readonly supportsProposalWords: boolean;
 }
