@@ -9,7 +9,7 @@ import type { MessageRole, ProtocolHelp, ProtocolInfo, ProtocolUiStrings } from 
 import type { AnyProtocol } from './protocol.ts';
 import type { DiskRecordFormat } from './record-format.ts';
 
-/** All that is needed to parse a protocol's scenarios and traces and to display its frames, without running it. */
+/** All that is needed to read a protocol's traces and to display its frames, without running it. */
 export interface ProtocolDefinition<P extends AnyProtocol> {
   readonly info: ProtocolInfo;
   readonly help: ProtocolHelp;

@@ -80,17 +80,23 @@ it('loads every part of every protocol, and the earlier engines, before any job'
   expect(reply).toEqual({ type: 'result', id: 1, result: { engine: 4, names: registries.map(protocolNames) } });
 });
 
-it.each(SCENARIOS)('lets the page parse the scenario and the trace of %s, and run it only after loading', async (_, scenario) => {
+it.each(SCENARIOS)('lets the page read the trace of %s, and run it only after loading', async (_, scenario) => {
   vi.resetModules();
   await import('../../protocols/register/definitions.ts');
-  const { parseScenario } = await import('../../core/scenario/parse-scenario.ts');
   const { readTrace } = await import('../../core/trace/trace-file.ts');
   const { makeAnyWorld } = await import('../../core/sim/world.ts');
-  expect(parseScenario(scenario).ok).toBe(true);
   const trace = readTrace(makeWorld(scenario).trace());
   if (!trace.ok) throw new Error(trace.error);
   const { header } = trace.value.run;
   expect(() => makeAnyWorld(header)).toThrow(`The simulation of ${header.config.protocol} is not loaded`);
   await (await import('./load-protocols.ts')).loadProtocols();
   expect(makeAnyWorld(header).nodes).toHaveLength(3);
+});
+
+it.each(SCENARIOS)('lets the page check a lesson that starts from %s', async (_, scenario) => {
+  vi.resetModules();
+  await import('../../protocols/register/definitions.ts');
+  const { parseLesson } = await import('../../features/lessons/model/parse-lesson.ts');
+  const text = ['# Lesson', 'A summary.', '## Start', `~~~scenario\n${scenario}\n~~~`, 'Look at the logs.'].join('\n\n');
+  expect(parseLesson(text).errors).toEqual([]);
 });

@@ -16,7 +16,6 @@ import { findUserLesson, useUserLessons } from '../../lessons/state/user-lessons
 import { HANDOUT_FORMATS, type HandoutFormat } from '../model/handouts.ts';
 import { buildWorksheetDocument } from '../model/worksheet-document.ts';
 import { generateLessonFrames } from '../model/worksheet.ts';
-import { loadProtocols } from '../../../runtime/engines/load-protocols.ts';
 
 export const ALL_LESSONS = 'all';
 
@@ -134,7 +133,6 @@ async function makeHandout(request: HandoutRequest, onProgress: (steps: number) 
 
 /** Checks that a user's lesson reaches all of its steps, and returns it with the engine that it needs and the ID from its text. */
 async function prepareLesson(lesson: Lesson): Promise<Lesson> {
-  await loadProtocols(); // A handout runs the lesson in the page.
   if (LESSONS.includes(lesson)) return lesson;
   const [mistake] = parseUserLesson(lesson.id)?.errors ?? [];
   if (mistake !== undefined) throw new Error(`Line ${mistake.line} of the lesson has an error. ${mistake.message}`);

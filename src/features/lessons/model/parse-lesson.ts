@@ -1,5 +1,6 @@
 // Parses lesson text (docs/reference/lessons.md) into a lesson and diagnostics. Where possible, text with errors still yields a lesson, so
 // that the author can preview it while writing. Scenarios are not executed here; see check-lesson.ts.
+import '../../../protocols/register/current-engine.ts'; // The page itself checks and runs the scenarios of lessons.
 import { toDefaultCondition } from '../../../core/scenario/condition.ts';
 import { pluralize, type Notation } from '../../../base/index.ts';
 import { parseCondition } from '../../../core/scenario/condition-syntax.ts';
