@@ -20,6 +20,7 @@ const REMARK_IN_ROW =
 const REMARK_LINES = [
   /^\s*(#+ |\/\/|```|sep=.\s*$)/,
   /^[\s|,;"*_]*(tab(le|leau|elle|ella|ela|el|la|\.)|fig(ure|ura|\.)|abb(ildung|\.)|page|p[áa]gina|seite|p\.|таблица|рис\.|стр\.|[表图図]) ?\d/iu,
+  /^[\s|"*_]*(quiz|exam|exercise|example|homework|problem|question|lecture) \d+[\s|,;:"*_]*$/i,
   /^[\s"]*(\p{L}+,? ){3}\p{L}[^\t|]*(?<!\s)[.:?!]["\s,;]*$/u,
 ];
 /** Three words in a row before any separator, or a numbered caption in any language. */

@@ -9,6 +9,7 @@ export interface TableLayout {
   readonly columns: readonly Column[];
   /** One row for each node, in the order of the text. */
   readonly rows: Rows;
+  readonly headings: Rows;
   readonly ignored: Rows;
   /** False if the cells are unaligned words, because an empty cell is then invisible. */
   readonly showsGaps: boolean;
@@ -45,6 +46,7 @@ export function findTableLayout({ format, rows: given }: SplitText): TableLayout
   return {
     columns: resolveAmbiguousColumns(columns).map((column, i) => ({ ...column, line: columnLines[i] })),
     rows: aligned ?? nodes,
+    headings: headingRows,
     ignored: [...remarks, ...all.filter((row) => !headingRows.includes(row) && !nodes.includes(row) && !row.cells.every(isBlankCell))],
     showsGaps: nodes[0]?.spans === undefined || aligned !== null,
     notes: hasUnknownCorner ? [`Line ${headings.line} is read as the headings.`, ...notes] : notes,
@@ -258,6 +260,15 @@ function withoutLeftMargin(rows: Rows): Rows {
   return rows.map((row) => ({ ...row, cells: row.cells.slice(Math.min(margin, marginOf(row))) }));
 }
 
+/** True for a row such as `S1 x y`, whose letters are values and not the names of columns, because no slots follow below. */
+function holdsValues(row: TextRow, below: Rows): boolean {
+  const names = filledCellsOf(row).filter((cell) => kindOf(cell) !== 'name');
+  if (new Set(names.map(familyOf)).size < 2 || !names.slice(1).every((name) => name.length === 1)) return false;
+  const isSlotOrState = (other: TextRow): boolean =>
+    filledCellsOf(other).length > 1 && (!isName(other.cells[0]) || kindOf(other.cells[0]) !== undefined);
+  return /^\d+$/.test(row.cells[0]!) || !below.some(isSlotOrState);
+}
+
 function withNodesAsRows(rows: Rows): { all: Rows; remarks: Rows; columnLines: readonly number[] } {
   const isRowOfNames = ({ cells }: TextRow): boolean =>
     cells.filter((cell) => NODE_NAME.test(cell)).length >= 2 && cells.slice(1).every((cell) => cell === '' || NODE_NAME.test(cell));
@@ -275,6 +286,7 @@ function withNodesAsRows(rows: Rows): { all: Rows; remarks: Rows; columnLines: r
   if (given === undefined || hasNodeRow || isSubheadings || kindOf(given.cells[0]) === 'votedFor')
     return { all: rows, remarks: [], columnLines: [] };
   const words = rows.slice(index + 1).filter((row, i, all) => !isNote(row, i, all));
+  if (holdsValues(given, words)) return { all: rows, remarks: [], columnLines: [] };
   const isWords = given.spans !== undefined;
   const names = isWords && NODE_NAME.test(given.cells[0]!) && widthOf(words) > given.cells.length ? withEmptyCorner(given) : given;
   const below = (NODE_NAME.test(names.cells[0]!) ? null : alignWords(words.map(withValuesJoined), names)) ?? words;

@@ -160,6 +160,14 @@ describe('Paxos votes', () => {
     expect(cellsOf('n1,1.1 NOOP,1.1 No-op')).toEqual(['multi-paxos', '|1.n1 no-op|1.n1 no-op']);
   });
 
+  it('fill the first slots of a short row, with a note', () => {
+    const text = 'node promised 1 2\nn1 3 3:x 3:y\nn2 3 3:x\nn3 3';
+    expect(cellsOf(text)).toEqual(['multi-paxos', '3|3 x|3 y', '3|3 x|', '3||']);
+    expect(readingOf(text).notes).toEqual([
+      'A short row is read as a log that ends early (line 3). Write - in an empty slot before a vote.',
+    ]);
+  });
+
   it('keep their slot numbers', () => {
     expect(cellsOf('node,2,3\nn1,1 a,1 b')).toEqual(['multi-paxos', '||1 a|1 b']);
     expect(cellsOf('slot 2  slot 3\nn1 1:a 1:b')).toEqual(['multi-paxos', '||1 a|1 b']);
@@ -308,7 +316,6 @@ it.each([
   ['node,1,\n,Ballot,Wert\nA1,1,x', 'column 3: found the heading “Wert”'],
   ['node,NA,2\nS1,1,2', 'Line 1, column 2: found the heading “NA”'],
   ['Knoten Zusage Eintrag\nA1 3 1:x\nA2 3 -', 'Line 1: found the headings'],
-  ['Acceptor Slot 1 Slot 2\nA1 (1, x) (3, y)\nA2 (3, y)', 'Line 3: found “A2 (3, y)”, which does not show which of the 2 slots are empty'],
   ['Server,Term,Voted for\nS0,2,3\nS1,2,1\nS2,2,1', 'Line 2: found a vote for “3”'],
   ['node,promised\nS0,1\nS1,1.1', 'a spreadsheet may have shortened from 1.0'],
   ['S1 1 1 0\nS2 0 1', 'expected a term of at least 1'],

@@ -1,6 +1,7 @@
 // Reads a table of logs from pasted text or a file, and prints a table as Markdown. docs/reference/tables.md describes the formats.
-import { maxOf, errorResult, formatInteger, nodeNameIn, nodeNamesToField, notate, type Notation, type Result } from '../../base/index.ts';
+import { maxOf, errorResult, formatInteger, formatWordList, nodeNameIn, nodeNamesToField, notate, type Notation, type Result } from '../../base/index.ts';
 import { protocolNames, protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { checkNoRowDiscarded } from './discarded-rows.ts';
 import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, type LogTable, hasTerms } from './log-table.ts';
 import { readPrintedLogs } from './printed-state.ts';
 import { splitTableText } from './split-table-text.ts';
@@ -15,17 +16,7 @@ import {
   type TableGrid,
 } from './table-grid.ts';
 import { listTypedNames, namesToNotation, type NamedNode } from './table-notation.ts';
-import {
-  catchRefusal,
-  isEntry,
-  quote,
-  refuse,
-  TableTextError,
-  toIgnoredLine,
-  type Column,
-  type SourceLine,
-  type TextRow,
-} from './table-source.ts';
+import { catchRefusal, isEntry, TableTextError, toIgnoredLine, type Column, type SourceLine, type TextRow } from './table-source.ts';
 import { findTableLayout, type TableLayout } from './table-layout.ts';
 import { renumberTable, type NodeCells } from './table-numbering.ts';
 import type { ProtocolName } from '../sim/protocol-registry.ts';
@@ -85,6 +76,7 @@ function readTable(text: string, defaultProtocol: ProtocolName): PastedTable {
   if (split.rows.length > MAX_ROWS || split.rows.some(({ cells }) => cells.length > MAX_COLUMNS)) throw new TableTextError(TOO_LARGE);
   const found = findTableLayout(split);
   const ignored = [...split.ignored, ...found.ignored].sort((a, b) => a.line - b.line);
+  checkNoRowDiscarded(found, ignored);
   const layout = expandPrintedLogs(withoutFootnoteMarks(found, ignored));
   const problem = findLayoutProblem(layout);
   if (problem !== null) throw new TableTextError(problem);
@@ -177,7 +169,7 @@ function readLogs(layout: ReturnType<typeof expandPrintedLogs>, isWords: boolean
     fitsBothProtocols: terms === null,
     notes: [columnsNote, ...notes],
   });
-  if (!hasTerms({ protocol })) return finish(joined, zeroNote, checkShortRows(layout, joined));
+  if (!hasTerms({ protocol })) return finish(joined, zeroNote, describeShortRows(layout, joined));
   const unpaired = expandIndexPairs(expanded.logs);
   const mayHavePlaceholders = isZeroBased || columns.every(({ slot, heading }) => slot === undefined || heading === undefined);
   const real = mayHavePlaceholders ? dropPlaceholders(unpaired.logs) : { logs: unpaired.logs, note: '' };
@@ -185,15 +177,18 @@ function readLogs(layout: ReturnType<typeof expandPrintedLogs>, isWords: boolean
   return finish(completed.logs, real.note || zeroNote, expanded.note, unpaired.note, completed.note);
 }
 
-/** A Paxos log may have gaps, so a short row of words does not show which slots are empty. Returns a note if there are no headings. */
-function checkShortRows({ columns, rows, showsGaps }: TableLayout, logs: Logs): string {
+/** A Paxos log may have gaps, so a short row of words does not show which slots are empty. Returns '' if no row is short. */
+function describeShortRows({ columns, rows, showsGaps }: TableLayout, logs: Logs): string {
   if (showsGaps) return '';
   const counts = logs.map((log) => log.filter((cell) => cell !== '').length);
   const headed = columns.filter(({ kind, heading }) => (kind === 'slot' || kind === 'ballot') && heading !== undefined).length;
-  const short = rows.find(({ text }, i) => counts[i]! < (headed || maxOf(counts)) && !logs[i]!.every(isBlankCell) && !text.includes('['));
-  if (short === undefined) return '';
-  if (headed === 0) return 'A short row is read as a log that ends early. Write - in an empty slot before a vote.';
-  return refuse(short.line, `${quote(short.text)}, which does not show which of the ${headed} slots are empty`, '“-” in each empty cell');
+  const short = rows.filter(({ text }, i) => counts[i]! < (headed || maxOf(counts)) && !logs[i]!.every(isBlankCell) && !text.includes('['));
+  if (short.length === 0) return '';
+  const lines = `${short.length === 1 ? 'line' : 'lines'} ${formatWordList(
+    short.map(({ line }) => String(line)),
+    MAX_TABLE_NODES,
+  )}`;
+  return `A short row is read as a log that ends early${headed === 0 ? '' : ` (${lines})`}. Write - in an empty slot before a vote.`;
 }
 
 const slotNumbersOf = (columns: readonly Column[]): number[] =>

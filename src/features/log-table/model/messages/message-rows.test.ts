@@ -72,6 +72,19 @@ it.each([
   ['\\begin{tabular}{lll}\n$S_1$ & p1 & a1A \\\\ \\hline\n$S_2$ & p1 & \\\\\n\\end{tabular}', 'p1 a1A / p1'],
   ['Example 2:\nS1 starts with n=1\n`S1`: -> proposes A\n`S1`: p1 a1A\n`S2`: p1\n"p1" means a Prepare\nIs A chosen?', 'p1 a1A / p1'],
   ['Timeline:\nAlice: p1\nBob: p1\n\nA question follows.', 'p1 / p1'],
+  [
+    '\\begin{tabular}{lll}\n\\toprule S1 & p1 & a1A\\\\\n\\rowcolor{gray!20} S2 & p1 & \\\\[2pt]\n\\emph{S3} & & \\\\\n\\end{tabular}',
+    'p1 a1A / p1 / ',
+  ],
+  ['\\begin{tabular}{lll} A1 & p1 & a1A \\\\ A2 & p1 & \\end{tabular}', 'p1 a1A / p1'],
+  ['| Acceptor | P1 | P2 |\n|-|-|-|\n| _S1_ | p1 | *a1A* |\n| <b>S2</b> | p1 | |\n| *S3* | | |', 'p1 a1A / p1 / '],
+  ['Alice p1 a1A\nBob p1\nFollow-up', 'p1 a1A / p1'],
+  ['us-east p1 a1A\nus-west p1\nasia p2', 'p1 a1A / p1 / p2'],
+  [
+    'Single-decree Paxos\nS1: p1 a1A\nS2: p1\n# S3: p1 is late\n% S4 & p1 \\\\\nWhat happens after p1 a1A?\nNobody receives p2',
+    'p1 a1A / p1',
+  ],
+  ['S1: p1 a1A\n# S2: p1', 'p1 a1A'],
 ])('reads %j', (text, rows) => expect(read(text)).toBe(rows));
 
 it.each([
@@ -104,6 +117,37 @@ it.each([
   'S1 1 2\nS2 1 2\nNote: p1 is the leader.',
   'S1 1 x\nS2 1 2',
 ])('leaves %j a table of logs', (text) => expect(read(text)).toBe('a table of logs'));
+
+it('reads every line that lists messages, or refuses the text', () => {
+  const names = [
+    'S#',
+    'acc-#',
+    '*S#*',
+    '~~S#~~',
+    '\\midrule S#',
+    '\\mine{S#}',
+    '[S#](x)',
+    'slow old S#',
+    'S#†',
+    'a.very.long.name.#',
+    '(#)',
+  ];
+  const row = fc.tuple(fc.constantFrom(...names), fc.subarray(['p1', 'a1A', 'P 2', 'accept(2, A)'], { minLength: 1 }));
+  fc.assert(
+    fc.property(row, fc.nat(2), fc.constantFrom(' ', ',', '\t', ' | ', ' & '), ([name, events], position, separator) => {
+      const rows = [0, 1, 2].map((i) => (i === position ? [name.replace('#', String(i + 1)), ...events] : [`S${i + 1}`, 'p1', 'a1A']));
+      const text = rows.map((cells) => cells.join(separator)).join('\n');
+      const messages = readMessageRows(text);
+      if (messages.ok)
+        expect(
+          messages.value.rows.map(({ length }) => length),
+          text,
+        ).toEqual(rows.map(({ length }) => length - 1));
+      else expect(messages.error, text).toContain(`Line ${position + 1}: found`);
+    }),
+    { numRuns: 400 },
+  );
+});
 
 it('names the acceptors as typed, and each proposer after its ballot', () => {
   const namesOf = (text: string): unknown => {

@@ -2,6 +2,7 @@
 import { formatNodeList, majorityOf, maxOf, type Notation, type Result } from '../../../../base/index.ts';
 import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
 import { familyOf } from '../../../../core/table/node-rows.ts';
+import { isComment, isProse, REMARK_ADVICE, stripAnyMarkup } from '../../../../core/table/prose.ts';
 import { listTypedNames, namesToNotation } from '../../../../core/table/table-notation.ts';
 import { numberNodes } from '../../../../core/table/table-numbering.ts';
 import {
@@ -15,7 +16,8 @@ import {
   type SourceLine,
 } from '../../../../core/table/table-source.ts';
 import type { TableReading } from '../../../../core/table/table-text.ts';
-import { normalizeValue } from '../../../../core/table/table-value.ts';
+import { matchEvent, readRowEvents, skipFiller, type WrittenEvent } from './row-events.ts';
+import { removeMarkup } from './row-markup.ts';
 
 /** An index into `MessageRows.ballots`. */
 export type Rank = number;
@@ -42,9 +44,12 @@ const MAX_BALLOTS = 30;
 const MAX_LINES = 300;
 const MAX_LINE_CHARACTERS = 2_000;
 
+/** The later parts of a name such as `us-east-1`. In `S1-p1`, the hyphen leads to a message instead. */
+const NAME_PARTS = String.raw`(?:[-_](?![pa]\d)[\p{L}\d]{1,12}){0,2}`;
+const NAME_BEFORE_COLON = String.raw`(\(?[\p{L}\d]{1,12}${NAME_PARTS}(?: [\p{L}\d]{1,2})?\)?) *(?:\(\p{L}+\))?(?::| =)`;
+const FIRST_WORD = String.raw`((?:node|server|acceptor) \w{1,2}\b|\p{L}[\p{L}\d]{0,11}${NAME_PARTS})(?![^\s,;])`;
 /** After a list's bullet or number: a name before a colon or an equals sign, or the first word of a line. */
-const NAME =
-  /^[\s>•*-]*(?:\d[.)] +)?(?:(\(?[\p{L}\d]{1,12}(?: [\p{L}\d]{1,2})?\)?) *(?:\(\p{L}+\))?(?::| =)|((?:node|server|acceptor) \w{1,2}\b|\p{L}[\p{L}\d]{0,11})(?![^\s,;]))/iu;
+const NAME = new RegExp(String.raw`^[\s>•*-]*(?:\d[.)] +)?(?:${NAME_BEFORE_COLON}|${FIRST_WORD})`, 'iu');
 const PREPARE = /(?<!\w)p(rep|repare)? ?[(<⟨[]?(n ?= ?)?\d/i;
 
 interface NamedLine extends SourceLine {
@@ -56,12 +61,11 @@ interface NamedLine extends SourceLine {
   readonly firstEvent: WrittenEvent | null;
 }
 
-/** Removes a final comment and the markup of Markdown, LaTeX and CSV. */
-const removeMarkup = (text: string): string =>
-  text
-    .normalize('NFKC')
-    .replace(/\\(?:text|math)(?:tt|it|rm|bf|sf)?\b|_(?=\{|\d)|\*\*|[`${}\u200B\uFEFF]|(?<=\S) +(?:#|\/\/).*/g, '')
-    .replace(/\\(?:\\|hline|q?quad|[,; ])|(?<![(,=] ?\w*)"|"(?! ?[)>⟩])|[\s|&│]/g, (markup) => ' '.repeat(markup.length));
+/** One line of LaTeX may hold several rows. */
+function splitLatexRows(source: SourceLine): SourceLine[] {
+  if (isComment(source.text) || source.text.length > MAX_LINE_CHARACTERS) return [source];
+  return source.text.split(/(?<=\\\\)(?!\[)(?=[^%]*&)/).map((text) => ({ line: source.line, text }));
+}
 
 function splitLines(text: string): NamedLine[] {
   const lines = text.split(/\r\n|[\r\n]/, MAX_LINES + 1).map((line, i) => ({ line: i + 1, text: line }));
@@ -69,7 +73,7 @@ function splitLines(text: string): NamedLine[] {
   // Running text puts all rows in one line.
   const rows =
     filled.length === 1 ? filled[0]!.text.split(/(?<=\w)[;/, ]+(?=[A-Zns]\d?: )/).map((part) => ({ ...filled[0]!, text: part })) : filled;
-  return rows.map((row) => {
+  return rows.flatMap(splitLatexRows).map((row) => {
     const plain = removeMarkup(row.text.slice(0, MAX_LINE_CHARACTERS));
     const [prefix = '', beforeColon, word = ''] = NAME.exec(plain) ?? [];
     const firstEvent = matchEvent(skipFiller(plain.slice(prefix.length)));
@@ -159,6 +163,23 @@ function listsMessages(text: string): boolean {
 /** True for a line of messages without an acceptor's name. In `A1 p1`, the first word is a name and not an Accept. */
 const lacksName = ({ plain, hasColon }: NamedLine): boolean => !hasColon && listsMessages(plain) && !/^\W*A\d+[\s,;]/.test(`${plain} `);
 
+/** True if a line that is none of `rows` still lists messages, or names another acceptor. */
+function isUnreadableRow({ text, name, line }: NamedLine, rows: readonly NamedLine[]): boolean {
+  if (isComment(text)) return false;
+  const bare = stripAnyMarkup(text.normalize('NFKC'));
+  const words = bare.split(/[\s|&│,;:]+|[-=]+>?(?=[pa]\d)|→/).filter((word) => /[\p{L}\d]/u.test(word));
+  const isAcceptor = (word: string): boolean => rows.some((row) => plainName(row.name) === plainName(word));
+  // Headings may name proposers, as in `Acceptor | P1 | P2`, and a title may list the acceptors A1 and A2.
+  const isAboveRows = line < rows[0]!.line;
+  const startsMessages = (rest: string): boolean => listsMessages(rest) && !(isAboveRows && /^[\s,;]*([PA]\d+\b[\s,;]*)+$/.test(rest));
+  const cells = bare.split(/[\t|&│]|[,;](?! )/).filter((cell) => cell.trim() !== '');
+  if (cells.slice(1).some(startsMessages)) return true;
+  if (isProse(bare) || isAcceptor(name)) return false;
+  const family = familyOf(words[0] ?? '');
+  if (family?.endsWith('1') && !isAcceptor(words[0]!) && rows.some((row) => familyOf(row.name) === family)) return true;
+  return words.some((word, i) => i > 0 && !isAcceptor(word) && startsMessages(words.slice(i).join(' ')));
+}
+
 /** Returns the acceptors' rows. Another line is ignored as a remark, unless it names an acceptor or lists messages. */
 function selectRows(lines: readonly NamedLine[]): NamedLine[] {
   const hasColons = lines.some((line) => line.hasColon && hasMessages(line));
@@ -171,6 +192,8 @@ function selectRows(lines: readonly NamedLine[]): NamedLine[] {
     if (line.name === '' || !families.has(family)) return false;
     // S4 is clearly a name. “A” may begin a sentence instead, and beside names such as Alice, any first word could be a name.
     if (family !== null) return family.endsWith('1') || line.hasColon || looksLikeRow(line);
+    // A lone word such as “Follow-up” is a title, unless other names have a hyphen too.
+    if (/^\p{L}+-\p{L}+$/u.test(line.text.trim()) && !evident.some(({ name }) => name.includes('-'))) return false;
     const isAmongRows = line.line > evident[0]!.line && line.line <= evident.at(-1)!.line + 1;
     return looksLikeRow(line) ? isAmongRows || textAfterName(line) !== '' : isAmongRows && line.hasColon;
   };
@@ -179,9 +202,18 @@ function selectRows(lines: readonly NamedLine[]): NamedLine[] {
     (line) => looksLikeRow(line) || !candidates.some((other) => isSameName(other, line) && looksLikeRow(other)),
   );
   const misnamed = lines.find((line) =>
-    rows.includes(line) ? /^(proposer|learner|client)/i.test(line.name) : listsMessages(/:(.*)/.exec(line.plain)?.[1] ?? ''),
+    rows.includes(line)
+      ? /^(proposer|learner|client)/i.test(line.name)
+      : !isComment(line.text) && listsMessages(/:(.*)/.exec(line.plain)?.[1] ?? ''),
   );
   if (misnamed !== undefined) refuse(misnamed.line, quote(misnamed.text), 'only the rows of acceptors, each with a name such as S1');
+  const discarded = lines.find((line) => !rows.includes(line) && isUnreadableRow(line, rows));
+  if (discarded !== undefined)
+    refuse(
+      discarded.line,
+      `${quote(discarded.text)}, whose name or markup Synod cannot read`,
+      `a short name like those of the other rows, and then the messages, as in “S1: p1 a1A”. ${REMARK_ADVICE}`,
+    );
   const repeated = rows.find((row, i) => rows.slice(0, i).some((other) => isSameName(other, row)));
   if (repeated !== undefined) refuse(repeated.line, `${quote(repeated.name)} in two rows`, 'one row for each acceptor');
   const extra = rows[MAX_TABLE_NODES];
@@ -214,96 +246,4 @@ function listBallots(rows: readonly (readonly WrittenEvent[])[], lines: readonly
     throw new TableTextError(`The text is too long; expected at most ${MAX_EVENTS} events and ${MAX_BALLOTS} ballots.`);
   const orderOf = (ballot: string): number => splitBallot(ballot)[0] * 100 + (splitBallot(ballot)[1] ?? 0);
   return ballots.sort((a, b) => orderOf(a) - orderOf(b));
-}
-
-// Reads one acceptor's events in the notation of lecture notes, such as `p1 a1A reboot p2`.
-
-interface WrittenEvent {
-  readonly kind: 'prepare' | 'accept' | 'decided' | 'crash' | 'restart';
-  readonly text: string;
-  /** The event's offset in its line. A run follows the text from left to right where it can. */
-  readonly column: number;
-  /** Such as `3` or `3.1`. Empty unless the event is a Prepare or an Accept. */
-  readonly ballot: string;
-  /** Null if the event has no value, or if the text leaves it open. */
-  readonly value: string | null;
-  /** The reply that the text states. */
-  readonly mark?: 'rejected' | 'accepted';
-}
-
-const BALLOT = String.raw`(?<round>\d{1,5})(?:\.[ns]?(?<owner>\d{1,2}))?(?!\.?\d)`;
-const VALUE = String.raw`v?\?+|no-op|[\p{L}\d](?:[\p{L}\d'′=+_]{0,28}[\p{L}\d'′+])?`;
-const OPENING = String.raw` ?[(<⟨[] *`;
-const CLOSING = String.raw` *[)>⟩\]]`;
-const LABELED_BALLOT = `(?:[nb] ?= ?)?${BALLOT}`;
-const LABELED_VALUE = `(?:v ?= ?)?['"]?(?<value>${VALUE})['"]?`;
-const END = String.raw`(?![^\s,;.(\]✓✔✗✘])`;
-
-const pattern = (source: string): RegExp => new RegExp(`^(?:${source})${END}`, 'iu');
-
-/** The first matching spelling wins. */
-const SPELLINGS: readonly (readonly [WrittenEvent['kind'], RegExp])[] = [
-  ['crash', pattern('[(<]?(?:crash(?:e[sd])?|dead|die[sd]|down|fail(?:s|ed)?|offline|†)[)>]?')],
-  ['restart', pattern('[(<]?(?:crash[+/])?(?:reboot|restart|recover)(?:s|ed)?[)>]?')],
-  ['prepare', pattern(`(?:p|prep|prepare)${OPENING}${LABELED_BALLOT}${CLOSING}`)],
-  ['prepare', pattern(`(?:p|prep|prepare) ?${BALLOT}`)],
-  ['accept', pattern(`(?:a|acc|accept)${OPENING}${LABELED_BALLOT}(?: *[,;:/ ] *${LABELED_VALUE})?${CLOSING}`)],
-  ['accept', pattern(`(?:a|acc|accept) ?${BALLOT}[(<⟨[](?!rej|nack|ok\\b|accepted|crash)${LABELED_VALUE}${CLOSING}`)],
-  ['accept', pattern(`(?:a|acc|accept) ?${BALLOT}(?:[:/=.-]?${LABELED_VALUE})?`)],
-  ['decided', pattern(`(?:d|decided?)${OPENING}${LABELED_VALUE}${CLOSING}`)],
-  ['decided', pattern(`(?:decided? |d(?!ecide))(?<value>${VALUE})`)],
-];
-const SEPARATE_VALUE = pattern(`(?: *[,:] *| )${LABELED_VALUE}`);
-const MARK = /^ *(?:(?<rejected>[✗✘]|\((?:rej|reject|rejected|nack)\))|[✓✔]|\((?:ok|accepted)\))/iu;
-/** Arrows, dots, dashes and the brackets of a list only fill the space between events. */
-const FILLER = /^(?:<-+|-+>|\(?(?:none|nothing)\b\)?|[\s,;.[\]_←→–—-])*/i;
-
-const EXPECTED_EVENT = 'a Prepare such as p1, an Accept such as a1A, a decision such as dA, crash or reboot';
-/** Words of lecture notes that are not events, with what to write instead. */
-const EXPECTED_IN_PLACE_OF: readonly (readonly [RegExp, string])[] = [
-  [/^\(?(rej|nack|ignored|refused|ok\b)/i, 'the mark directly after its message, as in a1A(rejected) or a1A(ok), or no mark'],
-  [/^\(?(lost|dropped|delayed|missed)/i, 'only the messages that the acceptor receives'],
-  [/^(promise|accepted|ack\b|(prepare|accept)[-_ ]?(ok|rej))/i, 'only Prepares and Accepts, from which the replies follow'],
-];
-const expectedInPlaceOf = (text: string): string | undefined => EXPECTED_IN_PLACE_OF.find(([word]) => word.test(text))?.[1];
-
-/** Reads the event at the start of the text. */
-function matchEvent(text: string, column = 0): WrittenEvent | null {
-  const [kind, spelling] = SPELLINGS.find(([, other]) => other.test(text)) ?? [];
-  if (kind === undefined || expectedInPlaceOf(text) !== undefined) return null;
-  const { 0: written, groups: { round, owner, value } = {} } = spelling!.exec(text)!;
-  const ballot = round === undefined ? '' : `${Number(round)}${owner === undefined ? '' : `.${Number(owner)}`}`;
-  // In `A 3.1 X` and `a1,X`, the next word is the value, unless it is an event.
-  const rest = text.slice(written.length);
-  const next = rest.replace(/^[\s,:]*/, '');
-  const takesValue = kind === 'accept' && value === undefined && /\d$/.test(written) && expectedInPlaceOf(next) === undefined;
-  const separate = takesValue && !SPELLINGS.some(([, other]) => other.test(next)) ? SEPARATE_VALUE.exec(rest.replace(/^ +/, ' ')) : null;
-  const length = separate === null ? written.length : written.length + separate[0].length + rest.length - rest.replace(/^ +/, ' ').length;
-  const mark = ballot === '' ? null : MARK.exec(text.slice(length));
-  const stated = separate?.groups!['value'] ?? value ?? '?';
-  return {
-    kind,
-    text: text.slice(0, length + (mark?.[0].length ?? 0)),
-    column,
-    ballot,
-    value: stated.endsWith('?') ? null : stated,
-    ...(mark !== null && { mark: mark.groups!['rejected'] === undefined ? 'accepted' : 'rejected' }),
-  };
-}
-
-const skipFiller = (text: string): string => text.replace(FILLER, '');
-
-/** Reads the events of a line from the offset `start` on. */
-function readRowEvents(text: string, start: number, line: number): WrittenEvent[] {
-  const events: WrittenEvent[] = [];
-  for (let rest = skipFiller(text.slice(start)); rest !== ''; rest = skipFiller(rest.slice(events.at(-1)!.text.length))) {
-    const event = matchEvent(rest, text.length - rest.length);
-    if (event === null) refuse(line, quote(rest.split(' ')[0]!), expectedInPlaceOf(rest) ?? EXPECTED_EVENT);
-    const found = quote(event.text);
-    if (event.value === null ? event.kind === 'decided' : normalizeValue(event.value) === null)
-      refuse(line, found, 'a value of one word, such as A');
-    if (events.at(-1)?.kind === 'crash' && event.kind !== 'restart') refuse(line, `${found} after a crash`, '“reboot” between them');
-    events.push(event);
-  }
-  return events;
 }

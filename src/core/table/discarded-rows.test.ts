@@ -1,0 +1,89 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { readTableText } from './table-text.ts';
+import { tableFromText } from './testing.ts';
+
+type Grid = readonly (readonly string[])[];
+
+const joinCells = (grid: Grid, separator: string): string[] => grid.map((row) => row.join(separator));
+
+const WRITERS = {
+  words: (grid: Grid): string[] => joinCells(grid, ' '),
+  aligned: (grid: Grid): string[] => grid.map((row) => row.map((cell) => cell.padEnd(10)).join('')),
+  csv: (grid: Grid): string[] => joinCells(grid, ','),
+  semicolons: (grid: Grid): string[] => joinCells(grid, ';'),
+  tsv: (grid: Grid): string[] => joinCells(grid, '\t'),
+  markdown: (grid: Grid): string[] =>
+    joinCells(grid, ' | ')
+      .map((row) => `| ${row} |`)
+      .toSpliced(1, 0, '|---|---|'),
+  latex: (grid: Grid): string[] => [
+    '\\begin{tabular}{lllll}',
+    ...joinCells(grid, ' & ').map((row) => `${row} \\\\ \\hline`),
+    '\\end{tabular}',
+  ],
+};
+const NAMES = [
+  ['S1', 'S2', 'S3'],
+  ['Server 1', 'Server 2', 'Server 3'],
+  ['A', 'B', 'C'],
+  ['Alice', 'Bob', 'Carol'],
+  ['us-east', 'us-west', 'asia'],
+  ['leader', '(a)', '(b)'],
+];
+
+const tables = fc.record({
+  format: fc.constantFrom(...(Object.keys(WRITERS) as (keyof typeof WRITERS)[])),
+  names: fc.constantFrom(...NAMES),
+  corner: fc.constantFrom(null, '', 'Node', 'index'),
+  entry: fc.constantFrom('2', '2:x', '2.1:x'),
+  values: fc.array(fc.constantFrom('put', 'inc', 'x', 'y', 'X', 'Add', 'x?', '∞', 'no-op', 'x←y', 'чай'), { minLength: 1, maxLength: 4 }),
+  rowsWithoutBallots: fc.subarray([0, 1, 2], { minLength: 1 }),
+  protocol: fc.constantFrom('raft', 'multi-paxos'),
+});
+
+it('refuses any table in which some rows have values without ballots', () => {
+  fc.assert(
+    fc.property(tables, ({ format, names, corner, entry, values, rowsWithoutBallots, protocol }) => {
+      const headings = corner === null ? [] : [[corner, '1', '2', '3', '4']];
+      const rows = names.map((name, i) => [name, ...(rowsWithoutBallots.includes(i) ? values : [entry, entry, entry])]);
+      const text = WRITERS[format]([...headings, ...rows]).join('\n');
+      const read = readTableText(text, protocol);
+      expect((read.ok ? read.value.cellError : read.error) ?? 'accepted', text).toMatch(/^Line \d+.*: found .*; expected /);
+    }),
+    { numRuns: 600 },
+  );
+});
+
+it.each([
+  ['    1    2    3\nS1  put  inc  dec\nS2  put       dec', 'Line 2: found “put” without a ballot or term in “S1 put inc dec”'],
+  ['index 1 2 3 4 5\nS1 ∞ ∞ 4.2 ∞ ∞', 'Line 2: found “∞” without a ballot'],
+  ['1 2 3\nS1 x y z', 'Line 2: found “x” without a ballot'],
+  ['S1 S2 S3\nput put put\ninc inc get', 'Line 2: found “put” without a ballot'],
+  ['S1,S2,S3\n1,1,1\ninc,inc,get', 'Line 3: found “inc” without a ballot'],
+  ['1 1 2\n1 1\nput inc get', 'Line 3: found “inc” without a ballot'],
+  ['S1,1,1\nS2,1,1\nS3 put inc get', 'Line 3: found “put” without a ballot'],
+  ['S1: [{1 7}]\nS2: [{1 7}]\nS3: put inc get', 'Line 3: found “put” without a ballot'],
+  ['| | 1 | 2 |\n|--|--|--|\n| S1 | 1 | 1 |\n| S2 | 1 | 1 |\nS3 1 2', 'Line 5: found “S3 1 2” outside the table'],
+])('names the line and the cause for %j', (text, error) => expect(() => tableFromText(text)).toThrow(error));
+
+it('suggests forms that it reads', () => {
+  expect(() => tableFromText('S1 put inc get')).toThrow('“S1 1:put - 2:get” (Paxos) or “S1 1 1 2” (Raft)');
+  expect(tableFromText('S1 1:put - 2:get').protocol).toBe('multi-paxos');
+  expect(tableFromText('S1 1 1 2\n# S2 put inc get').protocol).toBe('raft');
+});
+
+it.each([
+  'Quiz 2',
+  'Logs after the second crash',
+  'Advanced Distributed Systems',
+  'Who can win?',
+  'Note: nobody knows yet',
+  '* not yet committed',
+])('ignores the remark “%s” around any table', (remark) => {
+  for (const write of Object.values(WRITERS))
+    for (const names of NAMES) {
+      const lines = write([['Node', '1', '2'], ...names.map((name) => [name, '2', '2'])]);
+      expect(tableFromText([remark, ...lines, remark].join('\n'))).toEqual(tableFromText(lines.join('\n')));
+    }
+});

@@ -1,0 +1,27 @@
+// Tells prose from a row of one-word values, such as `Carol put inc get`.
+
+/** Words that are common in titles and remarks, and unlikely as values. The article "a" is missing because it is a common value. */
+const PROSE_WORDS = new Set(
+  [
+    'the an this that these each all of in on at to from for with by after before and but then not never only',
+    'is are was were has have had does did can cannot may must will which what who why how when where',
+    'crashes crashed fails failed leads wins becomes sends sent receives proposes misses means',
+    'raft paxos multi-paxos logs entries servers nodes acceptors election replication cluster state majority quorum proposers',
+    'example exam midterm quiz exercise homework problem question lecture scenario case note hint assume consider explain',
+    'der die das und ist sind nach von le la les des est et de el los es',
+  ].flatMap((words) => words.split(' ')),
+);
+/** `x?` is a command that reads x. */
+const SENTENCE_END = /[\p{L}\d)][.:?!。？](?<!\b[a-z]\?)[\s"*_,;|]*$/u;
+
+export const isProse = (text: string): boolean =>
+  SENTENCE_END.test(text) || text.split(/[^\p{L}\d-]+/u).some((word) => PROSE_WORDS.has(word.toLowerCase()));
+
+/** True for a line that its author has marked as no part of the table. */
+export const isComment = (text: string): boolean => /^\s*(#+ |\/\/|%|\\(caption|footnote)\b)/.test(text);
+
+/** Replaces LaTeX commands, HTML tags and the marks of Markdown with spaces, whatever they mean. The result is only for classifying a line. */
+export const stripAnyMarkup = (text: string): string =>
+  text.replace(/_\{?(?=\d)/g, '').replace(/\\(?:begin|end)\{\w+\*?\}\S*|\\[a-z]*|<\/?[a-z]+>|[{}$*~`"[\]]/gi, ' ');
+
+export const REMARK_ADVICE = 'If the line is a remark, start it with “# ”';
