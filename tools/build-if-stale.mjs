@@ -9,7 +9,7 @@ const SOURCES = [
   'public',
   'tools',
   'docs/guide',
-  'docs/reference/lessons.md',
+  'docs/reference',
   'index.html',
   'vite.config.ts',
   'tsconfig.json',

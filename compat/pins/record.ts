@@ -1,4 +1,4 @@
-// Records the commands, the library and the seeds of a release from its checkout. Run it in the project's root.
+// Records the commands, the library, the seeds and the guide's addresses of a release from its checkout. Run it in the project's root.
 import '../../src/protocols/register/all.ts';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,6 +8,7 @@ import { parseArguments, UsageError } from '../../src/cli/arguments.ts';
 import { readArgumentsOrExit } from '../../tools/arguments.ts';
 import { BASELINE_COMMANDS, splitCommand, type CommandBaseline } from './cases.ts';
 import { emitDeclarations } from './declarations.ts';
+import { listGuideAddresses } from './guide.ts';
 import { listJsonFields, parseJsonOutput } from './json-output.ts';
 import { recordPath } from './releases.ts';
 import { SEED_CASES } from './seed-cases.ts';
@@ -40,3 +41,4 @@ mkdirSync(dirname(recordPath(release, 'cli.jsonl')), { recursive: true });
 writeFileSync(recordPath(release, 'cli.jsonl'), toJsonLines(commands));
 writeFileSync(recordPath(release, 'seeds.jsonl'), toJsonLines(seeds));
 writeFileSync(recordPath(release, 'library.d.ts.txt'), emitDeclarations(readFileSync(join(checkout, 'src/api/index.ts'), 'utf8')));
+writeFileSync(recordPath(release, 'guide.jsonl'), toJsonLines(await listGuideAddresses(checkout)));

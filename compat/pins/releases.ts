@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 export const TEST_DATA_DIR = 'compat/pins/testdata';
 const RELEASES_DIR = `${TEST_DATA_DIR}/releases`;
 
-type RecordName = 'cli.jsonl' | 'library.d.ts.txt' | 'seeds.jsonl' | 'backup.json';
+type RecordName = 'cli.jsonl' | 'library.d.ts.txt' | 'seeds.jsonl' | 'guide.jsonl' | 'backup.json';
 
 export const recordPath = (release: string, name: RecordName): string => `${RELEASES_DIR}/${release}/${name}`;
 

@@ -1,5 +1,15 @@
 // Reads a table of logs from pasted text or a file, and prints a table as Markdown. docs/reference/tables.md describes the formats.
-import { maxOf, errorResult, formatInteger, formatWordList, nodeNameIn, nodeNamesToField, notate, type Notation, type Result } from '../../base/index.ts';
+import {
+  maxOf,
+  errorResult,
+  formatInteger,
+  formatWordList,
+  nodeNameIn,
+  nodeNamesToField,
+  notate,
+  type Notation,
+  type Result,
+} from '../../base/index.ts';
 import { protocolNames, protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { checkNoRowDiscarded } from './discarded-rows.ts';
 import { MAX_TABLE_NODES, MAX_TABLE_SLOTS, type LogTable, hasTerms } from './log-table.ts';

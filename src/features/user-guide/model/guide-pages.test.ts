@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { markupToPlainText, type MarkupNode } from '../../../core/markdown/markup.ts';
-import { GLOSSARY_PAGE_ID, GUIDE_LINK_PREFIX, GUIDE_PAGES, parseGuidePage } from './guide-pages.ts';
+import { GLOSSARY_PAGE_ID, GUIDE_LINK_PREFIX, GUIDE_PAGES, parseGuidePage, parseReferencePages } from './guide-pages.ts';
 
 const listLinks = (nodes: readonly MarkupNode[]): string[] =>
   nodes.flatMap((node) => (typeof node === 'string' ? [] : [node.attributes.href ?? [], listLinks(node.children)].flat()));
@@ -13,8 +13,9 @@ describe('the user guide', () => {
   });
 
   it('links only to pages and sections that exist', () => {
-    const targets = GUIDE_PAGES.flatMap(({ id, sections }) => [id, ...sections.map(({ anchor }) => `${id}/${anchor}`)]);
-    const paths = listLinks(GUIDE_PAGES.flatMap(({ sections }) => sections.flatMap(({ body }) => body)))
+    const pages = [...GUIDE_PAGES, ...parseReferencePages()];
+    const targets = pages.flatMap(({ id, sections }) => [id, ...sections.map(({ anchor }) => `${id}/${anchor}`)]);
+    const paths = listLinks(pages.flatMap(({ sections }) => sections.flatMap(({ body }) => body)))
       .filter((href) => href.startsWith(GUIDE_LINK_PREFIX))
       .map((href) => href.slice(GUIDE_LINK_PREFIX.length));
     expect(paths).not.toEqual([]);
@@ -26,6 +27,12 @@ describe('the user guide', () => {
     const { body } = parseGuidePage('tour', `# Title\n\n${links}`).sections[0]!;
     expect(listLinks(body)).toEqual(['#guide=runs/branches', '#guide=tour/limits', 'https://example.org/']);
     expect(markupToPlainText(body)).toBe('a b c d (docs/reference/cli.md) e (README.md)');
+  });
+
+  it('resolves the links of a reference page from its own folder', () => {
+    const { body } = parseGuidePage('reference-exams', '# Title\n\n[a](tables.md#cells) [b](../guide/tables.md) [c](cli.md)').sections[0]!;
+    expect(listLinks(body)).toEqual(['#guide=reference-tables/cells', '#guide=tables']);
+    expect(markupToPlainText(body)).toBe('a b c (docs/reference/cli.md)');
   });
 
   it('derives anchors as GitHub does', () => {

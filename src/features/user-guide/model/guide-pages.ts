@@ -5,7 +5,7 @@ import { isSafeLink, markupToPlainText, tokensToMarkup, type MarkupNode } from '
 import { GLOSSARY, type GlossaryEntry } from '../../../protocols/glossary.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 
-interface GuideSection {
+export interface GuideSection {
   readonly heading: string;
   /** 1 for the page's title. */
   readonly level: number;
@@ -24,6 +24,15 @@ export const GUIDE_LINK_PREFIX = '#guide=';
 export const GLOSSARY_PAGE_ID = 'glossary';
 
 const FILES = import.meta.glob<string>('../../../../docs/guide/*.md', { query: '?raw', import: 'default', eager: true });
+/** The reference pages that released addresses lead to (moved-sections.ts). The others would only enlarge every standalone page. */
+const REFERENCE_FILES = import.meta.glob<string>(
+  '../../../../docs/reference/{assignments,browser-storage,comparisons,exams,figures,gradebooks,misconceptions,steps,tables}.md',
+  { query: '?raw', import: 'default', eager: true },
+);
+const REFERENCE_ID_PREFIX = 'reference-';
+
+const toPageId = (path: string): string => (path.includes('docs/reference/') ? REFERENCE_ID_PREFIX : '') + path.replace(/^.*\/|\.md$/g, '');
+
 /** These pages come first. The others follow in alphabetical order. */
 const FIRST_PAGES: readonly string[] = ['guided-view', 'tour'];
 /** The pictures show the page itself, and would enlarge the offline copy and every standalone page, so the guide leaves them out. */
@@ -51,18 +60,24 @@ export function parseGuidePage(id: string, markdown: string): GuidePage {
   return { id, title: sections[0]?.heading ?? id, sections };
 }
 
-/** Resolves a path that is relative to docs/guide. */
-const toRepositoryPath = (path: string): string => path.replace(/^\.\.\/\.\.\//, '').replace(/^\.\.\//, 'docs/');
+/** Resolves a path that is relative to a page's file. */
+function toRepositoryPath(path: string, pageId: string): string {
+  if (path.startsWith('../')) return path.replace(/^\.\.\/\.\.\//, '').replace(/^\.\.\//, 'docs/');
+  return `docs/${pageId.startsWith(REFERENCE_ID_PREFIX) ? 'reference' : 'guide'}/${path}`;
+}
 
-/** Points links between guide pages at `#guide=`. The other files of the repository are not bundled, so their links get the file's path. */
+const isBundled = (path: string): boolean => [FILES, REFERENCE_FILES].some((files) => `../../../../${path}` in files);
+
+/** Points links between bundled pages at `#guide=`. A link to another file of the repository gets the file's path. */
 function rewriteLinks(blocks: readonly MarkdownTokenNode[], pageId: string): void {
   for (const { token, children } of blocks) {
     rewriteLinks(children, pageId);
     const href = String(token.attrGet('href') ?? '');
     if (token.type !== 'link_open' || isSafeLink(href)) continue;
     const [file = '', anchor] = href.split('#');
-    if (file.includes('/')) children.push(...parseInlineTokens(` (\`${toRepositoryPath(file)}\`)`, {}));
-    else token.attrSet('href', `${GUIDE_LINK_PREFIX}${file.replace(/\.md$/, '') || pageId}${anchor === undefined ? '' : `/${anchor}`}`);
+    const path = toRepositoryPath(file, pageId);
+    if (file !== '' && !isBundled(path)) children.push(...parseInlineTokens(` (\`${path}\`)`, {}));
+    else token.attrSet('href', `${GUIDE_LINK_PREFIX}${file === '' ? pageId : toPageId(path)}${anchor === undefined ? '' : `/${anchor}`}`);
   }
 }
 
@@ -75,7 +90,11 @@ const orderOf = ({ id }: GuidePage): number => (FIRST_PAGES.includes(id) ? FIRST
 
 export const GUIDE_PAGES: readonly GuidePage[] = [
   ...Object.entries(FILES)
-    .map(([path, markdown]) => parseGuidePage(path.replace(/^.*\/|\.md$/g, ''), markdown))
+    .map(([path, markdown]) => parseGuidePage(toPageId(path), markdown))
     .toSorted((a, b) => orderOf(a) - orderOf(b)),
   parseGuidePage(GLOSSARY_PAGE_ID, GLOSSARY_MARKDOWN),
 ];
+
+/** Only links lead to these pages: the list of pages and the search leave them out. */
+export const parseReferencePages = (): GuidePage[] =>
+  Object.entries(REFERENCE_FILES).map(([path, markdown]) => parseGuidePage(toPageId(path), markdown));

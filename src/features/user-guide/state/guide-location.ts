@@ -3,17 +3,15 @@ import { create } from 'zustand';
 import { openDialog } from '../../../ui/state/ui-state.ts';
 
 interface GuideLocation {
-  /** The page's file name without `.md`. An unknown name selects the first page. */
-  readonly page: string;
-  readonly anchor: string;
+  /** A page's ID, and optionally a slash and a section's anchor. */
+  readonly path: string;
 }
 
-export const useGuideLocation = create<GuideLocation>()(() => ({ page: '', anchor: '' }));
+export const useGuideLocation = create<GuideLocation>()(() => ({ path: '' }));
 
 /** Opens the guide at a path such as `runs` or `runs/branches`. */
 export function openUserGuide(path: string): void {
-  const [page = '', anchor = ''] = path.split('/');
-  useGuideLocation.setState({ page, anchor });
+  useGuideLocation.setState({ path });
   openDialog('user-guide');
 }
 

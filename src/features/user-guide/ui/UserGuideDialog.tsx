@@ -2,7 +2,8 @@
 import { createElement, Fragment, useEffect, useRef, type MouseEvent, type ReactNode } from 'react';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Markup } from '../../../ui/kit/Markup.tsx';
-import { GUIDE_LINK_PREFIX, GUIDE_PAGES, type GuidePage } from '../model/guide-pages.ts';
+import { resolveGuideAddress } from '../model/guide-address.ts';
+import { GUIDE_LINK_PREFIX, GUIDE_PAGES, type GuidePage, type GuideSection } from '../model/guide-pages.ts';
 import { openUserGuide, useGuideLocation } from '../state/guide-location.ts';
 import './user-guide.css';
 
@@ -10,27 +11,26 @@ import './user-guide.css';
 const HEADING_LEVEL_OFFSET = 2;
 
 export function UserGuideDialog(): ReactNode {
-  const pageId = useGuideLocation((location) => location.page);
-  const page = GUIDE_PAGES.find(({ id }) => id === pageId) ?? GUIDE_PAGES[0]!;
+  const { page, section } = resolveGuideAddress(useGuideLocation((location) => location.path));
+  const listed = GUIDE_PAGES.includes(page) ? GUIDE_PAGES : [...GUIDE_PAGES, { ...page, title: `Reference: ${page.title}` }];
   return (
     <Dialog title="User guide" width="full">
       <div className="user-guide" onClick={followGuideLink}>
         <nav aria-label="Pages of the user guide">
-          {GUIDE_PAGES.map(({ id, title }) => (
+          {listed.map(({ id, title }) => (
             <a key={id} href={GUIDE_LINK_PREFIX + id} aria-current={id === page.id ? 'page' : undefined}>
               {title}
             </a>
           ))}
         </nav>
-        <GuideArticle key={page.id} page={page} />
+        <GuideArticle key={page.id} page={page} target={section} />
       </div>
     </Dialog>
   );
 }
 
-function GuideArticle({ page }: { readonly page: GuidePage }): ReactNode {
+function GuideArticle({ page, target }: { readonly page: GuidePage; readonly target: GuideSection }): ReactNode {
   const location = useGuideLocation();
-  const target = page.sections.find(({ anchor }) => anchor === location.anchor) ?? page.sections[0];
   const isPageTop = target === page.sections[0];
   const heading = useRef<HTMLElement>(null);
   useEffect(() => {
