@@ -106,6 +106,13 @@ describe('nothing is in the default notation', () => {
   it.each([...featureRegistry.dialogs.keys()].filter((name) => !EXEMPT.includes(name)))('in the %s dialog', (dialog) =>
     expectConverted({ dialog, closed: [...PANELS], rules: ['A1', 'A2', 'L3'] }),
   );
+  it('except for Raft’s words in the table of corresponding terms', async () => {
+    await show({ dialog: 'raft' });
+    await choose('Terms and rules');
+    const rows = [...document.querySelectorAll('.protocols-report tr')].map((row) => [...row.children].map((cell) => cell.textContent));
+    expect(rows).toContainEqual(['promise', 'vote', expect.stringContaining('A Raft vote carries no entries.')]);
+    expect(rows).toContainEqual(['proposal number', 'term', expect.any(String)]);
+  });
   it('in the inspectors', async () => {
     const { event } = useRunState.getState().run!.marks.find((mark) => mark.kind === 'restart')!;
     const selections: SelectedItem[] = [

@@ -152,7 +152,7 @@ export function CompareDialog({ first }: { readonly first?: CompareTab }) {
         <Segmented label="What to compare" bare value={tab} options={TABS} onChange={showComparisonTab} />
         {tab === 'words' ? (
           <div className="protocols-report">
-            <ReportTable table={TERMINOLOGY_TABLE} />
+            <ReportTable table={makeTerminologyTable()} />
             <RuleComparisonTable />
           </div>
         ) : (
@@ -211,10 +211,10 @@ function ShareButtons({ comparison, report }: { readonly comparison: ProtocolCom
   );
 }
 
-const ROWS = [
+const ROWS: readonly (readonly [paxos: string, raft: string, difference: string])[] = [
   ['ballot', 'term', 'A ballot belongs to one node. Several candidates can share a term; at most one wins it.'],
   ['Phase 1, Prepare', 'election, RequestVote', 'Any Multi-Paxos node can win. A Raft candidate needs an up-to-date log.'],
-  ['promise', 'vote', 'A promise reports the entries that the node has accepted. A vote carries no entries.'],
+  ['promise', 'vote', 'A promise reports the entries that the node has accepted. A Raft vote carries no entries.'],
   ['Phase 2, Accept', 'log replication, AppendEntries', 'Slots are accepted in any order. Entries are appended in order.'],
   ['vote, Accepted', 'stored entry, AppendReply', 'A Multi-Paxos vote is for an entry, and a Raft vote is for a candidate.'],
   ['chosen', 'committed', 'A slot is chosen independently. An entry is committed with all entries before it.'],
@@ -226,11 +226,15 @@ const ROWS = [
 ];
 
 /** Corresponding Multi-Paxos and Raft terms, and how they differ. */
-const TERMINOLOGY_TABLE: ComparisonTable = {
+const makeTerminologyTable = (): ComparisonTable => ({
   title: 'Corresponding terms',
   head: ['Multi-Paxos', 'Raft', 'Difference'],
-  rows: ROWS.map((row) => row.map((text) => ({ text }))),
-};
+  rows: ROWS.map(([paxos, raft, difference]) => [
+    { text: notateAbout('multi-paxos', paxos) },
+    { text: notateAbout('raft', raft) },
+    { text: difference },
+  ]),
+});
 
 // Compares the rules of Multi-Paxos and Raft, with measurements if the current run uses Multi-Paxos. On narrow pages CSS displays the rows
 // as cards; explicit ARIA roles preserve the table semantics.
