@@ -97,7 +97,11 @@ const IMPORT_ZONES = [
   ),
   forbid('core', '!(base|consensus|core)/**', 'core depends on no higher layer. Entry points register the protocols.'),
   forbid('protocols', '{runtime,ui,features,api}/**', 'protocols depends on no higher layer.'),
-  forbid('{ui,features/!(lessons)}', 'protocols/register/**', 'Await loadProtocols (runtime/engines/load-protocols.ts) before creating a world.'),
+  forbid(
+    '{ui,features/!(lessons)}',
+    'protocols/register/**',
+    'Await loadProtocols (runtime/engines/load-protocols.ts) before creating a world.',
+  ),
   forbid('runtime', '{ui,features,api}/**', 'runtime depends on no higher layer.'),
   forbid('ui', 'features/**', 'ui uses features only through their manifests (ui/state/feature-registry.ts).'),
   forbid('features', 'features/*/feature.ts', 'Only app/features.ts imports a manifest.'),

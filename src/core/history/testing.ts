@@ -1,7 +1,7 @@
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { SimulationInput, InputJournalEntry } from '../sim/inputs.ts';
-import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { Timeline, type TimelineOptions } from './timeline.ts';
+import { makeAnyWorld } from '../sim/world.ts';
 
 /** Creates a timeline with the default cluster. Branches are named after the input kind. */
 export const makeTestTimeline = (
@@ -24,7 +24,7 @@ export function applyUserInput(t: Timeline, input: SimulationInput, at = t.shown
 
 /** Reference digest after `event` events, from a fresh world. The loop is independent of the product's replay code on purpose. */
 export function referenceDigest(t: Timeline, event: number): number {
-  const w = makePaxosWorld(t.header);
+  const w = makeAnyWorld(t.header);
   let next = 0;
   while (w.events < event) {
     const entry = t.current.journal[next];

@@ -1,10 +1,9 @@
 // Seeds in which the random search finds a violation when one rule is switched off. Tests replay these seeds instead of searching for them.
 // After a change to the engine or the search, `npm run fuzz -- --switch NAME --all` lists replacements.
-import type { PaxosRuleSwitch } from '../../protocols/paxos/algorithm/switches.ts';
-import type { RaftRuleSwitch } from '../../protocols/raft/algorithm/settings.ts';
 import { assert } from '../../base/assert.ts';
 import { DEFAULT_FUZZ_OPTIONS, type FuzzOptions, type FuzzSeedOutcome } from './run-seed.ts';
 import { searchSeed } from './search-seed.ts';
+import type { RuleSwitchesByProtocol } from '../sim/protocol-registry.ts';
 
 /** Returns the failing run of a seed, whether the random run or the guided search finds it. */
 export function failingRunOf(seed: number, options: Partial<FuzzOptions>): FuzzSeedOutcome {
@@ -20,7 +19,7 @@ export interface ViolatingSeeds {
   readonly byInvariant: Readonly<Record<string, number>>;
 }
 
-export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosRuleSwitch, ViolatingSeeds>> = {
+export const PAXOS_VIOLATION_SEEDS: Readonly<Record<RuleSwitchesByProtocol['multi-paxos'], ViolatingSeeds>> = {
   'adopt-stale-stop': { any: [10_060], byInvariant: { I5: 10_060 } },
   'keep-read-confirmed': { any: [140], byInvariant: { I10: 140 } },
   'overwrite-lease': { any: [10], byInvariant: { I10: 10 } },
@@ -51,7 +50,7 @@ export const PAXOS_VIOLATION_SEEDS: Readonly<Record<PaxosRuleSwitch, ViolatingSe
   'count-old-promise': { any: [1], byInvariant: { I5: 1 } },
 };
 
-export const RAFT_VIOLATION_SEEDS: Readonly<Record<RaftRuleSwitch, number>> = {
+export const RAFT_VIOLATION_SEEDS: Readonly<Record<RuleSwitchesByProtocol['raft'], number>> = {
   'vote-twice': 4,
   'any-log': 1,
   'longest-log-wins': 1,

@@ -1,4 +1,4 @@
-// The simulator's most used parts. Importing this file loads the protocols, so the page's first load imports `types.ts` and single files.
+// The simulator's most used parts. Importing this file loads all of them, so the page's first load imports `types.ts` and single files.
 export type * from './events.ts';
 export type * from './inputs.ts';
 export type * from './node-event.ts';

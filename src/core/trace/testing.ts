@@ -4,13 +4,12 @@ import type { Run, RunBranch } from '../history/run.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord, Flight } from '../sim/events.ts';
 import type { SimulationInput, InputJournalEntry, RunHeader } from '../sim/inputs.ts';
-import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
-import type { World } from '../sim/world.ts';
-import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import type { TraceDigest } from '../history/branch.ts';
+import { makeAnyWorld, type World } from '../sim/world.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
 
 /** An input, or a function that builds an input from the in-flight messages. */
-type ScriptedInput = SimulationInput | ((flights: readonly Flight<MultiPaxos>[]) => SimulationInput);
+type ScriptedInput = SimulationInput | ((flights: readonly Flight<AnyProtocol>[]) => SimulationInput);
 export interface ScriptedTestRun {
   readonly name: string;
   readonly config: Partial<WorldConfig>;
@@ -323,8 +322,11 @@ export const SCRIPTED_TEST_RUNS: readonly ScriptedTestRun[] = [
 ];
 
 /** Runs a script, calling `onEvent` with each record and the world after it. */
-export function runTestScript(script: ScriptedTestRun, onEvent: (record: EventRecord<MultiPaxos>, world: World<MultiPaxos>) => void): void {
-  const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...script.config } });
+export function runTestScript(
+  script: ScriptedTestRun,
+  onEvent: (record: EventRecord<AnyProtocol>, world: World<AnyProtocol>) => void,
+): void {
+  const world = makeAnyWorld({ config: { ...DEFAULT_CONFIG, ...script.config } });
   for (let i = 0; i < script.events; i++) {
     const scripted = script.inputs[i];
     const record =
@@ -338,7 +340,7 @@ const DIGEST_INTERVAL = 100;
 
 /** Replays the recorded inputs for `tip` events and returns periodic digests of the run. */
 export function computeReplayDigests(header: RunHeader, journal: readonly InputJournalEntry[], tip: number): TraceDigest[] {
-  const world = makePaxosWorld(header);
+  const world = makeAnyWorld(header);
   const at = new Map(journal.map((e) => [e.event, e]));
   const digests: TraceDigest[] = [];
   while (world.events < tip) {
@@ -386,7 +388,7 @@ const QUESTION = {
 /** A small annotated run that the trace file tests share. */
 export const SAMPLE_TRACE = (() => {
   const header = { config: { ...DEFAULT_CONFIG, seed: 11, nodes: 3 } };
-  const world = makePaxosWorld(header);
+  const world = makeAnyWorld(header);
   while (world.events < 40) world.step();
   const { run, digests } = makeTwoBranchRun(header, [{ event: 40, at: world.now, input: makePutCommandInput('x', '4') }], 300);
   const bookmarks = [

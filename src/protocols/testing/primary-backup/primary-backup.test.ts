@@ -8,7 +8,7 @@ afterAll(() => void vi.resetModules());
 
 await import('../../register/definitions.ts');
 const { PROTOCOL_DEFINITIONS } = await import('../../../core/sim/protocol-catalog.ts');
-const { PRIMARY_BACKUP_FORMATS, PRIMARY_BACKUP_SIMULATION } = await import('./simulation.ts');
+const { PRIMARY_BACKUP_FORMATS } = await import('./formats.ts');
 const NAME = 'primary-backup' as ProtocolName;
 const { info, help } = PROTOCOL_DEFINITIONS.get('raft');
 PROTOCOL_DEFINITIONS.register(NAME, {
@@ -21,7 +21,7 @@ PROTOCOL_DEFINITIONS.register(NAME, {
   },
 });
 const { PROTOCOL_SIMULATIONS } = await import('../../../core/sim/protocol.ts');
-PROTOCOL_SIMULATIONS.register(NAME, PRIMARY_BACKUP_SIMULATION);
+PROTOCOL_SIMULATIONS.register(NAME, (await import('./simulation.ts')).PRIMARY_BACKUP_SIMULATION);
 const { registerPresentation } = await import('../../../core/trace/protocol-presentation.ts');
 registerPresentation(NAME, (await import('./presentation.ts')).PRIMARY_BACKUP_PRESENTATION);
 

@@ -1,20 +1,16 @@
-import * as v from 'valibot';
 import { addIntegerToDigest, type Digest } from '../../../base/digest.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { makeInvariantFinding } from '../../../core/checks/findings.ts';
 import type { InvariantChecks } from '../../../core/sim/invariant-checks.ts';
 import { syncedVotes } from '../../../core/sim/disk.ts';
 import type { EventRecord, Violation } from '../../../core/sim/events.ts';
-import type { MessageTable } from '../../../core/sim/messages/spec.ts';
 import { normalizeEventRecord } from '../../../core/sim/node-event.ts';
 import type { Protocol, ProtocolSimulation } from '../../../core/sim/protocol.ts';
 import type { NodeStateReader } from '../../../core/sim/reader.ts';
 import { ENVELOPE_BYTES } from '../../../core/sim/sizes.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { logEntrySchema, slotSchema } from '../../../core/trace/value-schemas.ts';
 import { raftTermToBallot, type Vote } from '../../../consensus/ballot.ts';
-import type { ClientMessage } from '../../../consensus/client-messages.ts';
-import { formatEntry, type Entry } from '../../../consensus/entry.ts';
+import { type Entry } from '../../../consensus/entry.ts';
 import {
   PrimaryBackupLog,
   recoverPrimaryBackupNode,
@@ -28,7 +24,6 @@ import {
   type PrimaryBackupSettings,
   type PrimaryBackupTimer,
 } from './algorithm.ts';
-import type { ProtocolDefinition } from '../../../core/sim/protocol-catalog.ts';
 
 export interface PrimaryBackup {
   readonly node: PrimaryBackupNode;
@@ -147,39 +142,9 @@ class BackupChecks implements InvariantChecks {
   }
 }
 
-const MESSAGES: MessageTable<Exclude<PrimaryBackupMessage, ClientMessage>> = {
-  Replicate: {
-    kind: 'phase2',
-    isEmpty: (m) => m.entries.length === 0,
-    label: () => 'Replicate',
-    line: (m) => `Replicate after ${m.after} [${m.entries.map(formatEntry).join(', ')}]`,
-    fields: (m) => [['After', String(m.after)]],
-    slot: (m) => m.after + 1,
-  },
-  Stored: {
-    kind: 'phase2',
-    isReply: true,
-    label: () => 'Stored',
-    line: (m) => `Stored ${m.index}`,
-    fields: () => [],
-    slot: (m) => m.index,
-  },
-};
-
 export const PRIMARY_BACKUP_SIMULATION: ProtocolSimulation<PrimaryBackup> = {
   rules: new BackupRules(),
   reader: BACKUP_READER,
   classes: { BackupChecks, BackupLog: PrimaryBackupLog, BackupRules },
   makeChecks: () => new BackupChecks(),
-};
-
-export const PRIMARY_BACKUP_FORMATS: Pick<ProtocolDefinition<PrimaryBackup>, 'messages' | 'records'> = {
-  messages: MESSAGES,
-  records: {
-    schemas: [v.strictObject({ type: v.literal('copy'), index: slotSchema, entry: logEntrySchema })],
-    sessionsIn(r) {
-      return r.type === 'copy' && r.entry.type === 'commands' ? r.entry.commands.map((c) => c.session) : [];
-    },
-    print: (r) => `copy ${r.index} ${formatEntry(r.entry)}`,
-  },
 };
