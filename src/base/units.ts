@@ -2,8 +2,6 @@
 
 /** A virtual time or duration, in integer microseconds. */
 export type Micros = number & { readonly unit?: 'micros' };
-
-export const MICROS_PER_MILLI = 1000;
 /** A log position, starting at 1. */
 export type Slot = number & { readonly unit?: 'slot' };
 /** A node ID from 1 to 99, displayed as `n3`. */
@@ -44,8 +42,10 @@ export const renumberEvents = (text: string): string =>
 export const formatTime = (at: Micros): string =>
   `${formatInteger(Math.floor(at / 1000))}.${String(Math.floor(at % 1000)).padStart(3, '0')}`;
 
+export const MICROS_PER_MILLI = 1000;
+
 /** Converts milliseconds to integer microseconds. */
-export const ms = (millis: number): Micros => Math.round(millis * 1000);
+export const ms = (millis: number): Micros => Math.round(millis * MICROS_PER_MILLI);
 
 /** Returns `n3’s`, `c1’s` or `your`. */
 export const formatPossessive = (address: Address): string => (address === USER_CLIENT_ID ? 'your' : `${formatAddress(address)}’s`);

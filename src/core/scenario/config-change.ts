@@ -2,6 +2,7 @@
 import { errorResult, type Result } from '../../base/index.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
+import { MAX_INITIAL_NODES } from '../sim/node-limits.ts';
 import type { SimulationInput } from '../sim/types.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue, parseConfigOption, applyConfigOption } from './options.ts';
 import { tryParse, printMicros, throwUnexpectedToken } from '../syntax/token-reader.ts';
@@ -68,18 +69,16 @@ export function parseConfigChange(text: string): Result<ConfigChange> {
   return read;
 }
 
-const MAX_NODES = 9;
-
 function parseChangeOption(word: string, change: ConfigChange): ConfigChange {
   if (word === 'break=none') return { switches: [] };
   if (word.startsWith('nodes=')) {
     const nodes = Number(word.slice('nodes='.length));
-    return Number.isInteger(nodes) && nodes >= 1 && nodes <= MAX_NODES
+    return Number.isInteger(nodes) && nodes >= 1 && nodes <= MAX_INITIAL_NODES
       ? { nodes }
-      : throwUnexpectedToken(word, `nodes=1 to nodes=${MAX_NODES}`);
+      : throwUnexpectedToken(word, `nodes=1 to nodes=${MAX_INITIAL_NODES}`);
   }
-  const option = parseConfigOption(word, MAX_NODES);
-  const { switches, nodeSyncMicros } = applyConfigOption({ ...DEFAULT_CONFIG, ...change, nodes: MAX_NODES }, option);
+  const option = parseConfigOption(word, MAX_INITIAL_NODES);
+  const { switches, nodeSyncMicros } = applyConfigOption({ ...DEFAULT_CONFIG, ...change, nodes: MAX_INITIAL_NODES }, option);
   if (option.kind === 'field') return { [option.field]: option.value };
   return option.kind === 'break' ? { switches } : { nodeSyncMicros };
 }

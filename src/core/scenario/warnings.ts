@@ -8,7 +8,14 @@ import type { ConfigFieldSpec } from '../sim/field-spec.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import type { FlattenedRun } from '../trace/exports/replay-events.ts';
 import type { SimulationInput } from '../sim/types.ts';
-import { needsCheckpoints, needsLeases, noEffectIf, type ConfigInRun, type Limitation, type LimitationRule } from '../sim/limitation.ts';
+import {
+  needsCheckpoints,
+  needsLeases,
+  noEffectIf,
+  type LimitationContext,
+  type Limitation,
+  type LimitationRule,
+} from '../sim/limitation.ts';
 import { messageSpecOf, protocolSendsMessage } from '../sim/messages/table.ts';
 import { describeLimitation, findReadModeLimitation, findSettingLimitation } from '../sim/setting-limitations.ts';
 import { parseCondition, printCondition, type ScenarioCondition } from './condition.ts';
@@ -53,10 +60,10 @@ function highestValueOf(spec: ConfigFieldSpec): number | string | boolean {
   return spec.type === 'flag' ? true : spec.initial;
 }
 
-const toStartConfig = (config: WorldConfig): ConfigInRun => ({ ...config, initialWindow: config.window, nodeCount: config.nodes });
+const toStartConfig = (config: WorldConfig): LimitationContext => ({ ...config, initialWindow: config.window, nodeCount: config.nodes });
 
 /** `start` is the configuration before the first block. */
-export function findWarningsInBlocks(blocks: readonly ScenarioBlock[], start: ConfigInRun): readonly string[] {
+export function findWarningsInBlocks(blocks: readonly ScenarioBlock[], start: LimitationContext): readonly string[] {
   const steps = blocks.flatMap((block) => block.steps);
   const inputs = steps.flatMap(({ directive: d }) => (d.kind === 'input' ? Array.from({ length: d.times ?? 1 }, () => d.input) : []));
   const configs = listConfigs(start, inputs);
@@ -64,9 +71,9 @@ export function findWarningsInBlocks(blocks: readonly ScenarioBlock[], start: Co
 }
 
 /** Every configuration that the run passes through. */
-type Configs = readonly ConfigInRun[];
+type Configs = readonly LimitationContext[];
 
-function listConfigs(start: ConfigInRun, inputs: readonly SimulationInput[]): Configs {
+function listConfigs(start: LimitationContext, inputs: readonly SimulationInput[]): Configs {
   const configs = [{ ...start, nodeCount: start.nodeCount + inputs.filter(({ kind }) => kind === 'add-node').length }];
   for (const input of inputs) if (input.kind === 'set') configs.push({ ...configs.at(-1)!, [input.field]: input.value });
   return configs;

@@ -7,7 +7,7 @@ import { newestAppliedConfiguration } from './configurations.ts';
 import { MAX_SEARCH_NODES } from './fault-injector.ts';
 import { randomQuietConfig } from './guided/quiet-config.ts';
 import { requireProgressBeforeRepair, runFor, workingLeader } from './liveness/progress.ts';
-import { repairInputs, STABLE_SETTINGS, TIMEOUT_MICROS } from './liveness/environment.ts';
+import { listRepairInputs, STABLE_SETTINGS, TIMEOUT_MICROS } from './liveness/environment.ts';
 import { baseConfigOf, runToOutcome, type FuzzOptions } from './run-seed.ts';
 import { addContinuation, emptyFuzzTotals, type FuzzTotals } from './search-totals.ts';
 
@@ -43,7 +43,7 @@ export function runTriggeredFaults(seed: number, options: FuzzOptions): FuzzTota
   addContinuation(totals, empty, runToOutcome(start, warmUp));
   for (let i = 0; i < RUNS_PER_SEED && totals.worst === null; i++) {
     const run = start.clone();
-    const outcome = runToOutcome(run, () => runRounds(run, s));
+    const outcome = runToOutcome(run, () => new TriggeredRun(run, s).runRounds());
     addContinuation(totals, start, outcome);
   }
   return totals;
@@ -56,63 +56,83 @@ function runBurst(run: CheckedRun, s: RandomStream): void {
   runFor(run, randomBetween(s, T / 5, T));
 }
 
-function runRounds(run: CheckedRun, s: RandomStream): void {
-  const triggers = ['elected', ...TRIGGERS.filter(() => randomChance(s, 100_000))];
+/** One run of several rounds. Each round has a burst of writes, an operator's action, and faults that protocol events trigger. */
+class TriggeredRun {
+  private readonly run: CheckedRun;
+  private readonly stream: RandomStream;
+  /** The kinds of events that trigger a fault in this run. */
+  private readonly triggers: readonly NodeEvent['kind'][];
   /** The operator's last request for a membership change. It is repeated at each new leader until a node applies a configuration. */
-  let request: SimulationInput | null = null;
-  const nodeIds = (): readonly NodeId[] => run.world.nodes.map((n) => n.id);
+  private request: SimulationInput | null = null;
 
-  for (let round = 0; round < ROUNDS_PER_RUN; round++) {
-    runBurst(run, s);
-    injectAfter(runUntilTrigger(runOperatorAction()));
-    while (randomChance(s, 550_000)) injectAfter(runUntilTrigger(run.step()));
-    if (randomChance(s, 800_000)) run.applyAll(repairInputs(run.world, nodeIds()));
+  constructor(run: CheckedRun, stream: RandomStream) {
+    this.run = run;
+    this.stream = stream;
+    this.triggers = ['elected', ...TRIGGERS.filter(() => randomChance(stream, 100_000))];
   }
-  run.checkHistory();
+
+  runRounds(): void {
+    const { run, stream } = this;
+    for (let round = 0; round < ROUNDS_PER_RUN; round++) {
+      runBurst(run, stream);
+      this.injectAfter(this.runUntilTrigger(this.runOperatorAction()));
+      while (randomChance(stream, 550_000)) this.injectAfter(this.runUntilTrigger(run.step()));
+      if (randomChance(stream, 800_000)) run.applyAll(listRepairInputs(run.world, this.nodeIds()));
+    }
+    run.checkHistory();
+  }
+
+  private nodeIds(): readonly NodeId[] {
+    return this.run.world.nodes.map((n) => n.id);
+  }
 
   /** Lets a node fall behind and campaign, or requests a membership change. Returns the event of the last input. */
-  function runOperatorAction(): AnyEventRecord | null {
+  private runOperatorAction(): AnyEventRecord | null {
+    const { run, stream } = this;
     const { members } = newestAppliedConfiguration(run.world);
-    if (randomChance(s, 500_000)) {
-      const node = pickRandom(s, members);
+    if (randomChance(stream, 500_000)) {
+      const node = pickRandom(stream, members);
       run.apply({ kind: 'isolate', node });
-      runBurst(run, s);
+      runBurst(run, stream);
       run.apply({ kind: 'heal' });
       return run.apply({ kind: 'campaign', node });
     }
-    const next = members.filter(() => randomChance(s, 800_000));
-    for (let left = pickRandom(s, [0, 1, 1, 2]); left > 0 && run.world.nodes.length < MAX_SEARCH_NODES; left--) {
+    const next = members.filter(() => randomChance(stream, 800_000));
+    for (let left = pickRandom(stream, [0, 1, 1, 2]); left > 0 && run.world.nodes.length < MAX_SEARCH_NODES; left--) {
       next.push(run.world.nodes.length + 1);
       run.apply({ kind: 'add-node' });
     }
-    request = { kind: 'reconfigure', members: next, policy: pickRandom(s, ['stop-the-world', 'alpha-window'] as const) };
-    return run.apply(request);
+    this.request = { kind: 'reconfigure', members: next, policy: pickRandom(stream, ['stop-the-world', 'alpha-window'] as const) };
+    return run.apply(this.request);
   }
 
   /** Returns the first trigger from the event `first` on, or null if none occurs within a random time. */
-  function runUntilTrigger(first: AnyEventRecord | null): AnyEventRecord | null {
-    const deadline = run.world.now + randomBetween(s, T / 5, 4 * T);
-    const isTrigger = (n: NodeEvent): boolean => triggers.includes(n.kind) || (n.kind === 'propose' && n.entry.type === 'configuration');
+  private runUntilTrigger(first: AnyEventRecord | null): AnyEventRecord | null {
+    const { run } = this;
+    const deadline = run.world.now + randomBetween(this.stream, T / 5, 4 * T);
+    const isTrigger = (n: NodeEvent): boolean =>
+      this.triggers.includes(n.kind) || (n.kind === 'propose' && n.entry.type === 'configuration');
     for (let record = first; record !== null && run.world.now < deadline; record = run.step()) {
       const { notes } = nodeStateReaderOf(run.world).common(record);
-      if (notes.some((n) => n.kind === 'configured')) request = null;
-      if (request !== null && notes.some((n) => n.kind === 'elected')) run.apply(request);
-      if (notes.some(isTrigger) && randomChance(s, 900_000)) return record;
+      if (notes.some((n) => n.kind === 'configured')) this.request = null;
+      if (this.request !== null && notes.some((n) => n.kind === 'elected')) run.apply(this.request);
+      if (notes.some(isTrigger) && randomChance(this.stream, 900_000)) return record;
     }
     return null;
   }
 
-  function injectAfter(trigger: AnyEventRecord | null): void {
-    const actor = trigger?.actor ?? workingLeader(run.world)?.id ?? pickRandom(s, nodeIds());
-    const sender = trigger?.happening.kind === 'deliver' ? trigger.happening.flight.from : pickRandom(s, nodeIds());
-    const peers = nodeIds().filter((id) => id !== actor);
-    const peer = pickRandom(s, peers);
-    const node = pickRandom(s, [actor, peer, sender]);
-    const micros = randomBetween(s, T / 2, 2 * T);
-    const faults = pickRandom<readonly SimulationInput[]>(s, [
+  private injectAfter(trigger: AnyEventRecord | null): void {
+    const { run, stream } = this;
+    const actor = trigger?.actor ?? workingLeader(run.world)?.id ?? pickRandom(stream, this.nodeIds());
+    const sender = trigger?.happening.kind === 'deliver' ? trigger.happening.flight.from : pickRandom(stream, this.nodeIds());
+    const peers = this.nodeIds().filter((id) => id !== actor);
+    const peer = pickRandom(stream, peers);
+    const node = pickRandom(stream, [actor, peer, sender]);
+    const micros = randomBetween(stream, T / 2, 2 * T);
+    const faults = pickRandom<readonly SimulationInput[]>(stream, [
       [],
-      [{ kind: pickRandom(s, ['crash', 'pause'] as const), node }],
-      [pickRandom<SimulationInput>(s, [{ kind: 'stall', node, micros }, { kind: 'power-failure' }])],
+      [{ kind: pickRandom(stream, ['crash', 'pause'] as const), node }],
+      [pickRandom<SimulationInput>(stream, [{ kind: 'stall', node, micros }, { kind: 'power-failure' }])],
       [{ kind: 'partition', groups: [[actor], peers] }],
       [{ kind: 'partition', groups: [[actor, peer], peers.filter((id) => id !== peer)] }],
     ]);
@@ -125,7 +145,7 @@ function runRounds(run: CheckedRun, s: RandomStream): void {
         runFor(copy, micros);
       });
     run.applyAll(faults);
-    const crashesActor = randomChance(s, 600_000);
+    const crashesActor = randomChance(stream, 600_000);
     requireProgressBeforeRepair(run, (copy) => {
       runFor(copy, T / 4);
       if (crashesActor) copy.apply({ kind: 'crash', node: actor });

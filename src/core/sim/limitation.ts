@@ -8,13 +8,13 @@ export interface Limitation {
 }
 
 /** A configuration at one point of a run, with the facts of the run that its settings depend on. */
-export interface ConfigInRun extends WorldConfig {
+export interface LimitationContext extends WorldConfig {
   readonly initialWindow: number;
   /** The number of nodes, including added ones. */
   readonly nodeCount: number;
 }
 
-export type LimitationRule = (config: ConfigInRun) => Limitation | null;
+export type LimitationRule = (config: LimitationContext) => Limitation | null;
 
 /** Returns the limitation that a setting has no effect for `reason`, or null if `applies` is false. */
 export const noEffectIf = (applies: boolean, reason: string): Limitation | null => (applies ? { effect: 'none', reason } : null);

@@ -5,7 +5,7 @@ import {
   needsCheckpoints,
   noEffectIf,
   partialEffectIf,
-  type ConfigInRun,
+  type LimitationContext,
   type Limitation,
   type LimitationRule,
   type ProtocolLimitations,
@@ -43,17 +43,17 @@ const SHARED_RULES: ProtocolLimitations['settings'] = {
 };
 
 /** Explains why the setting's current value has no effect or a limited effect. Returns null if it works as described. */
-export function findSettingLimitation(config: ConfigInRun, name: ConfigFieldName): Limitation | null {
+export function findSettingLimitation(config: LimitationContext, name: ConfigFieldName): Limitation | null {
   if (!protocolUsesSetting(config, name)) return { effect: 'none', reason: `${protocolUiTextsOf(config).title} does not use this setting` };
   return SHARED_RULES[name]?.(config) ?? (name === 'readMode' ? findReadModeLimitation(config) : protocolRule(config, name));
 }
 
 /** Explains why reads are not served in the way that `config.readMode` names, or returns null. */
-export const findReadModeLimitation = (config: ConfigInRun): Limitation | null =>
+export const findReadModeLimitation = (config: LimitationContext): Limitation | null =>
   protocolRule(config, 'readMode') ??
   partialEffectIf(config.readMode === 'leader-lease' && config.leaseMicros === 0, 'leases are off (lease=0), so the leader asks a quorum');
 
-const protocolRule = (config: ConfigInRun, name: ConfigFieldName): Limitation | null =>
+const protocolRule = (config: LimitationContext, name: ConfigFieldName): Limitation | null =>
   protocolHelpOf(config).limitations?.settings[name]?.(config) ?? null;
 
 /** Returns a predicate such as "has no effect: Raft does not use this setting". */

@@ -3,15 +3,13 @@ import { formatAddress, isClient, type Micros, type NodeId } from '../../base/in
 import { protocolUiTextsOf, PROTOCOL_DEFINITIONS } from './protocol-catalog.ts';
 import { validateConfigField } from './config.ts';
 import { CONFIG_FIELDS } from './fields.ts';
+import { MAX_TOTAL_NODES } from './node-limits.ts';
 import type { RunHeader, SimulationInput, AnyWorld } from './types.ts';
 import { nodeStateReaderOf } from './reader.ts';
 import { unsupportedSwitchError, validateNewSwitch } from './switches.ts';
 
 /** Maximum manual message delay or disk stall: ten minutes. */
 const MAX_DELAY_MICROS: Micros = 600_000_000;
-
-/** Maximum number of nodes, including non-members, because votes are stored in a bitmask. */
-const MAX_NODES = 15;
 
 /** Returns the reason why the input is rejected, or null. */
 export function validateInput(world: AnyWorld, input: SimulationInput): string | null {
@@ -51,7 +49,7 @@ export function validateInput(world: AnyWorld, input: SimulationInput): string |
     case 'battery-failure':
       return world.config.battery ? null : 'The battery-backed cache is turned off.';
     case 'add-node':
-      return world.nodes.length < MAX_NODES ? null : `The cluster already has the maximum of ${MAX_NODES} nodes.`;
+      return world.nodes.length < MAX_TOTAL_NODES ? null : `The cluster already has the maximum of ${MAX_TOTAL_NODES} nodes.`;
     case 'reconfigure':
       return input.members.length > 0 && new Set(input.members).size === input.members.length
         ? null

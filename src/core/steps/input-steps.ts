@@ -275,7 +275,7 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
   const message = toMessageRef(happening.flight);
   const round = c.protocol.roundOf(happening.flight);
   const isReply = round?.node === message.to;
-  // A reply can make its receiver write something else, and only its first copy counts.
+  // Only a sender's first reply in a round counts toward the quorum, so a repeated reply must not be described as counted.
   const others = memory.messages.filter(({ flight, fate }) => flight.from === message.from && flight.id !== message.id && fate !== 'lost');
   const isCopy = isReply && others.some(({ flight }) => c.protocol.roleIn(round, flight.message) === 'reply');
   const isRequestOf = (phase: 'election' | 'replication'): boolean => message.type === messageTypesOf(world, phase).request;

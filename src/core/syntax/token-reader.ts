@@ -49,7 +49,8 @@ export class DuplicateSettingGuard {
   }
 }
 
-const MAX_NODES = 99;
+/** The highest node ID that the syntax allows. It is the limit when the cluster size is not known. */
+export const MAX_NODE_ID = 99;
 const MAX_SLOT = 1_000_000_000;
 
 /** Reads the whitespace-separated words of one line from left to right. */
@@ -60,7 +61,7 @@ export class TokenReader {
   readonly notation: Notation;
 
   /** `nodes` is the cluster size, if known. Node names are validated against it. `notation` is accepted beside the default one. */
-  constructor(text: string, nodes = MAX_NODES, notation: Notation = {}) {
+  constructor(text: string, nodes = MAX_NODE_ID, notation: Notation = {}) {
     this.notation = notation;
     this.list = text.match(/\S+/g) ?? [];
     this.nodes = nodes;
@@ -161,7 +162,8 @@ export class TokenReader {
   }
 
   private expectedNodeText(): string {
-    const text = this.nodes === MAX_NODES ? 'a node, such as n3' : this.nodes === 1 ? 'n1, the only node' : `a node, n1 to n${this.nodes}`;
+    const text =
+      this.nodes === MAX_NODE_ID ? 'a node, such as n3' : this.nodes === 1 ? 'n1, the only node' : `a node, n1 to n${this.nodes}`;
     return notate(text, this.notation);
   }
 

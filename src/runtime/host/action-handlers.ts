@@ -27,7 +27,7 @@ export const actionHandlers = {
   undo: (context) =>
     queueMutation(context, async (run) => {
       assertRunWritable(run);
-      await context.pump.pause();
+      await context.playbackLoop.pause();
       const action = unwrapOrReject(run.timeline.undo());
       const [first] = action;
       if (first === undefined) return { undone: null };
@@ -59,7 +59,7 @@ export const actionHandlers = {
         event,
       );
       if (forbidden !== null) throw new UserFacingError(forbidden);
-      await context.pump.pause();
+      await context.playbackLoop.pause();
       const id = t.branches.next;
       const newBranch = { id, name: t.branches.uniqueName(name), parent: findForkParent(from, event).id, forkEvent: event, tip };
       const pruned = { branches: [newBranch], journal: new Map([[id, journal]]), bookmarks: [] };
@@ -87,7 +87,7 @@ export const actionHandlers = {
       run.pruned = pruned;
       if (run.timeline.current !== before) {
         const { at } = run.timeline.shown;
-        await context.pump.pause();
+        await context.playbackLoop.pause();
         context.playhead.set(at);
       }
       if (pruned.bookmarks.length > 0) run.recorder.markMetadataChanged();
@@ -100,7 +100,7 @@ export const actionHandlers = {
       assertRunWritable(run);
       const { pruned } = run;
       if (pruned === null) throw new UserFacingError('There is no deleted branch to restore.');
-      await context.pump.pause();
+      await context.playbackLoop.pause();
       unwrapOrReject(await context.queue.drive(restoreDeletedBranches(run.timeline, pruned)));
       run.pruned = null;
       run.recorder.recordRestoredBranches(pruned);

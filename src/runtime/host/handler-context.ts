@@ -22,7 +22,7 @@ export interface HandlerContext {
   readonly queue: SerialQueue;
   readonly playhead: Playhead;
   readonly sender: PageUpdateSender;
-  readonly pump: PlaybackLoop;
+  readonly playbackLoop: PlaybackLoop;
   /** The stored runs. Null until the page's first request. */
   library: RunLibrary | null;
   run: LiveRun | null;
@@ -56,7 +56,7 @@ export function queueMutation<T>(context: HandlerContext, task: (run: LiveRun) =
       return await task(run);
     } finally {
       context.sender.changed(true);
-      context.pump.nudge();
+      context.playbackLoop.nudge();
     }
   });
 }
@@ -64,7 +64,7 @@ export function queueMutation<T>(context: HandlerContext, task: (run: LiveRun) =
 /** Like `queueMutation`, but pauses playback first. */
 export const queuePausedMutation = <T>(context: HandlerContext, task: (run: LiveRun) => Promise<T> | T): Promise<T> =>
   queueMutation(context, async (run) => {
-    await context.pump.pause();
+    await context.playbackLoop.pause();
     return task(run);
   });
 

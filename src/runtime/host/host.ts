@@ -60,13 +60,21 @@ function makeContext(deps: EngineHostDeps): HandlerContext {
   const queue = new SerialQueue(deps);
   const playhead = new Playhead(deps.now);
   const sender = new PageUpdateSender(deps, playhead);
-  const pump = new PlaybackLoop({ queue, playhead, sender, sleep: deps.sleep, run: () => context.run, now: deps.now, failed: deps.failed });
+  const playbackLoop = new PlaybackLoop({
+    queue,
+    playhead,
+    sender,
+    sleep: deps.sleep,
+    run: () => context.run,
+    now: deps.now,
+    failed: deps.failed,
+  });
   const context: HandlerContext = {
     deps,
     queue,
     playhead,
     sender,
-    pump,
+    playbackLoop,
     library: null,
     run: null,
     trend: new BranchReplay(),

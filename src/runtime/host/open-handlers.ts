@@ -67,7 +67,7 @@ export const openHandlers = {
     context.queue.run(async () => {
       const before = context.run;
       if (before?.recorder.id === runId) return;
-      await context.pump.pause();
+      await context.playbackLoop.pause();
       const { opened, executed } = await openStoredRun(context, runId);
       await updateRunListEntry(context);
       resumeStoredRun(context, executed, opened, false, null);
@@ -145,7 +145,7 @@ async function timelineFromChallenge(context: HandlerContext, name: string, text
 
 function replaceRun(context: HandlerContext, open: () => Promise<TimelineToOpen>): Promise<void> {
   return queueQuery(context, async () => {
-    await context.pump.pause();
+    await context.playbackLoop.pause();
     await storeAndActivateRun(context, await open());
   });
 }

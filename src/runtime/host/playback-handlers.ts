@@ -30,13 +30,13 @@ export const playbackHandlers = {
       if (stuck !== null && mayStand) return;
       if (stuck !== null) throw new UserFacingError(stuck);
       const { atTip, shown } = run.timeline;
-      if (until !== undefined && until > shown.event) context.pump.play(at, { holds: () => run.timeline.shown.event >= until });
-      else context.pump.play(at, toTip && !atTip ? { holds: () => run.timeline.atTip } : null);
+      if (until !== undefined && until > shown.event) context.playbackLoop.play(at, { holds: () => run.timeline.shown.event >= until });
+      else context.playbackLoop.play(at, toTip && !atTip ? { holds: () => run.timeline.atTip } : null);
     }),
 
-  pause: (context) => queueMutation(context, () => context.pump.pause()),
+  pause: (context) => queueMutation(context, () => context.playbackLoop.pause()),
 
-  speed: (context, { speed }) => context.pump.setSpeed(speed),
+  speed: (context, { speed }) => context.playbackLoop.setSpeed(speed),
 
   step: (context, { unit, direction }) => {
     const generation = context.cancelGeneration;
@@ -67,13 +67,13 @@ export const playbackHandlers = {
     const generation = context.cancelGeneration;
     const waiting = await queueMutation(context, async (run) => {
       const condition = parseRunCondition(run, text);
-      await context.pump.pause();
+      await context.playbackLoop.pause();
       const ended = (reached: boolean): EngineReplies['run-until'] => ({ reached, event: run.timeline.shown.event });
       if (from === undefined ? holdsNow(condition, run, null) : await heldSince(context, run, condition, from, generation))
         return { reply: ended(true) };
       if (at === null) return { reply: ended(await runUntilUnpaced(context, run, condition, generation)) };
       const reply = new Promise<EngineReplies['run-until']>((resolve) =>
-        context.pump.play(at, {
+        context.playbackLoop.play(at, {
           holds: () => holdsNow(condition, run),
           done: (reached) => resolve(ended(reached)),
           maxEvents: MAX_RUN_UNTIL_EVENTS,

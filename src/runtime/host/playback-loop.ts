@@ -1,13 +1,12 @@
 // The playback loop. Executes the events up to the playback position, in time slices of a few milliseconds, then sleeps until the next
 // event is due. The wall clock affects how many events a slice runs, never which ones (rule T4). Playback slows down if the speed cannot be
 // sustained, and waits if browser storage lags too far behind.
+import { MICROS_PER_MILLI } from '../../base/index.ts';
 import type { Micros } from '../../base/units.ts';
 import { LAST_STEP_INDEX } from '../../core/view/board/step.ts';
 import type { EngineHostDeps, HandlerContext } from './handler-context.ts';
 import type { LiveRun } from './live-run.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
-
-const MICROS_PER_MILLI = 1000;
 
 /** The playback position in virtual time. It is paused, or advances with real time at `speed`. */
 export class Playhead {

@@ -106,7 +106,7 @@ export async function openRunStore(platform: StoragePlatform, options: OpenStore
   const planned = planRecovery({ first: backends.first, second: backends.backupState, marker: backends.marked });
   const outcome = await executeRecovery(planned, options.replay, backends);
   const store = new RunStore({
-    ...partsOf(platform, backends, options),
+    ...makeStoreDeps(platform, backends, options),
     ...(outcome.act === 'resume' ? { session: outcome.run.session, progress: outcome.progress } : {}),
   });
   const notices = [...outcome.notices, ...persistentNotices(backends)];
@@ -236,7 +236,7 @@ const sessionsOf = ({ first, backupState, marked }: OpenedBackends): readonly (s
   marked?.session,
 ];
 
-function partsOf(
+function makeStoreDeps(
   platform: StoragePlatform,
   backends: OpenedBackends,
   { notice = () => undefined, lost = () => undefined, frozenEngine }: OpenStoreOptions,
@@ -269,7 +269,7 @@ function persistentNotices({ why, backupState }: OpenedBackends): Notice[] {
 // Writes the rebuilt run to IndexedDB. On failure, falls back to memory and adds a notice.
 async function writeRecoveredRun(store: RunStore, run: StoredRun, notices: Notice[]): Promise<void> {
   try {
-    await store.place(run);
+    await store.writeRecoveredRun(run);
   } catch (thrown) {
     const why = toStorageFailure(thrown).message;
     await store.retreat(run, why);
@@ -278,7 +278,7 @@ async function writeRecoveredRun(store: RunStore, run: StoredRun, notices: Notic
 }
 
 async function openReadOnly(platform: StoragePlatform, backends: OpenedBackends, options: OpenStoreOptions): Promise<OpenedStore> {
-  const store = new RunStore(partsOf(platform, backends, options));
+  const store = new RunStore(makeStoreDeps(platform, backends, options));
   const { first } = backends;
   const nothing: StoreRecoveryResult = { kind: 'nothing', notices: [STORAGE_NOTICES.readOnly()] };
   if (first.kind !== 'run') return { store, found: nothing };

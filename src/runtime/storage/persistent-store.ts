@@ -51,40 +51,40 @@ export function nextStorageSessionId(known: readonly (string | undefined)[]): st
 
 /** Frozen engines also use this class, so its public members may only be extended. Methods that write throw `StorageFailure`. */
 export class RunStore {
-  private readonly parts: RunStoreDeps;
+  private readonly deps: RunStoreDeps;
   /** True while a storage transaction is in progress. */
   private busy = false;
   private settled: Promise<unknown> = Promise.resolve();
 
-  constructor(parts: RunStoreDeps) {
-    this.parts = parts;
-    if (parts.token !== null) parts.tabs.hold(parts.token, () => this.handOver());
+  constructor(deps: RunStoreDeps) {
+    this.deps = deps;
+    if (deps.token !== null) deps.tabs.hold(deps.token, () => this.handOver());
   }
 
   get kind(): 'memory' | 'indexeddb' {
-    return this.parts.database.kind;
+    return this.deps.database.kind;
   }
   get why(): string | null {
-    return this.parts.why;
+    return this.deps.why;
   }
   /** True if another tab owns the run. Writes then fail. */
   get readOnly(): boolean {
-    return this.parts.token === null;
+    return this.deps.token === null;
   }
   get token(): string {
-    return this.parts.token ?? '';
+    return this.deps.token ?? '';
   }
   get past(): KeyframeStore {
-    return this.parts.past;
+    return this.deps.past;
   }
   get hasBackup(): boolean {
-    return this.parts.backup !== null;
+    return this.deps.backup !== null;
   }
 
   /** Replaces the store's contents with this run. Resolves to its session ID once it is durable. */
   begin(run: NewStoredRun): Promise<string> {
     return this.runExclusive(async () => {
-      const session = nextStorageSessionId([this.parts.session]);
+      const session = nextStorageSessionId([this.deps.session]);
       await this.writeEntireRun({ ...run, session, damage: [] }, NO_COMMITS);
       return session;
     });
@@ -93,69 +93,69 @@ export class RunStore {
   /** Resolves once the commit is durable. Await each call before making the next. */
   commit(commit: StorageCommit): Promise<void> {
     return this.runExclusive(async () => {
-      const { parts } = this;
+      const { deps } = this;
       const changes = commit.journal.length + commit.branches.length + (commit.dropJournal?.length ?? 0) > 0 || commit.about !== undefined;
-      const next = { commits: parts.progress.commits + 1, changes: parts.progress.changes + (changes ? 1 : 0) };
+      const next = { commits: deps.progress.commits + 1, changes: deps.progress.changes + (changes ? 1 : 0) };
       if (changes) this.withBackup((backup) => backup.append(commit, next));
       try {
-        await parts.database.commit(commit, next);
+        await deps.database.commit(commit, next);
       } catch (thrown) {
         if (changes) this.withBackup((backup) => backup.retract());
         throw thrown;
       }
-      parts.progress = next;
+      deps.progress = next;
       this.withBackup((backup) => backup.mark(commit.cut, next));
-      if (commit.about !== undefined) await this.mark({ session: parts.session, title: commit.about.title });
+      if (commit.about !== undefined) await this.mark({ session: deps.session, title: commit.about.title });
     });
   }
 
   /** Reconnects and rewrites the whole run after a failure. */
   rewrite(run: NewStoredRun): Promise<void> {
     return this.runExclusive(async () => {
-      const { parts } = this;
-      if (parts.database.kind === 'indexeddb') {
-        parts.database.close();
-        parts.database = await parts.reopen();
-        await parts.database.claim(parts.token!);
+      const { deps } = this;
+      if (deps.database.kind === 'indexeddb') {
+        deps.database.close();
+        deps.database = await deps.reopen();
+        await deps.database.claim(deps.token!);
       }
-      await this.writeEntireRun({ ...run, session: parts.session, damage: [] }, { ...parts.progress, commits: parts.progress.commits + 1 });
+      await this.writeEntireRun({ ...run, session: deps.session, damage: [] }, { ...deps.progress, commits: deps.progress.commits + 1 });
     });
   }
 
-  /** Switches to in-memory storage after a failure. */
+  /** Switches to in-memory storage after a failure. Engine 3 calls this method by name. */
   retreat(run: NewStoredRun, why: string): Promise<void> {
     return this.runExclusive(async () => {
-      const { parts } = this;
-      parts.database.close();
-      parts.database = makeMemoryDatabase();
-      await parts.database.claim(parts.token!);
-      parts.why = why;
-      await this.writeEntireRun({ ...run, session: parts.session, damage: [] }, { ...parts.progress, commits: parts.progress.commits + 1 });
+      const { deps } = this;
+      deps.database.close();
+      deps.database = makeMemoryDatabase();
+      await deps.database.claim(deps.token!);
+      deps.why = why;
+      await this.writeEntireRun({ ...run, session: deps.session, damage: [] }, { ...deps.progress, commits: deps.progress.commits + 1 });
     });
   }
 
   rows(node: NodeId, from: number, count: number): Promise<readonly StoredRow[]> {
-    return this.parts.database.rows(node - 1, from, count);
+    return this.deps.database.rows(node - 1, from, count);
   }
 
   counts(): { readonly commits: number; readonly rows: number; readonly rowsOf: readonly number[] } {
-    const rowsOf = this.parts.database.counts();
-    return { commits: this.parts.progress.commits, rows: rowsOf.reduce((sum, n) => sum + n, 0), rowsOf };
+    const rowsOf = this.deps.database.counts();
+    return { commits: this.deps.progress.commits, rows: rowsOf.reduce((sum, n) => sum + n, 0), rowsOf };
   }
 
   bytes(): number {
-    return this.counts().rows * BYTES_PER_ROW + this.parts.past.bytes;
+    return this.counts().rows * BYTES_PER_ROW + this.deps.past.bytes;
   }
 
   lost(): void {
-    this.parts.lost();
+    this.deps.lost();
   }
 
   /** Releases ownership so that any tab can take over the run. */
   async close(): Promise<void> {
-    const { database, backup, past, token } = this.parts;
-    this.parts.token = null;
-    this.parts.backup = null;
+    const { database, backup, past, token } = this.deps;
+    this.deps.token = null;
+    this.deps.backup = null;
     backup?.close();
     past.close();
     try {
@@ -169,54 +169,54 @@ export class RunStore {
   private async handOver(): Promise<void> {
     await this.settled;
     await this.close();
-    this.parts.lost();
+    this.deps.lost();
   }
 
   /** Writes the backup journal for a run that is already in IndexedDB. Used while opening. */
   writeBackup(run: StoredRun): Promise<void> {
-    this.withBackup((backup) => backup.begin(this.withEngine(run), this.parts.progress));
+    this.withBackup((backup) => backup.begin(this.withEngine(run), this.deps.progress));
     return this.mark(run);
   }
 
   /** Writes the run to IndexedDB and then to the backup journal. Used while opening. */
-  async place(run: StoredRun): Promise<void> {
-    await this.writeEntireRun(run, this.parts.progress);
+  async writeRecoveredRun(run: StoredRun): Promise<void> {
+    await this.writeEntireRun(run, this.deps.progress);
   }
 
   private async writeEntireRun(found: StoredRun, progress: StorageCommitCounts): Promise<void> {
     const run = this.withEngine(found);
-    if (run.session !== this.parts.session) this.parts.past.begin(run.session);
-    await this.parts.database.reset(run, progress);
-    this.parts.session = run.session;
-    this.parts.progress = progress;
+    if (run.session !== this.deps.session) this.deps.past.begin(run.session);
+    await this.deps.database.reset(run, progress);
+    this.deps.session = run.session;
+    this.deps.progress = progress;
     await this.writeBackup(run);
   }
 
   private withEngine(run: StoredRun): StoredRun {
-    return { ...run, engine: this.parts.frozenEngine ?? run.header.config.engine };
+    return { ...run, engine: this.deps.frozenEngine ?? run.header.config.engine };
   }
 
   // The run presence marker only helps detect data loss, so a failure to write it is ignored.
   private mark({ session, title }: Pick<StoredRun, 'session' | 'title'>): Promise<void> {
-    return tryOrWarn('The marker of the run could not be written', () => this.parts.marker?.write({ session, title }), undefined);
+    return tryOrWarn('The marker of the run could not be written', () => this.deps.marker?.write({ session, title }), undefined);
   }
 
   private withBackup(operation: (backup: BackupJournal) => void): void {
-    const { parts } = this;
-    if (parts.backup === null) return;
+    const { deps } = this;
+    if (deps.backup === null) return;
     try {
-      operation(parts.backup);
+      operation(deps.backup);
     } catch (thrown) {
       if (thrown instanceof Error && thrown.name === 'AssertionFailure') throw thrown;
       const why = toStorageFailure(thrown).message;
-      parts.backup.abandon();
-      parts.backup = null;
-      parts.notice(STORAGE_NOTICES.backupLost(why));
+      deps.backup.abandon();
+      deps.backup = null;
+      deps.notice(STORAGE_NOTICES.backupLost(why));
     }
   }
 
   private async runExclusive<T>(operation: () => Promise<T>): Promise<T> {
-    if (this.parts.token === null) throw new StorageFailure('read-only');
+    if (this.deps.token === null) throw new StorageFailure('read-only');
     assert(!this.busy, 'one commit at a time: each is awaited');
     this.busy = true;
     const done = operation();

@@ -26,26 +26,62 @@ const MAX_SEARCH_STEPS = 4_000_000;
 
 /** All operations must be on the same key. An unanswered operation may take effect at any time after its call, or never. */
 export function linearize(operations: readonly ClientOperation[], initial: KeyState, limit = MAX_SEARCH_STEPS): LinearizationResult {
-  const head: CallOrReturn = { op: -1, answer: null, before: null, after: null };
-  const stream = makeRandomStream(1, 'linearizability');
-  const hashes = Int32Array.from(operations, () => nextUint32(stream) | 0);
-  const placedBits = new Int32Array((operations.length + 31) >> 5);
-  let hash = 0;
-  let state: KeyState = initial;
-  const path: { readonly mark: CallOrReturn; readonly state: KeyState }[] = [];
-  const tried = new Map<number, { readonly bits: Int32Array; readonly state: string }[]>();
+  return new LinearizationSearch(operations, initial).run(limit);
+}
+
+class LinearizationSearch {
+  /** The sentinel of the linked list of calls and returns that are not linearized yet. */
+  private readonly head: CallOrReturn = { op: -1, answer: null, before: null, after: null };
+  /** A random number for each operation. */
+  private readonly hashes: Int32Array;
+  /** The set of linearized operations, one bit each. */
+  private readonly placedBits: Int32Array;
+  /** The XOR of the `hashes` of the operations in `placedBits`. */
+  private hash = 0;
+  /** The key's state after the linearized operations. */
+  private state: KeyState;
+  /** The linearized calls in order, each with the state before it. */
+  private readonly path: { readonly mark: CallOrReturn; readonly state: KeyState }[] = [];
+  /** The visited search states, by `hash`. */
+  private readonly tried = new Map<number, { readonly bits: Int32Array; readonly state: string }[]>();
+  private readonly operations: readonly ClientOperation[];
+
+  constructor(operations: readonly ClientOperation[], initial: KeyState) {
+    this.operations = operations;
+    this.state = initial;
+    this.placedBits = new Int32Array((operations.length + 31) >> 5);
+    const stream = makeRandomStream(1, 'linearizability');
+    this.hashes = Int32Array.from(operations, () => nextUint32(stream) | 0);
+    this.buildEventList();
+  }
+
+  run(limit: number): LinearizationResult {
+    let mark = this.head.after;
+    for (let tries = 0; mark !== null; tries++) {
+      if (tries > limit) return { linearizable: false, gaveUp: true };
+      if (mark.answer !== null) {
+        mark = this.place(mark) ? this.head.after : mark.after;
+        continue;
+      }
+      if (this.operations[mark.op]!.answered === null) break; // Only unanswered operations remain, and they may never have taken effect.
+      const last = this.backtrack();
+      if (last === null) return { linearizable: false, gaveUp: false };
+      mark = last.after;
+    }
+    return { linearizable: true, gaveUp: false };
+  }
 
   // Builds a linked list of calls and returns in event order. The returns of unanswered operations go last.
-  function buildEventList(): void {
+  private buildEventList(): void {
     const marks: { readonly at: number; readonly mark: CallOrReturn }[] = [];
-    operations.forEach((o, op) => {
+    this.operations.forEach((o, op) => {
       const answer: CallOrReturn = { op, answer: null, before: null, after: null };
       marks.push({ at: o.invoked * 2 + 1, mark: { op, answer, before: null, after: null } });
       // A return sorts before a call at the same event, because the reply may have triggered that call.
       marks.push({ at: o.answered === null ? Number.MAX_SAFE_INTEGER : o.answered * 2, mark: answer });
     });
     marks.sort((a, b) => a.at - b.at || a.mark.op - b.mark.op);
-    let last = head;
+    let last = this.head;
     for (const { mark } of marks) {
       last.after = mark;
       mark.before = last;
@@ -54,60 +90,45 @@ export function linearize(operations: readonly ClientOperation[], initial: KeySt
   }
 
   // Appends the operation to the linearization, unless its result is invalid or the resulting search state was already visited.
-  function place(mark: CallOrReturn): boolean {
-    const o = operations[mark.op]!;
-    const next = applyToKeyState(state, o.operation, o.result);
+  private place(mark: CallOrReturn): boolean {
+    const o = this.operations[mark.op]!;
+    const next = applyToKeyState(this.state, o.operation, o.result);
     if (next === undefined) return false;
-    toggle(mark.op);
-    if (!isNew(next)) {
-      toggle(mark.op);
+    this.toggle(mark.op);
+    if (!this.isNew(next)) {
+      this.toggle(mark.op);
       return false;
     }
-    path.push({ mark, state: state });
-    state = next;
+    this.path.push({ mark, state: this.state });
+    this.state = next;
     unlink(mark);
     unlink(mark.answer!);
     return true;
   }
 
-  function backtrack(): CallOrReturn | null {
-    const last = path.pop();
+  private backtrack(): CallOrReturn | null {
+    const last = this.path.pop();
     if (last === undefined) return null;
-    state = last.state;
-    toggle(last.mark.op);
+    this.state = last.state;
+    this.toggle(last.mark.op);
     relink(last.mark.answer!);
     relink(last.mark);
     return last.mark;
   }
 
-  function toggle(op: number): void {
-    placedBits[op >> 5]! ^= 1 << (op & 31);
-    hash ^= hashes[op]!;
+  private toggle(op: number): void {
+    this.placedBits[op >> 5]! ^= 1 << (op & 31);
+    this.hash ^= this.hashes[op]!;
   }
 
-  function isNew(next: KeyState): boolean {
-    const text = serializeKeyState(next);
-    const known = tried.get(hash) ?? [];
-    if (known.some((k) => k.state === text && sameBits(k.bits, placedBits))) return false;
-    known.push({ bits: placedBits.slice(), state: text });
-    tried.set(hash, known);
+  private isNew(state: KeyState): boolean {
+    const text = serializeKeyState(state);
+    const known = this.tried.get(this.hash) ?? [];
+    if (known.some((k) => k.state === text && sameBits(k.bits, this.placedBits))) return false;
+    known.push({ bits: this.placedBits.slice(), state: text });
+    this.tried.set(this.hash, known);
     return true;
   }
-
-  buildEventList();
-  let mark = head.after;
-  for (let tries = 0; mark !== null; tries++) {
-    if (tries > limit) return { linearizable: false, gaveUp: true };
-    if (mark.answer !== null) {
-      mark = place(mark) ? head.after : mark.after;
-      continue;
-    }
-    if (operations[mark.op]!.answered === null) break; // Only unanswered operations remain, and they may never have taken effect.
-    const last = backtrack();
-    if (last === null) return { linearizable: false, gaveUp: false };
-    mark = last.after;
-  }
-  return { linearizable: true, gaveUp: false };
 }
 
 function unlink(mark: CallOrReturn): void {

@@ -7,7 +7,7 @@ import { OptionPairCollector, addContinuation, addOptionPairs, emptyFuzzTotals, 
 import { baseConfigOf, DEFAULT_FUZZ_OPTIONS, finishRun, runToOutcome, type FuzzOptions, type FuzzSeedOutcome } from '../run-seed.ts';
 import { abstractStateOf, randomObservedHazards, type AbstractState, countHazards } from './abstract-state.ts';
 import { randomQuietConfig } from './quiet-config.ts';
-import { randomStepMix, runRandomStep } from './random-step.ts';
+import { randomStepMix, runRandomStep, type StepMix } from './random-step.ts';
 
 interface ArchivedState {
   /** Runs that end in the abstract state. They are cloned before they continue. Several are kept, because some are dead ends. */
@@ -75,53 +75,72 @@ const MAX_STEPS_PER_CONTINUATION = 2;
 export const hasLongSearch = (seed: number): boolean => seed % LONG_SEARCH_INTERVAL === 0;
 
 export function runGuidedSearch(seed: number, options: FuzzOptions, explore?: ExhaustiveExplorer): FuzzTotals {
-  const root = CheckedRun.start(randomQuietConfig(baseConfigOf(seed, options)), options.only);
-  const isLong = hasLongSearch(seed);
-  const totals = emptyFuzzTotals();
-  const stream = makeRandomStream(seed, 'guided steps');
-  const observedHazards = randomObservedHazards(stream);
-  const mix = randomStepMix(stream);
-  const pairs = new OptionPairCollector(root.world.config);
-  const archive: StateArchive = new Map();
-  archiveRun(archive, abstractStateOf(root.world, root.checks), root, stream);
+  return new GuidedSearch(seed, options).search(explore);
+}
 
-  const runLength = Math.min(options.maxEvents, DEFAULT_FUZZ_OPTIONS.maxEvents);
-  const budget = (): number => (isLong ? Math.min(MAX_LONG_BUDGET, LONG_BUDGET_PER_STATE * archive.size) : SHORT_BUDGET);
-  while (totals.events < budget() * runLength && totals.worst === null)
-    continueRarest((run, state) => runToOutcome(run, () => runSteps(run, state)));
-  for (let left = isLong ? LONG_EXPLORATIONS : 0; left > 0 && explore !== undefined && totals.worst === null; left--)
-    continueRarest((run) => runToOutcome(run, () => exploreFrom(run, explore)));
-  // A cluster with a disabled rule may stall, so the liveness check would prove nothing.
-  if (totals.worst === null && options.switches.length === 0) continueRarest((run) => finishRun(run, options));
-  totals.abstractStates = archive.size;
-  addOptionPairs(totals, pairs.pairs());
-  return totals;
+class GuidedSearch {
+  private readonly options: FuzzOptions;
+  private readonly isLong: boolean;
+  private readonly stream: RandomStream;
+  /** A mask of the bits by which this search tells abstract states apart. */
+  private readonly observedHazards: AbstractState;
+  private readonly mix: StepMix;
+  private readonly pairs: OptionPairCollector;
+  private readonly archive: StateArchive = new Map();
+  private readonly totals: FuzzTotals = emptyFuzzTotals();
 
-  function continueRarest(extend: (run: CheckedRun, state: AbstractState) => FuzzSeedOutcome): void {
-    const [state, start] = takeRarest(archive, stream);
-    const outcome = extend(start.clone(), state);
-    addContinuation(totals, start, outcome);
-    pairs.addRun(outcome.coverage);
+  constructor(seed: number, options: FuzzOptions) {
+    const root = CheckedRun.start(randomQuietConfig(baseConfigOf(seed, options)), options.only);
+    this.options = options;
+    this.isLong = hasLongSearch(seed);
+    this.stream = makeRandomStream(seed, 'guided steps');
+    this.observedHazards = randomObservedHazards(this.stream);
+    this.mix = randomStepMix(this.stream);
+    this.pairs = new OptionPairCollector(root.world.config);
+    archiveRun(this.archive, abstractStateOf(root.world, root.checks), root, this.stream);
   }
 
-  function runSteps(run: CheckedRun, initial: AbstractState): void {
+  search(explore?: ExhaustiveExplorer): FuzzTotals {
+    const { options, totals } = this;
+    const runLength = Math.min(options.maxEvents, DEFAULT_FUZZ_OPTIONS.maxEvents);
+    const budget = (): number => (this.isLong ? Math.min(MAX_LONG_BUDGET, LONG_BUDGET_PER_STATE * this.archive.size) : SHORT_BUDGET);
+    while (totals.events < budget() * runLength && totals.worst === null)
+      this.continueRarest((run, state) => runToOutcome(run, () => this.runSteps(run, state)));
+    for (let left = this.isLong ? LONG_EXPLORATIONS : 0; left > 0 && explore !== undefined && totals.worst === null; left--)
+      this.continueRarest((run) => runToOutcome(run, () => this.exploreFrom(run, explore)));
+    // A cluster with a disabled rule may stall, so the liveness check would prove nothing.
+    if (totals.worst === null && options.switches.length === 0) this.continueRarest((run) => finishRun(run, options));
+    totals.abstractStates = this.archive.size;
+    addOptionPairs(totals, this.pairs.pairs());
+    return totals;
+  }
+
+  private continueRarest(extend: (run: CheckedRun, state: AbstractState) => FuzzSeedOutcome): void {
+    const [state, start] = takeRarest(this.archive, this.stream);
+    const outcome = extend(start.clone(), state);
+    addContinuation(this.totals, start, outcome);
+    this.pairs.addRun(outcome.coverage);
+  }
+
+  private runSteps(run: CheckedRun, initial: AbstractState): void {
+    const { stream } = this;
     let previous = initial;
     const observe = (isStepComplete: boolean): void => {
-      if (run.violation !== null || run.world.events >= options.maxEvents) return;
-      const state = abstractStateOf(run.world, run.checks) & observedHazards;
-      if (isStepComplete || state !== previous) archiveRun(archive, state, run, stream);
+      if (run.violation !== null || run.world.events >= this.options.maxEvents) return;
+      const state = abstractStateOf(run.world, run.checks) & this.observedHazards;
+      if (isStepComplete || state !== previous) archiveRun(this.archive, state, run, stream);
       previous = state;
     };
     for (let steps = 1 + randomBelow(stream, MAX_STEPS_PER_CONTINUATION); steps > 0 && run.violation === null; steps--) {
-      runRandomStep(run, mix, stream, () => observe(false));
+      runRandomStep(run, this.mix, stream, () => observe(false));
       observe(true);
     }
   }
 
   /** Executes the explorer's inputs in `run`, so that a finding is an ordinary run. */
-  function exploreFrom(run: CheckedRun, explore: ExhaustiveExplorer): void {
+  private exploreFrom(run: CheckedRun, explore: ExhaustiveExplorer): void {
     const { states, found } = explore(run);
-    totals.exploredStates += states;
+    this.totals.exploredStates += states;
     if (found === null) return;
     const runTo = (event: number): void => {
       while (run.world.events < event && run.step() !== null);

@@ -12,6 +12,7 @@ import {
 } from '../../../base/index.ts';
 import { bugSearchAdapterOf, type LivenessGuarantees } from '../protocol-search.ts';
 import { configuredQuorumSize, type SimulationInput } from '../../sim/index.ts';
+import type { AnyWorld } from '../../sim/types.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { newestAppliedConfiguration } from '../configurations.ts';
 import { MAX_SEARCH_NODES } from '../fault-injector.ts';
@@ -19,7 +20,7 @@ import {
   existingCutInputs,
   hubCutInputs,
   permanentFaultInputs,
-  repairInputs,
+  listRepairInputs,
   stableSettingInputs,
   TIMEOUT_MICROS,
   type FaultClass,
@@ -38,122 +39,155 @@ const THOROUGH_DISTURBANCES = 4;
 /** Continues a run after its fault phase. Returns a description of the stall, or null if the cluster made progress or has no quorum left. */
 export function checkLiveness(run: CheckedRun, thorough = false): string | null {
   requireProgressBeforeRepair(run);
-  const { world } = run;
-  const s = makeRandomStream(world.config.seed, `liveness ${world.events}`);
-  const guarantees = bugSearchAdapterOf(world.config).liveness;
-  const faults: FaultClass = guarantees.requiredLinks(world.config) !== 'all' && randomChance(s, 600_000) ? 'links' : 'disks';
-  let core = repairableNodes(world);
+  return new LivenessCheck(run, thorough).findStall();
+}
+
+/** The repair and each disturbance return a description of the stall that followed, or null. */
+class LivenessCheck {
+  private readonly run: CheckedRun;
+  private readonly world: AnyWorld;
+  /** Selects more disturbances and a longer window. */
+  private readonly thorough: boolean;
+  private readonly stream: RandomStream;
+  private readonly guarantees: LivenessGuarantees;
+  /** The class of permanent faults that the nodes outside the core get. */
+  private readonly faults: FaultClass;
+  /** The healthy nodes, which must make progress. */
+  private core: readonly NodeId[];
   /** The configurations of which the core must contain a quorum. */
-  let configurations = possibleConfigurations(run);
+  private configurations: readonly (readonly NodeId[])[];
 
-  if (!isViableCore(world, core, configurations)) return null;
-  let stall = repairCore();
-  const disturbances = [failNodes, failNodes, transferLeadership, changeMembers, briefOutage, briefOutage];
-  for (let left = thorough ? THOROUGH_DISTURBANCES : randomBelow(s, 2); left > 0; left--) stall ??= pickRandom(s, disturbances)();
-  // These disturbances come last, because they leave a core that cannot survive another.
-  if (thorough || randomChance(s, 250_000)) stall ??= faults === 'links' ? keepOnlyHub() : keepOnlyWriteQuorum();
-  return stall ?? repairAndDrain();
-
-  function repairCore(): string | null {
-    const outside = randomChance(s, 500_000) ? removeFromCore() : [];
-    const cuts = faults === 'links' ? existingCutInputs(world, core) : [];
-    run.applyAll([...stableSettingInputs(world, s), ...repairInputs(world, core), ...cuts]);
-    addFaults(outside);
-    return requireProgress('the repair', RECOVERY_TIMEOUTS);
+  constructor(run: CheckedRun, thorough: boolean) {
+    const { world } = run;
+    this.run = run;
+    this.world = world;
+    this.thorough = thorough;
+    this.stream = makeRandomStream(world.config.seed, `liveness ${world.events}`);
+    this.guarantees = bugSearchAdapterOf(world.config).liveness;
+    this.faults = this.guarantees.requiredLinks(world.config) !== 'all' && randomChance(this.stream, 600_000) ? 'links' : 'disks';
+    this.core = repairableNodes(world);
+    this.configurations = possibleConfigurations(run);
   }
 
-  function failNodes(): string | null {
-    const failed = removeFromCore();
+  findStall(): string | null {
+    const { stream } = this;
+    if (!isViableCore(this.world, this.core, this.configurations)) return null;
+    let stall = this.repairCore();
+    const disturbances = ['failNodes', 'failNodes', 'transferLeadership', 'changeMembers', 'briefOutage', 'briefOutage'] as const;
+    for (let left = this.thorough ? THOROUGH_DISTURBANCES : randomBelow(stream, 2); left > 0; left--)
+      stall ??= this[pickRandom(stream, disturbances)]();
+    // These disturbances come last, because they leave a core that cannot survive another.
+    if (this.thorough || randomChance(stream, 250_000)) stall ??= this.faults === 'links' ? this.keepOnlyHub() : this.keepOnlyWriteQuorum();
+    return stall ?? this.repairAndDrain();
+  }
+
+  private repairCore(): string | null {
+    const { world } = this;
+    const outside = randomChance(this.stream, 500_000) ? this.removeFromCore() : [];
+    const cuts = this.faults === 'links' ? existingCutInputs(world, this.core) : [];
+    this.run.applyAll([...stableSettingInputs(world, this.stream), ...listRepairInputs(world, this.core), ...cuts]);
+    this.addFaults(outside);
+    return this.requireProgress('the repair', RECOVERY_TIMEOUTS);
+  }
+
+  private failNodes(): string | null {
+    const failed = this.removeFromCore();
     if (failed.length === 0) return null;
-    addFaults(failed);
-    return requireProgress(`the failure of ${formatNodes(failed)}`);
+    this.addFaults(failed);
+    return this.requireProgress(`the failure of ${formatNodes(failed)}`);
   }
 
-  function transferLeadership(mayInterrupt = true): string | null {
-    const to = pickRandom(s, newestAppliedConfiguration(world).members);
-    run.apply({ kind: 'transfer', to });
-    return requireProgress(`a transfer to n${to}${mayInterrupt ? maybeInterrupt([to]) : ''}`);
+  private transferLeadership(mayInterrupt = true): string | null {
+    const to = pickRandom(this.stream, newestAppliedConfiguration(this.world).members);
+    this.run.apply({ kind: 'transfer', to });
+    return this.requireProgress(`a transfer to n${to}${mayInterrupt ? this.maybeInterrupt([to]) : ''}`);
   }
 
-  function changeMembers(): string | null {
-    const kept = randomChance(s, 400_000) ? [] : core.filter(() => randomChance(s, 700_000));
-    const length = Math.min(randomBelow(s, 4), MAX_SEARCH_NODES - world.nodes.length);
+  private changeMembers(): string | null {
+    const { world, stream } = this;
+    const kept = randomChance(stream, 400_000) ? [] : this.core.filter(() => randomChance(stream, 700_000));
+    const length = Math.min(randomBelow(stream, 4), MAX_SEARCH_NODES - world.nodes.length);
     const added = Array.from({ length }, (_, i) => world.nodes.length + 1 + i);
     const members = [...kept, ...added];
     if (replicasOf(world, members).length === 0) return null;
-    core = [...core, ...added];
-    configurations = [...configurations, members];
-    const policy = pickRandom(s, ['stop-the-world', 'alpha-window'] as const);
-    run.applyAll([...added.map((): SimulationInput => ({ kind: 'add-node' })), { kind: 'reconfigure', members, policy }]);
-    return requireProgress(`a change of the members to ${formatNodes(members)}${maybeInterrupt(members)}`);
+    this.core = [...this.core, ...added];
+    this.configurations = [...this.configurations, members];
+    const policy = pickRandom(stream, ['stop-the-world', 'alpha-window'] as const);
+    this.run.applyAll([...added.map((): SimulationInput => ({ kind: 'add-node' })), { kind: 'reconfigure', members, policy }]);
+    return this.requireProgress(`a change of the members to ${formatNodes(members)}${this.maybeInterrupt(members)}`);
   }
 
-  function briefOutage(): string | null {
-    const side = core.filter(() => randomChance(s, 500_000));
-    return requireProgress(runBriefOutage(run, core, side, s));
+  private briefOutage(): string | null {
+    const side = this.core.filter(() => randomChance(this.stream, 500_000));
+    return this.requireProgress(runBriefOutage(this.run, this.core, side, this.stream));
   }
 
   /** Interrupts half of the operator's actions with an outage. A partition cuts off the action's targets. Returns a text to append. */
-  function maybeInterrupt(targets: readonly NodeId[]): string {
-    if (randomChance(s, 500_000)) return '';
-    if (randomChance(s, 700_000)) runUntilNextStage(run, guarantees);
-    else runFor(run, randomBelow(s, TIMEOUT_MICROS));
-    return ` and ${runBriefOutage(run, core, targets, s)}`;
+  private maybeInterrupt(targets: readonly NodeId[]): string {
+    const { run, stream } = this;
+    if (randomChance(stream, 500_000)) return '';
+    if (randomChance(stream, 700_000)) runUntilNextStage(run, this.guarantees);
+    else runFor(run, randomBelow(stream, TIMEOUT_MICROS));
+    return ` and ${runBriefOutage(run, this.core, targets, stream)}`;
   }
 
-  function keepOnlyHub(): string | null {
-    if (guarantees.requiredLinks(world.config) !== 'hub' || configurations.length > 1) return null;
-    const hubs = replicasOf(world, configurations[0]!).filter((id) => core.includes(id));
-    const hub = pickRandom(s, hubs);
-    run.applyAll(hubCutInputs(world, hub, s));
-    return requireProgress(`cutting links other than those of n${hub}`);
+  private keepOnlyHub(): string | null {
+    const { world } = this;
+    if (this.guarantees.requiredLinks(world.config) !== 'hub' || this.configurations.length > 1) return null;
+    const hubs = replicasOf(world, this.configurations[0]!).filter((id) => this.core.includes(id));
+    const hub = pickRandom(this.stream, hubs);
+    this.run.applyAll(hubCutInputs(world, hub, this.stream));
+    return this.requireProgress(`cutting links other than those of n${hub}`);
   }
 
   // Rule F1: a leader needs only a Phase 2 quorum. If that quorum is too small to elect a leader, a transfer must not depose the leader.
-  function keepOnlyWriteQuorum(): string | null {
+  private keepOnlyWriteQuorum(): string | null {
+    const { world } = this;
     const leader = workingLeader(world)?.id ?? 0;
-    const size = configurations[0]!.length;
+    const size = this.configurations[0]!.length;
     const isSmaller = configuredQuorumSize(world.config, 'phase2', size) < configuredQuorumSize(world.config, 'phase1', size);
-    const mayResign = ![0, leader].includes(world.config.preferredLeader) || !guarantees.hasStableLeader(world.config);
-    if (!isSmaller || mayResign || configurations.length > 1 || !core.includes(leader)) return null;
-    const isViable = (rest: readonly NodeId[]): boolean => rest.includes(leader) && isViableCore(world, rest, configurations, 'phase2');
-    core = shrinkCore(core, Infinity, isViable, s);
-    const failed = world.nodes.map((n) => n.id).filter((id) => !core.includes(id));
-    addFaults(failed, 'down');
-    return requireProgress(`the failure of ${formatNodes(failed)}`) ?? transferLeadership(false);
+    const mayResign = ![0, leader].includes(world.config.preferredLeader) || !this.guarantees.hasStableLeader(world.config);
+    if (!isSmaller || mayResign || this.configurations.length > 1 || !this.core.includes(leader)) return null;
+    const isViable = (rest: readonly NodeId[]): boolean =>
+      rest.includes(leader) && isViableCore(world, rest, this.configurations, 'phase2');
+    this.core = shrinkCore(this.core, Infinity, isViable, this.stream);
+    const failed = world.nodes.map((n) => n.id).filter((id) => !this.core.includes(id));
+    this.addFaults(failed, 'down');
+    return this.requireProgress(`the failure of ${formatNodes(failed)}`) ?? this.transferLeadership(false);
   }
 
-  function repairAndDrain(): string | null {
-    core = repairableNodes(world);
-    run.applyAll(repairInputs(world, core));
-    return describeStall(awaitConvergence(run, core, RECOVERY_TIMEOUTS), 'the end of the load');
+  private repairAndDrain(): string | null {
+    this.core = repairableNodes(this.world);
+    this.run.applyAll(listRepairInputs(this.world, this.core));
+    return this.describeStall(awaitConvergence(this.run, this.core, RECOVERY_TIMEOUTS), 'the end of the load');
   }
 
   /** Removes one node or as many as possible from the core, and returns the removed nodes. */
-  function removeFromCore(): readonly NodeId[] {
-    const before = core;
-    const count = pickRandom(s, [1, Infinity, Infinity]);
-    core = shrinkCore(before, count, (rest) => isViableCore(world, rest, configurations), s);
-    return before.filter((id) => !core.includes(id));
+  private removeFromCore(): readonly NodeId[] {
+    const before = this.core;
+    const count = pickRandom(this.stream, [1, Infinity, Infinity]);
+    this.core = shrinkCore(before, count, (rest) => isViableCore(this.world, rest, this.configurations), this.stream);
+    return before.filter((id) => !this.core.includes(id));
   }
 
-  function addFaults(nodes: readonly NodeId[], faultClass = faults): void {
-    for (const node of nodes) run.applyAll(permanentFaultInputs(world, node, faultClass, s));
+  private addFaults(nodes: readonly NodeId[], faultClass = this.faults): void {
+    for (const node of nodes) this.run.applyAll(permanentFaultInputs(this.world, node, faultClass, this.stream));
   }
 
-  function requireProgress(cause: string, timeouts = DISTURBANCE_TIMEOUTS): string | null {
+  private requireProgress(cause: string, timeouts = DISTURBANCE_TIMEOUTS): string | null {
+    const { world } = this;
     const { preferredLeader } = world.config;
-    const usualWindow = WINDOW_TIMEOUTS[thorough ? 'thorough' : 'normal'];
-    const isPreferredFaulty = preferredLeader !== 0 && !core.includes(preferredLeader);
+    const usualWindow = WINDOW_TIMEOUTS[this.thorough ? 'thorough' : 'normal'];
+    const isPreferredFaulty = preferredLeader !== 0 && !this.core.includes(preferredLeader);
     // Competing candidates can reach the maximum backoff at any time, and failed takeovers must double their delay several times.
-    const deadline = guarantees.hasStableLeader(world.config) && !isPreferredFaulty ? timeouts : RECOVERY_TIMEOUTS;
-    const problem = awaitProgress(run, core, deadline, isPreferredFaulty ? PREFERRED_WINDOW_TIMEOUTS : usualWindow);
-    if (isMembershipKnown(world, core)) configurations = [newestAppliedConfiguration(world).members];
-    return describeStall(problem, cause);
+    const deadline = this.guarantees.hasStableLeader(world.config) && !isPreferredFaulty ? timeouts : RECOVERY_TIMEOUTS;
+    const problem = awaitProgress(this.run, this.core, deadline, isPreferredFaulty ? PREFERRED_WINDOW_TIMEOUTS : usualWindow);
+    if (isMembershipKnown(world, this.core)) this.configurations = [newestAppliedConfiguration(world).members];
+    return this.describeStall(problem, cause);
   }
 
-  function describeStall(problem: string | null, cause: string): string | null {
-    return problem === null ? null : `${problem} since ${cause} (healthy nodes: ${formatNodes(core)})`;
+  private describeStall(problem: string | null, cause: string): string | null {
+    return problem === null ? null : `${problem} since ${cause} (healthy nodes: ${formatNodes(this.core)})`;
   }
 }
 

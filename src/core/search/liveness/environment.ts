@@ -62,7 +62,7 @@ function settingInputs(config: WorldConfig, settings: typeof STABLE_SETTINGS): r
 }
 
 /** Returns the inputs that restore all links, release held messages, and repair the given nodes. */
-export function repairInputs(world: AnyWorld, nodes: readonly NodeId[]): readonly SimulationInput[] {
+export function listRepairInputs(world: AnyWorld, nodes: readonly NodeId[]): readonly SimulationInput[] {
   return [
     { kind: 'heal' },
     ...world.agenda.held().map(({ id }): SimulationInput => ({ kind: 'deliver', flight: id })),

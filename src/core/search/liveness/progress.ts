@@ -5,7 +5,7 @@ import { bugSearchAdapterOf } from '../protocol-search.ts';
 import { nodeStateReaderOf, type AnySimNode, type AnyWorld } from '../../sim/index.ts';
 import type { CheckedRun } from '../checked-run.ts';
 import { newestAppliedConfiguration } from '../configurations.ts';
-import { idleSettingInputs, repairInputs, TIMEOUT_MICROS } from './environment.ts';
+import { idleSettingInputs, listRepairInputs, TIMEOUT_MICROS } from './environment.ts';
 import { isMembershipKnown, isViableCore, repairableNodes, replicasOf } from './healthy-core.ts';
 import { findResponsiveQuorum, hasWaitingCommands, StallError } from './leader-progress.ts';
 
@@ -64,64 +64,84 @@ function leftoverDelaysEnd(world: AnyWorld, core: readonly NodeId[]): Micros {
  * earlier requests are answered. Returns the obstacle if no such window ends in time, otherwise null.
  */
 export function awaitProgress(run: CheckedRun, core: readonly NodeId[], timeouts: number, windowTimeouts: number): string | null {
-  const { world } = run;
-  let windowStart = world.now;
+  const monitor = new ProgressMonitor(run, core, windowTimeouts);
+  return waitUntilSolved(run, core, timeouts + windowTimeouts, () => monitor.poll());
+}
+
+class ProgressMonitor {
+  private readonly run: CheckedRun;
+  private readonly world: AnyWorld;
+  private readonly core: readonly NodeId[];
+  /** Length of the required window, in election timeouts. */
+  private readonly windowTimeouts: number;
+  /** Each interruption starts a new window. */
+  private windowStart: Micros;
   /** The reason why the previous window ended. */
-  let lastInterruption = 'the cluster makes no progress';
+  private lastInterruption = 'the cluster makes no progress';
   /** Send time of the last test write, or -1. */
-  let writeSentAt: Micros = -1;
+  private writeSentAt: Micros = -1;
   /** The leader and the core's ballots at the last poll. Any election that affects the core changes this text. */
-  let ballots = '';
-  let elections = 0;
+  private ballots = '';
+  private elections = 0;
   /** The highest commit index at each recent poll, oldest first. */
-  const commitIndexes: Slot[] = [];
-  return waitUntilSolved(run, core, timeouts + windowTimeouts, poll);
+  private readonly commitIndexes: Slot[] = [];
+
+  constructor(run: CheckedRun, core: readonly NodeId[], windowTimeouts: number) {
+    this.run = run;
+    this.world = run.world;
+    this.core = core;
+    this.windowTimeouts = windowTimeouts;
+    this.windowStart = run.world.now;
+  }
 
   /** Returns the reason why the window is not complete, or null. */
-  function poll(): string | null {
+  poll(): string | null {
+    const { world, core, commitIndexes } = this;
     const hasStableLeader = bugSearchAdapterOf(world.config).liveness.hasStableLeader(world.config);
     const leader = hasStableLeader ? workingLeader(world) : undefined;
     commitIndexes.push(highestCommitIndex(world));
     if (commitIndexes.length > MAX_LAG_POLLS + 1) commitIndexes.shift();
     const followers = memberReplicas(world, core).filter((n) => leader === undefined || areConnected(world, n.id, leader.id));
     const interruption =
-      (hasStableLeader ? findElection(leader) : null) ??
-      findOpenOperation(leader === undefined ? followers : [leader, ...followers]) ??
+      (hasStableLeader ? this.findElection(leader) : null) ??
+      this.findOpenOperation(leader === undefined ? followers : [leader, ...followers]) ??
       findLaggingReplica(followers, commitIndexes[0]!);
     if (interruption !== null) {
-      lastInterruption = interruption;
-      windowStart = world.now;
+      this.lastInterruption = interruption;
+      this.windowStart = world.now;
     }
     // The test write also starts elections in lazy mode, and fills the slots before a new configuration takes effect (rules E3, M3).
-    if (writeSentAt < windowStart && world.sessions.every((s) => s.client !== USER_CLIENT_ID || s.state === 'idle')) {
-      writeSentAt = world.now;
-      sendTestWrite(run, leader?.id ?? core[world.events % core.length]!);
+    if (this.writeSentAt < this.windowStart && world.sessions.every((s) => s.client !== USER_CLIENT_ID || s.state === 'idle')) {
+      this.writeSentAt = world.now;
+      sendTestWrite(this.run, leader?.id ?? core[world.events % core.length]!);
     }
-    if (world.now - windowStart < windowTimeouts * TIMEOUT_MICROS) return lastInterruption;
-    return findUnansweredRequest(world, Math.max(windowStart, writeSentAt));
+    if (world.now - this.windowStart < this.windowTimeouts * TIMEOUT_MICROS) return this.lastInterruption;
+    return findUnansweredRequest(world, Math.max(this.windowStart, this.writeSentAt));
   }
 
-  function findElection(leader: AnySimNode | undefined): string | null {
+  private findElection(leader: AnySimNode | undefined): string | null {
+    const { world } = this;
     if (leader === undefined) return 'there is no leader';
     const { members } = newestAppliedConfiguration(world);
     if (!members.includes(leader.id)) return `the removed leader n${leader.id} has not handed over`;
-    const nodes = [leader, ...core.filter((id) => members.includes(id)).map((id) => world.node(id))];
-    const previous = ballots;
-    ballots = nodes.map((n) => `${n.id} ${formatBallot(nodeStateReaderOf(world).promised(n.node))}`).join();
-    if (previous === ballots || previous === '') return null;
-    return `elections continue (${++elections} so far)`;
+    const nodes = [leader, ...this.core.filter((id) => members.includes(id)).map((id) => world.node(id))];
+    const previous = this.ballots;
+    this.ballots = nodes.map((n) => `${n.id} ${formatBallot(nodeStateReaderOf(world).promised(n.node))}`).join();
+    if (previous === this.ballots || previous === '') return null;
+    return `elections continue (${++this.elections} so far)`;
   }
 
-  function findOpenOperation(nodes: readonly AnySimNode[]): string | null {
-    const [first] = openOperationsOf(world, core, nodes);
+  private findOpenOperation(nodes: readonly AnySimNode[]): string | null {
+    const { core } = this;
+    const [first] = openOperationsOf(this.world, core, nodes);
     if (first?.mayWait === true) {
-      const { now } = world;
-      run.checkOnCopy((copy) => {
+      const { now } = this.world;
+      this.run.checkOnCopy((copy) => {
         sendTestWrite(copy, core[0]!);
         const problem = waitUntilSolved(copy, core, RECOVERY_TIMEOUTS, () => findUnansweredRequest(copy.world, now));
         if (problem !== null) throw new StallError(`${problem} while a membership change waits`);
       });
-      run.apply({ kind: 'cancel-reconfigure' });
+      this.run.apply({ kind: 'cancel-reconfigure' });
     }
     return first?.problem ?? null;
   }
@@ -229,7 +249,7 @@ function repairUntilViable(run: CheckedRun): readonly NodeId[] | null {
   for (const { id, status } of world.nodes) if (status === 'paused' && findCore(world) === null) run.apply({ kind: 'resume', node: id });
   const nodes = [...repairableNodes(world)];
   while (findCore(world) === null && nodes.length > 0)
-    run.applyAll(repairInputs(world, nodes.splice(randomBelow(stream, nodes.length), 1)));
+    run.applyAll(listRepairInputs(world, nodes.splice(randomBelow(stream, nodes.length), 1)));
   return findCore(world);
 }
 

@@ -57,169 +57,201 @@ const STATES_PER_YIELD_WITH_CHANGES = 10;
 /** Explores the state space, periodically yielding the results so far. Call `next(true)` to stop early. Does not modify its arguments. */
 export function* exploreStates(
   world: AnyWorld,
-  runChecks: InvariantChecks,
-  requestedBounds: ExplorationBounds,
-  initialQuery: ReachabilityQuery | null = null,
+  checks: InvariantChecks,
+  bounds: ExplorationBounds,
+  query: ReachabilityQuery | null = null,
   settings: ExplorationSettings = {},
 ): Generator<ExplorationResult, ExplorationResult, boolean | undefined> {
-  const checks = runChecks.current ?? runChecks;
-  const reduces = settings.unreduced !== true;
-  let bounds = requestedBounds;
-  /** Null once the query is answered, which enables the reductions that the query ruled out. */
-  let query = initialQuery;
-  const firstSlot = firstUnchosenSlot(world, checks);
-  const options = { abstracts: reduces, readsDisks: query?.aboutDisks === true, keepsLostMessages: query?.aboutMessages === true };
-  const space = new ExplorerStateSpace(toStartingState(world), checks, bounds, options);
-  /** The index of the checks among a state's parts. */
-  const checksPart = space.size + 1;
-  const alreadyChosen = space.checkStates.at(space.startParts[checksPart]!).chosen.map(([slot, entry]) => ({ slot, entry }));
-  const existing = alreadyChosen.map((choice): ExplorerOutcome => ({ kind: 'chosen', ...choice }));
-  const findings = new ExplorerFindings({ world, checks, query }, existing);
-
-  let end: ExplorationResult['end'] = 'every';
-  let visited: VisitedStates;
-  /** Indexed by state: the parent state, action label and effect ID on the first path that reached the state. */
-  let parents: number[], labels: number[], effectIds: number[];
-  const cutBy = new Set<ExplorationBoundName>();
-  const reportedCheckStates = new Set<number>();
-  const lastSlots: Slot[] = [];
-  let tried = 0;
-  /** The index of the state being expanded. `state`, `parent` and `successor` are reused to avoid allocations. */
-  let current = 0;
-  const makeState = (): ExplorerState => ({ parts: space.startParts.slice(), inFlight: [], faults: 0 });
-  const [state, parent, successor] = [makeState(), makeState(), makeState()];
-
+  const explorer = new Explorer(world, checks.current ?? checks, bounds, query, settings.unreduced !== true);
   const statesPerYield = bounds.changes > 0 ? STATES_PER_YIELD_WITH_CHANGES : STATES_PER_YIELD;
   do {
-    begin();
-    for (let n = 1; expandNextState(); n++) if (n % statesPerYield === 0 && (yield result('asked')) === true) return result('asked');
-  } while (settings.raiseSlots === true && raiseSlotBoundIfNeeded());
-  return result(end);
+    for (let n = 1; explorer.next(); n++)
+      if (n % statesPerYield === 0 && (yield explorer.result('asked')) === true) return explorer.result('asked');
+  } while (settings.raiseSlots === true && explorer.raiseSlotBoundIfNeeded());
+  return explorer.result(explorer.end);
+}
 
-  function result(reason: ExplorationResult['end']): ExplorationResult {
+const CONDITION: ExplorerOutcome = { kind: 'condition' };
+
+/** Runs one exploration. Single use. */
+class Explorer {
+  end: ExplorationResult['end'] = 'every';
+  private bounds: ExplorationBounds;
+  private readonly world: AnyWorld;
+  private readonly space: ExplorerStateSpace;
+  private readonly findings: ExplorerFindings;
+  /** Whether the state space reductions are enabled. */
+  private readonly reduces: boolean;
+  /** The first slot that is not chosen at the start. */
+  private readonly firstSlot: Slot;
+  /** Null once the query is answered, which enables the reductions that the query ruled out. */
+  private query: ReachabilityQuery | null;
+  private visited!: VisitedStates;
+  /** Indexed by state: the parent state, action label and effect ID on the first path that reached the state. */
+  private parents: number[] = [];
+  private labels: number[] = [];
+  private effectIds: number[] = [];
+  private readonly cutBy = new Set<ExplorationBoundName>();
+  /** The states of the checks whose outcomes need no further replay. */
+  private readonly reportedCheckStates = new Set<number>();
+  /** Caches the last log slot of each node state, by the state's ID. */
+  private readonly lastSlots: Slot[] = [];
+  private tried = 0;
+  /** The index of the state being expanded. `state`, `parent` and `successor` are reused to avoid allocations. */
+  private current = 0;
+  private readonly state: ExplorerState;
+  private readonly parent: ExplorerState;
+  private readonly successor: ExplorerState;
+  /** The index of the checks among a state's parts. */
+  private readonly checksPart: number;
+
+  constructor(world: AnyWorld, checks: InvariantChecks, bounds: ExplorationBounds, query: ReachabilityQuery | null, reduces: boolean) {
+    this.world = world;
+    this.bounds = bounds;
+    this.query = query;
+    this.reduces = reduces;
+    this.firstSlot = firstUnchosenSlot(world, checks);
+    const options = { abstracts: reduces, readsDisks: query?.aboutDisks === true, keepsLostMessages: query?.aboutMessages === true };
+    const space = (this.space = new ExplorerStateSpace(toStartingState(world), checks, bounds, options));
+    this.checksPart = space.size + 1;
+    const makeState = (): ExplorerState => ({ parts: space.startParts.slice(), inFlight: [], faults: 0 });
+    [this.state, this.parent, this.successor] = [makeState(), makeState(), makeState()];
+    const { chosen } = space.checkStates.at(space.startParts[this.checksPart]!);
+    const existing = chosen.map(([slot, entry]) => ({ kind: 'chosen', slot, entry }) as const);
+    this.findings = new ExplorerFindings({ world, checks, query }, existing);
+    this.begin();
+  }
+
+  result(end: ExplorationResult['end']): ExplorationResult {
     let depth = 0;
-    for (let s = Math.min(current, visited.size - 1); s > 0; s = parents[s]!) depth++;
+    for (let s = Math.min(this.current, this.visited.size - 1); s > 0; s = this.parents[s]!) depth++;
     return {
-      end: reason,
-      states: visited.size,
-      tried,
+      end,
+      states: this.visited.size,
+      tried: this.tried,
       depth,
-      bounds,
-      cutBy: EXPLORATION_BOUND_NAMES.filter((name) => cutBy.has(name)),
-      limitations: limitations(),
-      shown: findings.confirmed.slice(),
-      alreadyChosen,
-      unconfirmed: findings.unconfirmed(),
+      bounds: this.bounds,
+      cutBy: EXPLORATION_BOUND_NAMES.filter((name) => this.cutBy.has(name)),
+      limitations: this.limitations(),
+      shown: this.findings.confirmed.slice(),
+      alreadyChosen: this.space.checkStates.at(this.space.startParts[this.checksPart]!).chosen.map(([slot, entry]) => ({ slot, entry })),
+      unconfirmed: this.findings.unconfirmed(),
     };
   }
 
   /** Visits the successors of the next queued state. Returns false if no state remains or the exploration has ended. */
-  function expandNextState(): boolean {
-    if (current >= visited.size || end !== 'every') return false;
-    visited.read(current, state);
-    if (exceedsSlotBound(state)) cutBy.add('slots');
-    else if (space.checkStates.at(state.parts[checksPart]!).violation === null) {
-      if (current > 0) visited.read(parents[current]!, parent);
-      for (const label of enabledActions()) {
-        tryAction(label);
-        if (end !== 'every') return false;
+  next(): boolean {
+    if (this.current >= this.visited.size || this.end !== 'every') return false;
+    const { state, space } = this;
+    this.visited.read(this.current, state);
+    if (this.exceedsSlotBound(state)) this.cutBy.add('slots');
+    else if (space.checkStates.at(state.parts[this.checksPart]!).violation === null) {
+      if (this.current > 0) this.visited.read(this.parents[this.current]!, this.parent);
+      for (const label of this.enabledActions()) {
+        this.tryAction(label);
+        if (this.end !== 'every') return false;
       }
     }
-    current++;
+    this.current++;
     return true;
   }
 
-  /** Allows a finished search one more slot if the slot bound may have hidden an answer. Returns whether it did. */
-  function raiseSlotBoundIfNeeded(): boolean {
-    const outcomes = [...findings.confirmed.map((f) => f.what), ...findings.unconfirmed()];
-    const hasFirstEntry = outcomes.some((o) => o.kind === 'chosen' && o.slot === firstSlot);
-    const hasAnswer = query === null || outcomes.some((o) => o.kind === 'condition');
-    if (end !== 'every' || !cutBy.has('slots') || (hasFirstEntry && hasAnswer)) return false;
-    bounds = { ...bounds, slots: bounds.slots + 1 };
+  /** Restarts a finished search with one more slot if the slot bound may have hidden an answer. Returns whether it did. */
+  raiseSlotBoundIfNeeded(): boolean {
+    const outcomes = [...this.findings.confirmed.map((f) => f.what), ...this.findings.unconfirmed()];
+    const hasFirstEntry = outcomes.some((o) => o.kind === 'chosen' && o.slot === this.firstSlot);
+    const hasAnswer = this.query === null || outcomes.some((o) => o.kind === 'condition');
+    if (this.end !== 'every' || !this.cutBy.has('slots') || (hasFirstEntry && hasAnswer)) return false;
+    this.bounds = { ...this.bounds, slots: this.bounds.slots + 1 };
+    this.begin();
     return true;
   }
 
   // Creates the initial state. The messages that nodes have already sent to themselves are delivered first, as in the simulator.
-  function begin(): void {
-    visited = new VisitedStates(space.size + 2, reduces);
-    [parents, labels, effectIds] = [[-1], [-1], [-1]];
-    current = 0;
-    cutBy.clear();
-    reportedCheckStates.clear();
+  private begin(): void {
+    const { space, state, successor } = this;
+    this.visited = new VisitedStates(space.size + 2, this.reduces);
+    [this.parents, this.labels, this.effectIds] = [[-1], [-1], [-1]];
+    this.current = 0;
+    this.cutBy.clear();
+    this.reportedCheckStates.clear();
     successor.parts.set(space.startParts);
     successor.inFlight = space.startMessages.toSorted((a, b) => a - b);
     successor.faults = 0;
-    evaluateQuery(-1, null);
+    this.evaluateQuery(-1, null);
     for (const id of space.startMessages) {
       const { from, to } = space.messages.at(id);
       if (from !== to) continue;
       state.parts.set(successor.parts);
       state.inFlight = successor.inFlight;
       const effect = space.effectsOf(space.delivery(id), state.parts[to - 1]!, 0)[0]!;
-      computeSuccessor(space.delivery(id), effect, 0);
-      reportFindings(-1, effect);
-      evaluateQuery(-1, effect);
+      this.computeSuccessor(space.delivery(id), effect, 0);
+      this.reportFindings(-1, effect);
+      this.evaluateQuery(-1, effect);
     }
-    visited.add(successor);
+    this.visited.add(successor);
   }
 
-  function limitations(): ExplorationLimitation[] {
+  private limitations(): ExplorationLimitation[] {
+    const { world, space, bounds } = this;
     const applies: Readonly<Record<ExplorationLimitation, boolean>> = {
       'lease-steps': space.scope.leases,
       workload: world.config.clients > 0,
       timings: space.hasSkippedTimings,
       battery: bounds.crashes > 0 && world.nodes.some((n) => n.disk.batteryFailed),
-      condition: query?.isUnmodeled === true,
-      'new-commands': bounds.commands + bounds.reads > 0 && query?.needsOtherCommand(world) === true,
-      coincidence: query?.needsUnmodeledMoment(world, bounds) === true,
+      condition: this.query?.isUnmodeled === true,
+      'new-commands': bounds.commands + bounds.reads > 0 && this.query?.needsOtherCommand(world) === true,
+      coincidence: this.query?.needsUnmodeledMoment(world, bounds) === true,
     };
     return (Object.keys(applies) as ExplorationLimitation[]).filter((name) => applies[name]);
   }
 
-  function exceedsSlotBound({ parts }: ExplorerState): boolean {
-    for (let part = 0; part < space.size; part++) if (usesSlotAboveBound(parts[part]!)) return true;
+  private exceedsSlotBound({ parts }: ExplorerState): boolean {
+    for (let part = 0; part < this.space.size; part++) if (this.usesSlotAboveBound(parts[part]!)) return true;
     return false;
   }
 
-  function usesSlotAboveBound(node: number): boolean {
-    return (lastSlots[node] ??= space.nodes.at(node).node.log.last()) > bounds.slots;
+  private usesSlotAboveBound(node: number): boolean {
+    return (this.lastSlots[node] ??= this.space.nodes.at(node).node.log.last()) > this.bounds.slots;
   }
 
   // Returns the labels of the actions that the current state enables, in order of rank.
-  function enabledActions(): number[] {
-    const { parts, inFlight, faults } = state;
+  private enabledActions(): number[] {
+    const { space } = this;
+    const { parts, inFlight, faults } = this.state;
     const enabled: number[] = [];
     for (let part = 0; part <= space.size; part++)
       for (const label of space.spontaneousActions(part, parts[part]!)) {
         let allowed = true;
-        for (const fault of space.acts.at(label).faults) allowed = isWithinBound(fault) && allowed;
+        for (const fault of space.acts.at(label).faults) allowed = this.isWithinBound(fault) && allowed;
         if (allowed) enabled.push(label);
       }
-    const mayDuplicate = inFlight.length > 0 && isWithinBound('copies');
+    const mayDuplicate = inFlight.length > 0 && this.isWithinBound('copies');
     for (let i = 0; i < inFlight.length; i++) {
       const id = inFlight[i]!;
       if (i > 0 && id === inFlight[i - 1]) continue;
       enabled.push(space.delivery(id));
       if (mayDuplicate) enabled.push(space.duplicateDelivery(id));
-      if (mayDuplicate && query?.aboutMessages === true) enabled.push(space.copy(id));
+      if (mayDuplicate && this.query?.aboutMessages === true) enabled.push(space.copy(id));
     }
-    if (isWithinBound('commands')) enabled.push(...space.commandActions(1 + unpackFaultCount(faults, 'commands')));
+    if (this.isWithinBound('commands')) enabled.push(...space.commandActions(1 + unpackFaultCount(faults, 'commands')));
     // A bound of 0 on reads or changes does not count as a cut. The verdict names it instead.
-    if (bounds.reads > 0 && isWithinBound('reads')) enabled.push(...space.readActions);
-    if (bounds.changes > 0 && isWithinBound('changes'))
+    if (this.bounds.reads > 0 && this.isWithinBound('reads')) enabled.push(...space.readActions);
+    if (this.bounds.changes > 0 && this.isWithinBound('changes'))
       for (let part = 0; part < space.size; part++) enabled.push(...space.changeActions(part, parts[part]!));
-    if (space.scope.leases && isWithinBound('waits')) enabled.push(space.wait());
+    if (space.scope.leases && this.isWithinBound('waits')) enabled.push(space.wait());
     return enabled.sort((a, b) => space.rankOf(a) - space.rankOf(b));
   }
 
   // Whether the current state may take another action of this kind. If not, the bound has cut the search.
-  function isWithinBound(fault: ModelCheckerFault): boolean {
-    if (unpackFaultCount(state.faults, fault) < bounds[fault]) return true;
-    cutBy.add(fault);
+  private isWithinBound(fault: ModelCheckerFault): boolean {
+    if (unpackFaultCount(this.state.faults, fault) < this.bounds[fault]) return true;
+    this.cutBy.add(fault);
     return false;
   }
 
-  function tryAction(label: number): void {
+  private tryAction(label: number): void {
+    const { space, state, successor } = this;
     const info = space.acts.at(label);
     let { faults } = state;
     for (const fault of info.faults) faults += packedFaultIncrement(fault);
@@ -227,23 +259,24 @@ export function* exploreStates(
       successor.parts.set(state.parts);
       successor.inFlight = info.message < 0 ? state.inFlight : [...state.inFlight, info.message].sort((a, b) => a - b);
       successor.faults = faults;
-      return visit(label, null);
+      return this.visit(label, null);
     }
     for (const effect of space.effectsOf(label, state.parts[info.part]!, unpackFaultCount(faults, 'waits'))) {
-      if (end !== 'every' || isRedundantOrder(label, effect)) continue;
-      tried++;
-      computeSuccessor(label, effect, faults);
-      visit(label, effect);
+      if (this.end !== 'every' || this.isRedundantOrder(label, effect)) continue;
+      this.tried++;
+      this.computeSuccessor(label, effect, faults);
+      this.visit(label, effect);
     }
   }
 
-  function computeSuccessor(label: number, effect: ActionEffect, faults: number): void {
+  private computeSuccessor(label: number, effect: ActionEffect, faults: number): void {
+    const { space, state, successor, query } = this;
     const { act, part, message } = space.acts.at(label);
     const { parts } = successor;
     parts.set(state.parts);
     parts[part] = effect.after;
-    parts[checksPart] = space.applyChecks(state.parts[checksPart]!, effect, parts);
-    const removesObsolete = reduces && query?.aboutEvents !== true && query?.aboutMessages !== true;
+    parts[this.checksPart] = space.applyChecks(state.parts[this.checksPart]!, effect, parts);
+    const removesObsolete = this.reduces && query?.aboutEvents !== true && query?.aboutMessages !== true;
     const waits = unpackFaultCount(faults, 'waits');
     const inFlight: number[] = [];
     let consumed = act.kind === 'deliver' && !act.again ? message : -1;
@@ -257,61 +290,64 @@ export function* exploreStates(
   }
 
   // Partial-order reduction: if two actions on different parts commute, try them only in order of rank.
-  function isRedundantOrder(label: number, effect: ActionEffect): boolean {
-    const lastLabel = labels[current]!;
-    if (!reduces || lastLabel < 0 || space.rankOf(lastLabel) <= space.rankOf(label) || needsEveryEvent(effect)) return false;
+  private isRedundantOrder(label: number, effect: ActionEffect): boolean {
+    const lastLabel = this.labels[this.current]!;
+    const { space, parent, state, checksPart } = this;
+    if (!this.reduces || lastLabel < 0 || space.rankOf(lastLabel) <= space.rankOf(label) || this.needsEveryEvent(effect)) return false;
     const action = space.acts.at(label);
     const last = space.acts.at(lastLabel);
     if (last.part < 0 || last.part === action.part || effect.isCrash || last.act.kind === 'crash') return false;
     if (action.message >= 0 && !parent.inFlight.includes(action.message)) return false;
-    if (action.part < space.size && usesSlotAboveBound(effect.after)) return false; // The other order would end after this action.
+    if (action.part < space.size && this.usesSlotAboveBound(effect.after)) return false; // The other order would end after this action.
     const first = space.applyChecks(parent.parts[checksPart]!, effect, parent.parts);
-    const swapped = space.applyChecks(first, space.effects[effectIds[current]!]!, state.parts);
+    const swapped = space.applyChecks(first, space.effects[this.effectIds[this.current]!]!, state.parts);
     return swapped === space.applyChecks(state.parts[checksPart]!, effect, state.parts) && space.checkStates.at(swapped).violation === null;
   }
 
   // Whether the query can hold during an action even if it does not hold in the resulting state.
-  function needsEveryEvent(effect: ActionEffect | null): boolean {
-    return query !== null && (query.aboutEvents || (effect !== null && effect.seen.length > 1));
+  private needsEveryEvent(effect: ActionEffect | null): boolean {
+    return this.query !== null && (this.query.aboutEvents || (effect !== null && effect.seen.length > 1));
   }
 
-  function visit(label: number, effect: ActionEffect | null): void {
-    const isNew = visited.add(successor);
+  private visit(label: number, effect: ActionEffect | null): void {
+    const isNew = this.visited.add(this.successor);
     if (isNew) {
-      parents.push(current);
-      labels.push(label);
-      effectIds.push(effect?.id ?? -1);
-      reportFindings(label, effect);
+      this.parents.push(this.current);
+      this.labels.push(label);
+      this.effectIds.push(effect?.id ?? -1);
+      this.reportFindings(label, effect);
     }
-    if (isNew || needsEveryEvent(effect)) evaluateQuery(label, effect);
-    if (end !== 'every' || visited.size < bounds.states) return;
-    end = 'states';
-    cutBy.add('states');
+    if (isNew || this.needsEveryEvent(effect)) this.evaluateQuery(label, effect);
+    if (this.end !== 'every' || this.visited.size < this.bounds.states) return;
+    this.end = 'states';
+    this.cutBy.add('states');
   }
 
   // Reports the successor's newly chosen entries and its violation.
-  function reportFindings(label: number, effect: ActionEffect | null): void {
-    const checkState = successor.parts[checksPart]!;
-    if (reportedCheckStates.has(checkState)) return;
-    const { chosen, violation } = space.checkStates.at(checkState);
-    const outcomes: ExplorerOutcome[] = chosen.flatMap(([slot, entry]) => (slot <= bounds.slots ? { kind: 'chosen', slot, entry } : []));
+  private reportFindings(label: number, effect: ActionEffect | null): void {
+    const checkState = this.successor.parts[this.checksPart]!;
+    if (this.reportedCheckStates.has(checkState)) return;
+    const { chosen, violation } = this.space.checkStates.at(checkState);
+    const outcomes: ExplorerOutcome[] = chosen.flatMap(([slot, entry]) =>
+      slot <= this.bounds.slots ? { kind: 'chosen', slot, entry } : [],
+    );
     if (violation !== null) outcomes.push({ kind: 'violation', violation });
-    const settled = outcomes.filter((outcome) => findings.confirm(outcome, () => pathTo(label, effect)));
-    if (settled.length === outcomes.length) reportedCheckStates.add(checkState);
-    if (violation !== null && findings.isConfirmed({ kind: 'violation', violation })) end = 'violation';
+    const settled = outcomes.filter((outcome) => this.findings.confirm(outcome, () => this.pathTo(label, effect)));
+    if (settled.length === outcomes.length) this.reportedCheckStates.add(checkState);
+    if (violation !== null && this.findings.isConfirmed({ kind: 'violation', violation })) this.end = 'violation';
   }
 
-  function evaluateQuery(label: number, effect: ActionEffect | null): void {
-    if (query?.holds(space, successor, effect) !== true) return;
-    if (findings.confirm({ kind: 'condition' }, () => pathTo(label, effect))) query = null;
+  private evaluateQuery(label: number, effect: ActionEffect | null): void {
+    if (this.query?.holds(this.space, this.successor, effect) !== true) return;
+    if (this.findings.confirm(CONDITION, () => this.pathTo(label, effect))) this.query = null;
   }
 
   // Returns the steps to the successor. `label` is its last action, or -1 for the initial state.
-  function pathTo(label: number, effect: ActionEffect | null): readonly ExplorerStep[] {
-    const { acts, effects } = space;
+  private pathTo(label: number, effect: ActionEffect | null): readonly ExplorerStep[] {
+    const { acts, effects } = this.space;
     const steps: ExplorerStep[] = label < 0 ? [] : [{ ...acts.at(label).act, elapsed: effect?.elapsed ?? {} }];
-    for (let s = current; s > 0; s = parents[s]!)
-      steps.push({ ...acts.at(labels[s]!).act, elapsed: effects[effectIds[s]!]?.elapsed ?? {} });
+    for (let s = this.current; s > 0; s = this.parents[s]!)
+      steps.push({ ...acts.at(this.labels[s]!).act, elapsed: effects[this.effectIds[s]!]?.elapsed ?? {} });
     return steps.reverse();
   }
 }

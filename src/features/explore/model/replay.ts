@@ -65,7 +65,7 @@ export function reproduceExplorerFinding(
   steps: readonly ExplorerStep[],
 ): ReproducedFinding | null {
   for (const pace of PACES) {
-    const reproduced = replayAtPace(start, outcome, steps, pace);
+    const reproduced = new PathReplayer(start, outcome, steps, pace).replay();
     if (reproduced !== null) return reproduced;
   }
   return null;
@@ -74,261 +74,299 @@ export function reproduceExplorerFinding(
 /** Maximum events per replay. Some replays wait for an event that never happens. */
 const MAX_REPLAY_EVENTS = 5_000;
 
-function replayAtPace(start: ReplayStart, outcome: ExplorerOutcome, steps: readonly ExplorerStep[], pace: ReplayPace) {
-  const { query } = start;
-  const world = start.world.clone();
-  const checks = start.checks.clone();
-  const gap = pace.gap === 'as messages travel' ? 1_000 : pace.gap;
+/** One attempt to replay a path at one pace, on a copy of the starting state. */
+class PathReplayer {
+  private readonly world: AnyWorld;
+  private readonly checks: InvariantChecks;
+  private readonly query: ReachabilityQuery | null;
+  /** The outcome that `steps` led to in the model checker. */
+  private readonly outcome: ExplorerOutcome;
+  private readonly steps: readonly ExplorerStep[];
+  private readonly pace: ReplayPace;
+  /** The least time between two actions. */
+  private readonly gap: Micros;
   /** Heartbeats and replies waiting to be delivered. A leader that gets no replies steps down (rule E6). */
-  const pendingHeartbeats: AnyInFlightMessage[] = [];
-  const alive = new Set<number>();
-  const journal: InputJournalEntry[] = [];
-  const wasByHand = world.config.byHand;
+  private readonly pendingHeartbeats: AnyInFlightMessage[] = [];
+  /** The flight IDs taken from `pendingHeartbeats`. The replies to these messages are delivered too. */
+  private readonly deliveredHeartbeats = new Set<number>();
+  private readonly journal: InputJournalEntry[] = [];
+  /** Whether messages were already delivered by hand at the start. */
+  private readonly wasByHand: boolean;
   /** The nodes that had messages waiting for their processor at the start. */
-  const queuedAtStart = new Set(world.nodes.filter((n) => n.inbox.length > 0).map((n) => n.id));
-  let violation: Violation | null = null;
-  let last: AnyEventRecord | null = null;
+  private readonly queuedAtStart: ReadonlySet<NodeId>;
+  /** The first violation, which ends the replay. */
+  private violation: Violation | null = null;
+  /** The latest event, not counting inputs that act on a message in flight. */
+  private lastRecord: AnyEventRecord | null = null;
   /** Whether the query has held after any event so far. */
-  let hasQueryHeld = false;
-  let eventCount = 0;
+  private hasQueryHeld = false;
+  /** Counts toward `MAX_REPLAY_EVENTS`. */
+  private eventCount = 0;
   /** The replay's current virtual time, which may be later than its last event. */
-  let now = world.now;
+  private now: Micros;
   /** Index of the next model checker action to replay. */
-  let stepIndex = 0;
+  private stepIndex = 0;
 
-  evaluateQuery(null);
-  if (!wasByHand) apply({ kind: 'set', field: 'byHand', value: true });
-  for (const n of world.nodes) wake(n.id);
-  for (const f of world.flights()) if (f.fate === 'arrive' || query?.aboutMessages === true) hold(f);
-  // Syncs of the same instant precede a node's own messages. Those syncs are separate actions, so they are postponed.
-  if (world.nextAt() === world.now) for (const node of world.syncsDue()) apply({ kind: 'stall', node, micros: 1 });
-  if (!deliverSelfMessages()) return null;
-  // An action fails if an event outside the path interferes.
-  for (; stepIndex < steps.length && violation === null; stepIndex++) if (!act(steps[stepIndex]!)) return null;
-  if (!isReproduced()) return null;
-  if (outcome.kind !== 'violation') {
-    // Resume paused nodes and automatic message delivery so that the run can continue.
-    for (const n of world.nodes) wake(n.id);
-    if (!wasByHand) apply({ kind: 'set', field: 'byHand', value: false });
+  constructor({ world, checks, query }: ReplayStart, outcome: ExplorerOutcome, steps: readonly ExplorerStep[], pace: ReplayPace) {
+    this.world = world.clone();
+    this.checks = checks.clone();
+    this.query = query;
+    this.outcome = outcome;
+    this.steps = steps;
+    this.pace = pace;
+    this.gap = pace.gap === 'as messages travel' ? 1_000 : pace.gap;
+    this.wasByHand = world.config.byHand;
+    this.queuedAtStart = new Set(world.nodes.filter((n) => n.inbox.length > 0).map((n) => n.id));
+    this.now = world.now;
   }
-  return { journal, events: world.events, at: world.now, violation };
 
-  function isReproduced(): boolean {
-    if (outcome.kind === 'violation') return violation?.invariant === outcome.violation.invariant;
-    if (outcome.kind === 'condition') return hasQueryHeld;
-    const choice = checks.chosen(outcome.slot);
+  /** Returns null if the simulator does not reproduce the outcome at this pace. */
+  replay(): ReproducedFinding | null {
+    const { world } = this;
+    this.evaluateQuery(null);
+    if (!this.wasByHand) this.apply({ kind: 'set', field: 'byHand', value: true });
+    for (const n of world.nodes) this.wake(n.id);
+    for (const f of world.flights()) if (f.fate === 'arrive' || this.query?.aboutMessages === true) this.hold(f);
+    // Syncs of the same instant precede a node's own messages. Those syncs are separate actions, so they are postponed.
+    if (world.nextAt() === world.now) for (const node of world.syncsDue()) this.apply({ kind: 'stall', node, micros: 1 });
+    if (!this.deliverSelfMessages()) return null;
+    // An action fails if an event outside the path interferes.
+    for (; this.stepIndex < this.steps.length && this.violation === null; this.stepIndex++)
+      if (!this.act(this.steps[this.stepIndex]!)) return null;
+    if (!this.isReproduced()) return null;
+    if (this.outcome.kind !== 'violation') {
+      // Resume paused nodes and automatic message delivery so that the run can continue.
+      for (const n of world.nodes) this.wake(n.id);
+      if (!this.wasByHand) this.apply({ kind: 'set', field: 'byHand', value: false });
+    }
+    return { journal: this.journal, events: world.events, at: world.now, violation: this.violation };
+  }
+
+  private isReproduced(): boolean {
+    const { outcome } = this;
+    if (outcome.kind === 'violation') return this.violation?.invariant === outcome.violation.invariant;
+    if (outcome.kind === 'condition') return this.hasQueryHeld;
+    const choice = this.checks.chosen(outcome.slot);
     return choice !== undefined && formatEntry(choice.entry) === outcome.entry;
   }
 
   // Resumes a paused node for its next action.
-  function wake(node: NodeId): void {
-    if (world.nodes[node - 1]?.status === 'paused') apply({ kind: 'resume', node });
+  private wake(node: NodeId): void {
+    if (this.world.nodes[node - 1]?.status === 'paused') this.apply({ kind: 'resume', node });
   }
 
   // Waits until the acting node's timestamps are as old as the step requires. A timer may fire at that very moment.
-  function waitForElapsedTimes(step: ExplorerStep): boolean {
+  private waitForElapsedTimes(step: ExplorerStep): boolean {
+    const { world } = this;
     if (Object.keys(step.elapsed).length === 0) return true;
     const n = world.node(step.kind === 'deliver' ? step.letter.to : (step as { readonly node: NodeId }).node);
     let wait = 0;
     modelCheckerAdapterFor(world).mapTimestamps(world.rules.clone(n.node), (name, timestamp) => {
       const age = step.elapsed[name];
-      if (age !== undefined && timestamp !== null) wait = Math.max(wait, timestamp + age - localTime(n.clock, now));
+      if (age !== undefined && timestamp !== null) wait = Math.max(wait, timestamp + age - localTime(n.clock, this.now));
       return 0;
     });
-    return wait === 0 || advanceTo(now + localToGlobalDuration(n.clock, wait) - (step.kind === 'timer' ? 1 : 0));
+    return wait === 0 || this.advanceTo(this.now + localToGlobalDuration(n.clock, wait) - (step.kind === 'timer' ? 1 : 0));
   }
 
-  function act(action: ExplorerStep): boolean {
-    if (!waitForElapsedTimes(action)) return false;
+  private act(action: ExplorerStep): boolean {
+    const { world } = this;
+    if (!this.waitForElapsedTimes(action)) return false;
     if (action.kind === 'timer' && action.timer === nodeStateReaderOf(world).electionTimer?.(world.node(action.node).node))
-      return applyAfterGap({ kind: 'election-timer', node: action.node });
-    if ('node' in action && action.kind !== 'campaign') wake(action.node);
+      return this.applyAfterGap({ kind: 'election-timer', node: action.node });
+    if ('node' in action && action.kind !== 'campaign') this.wake(action.node);
     switch (action.kind) {
       case 'deliver':
-        return deliver(action.letter, action.again);
+        return this.deliver(action.letter, action.again);
       case 'copy':
-        return duplicate(findFlight(action.letter));
+        return this.duplicate(this.findFlight(action.letter));
       case 'reconfigure':
-        return reconfigure(action);
+        return this.reconfigure(action);
       case 'sync':
-        return finishSync(action.node);
+        return this.finishSync(action.node);
       case 'timer':
-        return untilTimer(action);
+        return this.untilTimer(action);
       case 'group':
-        return advanceTo(world.node(action.node).disk.groupDueAt ?? now);
+        return this.advanceTo(world.node(action.node).disk.groupDueAt ?? this.now);
       case 'wait':
-        return advanceTo(now + halfLeaseMicros(world.header.config));
+        return this.advanceTo(this.now + halfLeaseMicros(world.header.config));
       case 'retry':
-        return untilRetry(action.session);
+        return this.untilRetry(action.session);
       case 'command': {
         const { elapsed: _, ...input } = action;
-        return applyAfterGap(input);
+        return this.applyAfterGap(input);
       }
       case 'crash':
-        return applyAfterGap({ kind: 'crash', node: action.node, keeps: action.keeps });
+        return this.applyAfterGap({ kind: 'crash', node: action.node, keeps: action.keeps });
       case 'restart':
       case 'campaign':
-        return applyAfterGap({ kind: action.kind, node: action.node });
+        return this.applyAfterGap({ kind: action.kind, node: action.node });
     }
   }
 
-  function applyAfterGap(input: SimulationInput): boolean {
-    if (!advanceTo(now + gap)) return false;
-    if (input.kind === 'campaign' || input.kind === 'election-timer') wake(input.node);
-    return apply(input) && deliverSelfMessages();
+  private applyAfterGap(input: SimulationInput): boolean {
+    if (!this.advanceTo(this.now + this.gap)) return false;
+    if (input.kind === 'campaign' || input.kind === 'election-timer') this.wake(input.node);
+    return this.apply(input) && this.deliverSelfMessages();
   }
 
   // Leaders with higher ballots are paused for the request, because the simulator would give it to them.
-  function reconfigure(action: Extract<ExplorerAction, { kind: 'reconfigure' }>): boolean {
-    if (!advanceTo(now + gap)) return false;
-    wake(action.node);
-    const { nodes, rules } = world;
-    const rivals = nodes.filter((n) => n.status === 'up' && rules.reign(n.node) > rules.reign(world.node(action.node).node));
-    for (const { id } of rivals) apply({ kind: 'pause', node: id });
-    const isAccepted = apply(toReconfigureInput(action));
-    if (violation === null) for (const { id } of rivals) wake(id);
-    return isAccepted && deliverSelfMessages();
+  private reconfigure(action: Extract<ExplorerAction, { kind: 'reconfigure' }>): boolean {
+    if (!this.advanceTo(this.now + this.gap)) return false;
+    this.wake(action.node);
+    const { nodes, rules } = this.world;
+    const rivals = nodes.filter((n) => n.status === 'up' && rules.reign(n.node) > rules.reign(this.world.node(action.node).node));
+    for (const { id } of rivals) this.apply({ kind: 'pause', node: id });
+    const isAccepted = this.apply(toReconfigureInput(action));
+    if (this.violation === null) for (const { id } of rivals) this.wake(id);
+    return isAccepted && this.deliverSelfMessages();
   }
 
-  function duplicate(original: AnyInFlightMessage | undefined): boolean {
-    if (original === undefined || !apply({ kind: 'duplicate', flight: original.id })) return false;
-    for (const f of world.flights()) if (f.copyOf === original.id) hold(f);
-    evaluateQuery(null);
+  private duplicate(original: AnyInFlightMessage | undefined): boolean {
+    if (original === undefined || !this.apply({ kind: 'duplicate', flight: original.id })) return false;
+    for (const f of this.world.flights()) if (f.copyOf === original.id) this.hold(f);
+    this.evaluateQuery(null);
     return true;
   }
 
-  function deliver(letter: ExplorerMessage, again: boolean): boolean {
-    const flight = findFlight(letter);
+  private deliver(letter: ExplorerMessage, again: boolean): boolean {
+    const flight = this.findFlight(letter);
     // A message that waited for the recipient's processor at the start is handled as soon as the processor is free.
-    if (flight === undefined) return untilInboxIsEmpty(letter.to);
-    const soon = now + gap;
-    if (!advanceTo(pace.gap === 'as messages travel' ? Math.max(soon, flight.arrivesAt) : soon)) return false;
-    if (again) duplicate(flight);
-    wake(letter.to);
-    return arrive(flight.id);
+    if (flight === undefined) return this.untilInboxIsEmpty(letter.to);
+    const soon = this.now + this.gap;
+    if (!this.advanceTo(this.pace.gap === 'as messages travel' ? Math.max(soon, flight.arrivesAt) : soon)) return false;
+    if (again) this.duplicate(flight);
+    this.wake(letter.to);
+    return this.arrive(flight.id);
   }
 
   // Prefers an identical message. Send times and heartbeat rounds can differ, because time passes and heartbeats continue in a replay.
-  function findFlight({ from, to, message }: ExplorerMessage): AnyInFlightMessage | undefined {
-    const candidates = world.flights().filter((f) => f.from === from && f.to === to && f.message.type === message.type);
+  private findFlight({ from, to, message }: ExplorerMessage): AnyInFlightMessage | undefined {
+    const candidates = this.world.flights().filter((f) => f.from === from && f.to === to && f.message.type === message.type);
     const findIgnoring = (fields: object): AnyInFlightMessage | undefined =>
       candidates.find((f) => isStructurallyEqual({ ...f.message, ...fields }, { ...message, ...fields }));
     return findIgnoring({}) ?? findIgnoring({ sentAt: 0 }) ?? findIgnoring({ sentAt: 0, round: 0 });
   }
 
-  function untilInboxIsEmpty(address: number): boolean {
-    const n = world.nodes[address - 1];
-    if (n === undefined || !queuedAtStart.has(n.id)) return false;
-    while (violation === null && n.inbox.length > 0) if (!advanceTo(world.nextAt()!)) return false;
+  private untilInboxIsEmpty(address: number): boolean {
+    const n = this.world.nodes[address - 1];
+    if (n === undefined || !this.queuedAtStart.has(n.id)) return false;
+    while (this.violation === null && n.inbox.length > 0) if (!this.advanceTo(this.world.nextAt()!)) return false;
     return true;
   }
 
-  function arrive(flight: number): boolean {
-    if (!apply({ kind: 'deliver', flight })) return false;
+  private arrive(flight: number): boolean {
+    if (!this.apply({ kind: 'deliver', flight })) return false;
     const isDelivered = (r: AnyEventRecord | null): boolean => r !== null && 'flight' in r.happening && r.happening.flight.id === flight;
-    for (let n = 0; n < 10 && violation === null && !isDelivered(last); n++) step();
-    return deliverSelfMessages();
+    for (let n = 0; n < 10 && this.violation === null && !isDelivered(this.lastRecord); n++) this.step();
+    return this.deliverSelfMessages();
   }
 
   // Delivering the self-addressed messages that waited for a disk sync is part of the same action.
-  function deliverSelfMessages(): boolean {
-    return stepWhile(() => hasPendingSelfMessage(world));
+  private deliverSelfMessages(): boolean {
+    return this.stepWhile(() => hasPendingSelfMessage(this.world));
   }
 
-  function finishSync(node: NodeId): boolean {
+  private finishSync(node: NodeId): boolean {
+    const { world } = this;
     const { sync } = world.node(node).disk;
-    if (sync === null || !advanceTo(sync.dueAt - 1)) return false;
-    for (const n of world.nodes) if (n.id !== node && n.disk.sync?.dueAt === sync.dueAt) stallDisk(n.id, sync.dueAt);
-    return stepWhile(() => world.node(node).disk.sync === sync) && deliverSelfMessages();
+    if (sync === null || !this.advanceTo(sync.dueAt - 1)) return false;
+    for (const n of world.nodes) if (n.id !== node && n.disk.sync?.dueAt === sync.dueAt) this.stallDisk(n.id, sync.dueAt);
+    return this.stepWhile(() => world.node(node).disk.sync === sync) && this.deliverSelfMessages();
   }
 
-  function untilTimer({ node, timer }: Extract<ExplorerAction, { kind: 'timer' }>): boolean {
-    const due = (): Micros | undefined => world.node(node).timers.get(timer)?.dueAt;
+  private untilTimer({ node, timer }: Extract<ExplorerAction, { kind: 'timer' }>): boolean {
+    const due = (): Micros | undefined => this.world.node(node).timers.get(timer)?.dueAt;
     const at = due();
-    return at !== undefined && advanceTo(at - 1) && stepWhile(() => due() === at);
+    return at !== undefined && this.advanceTo(at - 1) && this.stepWhile(() => due() === at);
   }
 
-  function untilRetry(session: number): boolean {
-    const timer = (): number | undefined => world.session(session)?.timer;
+  private untilRetry(session: number): boolean {
+    const timer = (): number | undefined => this.world.session(session)?.timer;
     const before = timer();
-    while (violation === null && timer() === before) {
-      const next = world.nextAt();
-      if (next === null || !advanceTo(Math.max(next, now + 1_000))) return false;
+    while (this.violation === null && timer() === before) {
+      const next = this.world.nextAt();
+      if (next === null || !this.advanceTo(Math.max(next, this.now + 1_000))) return false;
     }
     return true;
   }
 
   // Advances time. Stalls syncs that must not finish yet and holds the messages that nodes and clients send meanwhile. Fails if a node
   // would start an unplanned election.
-  function advanceTo(until: Micros): boolean {
-    for (let next = world.agenda.peek(); next !== undefined && next.at <= until; next = world.agenda.peek()) {
-      if (violation !== null) return true;
-      if (++eventCount > MAX_REPLAY_EVENTS) return false;
+  private advanceTo(until: Micros): boolean {
+    for (let next = this.world.agenda.peek(); next !== undefined && next.at <= until; next = this.world.agenda.peek()) {
+      if (this.violation !== null) return true;
+      if (++this.eventCount > MAX_REPLAY_EVENTS) return false;
       const { what } = next;
       if (what.kind === 'timer' && (what.timer === 'election' || what.timer === 'candidacy')) {
-        if (!pace.sleep || !apply({ kind: 'pause', node: what.node })) return false;
-        if (!step()) return false;
-      } else if (what.kind === 'sync') stallDisk(what.node, until);
-      else if (!step()) return false;
-      for (let beat = pendingHeartbeats.shift(); beat !== undefined; beat = pendingHeartbeats.shift()) {
-        alive.add(beat.id);
-        arrive(beat.id);
+        if (!this.pace.sleep || !this.apply({ kind: 'pause', node: what.node })) return false;
+        if (!this.step()) return false;
+      } else if (what.kind === 'sync') this.stallDisk(what.node, until);
+      else if (!this.step()) return false;
+      for (let beat = this.pendingHeartbeats.shift(); beat !== undefined; beat = this.pendingHeartbeats.shift()) {
+        this.deliveredHeartbeats.add(beat.id);
+        this.arrive(beat.id);
       }
     }
-    now = Math.max(now, until);
+    this.now = Math.max(this.now, until);
     return true;
   }
 
   // Delays the node's pending disk sync until about the time of the matching `sync` action in the replayed path.
-  function stallDisk(node: NodeId, until: Micros): void {
-    const { sync } = world.node(node).disk;
-    const actions = steps.slice(stepIndex + 1);
+  private stallDisk(node: NodeId, until: Micros): void {
+    const { sync } = this.world.node(node).disk;
+    const actions = this.steps.slice(this.stepIndex + 1);
     const ends = actions.findIndex((a) => a.kind === 'sync' && a.node === node);
-    const later = (ends < 0 ? actions.length : ends) * gap;
-    apply({ kind: 'stall', node, micros: Math.max(1, until - sync!.dueAt + 1 + later) });
+    const later = (ends < 0 ? actions.length : ends) * this.gap;
+    this.apply({ kind: 'stall', node, micros: Math.max(1, until - sync!.dueAt + 1 + later) });
   }
 
-  function apply(input: SimulationInput): boolean {
-    const at = Math.min(now, world.nextAt() ?? Infinity);
-    journal.push({ event: world.events, at, input });
+  private apply(input: SimulationInput): boolean {
+    const { world } = this;
+    const at = Math.min(this.now, world.nextAt() ?? Infinity);
+    this.journal.push({ event: world.events, at, input });
     const record = world.apply(input, at);
-    observe(record);
+    this.observe(record);
     return !record.worldNotes.some((n) => n.kind === 'refused');
   }
 
-  function stepWhile(condition: () => boolean): boolean {
-    while (violation === null && condition()) if (!step()) return false;
+  private stepWhile(condition: () => boolean): boolean {
+    while (this.violation === null && condition()) if (!this.step()) return false;
     return true;
   }
 
-  function step(): boolean {
-    if (++eventCount > MAX_REPLAY_EVENTS) return false;
-    const record = world.step();
-    if (record !== null) observe(record);
+  private step(): boolean {
+    if (++this.eventCount > MAX_REPLAY_EVENTS) return false;
+    const record = this.world.step();
+    if (record !== null) this.observe(record);
     return record !== null;
   }
 
-  function observe(record: AnyEventRecord): void {
-    if (record.happening.kind !== 'input' || !('flight' in record.happening.input)) last = record;
-    now = Math.max(now, world.now);
-    violation ??= checks.observe(record, world);
-    evaluateQuery(record);
+  private observe(record: AnyEventRecord): void {
+    const { world } = this;
+    if (record.happening.kind !== 'input' || !('flight' in record.happening.input)) this.lastRecord = record;
+    this.now = Math.max(this.now, world.now);
+    this.violation ??= this.checks.observe(record, world);
+    this.evaluateQuery(record);
     const { happening } = record;
-    if (violation !== null || (happening.kind === 'input' && 'flight' in happening.input)) return;
-    for (const f of record.sent) hold(f);
-    if ((pace.alive && happening.kind === 'timer') || (happening.kind === 'deliver' && alive.has(happening.flight.id)))
-      pendingHeartbeats.push(...record.sent.filter((f) => modelCheckerAdapterFor(world).keepsAlive(f.message)));
+    if (this.violation !== null || (happening.kind === 'input' && 'flight' in happening.input)) return;
+    for (const f of record.sent) this.hold(f);
+    if (
+      (this.pace.alive && happening.kind === 'timer') ||
+      (happening.kind === 'deliver' && this.deliveredHeartbeats.has(happening.flight.id))
+    )
+      this.pendingHeartbeats.push(...record.sent.filter((f) => modelCheckerAdapterFor(world).keepsAlive(f.message)));
   }
 
   // Suspends a message's delivery. This also applies to client messages and to messages in flight before the replay.
-  function hold(f: AnyInFlightMessage): void {
-    const isNeeded = f.fate === 'arrive' || f.fate === 'lost' || query?.aboutMessages === true;
-    if (f.waits !== true && isNeeded && f.from !== f.to) apply({ kind: 'hold', flight: f.id });
+  private hold(f: AnyInFlightMessage): void {
+    const isNeeded = f.fate === 'arrive' || f.fate === 'lost' || this.query?.aboutMessages === true;
+    if (f.waits !== true && isNeeded && f.from !== f.to) this.apply({ kind: 'hold', flight: f.id });
   }
 
   // Holding or delivering a message by hand lists it as sent again, which must not count as a `sent` event.
-  function evaluateQuery(record: AnyEventRecord | null): void {
-    if (query !== null && (record === null || record === last))
-      hasQueryHeld ||= conditionHolds(query.condition, record, world, violation, checks);
+  private evaluateQuery(record: AnyEventRecord | null): void {
+    if (this.query !== null && (record === null || record === this.lastRecord))
+      this.hasQueryHeld ||= conditionHolds(this.query.condition, record, this.world, this.violation, this.checks);
   }
 }

@@ -19,42 +19,52 @@ interface StateKeyOptions {
   readonly keepsHistory: boolean;
 }
 
-export function makeStateKeys({ rules, scope, abstraction, keepsHistory }: StateKeyOptions) {
-  return { node: nodeKey, sessions: sessionsKey, message: messageKey, checks: checksKey, observation: observationKey };
+export class StateKeys {
+  private readonly rules: Protocol<AnyProtocol>;
+  private readonly scope: ExplorationScope;
+  private readonly abstraction: StateAbstraction;
+  private readonly keepsHistory: boolean;
 
-  /** The executor has already cleared the node's deadlines and queues. */
-  function nodeKey(n: AnySimNode): unknown {
-    const memory = n.status === 'crashed' && !keepsHistory ? null : abstraction.nodeKey(n.node);
-    return [n.id, n.status, memory, diskKey(n.disk), new Set(n.timers.keys())];
+  constructor({ rules, scope, abstraction, keepsHistory }: StateKeyOptions) {
+    this.rules = rules;
+    this.scope = scope;
+    this.abstraction = abstraction;
+    this.keepsHistory = keepsHistory;
   }
 
-  function sessionsKey(sessions: readonly SimClientSession[]): unknown {
+  /** The executor has already cleared the node's deadlines and queues. */
+  nodeKey(n: AnySimNode): unknown {
+    const memory = n.status === 'crashed' && !this.keepsHistory ? null : this.abstraction.nodeKey(n.node);
+    return [n.id, n.status, memory, this.diskKey(n.disk), new Set(n.timers.keys())];
+  }
+
+  sessionsKey(sessions: readonly SimClientSession[]): unknown {
     // The model checker sends each new command to an explicit node, which resets the target and the attempts.
-    const isUnused = (s: SimClientSession): boolean => s.operation === null && !keepsHistory;
+    const isUnused = (s: SimClientSession): boolean => s.operation === null && !this.keepsHistory;
     return sessions.map((s): SimClientSession => (isUnused(s) ? { ...s, to: 0, turn: 0, attempt: 0 } : s));
   }
 
-  function messageKey({ from, to, message }: ExplorerMessage): unknown {
-    return [from, to, abstraction.messageKey(message)];
+  messageKey({ from, to, message }: ExplorerMessage): unknown {
+    return [from, to, this.abstraction.messageKey(message)];
   }
 
   /** `counts` and `found` are the statistics of the checks and their findings in the last event. */
-  function checksKey(checks: InvariantChecks, violation: Violation | null): unknown {
-    const isUnused = !scope.reads && !scope.leases && !keepsHistory; // The read checks apply only to reads that bypass the log.
+  checksKey(checks: InvariantChecks, violation: Violation | null): unknown {
+    const isUnused = !this.scope.reads && !this.scope.leases && !this.keepsHistory; // The read checks apply only to reads that bypass the log.
     const fields = Object.values({ ...checks, counts: null, found: null }) as readonly unknown[];
     return [fields.map((field) => (isUnused && field instanceof ReadChecker ? null : field)), violation?.invariant];
   }
 
   /** The checks observe only events and disks, never a node's memory. Times, flight IDs and sequence numbers are left out. */
-  function observationKey(seen: readonly EventWithNodeState[]): unknown {
+  observationKey(seen: readonly EventWithNodeState[]): unknown {
     return seen.map(({ record: { actor, happening, notes, worldNotes, sent, written }, after }) => [
       actor,
       happening.kind === 'input' ? happening.input : happening.kind === 'sync' ? happening.rows : happening.kind,
       notes,
       worldNotes.filter((note) => note.kind !== 'sync-begins'),
-      sent.map((flight) => messageKey(flight)),
+      sent.map((flight) => this.messageKey(flight)),
       written.map((row) => row.record),
-      after && diskKey(after.disk),
+      after && this.diskKey(after.disk),
       // After a sync, the checks may read the records that have just become durable.
       happening.kind === 'sync' &&
         Array.from({ length: happening.rows }, (_, i) => after!.disk.rows.get(after!.disk.durable - 1 - i)?.record),
@@ -63,18 +73,18 @@ export function makeStateKeys({ rules, scope, abstraction, keepsHistory }: State
 
   // Without a restart, nothing reads a synced record, except that the checks look for checkpoints. Positions count from the last synced
   // record, and sequence numbers appear only in descriptions.
-  function diskKey(disk: AnySimNode['disk']): KeyOf<AnySimNode['disk']> {
+  private diskKey(disk: AnySimNode['disk']): KeyOf<AnySimNode['disk']> {
     const rows = new ChunkedArray<unknown>();
     for (let i = 0; i < disk.rows.length; i++) {
       const { record, flaw } = disk.rows.get(i)!;
-      if (i >= disk.durable || scope.restarts || keepsHistory || rules.checkpointIn(record) > 0)
+      if (i >= disk.durable || this.scope.restarts || this.keepsHistory || this.rules.checkpointIn(record) > 0)
         rows.push(flaw === undefined ? record : [record, flaw]);
     }
     return {
       rows,
       durable: disk.durable - disk.rows.length,
       sync: disk.sync && disk.sync.covers - disk.durable,
-      held: disk.held.map((h) => [h.afterRows - disk.durable, h.sends.map((o) => [o.to, abstraction.messageKey(o.message)])]),
+      held: disk.held.map((h) => [h.afterRows - disk.durable, h.sends.map((o) => [o.to, this.abstraction.messageKey(o.message)])]),
       wanted: disk.wanted,
       groupDueAt: disk.groupDueAt !== null,
       full: disk.full,

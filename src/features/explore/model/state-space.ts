@@ -17,7 +17,7 @@ import {
   type StartingState,
 } from './action-executor.ts';
 import { listMembershipChanges, listReads, makeExplorerCommand } from './requests.ts';
-import { makeStateKeys } from './state-keys.ts';
+import { StateKeys } from './state-keys.ts';
 import { IntTupleHashSet } from './state-table.ts';
 
 export interface ExplorerActionInfo {
@@ -82,7 +82,7 @@ export class ExplorerStateSpace {
   /** True once an action had more timings than the model checker tries. */
   hasSkippedTimings = false;
   private readonly abstraction: StateAbstraction;
-  private readonly keys: ReturnType<typeof makeStateKeys>;
+  private readonly keys: StateKeys;
   private readonly groups: IntTupleHashSet;
   private readonly group: Int32Array;
   private readonly openFrom: Slot;
@@ -104,7 +104,7 @@ export class ExplorerStateSpace {
     const scope = (this.scope = findScope(world, letters, bounds));
     const abstraction = options.abstracts ? modelCheckerAdapterFor(world).makeAbstraction(world, inFlight, scope) : NO_ABSTRACTION;
     this.abstraction = abstraction;
-    this.keys = makeStateKeys({ rules: world.rules, scope, abstraction, keepsHistory: options.readsDisks || !options.abstracts });
+    this.keys = new StateKeys({ rules: world.rules, scope, abstraction, keepsHistory: options.readsDisks || !options.abstracts });
     this.executor = new ExplorerActionExecutor(world, options.keepsLostMessages);
     this.groups = new IntTupleHashSet(this.size);
     this.group = new Int32Array(this.size);
@@ -124,7 +124,7 @@ export class ExplorerStateSpace {
     const list: ActionEffect[] = [];
     const addEffect = (after: number, { sent: letters, seen }: ExplorerActionResult<unknown>, elapsed: ElapsedTimes): void => {
       const sent = letters.map((l) => this.internMessage(l));
-      const observation = this.observations.intern(this.keys.observation(seen), seen);
+      const observation = this.observations.intern(this.keys.observationKey(seen), seen);
       if (list.some((other) => other.after === after && other.observation === observation)) return;
       const effect = { id: this.effects.length, after, sent, seen, observation, elapsed, isCrash: act.kind === 'crash' };
       this.effects.push(effect);
@@ -249,15 +249,15 @@ export class ExplorerStateSpace {
   }
 
   private internNode(n: AnySimNode): number {
-    return this.nodes.intern(this.keys.node(n), n);
+    return this.nodes.intern(this.keys.nodeKey(n), n);
   }
 
   private internSessions(sessions: readonly SimClientSession[]): number {
-    return this.clients.intern(this.keys.sessions(sessions), sessions);
+    return this.clients.intern(this.keys.sessionsKey(sessions), sessions);
   }
 
   private internMessage(letter: ExplorerMessage): number {
-    return this.messages.intern(this.keys.message(letter), letter);
+    return this.messages.intern(this.keys.messageKey(letter), letter);
   }
 
   private internCheckState(checks: InvariantChecks, violation: Violation | null): number {
@@ -266,7 +266,7 @@ export class ExplorerStateSpace {
       const choice = checks.chosen(slot);
       if (choice !== undefined) chosen.push([slot, formatEntry(choice.entry)]);
     }
-    return this.checkStates.intern(this.keys.checks(checks, violation), { checks, violation, chosen });
+    return this.checkStates.intern(this.keys.checksKey(checks, violation), { checks, violation, chosen });
   }
 }
 

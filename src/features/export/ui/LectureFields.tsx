@@ -17,7 +17,7 @@ import { listLectureItems, listStills, precedesProposals, slideKeyOf, type Slide
 import { MAX_EXPORTED_STEPS } from '../model/video-timing.ts';
 import { updateExportOptions, type ExportContent } from '../state/export-state.ts';
 import { MAX_SLIDE_SLOTS, updateSlideEdits } from '../state/slide-edits.ts';
-import { audienceOf, contentOf, listContents, offersStudentCopy, type ExportSettings } from './export-job.ts';
+import { effectiveSlidesAudience, contentOf, listContents, offersStudentCopy, type ExportSettings } from './export-job.ts';
 import { ExportThemeField, FileFormatField, ViewField } from './ImageFields.tsx';
 import { ImagePreview } from './ImagePreview.tsx';
 import { SlotRangeFields } from './RangeFields.tsx';
@@ -119,7 +119,7 @@ export function SlideList({ settings }: { readonly settings: ExportSettings }) {
   if (steps.length > MAX_EXPORTED_STEPS)
     return <p role="alert">{`These events have more than ${MAX_EXPORTED_STEPS} steps. Choose fewer events.`}</p>;
   const isInRange = ({ event }: Bookmark): boolean => content === 'bookmarks' || (event >= range.from && event <= range.to);
-  const items = listLectureItems(steps, content === 'steps' ? [] : bookmarks.filter(isInRange), audienceOf(settings));
+  const items = listLectureItems(steps, content === 'steps' ? [] : bookmarks.filter(isInRange), effectiveSlidesAudience(settings));
   const keys = items.map(slideKeyOf);
   const focused = items[keys.indexOf(focusedKey)] ?? items[0];
   if (focused === undefined) return <p role="alert">These events have no steps. Choose more events.</p>;

@@ -45,7 +45,14 @@ export function buildExportJob(settings: ExportSettings): ExportJob | null {
     case 'messages':
       return { kind: 'messages', as: pictureAs === 'pdf' ? 'svg' : pictureAs, scale, messages: options.messages, ...range, ...style };
     case 'slides':
-      return { kind: 'slides', as: options.slidesAs, theme, source, audience: audienceOf(settings), isBoardOnly: options.boardOnly };
+      return {
+        kind: 'slides',
+        as: options.slidesAs,
+        theme,
+        source,
+        audience: effectiveSlidesAudience(settings),
+        isBoardOnly: options.boardOnly,
+      };
     case 'video': {
       const [fps, width] = [options.fps[videoAs], options.width[videoAs]];
       const video = { kind: 'video', as: videoAs, speed, fps, width, ...range, ...style } as const;
@@ -82,7 +89,7 @@ export const offersStudentCopy = (settings: ContentSettings): boolean =>
   contentOf(settings) !== 'steps' &&
   settings.bookmarks.some(({ question }) => question !== undefined);
 
-export const audienceOf = (settings: ContentSettings): SlidesAudience =>
+export const effectiveSlidesAudience = (settings: ContentSettings): SlidesAudience =>
   offersStudentCopy(settings) ? settings.options.slidesAudience : 'presenter';
 
 /** Builds a standalone HTML file of the open run. */

@@ -136,7 +136,7 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
   const [nameError, setNameError] = useState('');
   const isReviewing = useGrading((g) => g.open?.run === run.id);
   const { author, notes } = values;
-  const { answerPoints = 0, solversOff, solversUsed } = assignment;
+  const { answerPoints = 0 } = assignment;
   const readOnly = run.readOnly || isReviewing;
   const isOffBranch = !isOnCurrentBranchPath(run, bookmark);
   const needsVariant = assignment.variants !== undefined && run.student === undefined && !isReviewing;
@@ -185,17 +185,7 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
         {!isReviewing && !isOffBranch && countReachedGoals(progress) === assignment.goals.length && (
           <FeatureSlot slot="PathItemEnd" kind="Assignment" name={bookmark.title} />
         )}
-        {assignment.allowed !== undefined && <p className="kit-sentence">{describeAllowed(assignment.allowed)}</p>}
-        {!isReviewing && (
-          <p className="kit-sentence">
-            Click a node or a message to act on it. The Experiment menu has the other actions. Then press Next or Play.
-          </p>
-        )}
-        {solversUsed !== undefined ? (
-          <p className="kit-sentence">The submission notes the use of {formatWordList(solversUsed.map((id) => SOLVER_NAMES[id]))}.</p>
-        ) : (
-          solversOff === true && <p className="kit-sentence">Solvers, such as the model checker, are turned off for this assignment.</p>
-        )}
+        <AssignmentRules assignment={assignment} isReviewing={isReviewing} />
         {!isReviewing && <Hints hints={(assignment.hints ?? []).map(display)} />}
         <TextArea
           label={isReviewing ? 'Student’s answer' : answerPoints > 0 ? `Your answer (${formatPoints(answerPoints)})` : 'Your answer'}
@@ -235,6 +225,26 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
         </footer>
       )}
     </form>
+  );
+}
+
+/** Says which actions and solvers the student may use. */
+function AssignmentRules({ assignment, isReviewing }: { readonly assignment: HomeworkAssignment; readonly isReviewing: boolean }) {
+  const { solversOff, solversUsed } = assignment;
+  return (
+    <>
+      {assignment.allowed !== undefined && <p className="kit-sentence">{describeAllowed(assignment.allowed)}</p>}
+      {!isReviewing && (
+        <p className="kit-sentence">
+          Click a node or a message to act on it. The Experiment menu has the other actions. Then press Next or Play.
+        </p>
+      )}
+      {solversUsed !== undefined ? (
+        <p className="kit-sentence">The submission notes the use of {formatWordList(solversUsed.map((id) => SOLVER_NAMES[id]))}.</p>
+      ) : (
+        solversOff === true && <p className="kit-sentence">Solvers, such as the model checker, are turned off for this assignment.</p>
+      )}
+    </>
   );
 }
 

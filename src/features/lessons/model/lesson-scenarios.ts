@@ -6,7 +6,7 @@ import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { parseDirective, type ScenarioDirective } from '../../../core/scenario/directive.ts';
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { parseScenario, isPlainCommandLine, parseScenarioWithoutDisks } from '../../../core/scenario/parse-scenario.ts';
-import { tryParse, TokenReader } from '../../../core/syntax/token-reader.ts';
+import { tryParse, TokenReader, MAX_NODE_ID } from '../../../core/syntax/token-reader.ts';
 import type { LessonDiagnostic } from './diagnostics.ts';
 import type { Lesson, LessonAction, LessonStop } from './lesson.ts';
 import { findGoalWarnings, findScenarioWarnings } from '../../../core/scenario/warnings.ts';
@@ -41,11 +41,10 @@ export function declaredNotation(lines: readonly string[]): Notation {
 
 // Parse errors are reported later, when the complete scenario is parsed.
 function directiveOf(line: string, notation?: Notation): ScenarioDirective[] {
-  const read = tryParse('', () => parseDirective(new TokenReader(line, undefined, notation), MAX_NODES));
+  const read = tryParse('', () => parseDirective(new TokenReader(line, undefined, notation), MAX_NODE_ID));
   return read.ok ? [read.value] : [];
 }
 
-const MAX_NODES = 99;
 const SAMPLE_LINES = 20;
 
 /**

@@ -1,7 +1,8 @@
 // Edits a table of logs, as found in exams and incident reports, and shows what follows from it.
 import { useEffect, useId, useMemo, useState } from 'react';
 import { Download, Play, ChevronDown, ClipboardPaste, Eraser, FolderOpen, Minus, Plus, Undo2 } from 'lucide-react';
-import { hasTerms, quorumOptionsOf, MAX_TABLE_NODES, MAX_TABLE_SLOTS } from '../../../core/table/log-table.ts';
+import type { Notation } from '../../../base/notation/notation.ts';
+import { hasTerms, quorumOptionsOf, MAX_TABLE_NODES, MAX_TABLE_SLOTS, type LogTable } from '../../../core/table/log-table.ts';
 import { gridToTable, type TableGrid } from '../../../core/table/table-grid.ts';
 import { displayNotationOf } from '../../../core/table/table-notation.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
@@ -11,7 +12,7 @@ import type { MenuAction } from '../../../ui/kit/Menu.tsx';
 import { ErrorMessage, Status } from '../../../ui/kit/Status.tsx';
 import { isAssignmentOpen, requestSolver } from '../../../ui/state/solver-access.ts';
 import { isGridEmpty, changeGridProtocol, makeEmptyGrid, resizeGrid, slotCountOf } from '../model/edit-grid.ts';
-import { readMessageRows } from '../model/messages/message-rows.ts';
+import { readMessageRows, type MessageRows } from '../model/messages/message-rows.ts';
 import { printMessageRows } from '../model/messages/print-messages.ts';
 import { playFinding, saveMarkdown, saveScenario, saveTableFigure, startRunFromTable, tableScenarioText } from '../state/table-actions.ts';
 import { useTableAnswers } from '../state/use-table-answers.ts';
@@ -67,25 +68,20 @@ export function LogTableDialog() {
   const hasUnreadText = (pastedText ?? '').trim() !== '';
   const problem = message?.isError === true ? message.text : read?.ok === false ? read.error : errors[0]?.message;
   const scenario = table === null ? (finding?.scenario ?? null) : tableScenarioText(table);
-  const exportItems: readonly MenuAction[] = [
-    ...(table === null ? [] : FIGURES.map(([label, format]) => ({ label, run: () => void saveTableFigure(table, format, notation) }))),
-    {
-      label: 'Markdown table',
-      run: () => saveMarkdown(table === null ? printMessageRows(messages!, notation) : printMarkdownTable(table, notation)),
-    },
-    ...(scenario === null ? [] : [{ label: 'Scenario', run: () => saveScenario(scenario, ownNotation) }]),
-  ];
   return (
     <Dialog
       width="full"
       title="Table of logs"
       actions={
         <>
-          <DialogMenu items={exportItems}>
-            <Button icon={Download} disabled={table === null && possibility === undefined}>
-              Export
-            </Button>
-          </DialogMenu>
+          <ExportMenu
+            table={table}
+            messages={messages}
+            scenario={scenario}
+            notation={notation}
+            ownNotation={ownNotation}
+            disabled={table === null && possibility === undefined}
+          />
           <Button
             variant="primary"
             icon={Play}
@@ -121,14 +117,7 @@ export function LogTableDialog() {
               text="Choose “Replace the table” to read it, or “Paste a table” to close the form."
             />
           ) : subject === null ? (
-            <EmptyState
-              title="No answers yet"
-              text={
-                errors.length > 0 || read !== null
-                  ? `Correct the ${read === null ? 'marked cells' : 'text'} to see the answers.`
-                  : 'Fill in the table, or choose an example. “Paste a table” also reads rows of messages, such as p1 a1A p2.'
-              }
-            />
+            <NoAnswers invalidInput={read !== null ? 'text' : errors.length > 0 ? 'marked cells' : null} />
           ) : !maySolve ? (
             <EmptyState
               title="An assignment is open"
@@ -148,6 +137,49 @@ export function LogTableDialog() {
         </section>
       </div>
     </Dialog>
+  );
+}
+
+function NoAnswers({ invalidInput }: { readonly invalidInput: 'text' | 'marked cells' | null }) {
+  return (
+    <EmptyState
+      title="No answers yet"
+      text={
+        invalidInput !== null
+          ? `Correct the ${invalidInput} to see the answers.`
+          : 'Fill in the table, or choose an example. “Paste a table” also reads rows of messages, such as p1 a1A p2.'
+      }
+    />
+  );
+}
+
+interface ExportMenuProps {
+  readonly table: LogTable | null;
+  /** Exported if there is no table. */
+  readonly messages: MessageRows | null;
+  readonly scenario: string | null;
+  /** The notation in which the dialog shows the table. */
+  readonly notation: Notation;
+  /** The notation that the table itself specifies. */
+  readonly ownNotation: Partial<Notation>;
+  readonly disabled: boolean;
+}
+
+function ExportMenu({ table, messages, scenario, notation, ownNotation, disabled }: ExportMenuProps) {
+  const exportItems: readonly MenuAction[] = [
+    ...(table === null ? [] : FIGURES.map(([label, format]) => ({ label, run: () => void saveTableFigure(table, format, notation) }))),
+    {
+      label: 'Markdown table',
+      run: () => saveMarkdown(table === null ? printMessageRows(messages!, notation) : printMarkdownTable(table, notation)),
+    },
+    ...(scenario === null ? [] : [{ label: 'Scenario', run: () => saveScenario(scenario, ownNotation) }]),
+  ];
+  return (
+    <DialogMenu items={exportItems}>
+      <Button icon={Download} disabled={disabled}>
+        Export
+      </Button>
+    </DialogMenu>
   );
 }
 

@@ -13,8 +13,16 @@ import { Section } from '../../../ui/kit/Panel.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { formatRuleName } from '../../../ui/panels/controls/field-values.ts';
 import type { RandomSearchProgress, ViolationSearchRequest } from '../job/search.ts';
-import * as searchStore from '../state/search.ts';
-import { MAX_RANDOM_SEARCH_SEED, MAX_SEEDS_PER_SEARCH, useRandomSearch, type RandomSearchState } from '../state/search.ts';
+import {
+  MAX_RANDOM_SEARCH_SEED,
+  MAX_SEEDS_PER_SEARCH,
+  useRandomSearch,
+  isRandomSearchRunning,
+  updateRandomSearchRequest,
+  startRandomSearch,
+  stopRandomSearch,
+  type RandomSearchState,
+} from '../state/search.ts';
 import {
   describeFailingSeed,
   describeRandomSearchStatus,
@@ -145,12 +153,12 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
     setLast(String(request.last));
   }
   const errors = validateSeedRange(first, last);
-  const busy = searchStore.isRandomSearchRunning(search);
+  const busy = isRandomSearchRunning(search);
   const begin = (event: SyntheticEvent): void => {
     event.preventDefault();
     if (busy || errors.any) return;
-    searchStore.updateRandomSearchRequest({ first: Number(first), last: Number(last) });
-    searchStore.startRandomSearch();
+    updateRandomSearchRequest({ first: Number(first), last: Number(last) });
+    startRandomSearch();
   };
   const seedField = { className: 'search-seed', inputMode: 'numeric', disabled: busy } as const;
   return (
@@ -164,14 +172,14 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
         value={request.protocol}
         options={protocolNames().map((value) => ({ value, label: protocolUiTextsOf({ protocol: value }).title }))}
         disabled={busy}
-        onChange={(protocol) => searchStore.updateRandomSearchRequest({ protocol })}
+        onChange={(protocol) => updateRandomSearchRequest({ protocol })}
       />
       <Select
         label="Rule turned off"
         value={request.switchName ?? NONE}
         options={ruleOptionsOf(request)}
         disabled={busy}
-        onChange={(value) => searchStore.updateRandomSearchRequest({ switchName: value === NONE ? null : (value as AnyRuleSwitch) })}
+        onChange={(value) => updateRandomSearchRequest({ switchName: value === NONE ? null : (value as AnyRuleSwitch) })}
       />
       <RuleSwitchDescription request={request} />
       <div className="kit-stack-loose search-seeds">
@@ -179,7 +187,7 @@ function SearchForm({ search }: { readonly search: RandomSearchState }) {
         <TextField {...seedField} label="Last seed" value={last} error={errors.last} onChange={(e) => setLast(e.target.value)} />
       </div>
       {busy ? (
-        <Button icon={Square} disabled={stopping} data-key-target="search" onClick={searchStore.stopRandomSearch}>
+        <Button icon={Square} disabled={stopping} data-key-target="search" onClick={stopRandomSearch}>
           {stopping ? 'Stopping' : stage === 'smaller' ? 'Stop minimizing' : 'Stop'}
         </Button>
       ) : (

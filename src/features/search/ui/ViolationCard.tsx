@@ -9,7 +9,14 @@ import { TableHead, TextList } from '../../../ui/kit/Lists.tsx';
 import { ErrorMessage } from '../../../ui/kit/Status.tsx';
 import type { FailingSeedSummary, ReplayableRun } from '../job/search-findings.ts';
 import type { RandomSearchResult, ViolationSearchRequest } from '../job/search.ts';
-import * as searchStore from '../state/search.ts';
+import {
+  playCounterexample,
+  downloadCounterexample,
+  copyCounterexample,
+  MAX_RANDOM_SEARCH_SEED,
+  updateRandomSearchRequest,
+  startRandomSearch,
+} from '../state/search.ts';
 import {
   counterexampleSizeRows,
   describeFailingSeed,
@@ -50,7 +57,7 @@ export function ViolationCard({ result }: { readonly result: Extract<RandomSearc
 function ViolationActions({ play, found }: { readonly play: ReplayableRun; readonly found: FailingSeedSummary }) {
   const [errorMessage, setErrorMessage] = useState('');
   const open = async (from: 'before' | 'start'): Promise<void> => {
-    const opened = await searchStore.playCounterexample(from);
+    const opened = await playCounterexample(from);
     setErrorMessage(opened.ok ? '' : opened.error);
     if (opened.ok) closeDrawerOnPhone();
   };
@@ -68,11 +75,11 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
             From the start
           </Button>
         )}
-        <Button icon={Download} tooltip="Saves a text file that reproduces this run." onClick={searchStore.downloadCounterexample}>
+        <Button icon={Download} tooltip="Saves a text file that reproduces this run." onClick={downloadCounterexample}>
           Save
         </Button>
         {play.scenario !== null && (
-          <Button icon={Copy} onClick={() => void searchStore.copyCounterexample()}>
+          <Button icon={Copy} onClick={() => void copyCounterexample()}>
             Copy
           </Button>
         )}
@@ -104,11 +111,11 @@ function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: Fa
 export function NoViolationCard({ result, query }: { readonly result: RandomSearchResult; readonly query: ViolationSearchRequest }) {
   const { progress, stopped } = result;
   const from = stopped ? query.first + progress.seeds : query.last + 1;
-  const to = Math.min(searchStore.MAX_RANDOM_SEARCH_SEED, stopped ? query.last : from + query.last - query.first);
+  const to = Math.min(MAX_RANDOM_SEARCH_SEED, stopped ? query.last : from + query.last - query.first);
   const commandWords = toFuzzCommand(query).split(' ');
   const searchNextRange = (): void => {
-    searchStore.updateRandomSearchRequest({ ...query, first: from, last: to });
-    searchStore.startRandomSearch();
+    updateRandomSearchRequest({ ...query, first: from, last: to });
+    startRandomSearch();
   };
   return (
     <section className="kit-stack search-nothing" aria-label="No failure found">

@@ -1,6 +1,6 @@
 // Replays a what-if script under other settings, performing each action when its trigger condition holds. The result is an ordinary run,
 // plus the actions that could not be performed and why.
-import { formatExactDuration, isClient, type EventNumber, type Micros, type NodeId } from '../../../base/index.ts';
+import { formatExactDuration, isClient, type EventNumber, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { conditionHolds, printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import { findCurrentLeader, highestLogSlot } from '../../../core/sim/reader.ts';
@@ -43,8 +43,6 @@ export interface ReplayForkPoint {
   readonly inputs: readonly SimulationInput[];
 }
 
-type Outcome = Omit<PerformedAction, 'step'> | { readonly why: string; readonly skippable: boolean };
-
 const EVENTS_PER_YIELD = 500;
 const MAX_WAIT_EVENTS = 300_000;
 /** The replay waits for a trigger for this multiple of the wait in the original run, and at least `MIN_WAIT_MICROS`. */
@@ -57,164 +55,182 @@ export function* replayWhatIfScript(
   script: readonly (WhatIfStep | null)[],
   forkPoint?: ReplayForkPoint,
 ): Generator<EventNumber, ScriptReplayResult> {
-  const start = forkPoint ?? { moment: Moment.first(header), journal: [], at: 0, inputs: [] };
-  const journal = [...start.journal];
-  let moment = start.moment.clone();
-  let { at } = start;
-  let roleMapping: NodeRoleMapping = new Map();
-  /** `reached`: the highest log slot after the last action. `shift`: the offset from the original run's slots to the replay's. */
-  let reached = highestLogSlot(moment.world);
-  let shift = 0;
-  for (const input of start.inputs) act(input);
-
+  const replayer = new ScriptReplayer(forkPoint ?? { moment: Moment.first(header), journal: [], at: 0, inputs: [] });
   const done: PerformedAction[] = [];
   const skipped: UnperformedAction[] = [];
+  let ends: UnperformedAction | null = null;
   for (const [step, scriptStep] of script.entries()) {
     if (scriptStep === null) continue;
-    const result = yield* runStep(scriptStep);
+    const result = yield* replayer.runStep(scriptStep);
     if ('at' in result) done.push({ step, ...result });
     else if (result.skippable) skipped.push({ step, why: result.why });
-    else return { header, journal, done, skipped, ends: { step, why: result.why } };
+    else {
+      ends = { step, why: result.why };
+      break;
+    }
   }
-  return { header, journal, done, skipped, ends: null };
+  return { header, journal: replayer.journal, done, skipped, ends };
+}
+
+type Outcome = Omit<PerformedAction, 'step'> | { readonly why: string; readonly skippable: boolean };
+
+class ScriptReplayer {
+  readonly journal: InputJournalEntry[];
+  private moment: Moment;
+  /** The replay's virtual time, which may be later than the last event of `moment`. */
+  private at: Micros;
+  /** Maps each node of the original run to the node that has its role in the replay. */
+  private roleMapping: NodeRoleMapping = new Map();
+  /** The highest log slot after the last action. */
+  private reached: Slot;
+  /** The offset from the original run's slots to the replay's. */
+  private shift = 0;
+
+  constructor({ moment, journal, at, inputs }: ReplayForkPoint) {
+    this.moment = moment.clone();
+    this.journal = [...journal];
+    this.at = at;
+    for (const input of inputs) this.act(input);
+    this.reached = highestLogSlot(moment.world);
+  }
 
   /** Waits until the script step's trigger condition holds, then performs the step's action. */
-  function* runStep(step: WhatIfStep): Generator<EventNumber, Outcome> {
-    if (step.act.kind === 'input' && step.act.input.kind === 'go-on') return yield* continuePastViolation(step);
-    if (step.sameTime === true) return yield* atSameTime(step);
-    if (step.waited > 0) shift = reached - step.slot;
-    const missing = findMissingNode(applyRoleMapping(step.act, roleMappingFor(step.leader)), moment.world);
-    if (missing !== 0 && !replace(missing, step.act))
+  *runStep(step: WhatIfStep): Generator<EventNumber, Outcome> {
+    if (step.act.kind === 'input' && step.act.input.kind === 'go-on') return yield* this.continuePastViolation(step);
+    if (step.sameTime === true) return yield* this.atSameTime(step);
+    if (step.waited > 0) this.shift = this.reached - step.slot;
+    const missing = findMissingNode(applyRoleMapping(step.act, this.roleMappingFor(step.leader)), this.moment.world);
+    if (missing !== 0 && !this.replace(missing, step.act))
       return { why: `The other run has no n${missing}.`, skippable: isNetworkAction(step.act) };
-    const why = step.when === null ? null : yield* until(step, Math.max(MIN_WAIT_MICROS, TIMEOUT_FACTOR * step.waited));
+    const why = step.when === null ? null : yield* this.until(step, Math.max(MIN_WAIT_MICROS, TIMEOUT_FACTOR * step.waited));
     if (why !== null) return { why, skippable: false };
-    yield* waitForDelay(step);
-    return perform(step);
+    yield* this.waitForDelay(step);
+    return this.perform(step);
   }
 
-  function* atSameTime(step: WhatIfStep): Generator<EventNumber, Outcome> {
-    shift = 0;
-    if (step.at > at) yield* waitForDelay({ ...step, when: null, after: step.at - at });
-    const from = { moment: moment.clone(), at };
+  private *atSameTime(step: WhatIfStep): Generator<EventNumber, Outcome> {
+    this.shift = 0;
+    if (step.at > this.at) yield* this.waitForDelay({ ...step, when: null, after: step.at - this.at });
+    const from = { moment: this.moment.clone(), at: this.at };
     const isMessage = step.act.kind === 'message';
-    const timeoutMicros = (isMessage ? 1 : TIMEOUT_FACTOR) * moment.world.config.electionTimeoutMicros;
-    if (step.when !== null && (yield* until(step, timeoutMicros)) !== null) {
-      rewindTo(from.moment.event, from);
+    const timeoutMicros = (isMessage ? 1 : TIMEOUT_FACTOR) * this.moment.world.config.electionTimeoutMicros;
+    if (step.when !== null && (yield* this.until(step, timeoutMicros)) !== null) {
+      this.rewindTo(from.moment.event, from);
       const why = isMessage ? 'The other protocol sends no such message at that time.' : 'The other run has no leader.';
       return { why, skippable: true };
     }
-    const outcome = perform(step);
+    const outcome = this.perform(step);
     return 'why' in outcome ? { ...outcome, skippable: true } : outcome;
   }
 
-  function perform(step: WhatIfStep): Outcome {
-    roleMapping = roleMappingFor(step.leader);
-    const inputs = actionToInputs(applyRoleMapping(step.act, roleMapping, shift), moment.world, step.nodes);
+  private perform(step: WhatIfStep): Outcome {
+    this.roleMapping = this.roleMappingFor(step.leader);
+    const inputs = actionToInputs(applyRoleMapping(step.act, this.roleMapping, this.shift), this.moment.world, step.nodes);
     if (typeof inputs === 'string') return { why: inputs, skippable: false };
-    const { event } = moment;
+    const { event } = this.moment;
     for (const input of inputs) {
-      const rejection = act(input);
+      const rejection = this.act(input);
       if (rejection !== null) return { why: rejection, skippable: false };
     }
-    reached = highestLogSlot(moment.world);
-    return { event, at };
+    this.reached = highestLogSlot(this.moment.world);
+    return { event, at: this.at };
   }
 
   // Performs a `go-on` action (continue past a violation). Skips it if no invariant fails in this run.
-  function* continuePastViolation(step: WhatIfStep): Generator<EventNumber, Outcome> {
-    const before = { moment, at };
-    moment = moment.clone();
-    if (step.when !== null && (yield* until(step, TIMEOUT_FACTOR * step.waited)) === null) {
-      const { event } = moment;
-      act({ kind: 'go-on' });
-      return { event, at };
+  private *continuePastViolation(step: WhatIfStep): Generator<EventNumber, Outcome> {
+    const { moment, at } = this;
+    this.moment = moment.clone();
+    if (step.when !== null && (yield* this.until(step, TIMEOUT_FACTOR * step.waited)) === null) {
+      const { event } = this.moment;
+      this.act({ kind: 'go-on' });
+      return { event, at: this.at };
     }
-    ({ moment, at } = before);
+    Object.assign(this, { moment, at });
     return { why: 'No invariant is violated in the other run.', skippable: true };
   }
 
-  function act(input: SimulationInput): string | null {
-    if (input.kind !== 'go-on' && moment.stops(journal)) act({ kind: 'go-on' });
-    journal.push({ event: moment.event, at, input });
-    const rejection = moment.step(journal)!.worldNotes.find((n) => n.kind === 'refused');
+  private act(input: SimulationInput): string | null {
+    if (input.kind !== 'go-on' && this.moment.stops(this.journal)) this.act({ kind: 'go-on' });
+    this.journal.push({ event: this.moment.event, at: this.at, input });
+    const rejection = this.moment.step(this.journal)!.worldNotes.find((n) => n.kind === 'refused');
     return rejection?.kind === 'refused' ? rejection.why : null;
   }
 
   /** Maps the original run's leader to the replay's current leader. The node mapping is unchanged if either run has no leader. */
-  function roleMappingFor(leader: NodeId): NodeRoleMapping {
-    const currentLeader = findCurrentLeader(moment.world)?.id ?? 0;
-    return leader === 0 || currentLeader === 0 ? roleMapping : swapNodeMapping(roleMapping, leader, currentLeader);
+  private roleMappingFor(leader: NodeId): NodeRoleMapping {
+    const currentLeader = findCurrentLeader(this.moment.world)?.id ?? 0;
+    return leader === 0 || currentLeader === 0 ? this.roleMapping : swapNodeMapping(this.roleMapping, leader, currentLeader);
   }
 
   /** In a smaller cluster, substitutes another follower for a missing node. Actions on links and messages get no substitute. */
-  function replace(missing: NodeId, action: ActionDirective): boolean {
-    const leader = findCurrentLeader(moment.world)?.id;
-    const free = moment.world.nodes.findLast((n) => n.status === 'up' && n.id !== leader);
+  private replace(missing: NodeId, action: ActionDirective): boolean {
+    const leader = findCurrentLeader(this.moment.world)?.id;
+    const free = this.moment.world.nodes.findLast((n) => n.status === 'up' && n.id !== leader);
     if (free === undefined || isNetworkAction(action)) return false;
-    roleMapping = new Map(roleMapping).set(nodeMappedTo(roleMapping, missing), free.id);
+    this.roleMapping = new Map(this.roleMapping).set(nodeMappedTo(this.roleMapping, missing), free.id);
     return true;
   }
 
   /** Executes events until the step's condition holds; none if it already holds. Returns an error message if it never does. */
-  function* until(step: WhatIfStep, timeoutMicros: Micros): Generator<EventNumber, string | null> {
-    const from = at;
-    const first = moment.event;
-    let satisfied = holds(step, true);
+  private *until(step: WhatIfStep, timeoutMicros: Micros): Generator<EventNumber, string | null> {
+    const from = this.at;
+    const first = this.moment.event;
+    let satisfied = this.holds(step, true);
     while (!satisfied) {
-      const next = moment.world.nextAt();
-      if (next === null) return describeMissedTrigger(step, 'never holds: the other run has no more events');
-      if (next > from + timeoutMicros || moment.event - first >= MAX_WAIT_EVENTS)
-        return describeMissedTrigger(step, `does not hold within ${formatExactDuration(Math.min(timeoutMicros, next - from))}`);
-      executeEvent();
-      satisfied = holds(step, false);
-      if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
+      const next = this.moment.world.nextAt();
+      if (next === null) return this.describeMissedTrigger(step, 'never holds: the other run has no more events');
+      if (next > from + timeoutMicros || this.moment.event - first >= MAX_WAIT_EVENTS)
+        return this.describeMissedTrigger(step, `does not hold within ${formatExactDuration(Math.min(timeoutMicros, next - from))}`);
+      this.step();
+      satisfied = this.holds(step, false);
+      if (this.moment.event % EVENTS_PER_YIELD === 0) yield this.moment.event;
     }
     return null;
   }
 
-  function describeMissedTrigger(step: WhatIfStep, predicate: string): string {
-    const condition = mappedCondition(step);
-    const warnings = findConditionWarnings(condition, { header: moment.world.header, journal });
+  private describeMissedTrigger(step: WhatIfStep, predicate: string): string {
+    const condition = this.mappedCondition(step);
+    const warnings = findConditionWarnings(condition, { header: this.moment.world.header, journal: this.journal });
     return [`“${printCondition(condition)}” ${predicate}.`, ...warnings].join(' ');
   }
 
   /** Advances time by `step.after`, then runs `step.then` more events at that time. Stops before the trigger turns false. */
-  function* waitForDelay(step: WhatIfStep): Generator<EventNumber, void> {
-    const from = { moment: moment.clone(), at };
-    const end = at + step.after;
+  private *waitForDelay(step: WhatIfStep): Generator<EventNumber, void> {
+    const from = { moment: this.moment.clone(), at: this.at };
+    const end = this.at + step.after;
     let remainingEvents = step.then;
     for (;;) {
-      const next = moment.world.nextAt();
+      const next = this.moment.world.nextAt();
       if (next === null || next > end || (next === end && remainingEvents-- === 0)) break;
-      executeEvent();
-      if (step.when !== null && !holds(step, false)) return rewindTo(moment.event - 1, from);
-      if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
+      this.step();
+      if (step.when !== null && !this.holds(step, false)) return this.rewindTo(this.moment.event - 1, from);
+      if (this.moment.event % EVENTS_PER_YIELD === 0) yield this.moment.event;
     }
-    at = Math.max(at, Math.min(end, moment.world.nextAt() ?? end));
+    this.at = Math.max(this.at, Math.min(end, this.moment.world.nextAt() ?? end));
   }
 
-  function rewindTo(event: EventNumber, from: { readonly moment: Moment; readonly at: Micros }): void {
-    ({ moment, at } = from);
-    while (moment.event < event) executeEvent();
-    while ((journal.at(-1)?.event ?? -1) >= event) journal.pop();
+  private rewindTo(event: EventNumber, from: { readonly moment: Moment; readonly at: Micros }): void {
+    Object.assign(this, from);
+    while (this.moment.event < event) this.step();
+    while ((this.journal.at(-1)?.event ?? -1) >= event) this.journal.pop();
   }
 
   // Executes one event, even after an invariant violation, because the comparison includes the violation's consequences.
-  function executeEvent(): void {
-    if (moment.stops(journal)) act({ kind: 'go-on' });
-    moment.step(journal);
-    at = moment.at;
+  private step(): void {
+    if (this.moment.stops(this.journal)) this.act({ kind: 'go-on' });
+    this.moment.step(this.journal);
+    this.at = this.moment.at;
   }
 
   /** `before` is true if no event has occurred since the previous action. */
-  function holds(step: WhatIfStep, before: boolean): boolean {
-    const { record, world, violation, checks } = moment;
-    return conditionHolds(mappedCondition(step), before ? null : record, world, violation, checks);
+  private holds(step: WhatIfStep, before: boolean): boolean {
+    const { record, world, violation, checks } = this.moment;
+    return conditionHolds(this.mappedCondition(step), before ? null : record, world, violation, checks);
   }
 
   /** Translates the node IDs and slots in a trigger condition from the original run to the replay. */
-  function mappedCondition({ when, leader, own }: WhatIfStep): ScenarioCondition {
-    return applyRoleMapping(when!, roleMappingFor(leader), own === true ? 0 : shift);
+  private mappedCondition({ when, leader, own }: WhatIfStep): ScenarioCondition {
+    return applyRoleMapping(when!, this.roleMappingFor(leader), own === true ? 0 : this.shift);
   }
 }
 

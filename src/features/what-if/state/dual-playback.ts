@@ -1,7 +1,7 @@
 // Plays two runs with a shared playhead. Their view data is fetched with one request at a time, and during playback only when either run
 // reaches an event. Independent of the protocol and of the worker.
 import { create } from 'zustand';
-import type { Micros } from '../../../base/index.ts';
+import { MICROS_PER_MILLI, type Micros } from '../../../base/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { reportDisplayError } from '../../../ui/state/error-reports.ts';
 import { makeBrowserPaintDeps, makePaintScheduler } from '../../../ui/state/paint-scheduler.ts';
@@ -23,8 +23,6 @@ const INITIAL_STATE: Omit<DualPlaybackState, 'speed'> = { frames: [null, null], 
 export const useDualPlayback = create<DualPlaybackState>()(() => ({ ...INITIAL_STATE, speed: 0.05 }));
 
 export const dualFrameSources: readonly [FrameSource, FrameSource] = [new FrameSource(), new FrameSource()];
-
-const MICROS_PER_MILLI = 1000;
 
 /** `at` is the playhead's virtual time. During playback, `since` is the wall-clock time in ms when the playhead was at `at`. */
 const playhead = { at: 0, since: 0 };

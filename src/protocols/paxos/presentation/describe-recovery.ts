@@ -16,20 +16,48 @@ export function describePaxosRecovery(
   after: SimNode<MultiPaxos>,
   record: EventRecord<MultiPaxos>,
 ): readonly RecoveryStep[] {
-  const steps: RecoveryStep[] = [];
-  const replay = beginDiskReplay();
-  const voted = new Set<Slot>();
-  const nodeName = formatAddress(after.id);
-  let appliedUpTo: Slot = 0;
+  return new RecoveryStepBuilder(rows, after, record).build();
+}
+
+class RecoveryStepBuilder {
+  private readonly rows: readonly DiskRow<MultiPaxos>[];
+  private readonly after: SimNode<MultiPaxos>;
+  private readonly record: EventRecord<MultiPaxos>;
+  private readonly nodeName: string;
+  private readonly steps: RecoveryStep[] = [];
+  /** The state that the records described so far have restored. */
+  private readonly replay: DiskReplayState = beginDiskReplay();
+  /** The slots with a restored vote that the checkpoint does not cover. */
+  private readonly voted = new Set<Slot>();
+  /** The last slot that the checkpoint contains or that has been applied again. */
+  private appliedUpTo: Slot = 0;
+
+  constructor(rows: readonly DiskRow<MultiPaxos>[], after: SimNode<MultiPaxos>, record: EventRecord<MultiPaxos>) {
+    this.rows = rows;
+    this.after = after;
+    this.record = record;
+    this.nodeName = formatAddress(after.id);
+  }
+
+  build(): readonly RecoveryStep[] {
+    const remainder = this.cutTail();
+    const damaged = remainder.findIndex((row) => row.flaw !== undefined);
+    this.replayRows(damaged < 0 ? remainder : remainder.slice(0, damaged));
+    if (damaged < 0) this.describeApplied();
+    else this.describeDamage(remainder[damaged]!, remainder.length - damaged - 1);
+    this.describeEnd();
+    return this.steps;
+  }
 
   /** Describes the torn tail and returns the rows without it. Checksums are verified before any record is replayed. */
-  function cutTail(): readonly DiskRow<MultiPaxos>[] {
+  private cutTail(): readonly DiskRow<MultiPaxos>[] {
+    const { rows } = this;
     let end = rows.length;
     while (end > 0 && rows[end - 1]!.flaw === 'torn') end--;
     for (const row of rows.slice(end).reverse())
-      addStep(
+      this.addStep(
         'cut',
-        `Record ${row.lsn} (${formatDiskRecord(row.record)}) fails its checksum and has no completion mark, so ${nodeName} crashed before the fsync completed. The torn record is discarded.`,
+        `Record ${row.lsn} (${formatDiskRecord(row.record)}) fails its checksum and has no completion mark, so ${this.nodeName} crashed before the fsync completed. The torn record is discarded.`,
         ['D7'],
         row.lsn,
       );
@@ -37,91 +65,93 @@ export function describePaxosRecovery(
   }
 
   /** Describes the disk's node identity record, the newest checkpoint, and then the other records in order. */
-  function replayRows(intact: readonly DiskRow<MultiPaxos>[]): void {
+  private replayRows(intact: readonly DiskRow<MultiPaxos>[]): void {
     const newest = newestCheckpoint(intact);
     const first = intact.filter((r) => r.record.type === 'identity');
-    if (first.length === 0) describeMissingIdentity();
+    if (first.length === 0) this.describeMissingIdentity();
     for (const row of [
       ...first,
       ...(newest === null ? [] : [newest]),
       ...intact.filter((r) => r !== newest && r.record.type !== 'identity'),
     ])
-      replayRow(row);
+      this.replayRow(row);
   }
 
-  function describeDamage(row: DiskRow<MultiPaxos>, behind: number): void {
+  private describeDamage(row: DiskRow<MultiPaxos>, behind: number): void {
     const remainder =
       behind === 0
         ? 'but has its completion mark. It may have been durable, so other nodes may rely on it'
         : `and ${pluralize(behind, 'record')} follow${behind === 1 ? 's' : ''} it. A crash cannot cause that, so the disk is corrupted`;
-    addStep(
+    this.addStep(
       'damage',
-      `Record ${row.lsn} fails its checksum, ${remainder}. ${nodeName} cannot know what it promised.`,
+      `Record ${row.lsn} fails its checksum, ${remainder}. ${this.nodeName} cannot know what it promised.`,
       ['D7', 'D8'],
       row.lsn,
     );
   }
 
   /** Describes the chosen slots being reapplied in order (rule R3). */
-  function describeApplied(): void {
+  private describeApplied(): void {
+    const { record } = this;
     record.notes.forEach((n, i) => {
-      if (n.kind !== 'apply' || (record.noteActors?.[i] ?? record.actor) !== after.id) return;
-      appliedUpTo = n.slot;
+      if (n.kind !== 'apply' || (record.noteActors?.[i] ?? record.actor) !== this.after.id) return;
+      this.appliedUpTo = n.slot;
       const results = n.results.map((r) => (r.repeated ? 'a duplicate' : `version ${r.result.version}`));
       const outcome = results.length === 0 ? '' : ` (${[...new Set(results)].join(', ')})`;
-      addStep('applied', `Slot ${n.slot} is known to be chosen, so ${formatEntryPhrase(n.entry)} is applied again${outcome}.`, ['R3']);
+      this.addStep('applied', `Slot ${n.slot} is known to be chosen, so ${formatEntryPhrase(n.entry)} is applied again${outcome}.`, ['R3']);
     });
   }
 
-  function describeEnd(): void {
-    const { node } = after;
+  private describeEnd(): void {
+    const { node } = this.after;
     if (node.damage !== null)
-      return addStep(
+      return this.addStep(
         'end',
-        `${nodeName} cannot participate, because ${summarizeDamage(node.damage)}. It must not vote under its old identity.`,
+        `${this.nodeName} cannot participate, because ${summarizeDamage(node.damage)}. It must not vote under its old identity.`,
         ['D7', 'D8'],
       );
     const promised = node.promised.round === 0 ? 'It has made no promise' : `It has promised ballot ${formatBallot(node.promised)}`;
-    const open = [...voted].filter((s) => s > node.commitIndex).sort((a, b) => a - b);
+    const open = [...this.voted].filter((s) => s > node.commitIndex).sort((a, b) => a - b);
     const unknown = open.length === 0 ? '' : ` It has voted in ${formatSlotRanges(open)}, but does not know the outcome yet.`;
     const bound = node.barredUntil > 0 ? ' It rejects all candidates for one lease period.' : '';
-    addStep(
+    this.addStep(
       'end',
-      `${nodeName} has recovered. ${promised}. Its commit index is ${node.commitIndex} and its applied index is ${node.appliedIndex}. It does not know the leader.${unknown}${bound}`,
+      `${this.nodeName} has recovered. ${promised}. Its commit index is ${node.commitIndex} and its applied index is ${node.appliedIndex}. It does not know the leader.${unknown}${bound}`,
       bound === '' ? ['D7'] : ['D7', 'Q3'],
     );
   }
 
-  function describeMissingIdentity(): void {
-    const continues = after.node.damage === null;
-    addStep(
+  private describeMissingIdentity(): void {
+    const continues = this.after.node.damage === null;
+    this.addStep(
       'identity',
-      `The disk has no identity record, so it was lost or wiped, along with the node’s promises.${continues ? ` ${nodeName} rejoins anyway, because rule D8 is disabled.` : ''}`,
+      `The disk has no identity record, so it was lost or wiped, along with the node’s promises.${continues ? ` ${this.nodeName} rejoins anyway, because rule D8 is disabled.` : ''}`,
       ['D8'],
     );
   }
 
-  function replayRow({ lsn, record: r }: DiskRow<MultiPaxos>): void {
+  private replayRow({ lsn, record: r }: DiskRow<MultiPaxos>): void {
+    const { replay } = this;
     const before = { promised: replay.promised, chosenUpTo: replay.commitIndex };
     const covered = isCovered(r, replay);
     const replaced = r.type === 'vote' ? replay.log.vote(r.slot) : undefined;
-    paxosAlgorithmOf(after.node.settings).replayRecord(replay, r);
-    if (r.type === 'vote' && !covered) voted.add(r.slot);
-    if (r.type === 'checkpoint' && !covered) appliedUpTo = r.checkpoint.index;
+    paxosAlgorithmOf(this.after.node.settings).replayRecord(replay, r);
+    if (r.type === 'vote' && !covered) this.voted.add(r.slot);
+    if (r.type === 'checkpoint' && !covered) this.appliedUpTo = r.checkpoint.index;
     const raised = compareBallots(replay.promised, before.promised) > 0 ? formatBallot(replay.promised) : '';
     const chosen = r.type !== 'identity' && r.type !== 'checkpoint' && r.commitIndex > before.chosenUpTo;
     const known = chosen ? ` The record also stores commit index ${replay.commitIndex}.` : '';
-    const { kind, text, rules } = covered ? describeCovered(r, raised) : describeRecord(r, raised, replaced !== undefined);
-    addStep(kind, `Record ${lsn}: ${text}${known}`, known === '' ? rules : [...rules, 'R2'], lsn);
+    const { kind, text, rules } = covered ? this.describeCovered(r, raised) : this.describeRecord(r, raised, replaced !== undefined);
+    this.addStep(kind, `Record ${lsn}: ${text}${known}`, known === '' ? rules : [...rules, 'R2'], lsn);
   }
 
-  function describeRecord(r: DiskRecord, raised: string, replaces: boolean): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
+  private describeRecord(r: DiskRecord, raised: string, replaces: boolean): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
     switch (r.type) {
       case 'identity': {
-        const own = r.node === after.id;
+        const own = r.node === this.after.id;
         return {
           kind: 'identity',
-          text: own ? `this is ${nodeName}’s own disk.` : `this disk belongs to ${formatAddress(r.node)}.`,
+          text: own ? `this is ${this.nodeName}’s own disk.` : `this disk belongs to ${formatAddress(r.node)}.`,
           rules: ['D8'],
         };
       }
@@ -153,37 +183,30 @@ export function describePaxosRecovery(
       case 'learned':
         return {
           kind: 'learned',
-          text: `${formatEntryPhrase(r.entry)} is chosen in slot ${r.slot}. ${nodeName} had learned this from another node.`,
+          text: `${formatEntryPhrase(r.entry)} is chosen in slot ${r.slot}. ${this.nodeName} had learned this from another node.`,
           rules: ['D7', 'R2'],
         };
     }
   }
 
-  function describeCovered(r: DiskRecord, raised: string): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
+  private describeCovered(r: DiskRecord, raised: string): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
     const promise = raised === '' ? '' : ` Its ballot still raises the promise to ${raised}.`;
     return { kind: 'covered', text: `${formatDiskRecord(r)} is skipped, because the checkpoint covers it.${promise}`, rules: ['D7', 'D6'] };
   }
 
-  function addStep(kind: RecoveryStep['kind'], text: string, rules: readonly string[], lsn: Lsn = 0): void {
+  private addStep(kind: RecoveryStep['kind'], text: string, rules: readonly string[], lsn: Lsn = 0): void {
+    const { after, replay } = this;
     const end = kind === 'end' && after.node.damage === null;
     const checkpoint = replay.checkpoint?.index ?? 0;
     const then: RecoveredState = {
       promised: replay.promised.round === 0 ? '' : formatBallot(replay.promised),
       checkpoint,
-      votes: voted.size,
+      votes: this.voted.size,
       chosenUpTo: end ? after.node.commitIndex : Math.max(replay.commitIndex, checkpoint),
-      appliedUpTo: end ? after.node.appliedIndex : appliedUpTo,
+      appliedUpTo: end ? after.node.appliedIndex : this.appliedUpTo,
     };
-    steps.push({ kind, lsn, text, rules, then });
+    this.steps.push({ kind, lsn, text, rules, then });
   }
-
-  const remainder = cutTail();
-  const damaged = remainder.findIndex((row) => row.flaw !== undefined);
-  replayRows(damaged < 0 ? remainder : remainder.slice(0, damaged));
-  if (damaged < 0) describeApplied();
-  else describeDamage(remainder[damaged]!, remainder.length - damaged - 1);
-  describeEnd();
-  return steps;
 }
 
 function newestCheckpoint(rows: readonly DiskRow<MultiPaxos>[]): DiskRow<MultiPaxos> | null {

@@ -50,47 +50,71 @@ export function planEngineRun(model: TableModel): readonly PlannedBallot[] | nul
   };
   const accept = (history: TableHistory): readonly PlannedBallot[] | null => {
     budget.steps -= STEPS_PER_PLAN;
-    return planHistory(model, history);
+    return new RunPlanner(model, history).plan();
   };
   return findTableHistory(model, { allowsQuorum, accept }, budget);
 }
 
-/** Executes a history under the engine's rules. Returns null if the engine cannot follow it. */
-function planHistory(model: TableModel, history: TableHistory): PlannedBallot[] | null {
+/** Executes a history under the engine's rules. Mutable. */
+class RunPlanner {
+  private readonly model: TableModel;
+  private readonly history: TableHistory;
   /** The latest vote of each node in each slot, indexed by slot - 1 and node - 1. */
-  const votes: { rank: Rank; value: string | null }[][] = model.slots.map(({ ranks }) => ranks.map(() => ({ rank: NO_RANK, value: null })));
+  private readonly votes: { rank: Rank; value: string | null }[][];
   /** The highest round that each node has seen, including the separate proposer. */
-  const rounds = Array.from({ length: model.nodes + 1 }, () => 0);
-  let lastBallot: Ballot = NO_BALLOT;
+  private readonly rounds: number[];
+  private lastBallot: Ballot = NO_BALLOT;
   /** The slots that later leaders skip, because their quorum knows them to be chosen (rule L2). */
-  let knownChosen: Slot = 0;
+  private commitIndex: Slot = 0;
 
-  function planBallot(rank: Rank): PlannedBallot | null {
-    const quorum = history.quorums.get(rank) ?? 0;
-    const proposals = quorum === 0 ? [] : planProposals(rank, quorum);
+  constructor(model: TableModel, history: TableHistory) {
+    this.model = model;
+    this.history = history;
+    this.votes = model.slots.map(({ ranks }) => ranks.map(() => ({ rank: NO_RANK, value: null })));
+    this.rounds = Array.from({ length: model.nodes + 1 }, () => 0);
+  }
+
+  plan(): PlannedBallot[] | null {
+    const planned: PlannedBallot[] = [];
+    for (const [rank, { isListed }] of this.model.ballots.entries()) {
+      if (!isListed && !this.history.quorums.has(rank)) continue;
+      const next = this.planBallot(rank);
+      if (next === null) return null;
+      this.execute(rank, next);
+      planned.push(next);
+    }
+    const matches = this.model.slots.every(({ ranks, values }, s) =>
+      this.votes[s]!.every((v, i) => v.rank === ranks[i] && v.value === values[i]),
+    );
+    return matches ? planned : null;
+  }
+
+  private planBallot(rank: Rank): PlannedBallot | null {
+    const quorum = this.history.quorums.get(rank) ?? 0;
+    const proposals = quorum === 0 ? [] : this.planProposals(rank, quorum);
     if (proposals === null) return null;
     const voters = proposals.reduce((all, p) => all | p.voters, 0);
-    const promisers = quorum | (nodesWhere(model.promises, (promise) => promise === rank) & ~voters);
-    const leaders = (quorum === 0 ? model.ballots[rank]!.eligible : quorum) & model.replicas;
-    const ballots = candidateBallots(rank, leaders).filter((b) => rounds[b.node - 1]! < b.round);
+    const promisers = quorum | (nodesWhere(this.model.promises, (promise) => promise === rank) & ~voters);
+    const leaders = (quorum === 0 ? this.model.ballots[rank]!.eligible : quorum) & this.model.replicas;
+    const ballots = this.candidateBallots(rank, leaders).filter((b) => this.rounds[b.node - 1]! < b.round);
     // A leader that votes in a slot also votes in its earlier proposals. Those extra votes must be overwritten later.
     const options = ballots.flatMap((ballot) => {
       const last = proposals.findLastIndex((p) => hasNode(p.voters, ballot.node));
       const extra = proposals.filter((p, i) => i < last && !hasNode(p.voters, ballot.node));
       const isNatural = quorum === 0 ? hasNode(promisers, ballot.node) : last === proposals.length - 1;
-      const cost = ballot.node > model.nodes ? 2 : 4 * extra.length + (isNatural ? 0 : 1);
-      return extra.every((p) => model.slots[p.slot - 1]!.ranks[ballot.node - 1]! > rank) ? [{ ballot, last, cost }] : [];
+      const cost = ballot.node > this.model.nodes ? 2 : 4 * extra.length + (isNatural ? 0 : 1);
+      return extra.every((p) => this.model.slots[p.slot - 1]!.ranks[ballot.node - 1]! > rank) ? [{ ballot, last, cost }] : [];
     });
     const best = options.sort((a, b) => a.cost - b.cost)[0];
     if (best === undefined) return null;
     const withOwnVotes = proposals.map((p, i) => (i <= best.last ? { ...p, voters: p.voters | setOfNode(best.ballot.node) } : p));
-    const commitIndex = best.last === proposals.length - 1 ? planCommitIndex(rank, best.ballot, withOwnVotes) : 0;
+    const commitIndex = best.last === proposals.length - 1 ? this.planCommitIndex(rank, best.ballot, withOwnVotes) : 0;
     return { ballot: best.ballot, quorum, promisers, proposals: withOwnVotes, commitIndex };
   }
 
-  function planProposals(rank: Rank, quorum: NodeSet): PlannedProposal[] | null {
-    const wanted = history.slots.map((history) => history.find((p) => p.rank === rank));
-    const reported = votes.map((votes) => votes.filter((_, i) => hasNode(quorum, i + 1)).sort((a, b) => b.rank - a.rank)[0]!.value);
+  private planProposals(rank: Rank, quorum: NodeSet): PlannedProposal[] | null {
+    const wanted = this.history.slots.map((history) => history.find((p) => p.rank === rank));
+    const reported = this.votes.map((votes) => votes.filter((_, i) => hasNode(quorum, i + 1)).sort((a, b) => b.rank - a.rank)[0]!.value);
     const recovered = reported.findLastIndex((value) => value !== null) + 1;
     const length = Math.max(recovered, wanted.findLastIndex((p) => p !== undefined) + 1);
     const noOp = operationToValue(null);
@@ -101,12 +125,13 @@ function planHistory(model: TableModel, history: TableHistory): PlannedBallot[] 
       voters: p?.voters ?? 0,
     }));
     const isPossible = proposals.every((p, s) => p.value === (wanted[s]?.value ?? p.value) && !(p.isNew && p.value === noOp));
-    return isPossible ? proposals.slice(knownChosen) : null;
+    return isPossible ? proposals.slice(this.commitIndex) : null;
   }
 
   // The nodes learn of chosen slots only if a later leader follows and needs none of them. Heartbeats show the leader's round to every
   // node, so no further ballot of that round could start. A witness would not apply the slots.
-  function planCommitIndex(rank: Rank, ballot: Ballot, proposals: readonly PlannedProposal[]): Slot {
+  private planCommitIndex(rank: Rank, ballot: Ballot, proposals: readonly PlannedProposal[]): Slot {
+    const { model, history } = this;
     const open = proposals.findIndex((p) => countNodes(p.voters) < model.quorum2);
     const last = (open < 0 ? proposals.at(-1) : proposals[open - 1])?.slot ?? 0;
     const isFinal = history.slots.slice(0, last).every(([highest]) => highest!.rank <= rank);
@@ -116,35 +141,25 @@ function planHistory(model: TableModel, history: TableHistory): PlannedBallot[] 
   }
 
   // Lists the ballots of the engine that can stand for a ballot of the model.
-  function candidateBallots(rank: Rank, leaders: NodeSet): Ballot[] {
-    const { ballots, nodes } = model;
+  private candidateBallots(rank: Rank, leaders: NodeSet): Ballot[] {
+    const { ballots, nodes } = this.model;
     const { ballot, isListed } = ballots[rank]!;
     if (ballot.node === 0) return [...listNodes(leaders), nodes + 1].map((node) => ({ round: ballot.round, node }));
     if (isListed) return hasNode(leaders, ballot.node) ? [ballot] : [];
     const limit = ballots.find((b, r) => r > rank && b.isListed)!.ballot;
     const found: Ballot[] = [];
-    let next = higherBallot(ballot, nextBallot(lastBallot, nodes));
+    let next = higherBallot(ballot, nextBallot(this.lastBallot, nodes));
     for (; compareBallots(next, limit) < 0 && next.round <= ballot.round + 2; next = nextBallot(next, nodes))
       if (hasNode(leaders, next.node)) found.push(next);
     return found;
   }
 
-  function execute(rank: Rank, { ballot, promisers, proposals, commitIndex }: PlannedBallot): void {
-    lastBallot = ballot;
-    knownChosen = Math.max(knownChosen, commitIndex);
+  private execute(rank: Rank, { ballot, promisers, proposals, commitIndex }: PlannedBallot): void {
+    this.lastBallot = ballot;
+    this.commitIndex = Math.max(this.commitIndex, commitIndex);
     const reached = proposals.reduce((all, p) => all | p.voters, promisers | setOfNode(ballot.node));
-    for (const node of listNodes(commitIndex > 0 ? model.replicas : reached)) rounds[node - 1] = ballot.round;
-    for (const { slot, value, voters } of proposals) for (const node of listNodes(voters)) votes[slot - 1]![node - 1] = { rank, value };
+    for (const node of listNodes(commitIndex > 0 ? this.model.replicas : reached)) this.rounds[node - 1] = ballot.round;
+    for (const { slot, value, voters } of proposals)
+      for (const node of listNodes(voters)) this.votes[slot - 1]![node - 1] = { rank, value };
   }
-
-  const planned: PlannedBallot[] = [];
-  for (const [rank, { isListed }] of model.ballots.entries()) {
-    if (!isListed && !history.quorums.has(rank)) continue;
-    const next = planBallot(rank);
-    if (next === null) return null;
-    execute(rank, next);
-    planned.push(next);
-  }
-  const matches = model.slots.every(({ ranks, values }, s) => votes[s]!.every((v, i) => v.rank === ranks[i] && v.value === values[i]));
-  return matches ? planned : null;
 }

@@ -36,11 +36,21 @@ export interface SlotConstraints {
   readonly excludedRank?: Rank;
   /** Overwritten votes that the history must contain. Without voters, it must contain only the proposal. */
   readonly requiredVotes?: PendingProposal;
-  /** Lets an unlisted ballot that stands for a range have several values. A result may then be invalid, but failure proves that no history exists. */
+  /**
+   * The model represents a range of ballots that the table does not list by one ballot. If true, that ballot may propose several values,
+   * as the ballots of the range could. A history found this way may be invalid, but finding none proves that none exists.
+   */
   readonly widensRanges?: boolean;
 }
 
 type SlotSearchResult = SlotHistory | 'none' | 'out-of-budget';
+
+export const findSlotHistory = (
+  model: TableModel,
+  votes: SlotVotes,
+  constraints: SlotConstraints,
+  budget: SearchBudget,
+): SlotSearchResult => new SlotSearch(model, votes, constraints, budget).run();
 
 /** Like `findSlotHistory`, but `none` also covers the ballots that the model omits. */
 export function decideSlotHistory(
@@ -64,47 +74,70 @@ interface SearchState {
   readonly startedRange: Rank;
 }
 
-export function findSlotHistory(model: TableModel, votes: SlotVotes, constraints: SlotConstraints, budget: SearchBudget): SlotSearchResult {
-  const filter = proposalFilterOf(model, votes);
-  const failedStates = new Set<string>();
+class SlotSearch {
+  private readonly model: TableModel;
+  private readonly votes: SlotVotes;
+  private readonly constraints: SlotConstraints;
+  private readonly budget: SearchBudget;
+  private readonly filter: ProposalFilter;
+  /** The keys of the partial histories that could not be completed. */
+  private readonly failedStates = new Set<string>();
 
-  function justify(state: SearchState): SlotHistory | null {
+  constructor(model: TableModel, votes: SlotVotes, constraints: SlotConstraints, budget: SearchBudget) {
+    this.model = model;
+    this.votes = votes;
+    this.constraints = constraints;
+    this.budget = budget;
+    this.filter = proposalFilterOf(model, votes);
+  }
+
+  run(): SlotSearchResult {
+    const { votes } = this;
+    const { requiredVotes } = this.constraints;
+    const visible = votedRanks(votes).map((rank) => ({ rank, value: valueAt(votes, rank)!, voters: votersAt(votes, rank) }));
+    const pending = visible.reverse();
+    const start = requiredVotes === undefined ? pending : withVotes(pending, requiredVotes);
+    if (!start.every((p) => this.filter.allows(p.rank, p.value) && !this.isForbiddenChoice(p))) return 'none';
+    return this.justify({ pending: start, bans: [], startedRange: NO_RANK }) ?? (this.budget.steps <= 0 ? 'out-of-budget' : 'none');
+  }
+
+  private justify(state: SearchState): SlotHistory | null {
     const proposal = state.pending[0];
     if (proposal === undefined) return [];
-    if (failedStates.size > 0 && failedStates.has(keyOf(state))) return null;
-    for (const [quorum, next] of justifications(state)) {
-      if (--budget.steps <= 0) return null;
-      const earlier = justify(next);
+    if (this.failedStates.size > 0 && this.failedStates.has(this.keyOf(state))) return null;
+    for (const [quorum, next] of this.justifications(state)) {
+      if (--this.budget.steps <= 0) return null;
+      const earlier = this.justify(next);
       if (earlier !== null) return [{ ...proposal, quorum }, ...earlier];
     }
-    failedStates.add(keyOf(state));
+    this.failedStates.add(this.keyOf(state));
     return null;
   }
 
   // Yields the quorums that justify the first pending proposal, each with the state that remains. The source is the ballot of the highest
   // reported vote. Existing votes are tried first. An added vote goes into the lowest ballot first, so that it rarely needs another one.
-  function* justifications({ pending, bans, startedRange }: SearchState): Generator<readonly [NodeSet, SearchState]> {
+  private *justifications({ pending, bans, startedRange }: SearchState): Generator<readonly [NodeSet, SearchState]> {
     const { rank, value } = pending[0]!;
     const rest = pending.slice(1);
-    const inRange = isWidened(rank);
-    const overwriters = nodesWhere(votes.ranks, (r) => r >= rank);
+    const isWidened = this.isWidened(rank);
+    const overwriters = nodesWhere(this.votes.ranks, (r) => r >= rank);
     const choices = (
       source: Rank,
       quorums: readonly NodeSet[],
       remaining: readonly PendingProposal[],
     ): (readonly [NodeSet, SearchState])[] => {
       // A ban matters only for nodes that can have overwritten votes, and only if a ballot lies between the source and the proposal.
-      const affected = source === rank - 1 && !inRange ? 0 : overwriters;
+      const affected = source === rank - 1 && !isWidened ? 0 : overwriters;
       return leastRestrictive(quorums, affected).flatMap((quorum) => {
         // Only the first value of a range can have a quorum with all possible voters. Such a quorum would report the first value's vote.
-        const mustBeFirst = inRange && isSubset(overwriters, quorum);
+        const mustBeFirst = isWidened && isSubset(overwriters, quorum);
         if (mustBeFirst && startedRange === rank) return [];
         const ban = { nodes: quorum & affected, above: source };
         return [[quorum, { pending: remaining, bans: [...bans, ban], startedRange: mustBeFirst ? rank : startedRange }] as const];
       });
     };
-    const { eligible } = model.ballots[rank]!;
-    let quorums = constraints.quorumsAt?.(rank) ?? model.quorums.filter((q) => isSubset(q, eligible));
+    const { eligible } = this.model.ballots[rank]!;
+    let quorums = this.constraints.quorumsAt?.(rank) ?? this.model.quorums.filter((q) => isSubset(q, eligible));
     const sources: { source: Rank; proposals: readonly PendingProposal[]; reporters: NodeSet; quorums: readonly NodeSet[] }[] = [];
     for (let source = rank - 1; source >= 0 && quorums.length > 0; source--) {
       const proposals = rest.filter((p) => p.rank === source);
@@ -115,39 +148,32 @@ export function findSlotHistory(model: TableModel, votes: SlotVotes, constraints
     }
     yield* choices(NO_RANK, quorums, rest);
     for (const { source, proposals, reporters, quorums: usable } of sources.reverse()) {
-      if (!mayAddVote(source, value, proposals)) continue;
+      if (!this.mayAddVote(source, value, proposals)) continue;
       for (const voters of listNodes(overwriters & ~reporters & ~bannedAt(bans, source)).map(setOfNode))
-        if (!isForbiddenChoice({ rank: source, value, voters: reporters | voters }))
+        if (!this.isForbiddenChoice({ rank: source, value, voters: reporters | voters }))
           yield* choices(source, withAnyOf(usable, voters), withVotes(rest, { rank: source, value, voters }));
     }
   }
 
-  function mayAddVote(rank: Rank, value: string, proposals: readonly PendingProposal[]): boolean {
-    const isExcluded = rank === constraints.excludedRank && value === constraints.unchosenValue;
-    return (isWidened(rank) || (!isExcluded && proposals.every((p) => p.value === value))) && filter.allows(rank, value);
+  private mayAddVote(rank: Rank, value: string, proposals: readonly PendingProposal[]): boolean {
+    const isExcluded = rank === this.constraints.excludedRank && value === this.constraints.unchosenValue;
+    return (this.isWidened(rank) || (!isExcluded && proposals.every((p) => p.value === value))) && this.filter.allows(rank, value);
   }
 
-  function isWidened(rank: Rank): boolean {
-    return constraints.widensRanges === true && model.ballots[rank]!.isRange;
+  private isWidened(rank: Rank): boolean {
+    return this.constraints.widensRanges === true && this.model.ballots[rank]!.isRange;
   }
 
-  function isForbiddenChoice({ rank, value, voters }: PendingProposal): boolean {
-    return value === constraints.unchosenValue && countNodes(voters) >= model.quorum2 && !isWidened(rank);
+  private isForbiddenChoice({ rank, value, voters }: PendingProposal): boolean {
+    return value === this.constraints.unchosenValue && countNodes(voters) >= this.model.quorum2 && !this.isWidened(rank);
   }
 
-  function keyOf({ pending, bans, startedRange }: SearchState): string {
-    const lowestBans = votes.ranks.map((_, i) =>
+  private keyOf({ pending, bans, startedRange }: SearchState): string {
+    const lowestBans = this.votes.ranks.map((_, i) =>
       bans.reduce((lowest, { nodes, above }) => (((nodes >> i) & 1) === 1 ? Math.min(lowest, above) : lowest), pending[0]!.rank),
     );
     return `${startedRange === pending[0]!.rank} ${lowestBans.join()} ${pending.map((p) => `${p.rank} ${p.voters} ${p.value}`).join('\n')}`;
   }
-
-  const { requiredVotes } = constraints;
-  const visible = votedRanks(votes).map((rank) => ({ rank, value: valueAt(votes, rank)!, voters: votersAt(votes, rank) }));
-  const pending = visible.reverse();
-  const start = requiredVotes === undefined ? pending : withVotes(pending, requiredVotes);
-  if (!start.every((p) => filter.allows(p.rank, p.value) && !isForbiddenChoice(p))) return 'none';
-  return justify({ pending: start, bans: [], startedRange: NO_RANK }) ?? (budget.steps <= 0 ? 'out-of-budget' : 'none');
 }
 
 const withAnyOf = (quorums: readonly NodeSet[], nodes: NodeSet): NodeSet[] => quorums.filter((q) => (q & nodes) !== 0);

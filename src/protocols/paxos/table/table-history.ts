@@ -49,6 +49,10 @@ export function distinctSlots({ slots }: TableModel): SlotVotes[] {
   return [...first.values()];
 }
 
+/** Returns the result for the first history that the request accepts, or null if the search finds none within the budget. */
+export const findTableHistory = <T>(model: TableModel, request: HistoryRequest<T>, budget: SearchBudget): T | null =>
+  new TableSearch(model, request, budget).run();
+
 export const anyHistoryOf = memoizeByObject((model: TableModel): TableHistory | null =>
   findTableHistory(model, { accept: (history) => history }, { steps: TABLE_STEPS }),
 );
@@ -70,58 +74,80 @@ export function decideTableHistory(
   return find(false) ?? (find(true) === null && budget.steps > 0 ? 'none' : 'unknown');
 }
 
-/** Returns the result for the first history that the request accepts, or null if the search finds none within the budget. */
-export function findTableHistory<T>(model: TableModel, request: HistoryRequest<T>, budget: SearchBudget): T | null {
-  const { start, focus, widensRanges = false, allowsQuorum = () => true } = request;
-  const slots = distinctSlots(focus === undefined ? model : { ...model, slots: [focus.votes, ...model.slots] });
+class TableSearch<T> {
+  private readonly model: TableModel;
+  private readonly request: HistoryRequest<T>;
+  private readonly budget: SearchBudget;
+  private readonly slots: readonly SlotVotes[];
   /** How often all quorums of a ballot have failed. Fixing such ballots first finds the dead ends early. */
-  const failures = new Map<Rank, number>();
+  private readonly failures = new Map<Rank, number>();
+
+  constructor(model: TableModel, request: HistoryRequest<T>, budget: SearchBudget) {
+    this.model = model;
+    this.request = request;
+    this.budget = budget;
+    this.slots = distinctSlots(request.focus === undefined ? model : { ...model, slots: [request.focus.votes, ...model.slots] });
+  }
+
+  run(): T | null {
+    const { start, focus, allowsQuorum = () => true } = this.request;
+    if (!start) return this.extend(new Map(), []);
+    const isAllowed = ({ rank, quorum }: SlotProposal): boolean => allowsQuorum(rank, quorum);
+    const previous = this.slots.map((votes) => (votes === focus?.votes ? undefined : start.slots[votes.slot - 1]));
+    const usable = previous.map((history) => (history?.every(isAllowed) === true ? history : undefined));
+    return (
+      this.extend(new Map([...start.quorums].filter(([rank, quorum]) => allowsQuorum(rank, quorum))), usable) ??
+      this.extend(new Map(), usable)
+    );
+  }
 
   /** `previous` has a history for some of the distinct slots, found before the last quorum was fixed. */
-  function extend(quorums: TableHistory['quorums'], previous: readonly (SlotHistory | undefined)[]): T | null {
-    const histories = --budget.steps <= 0 ? null : solveSlots(quorums, previous);
+  private extend(quorums: TableHistory['quorums'], previous: readonly (SlotHistory | undefined)[]): T | null {
+    const histories = --this.budget.steps <= 0 ? null : this.solveSlots(quorums, previous);
     if (histories === null) return null;
     const used = new Set(histories.flatMap((history) => history.map((p) => p.rank)));
-    const failuresOf = (rank: Rank): number => failures.get(rank) ?? 0;
+    const failuresOf = (rank: Rank): number => this.failures.get(rank) ?? 0;
     const [rank] = [...used]
-      .filter((r) => !quorums.has(r) && !(widensRanges && model.ballots[r]!.isRange))
-      .sort((a, b) => failuresOf(b) - failuresOf(a) || candidatesAt(a).length - candidatesAt(b).length || b - a);
+      .filter((r) => !quorums.has(r) && !(this.request.widensRanges === true && this.model.ballots[r]!.isRange))
+      .sort((a, b) => failuresOf(b) - failuresOf(a) || this.candidatesAt(a).length - this.candidatesAt(b).length || b - a);
     if (rank === undefined)
-      return request.accept({ quorums: new Map([...quorums].filter(([r]) => used.has(r))), slots: expandToAllSlots(histories) });
+      return this.request.accept({ quorums: new Map([...quorums].filter(([r]) => used.has(r))), slots: this.expandToAllSlots(histories) });
     // A quorum that already justifies the ballot in one slot is the most likely to work for the other slots.
     const inUse = histories.flatMap((history) => history.filter((p) => p.rank === rank).map((p) => p.quorum));
-    for (const quorum of new Set([...inUse, ...candidatesAt(rank)])) {
-      const result = extend(new Map(quorums).set(rank, quorum), histories);
-      if (result !== null || budget.steps <= 0) return result;
+    for (const quorum of new Set([...inUse, ...this.candidatesAt(rank)])) {
+      const result = this.extend(new Map(quorums).set(rank, quorum), histories);
+      if (result !== null || this.budget.steps <= 0) return result;
     }
-    failures.set(rank, failuresOf(rank) + 1);
+    this.failures.set(rank, failuresOf(rank) + 1);
     return null;
   }
 
-  function solveSlots(quorums: TableHistory['quorums'], previous: readonly (SlotHistory | undefined)[]): SlotHistory[] | null {
-    const quorumsAt = (rank: Rank): readonly NodeSet[] => (quorums.has(rank) ? [quorums.get(rank)!] : candidatesAt(rank));
+  private solveSlots(quorums: TableHistory['quorums'], previous: readonly (SlotHistory | undefined)[]): SlotHistory[] | null {
+    const quorumsAt = (rank: Rank): readonly NodeSet[] => (quorums.has(rank) ? [quorums.get(rank)!] : this.candidatesAt(rank));
+    const { focus, widensRanges = false } = this.request;
     const histories: SlotHistory[] = [];
-    for (const [i, votes] of slots.entries()) {
+    for (const [i, votes] of this.slots.entries()) {
       const isValid = previous[i]?.every((p) => (quorums.get(p.rank) ?? p.quorum) === p.quorum) === true;
       const constraints = { ...(votes === focus?.votes && focus.constraints), quorumsAt, widensRanges };
-      const history = isValid ? previous[i]! : findSlotHistory(model, votes, constraints, budget);
+      const history = isValid ? previous[i]! : findSlotHistory(this.model, votes, constraints, this.budget);
       if (typeof history === 'string') return null;
       histories.push(history);
     }
     return histories;
   }
 
-  function candidatesAt(rank: Rank): readonly NodeSet[] {
-    const known = candidatesOf(model);
-    if (!known.has(rank)) known.set(rank, listCandidates(rank));
-    return known.get(rank)!.filter((quorum) => allowsQuorum(rank, quorum));
+  private candidatesAt(rank: Rank): readonly NodeSet[] {
+    const known = candidatesOf(this.model);
+    if (!known.has(rank)) known.set(rank, this.listCandidates(rank));
+    return known.get(rank)!.filter((quorum) => this.request.allowsQuorum?.(rank, quorum) !== false);
   }
 
   // Lists the quorums that no slot rules out by itself. The most plausible come first: those that need few and low overwritten votes, then
   // the smallest, then those with the ballot's owner and voters.
-  function listCandidates(rank: Rank): readonly NodeSet[] {
+  private listCandidates(rank: Rank): readonly NodeSet[] {
+    const { model } = this;
     const { eligible, ballot, isListed } = model.ballots[rank]!;
-    const voted = slots.filter((votes) => votes.ranks.includes(rank));
+    const voted = this.slots.filter((votes) => votes.ranks.includes(rank));
     const owner = isListed && ballot.node > 0 ? setOfNode(ballot.node) : 0;
     const promisers = nodesWhere(model.promises, (promise) => promise === rank);
     const involved = voted.reduce((all, votes) => all | votersAt(votes, rank), promisers);
@@ -135,19 +161,13 @@ export function findTableHistory<T>(model: TableModel, request: HistoryRequest<T
     return rated.sort((a, b) => a.cost - b.cost).map(({ quorum }) => quorum);
   }
 
-  function expandToAllSlots(histories: readonly SlotHistory[]): SlotHistory[] {
-    const indexOfPattern = new Map(slots.map((votes, i) => [patternOf(votes), i]));
-    return model.slots.map((votes) => {
+  private expandToAllSlots(histories: readonly SlotHistory[]): SlotHistory[] {
+    const indexOfPattern = new Map(this.slots.map((votes, i) => [patternOf(votes), i]));
+    return this.model.slots.map((votes) => {
       const i = indexOfPattern.get(patternOf(votes))!;
-      return renameValues(histories[i]!, slots[i]!, votes);
+      return renameValues(histories[i]!, this.slots[i]!, votes);
     });
   }
-
-  if (!start) return extend(new Map(), []);
-  const isAllowed = ({ rank, quorum }: SlotProposal): boolean => allowsQuorum(rank, quorum);
-  const previous = slots.map((votes) => (votes === focus?.votes ? undefined : start.slots[votes.slot - 1]));
-  const usable = previous.map((history) => (history?.every(isAllowed) === true ? history : undefined));
-  return extend(new Map([...start.quorums].filter(([rank, quorum]) => allowsQuorum(rank, quorum))), usable) ?? extend(new Map(), usable);
 }
 
 const renameValues = (history: SlotHistory, from: SlotVotes, to: SlotVotes): SlotHistory =>

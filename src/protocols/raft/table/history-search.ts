@@ -43,7 +43,8 @@ export function findHistory(servers: readonly TableServer[], variant: RaftVarian
   const search = startSearch(servers);
   const hasVotes = servers.some((s) => s.term !== null && s.votedFor !== undefined);
 
-  // Without known votes, servers with equal logs are interchangeable. A known vote may name a leader whose log was undone in a later term.
+  // Lists the possible leaders of `term`. If the table gives no votes, servers with equal logs are interchangeable, so only one is tried.
+  // If it gives a vote in `term`, the leader may also be a server whose log the search has emptied while undoing a later term.
   function leadersOf(term: number, logs: readonly TermLog[]): LeaderChoice[] {
     const candidates = servers.filter((s) => mayHaveVotedFor(s, term, s.id));
     const newest = search.entryTerms.has(term) ? mostUpToDate(logs) : null;

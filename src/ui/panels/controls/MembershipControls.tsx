@@ -3,6 +3,7 @@
 import { useState } from 'react';
 import { CirclePlus, Replace, UserCheck } from 'lucide-react';
 import { formatAddress, type NodeId } from '../../../base/index.ts';
+import { MAX_TOTAL_NODES } from '../../../core/sim/node-limits.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
 import type { MembershipPolicy } from '../../../consensus/index.ts';
@@ -14,9 +15,6 @@ import { addNode, replaceDamagedNode, sendSimInput } from '../../state/actions.t
 import { useLockReason } from '../../state/locks.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { APPLIES_IMMEDIATELY_HINT } from './FieldSections.tsx';
-
-/** The cluster size is limited because votes are counted in a bit mask (core/sim/apply-input.ts). */
-const MAX_NODES = 15;
 
 const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: string; readonly description: string }[] = [
   {
@@ -83,7 +81,7 @@ function MembershipForm({ frame }: { readonly frame: Frame }) {
           size="sm"
           icon={CirclePlus}
           needs="membership"
-          disabled={frame.nodes.length >= MAX_NODES}
+          disabled={frame.nodes.length >= MAX_TOTAL_NODES}
           tooltip="Adds a learner with an empty disk. To make it a member, select it and press Change members."
           onClick={() => void addNode()}
         >
@@ -123,7 +121,7 @@ function MembershipForm({ frame }: { readonly frame: Frame }) {
 function LostMembers({ frame, policy }: { readonly frame: Frame; readonly policy: MembershipPolicy }) {
   const t = protocolUiTextsOf(frame.config);
   const changing = describePendingMemberChange(frame) !== '';
-  const stuck = frame.leader === null || changing || frame.nodes.length >= MAX_NODES;
+  const stuck = frame.leader === null || changing || frame.nodes.length >= MAX_TOTAL_NODES;
   return findMembersWithLostDisks(frame).map((id) => (
     <div key={id} className="kit-stack controls-lost">
       <p>

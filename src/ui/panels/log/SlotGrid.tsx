@@ -223,14 +223,18 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
           </div>
           {rowOf(log.rows[r]?.cells ?? [], r + 2, n.id)}
           <CheckpointLabel row={log.rows[r]} offset={part.offset} count={part.count} />
-          {log.rows[r]?.endsEarlier === true && (
-            <span className="log-ends-earlier" aria-hidden>
-              ← This log ends further left
-            </span>
-          )}
+          {log.rows[r]?.endsEarlier === true && <EndsEarlierNote />}
         </div>
       ))}
     </div>
+  );
+}
+
+function EndsEarlierNote() {
+  return (
+    <span className="log-ends-earlier" aria-hidden>
+      ← This log ends further left
+    </span>
   );
 }
 
