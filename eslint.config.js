@@ -142,6 +142,21 @@ const ONE_POLITE_LIVE_REGION = {
   message: 'Use <Status> (src/ui/kit/Status.tsx), so that announcements are queued in one live region.',
 };
 
+const MODULE_LEVEL = ':matches(Program, ExportNamedDeclaration, ExportDefaultDeclaration)';
+/** Components, whose names are capitalized, are exempt. So is a function that only returns `import(…)`, whose type is the module. */
+const FUNCTIONS_WITHOUT_RETURN_TYPE = [
+  `${MODULE_LEVEL} > FunctionDeclaration[id.name!=/^[A-Z]/]`,
+  `${MODULE_LEVEL} > VariableDeclaration > [id.name!=/^[A-Z]/]:not([id.typeAnnotation]) > :function[body.type!="ImportExpression"]`,
+  'MethodDefinition[kind=/^(method|get)$/] > :function',
+].map((selector) => `${selector}:not([returnType])`);
+
+/** The rules of typescript-eslint cover either only exports or also local functions, and cannot exempt components. */
+const RETURN_TYPE_RULE = {
+  create: (context) => ({
+    [FUNCTIONS_WITHOUT_RETURN_TYPE.join(', ')]: (node) => context.report({ node, message: 'Declare the return type.' }),
+  }),
+};
+
 export default tseslint.config(
   { ignores: ['dist/', 'lib/', 'node_modules/', 'test-results/', 'playwright-report/', '**/*.mjs', '*.js', '**/*.frozen.js'] },
   ...tseslint.configs.recommended,
@@ -154,12 +169,18 @@ export default tseslint.config(
       '@typescript-eslint/no-empty-object-type': ['error', { allowWithName: '^(JobRegistry|RuleSwitchesByProtocol)$' }],
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],
       eqeqeq: 'error',
+      'no-duplicate-imports': 'error',
       'no-empty': 'error',
       'no-restricted-syntax': ['error', ...NO_SKIPPED_TESTS],
       'no-warning-comments': 'error',
     },
   },
-  { files: ['**/*.{ts,tsx}'], ignores: TESTS, rules: { 'max-lines': ['error', 400] } },
+  {
+    files: ['**/*.{ts,tsx}'],
+    ignores: TESTS,
+    plugins: { synod: { rules: { 'return-type': RETURN_TYPE_RULE } } },
+    rules: { 'max-lines': ['error', 400], 'max-lines-per-function': ['error', 100], 'synod/return-type': 'error' },
+  },
   {
     files: ['src/**/*.{ts,tsx}'],
     ignores: [...TESTS, ...TEST_SUPPORT],

@@ -5,7 +5,7 @@ import { Key, type WebDriver } from 'selenium-webdriver';
 import { HEALTHY_SCENARIO } from './lab.ts';
 
 /** Like `expect.poll`, but also retries after an error, such as during navigation or before an element exists. */
-export const pollIgnoringErrors = (read: () => Promise<unknown>, message?: string) =>
+export const pollIgnoringErrors = (read: () => Promise<unknown>, message?: string): ReturnType<typeof expect.poll<unknown>> =>
   expect.poll(() => read().catch((error: unknown) => error), message);
 
 /** The horizontal line through an element's center. */

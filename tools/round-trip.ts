@@ -7,6 +7,7 @@ import type { Moment } from '../src/core/history/moment.ts';
 import { restoreTimeline } from '../src/core/history/restore.ts';
 import { drainGenerator } from '../src/core/history/searching.ts';
 import type { Run } from '../src/core/history/run.ts';
+import type { TimelineObserver } from '../src/core/history/timeline-options.ts';
 import { Timeline } from '../src/core/history/timeline.ts';
 import { LESSONS, lastLessonStopPerRun, scenarioUpToLessonStop } from '../src/features/lessons/model/index.ts';
 import { loadAndSetUpScenario } from '../src/core/scenario/open-scenario.ts';
@@ -131,7 +132,7 @@ function play(t: Timeline, events: number): void {
   while (t.tipEvent < events && t.forward() !== null);
 }
 
-const makeDigestRecorder = (digests: Digests) => ({
+const makeDigestRecorder = (digests: Digests): TimelineObserver => ({
   onEvent: ({ id }: Branch, _record: unknown, { event, world }: Moment): void => {
     if (event % DIGEST_INTERVAL !== 0) return;
     if (!digests.has(id)) digests.set(id, []);

@@ -1,4 +1,8 @@
 // `window.synod`: exposes the page's state and actions to the browser console and to tests.
+import type { Micros, EventNumber } from '../base/index.ts';
+import type { SimulationInput } from '../core/sim/types.ts';
+import type { Frame } from '../core/view/frame.ts';
+import type { EngineReplies, RunViewModel, StepGranularity } from '../runtime/host/protocol.ts';
 import {
   pausePlayback,
   seekTime,
@@ -12,7 +16,7 @@ import {
 } from '../ui/state/actions.ts';
 import { engine } from '../ui/state/engine-client.ts';
 import { latestSimFrame, virtualNow } from '../ui/state/frame-source.ts';
-import { openAndPlayScenario, isPresentingToClass } from '../ui/state/open-run.ts';
+import { openAndPlayScenario, isPresentingToClass, type OpenRunResult } from '../ui/state/open-run.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import type { StandalonePageOptions } from '../ui/state/standalone-export.ts';
 
@@ -22,28 +26,53 @@ export function markStartupComplete(): void {
   isStartupComplete = true;
 }
 
-const CONSOLE_API = {
+export interface BrowserConsoleApi {
   /** Whether startup is complete: a run is shown, the URL has been applied, and any autoplay has begun. */
-  ready: () => isStartupComplete && useRunState.getState().run !== null && useRunState.getState().frame !== null,
+  readonly ready: () => boolean;
   /** Returns the displayed event and its state digest, and whether every simulated disk matches its copy in browser storage. */
+  readonly digest: () => Promise<EngineReplies['digest']>;
+  readonly frame: () => Frame | null;
+  readonly run: () => RunViewModel | null;
+  /** The playhead's virtual time, in microseconds. */
+  readonly time: () => Micros;
+  readonly playing: () => boolean;
+  readonly events: (from: number, count: number) => Promise<EngineReplies['events']>;
+  readonly storedRows: (node: number, from: number, count: number) => Promise<EngineReplies['stored-rows']>;
+  readonly save: () => Promise<EngineReplies['save']>;
+  /** Returns the HTML of a standalone page that contains this run, by default with its presenter notes. */
+  readonly standAlone: (options?: StandalonePageOptions) => Promise<string>;
+  /** Advances immediately until the condition holds (see src/core/scenario, Conditions). */
+  readonly runUntil: (condition: string) => Promise<EngineReplies['run-until']>;
+  /** Terminates the engine worker abruptly. A new worker resumes from the stored run. */
+  readonly killEngine: (powerFailure?: boolean) => Promise<void>;
+  readonly play: (speed?: number) => Promise<void>;
+  readonly pause: () => Promise<void>;
+  readonly speed: (speed: number) => Promise<void>;
+  readonly step: (unit: StepGranularity, direction: 1 | -1) => Promise<void>;
+  readonly seek: (event: EventNumber) => Promise<void>;
+  readonly seekTime: (at: Micros) => Promise<void>;
+  readonly toTip: () => Promise<void>;
+  readonly input: (action: SimulationInput) => Promise<void>;
+  readonly undo: () => Promise<void>;
+  readonly openScenario: (title: string, text: string) => Promise<OpenRunResult>;
+}
+
+const CONSOLE_API: BrowserConsoleApi = {
+  ready: () => isStartupComplete && useRunState.getState().run !== null && useRunState.getState().frame !== null,
   digest: () => engine.request('digest'),
   frame: latestSimFrame,
   run: () => useRunState.getState().run,
-  /** The playhead's virtual time, in microseconds. */
   time: virtualNow,
   playing: () => useRunState.getState().playing,
   events: (from: number, count: number) => engine.request('events', { from, count }),
   storedRows: (node: number, from: number, count: number) => engine.request('stored-rows', { node, from, count }),
   save: () => engine.request('save'),
-  /** Returns the HTML of a standalone page that contains this run, by default with its presenter notes. */
   async standAlone(options?: StandalonePageOptions): Promise<string> {
     const { makeStandalonePage } = await import('../ui/state/standalone-export.ts');
     const { text } = await engine.request('save');
     return (await makeStandalonePage(text, useRunState.getState().run?.title ?? '', { teacherCopy: true, ...options })).text();
   },
-  /** Advances immediately until the condition holds (see src/core/scenario, Conditions). */
   runUntil: (condition: string) => engine.request('run-until', { condition, speed: null }),
-  /** Terminates the engine worker abruptly. A new worker resumes from the stored run. */
   killEngine: (powerFailure = false) => engine.restart({ powerFailure }),
   play: startPlayback,
   pause: pausePlayback,
@@ -56,8 +85,6 @@ const CONSOLE_API = {
   undo: undoLastAction,
   openScenario: (title: string, text: string) => openAndPlayScenario(title, text, isPresentingToClass()),
 };
-
-export type BrowserConsoleApi = typeof CONSOLE_API;
 
 declare global {
   interface Window {

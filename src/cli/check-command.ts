@@ -5,6 +5,7 @@ import { looksLikeScenario } from '../core/syntax/detect-format.ts';
 import { UserFacingError } from '../runtime/host/rejected-error.ts';
 import { describeWrongKind, HISTORY_INVOCATION } from '../runtime/files/file-kinds.ts';
 import { EventLogChecker, EVENT_LOG_RULES } from './check/events/event-log-checker.ts';
+import type { HistoryValue } from './check/history/edn-values.ts';
 import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { displayNameOf, readInputLines } from './files.ts';
 import { checkHistory } from './check/history/check-history.ts';
@@ -141,7 +142,7 @@ async function checkHistoryLines(
 }
 
 /** Reads `--initial` as EDN. A bare word is a string, because the shell removes quotes. */
-function parseInitialValue(text: string | null): ReturnType<typeof parseEdnValue> {
+function parseInitialValue(text: string | null): HistoryValue {
   if (text === null || (/^[a-z]/i.test(text) && !/^(nil|true|false)$/.test(text))) return text;
   try {
     return parseEdnValue(text, 1);

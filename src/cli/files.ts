@@ -129,7 +129,7 @@ export const readTraceSource = (name: string, branch: string | null = null, acce
 
 /** Prints a scenario's warnings on standard error. Built-in scenarios get none, because the user cannot edit them. */
 export const warningPrinterFor =
-  (name: string) =>
+  (name: string): ((warning: string) => void) =>
   (warning: string): void => {
     if (!name.startsWith('world:')) printStderr(`${name}: warning: ${warning}`);
   };

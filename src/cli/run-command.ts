@@ -19,7 +19,12 @@ import { EXIT_CODES, type ExitCode, type CommandOptions } from './commands.ts';
 import { makeRunFormatTest, readTraceSource, engineForScenario, warningPrinterFor } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
 import { withProgress, type ProgressReporter } from './progress-reporter.ts';
-import { describeEngineFaults, describeMissedViolation, isUnexpectedViolation } from '../core/trace/describe-engine-faults.ts';
+import {
+  describeEngineFaults,
+  describeMissedViolation,
+  isUnexpectedViolation,
+  type EngineFaultReport,
+} from '../core/trace/describe-engine-faults.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../core/sim/engines.ts';
 import { makeLinearRun } from '../core/history/run.ts';
 
@@ -51,11 +56,26 @@ export async function runCommand({ files, seed, until, out, progress }: CommandO
   return violation === null && missed === null ? EXIT_CODES.success : EXIT_CODES.problemFound;
 }
 
+interface ScenarioTrace {
+  readonly title: string;
+  readonly trace: string;
+  /** The run's digest after its last event, or undefined if the run has no events. */
+  readonly last: TraceDigest | undefined;
+  readonly violation: Violation | null;
+  /** A violation at which a released engine does not stop. */
+  readonly missed: Violation | null;
+  readonly faults: EngineFaultReport;
+}
+
 /**
  * Executes the whole scenario on the selected engine version, then continues to virtual time `until`. In the result, `last` is the digest
  * after the last event, if there is one, and `missed` is a violation at which a released engine does not stop.
  */
-export async function recordScenarioTrace({ engine, notice, runs }: EngineChoice, until: number | null, reporter: ProgressReporter) {
+export async function recordScenarioTrace(
+  { engine, notice, runs }: EngineChoice,
+  until: number | null,
+  reporter: ProgressReporter,
+): Promise<ScenarioTrace> {
   const { title, text, course } = runs[0]!;
   const { header, journal } = course;
   const steps: Iterable<Step> = isFrozenEngine(engine)

@@ -10,7 +10,13 @@ const MAX_EVENTS_TO_VIOLATION = 1_025;
 const EVENTS_PAST_VIOLATION = 64;
 
 /** Executes `events` events, with the switch off from event `from` on. Inputs after `lastInput` are left out. */
-function replay({ header, journal }: RunRecord, ruleSwitch: string, from: EventNumber, events: EventNumber, lastInput = events) {
+function replay(
+  { header, journal }: RunRecord,
+  ruleSwitch: string,
+  from: EventNumber,
+  events: EventNumber,
+  lastInput = events,
+): { readonly records: readonly AnyEventRecord[]; readonly failure: EventNumber | null } {
   const { world, checks } = Moment.first(header);
   const inputs = new Map(journal.filter((e) => e.event <= lastInput).map((e) => [e.event, e]));
   const records: AnyEventRecord[] = [];

@@ -64,7 +64,7 @@ function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
 }
 
 /** Moves focus into the drawer when it opens, and restores focus when it closes. */
-function useDrawerFocus(name: DrawerName, isInitialRender: RefObject<boolean>) {
+function useDrawerFocus(name: DrawerName, isInitialRender: RefObject<boolean>): RefObject<HTMLElement | null> {
   const ref = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const frame = ref.current!;

@@ -1,4 +1,5 @@
 // Lists the keyboard shortcuts, generated from the table that handles them, with a switch to disable letter shortcuts.
+import type { ReactNode } from 'react';
 import { ToggleSwitch } from '../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { KeyCap, useEnabledShortcut } from '../../ui/kit/KeyHint.tsx';
@@ -59,7 +60,7 @@ function ShortcutList() {
   );
 }
 
-const renderRow = (shortcut: ListedShortcut) => <KeyRow key={shortcut.id} shortcut={shortcut} />;
+const renderRow = (shortcut: ListedShortcut): ReactNode => <KeyRow key={shortcut.id} shortcut={shortcut} />;
 
 function KeyRow({ shortcut }: { readonly shortcut: ListedShortcut }) {
   const enabled = useEnabledShortcut(shortcut.id) !== undefined;

@@ -1,7 +1,7 @@
 // Main area on larger screens: the lesson, assignment or lecture notes, then the cluster diagram, then the log above the events. On a
 // portrait tablet the diagram is on top. The inspector sits next to the events if there is room, replaces them otherwise, and floats in a
 // corner if they are closed, so selecting never shifts the layout. Panels can be resized, closed, and reopened from the right edge.
-import { Fragment, useMemo } from 'react';
+import { Fragment, useMemo, type ReactNode } from 'react';
 import { Panel, Separator, Group, type Layout, type LayoutChangedMeta, type PanelProps } from 'react-resizable-panels';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { FeatureSlot } from '../../ui/kit/FeatureSlot.tsx';
@@ -24,10 +24,15 @@ const FloatingInspector = lazyComponent(async () => (await import('../../ui/pane
 
 export const PANEL_TITLES: Readonly<Record<PanelName, string>> = { log: 'Log', events: 'Events', inspector: 'Selected' };
 
-type OpenPanels = ReturnType<typeof useOpenPanels>;
+interface OpenPanels {
+  readonly log: boolean;
+  readonly events: boolean;
+  readonly inspector: boolean;
+  /** True if the inspector is a corner overlay instead of a docked panel. */
+  readonly floats: boolean;
+}
 
-/** `floats` means that the inspector is a corner overlay instead of a docked panel. */
-function useOpenPanels(mode: LayoutMode, guide: InstructionPanelSpec | null) {
+function useOpenPanels(mode: LayoutMode, guide: InstructionPanelSpec | null): OpenPanels {
   // Except on wide screens, the lesson editor, lesson panel and cluster diagram leave no room for other panels.
   const writing = useUiState((c) => c.drawer === 'writing') && mode !== 'wide';
   const closed = useUiState((c) => c.closed);
@@ -156,7 +161,10 @@ export function PanelPlaceholder() {
   return <div className="kit-panel" aria-hidden />;
 }
 
-const closable = (name: PanelName) => ({ id: name, children: <Closable name={name} /> });
+const closable = (name: PanelName): { readonly id: PanelName; readonly children: ReactNode } => ({
+  id: name,
+  children: <Closable name={name} />,
+});
 
 function Closable({ name }: { readonly name: PanelName }) {
   const Content = { log: LogPanel, events: EventList, inspector: Inspector }[name];

@@ -2,7 +2,7 @@
 // accepted value where it is stored or reported, and an acceptance where it is sent or counted.
 
 /** Each phrase is a pattern and its replacement. They apply in order, to whole words, and keep an initial capital. */
-const compile = (phrases: readonly (readonly [string, string])[]) =>
+const compile = (phrases: readonly (readonly [string, string])[]): (readonly [RegExp, string])[] =>
   phrases.map(([pattern, replacement]) => [new RegExp(`(?<![\\w=-])(?:${pattern})(?![\\w=-])`, 'gi'), replacement] as const);
 
 const BEFORE_VERB = String.raw`(?<=\b(?:to|not|cannot|can|may|must|could|never|nodes|Promise,|disk and) )`;

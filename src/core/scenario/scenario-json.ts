@@ -27,7 +27,7 @@ const MAX_STEPS = 4_000;
 const CONTROL_CHARACTER = /[\p{Cc}\u2028\u2029]/u;
 
 /** Schema for a single line of text. Control characters are rejected so that a value cannot start another line. */
-const singleLineSchema = (max: number) =>
+const singleLineSchema = (max: number): v.GenericSchema<string> =>
   v.pipe(
     v.string(),
     v.maxLength(max),
@@ -135,7 +135,7 @@ export function writeScenarioText(s: Scenario): Result<string> {
   return read.ok ? ok(`${read.value.blocks.flatMap((b) => b.source).join('\n')}\n`) : read;
 }
 
-const boundedLineSchema = (maxLength: number) =>
+const boundedLineSchema = (maxLength: number): v.GenericSchema<string> =>
   v.pipe(v.string(), v.maxLength(maxLength), v.regex(/^[^\r\n\u2028\u2029]*$/, 'found a line break; expected one line'));
 const lineSchema = boundedLineSchema(1_000);
 

@@ -15,6 +15,7 @@ import {
   type NodeStateReader,
 } from '../sim/index.ts';
 import { printOperationResult } from '../sim/messages/client.ts';
+import type { DiskRow } from '../sim/types.ts';
 import { formatDiskRecord } from '../trace/schema.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { printTimeInMillis } from './format-event-line.ts';
@@ -117,7 +118,8 @@ function showCell(world: AnyWorld, n: AnySimNode, slot: number): string {
   return `${formatEntry(vote.entry)} ${formatBallot(vote.ballot)} ${isSynced(reader, n, slot) ? protocolUiTextsOf(world.config).voted : 'written'}`;
 }
 
-const rowsOf = ({ disk: { rows } }: AnySimNode, first = 0) => Array.from({ length: rows.length - first }, (_, i) => rows.get(first + i)!);
+const rowsOf = ({ disk: { rows } }: AnySimNode, first = 0): DiskRow<AnyProtocol>[] =>
+  Array.from({ length: rows.length - first }, (_, i) => rows.get(first + i)!);
 
 const isSynced = (reader: NodeStateReader<AnyProtocol>, n: AnySimNode, slot: number): boolean =>
   rowsOf(n, n.disk.durable).every(({ record }) => reader.voteIn(record)?.slot !== slot);

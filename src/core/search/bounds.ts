@@ -40,7 +40,7 @@ export const MAX_FAULT_COUNT = 15;
 export const MAX_EXPLORED_STATES = 20_000_000;
 export const DEFAULT_STATE_LIMIT = 2_000_000;
 
-const numberPerFault = (numberAt: (index: number) => number) =>
+const numberPerFault = (numberAt: (index: number) => number): Readonly<Record<ModelCheckerFault, number>> =>
   Object.fromEntries(MODEL_CHECKER_FAULTS.map((f, i) => [f, numberAt(i)])) as Readonly<Record<ModelCheckerFault, number>>;
 
 export const ZERO_FAULT_COUNTS = numberPerFault(() => 0);

@@ -142,7 +142,12 @@ interface FaultContext {
   readonly node: NodeId;
 }
 
-const fault = (weight: number, inputs: (context: FaultContext) => Inputs) => ({ weight, inputs });
+interface WeightedFault {
+  readonly weight: number;
+  readonly inputs: (context: FaultContext) => Inputs;
+}
+
+const fault = (weight: number, inputs: (context: FaultContext) => Inputs): WeightedFault => ({ weight, inputs });
 
 /** The fault kinds with their relative weights. A seed's faults depend on their order. */
 const FAULTS = {

@@ -135,7 +135,11 @@ export function injectFaults(
 }
 
 /** Replays a journal with invariant checks, up to `events` events or the first violation. */
-export function replayRun(header: RunHeader, journal: readonly InputJournalEntry[], events: number) {
+export function replayRun(
+  header: RunHeader,
+  journal: readonly InputJournalEntry[],
+  events: number,
+): Pick<FuzzSeedOutcome, 'violation' | 'illegalAction'> & { readonly digest: number } {
   const world = makeAnyWorld(header);
   const checks = makeInvariantChecks(world);
   const validation = new TraceValidation(world);

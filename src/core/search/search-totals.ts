@@ -52,27 +52,40 @@ export class OptionPairCollector {
 }
 
 /** Mutable running totals of a fuzzing session. Totals from several processes can be merged. */
-export const emptyFuzzTotals = () => ({
+export interface FuzzTotals {
+  seeds: number;
+  events: number;
+  /** Number of faults and other inputs applied. */
+  inputs: number;
+  chosen: number;
+  tried: Record<string, number>;
+  /** How often each coverage point (a named protocol situation) was reached, over all seeds. */
+  coverage: Record<string, number>;
+  /** Number of distinct abstract states that each guided search reached, summed over the seeds. */
+  abstractStates: number;
+  /** Number of states that the exhaustive explorations visited. */
+  exploredStates: number;
+  /** For each pair of options, the number of clusters in which one run used both options. */
+  optionPairs: Record<string, number>;
+  /** Count of failing seeds and the lowest such seed, keyed by invariant ID, or by the outcome kind (`stuck`, `failed` or `illegal`). */
+  found: Record<string, { count: number; seed: number }>;
+  /** The outcome of the failing fuzzing seed with the lowest number, or null if no seed failed. */
+  worst: FuzzSeedOutcome | null;
+}
+
+export const emptyFuzzTotals = (): FuzzTotals => ({
   seeds: 0,
   events: 0,
-  /** Number of faults and other inputs applied. */
   inputs: 0,
   chosen: 0,
-  tried: {} as Record<string, number>,
-  /** How often each coverage point (a named protocol situation) was reached, over all seeds. */
-  coverage: {} as Record<string, number>,
-  /** Number of distinct abstract states that each guided search reached, summed over the seeds. */
+  tried: {},
+  coverage: {},
   abstractStates: 0,
-  /** Number of states that the exhaustive explorations visited. */
   exploredStates: 0,
-  /** For each pair of options, the number of clusters in which one run used both options. */
-  optionPairs: {} as Record<string, number>,
-  /** Count of failing seeds and the lowest such seed, keyed by invariant ID, or by the outcome kind (`stuck`, `failed` or `illegal`). */
-  found: {} as Record<string, { count: number; seed: number }>,
-  /** The outcome of the failing fuzzing seed with the lowest number, or null if no seed failed. */
-  worst: null as FuzzSeedOutcome | null,
+  optionPairs: {},
+  found: {},
+  worst: null,
 });
-export type FuzzTotals = ReturnType<typeof emptyFuzzTotals>;
 
 /** Adds a seed's random run. */
 export function addSeedOutcome(t: FuzzTotals, o: FuzzSeedOutcome): void {

@@ -43,10 +43,15 @@ export type FieldDefinition = (NumberFieldSpec | ChoiceField | FlagField | TextF
 
 export type ConfigFieldSpec = FieldDefinition & { readonly live: boolean; readonly group: 'cluster' | 'network' | 'disks' | 'clients' };
 
+type GroupedFields<Fields> = { readonly [Name in keyof Fields]: Fields[Name] & Pick<ConfigFieldSpec, 'live' | 'group'> };
+
 /** Completes the definitions of one group of settings. */
-export function fieldGroup<const Fields extends Record<string, FieldDefinition>>(group: ConfigFieldSpec['group'], fields: Fields) {
+export function fieldGroup<const Fields extends Record<string, FieldDefinition>>(
+  group: ConfigFieldSpec['group'],
+  fields: Fields,
+): GroupedFields<Fields> {
   const specs = Object.entries(fields).map(([name, field]) => [name, { live: true, group, ...field }]);
-  return Object.fromEntries(specs) as { readonly [Name in keyof Fields]: Fields[Name] & Pick<ConfigFieldSpec, 'live' | 'group'> };
+  return Object.fromEntries(specs) as GroupedFields<Fields>;
 }
 
 export type FieldValueOf<Spec> = Spec extends { readonly type: 'flag' }
@@ -58,7 +63,7 @@ export type FieldValueOf<Spec> = Spec extends { readonly type: 'flag' }
       : number;
 
 const numberField =
-  (unit: NumberFieldSpec['unit']) =>
+  (unit: NumberFieldSpec['unit']): ((min: number, max: number, initial: number) => NumberFieldSpec) =>
   (min: number, max: number, initial: number): NumberFieldSpec => ({ type: 'number', unit, min, max, initial });
 
 export const microsFieldSpec = numberField('µs');

@@ -11,6 +11,7 @@ import {
   fieldGroup,
   type ConfigFieldSpec,
 } from './field-spec.ts';
+import { MAX_INITIAL_NODES } from './node-limits.ts';
 import { REGION_FIELDS } from './regions.ts';
 import { protocolNames } from './protocol-catalog.ts';
 import { DEFAULT_PROTOCOL } from './protocol-registry.ts';
@@ -32,7 +33,7 @@ const CLUSTER_FIELDS = fieldGroup('cluster', {
     added: { version: 4 },
   },
   nodes: {
-    ...countFieldSpec(1, 9, 5),
+    ...countFieldSpec(1, MAX_INITIAL_NODES, 5),
     label: 'Nodes',
     description: 'The number of nodes in the cluster. By default, a quorum is a majority of the nodes.',
     live: false,

@@ -5,7 +5,8 @@ import * as v from 'valibot';
 const integer = v.pipe(v.number(), v.safeInteger());
 const names = v.array(v.string());
 /** A field that only Synod is known to write. Another system may use its name for something else. */
-const ifValid = <S extends v.GenericSchema>(schema: S) => v.fallback(v.optional(schema), undefined);
+const ifValid = <S extends v.GenericSchema>(schema: S): v.SchemaWithFallback<v.OptionalSchema<S, undefined>, undefined> =>
+  v.fallback(v.optional(schema), undefined);
 const options = ifValid(v.object({ alpha: integer, window: integer, engine: v.exactOptional(integer) }));
 /** A ballot such as `3.n2`, or just `3` in a system whose ballots have no owner. */
 const ballot = v.pipe(v.union([v.string(), v.number()]), v.transform(String), v.regex(/^(none|\d+(\.\S+)?)$/, 'a ballot, such as 3.n2'));
@@ -25,7 +26,11 @@ const result = v.object({
 });
 
 /** Tagged union that selects a schema from `known` by the value of `field`. Unknown tags use `other`, if given. */
-export function taggedUnion<Known extends SchemaMap, Other extends Schema = never>(field: string, known: Known, other?: Other) {
+export function taggedUnion<Known extends SchemaMap, Other extends Schema = never>(
+  field: string,
+  known: Known,
+  other?: Other,
+): v.GenericSchema<unknown, v.InferOutput<Other | Known[keyof Known]>> {
   const requirement = v.object({ [field]: v.picklist(Object.keys(known)) });
   const schemaFor = (input: unknown): Schema => {
     const name = typeof input === 'object' && input !== null ? (input as Record<string, unknown>)[field] : undefined;
@@ -81,10 +86,18 @@ const message = taggedUnion(
 );
 const applied = v.object({ session: integer, sequence: integer, result, repeated: v.optional(v.boolean(), false) });
 
+type LineSchema<Kind extends string, Node extends v.GenericSchema, Fields extends v.ObjectEntries> = v.ObjectSchema<
+  { readonly event: v.GenericSchema<number>; readonly kind: v.LiteralSchema<Kind, undefined>; readonly node: Node } & Fields,
+  undefined
+>;
+
 /** Schema for a line that requires a `node`. */
-export const nodeLine = <K extends string, F extends v.ObjectEntries>(kind: K, fields: F) =>
+export const nodeLine = <K extends string, F extends v.ObjectEntries>(kind: K, fields: F): LineSchema<K, v.StringSchema<undefined>, F> =>
   v.object({ event: integer, kind: v.literal(kind), node: v.string(), ...fields });
-const lineWithOptionalNode = <K extends string, F extends v.ObjectEntries>(kind: K, fields: F) =>
+const lineWithOptionalNode = <K extends string, F extends v.ObjectEntries>(
+  kind: K,
+  fields: F,
+): LineSchema<K, v.OptionalSchema<v.GenericSchema<string | null>, null>, F> =>
   v.object({ event: integer, kind: v.literal(kind), node: v.optional(v.nullable(v.string()), null), ...fields });
 
 const requestFields = { session: integer, sequence: integer, operation, mode: v.optional(v.string(), 'log') };

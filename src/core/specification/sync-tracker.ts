@@ -5,8 +5,15 @@ interface InitialDisks<DiskRecord> {
   readonly disks?: readonly (readonly { readonly lsn: number; readonly record: DiskRecord; readonly flaw?: string }[])[];
 }
 
+interface InitialRow<DiskRecord> {
+  readonly lsn: number;
+  readonly record: DiskRecord;
+  readonly flaw?: string;
+  readonly node: string;
+}
+
 /** The intact rows of the initial disks. */
-export const initialRows = <DiskRecord>({ nodes, disks }: InitialDisks<DiskRecord>) =>
+export const initialRows = <DiskRecord>({ nodes, disks }: InitialDisks<DiskRecord>): InitialRow<DiskRecord>[] =>
   nodes.flatMap((node, i) => (disks?.[i] ?? []).filter(({ flaw }) => flaw === undefined).map((row) => ({ node, ...row })));
 
 export type DiskLine<DiskRecord> = { readonly event: number; readonly node: string } & (

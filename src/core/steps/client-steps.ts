@@ -1,5 +1,5 @@
 // Follows each of the user's commands until the user knows its result, and explains reads that bypass the log.
-import { USER_CLIENT_ID, type NodeId, type Slot } from '../../base/index.ts';
+import { USER_CLIENT_ID, type NodeId, type Slot, type EventNumber } from '../../base/index.ts';
 import { sameBallot, type CommonNodeDecision, type Command, type CommandId } from '../../consensus/index.ts';
 import type { QueueReason } from '../claims/client-claims.ts';
 import { isQuorum, type ClientCommand } from '../claims/parts.ts';
@@ -163,8 +163,14 @@ export function findClientSteps(c: StepContext): Claims[] {
 
 const MAX_SEARCHED_SLOTS = 1024;
 
+interface ChosenCommand {
+  readonly slot: number;
+  readonly command: Command;
+  readonly event: EventNumber;
+}
+
 /** Returns the first matching command that is chosen above slot `above`, searching a limited number of slots. */
-function findChosenCommand({ checks }: StepContext, above: Slot, matches: (command: Command) => boolean) {
+function findChosenCommand({ checks }: StepContext, above: Slot, matches: (command: Command) => boolean): ChosenCommand | null {
   for (let slot = above + 1; slot <= Math.min(checks.lastChosen(), above + MAX_SEARCHED_SLOTS); slot++) {
     const chosen = checks.chosen(slot);
     const command = chosen && commandsOf([chosen]).find(matches);

@@ -1,5 +1,5 @@
 // Finds the moment at which a rule that is switched off would have prevented a violation, by replaying the run with the rule restored.
-import type { EventNumber } from '../../base/index.ts';
+import type { EventNumber, Micros } from '../../base/index.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { MessageRef } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
@@ -16,11 +16,17 @@ interface FailedRun {
   readonly violationEvent: EventNumber;
 }
 
+interface SkippedRule {
+  readonly claim: Claim;
+  readonly event: EventNumber;
+  readonly at: Micros;
+}
+
 /**
  * Finds the moment, from event `first` on, at which a rule that is switched off would have prevented the violation, by replaying the run
  * with the rule restored. Returns null if no rule switch explains the violation.
  */
-export function findSkippedRule(source: StepSource, first: EventNumber, violationEvent: EventNumber) {
+export function findSkippedRule(source: StepSource, first: EventNumber, violationEvent: EventNumber): SkippedRule | null {
   const run = { journal: source.journal, violationEvent };
   const start = advanceCopy(source.momentAt(first), first, run);
   for (const ruleSwitch of advanceCopy(start, violationEvent, run).world.config.switches) {
@@ -64,7 +70,11 @@ function advanceCopy(moment: Moment, event: EventNumber, { journal }: FailedRun)
 }
 
 /** Each later input keeps its event number, and takes effect as close to its time as the other events allow. */
-function replayWithRule(from: Moment, ruleSwitch: AnyRuleSwitch, { journal, violationEvent }: FailedRun) {
+function replayWithRule(
+  from: Moment,
+  ruleSwitch: AnyRuleSwitch,
+  { journal, violationEvent }: FailedRun,
+): { readonly isSafe: boolean; readonly first: AnyEventRecord | null } {
   const { world, checks } = from.clone();
   world.config = { ...world.config, switches: world.config.switches.filter((name) => name !== ruleSwitch) };
   world.applySettings();

@@ -2,7 +2,16 @@
 import { isClient, type Address, type EventNumber, type NodeId } from '../../base/index.ts';
 import { protocolInfoOf } from '../sim/protocol-catalog.ts';
 import type { Claim } from '../claims/claim.ts';
-import { isOnItsWay, makeTally, membersOf, type Electorate, type MissingReply, type Round, type Tally } from '../claims/parts.ts';
+import {
+  isOnItsWay,
+  makeTally,
+  membersOf,
+  type Electorate,
+  type MissingReply,
+  type Round,
+  type Tally,
+  type MessageRef,
+} from '../claims/parts.ts';
 import {
   lossAffectsLink,
   type AnyInFlightMessage,
@@ -105,8 +114,14 @@ const exchangeOf = ({ world, protocol }: StepContext, round: Round): Exchange =>
 export const electoratesOf = (c: StepContext, { node, slot }: Round): readonly Electorate[] =>
   slot === null ? c.protocol.electorates(c, node, 'phase1') : c.protocol.electorates(c, node, 'phase2', slot);
 
+interface RoundReplies {
+  readonly tally: Tally;
+  readonly replies: readonly MessageRef[];
+  readonly events: readonly EventNumber[];
+}
+
 /** Returns the round's replies that its node has handled, as far as the memory reaches. */
-export function findReplies(c: StepContext, round: Round) {
+export function findReplies(c: StepContext, round: Round): RoundReplies {
   const electorates = electoratesOf(c, round);
   const replies = c.memory.messages.filter(
     ({ flight: f, fate }) => fate !== 'lost' && f.to === round.node && c.protocol.roleIn(round, f.message) === 'reply',

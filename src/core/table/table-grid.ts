@@ -53,7 +53,7 @@ export interface WrittenBallot {
   readonly owner: string;
 }
 
-interface WrittenEntry extends WrittenBallot {
+export interface WrittenEntry extends WrittenBallot {
   readonly value: string | null;
 }
 

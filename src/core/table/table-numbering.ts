@@ -1,7 +1,7 @@
 // Gives the nodes of a pasted table the numbers from 1, and renumbers the votes, ballots and terms to match.
 import { maxOf, formatNodeList, formatWordList, type NodeId, type Notation } from '../../base/index.ts';
 import { MAX_TABLE_NODES } from './log-table.ts';
-import { isBlankCell, splitBallotCell, splitEntryCell, type WrittenBallot } from './table-grid.ts';
+import { isBlankCell, splitBallotCell, splitEntryCell, type WrittenBallot, type WrittenEntry } from './table-grid.ts';
 import { plainName, quote, refuse, splitNumberedName } from './table-source.ts';
 import { isPlainValue } from './table-value.ts';
 
@@ -22,7 +22,8 @@ interface RenumberedTable {
   readonly notation: Notation;
 }
 
-const entriesOf = ({ log }: NodeCells, terms: boolean) => log.map((text) => (isBlankCell(text) ? null : splitEntryCell(text, terms)));
+const entriesOf = ({ log }: NodeCells, terms: boolean): (WrittenEntry | null)[] =>
+  log.map((text) => (isBlankCell(text) ? null : splitEntryCell(text, terms)));
 
 const spellNone = (text: string): string => (text !== '' && isBlankCell(text) ? 'none' : text);
 

@@ -119,8 +119,10 @@ export const branchSchema: v.GenericSchema<unknown, RunBranch> = v.strictObject(
 });
 
 /** Single-line and multi-line user-visible text. Control characters are rejected. */
-const singleLineText = (max: number) => v.pipe(text(max), v.regex(/^\P{Cc}*$/u, 'expected text without control characters'));
-const multiLineText = (max: number) => v.pipe(text(max), v.regex(/^(?:\P{Cc}|[\n\t])*$/u, 'expected text without control characters'));
+const singleLineText = (max: number): v.GenericSchema<string> =>
+  v.pipe(text(max), v.regex(/^\P{Cc}*$/u, 'expected text without control characters'));
+const multiLineText = (max: number): v.GenericSchema<string> =>
+  v.pipe(text(max), v.regex(/^(?:\P{Cc}|[\n\t])*$/u, 'expected text without control characters'));
 
 export const authorSchema = singleLineText(ANNOTATION_LIMITS.author);
 export const studentIdSchema = v.pipe(authorSchema, v.minLength(1));

@@ -29,9 +29,11 @@ export const RUN_DATA_LIMITS = {
   rowsOfDisk: 5_000_000,
 } as const;
 
-export const integerSchema = (min: number, max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
-export const boundedStringSchema = (max: number) => v.pipe(v.string(), v.maxLength(max));
-export const boundedArraySchema = <T>(item: v.GenericSchema<unknown, T>, max: number) => v.pipe(v.array(item), v.maxLength(max));
+export const integerSchema = (min: number, max: number): v.GenericSchema<number> =>
+  v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
+export const boundedStringSchema = (max: number): v.GenericSchema<string> => v.pipe(v.string(), v.maxLength(max));
+export const boundedArraySchema = <T>(item: v.GenericSchema<unknown, T>, max: number): v.GenericSchema<unknown[], T[]> =>
+  v.pipe(v.array(item), v.maxLength(max));
 
 export const nodeIdSchema: v.GenericSchema<number, NodeId> = integerSchema(1, RUN_DATA_LIMITS.nodes);
 export const memberIdsSchema = v.pipe(v.array(nodeIdSchema), v.minLength(1), v.maxLength(RUN_DATA_LIMITS.nodes));

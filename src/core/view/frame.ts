@@ -17,7 +17,7 @@ export interface BallotViewModel {
   readonly text: string;
 }
 
-type NodeStatus = 'up' | 'crashed' | 'paused' | 'damaged';
+export type NodeStatus = 'up' | 'crashed' | 'paused' | 'damaged';
 type NodeRole = 'follower' | 'candidate' | 'leader';
 
 export interface CheckpointViewModel {

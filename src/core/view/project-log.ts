@@ -2,7 +2,7 @@
 // to the visible slots, not to the log length.
 import type { Slot } from '../../base/index.ts';
 import type { AnySimNode, AnyWorld, ChosenValueLookup } from '../sim/types.ts';
-import type { CheckpointContents, LogCellViewModel, LogViewModel } from './frame.ts';
+import type { CheckpointContents, LogCellViewModel, LogViewModel, Frame } from './frame.ts';
 import { frameBuilderOf } from './protocol-view.ts';
 import { findChosenByQuorum } from '../sim/reader.ts';
 import { toBallotViewModel, CHECKPOINTED_CELL, EMPTY_CELL, makeLogCell } from './labels.ts';
@@ -32,7 +32,11 @@ function checkpointShown(world: AnyWorld, node: AnySimNode): { checkpoint?: Chec
   return { checkpoint: { index: found.index, values, keyCount: items.length, isUnsynced: found.isUnsynced } };
 }
 
-export function buildLogFrame(world: AnyWorld, view: LogViewport, checks: ChosenValueLookup | null) {
+export function buildLogFrame(
+  world: AnyWorld,
+  view: LogViewport,
+  checks: ChosenValueLookup | null,
+): Required<Pick<Frame, 'log' | 'strip'>> {
   const extent = frameBuilderOf(world).extent(world);
   const { last, commitIndex } = extent;
   const count = Math.min(MAX_VISIBLE_SLOTS, Math.max(1, Math.floor(view.slots)));

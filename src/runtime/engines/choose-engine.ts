@@ -1,4 +1,5 @@
 // Picks the engine version for a scenario. docs/reference/compatibility.md has the rules for falling back to an earlier engine.
+import type { Violation } from '../../core/sim/types.ts';
 import { errorMessageOf, errorResult, ok, type Result } from '../../base/index.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { executeScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
@@ -93,8 +94,18 @@ export function scenarioTextForEngine(engine: number, { text, scenario }: Parsed
   return engine === ENGINE_VERSION ? text : appendEngineDirective(text, engine);
 }
 
+interface BuiltInEngineAttempt {
+  readonly runs: readonly PreparedScenarioRun[];
+  readonly printed: readonly string[];
+  readonly refusals: readonly string[];
+  /** Why a scenario ended early, or null if all of them finished. */
+  readonly error: string | null;
+  /** The first invariant violation with all rules on, or null. */
+  readonly violation: Violation | null;
+}
+
 /** In the result, `error` says why a scenario ended early, and `violation` is the first one with all rules on. */
-function runOnBuiltInEngine(engine: number, parsed: readonly ParsedText[], { seed, print }: ChooseEngineOptions) {
+function runOnBuiltInEngine(engine: number, parsed: readonly ParsedText[], { seed, print }: ChooseEngineOptions): BuiltInEngineAttempt {
   const printed: string[] = [];
   const collect = print && ((line: string) => void printed.push(line));
   const executed = parsed.map(({ scenario }) => executeScenario(scenarioOnEngine(scenario, engine), seed, collect));
@@ -111,7 +122,7 @@ function runOnBuiltInEngine(engine: number, parsed: readonly ParsedText[], { see
   };
 }
 
-function reportOutput({ printed, refusals }: ReturnType<typeof runOnBuiltInEngine>, { print, warn }: ChooseEngineOptions): void {
+function reportOutput({ printed, refusals }: BuiltInEngineAttempt, { print, warn }: ChooseEngineOptions): void {
   for (const line of printed) print?.(line);
   for (const refusal of refusals) warn?.(refusal);
 }

@@ -31,9 +31,12 @@ const speed = v.pipe(v.number(), v.minValue(0.0001), v.maxValue(100_000));
 const slot: v.GenericSchema<number, Slot> = integer(1, 1_000_000_000);
 const branch = integer(0, 1_000_000_000);
 const count = integer(1, REQUEST_LIMITS.count);
-const withoutFields = <T extends string>(type: T) => v.object({ type: v.literal(type) });
-const withFields = <T extends string, Fields extends v.ObjectEntries>(type: T, fields: Fields) =>
-  v.object({ type: v.literal(type), ...fields });
+const withoutFields = <T extends string>(type: T): v.ObjectSchema<{ readonly type: v.LiteralSchema<T, undefined> }, undefined> =>
+  v.object({ type: v.literal(type) });
+const withFields = <T extends string, Fields extends v.ObjectEntries>(
+  type: T,
+  fields: Fields,
+): v.ObjectSchema<{ readonly type: v.LiteralSchema<T, undefined> } & Fields, undefined> => v.object({ type: v.literal(type), ...fields });
 
 const filter = v.object({
   text: shortText,

@@ -10,18 +10,17 @@ import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import { sameEntry } from '../../consensus/entry.ts';
 import { formatEntryPhrase } from '../../core/narration/narration-helpers.ts';
 import { buildLeaderFrame, buildNodeFrame } from '../../core/view/project-node.ts';
-import type { ComparedBranch, BranchComparison } from './protocol.ts';
+import type { ComparedBranch, BranchComparison, RunOutcomeSummary, NodeOutcomeSummary } from './protocol.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
 import { invariantNameOf } from '../../core/view/labels.ts';
 
-export function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment) {
+export function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment): RunOutcomeSummary {
   const leader = buildLeaderFrame(world);
   return {
     event,
     at,
     leader: leader === null ? null : { node: leader.node, ballot: leader.ballot.text },
-    /** Includes the slots that no node has learned yet. */
     chosen: checks.lastChosen(),
     acknowledged: counters.acknowledged,
     elections: counters.elections,
@@ -32,7 +31,7 @@ export function summarizeOutcome({ event, at, world, checks, counters, violation
 }
 
 // A crashed node has no state machine, so it has no digest. Other digests cover the machine and the client sessions.
-function nodeOutcome(world: AnyWorld, n: AnySimNode) {
+function nodeOutcome(world: AnyWorld, n: AnySimNode): NodeOutcomeSummary {
   const { id, status, promised, appliedIndex } = buildNodeFrame(world, n, []);
   const digest = status === 'crashed' ? '' : formatDigest(n.node.machine.digest());
   return { node: id, status, promised: promised?.text ?? '', applied: appliedIndex, digest };

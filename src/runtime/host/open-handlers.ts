@@ -8,7 +8,10 @@ import { isChallengeFileText, parseChallenge } from '../../core/scenario/challen
 import { isScenarioFile } from '../../core/syntax/detect-format.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
 import type { RunLibrary } from '../storage/library.ts';
+import type { OpenedStore } from '../storage/open-store.ts';
+import type { StoredRun } from '../storage/run-database.ts';
 import { queueQuery, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
+import type { TimelineWithObserver } from './live-run.ts';
 import {
   openAndReplay,
   resumeStoredRun,
@@ -150,9 +153,13 @@ function replaceRun(context: HandlerContext, open: () => Promise<TimelineToOpen>
   });
 }
 
-type OpenedStoredRun = Awaited<ReturnType<typeof openStoredRun>>;
+interface OpenedStoredRun {
+  readonly opened: OpenedStore & { readonly id: string };
+  readonly executed: TimelineWithObserver;
+  readonly run: StoredRun;
+}
 
-async function openStoredRun(context: HandlerContext, id: string) {
+async function openStoredRun(context: HandlerContext, id: string): Promise<OpenedStoredRun> {
   const { opened, executed } = await openAndReplay(context, (options) => libraryOf(context).open(id, options));
   if (opened.id === id && opened.found.kind === 'run' && executed !== null) return { opened, executed, run: opened.found.run };
   await opened.store.close();

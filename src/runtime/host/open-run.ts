@@ -174,7 +174,7 @@ async function openFallback(context: HandlerContext, { title, scenario, trace }:
 }
 
 // Falls back to a full replay if the persisted keyframes are unusable.
-async function restoreFromKeyframes(context: HandlerContext, run: Run, past: KeyframeStore): ReturnType<typeof restoreRun> {
+async function restoreFromKeyframes(context: HandlerContext, run: Run, past: KeyframeStore): Promise<Result<TimelineWithObserver>> {
   try {
     return await restoreRun(context, run, past);
   } catch (error) {

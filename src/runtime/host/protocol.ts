@@ -7,10 +7,9 @@ import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
 import type { DescribedEvent, TimelineMarker } from '../../core/narration/described-event.ts';
 import type { RecoveryStep } from '../../core/narration/recovery.ts';
 import type { WhyAnswer } from '../../core/steps/why/answer-why.ts';
-import type { MessageViewModel, Frame } from '../../core/view/frame.ts';
+import type { MessageViewModel, Frame, NodeStatus } from '../../core/view/frame.ts';
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 import type { EngineRequest } from './check-request.ts';
-import type { summarizeOutcome } from './compare-branches.ts';
 import type { StepMarker } from '../../core/view/board/board-frame.ts';
 import type { Motion } from '../../core/view/board/motion.ts';
 import type { CheckedClientHistory } from '../../core/history/client-log.ts';
@@ -183,7 +182,29 @@ export interface ComparedBranch {
   readonly meanwhile: RunOutcomeSummary;
 }
 
-export type RunOutcomeSummary = Readonly<ReturnType<typeof summarizeOutcome>>;
+export interface RunOutcomeSummary {
+  readonly event: EventNumber;
+  readonly at: Micros;
+  readonly leader: { readonly node: NodeId; readonly ballot: string } | null;
+  /** Includes the slots that no node has learned yet. */
+  readonly chosen: number;
+  readonly acknowledged: number;
+  readonly elections: number;
+  readonly messages: number;
+  readonly nodes: readonly NodeOutcomeSummary[];
+  /** The name of the violated invariant and its message, or ''. */
+  readonly violation: string;
+}
+
+export interface NodeOutcomeSummary {
+  readonly node: NodeId;
+  readonly status: NodeStatus;
+  /** Promised ballot, such as `3.n1`, or ''. */
+  readonly promised: string;
+  readonly applied: Slot;
+  /** Digest of the state machine and client sessions after the applied slot. */
+  readonly digest: string;
+}
 export type BookmarkViewModel = BookmarkWithTime;
 export type RunLoadProgress = RestoreProgress;
 

@@ -3,7 +3,7 @@
 // replaying the inputs reproduces it. If the store fails, the full run continues in memory.
 import { toStoredBranch } from '../../core/history/branch.ts';
 import { pickAnnotations } from '../../core/history/run-annotations.ts';
-import type { DeletedBranches } from '../../core/history/run.ts';
+import type { DeletedBranches, RunBranch } from '../../core/history/run.ts';
 import type { JournaledAction, Timeline } from '../../core/history/timeline.ts';
 import type { AnyEventRecord, SimulationInput } from '../../core/sim/types.ts';
 import { toStorageFailure } from '../storage/failure.ts';
@@ -185,4 +185,4 @@ export class RunPersister {
   }
 }
 
-const branchesOf = (t: Timeline): ReturnType<typeof toStoredBranch>[] => [...t.branches.all()].map(toStoredBranch);
+const branchesOf = (t: Timeline): RunBranch[] => [...t.branches.all()].map(toStoredBranch);

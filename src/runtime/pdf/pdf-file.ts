@@ -25,6 +25,12 @@ export function writeImagesPdf(title: string, images: Iterable<VectorImage>, fon
   return file.finish();
 }
 
+interface PdfBitmap {
+  readonly width: number;
+  readonly height: number;
+  readonly draw: (left: number, top: number, scale: number) => void;
+}
+
 export class PdfFile {
   readonly text: PdfTypesetter;
   readonly #pdf: SearchableDocument;
@@ -54,7 +60,7 @@ export class PdfFile {
   }
 
   /** Returns null unless the data URL holds a PNG or JPEG image that can be embedded. Its size is in pixels. */
-  openBitmap(dataUrl: string) {
+  openBitmap(dataUrl: string): PdfBitmap | null {
     // The type definitions lack this documented method.
     const pdf = this.#pdf as SearchableDocument & { openImage(source: string): OpenedImage };
     if (!dataUrl.startsWith('data:')) return null;

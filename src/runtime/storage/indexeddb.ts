@@ -80,8 +80,13 @@ async function withStorageErrors<T>(operation: () => Promise<T>): Promise<T> {
   }
 }
 
+interface Connection {
+  readonly use: () => Database;
+  readonly close: () => void;
+}
+
 /** The result's `use` returns the database, and throws `StorageFailure` once the connection is closed. */
-async function connect(name: string) {
+async function connect(name: string): Promise<Connection> {
   if (typeof indexedDB === 'undefined') throw new StorageFailure('unavailable');
   let closed = false;
   const open = (): Promise<Database> =>

@@ -3,7 +3,7 @@ import { formatAddress, type NodeId } from '../../base/index.ts';
 import type { Notice } from '../host/protocol.ts';
 
 const withTone =
-  (tone: Notice['tone']) =>
+  (tone: Notice['tone']): ((id: string, title: string, text: string) => Notice) =>
   (id: string, title: string, text: string): Notice => ({ id: `storage-${id}`, tone, title, text });
 const [info, warning, error] = [withTone('info'), withTone('warning'), withTone('error')];
 const rebuilt = (text: string): Notice => warning('rebuilt', 'The run was rebuilt', text);

@@ -23,7 +23,7 @@ interface ParsedChallenge {
 
 export type TraceGrader = (source: TraceOperationInput) => ChunkedTask<TraceGrade>;
 
-type ChallengeStart = Pick<LoadedScenario, 'header' | 'journal' | 'startEvent'>;
+export type ChallengeStart = Pick<LoadedScenario, 'header' | 'journal' | 'startEvent'>;
 
 /** Creates a grader for submissions of a built-in engine. Throws if it cannot read the challenge. */
 export function makeChallengeGrader({ scenario, world, goals, by }: GradingChallenge, engine?: number): TraceGrader {

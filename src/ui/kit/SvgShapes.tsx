@@ -1,5 +1,5 @@
 // Renders shapes as SVG elements.
-import type { ReactNode } from 'react';
+import { type SVGAttributes, type ReactNode } from 'react';
 import { verbatim } from '../../base/index.ts';
 import type { ImageShape, ShapeStyle } from '../../core/view/drawing/shapes.ts';
 
@@ -51,7 +51,7 @@ function renderShape(s: ImageShape, key: string): ReactNode {
   }
 }
 
-function styleAttributes({ fill = 'none', stroke, width, dash, round, opacity }: ShapeStyle) {
+function styleAttributes({ fill = 'none', stroke, width, dash, round, opacity }: ShapeStyle): SVGAttributes<SVGElement> {
   const corner = round === true ? 'round' : undefined;
   return {
     fill,

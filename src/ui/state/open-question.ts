@@ -41,7 +41,7 @@ export function findCurrentBookmark({ run, frame }: Pick<RunState, 'run' | 'fram
 }
 
 /** The index of the chosen answer, or `revealed` if the answer was shown without a choice. */
-type BookmarkResponse = number | 'revealed';
+export type BookmarkResponse = number | 'revealed';
 
 /** A key includes the question, so that an edited question is open again. */
 export const useBookmarkResponses = create<Readonly<Partial<Record<string, BookmarkResponse>>>>()(() => ({}));

@@ -88,7 +88,11 @@ async function openBranchMenu(t: PageDriver): Promise<void> {
   await buttons.first().click();
 }
 
-const jsonFile = (name: string, text: string) => ({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
+const jsonFile = (name: string, text: string): { name: string; mimeType: string; buffer: Buffer } => ({
+  name,
+  mimeType: 'application/json',
+  buffer: Buffer.from(text),
+});
 
 export const STORAGE_SCREENSHOTS: ScreenshotSetups = {
   'time-past': seekIntoPast,

@@ -14,7 +14,7 @@ export interface HistoryEntry {
   readonly value: HistoryValue;
   readonly key: HistoryValue | undefined;
   /** Null unless Synod exported the entry. */
-  readonly exported: ReturnType<typeof readExportedFields>;
+  readonly exported: ExportedFields | null;
 }
 
 export interface HistoryOperation {
@@ -83,7 +83,7 @@ export class HistoryReader {
     this.takeEntry(new Map(Object.entries({ process: process === ':nemesis' ? process : Number(process), type, f, value })), this.line);
   }
 
-  private takeEntry(fields: ReturnType<typeof fieldsOf>, line: number): void {
+  private takeEntry(fields: ReadonlyMap<string | null, HistoryValue>, line: number): void {
     const missing = ['process', 'type', 'f'].find((name) => !fields.has(name));
     if (missing !== undefined) throw new HistoryFormatError(line, `${missing} is missing; expected an entry with process, type and f`);
     const position = this.entries++;
@@ -130,8 +130,16 @@ export class HistoryReader {
   }
 }
 
+interface ExportedFields {
+  readonly op: string | null;
+  readonly expect: number | undefined;
+  readonly version: number | undefined;
+  readonly ok: boolean | undefined;
+  readonly isStale: boolean;
+}
+
 /** Reads the additional fields of Synod's `history` and `edn` exports. `op` is the operation, if `f` is `txn`. */
-function readExportedFields(fields: ReturnType<typeof fieldsOf>) {
+function readExportedFields(fields: ReadonlyMap<string | null, HistoryValue>): ExportedFields | null {
   const numberOf = (name: string): number | undefined => {
     const value = fields.get(name);
     return typeof value === 'number' ? value : undefined;

@@ -49,8 +49,17 @@ type Watcher = (c: StepContext, events: readonly NodeEvent[]) => readonly Claims
 /** An answer is about a state, and not about what the last event did. */
 const NO_EFFECTS = { actor: 0, notes: [], worldNotes: [], sent: [], written: [] } as const;
 
-/** Replays the recent events, and those around `anchor`. Returns the context of the present, and what `watch` found, in order. */
-export function replay(inquiry: Inquiry, watch: Watcher, anchor?: EventNumber) {
+interface ReplayFindings {
+  /** The context of the present. */
+  readonly c: StepContext;
+  /** What the watcher found, in event order. */
+  readonly found: readonly Cause[];
+  /** Returns the latest cause whose first claim has one of these kinds. */
+  readonly last: (...kinds: readonly Claim['kind'][]) => Cause | undefined;
+}
+
+/** Replays the recent events, and those around `anchor`. */
+export function replay(inquiry: Inquiry, watch: Watcher, anchor?: EventNumber): ReplayFindings {
   const { moment: present, source } = inquiry;
   const protocol = protocolStepsOf(present.world.config);
   const found: Cause[] = [];

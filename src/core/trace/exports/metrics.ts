@@ -4,12 +4,29 @@ import type { AnyProtocol, NormalizedEventRecord, NodeStateReader } from '../../
 import { addEventToTotals, makeEventTotals, type EventTotals } from '../../metrics/totals.ts';
 import { isEventDeferred, type ExportWriter } from './replay-events.ts';
 
+interface Row {
+  from: Micros;
+  totals: EventTotals;
+  events: number;
+  /** Messages that a simulation input rescheduled: delayed, duplicated, held back or delivered manually. */
+  relaunched: number;
+  delivered: number;
+  lost: number;
+  written: number;
+  syncs: number;
+  synced: number;
+  chosen: number;
+  requests: number;
+  timeouts: number;
+  latencySum: number;
+  maxLatency: number;
+}
+
 /** Creates the CSV row for one time interval. `totals` holds the shared counters; the other fields are specific to this export. */
-const emptyRow = (from: Micros, previous?: EventTotals) => ({
+const emptyRow = (from: Micros, previous?: EventTotals): Row => ({
   from,
   totals: makeEventTotals(previous?.appliedUpTo),
   events: 0,
-  /** Messages that a simulation input rescheduled: delayed, duplicated, held back or delivered manually. */
   relaunched: 0,
   delivered: 0,
   lost: 0,
@@ -22,8 +39,6 @@ const emptyRow = (from: Micros, previous?: EventTotals) => ({
   latencySum: 0,
   maxLatency: 0,
 });
-
-type Row = ReturnType<typeof emptyRow>;
 
 const COLUMNS: Readonly<Record<string, (row: Row) => number>> = {
   from_micros: (r) => r.from,

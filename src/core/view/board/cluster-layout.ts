@@ -64,8 +64,14 @@ function listArrangements(count: number): Point[][] {
   return [length % 2 === 0 ? positions : [positions.at(-1)!, ...positions.slice(0, -1)]];
 }
 
+interface FittedCards {
+  readonly size: 'wide' | 'full' | 'compact';
+  readonly text: number;
+  readonly boxes: readonly CenteredBox[];
+}
+
 /** Returns the largest text size, up to `limit`, at which the cards stay apart, and the cards at that size. */
-function fitCards({ width, height }: BoardArea, positions: readonly Point[], size: keyof typeof CARD_SIZES, limit: number) {
+function fitCards({ width, height }: BoardArea, positions: readonly Point[], size: keyof typeof CARD_SIZES, limit: number): FittedCards {
   const card = CARD_SIZES[size];
   for (let text = limit; ; text *= 0.97) {
     const place = (share: number, room: number, length: number, maxSpan: number): number =>

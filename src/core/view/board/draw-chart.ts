@@ -6,7 +6,13 @@ import { formatDuration, formatInteger } from '../../../base/index.ts';
 
 type Trend = NonNullable<BoardFrame['trend']>;
 
-function seriesOf({ bins, binMicros }: Trend) {
+interface Series {
+  readonly title: string;
+  readonly values: readonly number[];
+  readonly format: (v: number) => string;
+}
+
+function seriesOf({ bins, binMicros }: Trend): readonly Series[] {
   // The last bin is incomplete, so its rate would be too low.
   const complete = bins.length > 1 ? bins.slice(0, -1) : bins;
   return [

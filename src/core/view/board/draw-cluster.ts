@@ -20,7 +20,7 @@ import { drawTraffic } from './draw-flows.ts';
 import { drawGroupNotes, drawGroupShading, findNodeGroups, orderBySide } from './draw-groups.ts';
 import { drawMessages } from './draw-messages.ts';
 import { drawHalo, drawNode, listNodeTags } from './draw-node.ts';
-import { formatDuration, formatAddress, USER_CLIENT_ID, type Address, type Micros } from '../../../base/index.ts';
+import { formatDuration, formatAddress, USER_CLIENT_ID, type Address, type Micros, type ClientId } from '../../../base/index.ts';
 
 export interface BoardCluster {
   readonly shapes: readonly ImageShape[];
@@ -123,7 +123,11 @@ function listCommands({ clients, answers }: Frame, t: Micros): CommandRow[] {
 }
 
 /** `addressed` are the clients that the step is about. Returns the box of each listed client too. */
-export function drawClients(scene: BoardScene, layout: ClusterLayout, addressed: readonly Address[]) {
+export function drawClients(
+  scene: BoardScene,
+  layout: ClusterLayout,
+  addressed: readonly Address[],
+): { readonly shapes: ImageShape[]; readonly rows: (readonly [ClientId, CenteredBox])[] } {
   const { colors: c, frame, step, highlight, t, isPrinted, traffic, hidesAnswers } = scene;
   const { text, isCompact } = layout;
   const card = layout.cards.get(USER_CLIENT_ID)!;

@@ -39,8 +39,15 @@ function drawLinks({ frame, colors }: BoardScene, layout: ClusterLayout): ImageS
   return [...links, ...[...requests].map((d) => pathShape(d, { stroke: colors.lineStrong, dash: [1, 6], round: true }))];
 }
 
+interface LinkLine {
+  readonly name: string;
+  readonly line: readonly Point[];
+  readonly cutCount: number;
+  readonly isDown: boolean;
+}
+
 /** Returns each pair of nodes, with the line between their cards and the number of directions that are cut. */
-export const listLinks = ({ nodes, cuts }: Frame, layout: ClusterLayout) =>
+export const listLinks = ({ nodes, cuts }: Frame, layout: ClusterLayout): LinkLine[] =>
   nodes.flatMap((a, i) =>
     nodes.slice(i + 1).map((b) => ({
       name: `${a.id}-${b.id}`,

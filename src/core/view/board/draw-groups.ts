@@ -4,7 +4,7 @@ import { describeStandingLosses } from '../describe-cluster.ts';
 import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
 import { pathShape, type CenteredBox, type ImageShape, type ShapesWithHeight } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, wrapToWidth } from '../drawing/text-width.ts';
-import type { Frame } from '../frame.ts';
+import type { Frame, BallotViewModel } from '../frame.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
 import { boxShape, fittedText, padBox, toPath, type ClusterLayout } from './cluster-layout.ts';
 import { formatNodeList, type NodeId } from '../../../base/index.ts';
@@ -36,8 +36,14 @@ export function orderBySide({ nodes, sides = [] }: Frame): NodeId[] {
   return borders <= sides.length ? nodes.map(({ id }) => id) : sides.flatMap((side) => side.nodes);
 }
 
+interface QuorumOverlap {
+  readonly quorums: readonly { readonly nodes: readonly NodeId[]; readonly ballot: BallotViewModel | null; readonly text: string }[];
+  /** The nodes that are in both quorums. */
+  readonly both: readonly NodeId[];
+}
+
 /** At the step in which a leader is elected, returns its voters and the nodes that stored the last visible value chosen before. */
-function findQuorumOverlap({ frame, step, hidesAnswers }: Pick<BoardScene, 'frame' | 'step' | 'hidesAnswers'>) {
+function findQuorumOverlap({ frame, step, hidesAnswers }: Pick<BoardScene, 'frame' | 'step' | 'hidesAnswers'>): QuorumOverlap | null {
   const elected = step?.claims.find((claim) => claim.kind === 'elected');
   const leader = frame.nodes.find(({ id, role }) => id === elected?.leader && role === 'leader');
   const earlier = frame.board?.earlierQuorum;

@@ -2,7 +2,7 @@
 // last row shows what the new leader proposes.
 import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
 import { nodeColor } from '../drawing/colors.ts';
-import { lineShape, makeGroupShape, pathShape, rectShape, textShape, type ImageShape } from '../drawing/shapes.ts';
+import { lineShape, makeGroupShape, pathShape, rectShape, textShape, type ImageShape, type GroupShape } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
 import type { NodeViewModel } from '../frame.ts';
 import { formatCellKey } from '../labels.ts';
@@ -35,7 +35,15 @@ const ROW_LAYOUTS = [
   { captions: 'short', label: 5.2, column: 5.6, row: 1.55 },
 ] as const;
 
-type Grid = Readonly<ReturnType<typeof layOutGrid>>;
+interface Grid {
+  readonly text: number;
+  readonly minText: number;
+  readonly slots: readonly number[];
+  readonly labelWidth: number;
+  readonly captions: 'beside' | 'short' | 'below';
+  readonly columnWidth: number;
+  readonly rowHeight: number;
+}
 
 /** Heights in multiples of the text size. The footer has the key or the reasons for the proposals, and below that a note. */
 const [HEADER_HEIGHT, FOOTER_HEIGHT] = [1.6, 2.7];
@@ -48,7 +56,7 @@ export type BoardCell = { readonly node: NodeId | null; readonly slot: Slot } & 
 const boardFocusOf = ({ highlight, step }: BoardScene): readonly Slot[] =>
   (highlight?.slots.length ?? 0) > 0 ? highlight!.slots : focusOfStep(step);
 
-function layOutGrid(scene: BoardScene, { width, height, text: preferred, minText = 0 }: BoardArea) {
+function layOutGrid(scene: BoardScene, { width, height, text: preferred, minText = 0 }: BoardArea): Grid {
   const log = boardLogOf(scene);
   const rows = log.rows.length + 1.3;
   const fitting = COLUMN_COUNTS.find((option) => width >= option.width * preferred)?.count ?? 1;
@@ -77,7 +85,12 @@ function layOutGrid(scene: BoardScene, { width, height, text: preferred, minText
 }
 
 /** Returns the shapes, and the box of each cell, row by row, for a log whose top left corner is at `x` and `y`. */
-export function drawBoardLog(scene: BoardScene, area: BoardArea, x = 0, y = 0) {
+export function drawBoardLog(
+  scene: BoardScene,
+  area: BoardArea,
+  x = 0,
+  y = 0,
+): { readonly shapes: GroupShape[]; readonly cells: BoardCell[] } {
   const { frame, colors: c, hidesAnswers = false } = scene;
   const t = protocolUiTextsOf(frame.config);
   const grid = layOutGrid(scene, area);

@@ -13,6 +13,7 @@ import {
   type ImageShape,
   type ShapesWithHeight,
   type VectorImage,
+  type GroupShape,
 } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';
 import type { Frame } from '../frame.ts';
@@ -64,8 +65,13 @@ export const verbatimQuestion = (question: BookmarkQuestion | undefined): Bookma
 
 export const isQuestionSlide = ({ question, revealed }: LectureSlideContent): boolean => question !== null && !revealed;
 
+export interface SlideTexts {
+  readonly headline: string;
+  readonly reason: string;
+}
+
 /** Returns the texts above the board, without those that could state the answer of an open question. */
-export function slideTexts(shown: LectureSlideContent, frame: Frame): { readonly headline: string; readonly reason: string } {
+export function slideTexts(shown: LectureSlideContent, frame: Frame): SlideTexts {
   const { sentence, reason = '' } = shown;
   if (!isQuestionSlide(shown)) return { headline: sentence, reason };
   return { headline: isGeneratedCaption(notate(sentence), frame) ? 'Question' : sentence, reason: '' };
@@ -179,7 +185,12 @@ const LAYOUTS = [
 ] as const;
 
 /** The layout always has room for the answer, so that revealing it moves nothing. */
-function drawQuestionPanel(question: BookmarkQuestion, revealed: boolean, bodyHeight: number, c: ThemeColors) {
+function drawQuestionPanel(
+  question: BookmarkQuestion,
+  revealed: boolean,
+  bodyHeight: number,
+  c: ThemeColors,
+): { readonly width: number; readonly shapes: GroupShape[] } {
   const draw = ([share, scale]: (typeof LAYOUTS)[number]) => drawQuestion(question, revealed, width * share, SMALL_TEXT * scale, c);
   const layout = LAYOUTS.find((candidate) => draw(candidate).height <= bodyHeight - SMALL_TEXT * 2) ?? LAYOUTS.at(-1)!;
   const panel = draw(layout);

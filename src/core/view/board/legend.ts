@@ -3,7 +3,7 @@ import { capitalize } from '../../../base/format.ts';
 import { protocolInfoOf, protocolUiTextsOf, protocolHelpOf } from '../../sim/protocol-catalog.ts';
 import { nodeColor, type ThemeColors } from '../drawing/colors.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
-import type { DiskRecordViewModel, Frame, LogCellViewModel, MessageViewModel, NodeViewModel } from '../frame.ts';
+import type { DiskRecordViewModel, Frame, LogCellViewModel, MessageViewModel, NodeViewModel, BallotViewModel } from '../frame.ts';
 import { EMPTY_CELL, isTermLabel, LOG_GAP_CELL, toBallotViewModel } from '../labels.ts';
 import type { BoardScene } from './board-scene.ts';
 import { boxShape, type ClusterLayout } from './cluster-layout.ts';
@@ -34,7 +34,7 @@ const LINK: ClusterLayout = {
   cards: new Map([0, width].map((x, i) => [i + 1, { x, y: height / 2, w: 1, h: 1 }])),
 };
 
-const sampleBallot = ({ config }: Frame, round = 1) =>
+const sampleBallot = ({ config }: Frame, round = 1): BallotViewModel | null =>
   toBallotViewModel({ round, node: isTermLabel(protocolUiTextsOf(config).exampleBallot) ? 0 : round });
 
 export function buildLegend(frame: Frame, colors: ThemeColors): Readonly<Record<string, readonly Mark[]>> {

@@ -5,8 +5,29 @@ import type { BallotViewModel } from '../frame.ts';
 /** A tenth node would reuse the first color. */
 export const NODE_COLOR_COUNT = 9;
 
+export interface ThemeColors {
+  readonly surface: string;
+  readonly raised: string;
+  readonly sunken: string;
+  readonly line: string;
+  readonly lineSoft: string;
+  readonly lineStrong: string;
+  readonly cell: string;
+  readonly ink: string;
+  readonly ink2: string;
+  readonly ink3: string;
+  readonly ok: string;
+  readonly warn: string;
+  readonly bad: string;
+  readonly badSoft: string;
+  /** For the nodes and slots involved in the current step. */
+  readonly highlight: string;
+  readonly nodes: readonly string[];
+  readonly onNode: string;
+}
+
 /** Builds the colors from the CSS tokens of ui/tokens.css. `read` receives a variable name such as `--ink-2`. */
-export const themeColorsFromTokens = (read: (variable: string) => string) => ({
+export const themeColorsFromTokens = (read: (variable: string) => string): ThemeColors => ({
   surface: read('--surface'),
   raised: read('--raised'),
   sunken: read('--sunken'),
@@ -21,13 +42,10 @@ export const themeColorsFromTokens = (read: (variable: string) => string) => ({
   warn: read('--warn'),
   bad: read('--bad'),
   badSoft: read('--bad-soft'),
-  /** For the nodes and slots involved in the current step. */
   highlight: read('--highlight'),
   nodes: Array.from({ length: NODE_COLOR_COUNT }, (_, i) => read(`--n${i + 1}`)),
   onNode: read('--on-node'),
 });
-
-export type ThemeColors = Readonly<ReturnType<typeof themeColorsFromTokens>>;
 
 /** Colors that follow the page's theme, contrast setting and forced colors. */
 export const CSS_THEME_COLORS = themeColorsFromTokens((variable) => `var(${variable})`);

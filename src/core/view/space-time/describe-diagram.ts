@@ -80,9 +80,21 @@ export function describeTruncatedRange({ leftOut, from, to }: Pick<SpaceTimeData
   return `There are too many events to draw, so those ${formatWordList(parts)} ms are hidden. Zoom in to see them.`;
 }
 
-export type DiagramDescription = ReturnType<typeof describeDiagramRange>;
+export interface DiagramDescription {
+  readonly summary: string;
+  readonly nodes: readonly string[];
+  readonly happenings: readonly string[];
+  readonly messages: readonly string[];
+  readonly syncs: readonly string[];
+}
 
-export function describeDiagramRange(s: SpaceTimeData, from: Micros, to: Micros, heartbeats: boolean, t: ProtocolUiStrings) {
+export function describeDiagramRange(
+  s: SpaceTimeData,
+  from: Micros,
+  to: Micros,
+  heartbeats: boolean,
+  t: ProtocolUiStrings,
+): DiagramDescription {
   const flights = s.flights.filter((f) => f.endsAt >= from && f.sentAt <= to && (heartbeats || f.shape !== 'heartbeat'));
   const syncs = s.syncs.filter((x) => x.endsAt >= from && x.writtenAt <= to);
   const events = s.events.filter((e) => e.at >= from && e.at <= to && (e.marks !== undefined || e.learned !== undefined));

@@ -26,10 +26,17 @@ export interface DiagramScene {
 /** Opacity of everything that is not highlighted while a highlight is active. */
 const DIMMED_OPACITY = 0.28;
 
-export type SceneWithAxis = DiagramScene & { readonly axis: ReturnType<typeof makeTimeAxis> };
+export type SceneWithAxis = DiagramScene & { readonly axis: DiagramTimeAxis };
+
+interface DiagramTimeAxis {
+  readonly x: (at: Micros) => number;
+  /** The visible time range, with a small margin on each side. */
+  readonly from: Micros;
+  readonly to: Micros;
+}
 
 /** `x` maps virtual time to a coordinate. `from` and `to` are the visible time range, with a small margin on each side. */
-export function makeTimeAxis({ layout, view }: DiagramScene) {
+export function makeTimeAxis({ layout, view }: DiagramScene): DiagramTimeAxis {
   const { from, to } = visibleTimeRange(layout, view);
   const margin = ((layout.unit * 4) / view.scale) * 1000;
   return { x: (at: Micros) => timeToX(layout, view, at), from: from - margin, to: to + margin };

@@ -7,7 +7,14 @@ import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 
 export type RunMetadataFields = Pick<RunViewModel, 'title' | 'author' | 'notes'>;
 
-export function useRunMetadataForm(run: RunViewModel) {
+interface RunMetadataForm {
+  readonly values: RunMetadataFields;
+  readonly change: (fields: Partial<RunMetadataFields>) => void;
+  /** Saves pending edits immediately, then resets the form to the stored values. */
+  readonly commit: () => Promise<void>;
+}
+
+export function useRunMetadataForm(run: RunViewModel): RunMetadataForm {
   const [typed, setTyped] = useState<Partial<RunMetadataFields>>({});
   const save = async ({ title, author, notes }: Partial<RunMetadataFields>): Promise<boolean> => {
     const now = useRunState.getState().run;
@@ -23,7 +30,6 @@ export function useRunMetadataForm(run: RunViewModel) {
       if (isClean) void save(fields);
       setTyped((before) => ({ ...before, ...fields }));
     },
-    /** Saves pending edits immediately, then resets the form to the stored values. */
     commit: async () => {
       if (!isClean && (await save(typed))) setTyped((now) => (now === typed ? {} : now));
     },

@@ -37,7 +37,10 @@ interface Metric<Run> {
 /** One list of runs per protocol, in the order of `COMPARED_PROTOCOLS`. */
 type RunsByProtocol<Run> = readonly (readonly Run[])[];
 
-const withDecimals = (digits: number) => (value: number) => value.toFixed(digits);
+const withDecimals =
+  (digits: number): ((value: number) => string) =>
+  (value: number) =>
+    value.toFixed(digits);
 
 const COMMIT_LATENCY: Metric<SteadyStateMeasurement> = { name: 'Commit latency', select: (s) => s.commitMicros, format: formatDuration };
 const STEADY_METRICS: readonly Metric<SteadyStateMeasurement>[] = [

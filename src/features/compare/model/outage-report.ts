@@ -12,6 +12,7 @@ import {
   type ComparisonTable,
   type ProtocolComparison,
   type ReportCell,
+  type MeasuredRun,
 } from './comparison.ts';
 import { BLE_FOOTNOTE_TEXT, describeCaveats, describeSeeds, resultCell } from './report-parts.ts';
 import { measureEachSeed, MeasurementTrial, type MeasurementTask } from './trial.ts';
@@ -26,7 +27,14 @@ type OutageScenario = (typeof OUTAGE_SCENARIOS)[number];
 const OUTAGE_OUTCOMES = ['stable', 'unstable', 'unavailable'] as const;
 type OutageOutcome = (typeof OUTAGE_OUTCOMES)[number];
 
-type OutageMeasurement = ReturnType<typeof measureOutage>;
+interface OutageMeasurement {
+  readonly outcome: OutageOutcome;
+  /** The longest time without a reply, in election timeouts. */
+  readonly downTimeouts: number;
+  /** The number of elections won during the outage. */
+  readonly leaders: number;
+  readonly run: MeasuredRun;
+}
 
 const OUTAGE_LENGTH_IN_TIMEOUTS = 60;
 
@@ -37,7 +45,7 @@ const cutBoth = (a: NodeId, b: NodeId): readonly SimulationInput[] => [
 const cutAmong = (nodes: readonly NodeId[]): readonly SimulationInput[] =>
   nodes.flatMap((a, i) => nodes.slice(i + 1).flatMap((b) => cutBoth(a, b)));
 
-function measureOutage(cluster: WorldConfig, scenario: OutageScenario, title: string) {
+function measureOutage(cluster: WorldConfig, scenario: OutageScenario, title: string): OutageMeasurement {
   const nodes = scenario === 'Chain' ? 3 : 5;
   const timeout = cluster.electionTimeoutMicros;
   // Use a short client timeout, so that the result reflects the protocol's recovery time and not the clients' retry delay.
@@ -67,7 +75,6 @@ function measureOutage(cluster: WorldConfig, scenario: OutageScenario, title: st
   });
   const silentAtEnd = trial.now - answeredAt;
   const outcome: OutageOutcome = answeredAt < half ? 'unavailable' : electedAt > half || silentAtEnd > timeout ? 'unstable' : 'stable';
-  /** The longest time without a reply, in election timeouts. */
   const downTimeouts = Math.max(down, silentAtEnd) / timeout;
   return { outcome, downTimeouts, leaders, run: trial.asRun(title) };
 }

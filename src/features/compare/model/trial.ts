@@ -139,8 +139,19 @@ export function measureFailover(cluster: WorldConfig, title: string): FailoverMe
 }
 
 // Measures the cost of a command under a stable leader, with one client per client region.
-
-export type SteadyStateMeasurement = ReturnType<typeof measureSteadyState>;
+export interface SteadyStateMeasurement {
+  /** Messages between nodes per command: entries and their acknowledgments. */
+  readonly messages: number;
+  /** All other messages between nodes. */
+  readonly othersPerSecond: number;
+  /** Time from proposing an entry to applying it, on the leader. */
+  readonly commitMicros: Micros;
+  /** Commit latency, as a multiple of the leader's round-trip time to its nearest majority. */
+  readonly roundTrips: number;
+  /** Request-to-reply latency per region, in the order of `clientRegionsOf`. */
+  readonly latencyMicros: readonly Micros[];
+  readonly run: MeasuredRun;
+}
 
 const MEASURED_TIMEOUTS = 20;
 
@@ -149,7 +160,7 @@ export const clientRegionsOf = (cluster: WorldConfig): readonly string[] =>
   hasRegions(cluster) ? [...new Set(regionPlacementOf(cluster).clients)] : [''];
 
 /** Returns mean values over one run. */
-export function measureSteadyState(cluster: WorldConfig, leader: NodeId, title: string) {
+export function measureSteadyState(cluster: WorldConfig, leader: NodeId, title: string): SteadyStateMeasurement {
   const regions = clientRegionsOf(cluster);
   const config = {
     ...cluster,
@@ -180,15 +191,10 @@ export function measureSteadyState(cluster: WorldConfig, leader: NodeId, title: 
   if ([commits, ...latencies].some((times) => times.length === 0)) throw noStableLeaderError();
   const commitMicros = sampleMean(commits);
   return {
-    /** Messages between nodes per command: entries and their acknowledgments. */
     messages: phase2 / proposedAt.size,
-    /** All other messages between nodes. */
     othersPerSecond: ((phase1 + learning + heartbeat) * 1_000_000) / (trial.now - from),
-    /** Time from proposing an entry to applying it, on the leader. */
     commitMicros,
-    /** Commit latency, as a multiple of the leader's round-trip time to its nearest majority. */
     roundTrips: commitMicros / majorityRoundTrip(config, leader),
-    /** Request-to-reply latency per region, in the order of `clientRegionsOf`. */
     latencyMicros: latencies.map(sampleMean),
     run: trial.asRun(title),
   };

@@ -5,8 +5,21 @@ import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { formatBallot, type Ballot } from '../../../consensus/index.ts';
 import { integersBetween } from './sampling.ts';
 
+interface TableGrid {
+  readonly promisedHeading: string | null;
+  readonly slotHeading: string;
+  readonly slots: readonly number[];
+  readonly rows: readonly GridRow[];
+}
+
+interface GridRow {
+  readonly node: string;
+  readonly promised: string | null;
+  readonly cells: readonly ({ readonly value: string | null; readonly ballot: string } | null)[];
+}
+
 /** `promisedHeading` and `promised` are null if the table has no column for promises or current terms. An empty slot's cell is null. */
-export function toTableGrid(table: LogTable) {
+export function toTableGrid(table: LogTable): TableGrid {
   const words = protocolUiTextsOf(table);
   const hasTerms = words.ballot === 'term';
   const format = (ballot: Ballot): string =>

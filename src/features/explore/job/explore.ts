@@ -1,6 +1,10 @@
 import * as v from 'valibot';
+import type { Slot } from '../../../base/index.ts';
 import { EXPLORATION_BOUND_NAMES, MODEL_CHECKER_FAULTS, type ExplorationBoundName } from '../../../core/search/bounds.ts';
+import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 import type { ExplorationResult } from '../model/explore.ts';
+import type { ExplorerOutcome } from '../model/findings.ts';
+import type { ReproducedFinding } from '../model/replay.ts';
 import { prepareExploration, type PreparedExploration } from '../model/start-exploration.ts';
 import { describeExplorerAction } from '../model/actions.ts';
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
@@ -25,7 +29,27 @@ const requestSchema = v.object({
 export type ExplorationRequest = v.InferOutput<typeof requestSchema>;
 
 /** The job's result. Each progress report is the full result so far, with `end` set to null. */
-export type ExplorationReport = ReturnType<typeof toReport>;
+export interface ExplorationReport extends Omit<ExplorationResult, 'end' | 'shown'> {
+  readonly end: ExplorationResult['end'] | null;
+  readonly shown: readonly ReportedFinding[];
+  /** The bounds that the user set. */
+  readonly chosenBounds: readonly ExplorationBoundName[];
+  readonly protocol: ProtocolName;
+  /** The first slot that no node has committed. */
+  readonly firstSlot: Slot;
+  /** The condition in canonical form. */
+  readonly condition: string | null;
+  readonly warnings: readonly string[];
+}
+
+interface ReportedFinding {
+  readonly what: ExplorerOutcome;
+  /** Describes each action on the path to the outcome. */
+  readonly steps: readonly string[];
+  readonly replayed: ReproducedFinding;
+  /** A scenario that reproduces a violation. Null for other outcomes, and if the run cannot be written as a scenario. */
+  readonly scenario: string | null;
+}
 
 /** Explores the states reachable from a point in the run. If stopped, returns the results found so far. */
 export async function runModelCheckerJob(request: ExplorationRequest, context: JobContext<ExplorationReport>): Promise<ExplorationReport> {
@@ -40,7 +64,12 @@ export async function runModelCheckerJob(request: ExplorationRequest, context: J
   }
 }
 
-function toReport(search: PreparedExploration, result: ExplorationResult, chosenBounds: readonly ExplorationBoundName[], isFinal: boolean) {
+function toReport(
+  search: PreparedExploration,
+  result: ExplorationResult,
+  chosenBounds: readonly ExplorationBoundName[],
+  isFinal: boolean,
+): ExplorationReport {
   const { protocol, firstSlot, condition, warnings } = search;
   const shown = result.shown.map(({ what, acts, replayed }) => {
     const written = search.toScenario(replayed);

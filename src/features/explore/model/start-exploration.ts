@@ -6,7 +6,7 @@ import { parseCondition, printCondition } from '../../../core/scenario/condition
 import type { InvariantChecks, InputJournalEntry, RunHeader, AnyWorld } from '../../../core/sim/types.ts';
 import { modelCheckerAdapterFor } from '../../../core/search/protocol-search.ts';
 import { checkExplorationBounds, MODEL_CHECKER_FAULT_LABELS, type ExplorationBounds } from '../../../core/search/bounds.ts';
-import { exploreStates } from './explore.ts';
+import { exploreStates, type ExplorationResult } from './explore.ts';
 import { ReachabilityQuery } from './reachability-query.ts';
 import { violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
 import type { ReproducedFinding } from './replay.ts';
@@ -41,7 +41,7 @@ export interface PreparedExploration {
   readonly condition: string | null;
   /** Warnings about a condition that can never hold, and about bounds without effect. */
   readonly warnings: readonly string[];
-  readonly work: ReturnType<typeof exploreStates>;
+  readonly work: Generator<ExplorationResult, ExplorationResult, boolean | undefined>;
   /** Writes the run and its continuation to a violation as a scenario. */
   readonly toScenario: (replayed: ReproducedFinding) => Result<string>;
 }

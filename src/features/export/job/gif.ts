@@ -30,7 +30,12 @@ export function makeGifEncoder(canvas: OffscreenCanvas, { theme }: VideoExportJo
   };
 }
 
-export function makeGifWriter(width: number, height: number, theme: ImageTheme) {
+interface GifWriter {
+  readonly add: (rgba: Uint8Array | Uint8ClampedArray, seconds: number) => void;
+  readonly end: () => Uint8Array;
+}
+
+export function makeGifWriter(width: number, height: number, theme: ImageTheme): GifWriter {
   const palette = buildGifPalette(theme);
   const solid = palette.slice(0, TRANSPARENT_INDEX);
   const gif = GIFEncoder();

@@ -26,8 +26,13 @@ export const exportVideo = (job: VideoExportJob, cursor: RunCursor, report: Prog
 
 type BoardOptions = Pick<LectureSlideOptions, 'view' | 't' | 'animate'>;
 
+interface VideoWriter {
+  readonly add: (frame: Frame, shown: LectureSlideContent, options: BoardOptions, seconds: number) => Promise<void>;
+  readonly end: (note: string) => Promise<ExportedFile>;
+}
+
 /** Returns a writer that draws each picture as a slide, and encodes it. */
-async function startVideo(job: VideoExportJob) {
+async function startVideo(job: VideoExportJob): Promise<VideoWriter> {
   const scale = job.width / SLIDE_SIZE.width;
   // H.264 requires an even height.
   const { canvas, context } = makeCanvas(job.width, 2 * Math.round((SLIDE_SIZE.height * scale) / 2));

@@ -32,41 +32,66 @@ export type ExportJobStatus =
 /** A standalone page cannot create PDF files. */
 const VECTOR_FORMAT = standalonePageData === null ? 'pdf' : 'svg';
 
-const DEFAULT_OPTIONS = {
-  format: 'picture' as ExportFormatId,
-  pictureAs: 'svg' as Exclude<ImageFileFormat, 'tikz'>,
-  pictureView: 'both' as BoardView,
-  figureAs: VECTOR_FORMAT as ImageFileFormat,
-  figureView: 'log' as BoardView,
-  figure: { question: false, title: false, caption: false },
-  slidesAudience: 'presenter' as SlidesAudience,
-  slidesView: 'both' as BoardView,
-  boardOnly: false,
+/** Options chosen in the export dialog, retained while the page is open. */
+export interface ExportDialogOptions {
+  readonly format: ExportFormatId;
+  readonly pictureAs: Exclude<ImageFileFormat, 'tikz'>;
+  readonly pictureView: BoardView;
+  readonly figureAs: ImageFileFormat;
+  readonly figureView: BoardView;
+  readonly figure: { readonly question: boolean; readonly title: boolean; readonly caption: boolean };
+  readonly slidesAudience: SlidesAudience;
+  readonly slidesView: BoardView;
+  readonly boardOnly: boolean;
   /** Whether a standalone page includes the presenter notes. */
-  teacherCopy: false,
-  slidesAs: VECTOR_FORMAT as Exclude<ImageFileFormat, 'tikz'>,
-  videoAs: 'mp4' as VideoFormat,
+  readonly teacherCopy: boolean;
+  readonly slidesAs: Exclude<ImageFileFormat, 'tikz'>;
+  readonly videoAs: VideoFormat;
   /** The preferred content of slides and video. The run and the format may not offer it. */
-  content: 'sequence' as ExportContent,
-  scale: 2,
+  readonly content: ExportContent;
+  readonly scale: number;
   /** If null, the export uses the page's theme. */
-  theme: null as ImageTheme | null,
-  log: true,
+  readonly theme: ImageTheme | null;
+  readonly log: boolean;
   /** Time range of the space-time diagram. Null means a few round trips up to the displayed time. */
-  span: null as { readonly from: Micros; readonly to: Micros } | null,
-  messages: 'arrive' as 'arrive' | 'all',
+  readonly span: { readonly from: Micros; readonly to: Micros } | null;
+  readonly messages: 'arrive' | 'all';
   /** If null, the video uses the page's playback speed. */
-  speed: null as number | null,
+  readonly speed: number | null;
+  readonly fps: Readonly<Record<VideoFormat, number>>;
+  readonly width: Readonly<Record<VideoFormat, number>>;
+  /** The interval that each row of a metrics export covers, in microseconds. */
+  readonly every: number;
+  readonly opensAt: 'shown' | 'start';
+  readonly embed: boolean;
+}
+
+const DEFAULT_OPTIONS: ExportDialogOptions = {
+  format: 'picture',
+  pictureAs: 'svg',
+  pictureView: 'both',
+  figureAs: VECTOR_FORMAT,
+  figureView: 'log',
+  figure: { question: false, title: false, caption: false },
+  slidesAudience: 'presenter',
+  slidesView: 'both',
+  boardOnly: false,
+  teacherCopy: false,
+  slidesAs: VECTOR_FORMAT,
+  videoAs: 'mp4',
+  content: 'sequence',
+  scale: 2,
+  theme: null,
+  log: true,
+  span: null,
+  messages: 'arrive',
+  speed: null,
   fps: { mp4: 30, webm: 30, gif: 10 },
   width: { mp4: 1280, webm: 1280, gif: 800 },
-  /** The interval that each row of a metrics export covers, in microseconds. */
   every: 100_000,
-  opensAt: 'shown' as 'shown' | 'start',
+  opensAt: 'shown',
   embed: false,
 };
-
-/** Options chosen in the export dialog, retained while the page is open. */
-export type ExportDialogOptions = Readonly<typeof DEFAULT_OPTIONS>;
 
 export const useExportState = create(() => ({ options: DEFAULT_OPTIONS, status: { stage: 'idle' } as ExportJobStatus }));
 

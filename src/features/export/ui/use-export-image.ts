@@ -5,6 +5,7 @@ import { defaultFigureSlots, drawRunFigure, hasFigureData } from '../../../core/
 import { focusOfStep, type BoardFrame } from '../../../core/view/board/board-frame.ts';
 import { drawPicture, explainMoment } from '../../../core/view/board/draw-slide.ts';
 import type { ImageTheme } from '../../../core/view/drawing/colors.ts';
+import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { initialDiagramRange } from '../../../core/view/space-time/layout.ts';
 import { useLatestReply } from '../../../ui/state/use-reply.ts';
@@ -13,10 +14,17 @@ import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useExportState, type ExportDialogOptions } from '../state/export-state.ts';
 import type { SlotRange } from '../../../core/print/figure-style.ts';
 
-export type ExportImage = ReturnType<typeof useExportImage>;
+export interface ExportImage {
+  /** Null until the data has loaded, and if the run's engine has no data for the view. */
+  readonly image: VectorImage | null;
+  readonly isUnavailable: boolean;
+  /** The slots of a figure's log. */
+  readonly slots: SlotRange;
+  readonly setSlots: (slots: SlotRange) => void;
+}
 
 /** `image` is null until the data has loaded, and if the run's engine has no data for the view. `slots` are those of a figure's log. */
-export function useExportImage(shown: Frame, title: string, theme: ImageTheme) {
+export function useExportImage(shown: Frame, title: string, theme: ImageTheme): ExportImage {
   const { format, pictureView, figureView, figure, span } = useExportState((s) => s.options);
   const [chosenSlots, setChosenSlots] = useState<SlotRange | null>(null);
   const view = format === 'picture' ? pictureView : format === 'figure' ? figureView : null;

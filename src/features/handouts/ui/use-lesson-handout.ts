@@ -32,9 +32,20 @@ interface HandoutSettings {
   readonly onePerPage: boolean;
 }
 
-export type LessonHandoutState = ReturnType<typeof useLessonHandout>;
+export interface LessonHandoutState {
+  readonly settings: HandoutSettings;
+  readonly handout: HandoutFormat;
+  readonly userLessons: readonly Lesson[];
+  readonly selectedLessons: readonly Lesson[];
+  /** The number of simulated lesson steps, or null if no handout is being created. */
+  readonly completedSteps: number | null;
+  readonly error: string;
+  readonly update: (change: Partial<HandoutSettings>) => void;
+  readonly save: () => void;
+  readonly print: () => void;
+}
 
-export function useLessonHandout() {
+export function useLessonHandout(): LessonHandoutState {
   const openLessonId = useUiState((state) => state.lesson);
   const userLessons = useUserLessons((state) => state.lessons).flatMap(({ id }) => parseUserLesson(id)?.lesson ?? []);
   const findLesson = (id: string): Lesson | undefined => [...userLessons, ...LESSONS].find((lesson) => lesson.id === id);

@@ -2,12 +2,11 @@
 import { makeAnyWorld, makeInvariantChecks } from '../../../core/sim/index.ts';
 import { parseCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { readChallengeStartState, unwrapChallengeResult } from '../../../runtime/traces/grade.ts';
+import { readChallengeStartState, unwrapChallengeResult, type ChallengeStart } from '../../../runtime/traces/grade.ts';
 import { executeBranchOrThrow } from '../../../runtime/traces/open-source.ts';
 import { tryBlindStrategies, type StartState, type BlindCheck } from '../model/blind-strategies.ts';
 import { readGradingAssignment, type GradableAssignment } from './load-assignment.ts';
 import { createVariant, toBaseAssignment } from './variants.ts';
-import type { AssignmentStart } from './rename-start.ts';
 
 export const readAssignmentTrace = (trace: string): GradableAssignment => readGradingAssignment('The run', trace, () => '');
 
@@ -26,7 +25,7 @@ export function* checkBlindStrategies({ scenario, engine, goals, ...limits }: Gr
   return yield* tryBlindStrategies(start, parseGoals(goals), limits);
 }
 
-export function* replayToStart({ header, journal, startEvent }: AssignmentStart): Generator<void, StartState> {
+export function* replayToStart({ header, journal, startEvent }: ChallengeStart): Generator<void, StartState> {
   const world = makeAnyWorld(header);
   let state: StartState = { world, checks: makeInvariantChecks(world), record: null, violation: null };
   for (const event of executeBranchOrThrow({ header, journal, events: startEvent })) {

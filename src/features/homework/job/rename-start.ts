@@ -6,10 +6,9 @@ import type { AnyEventRecord, DiskRow, InputJournalEntry, SimulationInput } from
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import type { Operation } from '../../../consensus/index.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
-import type { readChallengeStartState } from '../../../runtime/traces/grade.ts';
+import type { ChallengeStart } from '../../../runtime/traces/grade.ts';
 import { wrapAssertionFailures } from '../../../runtime/traces/open-source.ts';
 
-export type AssignmentStart = ReturnType<typeof readChallengeStartState>;
 type DiskRecord = DiskRow['record'];
 
 /** The new ID of each node: `[2, 3, 1]` renames n1 to n2, n2 to n3, and n3 to n1. Other nodes and the clients keep their IDs. */
@@ -27,11 +26,11 @@ export const renameNodesInText = (order: NodeOrder, text: string): string =>
 /** The record types that a table of logs produces. The functions below do not look into other records, such as checkpoints. */
 const TABLE_RECORD_TYPES: readonly string[] = ['identity', 'promise', 'vote', 'term', 'append'];
 
-export const hasRenamableDisks = ({ header: { disks, config } }: AssignmentStart): boolean =>
+export const hasRenamableDisks = ({ header: { disks, config } }: ChallengeStart): boolean =>
   disks === undefined || (disks.length === config.nodes && disks.flat().every(({ record }) => TABLE_RECORD_TYPES.includes(record.type)));
 
 /** Lists the operations on the initial disks and in the journal. */
-export const listStartOperations = ({ header, journal }: AssignmentStart): readonly Operation[] => [
+export const listStartOperations = ({ header, journal }: ChallengeStart): readonly Operation[] => [
   ...(header.disks ?? [])
     .flat()
     .flatMap(({ record }) => ('entry' in record && record.entry.type === 'commands' ? record.entry.commands : []))
@@ -39,7 +38,7 @@ export const listStartOperations = ({ header, journal }: AssignmentStart): reado
   ...journal.flatMap(({ input }) => (input.kind === 'command' ? [input.operation] : [])),
 ];
 
-export function renameStartOperations(start: AssignmentStart, rename: (operation: Operation) => Operation): AssignmentStart {
+export function renameStartOperations(start: ChallengeStart, rename: (operation: Operation) => Operation): ChallengeStart {
   const renameRecord = (record: DiskRecord): DiskRecord => {
     if (!('entry' in record) || record.entry.type !== 'commands') return record;
     const commands = record.entry.commands.map((command) => ({ ...command, operation: rename(command.operation) }));
@@ -56,7 +55,7 @@ export function renameStartOperations(start: AssignmentStart, rename: (operation
 }
 
 /** Returns the start that results from the same disks and actions on renamed nodes. `checkVariants` verifies that it is equivalent. */
-export function renameStartNodes(start: AssignmentStart, order: NodeOrder): AssignmentStart {
+export function renameStartNodes(start: ChallengeStart, order: NodeOrder): ChallengeStart {
   if (order.every((id, i) => id === i + 1)) return start;
   if (!hasRenamableDisks(start) || start.startEvent > MAX_RENAMED_EVENTS)
     throw new UserFacingError('The nodes of this assignment cannot be renamed; expected “variants on”.');

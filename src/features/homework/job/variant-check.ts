@@ -3,7 +3,7 @@
 // solution, with the nodes renamed, reaches every goal in it.
 import type { ScenarioCondition } from '../../../core/scenario/condition.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import { readChallengeStartState, checkChallengeStartState } from '../../../runtime/traces/grade.ts';
+import { readChallengeStartState, checkChallengeStartState, type ChallengeStart } from '../../../runtime/traces/grade.ts';
 import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
 import { tryBlindStrategies, beginAttempt, type StartState } from '../model/blind-strategies.ts';
 import { readAssignmentTrace, replayToStart, parseGoals } from './assignment-jobs.ts';
@@ -27,7 +27,6 @@ import {
   renameNodesInText,
   renameStartNodes,
   repeatActions,
-  type AssignmentStart,
   type NodeOrder,
   type RecordedAction,
 } from './rename-start.ts';
@@ -92,7 +91,7 @@ interface Arrangement {
 }
 
 /** `start` already has the renamed nodes. */
-function* makeArrangement({ goals }: GradableAssignment, start: AssignmentStart, order: NodeOrder): Generator<void, Arrangement> {
+function* makeArrangement({ goals }: GradableAssignment, start: ChallengeStart, order: NodeOrder): Generator<void, Arrangement> {
   return { order, state: yield* replayToStart(start), goals: parseGoals(goals.map((goal) => renameNodesInText(order, goal))) };
 }
 
@@ -110,7 +109,7 @@ function listCandidateOrders(count: number): readonly NodeOrder[] {
 /** Lists the arrangements that start in the same state as `base` apart from the node names, so that the renamed question is true. */
 function* listEquivalentArrangements(
   assignment: GradableAssignment,
-  start: AssignmentStart,
+  start: ChallengeStart,
   base: Arrangement,
 ): Generator<void, readonly Arrangement[]> {
   const baseLines = describeState(base.state.world);
@@ -150,7 +149,7 @@ const listBallots = (lines: readonly string[]): readonly string[] => [...new Set
 /** Returns the actions of a branch that continues from the start and reaches every goal with allowed actions, or null if there is no such branch. */
 function* findSolution(
   run: Run,
-  start: AssignmentStart,
+  start: ChallengeStart,
   { state, goals }: Arrangement,
   { by, allowed }: GradableAssignment,
 ): Generator<void, readonly RecordedAction[] | null> {

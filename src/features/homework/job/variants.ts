@@ -15,7 +15,7 @@ import { writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
 import { digestAfterReplay, truncatedRunDigests } from '../../../core/trace/truncate-run.ts';
 import { formatOperation } from '../../../consensus/index.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
-import { readChallengeStartState } from '../../../runtime/traces/grade.ts';
+import { readChallengeStartState, type ChallengeStart } from '../../../runtime/traces/grade.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
 import { findAssignmentInTrace, readGradingAssignment, nullIfRejected, type GradableAssignment } from './load-assignment.ts';
 import {
@@ -25,7 +25,6 @@ import {
   renameNodesInText,
   renameStartNodes,
   renameStartOperations,
-  type AssignmentStart,
   type NodeOrder,
 } from './rename-start.ts';
 
@@ -53,7 +52,7 @@ export const listRotationsAndMirrors = (count: number): readonly NodeOrder[] =>
   );
 
 /** Returns the arrangements of the nodes from which the student ID selects. */
-export function listNodeOrders(assignment: GradableAssignment, { header: { config } }: AssignmentStart): readonly NodeOrder[] {
+export function listNodeOrders(assignment: GradableAssignment, { header: { config } }: ChallengeStart): readonly NodeOrder[] {
   const { variants = '' } = assignment;
   const members = initialMembers(config.nodes);
   if (findBuiltInSource(assignment) !== null) return listRotationsAndMirrors(config.nodes);
@@ -65,7 +64,7 @@ export function listNodeOrders(assignment: GradableAssignment, { header: { confi
 }
 
 /** Returns the keys that simulated clients write. Their values are the same in every variant, and a goal may refer to them. */
-function listSimulatedKeys({ header: { config }, journal }: AssignmentStart): readonly string[] {
+function listSimulatedKeys({ header: { config }, journal }: ChallengeStart): readonly string[] {
   const highest = (field: 'clients' | 'keys'): number =>
     journal.reduce(
       (max, { input }) => (input.kind === 'set' && input.field === field ? Math.max(max, Number(input.value)) : max),
@@ -78,7 +77,7 @@ const listGoalCommands = ({ goals }: GradableAssignment): readonly string[] =>
   [...new Set(goals.flatMap((goal) => goal.split(/\s+/)))].filter((word) => COMMAND.test(word));
 const keyOf = (command: string): string => command.split('=')[0]!;
 
-function listRenamedKeys(assignment: GradableAssignment, start: AssignmentStart): ReadonlySet<string> {
+function listRenamedKeys(assignment: GradableAssignment, start: ChallengeStart): ReadonlySet<string> {
   if (!hasRenamableDisks(start)) return new Set();
   const keys = new Set([...listStartOperations(start).map(({ key }) => key), ...listGoalCommands(assignment).map(keyOf)]);
   for (const key of listSimulatedKeys(start)) keys.delete(key);
@@ -94,7 +93,7 @@ export interface GoalCommands {
   readonly simulatedKeys: readonly string[];
 }
 
-export function classifyGoalCommands(assignment: GradableAssignment, start: AssignmentStart): GoalCommands {
+export function classifyGoalCommands(assignment: GradableAssignment, start: ChallengeStart): GoalCommands {
   const keys = listRenamedKeys(assignment, start);
   const alreadySent = new Set(listStartOperations(start).map(formatOperation));
   return {
@@ -104,7 +103,7 @@ export function classifyGoalCommands(assignment: GradableAssignment, start: Assi
 }
 
 /** `start` and `assignment` may belong to the base assignment or to a variant, because a renaming keeps the keys and the settings. */
-export function makeRenaming(assignment: GradableAssignment, start: AssignmentStart, student: string, direction: 1 | -1): Renaming {
+export function makeRenaming(assignment: GradableAssignment, start: ChallengeStart, student: string, direction: 1 | -1): Renaming {
   const hash = digestText(`${assignment.variants} ${student}`);
   const offset = direction * (1 + (hash % (VALUE_COUNT - 1)));
   const orders = listNodeOrders(assignment, start);
@@ -133,7 +132,7 @@ function renameTexts(assignment: GradableAssignment, renaming: Renaming): Gradab
   };
 }
 
-const renameValues = (start: AssignmentStart, { command }: Renaming): AssignmentStart =>
+const renameValues = (start: ChallengeStart, { command }: Renaming): ChallengeStart =>
   renameStartOperations(start, (operation) =>
     'value' in operation
       ? { ...operation, value: command(`${operation.key}=${operation.value}`).slice(operation.key.length + 1) }
@@ -143,7 +142,7 @@ const renameValues = (start: AssignmentStart, { command }: Renaming): Assignment
 /** Returns the assignment with a trace that ends at `start` and contains the assignment, so that the page can open it. */
 function withStart(
   assignment: GradableAssignment,
-  { header, journal, startEvent }: AssignmentStart,
+  { header, journal, startEvent }: ChallengeStart,
   digest: number | null,
 ): GradableAssignment {
   const { title, question } = assignment;

@@ -18,8 +18,15 @@ export interface StartState {
   readonly violation: Violation | null;
 }
 
+interface Attempt {
+  readonly world: AnyWorld;
+  /** Consumes events that advance `world`, until later events cannot change the result. */
+  readonly follow: (events: Iterable<AnyEventRecord>) => void;
+  readonly listReached: () => boolean[];
+}
+
 /** Tracks the goals in a copy of the start. */
-export function beginAttempt(start: StartState, goals: readonly ScenarioCondition[], by: Micros | null) {
+export function beginAttempt(start: StartState, goals: readonly ScenarioCondition[], by: Micros | null): Attempt {
   const world = start.world.clone();
   const checks = start.checks.clone();
   const tracked = goals.map((condition) => ({ text: '', condition }));
@@ -28,7 +35,6 @@ export function beginAttempt(start: StartState, goals: readonly ScenarioConditio
   if (start.record !== null) tracker.observe(start.record, world, violation, checks);
   return {
     world,
-    /** Consumes events that advance `world`, until later events cannot change the result. */
     follow(events: Iterable<AnyEventRecord>): void {
       if (tracker.finished) return;
       for (const record of events) {

@@ -14,7 +14,7 @@ import { printDraft, useAssignmentDraft, type AssignmentDraft } from './assignme
 export const requestAssignment = (draft: AssignmentDraft): Promise<EngineReplies['assignment']> =>
   engine.request('assignment', { title: draft.title.trim() || 'An assignment', text: printDraft(draft) });
 
-const tryCreateAssignment = (draft: AssignmentDraft): ReturnType<typeof requestOrShowError<EngineReplies['assignment']>> =>
+const tryCreateAssignment = (draft: AssignmentDraft): Promise<EngineReplies['assignment'] | null> =>
   requestOrShowError('The assignment could not be created', () => requestAssignment(draft));
 
 /** Downloads the assignment as a file. Resolves to whether it succeeded. */

@@ -87,10 +87,23 @@ function markSharedNames(root: TreeNode): void {
       for (const folder of folders) folder.hasSharedName = true;
 }
 
-type FolderContext = Readonly<ReturnType<typeof contextOf>>;
+interface FolderContext {
+  readonly path: string;
+  /** True if this folder's entries are the top-level files and folders that the teacher selected. */
+  readonly isSelection: boolean;
+  readonly hasSeveralEntries: boolean;
+  /** True if at least half of the subfolders hold several students, so all subfolders are probably course sections. */
+  readonly hasSections: boolean;
+  readonly blackboardTitles: ReadonlySet<string>;
+  readonly hasSeveralCanvasIds: boolean;
+  /** Distinct IDs in Canvas LMS file names do not prove distinct students: `cs_451_2026_a.zip` and `cs_452_2026_a.zip` also match. */
+  readonly hasSeveralCanvasNames: boolean;
+  readonly hasCanvasFile: boolean;
+  readonly canvasFilesHaveSeveralAuthors: boolean;
+}
 
 /** Returns facts that help to interpret the names in a folder. `isSelection` is true if its entries are those that the teacher selected. */
-function contextOf(folder: TreeNode, isSelection: boolean) {
+function contextOf(folder: TreeNode, isSelection: boolean): FolderContext {
   const entries = entriesOf(folder);
   const canvasFiles = entries.filter((entry) => entry.kind === 'file' && canvasNameOf(entry) !== null);
   const subfolders = entries.filter(mayNameStudent);
@@ -100,13 +113,11 @@ function contextOf(folder: TreeNode, isSelection: boolean) {
     isSelection ? kind === 'folder' : kind !== 'file' || files.some(({ author }) => author !== null);
   return {
     path: folder.path,
-    /** True if at least half of the subfolders hold several students, so all subfolders are probably course sections. */
     hasSections: 2 * sections.length >= subfolders.length,
     isSelection,
     hasSeveralEntries: entries.filter(mayBeSubmission).length > 1,
     blackboardTitles: new Set(entries.flatMap((entry) => parseLmsFileName(entry.name)?.title ?? [])),
     hasSeveralCanvasIds: isCanvasDownload(folder),
-    /** Distinct IDs in Canvas LMS file names do not prove distinct students: `cs_451_2026_a.zip` and `cs_452_2026_a.zip` also match. */
     hasSeveralCanvasNames: new Set(entries.flatMap((entry) => canvasNameOf(entry)?.name ?? [])).size > 1,
     hasCanvasFile: canvasFiles.length > 0,
     canvasFilesHaveSeveralAuthors: hasSeveralAuthors(canvasFiles.flatMap((entry) => entry.files)),

@@ -1,20 +1,21 @@
 // Presenter side of the connection to the projector window, so that one engine serves both. Sends view data, and the state of the
 // presenter's page. Receives key presses, because a presentation remote targets the focused window.
 import { create } from 'zustand';
+import type { Notation } from '../../../base/notation/notation.ts';
 import { useNotation } from '../../../ui/state/notation.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { finishMotion, useStepMotion } from '../../../ui/state/step-motion.ts';
-import { useUiState } from '../../../ui/state/ui-state.ts';
+import { useUiState, type UiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { frameSource, type ViewUpdateMessage } from '../../../ui/state/frame-source.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { useBookmarkResponses } from '../../../ui/state/open-question.ts';
+import { useBookmarkResponses, type BookmarkResponse } from '../../../ui/state/open-question.ts';
 import { useShownRule } from '../../../ui/state/step-playback.ts';
 
 export type ToProjectorMessage =
   | { readonly frame: ViewUpdateMessage }
   | { readonly run: RunViewModel }
-  | { readonly state: ReturnType<typeof getSharedState> }
+  | { readonly state: SharedLectureState }
   /** Trace of a run that is not persisted, so that the projector window can continue on its own. */
   | { readonly trace: string }
   /** Heartbeat. Needed because the `left` message of a closing page may be lost. */
@@ -95,7 +96,17 @@ export function closeProjector(): void {
   useProjector.setState({ state: 'none' });
 }
 
-function getSharedState() {
+interface SharedLectureState {
+  readonly ui: Pick<UiState, 'selection' | 'hoverCommand' | 'hoverFlight' | 'theme' | 'notation'>;
+  /** True while the board plays the motion to another step. */
+  readonly isMoving: boolean;
+  readonly responses: Readonly<Partial<Record<string, BookmarkResponse>>>;
+  readonly rule: { readonly isShown: boolean };
+  readonly audience: { readonly isBlank: boolean };
+  readonly notationSources: { readonly course: Notation; readonly isSuspended: boolean };
+}
+
+function getSharedState(): SharedLectureState {
   const { selection, hoverCommand, hoverFlight, theme, notation } = useUiState.getState();
   const ui = { selection, hoverCommand, hoverFlight, theme, notation };
   const isMoving = useStepMotion.getState().motion !== null;
@@ -105,7 +116,7 @@ function getSharedState() {
 }
 
 /** Copies the presenter's state into the stores of the projector window. */
-export function applySharedState({ ui, isMoving, responses, rule, audience, notationSources }: ReturnType<typeof getSharedState>): void {
+export function applySharedState({ ui, isMoving, responses, rule, audience, notationSources }: SharedLectureState): void {
   if (!isMoving) finishMotion();
   useUiState.setState(ui);
   useBookmarkResponses.setState(responses, true);

@@ -15,7 +15,7 @@ import { MotionNote } from '../../../ui/panels/guided/MotionNote.tsx';
 import { Pseudocode } from '../../../ui/panels/guided/Pseudocode.tsx';
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import { AnswerList } from '../../../ui/kit/AnswerList.tsx';
-import { composeSlide, slideTexts, type LectureSlideContent } from '../../../core/view/board/draw-slide.ts';
+import { composeSlide, slideTexts, type LectureSlideContent, type SlideTexts } from '../../../core/view/board/draw-slide.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { useCurrentBookmark } from '../../../ui/state/open-question.ts';
 import { useAudience } from '../state/projector.ts';
@@ -68,7 +68,7 @@ export function AudienceView() {
   );
 }
 
-function chooseCaption(frame: Frame | null, slide: LectureSlideContent | undefined, playing: boolean): ReturnType<typeof slideTexts> {
+function chooseCaption(frame: Frame | null, slide: LectureSlideContent | undefined, playing: boolean): SlideTexts {
   if (frame === null) return { headline: 'The cluster is starting.', reason: '' };
   if (slide !== undefined) return slideTexts(slide, frame);
   const { headline, sentences } = explainFrame(frame, playing);

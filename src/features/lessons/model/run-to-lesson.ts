@@ -51,8 +51,13 @@ function bookmarksOf({ bookmarks, branches, current }: Run): readonly Bookmark[]
   return collected.sort((a, b) => a.event - b.event);
 }
 
+interface Segment {
+  readonly lines: readonly string[];
+  readonly micros: number;
+}
+
 /** For each bookmark, returns the scenario lines that lead to it from the previous one. The first segment includes the cluster line. */
-function segmentsTo({ header, journal }: FlattenedRun, bookmarks: readonly Bookmark[]) {
+function segmentsTo({ header, journal }: FlattenedRun, bookmarks: readonly Bookmark[]): readonly Segment[] {
   const run = new ScenarioTranscriber(header);
   let next = 0;
   return bookmarks.map(({ event }, i) => {

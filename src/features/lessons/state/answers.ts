@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { errorResult, ok, type Result } from '../../../base/index.ts';
 
-const text = (max: number) => v.pipe(v.string(), v.maxLength(max));
+const text = (max: number): v.GenericSchema<string> => v.pipe(v.string(), v.maxLength(max));
 const name = v.pipe(
   text(200),
   v.transform((t) => t.replace(/[\p{Cc}\s]+/gu, ' ').trim()),

@@ -8,18 +8,23 @@ import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import { slotsBetween } from './acceptor.ts';
 import { labelEntry, incomingMessage, type PracticeQuestion, type PracticeDecisionPoint } from './decision.ts';
 
-export type NodeKnowledge = ReturnType<typeof describeNodeKnowledge>;
+export interface NodeKnowledge {
+  readonly facts: readonly (readonly [name: string, value: string])[];
+  readonly slots: readonly LocalSlotState[];
+  /** (rule L1) The promises received for the node's ballot, with their reported votes. Undefined unless the node is a candidate. */
+  readonly promises: readonly { readonly from: string; readonly votes: string; readonly chosenUpTo: Slot }[] | undefined;
+}
+
 export type NodeFacts = readonly (readonly [name: string, value: string])[];
 
 const CONTEXT_SLOTS = 2;
 const MAX_SLOTS = 12;
 
-export function describeNodeKnowledge(s: PracticeDecisionPoint, questions: readonly PracticeQuestion[]) {
+export function describeNodeKnowledge(s: PracticeDecisionPoint, questions: readonly PracticeQuestion[]): NodeKnowledge {
   const promises = s.node.candidacy && [...s.node.candidacy.promises];
   return {
     facts: [...factsOf(s), ...sessionFactsOf(s)],
     slots: shownSlots(s, questions).map((slot) => slotOf(s, slot)),
-    /** (rule L1) The promises received for the node's ballot, with their reported votes. Undefined unless the node is a candidate. */
     promises: promises?.map(([from, { votes, chosenUpTo }]) => ({
       from: formatAddress(from),
       votes: votes.map((v) => `slot ${v.slot}: ${labelEntry(v.entry)} in ${formatBallot(v.ballot)}`).join('; '),
@@ -82,7 +87,18 @@ function shownSlots(s: PracticeDecisionPoint, questions: readonly PracticeQuesti
   return slotsBetween(node.log.floor + 1, last).filter((slot) => slot >= first || isNeeded(slot));
 }
 
-function slotOf({ node, unsynced }: PracticeDecisionPoint, slot: Slot) {
+interface LocalSlotState {
+  readonly slot: Slot;
+  readonly entry: string;
+  readonly ballot: string;
+  readonly synced: boolean;
+  readonly chosen: string;
+  readonly applied: boolean;
+  /** (rule R1) The nodes whose votes for the proposal have arrived, or null if the node has no open proposal in this slot. */
+  readonly votes: string[] | null;
+}
+
+function slotOf({ node, unsynced }: PracticeDecisionPoint, slot: Slot): LocalSlotState {
   const vote = node.log.vote(slot);
   const chosen = node.log.chosen(slot);
   const open = node.leadership?.proposals.get(slot);
@@ -93,7 +109,6 @@ function slotOf({ node, unsynced }: PracticeDecisionPoint, slot: Slot) {
     synced: !unsynced.some((r) => r.type === 'vote' && r.slot === slot),
     chosen: chosen === undefined ? '' : labelEntry(chosen),
     applied: slot <= node.appliedIndex,
-    /** (rule R1) The nodes whose votes for the proposal have arrived, or null if the node has no open proposal in this slot. */
     votes: open === undefined ? null : activeMembers(node).flatMap((m) => ((open.votes & nodeBit(m)) === 0 ? [] : [formatAddress(m)])),
   };
 }

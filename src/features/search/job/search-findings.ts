@@ -12,8 +12,25 @@ import { writeTrace } from '../../../core/trace/trace-file.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 
 type JournaledRun = Pick<FailingRun, 'header' | 'journal'>;
-export type CounterexampleSize = ReturnType<typeof counterexampleSizeOf>;
-export type FailingSeedSummary = ReturnType<typeof summarizeFailingSeed>;
+
+export interface CounterexampleSize {
+  readonly events: number;
+  readonly inputs: number;
+  readonly nodes: number;
+  readonly clients: number;
+}
+
+export interface FailingSeedSummary {
+  readonly seed: number;
+  readonly kind: FuzzSeedOutcome['kind'];
+  /** ID of the violated invariant, such as `I4`, or '' if there is none. */
+  readonly invariant: string;
+  readonly message: string;
+  readonly facts: readonly string[];
+  /** Describes the first action that the specification rejects, or is '' if there is none. */
+  readonly illegalAction: string;
+  readonly size: CounterexampleSize;
+}
 
 /** A failing run in a form that the simulator can open: a scenario script or, as a fallback, a trace. */
 export interface ReplayableRun {
@@ -29,24 +46,22 @@ export interface ReplayableRun {
 }
 
 /** Summarizes a seed whose run violated an invariant, hit an engine error or stopped making progress. */
-export function summarizeFailingSeed(o: FuzzSeedOutcome) {
+export function summarizeFailingSeed(o: FuzzSeedOutcome): FailingSeedSummary {
   const { seed, kind, violation, header, journal } = o;
   const { illegalAction } = violation === null ? o : replayRun(header, journal, violation.event + 1);
   return {
     seed,
     kind,
-    /** ID of the violated invariant, such as `I4`, or '' if there is none. */
     invariant: violation?.invariant ?? '',
     message: violation?.says ?? `${capitalize(o.why)}.`,
     facts: violation?.facts ?? [],
-    /** Describes the first action that the specification rejects, or is '' if there is none. */
     illegalAction: describeIllegalAction(illegalAction),
     size: counterexampleSizeOf(o, violation === null ? o.events : violation.event + 1),
   };
 }
 
 /** `events` counts the events up to and including the failure. */
-export function counterexampleSizeOf({ header, journal }: JournaledRun, events: number) {
+export function counterexampleSizeOf({ header, journal }: JournaledRun, events: number): CounterexampleSize {
   return { events, inputs: journal.length, nodes: header.config.nodes, clients: header.config.clients };
 }
 
@@ -60,11 +75,14 @@ export async function shrinkUntil(found: FailingRun, context: JobContext, isDone
   }
 }
 
-/**
- * `small` is the minimized failing run, or null if no invariant was violated. Its summary has the event numbers that the run has when it
- * opens in the simulator.
- */
-export function toReplayableCounterexample(o: FuzzSeedOutcome, small: FailingRun | null) {
+export interface ReplayableCounterexample {
+  /** The minimized counterexample, with the event numbers that it has when opened in the simulator. Null if there is none. */
+  readonly small: FailingSeedSummary | null;
+  readonly play: ReplayableRun;
+}
+
+/** `small` is the minimized failing run, or null if no invariant was violated. */
+export function toReplayableCounterexample(o: FuzzSeedOutcome, small: FailingRun | null): ReplayableCounterexample {
   if (small === null) return { small: null, play: asTrace(o, `Seed ${o.seed}: ${o.kind}`, '') };
   const title = minimizedRunTitle(small, o.seed);
   const written = violatingRunToScenario(small, title);

@@ -14,6 +14,7 @@ import {
   toReplayableCounterexample,
   type CounterexampleSize,
   type FailingSeedSummary,
+  type ReplayableCounterexample,
 } from './search-findings.ts';
 import { searchSeedWithExplorer } from '../model/search-with-explorer.ts';
 import type { ProtocolName, AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
@@ -27,9 +28,37 @@ export interface ViolationSearchRequest {
   readonly last: number;
 }
 
-export type RandomSearchProgress = ReturnType<typeof progressOf>;
-/** `stopped` is true if the search was stopped before all seeds ran or shrinking finished. */
-export type RandomSearchResult = Awaited<ReturnType<typeof searchForViolation>>;
+export interface RandomSearchProgress {
+  readonly seeds: number;
+  readonly events: number;
+  /** Number of faults and other inputs applied. */
+  readonly inputs: number;
+  readonly chosen: number;
+  /** Elapsed real time. */
+  readonly millis: number;
+  /** Coverage points and their hit counts, rarest first. */
+  readonly marks: readonly (readonly [mark: string, count: number])[];
+  /** The pairs of options that no run has used together. */
+  readonly unexercisedPairs: readonly string[];
+}
+
+interface FinishedSearch {
+  /** True if the search was stopped before all seeds ran or shrinking finished. */
+  readonly stopped: boolean;
+  readonly progress: RandomSearchProgress;
+}
+
+interface SearchWithoutFailure extends FinishedSearch {
+  readonly found: null;
+  readonly small: null;
+  readonly play: null;
+}
+
+interface SearchWithFailure extends FinishedSearch, ReplayableCounterexample {
+  readonly found: FailingSeedSummary;
+}
+
+export type RandomSearchResult = SearchWithoutFailure | SearchWithFailure;
 
 export type RandomSearchUpdate =
   | { readonly type: 'progress'; readonly progress: RandomSearchProgress }
@@ -37,15 +66,17 @@ export type RandomSearchUpdate =
   | { readonly type: 'found'; readonly progress: RandomSearchProgress; readonly found: FailingSeedSummary }
   | { readonly type: 'smaller'; readonly attempts: number; readonly maxAttempts: number; readonly size: CounterexampleSize };
 
-/** `millis` is the elapsed real time. */
-function progressOf(totals: FuzzTotals, protocol: ProtocolName, millis: number) {
+function progressOf(totals: FuzzTotals, protocol: ProtocolName, millis: number): RandomSearchProgress {
   const { seeds, events, inputs, chosen } = totals;
   const coverage = { marks: coverageRarestFirst(totals, protocol), unexercisedPairs: unexercisedOptionPairs(totals, protocol) };
   return { seeds, events, inputs, chosen, millis, ...coverage };
 }
 
 /** Runs the seeds in order until a run fails, then minimizes that run. If stopped, returns the counts or the smallest run so far. */
-export async function searchForViolation(request: ViolationSearchRequest, context: JobContext<RandomSearchUpdate>) {
+export async function searchForViolation(
+  request: ViolationSearchRequest,
+  context: JobContext<RandomSearchUpdate>,
+): Promise<RandomSearchResult> {
   const { protocol, switchName, first, last } = request;
   const options = { ...DEFAULT_FUZZ_OPTIONS, protocol, switches: switchName === null ? [] : [switchName] };
   const totals = emptyFuzzTotals();

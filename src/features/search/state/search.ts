@@ -17,20 +17,31 @@ import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
-const IDLE = {
-  stage: 'idle' as 'idle' | 'seeds' | 'smaller' | 'done' | 'failed',
+export interface RandomSearchState {
+  readonly request: ViolationSearchRequest;
+  readonly stage: 'idle' | 'seeds' | 'smaller' | 'done' | 'failed';
   /** Request of the current or most recent search. */
-  activeRequest: null as ViolationSearchRequest | null,
-  progress: null as RandomSearchProgress | null,
-  found: null as FailingSeedSummary | null,
-  smaller: null as Extract<RandomSearchUpdate, { type: 'smaller' }> | null,
-  result: null as RandomSearchResult | null,
+  readonly activeRequest: ViolationSearchRequest | null;
+  readonly progress: RandomSearchProgress | null;
+  readonly found: FailingSeedSummary | null;
+  readonly smaller: Extract<RandomSearchUpdate, { readonly type: 'smaller' }> | null;
+  readonly result: RandomSearchResult | null;
   /** Error message if the search failed. */
-  error: '',
+  readonly error: string;
   /** True from a stop request until the worker finishes. */
+  readonly stopping: boolean;
+}
+
+const IDLE: Omit<RandomSearchState, 'request'> = {
+  stage: 'idle',
+  activeRequest: null,
+  progress: null,
+  found: null,
+  smaller: null,
+  result: null,
+  error: '',
   stopping: false,
 };
-export type RandomSearchState = Readonly<typeof IDLE & { request: ViolationSearchRequest }>;
 
 export const DEFAULT_RANDOM_SEARCH: ViolationSearchRequest = {
   protocol: DEFAULT_PROTOCOL,

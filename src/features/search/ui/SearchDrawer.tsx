@@ -132,10 +132,17 @@ function CoverageDetails({ progress }: { readonly progress: RandomSearchProgress
 
 // Form that starts and stops a violation search, given a protocol, an optional rule to disable, and a seed range.
 const NONE = 'none';
-const ruleOptionsOf = ({ protocol, switchName }: RandomSearchState['request']) => [
+
+interface RuleOption {
+  readonly value: string;
+  readonly label: string;
+  readonly sentence: string;
+}
+
+const ruleOptionsOf = ({ protocol, switchName }: RandomSearchState['request']): readonly RuleOption[] => [
   { value: NONE, label: 'None: every rule is on', sentence: 'No violation is expected.' },
   ...ruleSwitchesOf(protocol, newestEngineWith(switchName === null ? [] : [switchName])).map((name) => ({
-    value: name as string,
+    value: name,
     label: formatRuleName(name),
     sentence: describeRuleSwitch(protocol, name),
   })),

@@ -42,14 +42,20 @@ export function formatEventsPerSecond({ events, millis }: RandomSearchProgress):
 }
 
 /** Counts the protocol corner cases that the search reached and lists up to `limit` of the rarest, unreached cases first. */
-export function summarizeFuzzCoverage({ marks }: RandomSearchProgress, limit: number) {
+export function summarizeFuzzCoverage(
+  { marks }: RandomSearchProgress,
+  limit: number,
+): { readonly reached: number; readonly seldom: RandomSearchProgress['marks'] } {
   return { reached: marks.filter(([, n]) => n > 0).length, seldom: marks.slice(0, limit) };
 }
 
 export const formatOccurrences = (n: number): string => (n === 0 ? 'never' : n === 1 ? 'once' : `${formatInteger(n)} times`);
 
 /** Rows of name, original size and minimized size. Pass null for `after` if nothing was minimized. */
-export function counterexampleSizeRows(before: CounterexampleSize, after: CounterexampleSize | null) {
+export function counterexampleSizeRows(
+  before: CounterexampleSize,
+  after: CounterexampleSize | null,
+): (readonly [string, string, string])[] {
   const row = (name: string, key: keyof CounterexampleSize) =>
     [name, formatInteger(before[key]), after === null ? '' : formatInteger(after[key])] as const;
   return [row('Events', 'events'), row('Faults and other inputs', 'inputs'), row('Nodes', 'nodes'), row('Clients', 'clients')];

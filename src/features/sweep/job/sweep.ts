@@ -18,7 +18,7 @@ export type SweepUpdate =
   | { readonly type: 'progress'; readonly value: SettingValue; readonly at: Micros; readonly end: Micros }
   | { readonly type: 'point'; readonly point: SweepPoint };
 
-const integerWithin = ({ min, max }: { readonly min: number; readonly max: number }) =>
+const integerWithin = ({ min, max }: { readonly min: number; readonly max: number }): v.GenericSchema<number> =>
   v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 /** Sweep requests are validated because they can come from a URL. */
 const sweepSchema = v.object({

@@ -1,10 +1,10 @@
 // Parameter sweep: measures configurations that differ in one setting. Each runs in a fresh cluster, with a warm-up before the measured
 // period. Only virtual time is used, so results are identical on every machine. Existing runs are not affected.
-import type { Micros } from '../../../base/index.ts';
+import type { Micros, EventNumber } from '../../../base/index.ts';
 import { makeAnyWorld, nodeStateReaderOf, type AnyWorld, type ConfigFieldName, type WorldConfig } from '../../../core/sim/index.ts';
 import { estimatePowerFailureLoss } from '../../../core/metrics/crash-cost.ts';
 import { RunMetricsCollector } from '../../../core/metrics/meter.ts';
-import { predictSteadyLoad } from '../../../core/metrics/performance-model.ts';
+import { predictSteadyLoad, type SteadyLoadPrediction } from '../../../core/metrics/performance-model.ts';
 
 export type SettingValue = number | string;
 
@@ -20,10 +20,36 @@ export interface ParameterSweep {
   readonly seeds?: number;
 }
 
-type RunMeasurement = ReturnType<typeof measureRun> extends Generator<Micros, infer T> ? T : never;
+interface RunMeasurement {
+  readonly value: SettingValue;
+  readonly warmUpMicros: Micros;
+  /** Measured duration. Shorter than requested if the event limit was reached. */
+  readonly spanMicros: Micros;
+  /** Event count including the warm-up. Opening this data point in the simulator gives the same event count and state digest. */
+  readonly events: EventNumber;
+  readonly digest: number;
+  readonly answered: number;
+  readonly perSecond: number;
+  readonly p50Micros: Micros | null;
+  readonly p99Micros: Micros | null;
+  /** Inter-node messages per logged command, by phase. */
+  readonly phase1: number | null;
+  readonly phase2: number | null;
+  /** Heartbeat, lease and catch-up messages per command. */
+  readonly others: number | null;
+  /** Phase 1 messages as a fraction (0 to 1) of Phase 1 and Phase 2 messages. */
+  readonly phase1Share: number | null;
+  readonly candidacies: number;
+  readonly elections: number;
+  /** Unsynced records that a node would lose in a crash, averaged over nodes and samples. */
+  readonly unsynced: number;
+  /** Acknowledged commands that a power failure would lose, in the worst sample. */
+  readonly gone: number;
+  readonly model: SteadyLoadPrediction;
+}
 
 /** Measurements for one value of the swept setting. Rates are per virtual second. Nullable metrics are null if no request was answered. */
-export interface SweepPoint extends Readonly<RunMeasurement> {
+export interface SweepPoint extends RunMeasurement {
   /** The measurements with the further seeds. The other fields describe the run with the first seed. */
   readonly otherSeeds?: readonly SweepPoint[];
 }
@@ -64,7 +90,7 @@ export function* measureSweepPoint(sweep: ParameterSweep, value: SettingValue): 
   return seeds === 1 ? runs[0]! : { ...runs[0]!, otherSeeds: runs.slice(1) };
 }
 
-function* measureRun(sweep: ParameterSweep, value: SettingValue, config: WorldConfig) {
+function* measureRun(sweep: ParameterSweep, value: SettingValue, config: WorldConfig): Generator<Micros, RunMeasurement> {
   const world = makeAnyWorld({ config });
   const warmUpMicros = effectiveWarmUpMicros(sweep.warmUpMicros, config);
   const meter = new RunMetricsCollector();
@@ -85,26 +111,19 @@ function* measureRun(sweep: ParameterSweep, value: SettingValue, config: WorldCo
   return {
     value,
     warmUpMicros,
-    /** Measured duration. Shorter than requested if the event limit was reached. */
     spanMicros,
-    /** Event count including the warm-up. Opening this data point in the simulator gives the same event count and state digest. */
     events: world.events,
     digest: world.digest(),
     answered: acknowledged,
     perSecond: meter.throughput(spanMicros),
     ...meter.latency(),
-    /** Inter-node messages per logged command, by phase. */
     phase1: perCommand(messages.phase1),
     phase2: perCommand(messages.phase2),
-    /** Heartbeat, lease and catch-up messages per command. */
     others: perCommand(messages.heartbeat + messages.learning),
-    /** Phase 1 messages as a fraction (0 to 1) of Phase 1 and Phase 2 messages. */
     phase1Share: phaseMessages === 0 ? null : messages.phase1 / phaseMessages,
     candidacies: phase1Rounds,
     elections,
-    /** Unsynced records that a node would lose in a crash, averaged over nodes and samples. */
     unsynced: crash.records,
-    /** Acknowledged commands that a power failure would lose, in the worst sample. */
     gone: crash.gone,
     model: predictSteadyLoad(config),
   };

@@ -24,7 +24,7 @@ const earlierEngineNotice = (engine: number): Notice => ({
 
 /** Creates a URL handler that parses the parameters of a sweep, comparison or exploration and passes them to `start`. */
 export const makeMeasurementLinkHandler =
-  <T>(parse: (params: FragmentParams) => Result<T>, start: (request: T) => void) =>
+  <T>(parse: (params: FragmentParams) => Result<T>, start: (request: T) => void): ((value: string, params: FragmentParams) => boolean) =>
   (_value: string, params: FragmentParams): boolean => {
     const request = parse(params);
     if (request.ok) {

@@ -49,19 +49,28 @@ export const DEFAULT_SWEEP_REQUEST: SweepRequest = {
   seeds: MIN_SEEDS,
 };
 
-const NO_RESULTS = {
-  stage: 'idle' as 'idle' | 'working' | 'done' | 'stopped' | 'failed',
-  now: null as SweepResult | null,
+interface SweepState {
+  readonly request: SweepRequest;
+  readonly stage: 'idle' | 'working' | 'done' | 'stopped' | 'failed';
+  readonly now: SweepResult | null;
   /** Previous sweep of the same setting, shown for comparison. */
-  before: null as SweepResult | null,
+  readonly before: SweepResult | null;
   /** Progress of the value being measured. */
-  progress: null as Extract<SweepUpdate, { type: 'progress' }> | null,
+  readonly progress: Extract<SweepUpdate, { readonly type: 'progress' }> | null;
   /** Error message if the sweep failed. */
-  error: '',
+  readonly error: string;
   /** Value highlighted in all charts. */
-  highlighted: null as SettingValue | null,
+  readonly highlighted: SettingValue | null;
+}
+
+const NO_RESULTS: Omit<SweepState, 'request'> = {
+  stage: 'idle',
+  now: null,
+  before: null,
+  progress: null,
+  error: '',
+  highlighted: null,
 };
-type SweepState = Readonly<typeof NO_RESULTS & { request: SweepRequest }>;
 
 export const useSweepStore = create<SweepState>()(() => ({ request: DEFAULT_SWEEP_REQUEST, ...NO_RESULTS }));
 

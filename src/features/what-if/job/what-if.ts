@@ -1,9 +1,12 @@
 // The what-if jobs replay a run's actions with different settings, compare the two runs and export the results. They run in one
 // long-lived worker, which holds the loaded script and the latest comparison.
 import { formatInteger, titleToFileName, type Micros } from '../../../base/index.ts';
+import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import { toFlattenedRun, type FlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace, writeTrace } from '../../../core/trace/trace-file.ts';
+import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { parseComparisonSpec } from '../model/comparison-spec.ts';
+import type { RunDifference } from '../model/findings.ts';
 import {
   describeStepAction,
   describeStepTrigger,
@@ -23,8 +26,34 @@ import type { Timeline } from '../../../core/history/timeline.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { buildDisplayedFrame } from '../../../runtime/host/update-sender.ts';
 
-export type ScriptActionDescription = ReturnType<typeof describeScriptAction>;
-export type WhatIfViewModel = ReturnType<typeof toWhatIfViewModel>;
+export interface ScriptActionDescription {
+  readonly description: string;
+  /** The action's timing, such as "When a node leads, 20 ms later". */
+  readonly timing: string;
+  /** The editable trigger condition, or '' if the action only waits for a time. */
+  readonly when: string;
+  readonly at: Micros;
+}
+
+export interface WhatIfViewModel {
+  /** For each action: its time in the alternative run, the reason why it did not occur, or null if the replay did not reach it. */
+  readonly actions: readonly (Micros | string | null)[];
+  /** The original run, and then the alternative run. */
+  readonly sides: readonly WhatIfTrack[];
+  readonly until: Micros;
+  readonly difference: RunDifference | null;
+  /** Sentences that compare the outcomes, most significant first. */
+  readonly verdict: readonly string[];
+  readonly seedTable: { readonly title: string; readonly rows: readonly (readonly string[])[]; readonly method: string } | null;
+  readonly caveats: readonly string[];
+}
+
+interface WhatIfTrack {
+  readonly marks: readonly TimelineMarker[];
+  readonly leaderSpans: readonly LeaderSpan[];
+  /** The time at which the run stopped, or else the end of the comparison. */
+  readonly endsAt: Micros;
+}
 
 export type ComparisonFramesRequest =
   | { readonly type: 'show'; readonly at: Micros }
@@ -96,17 +125,15 @@ export function buildWhatIfExport(format: 'trace' | 'scenario'): { readonly name
   return { name, text: writeTrace({ ...other.run, title: name }, other.digests) };
 }
 
-const describeScriptAction = (step: WhatIfStep) => ({
+const describeScriptAction = (step: WhatIfStep): ScriptActionDescription => ({
   description: describeStepAction(step),
-  /** The action's timing, such as "When a node leads, 20 ms later". */
   timing: describeStepTrigger(step),
-  /** The editable trigger condition, or '' if the action only waits for a time. */
   when: printTriggerCondition(step),
   at: step.at,
 });
 
 /** Builds the view data for a what-if comparison. Both runs are identical up to event `from`. */
-function toWhatIfViewModel(result: WhatIfResult, from: number, tracks: readonly TimelineMarkerCollector[]) {
+function toWhatIfViewModel(result: WhatIfResult, from: number, tracks: readonly TimelineMarkerCollector[]): WhatIfViewModel {
   const { script, sides, until, difference, verdict, repetitions, caveats } = result;
   return {
     actions: script.map((_, i) => replayOutcomeOf(result, i, from)),
@@ -116,7 +143,6 @@ function toWhatIfViewModel(result: WhatIfResult, from: number, tracks: readonly 
     }),
     until,
     difference,
-    /** Sentences that compare the outcomes, most significant first. */
     verdict: [...verdict.map(({ text }) => text), ...(repetitions === null ? [] : [describeSeedRepetitions(repetitions)])],
     seedTable: buildSeedTable(repetitions),
     caveats,

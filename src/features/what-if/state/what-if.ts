@@ -20,23 +20,34 @@ import { LatestJobController } from '../../../runtime/jobs/job-slot.ts';
 import { JobWorker } from '../../../runtime/jobs/run-job.ts';
 import { startDualPlayback, endDualPlayback } from './dual-playback.ts';
 
-const INITIAL_STATE = {
-  change: {} as ConfigChange,
+interface WhatIfState {
+  readonly change: ConfigChange;
   /** Event at which the changed settings take effect. Null means the start of the run. */
-  from: null as EventNumber | null,
+  readonly from: EventNumber | null;
   /** Last event of the run when the comparison was requested. */
-  to: null as EventNumber | null,
+  readonly to: EventNumber | null;
   /** Trigger conditions edited by the user, as typed, keyed by the action's index in the script. */
-  conditionOverrides: {} as Readonly<Record<number, string>>,
-  script: null as readonly ScriptActionDescription[] | null,
+  readonly conditionOverrides: Readonly<Record<number, string>>;
+  readonly script: readonly ScriptActionDescription[] | null;
   /** While `loading`, the worker is extracting the actions to replay, such as crashes, from the current run. */
-  stage: 'loading' as 'loading' | 'choosing' | 'comparing' | 'ready',
-  progress: null as WhatIfProgress | null,
-  result: null as WhatIfViewModel | null,
+  readonly stage: 'loading' | 'choosing' | 'comparing' | 'ready';
+  readonly progress: WhatIfProgress | null;
+  readonly result: WhatIfViewModel | null;
   /** Error message, or ''. */
+  readonly error: string;
+}
+
+const INITIAL_STATE: WhatIfState = {
+  change: {},
+  from: null,
+  to: null,
+  conditionOverrides: {},
+  script: null,
+  stage: 'loading',
+  progress: null,
+  result: null,
   error: '',
 };
-type WhatIfState = Readonly<typeof INITIAL_STATE>;
 
 export const useWhatIf = create<WhatIfState>()(() => INITIAL_STATE);
 

@@ -92,7 +92,7 @@ function SeekDifferenceButton({ at }: { readonly at: Micros }) {
 }
 
 /** Sets the text on each animation frame, bypassing React. */
-const paintTime = (element: HTMLElement) => dualFrameSources[0].onPaint((_, t) => void (element.textContent = formatTime(t)));
+const paintTime = (element: HTMLElement): (() => void) => dualFrameSources[0].onPaint((_, t) => void (element.textContent = formatTime(t)));
 
 function Tracks({ result: { sides, until, difference }, texts }: ComparisonTimelineProps) {
   const box = useRef<HTMLDivElement>(null);

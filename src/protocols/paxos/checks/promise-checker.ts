@@ -167,12 +167,14 @@ export class AcceptorPromiseChecker {
   }
 }
 
-/** Returns the highest promise, the highest vote per slot (both as encoded ballots) and the checkpoint index in a disk's readable rows. */
-export function summarizeDisk(disk: SimDisk<MultiPaxos>): {
+export interface DiskSummary {
   readonly promised: number;
   readonly votes: ReadonlyMap<Slot, number>;
   readonly covered: Slot;
-} {
+}
+
+/** Returns the highest promise, the highest vote per slot (both as encoded ballots) and the checkpoint index in a disk's readable rows. */
+export function summarizeDisk(disk: SimDisk<MultiPaxos>): DiskSummary {
   const votes = new Map<Slot, number>();
   let promised = 0;
   let covered = 0;

@@ -13,7 +13,7 @@ import {
 import type { SimNode } from '../../../core/sim/types.ts';
 import type { ApplyChecker } from './apply-checker.ts';
 import type { ChosenEntryTracker } from './choice-tracker.ts';
-import { summarizeDisk } from './promise-checker.ts';
+import { summarizeDisk, type DiskSummary } from './promise-checker.ts';
 import {
   formatEventPrefix,
   encodeBallot,
@@ -82,7 +82,7 @@ export class ReplyChecker {
     tried: InvariantCheckCounts,
   ): InvariantFinding | null {
     tried.I9!++;
-    const disks = new Map<NodeId, ReturnType<typeof summarizeDisk>>();
+    const disks = new Map<NodeId, DiskSummary>();
     const holds = (n: SimNode<MultiPaxos>, slot: Slot, code: number): boolean => {
       if (!disks.has(n.id)) disks.set(n.id, summarizeDisk(n.disk));
       const contents = disks.get(n.id)!;

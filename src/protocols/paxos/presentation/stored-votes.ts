@@ -3,6 +3,7 @@
 import { appendAt, type Slot } from '../../../base/index.ts';
 import { compareBallots, NO_BALLOT, type Ballot, type Vote } from '../../../consensus/index.ts';
 import type { SimNode } from '../../../core/sim/types.ts';
+import type { DiskRecord } from '../algorithm/records.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { newestRecords } from '../../../core/sim/disk.ts';
 
@@ -50,7 +51,8 @@ function addOlder(n: SimNode<MultiPaxos>, first: Slot, last: Slot, found: Map<Sl
   }
 }
 
-const recentRecords = ({ disk }: SimNode<MultiPaxos>) => newestRecords(disk, disk.rows.length, disk.rows.length - STATE_LOOK_BACK);
+const recentRecords = ({ disk }: SimNode<MultiPaxos>): Generator<DiskRecord, void> =>
+  newestRecords(disk, disk.rows.length, disk.rows.length - STATE_LOOK_BACK);
 
 /** Rule D7: reads the commit index and promise from the newest records. Both are monotonic across rows. */
 export function readRecoverableState(n: SimNode<MultiPaxos>): RecoverableState {

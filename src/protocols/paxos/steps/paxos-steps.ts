@@ -1,5 +1,7 @@
 // Maps the notes of a Multi-Paxos node to steps, and its messages to rounds of voting.
+import type { NodeId } from '../../../base/index.ts';
 import { nodesInBitmask } from '../../../core/checks/findings.ts';
+import type { SlotVote } from '../../../core/claims/parts.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { explainRead } from '../../../core/steps/client-steps.ts';
 import { explainChangeStage, explainCommonNote, explainInstall, explainTransferStage } from '../../../core/steps/common-note-steps.ts';
@@ -104,7 +106,7 @@ function findSteps(c: Context, note: PaxosDecision): readonly Claims[] {
   }
 }
 
-const toSlotVote = ({ slot, ballot, entry }: Note<'vote'>) => ({ slot, ballot, entry });
+const toSlotVote = ({ slot, ballot, entry }: Note<'vote'>): SlotVote => ({ slot, ballot, entry });
 
 const purposeOf = ({ why, entry }: Note<'propose'>): string => (why !== 'new' ? 'recovery' : entry.type === 'noop' ? 'window' : 'new');
 
@@ -160,7 +162,8 @@ function explainRefusedAccept(c: Context, { what, ballot, promised, slot }: Note
   return c.memory.takeTopic(`refused ${formatBallot(ballot)}`) ? [claim(c, 'accept-refused', { message, promised })] : [];
 }
 
-const previousMembers = ({ memory }: Context, from: number) => memory.configurations.findLast((k) => k.from < from)?.members;
+const previousMembers = ({ memory }: Context, from: number): readonly NodeId[] | undefined =>
+  memory.configurations.findLast((k) => k.from < from)?.members;
 
 function explainChosenConfiguration(c: Context, { slot, from, members }: Note<'configuration'>): Claims {
   const old = previousMembers(c, from);

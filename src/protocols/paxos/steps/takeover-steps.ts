@@ -1,5 +1,5 @@
 // Steps of a new leader: the promises that elect it, the values that it adopts, and the gaps that it fills (rules L1 to L3).
-import type { NodeId } from '../../../base/index.ts';
+import type { NodeId, EventNumber, Address, Slot } from '../../../base/index.ts';
 import { slotsOf, type MessageRef, type Phase1, type SlotEntry } from '../../../core/claims/parts.ts';
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
 import { explainElected } from '../../../core/steps/election-steps.ts';
@@ -13,7 +13,7 @@ import {
   type NoteOfKind,
   type StepContext,
 } from '../../../core/steps/step-context.ts';
-import { compareBallots, formatBallot, sameBallot, sameEntry, nodeBit, type Ballot } from '../../../consensus/index.ts';
+import { compareBallots, formatBallot, sameBallot, sameEntry, nodeBit, type Ballot, type Entry } from '../../../consensus/index.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 type Context = StepContext<MultiPaxos>;
@@ -21,8 +21,14 @@ type Proposal = NoteOfKind<MultiPaxos, 'propose'>;
 
 export const toSlotEntry = ({ slot, entry }: SlotEntry): SlotEntry => ({ slot, entry });
 
+interface FoundPhase1 {
+  readonly phase1: Phase1;
+  readonly chosenUpTo: number;
+  readonly events: readonly EventNumber[];
+}
+
 /** Returns the promises that the acting leader has counted, or null if some of them lie before the memory. */
-function findPhase1({ record, world, memory }: Context, ballot: Ballot) {
+function findPhase1({ record, world, memory }: Context, ballot: Ballot): FoundPhase1 | null {
   const leader = record.actor;
   const quorum = record.notes.find((n) => n.kind === 'lead')?.quorum;
   const promised = world.node(leader).node.leadership?.promised ?? 0;
@@ -81,7 +87,15 @@ export function explainRecovery(c: Context, proposals: readonly Proposal[]): Cla
   return [...steps, accept.length === 1 ? [...accept, ...idea(c, 'phase-2')] : accept];
 }
 
-const reportsIn = ({ promises }: Phase1, slot: number) =>
+interface VoteReport {
+  readonly node: Address;
+  readonly slot: Slot;
+  readonly entry: Entry;
+  readonly ballot: Ballot;
+  readonly configuration?: Slot;
+}
+
+const reportsIn = ({ promises }: Phase1, slot: number): VoteReport[] =>
   promises.flatMap(({ message, votes }) => votes.filter((v) => v.slot === slot).map((v) => ({ ...v, node: message.from })));
 
 // Explains the most instructive slot: one with competing reports, or else one that the leader itself had never voted in.

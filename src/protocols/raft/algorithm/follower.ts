@@ -2,7 +2,7 @@
 import { assert, type Address, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
 import type { RaftEffect } from './effects.ts';
 import { isDisruptiveNonMember, rejectNonMember } from './membership.ts';
-import type { AppendEntries, AppendReply, HeartbeatEchoFields, InstallSnapshot, RequestVote } from './messages.ts';
+import type { AppendEntries, AppendReply, HeartbeatEchoFields, InstallSnapshot, RequestVote, RaftMessage } from './messages.ts';
 import { isBlockedByLeader } from './pre-vote.ts';
 import { adoptTerm, becomeFollower, resetElectionTimer, termRecord } from './roles.ts';
 import type { RaftServer } from './server.ts';
@@ -86,7 +86,13 @@ function onLeaderContact(s: RaftServer, from: Address, m: AppendEntries | Instal
   return true;
 }
 
-function makeAppendReply(s: RaftServer, to: Address, m: HeartbeatEchoFields, match: Slot, refused?: AppendReply['refused']) {
+function makeAppendReply(
+  s: RaftServer,
+  to: Address,
+  m: HeartbeatEchoFields,
+  match: Slot,
+  refused?: AppendReply['refused'],
+): { readonly to: Address; readonly message: RaftMessage } {
   return { to, message: { type: 'AppendReply', term: s.term, round: m.round, sentAt: m.sentAt, match, refused: refused ?? null } } as const;
 }
 

@@ -10,7 +10,7 @@ import type { RaftSnapshot } from './snapshot.ts';
 import { NO_TAKEOVER_BACKOFF } from '../../../consensus/index.ts';
 
 /** State accumulated while replaying disk records. */
-interface RaftReplayState {
+export interface RaftReplayState {
   identity: NodeId | null;
   term: number;
   votedFor: NodeId;

@@ -4,9 +4,10 @@ import { fixedTimerEffect, NOOP, nodeBit, sendRedirect, NO_TAKEOVER_BACKOFF } fr
 import { votersOf } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
 import { appendAsLeader } from './leader.ts';
+import type { RaftRecord } from './records.ts';
 import { makeFollowerProgress, mayCampaign, otherVoters, voteToPersist, type RaftLeaderState, type RaftServer } from './server.ts';
 
-export const termRecord = (s: RaftServer) => ({ type: 'term', term: s.term, votedFor: voteToPersist(s) }) as const;
+export const termRecord = (s: RaftServer): RaftRecord => ({ type: 'term', term: s.term, votedFor: voteToPersist(s) }) as const;
 
 /** Rule RE1: the timeout is drawn from [T, 2T). */
 export function resetElectionTimer(s: RaftServer, out: RaftEffect[]): void {

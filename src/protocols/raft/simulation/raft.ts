@@ -11,7 +11,7 @@ import { raftLeaseExpiry } from '../algorithm/leases.ts';
 import { MAX_CATCH_UP_ROUNDS } from '../algorithm/membership.ts';
 import type { RaftMessage } from '../algorithm/messages.ts';
 import type { RaftRecord } from '../algorithm/records.ts';
-import { recoverServer, replayRaftRecord, type beginRaftReplay } from '../algorithm/recovery.ts';
+import { recoverServer, replayRaftRecord, type RaftReplayState } from '../algorithm/recovery.ts';
 import {
   cloneServer,
   isMembershipSettled,
@@ -100,7 +100,7 @@ export const RAFT = new RaftProtocol();
 /** Everything that changes a server, and every query whose answer depends on the engine's rules. */
 export interface RaftAlgorithm {
   recover(id: NodeId, settings: RaftSettings, records: Iterable<RaftRecord>, damage: string | null): RaftServer;
-  replayRecord(replay: ReturnType<typeof beginRaftReplay>, record: RaftRecord): void;
+  replayRecord(replay: RaftReplayState, record: RaftRecord): void;
   step(server: RaftServer, input: RaftInput, now: Micros): readonly RaftEffect[];
   clone(server: RaftServer): RaftServer;
   mayCampaign(server: RaftServer): boolean;

@@ -2,6 +2,7 @@
 import type { Address, Micros } from '../../../base/units.ts';
 import { nodeBit } from '../../../consensus/members.ts';
 import { NOOP } from '../../../consensus/entry.ts';
+import type { RaftRecord } from '../../raft/algorithm/records.ts';
 import { countVotes, isVoter, votersOf } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
 import { appendAsLeader } from './leader.ts';
@@ -43,7 +44,7 @@ export function startElection(s: RaftServer, pre: boolean, why: ElectionReason, 
   out.push({ kind: 'write', record: termRecord(s), then: [{ to: s.id, message: ownVote }, ...requests] });
 }
 
-const termRecord = (s: RaftServer) => ({ type: 'term', term: s.term, votedFor: voteToPersist(s) }) as const;
+const termRecord = (s: RaftServer): RaftRecord => ({ type: 'term', term: s.term, votedFor: voteToPersist(s) }) as const;
 
 const makeVoteRequest = (s: RaftServer): RequestVote => {
   const { term, pre, why } = s.candidacy!;

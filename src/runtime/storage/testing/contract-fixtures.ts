@@ -2,7 +2,7 @@
 import { pickAnnotations } from '../../../core/history/run-annotations.ts';
 import type { InputJournalEntry, DiskRow } from '../../../core/sim/inputs.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import type { StorageCommit, RunDatabase, LoadedRun, StoredRun } from '../run-database.ts';
+import type { StorageCommit, RunDatabase, LoadedRun, StoredRun, StorageCommitCounts } from '../run-database.ts';
 import { openIndexedDb } from '../indexeddb.ts';
 import { serializeDiskRow } from '../row-codec.ts';
 import { putRawRecord } from './tampering.ts';
@@ -106,7 +106,7 @@ export const makeStorageCommit = (change: Partial<StorageCommit>): StorageCommit
   ...change,
 });
 
-export const makeCommitCounts = (commits: number, changes = 0) => ({ commits, changes });
+export const makeCommitCounts = (commits: number, changes = 0): StorageCommitCounts => ({ commits, changes });
 
 export async function openSeededDatabase(subject: StoreUnderTest, run = sampleRun()): Promise<RunDatabase> {
   const durable = await subject.open();

@@ -1,6 +1,7 @@
 // Test harness that drives a store like the worker does, without playback, views or branching. Runs a real simulation, stores rows before
 // each disk sync and inputs before applying them, and can restart from damaged storage.
 import { assert } from '../../../base/assert.ts';
+import type { Micros } from '../../../base/index.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import { makeRunAnnotations } from '../../../core/history/run-annotations.ts';
 import { collectBranchInputs, type Run } from '../../../core/history/run.ts';
@@ -111,7 +112,7 @@ export class StoreHarness {
     await this.store.commit(this.nextCommit());
   }
 
-  private cut(branch: number) {
+  private cut(branch: number): { readonly branch: number; readonly event: EventNumber; readonly at: Micros } {
     return { branch, event: this.world.events, at: this.world.now };
   }
 

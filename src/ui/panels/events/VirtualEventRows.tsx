@@ -1,5 +1,5 @@
 // Virtualized body of the event list. Rows are keyed by event, so the scroll position holds when rows are added at either end.
-import { useEffect, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
+import { useEffect, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent, type RefObject } from 'react';
 import { formatTime, currentNotation, longestNameLength, type EventNumber } from '../../../base/index.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { setHoveredCommand, seekToEvent, selectItem, showRecovery } from '../../state/actions.ts';
@@ -211,7 +211,11 @@ const matchesFilter = ({ key }: LoadedEventRange, filter: EventFilter): boolean 
  * Scrolls the list to the target event. The caller stores an event in the returned ref when the user seeks to it from the list. That
  * event is skipped, because the list already follows the playhead to it.
  */
-function useScrollToTargetEvent(virtual: EventListVirtualizer, rows: readonly EventListRow[], props: VirtualEventRowsProps) {
+function useScrollToTargetEvent(
+  virtual: EventListVirtualizer,
+  rows: readonly EventListRow[],
+  props: VirtualEventRowsProps,
+): RefObject<EventNumber | null> {
   const { feed, range: loaded, follow } = props;
   const { event, set } = props.scrollTarget;
   const jumpedToRef = useRef<EventNumber | null>(null);

@@ -114,9 +114,14 @@ export function fitMarkers(sequence: NearbySequence, room: number, firstKey: str
   return choices.findLast((markers) => sumWidths(markers, widthOf) <= room) ?? choices[0]!;
 }
 
+export interface EpisodeGroup {
+  readonly episode: string;
+  readonly markers: SequenceItem[];
+}
+
 /** Divides the markers into runs of one episode. A stop between two steps joins the episode before it. */
-export function groupByEpisode(markers: readonly SequenceItem[]): { readonly episode: string; readonly markers: SequenceItem[] }[] {
-  const groups: ReturnType<typeof groupByEpisode> = [];
+export function groupByEpisode(markers: readonly SequenceItem[]): EpisodeGroup[] {
+  const groups: EpisodeGroup[] = [];
   for (const marker of markers) {
     const last = groups.at(-1);
     const episode = marker.step?.episode ?? last?.episode ?? markers.find(({ step }) => step !== null)?.step!.episode ?? '';

@@ -2,6 +2,7 @@
 import { explainRequestId } from '../../../core/narration/described-event.ts';
 import { formatDuration, formatTime, isClient, formatAddress, type EventNumber } from '../../../base/index.ts';
 import { useLayoutEffect, useRef, useState } from 'react';
+import type { MenuAction } from '../../kit/Menu.tsx';
 import { onPaint } from '../../state/frame-source.ts';
 import type { MessageViewModel, Frame } from '../../../core/view/frame.ts';
 import { messageProgress } from '../../../core/view/flight-motion.ts';
@@ -81,7 +82,7 @@ const deliveryEntries = (f: MessageViewModel, past: MessageDetails | null): read
       ];
 
 /** Actions that seek to the message's send and to its delivery or loss. */
-const listSeekActions = (sentBy: EventNumber, endedBy: EventNumber | null) => [
+const listSeekActions = (sentBy: EventNumber, endedBy: EventNumber | null): MenuAction[] => [
   seekAction('Go to the send', sentBy, 'the message was sent'),
   ...(endedBy === null ? [] : [seekAction('Go to the outcome', endedBy, 'the message arrived or was lost')]),
 ];

@@ -7,7 +7,7 @@ import { selectItem, showRecovery } from '../../state/actions.ts';
 import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
 import { ToolButton } from '../../kit/Button.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { formatInteger, formatTime } from '../../../base/index.ts';
+import { formatInteger, formatTime, type Micros } from '../../../base/index.ts';
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -166,8 +166,13 @@ export function LastRecovery({ node, event }: { readonly node: number; readonly 
 
 const RECOVERY_PAGE_SIZE = 100;
 
+interface RecoveryPageState {
+  readonly page: { readonly from: number; readonly at: Micros; readonly total: number; readonly steps: readonly RecoveryStep[] } | null;
+  readonly error: string;
+}
+
 /** Loads the page of recovery steps that contains `step`. The previous page is kept until the new page arrives. */
-function useRecoverySteps(node: number, event: number, step: number) {
+function useRecoverySteps(node: number, event: number, step: number): RecoveryPageState {
   const branch = useRunState((s) => s.run?.branches.find((b) => b.current)?.id ?? 0);
   const from = Math.floor(step / RECOVERY_PAGE_SIZE) * RECOVERY_PAGE_SIZE;
   const { reply, error } = useLatestReply(`${node} ${event} ${from} ${branch}`, async () => ({

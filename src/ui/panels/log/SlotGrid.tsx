@@ -67,11 +67,18 @@ export function areCellsEqual(a: LogCellViewModel, b: LogCellViewModel): boolean
   return a.state === b.state && a.text === b.text && a.noop === b.noop && a.command === b.command && a.ballot?.text === b.ballot?.text;
 }
 
+interface GridFocus {
+  readonly place: LogGridPosition;
+  moveTo(next: LogGridPosition): void;
+  handleFocus(cell: Element): void;
+  handleBlur(): void;
+}
+
 /**
  * Roving tab stop of the log grid, keyed by slot and row so that it stays with its slot during scrolling. If the slot scrolls out of view,
  * focus moves to the nearest visible cell. Never takes focus back after the user has left the grid.
  */
-function useGridFocus(grid: { readonly current: HTMLElement | null }, rows: number, first: number, columns: number) {
+function useGridFocus(grid: { readonly current: HTMLElement | null }, rows: number, first: number, columns: number): GridFocus {
   const [target, setTarget] = useState<LogGridPosition>({ row: 1, slot: 1 });
   const [reading, setReading] = useState(false);
   const movePending = useRef(false);

@@ -32,7 +32,7 @@ import './over-time.css';
 const REFRESH_INTERVAL_MS = 700;
 
 /** Fetches the metrics again as the run advances. The last ones stay after an error. */
-function useMetricsTrend() {
+function useMetricsTrend(): { readonly trend: TrendViewModel | null; readonly error: string } {
   const [trend, setTrend] = useState<TrendViewModel | null>(null);
   const [error, setError] = useState('');
   useEffect(() => {

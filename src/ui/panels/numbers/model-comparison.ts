@@ -69,7 +69,15 @@ export function toPredictionConfig({ config, members, leader }: MetricsFrame): W
   return { ...config, nodes: Math.max(1, nodes.length), nodeSyncMicros: order.map((n) => config.nodeSyncMicros[n - 1] ?? null) };
 }
 
-function modelOf(frame: MetricsFrame) {
+interface ModelPredictions {
+  readonly phase1: string;
+  readonly phase2: string;
+  readonly rounds: string;
+  readonly perSecond: string;
+  readonly latency: string;
+}
+
+function modelOf(frame: MetricsFrame): ModelPredictions {
   const c = toPredictionConfig(frame);
   const { phase1, phase2, perSecond, latencyMicros } = predictSteadyLoad(c);
   const others = 2 * (c.nodes - 1);

@@ -97,8 +97,23 @@ function HoverTooltip({ hover }: { readonly hover: HoverState }) {
   );
 }
 
+interface PointerHandlers {
+  readonly onPointerMove: (e: PointerEvent<Element>) => void;
+  readonly onPointerLeave: () => void;
+  readonly onClick: (e: {
+    readonly clientX: number;
+    readonly clientY: number;
+    readonly shiftKey: boolean;
+    readonly detail: number;
+  }) => void;
+}
+
 /** Hovering highlights and shows a tooltip. A click selects; Shift+click or a double click seeks to the event. */
-function usePointer(box: RefObject<HTMLDivElement | null>, diagram: DiagramController, setHover: (hover: HoverState | null) => void) {
+function usePointer(
+  box: RefObject<HTMLDivElement | null>,
+  diagram: DiagramController,
+  setHover: (hover: HoverState | null) => void,
+): PointerHandlers {
   const last = useRef<DiagramHitTestResult | null>(null);
   const at = (e: { clientX: number; clientY: number }): { x: number; y: number; hit: DiagramHitTestResult | null } => {
     const rect = box.current!.getBoundingClientRect();

@@ -1,6 +1,6 @@
 // The timeline's main bar, colored by leader, with the playhead. Acts as a slider for keyboards and screen readers.
 import { pluralize, formatInteger, formatTime } from '../../../base/index.ts';
-import { useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
+import { useLayoutEffect, useRef, useState, type KeyboardEvent, type AriaAttributes } from 'react';
 import type { ScaleLinear } from 'd3-scale';
 import { seekTime, stepPlayhead, stepBack, seekToBranchTip, seekToEvent } from '../../state/actions.ts';
 import { onPaint, virtualNow } from '../../state/frame-source.ts';
@@ -63,7 +63,7 @@ export function TimelineTrack({ x, width, leaderSpans, tipX, zoom }: TimelineTra
 }
 
 /** ARIA values are frozen during playback, because a screen reader would announce every change. */
-function useSliderValues() {
+function useSliderValues(): AriaAttributes {
   const now = useRunState(({ playing, frame, run }) => (playing ? '' : [frame?.event ?? 0, run?.tipEvent ?? 0, frame?.at ?? 0].join(' ')));
   const [reported, setReported] = useState('0 0 0');
   if (now !== '' && now !== reported) setReported(now);
@@ -107,7 +107,7 @@ function paint(track: HTMLElement, part: string, style: Partial<Record<PaintedPr
 
 /** Returns a function that shows the time under the pointer. */
 const useHoverTime =
-  (hoverLabel: DivRef, x: Scale, tipX: number) =>
+  (hoverLabel: DivRef, x: Scale, tipX: number): ((at: number | null) => void) =>
   (at: number | null): void => {
     const label = hoverLabel.current;
     if (label === null) return;

@@ -16,39 +16,44 @@ import './until.css';
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { ErrorMessage } from '../../kit/Status.tsx';
 
-/** Preset targets of the "Run until" dialog, and their conditions in the scenario language. */
-export const runUntilTargets = (t: ProtocolUiStrings) =>
-  [
-    { name: 'leader', label: 'A new leader is elected', description: `A candidate receives ${t.promises} from a quorum.` },
-    {
-      name: 'next',
-      label: `The next ${t.entry} is ${t.chosen}`,
-      description: `This is the first ${t.entry} after the current commit index.`,
-    },
-    {
-      name: 'slot',
-      label: `A specific ${t.entry} is ${t.chosen}`,
-      description: `Some node learns that the ${t.entry} you enter is ${t.chosen}.`,
-    },
-    {
-      name: 'gap',
-      label: 'A gap in a log',
-      description: `${capitalize(t.anEntry)} is known to be ${t.chosen} while an earlier ${t.entry} is still open.`,
-    },
-    { name: 'unknown', label: 'A client times out', description: 'The client does not know the outcome of its request, so it retries.' },
-    {
-      name: 'violation',
-      label: 'An invariant is violated',
-      description: 'This happens only if a safety rule is turned off or a setting is unsafe.',
-    },
-    {
-      name: 'own',
-      label: 'Custom condition',
-      description: 'Type a condition, such as “leader n3”. Combine conditions with “and” and “or”.',
-    },
-  ] as const;
+type RunUntilTarget = 'leader' | 'next' | 'slot' | 'gap' | 'unknown' | 'violation' | 'own';
 
-type RunUntilTarget = ReturnType<typeof runUntilTargets>[number]['name'];
+interface RunUntilOption {
+  readonly name: RunUntilTarget;
+  readonly label: string;
+  readonly description: string;
+}
+
+/** Preset targets of the "Run until" dialog, and their conditions in the scenario language. */
+export const runUntilTargets = (t: ProtocolUiStrings): readonly RunUntilOption[] => [
+  { name: 'leader', label: 'A new leader is elected', description: `A candidate receives ${t.promises} from a quorum.` },
+  {
+    name: 'next',
+    label: `The next ${t.entry} is ${t.chosen}`,
+    description: `This is the first ${t.entry} after the current commit index.`,
+  },
+  {
+    name: 'slot',
+    label: `A specific ${t.entry} is ${t.chosen}`,
+    description: `Some node learns that the ${t.entry} you enter is ${t.chosen}.`,
+  },
+  {
+    name: 'gap',
+    label: 'A gap in a log',
+    description: `${capitalize(t.anEntry)} is known to be ${t.chosen} while an earlier ${t.entry} is still open.`,
+  },
+  { name: 'unknown', label: 'A client times out', description: 'The client does not know the outcome of its request, so it retries.' },
+  {
+    name: 'violation',
+    label: 'An invariant is violated',
+    description: 'This happens only if a safety rule is turned off or a setting is unsafe.',
+  },
+  {
+    name: 'own',
+    label: 'Custom condition',
+    description: 'Type a condition, such as “leader n3”. Combine conditions with “and” and “or”.',
+  },
+];
 
 interface TargetParams {
   /** The first slot that is not known to be chosen. */

@@ -67,7 +67,7 @@ function PlayheadClock({ short }: { readonly short: boolean }) {
 }
 
 /** Only this paint callback writes the element's text, never React. */
-const paintTime = (element: HTMLElement) =>
+const paintTime = (element: HTMLElement): (() => void) =>
   onPaint((_, t) => {
     const text = formatTime(t);
     if (element.textContent !== text) element.textContent = text;

@@ -9,7 +9,7 @@ import {
   type RandomStream,
   type Slot,
 } from '../../../../base/index.ts';
-import type { TableEntry, TableRow } from '../../../../core/table/log-table.ts';
+import type { TableEntry, TableRow, LogTable } from '../../../../core/table/log-table.ts';
 import {
   defineTemplate,
   firstItems,
@@ -218,7 +218,10 @@ const PROPOSED = defineTemplate({
 });
 
 /** Draws a table and one of its acceptors that has voted for a client's value in every slot. */
-function drawFullRow(random: RandomStream, { edition, difficulty }: DraftRequest) {
+function drawFullRow(
+  random: RandomStream,
+  { edition, difficulty }: DraftRequest,
+): { readonly table: LogTable; readonly node: number; readonly own: TableEntry[] } | null {
   const table = drawPaxosVotes(random, SIZES[difficulty], edition);
   const fullRows = table?.rows.filter((row) => row.entries.every((entry) => entry !== null && entry.value !== NO_OP)) ?? [];
   if (table === null || fullRows.length === 0) return null;

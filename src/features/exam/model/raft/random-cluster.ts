@@ -68,12 +68,20 @@ export function drawRaftCluster(random: RandomStream, size: RaftClusterSize, abs
   return maxOf(logs.map((log) => log.length)) === size.length && leaderships.every(isVisible) ? { servers, logs, leaderships } : null;
 }
 
+interface OldTermCluster {
+  readonly servers: readonly RaftServer[];
+  readonly leader: NodeId;
+  /** A server that stores only the committed entries. With it, a majority would store the leader's next entries. */
+  readonly follower: NodeId;
+  readonly commitIndex: number;
+}
+
 /**
  * Draws the state of Figure 8 in the Raft paper, which `drawRaftCluster` rarely reaches. The leader has one to three uncommitted entries of
  * an old term, and a rival has entries of a later term in their place. The leader has at least four entries after its commitIndex.
  * `follower` stores only the committed entries. With it, a majority would store the leader's next entries.
  */
-export function drawOldTermCluster(random: RandomStream, nodes: number) {
+export function drawOldTermCluster(random: RandomStream, nodes: number): OldTermCluster {
   const between = (low: number, high: number): number => randomBetween(random, low, high);
   const append = (log: TermLog, count: number, term: number): TermLog => [...log, ...integersBetween(1, count).map(() => term)];
   const committed = append([], between(1, 3), 1);

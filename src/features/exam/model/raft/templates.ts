@@ -37,7 +37,10 @@ const winnersBy = (logs: readonly TermLog[], compare: (a: TermLog, b: TermLog) =
   itemSetWhere(logs, (log) => countWhere(logs, (voter) => compare(log, voter) >= 0) >= votes);
 
 /** Returns the answers of the `ELECTION_MISCONCEPTIONS`. `toAnswer` derives an answer from the servers that can win. */
-const electionMistakes = (logs: readonly TermLog[], toAnswer: (winners: ItemSet) => ItemSet) => ({
+const electionMistakes = (
+  logs: readonly TermLog[],
+  toAnswer: (winners: ItemSet) => ItemSet,
+): Readonly<Record<'longestLog' | 'bestLogOnly' | 'anyServer', number>> => ({
   longestLog: toAnswer(winnersBy(logs, (a, b) => a.length - b.length)),
   bestLogOnly: toAnswer(winnersBy(logs, compareLogs, logs.length)),
   anyServer: toAnswer(firstItems(logs.length)),

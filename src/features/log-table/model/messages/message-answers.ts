@@ -1,5 +1,6 @@
 // Answers the questions about rows of received messages: whether they are possible, what is chosen, and what a proposer may propose.
 import { formatNodeList, formatWordList, majorityOf } from '../../../../base/index.ts';
+import { MAX_TOTAL_NODES } from '../../../../core/sim/node-limits.ts';
 import type { TableAnswer, TableFinding } from '../../../../core/table/table-answers.ts';
 import { dependsOnHistory, formatNodesWithVerb, no, undecided, yes, type TableDecision } from '../../../../core/table/table-solver.ts';
 import {
@@ -16,7 +17,7 @@ import {
   type History,
   type Values,
 } from './message-history.ts';
-import { MAX_RUN_NODES, NO_RANK, splitBallot, type MessageRows, type Rank, type RowEvent } from './message-rows.ts';
+import { NO_RANK, splitBallot, type MessageRows, type Rank, type RowEvent } from './message-rows.ts';
 import { messageScenario } from './message-scenario.ts';
 
 /** Bounds the combinations of omitted values, each of which is tried. */
@@ -55,7 +56,7 @@ class MessageSolver {
     const sentences = [
       ...[...history.quorums.keys()].sort((a, b) => a - b).map((rank) => this.describeProposal(history, rank)),
       ...this.describeRejections(deliveries),
-      ...(scenario === null ? [`A run would need more than ${MAX_RUN_NODES} nodes, because each ballot has its own proposer.`] : []),
+      ...(scenario === null ? [`A run would need more than ${MAX_TOTAL_NODES} nodes, because each ballot has its own proposer.`] : []),
     ];
     const open = [...candidates.keys()].filter((rank) => candidates[rank]!.includes(freeValueOf(rank)));
     return [

@@ -1,5 +1,6 @@
 // Reads a text with one row of received messages for each acceptor, such as `S1: p1 a1A p2`. docs/reference/message-rows.md has the syntax.
 import { formatNodeList, majorityOf, maxOf, type Notation, type Result } from '../../../../base/index.ts';
+import { MAX_TOTAL_NODES } from '../../../../core/sim/node-limits.ts';
 import { MAX_TABLE_NODES } from '../../../../core/table/log-table.ts';
 import { familyOf } from '../../../../core/table/node-rows.ts';
 import { isComment, isProse, REMARK_ADVICE, stripAnyMarkup } from '../../../../core/table/prose.ts';
@@ -37,8 +38,6 @@ export interface MessageRows {
   readonly notation: Notation;
 }
 
-/** The largest cluster, with the proposers that a run adds. */
-export const MAX_RUN_NODES = 15;
 const MAX_EVENTS = 200;
 const MAX_BALLOTS = 30;
 const MAX_LINES = 300;
@@ -146,7 +145,7 @@ function nameNodes(typed: readonly string[], ballots: readonly string[]): Notati
     const earlier = numbers.slice(0, i).filter((other) => other === number).length;
     return `${prefix}${number}${earlier === 0 ? '' : (10 + earlier).toString(36)}`;
   });
-  return { ...namesToNotation(acceptors), ...namesToNotation([...acceptors, ...proposers, `${prefix}new`].slice(0, MAX_RUN_NODES)) };
+  return { ...namesToNotation(acceptors), ...namesToNotation([...acceptors, ...proposers, `${prefix}new`].slice(0, MAX_TOTAL_NODES)) };
 }
 
 const isSameName = (a: NamedLine, b: NamedLine): boolean => plainName(a.name) === plainName(b.name);

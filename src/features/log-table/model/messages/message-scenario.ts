@@ -1,8 +1,9 @@
 // Writes the scenario that plays a history on the engine. Each ballot has its own proposer, which is not an acceptor (rule E10), so every
 // message of a row really crosses the network. The times assume the default delays: 1 ms for an fsync, 10 ms for a message.
+import { MAX_TOTAL_NODES } from '../../../../core/sim/node-limits.ts';
 import { BARE_VALUE_KEY } from '../../../../core/syntax/token-reader.ts';
 import { chosenRanks, rankOfFreeValue, type Delivery, type History } from './message-history.ts';
-import { MAX_RUN_NODES, NO_RANK, splitBallot, type MessageRows, type Rank } from './message-rows.ts';
+import { NO_RANK, splitBallot, type MessageRows, type Rank } from './message-rows.ts';
 
 export const MESSAGE_RUN_TITLE = 'Messages from a table';
 const MESSAGE_TYPES: Partial<Record<Delivery['kind'], string>> = { prepare: 'Prepare', accept: 'Accept' };
@@ -10,7 +11,7 @@ const OPTIONS = 'exact by-hand=yes checkpoint=0 timeout=10s resend=10s client-ti
 
 /** Returns null if the acceptors and the proposers do not fit in a cluster. */
 export const messageScenario = (messages: MessageRows, history: History): string | null =>
-  messages.rows.length + messages.ballots.length > MAX_RUN_NODES ? null : new ScenarioWriter(messages, history).write();
+  messages.rows.length + messages.ballots.length > MAX_TOTAL_NODES ? null : new ScenarioWriter(messages, history).write();
 
 /** Mutable. */
 class ScenarioWriter {
