@@ -1,16 +1,10 @@
 // Whole-page benchmarks: the built app loads for the first time, and plays a busy cluster at 100× with its storage on a real disk.
-import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
-import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { chromium, type Page } from '@playwright/test';
-import { build } from 'vite';
+import type { Page } from '@playwright/test';
 import type {} from '../src/app/console.ts';
 import type { BrowserBenchResult } from './bench-browser.ts';
 import { benchmarkFirstStep } from './bench-first-step.ts';
 import type { BenchMetric } from './bench-sections.ts';
+import { withProductionBuild, withServedPage } from './bench-site.ts';
 import { findBrowser } from './browser.mjs';
 import { serveFolder } from '../src/cli/static-server.mjs';
 
@@ -29,37 +23,19 @@ interface AppBenchOptions {
 export async function benchmarkApp(options: AppBenchOptions): Promise<{ firstStep?: BrowserBenchResult; page?: BrowserBenchResult }> {
   const executablePath = await findBrowser();
   if (executablePath === null) return { page: { why: 'No Chromium or Chrome was found: the page was not measured.' } };
-  const folder = await mkdtemp(join(tmpdir(), 'synod-bench-'));
-  const outDir = join(folder, 'dist');
-  try {
-    await build({ root: fileURLToPath(new URL('..', import.meta.url)), logLevel: 'error', build: { outDir } });
+  const benchmarkPlayback = (folder: string): Promise<BenchMetric[]> =>
+    withServedPage(executablePath, serveFolder(folder), (page) => play(page, options.rounds));
+  return withProductionBuild(async (folder) => {
     const name = `A first visit on a slow phone, best of ${options.rounds} rounds`;
-    const firstStep = { name, figures: await benchmarkFirstStep(executablePath, outDir, options) };
+    const firstStep = { name, figures: await benchmarkFirstStep(executablePath, folder, options) };
     if (options.firstStepOnly) return { firstStep };
-    const figures = await benchmarkPlayback(executablePath, outDir, join(folder, 'profile'), options.rounds);
+    const figures = await benchmarkPlayback(folder);
     if (options.baseline !== null) {
-      const baseline = await benchmarkPlayback(executablePath, options.baseline, join(folder, 'baseline-profile'), options.rounds);
+      const baseline = await benchmarkPlayback(options.baseline);
       figures.push(...baseline.map(({ name, value, unit }) => ({ name: `baseline: ${name}`, value, unit })));
     }
     return { firstStep, page: { name: `The page at ${SPEED}×, nine nodes and 32 clients`, figures } };
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
-}
-
-async function benchmarkPlayback(executablePath: string, outDir: string, profile: string, rounds: number): Promise<BenchMetric[]> {
-  const options = { executablePath, args: ['--no-sandbox'], viewport: { width: 1280, height: 800 } };
-  const context = await chromium.launchPersistentContext(profile, { ...options, serviceWorkers: 'block' });
-  const server = serveFolder(outDir).listen(0, '127.0.0.1');
-  try {
-    await once(server, 'listening');
-    const page = context.pages()[0]!;
-    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
-    return await play(page, rounds);
-  } finally {
-    await context.close();
-    server.close();
-  }
+  });
 }
 
 async function play(page: Page, rounds: number): Promise<BenchMetric[]> {

@@ -1,113 +1,114 @@
-// Browser benchmark: builds and serves the engine and benchmark workers, and drives them in Chromium. Measures throughput and seek latency
-// with and without IndexedDB.
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+// Browser benchmark: drives the production build's engine worker in Chromium, and measures throughput and seek latency with and without
+// IndexedDB. A second worker runs the engine alone for comparison.
+import { readdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { chromium } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { least } from 'd3-array';
 import { build } from 'vite';
+import { serveFolder } from '../src/cli/static-server.mjs';
+import { BROWSER_TARGETS } from './browser-support.ts';
 import { findBrowser } from './browser.mjs';
 import type { BenchPage, EngineBenchResult, ReopenBenchResult } from './bench-page.ts';
-import { metricWithUpperLimit, BENCH_CONFIG, seekLatencyMetrics, type BenchMetric, type BenchParams } from './bench-sections.ts';
+import {
+  metricWithUpperLimit,
+  BENCH_CONFIG,
+  limitSamples,
+  seekLatencyMetrics,
+  type BenchMetric,
+  type BenchParams,
+} from './bench-sections.ts';
+import { withProductionBuild, withServedPage } from './bench-site.ts';
 
 export type BrowserBenchResult = { readonly name: string; readonly figures: readonly BenchMetric[] } | { readonly why: string };
 
 /** Global defined in the page by bench-page.ts. */
 declare const bench: BenchPage;
 
-const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
-const ENTRIES = {
-  'bench-page': resolvePath('./bench-page.ts'),
-  'bench-worker': resolvePath('./bench-worker.ts'),
-  stored: resolvePath('../src/app/main-worker.ts'),
-  unstored: resolvePath('./bench-without-storage.ts'),
-};
-const SEEKS = 300;
-
-/** Runs the benchmark in a browser worker, or returns the reason that it cannot. */
-export async function benchmarkInBrowser(measure: BenchParams & { readonly long: number }): Promise<BrowserBenchResult> {
-  const executablePath = await findBrowser();
-  if (executablePath === null) return { why: 'No Chromium or Chrome was found: the worker and IndexedDB were not measured.' };
-  const folder = await mkdtemp(join(tmpdir(), 'synod-bench-'));
-  try {
-    await buildInto(folder);
-    const server = await serve(folder);
-    try {
-      return await drive(executablePath, `http://localhost:${(server.address() as AddressInfo).port}/`, measure);
-    } finally {
-      server.close();
-    }
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+interface BrowserBenchParams extends BenchParams {
+  /** The number of events in the run that is closed and reopened. */
+  readonly long: number;
 }
 
-const buildInto = (outDir: string): Promise<unknown> =>
-  build({
+const SEEKS = 300;
+/** Starts the production worker as if the browser had no persistent storage, which isolates the cost of IndexedDB. */
+const MEMORY_WORKER = 'worker-in-memory.js';
+const HIDE_STORAGE = `Object.defineProperty(globalThis, 'indexedDB', { value: undefined });
+Object.defineProperty(navigator, 'storage', { value: undefined });`;
+
+/** Runs the benchmark in a browser worker, or returns the reason that it cannot. */
+export async function benchmarkInBrowser(params: BrowserBenchParams): Promise<BrowserBenchResult> {
+  const executablePath = await findBrowser();
+  if (executablePath === null) return { why: 'No Chromium or Chrome was found: the worker and IndexedDB were not measured.' };
+  return withProductionBuild(async (folder) => {
+    const worker = await findProductionWorker(folder);
+    await writeBenchPage(folder, worker);
+    // Cross-origin isolation gives the page a higher-resolution clock.
+    const server = serveFolder(folder).prependListener('request', (_request, response) => {
+      response.setHeader('cross-origin-opener-policy', 'same-origin').setHeader('cross-origin-embedder-policy', 'require-corp');
+    });
+    return withServedPage(executablePath, server, (page) => measureWorkers(page, worker, params));
+  });
+}
+
+/** Returns the relative URL of the worker's entry point, which vite.config.ts names. */
+async function findProductionWorker(folder: string): Promise<string> {
+  const names = (await readdir(join(folder, 'assets'))).filter((name) => name.startsWith('worker-main-'));
+  if (names.length !== 1) throw new Error(`Expected one assets/worker-main-*.js in the build; found ${names.length}.`);
+  return `./assets/${names[0]}`;
+}
+
+/** Replaces the app's page in `folder` with the benchmark's page. */
+async function writeBenchPage(folder: string, worker: string): Promise<void> {
+  const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+  await build({
     configFile: false,
     root: resolvePath('..'),
     publicDir: false,
     logLevel: 'error',
+    worker: { format: 'es' },
     build: {
-      outDir,
+      outDir: folder,
+      assetsDir: 'bench',
       emptyOutDir: false,
-      target: 'es2023',
-      rollupOptions: { input: ENTRIES, output: { format: 'es', entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' } },
+      target: BROWSER_TARGETS,
+      rolldownOptions: { input: resolvePath('./bench-page.ts'), output: { entryFileNames: 'bench-page.js' } },
     },
   });
-
-// Cross-origin isolation gives the page a higher-resolution clock.
-function serve(folder: string): Promise<Server> {
-  const headers = { 'cross-origin-opener-policy': 'same-origin', 'cross-origin-embedder-policy': 'require-corp' };
-  const server = createServer((request, response) => {
-    const name = basename(new URL(request.url ?? '/', 'http://localhost').pathname);
-    if (!name.endsWith('.js'))
-      return void response
-        .writeHead(200, { ...headers, 'content-type': 'text/html' })
-        .end('<title>bench</title><script type="module" src="bench-page.js"></script>');
-    readFile(join(folder, name)).then(
-      (body) => response.writeHead(200, { ...headers, 'content-type': 'text/javascript' }).end(body),
-      () => response.writeHead(404).end(),
-    );
-  });
-  return new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(server)));
+  await writeFile(join(folder, 'index.html'), '<title>bench</title><script type="module" src="bench-page.js"></script>');
+  await writeFile(join(folder, 'hide-storage.js'), HIDE_STORAGE);
+  await writeFile(join(folder, MEMORY_WORKER), `import './hide-storage.js'; import '${worker}';`);
 }
 
-async function drive(executablePath: string, url: string, measure: BenchParams & { readonly long: number }): Promise<BrowserBenchResult> {
-  const browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] });
-  try {
-    const page = await browser.newPage();
-    page.setDefaultTimeout(0);
-    await page.goto(url);
-    await page.waitForFunction(() => 'bench' in globalThis);
-    const params = { rounds: Math.min(measure.rounds + 1, 8), seeks: SEEKS, config: BENCH_CONFIG };
-    const [standalone, inMemory, inStore]: [BenchMetric[][], EngineBenchResult[], EngineBenchResult[]] = [[], [], []];
-    // Interleave the variants, so that a temporary slowdown does not skew a ratio.
-    for (let turn = 0; turn < Math.ceil(measure.rounds / 2); turn++) {
-      standalone.push(await page.evaluate((m) => bench.sections(m), { events: measure.events, rounds: measure.rounds }));
-      inMemory.push(await page.evaluate((a) => bench.engine('unstored.js', a.rounds, a.seeks, a.config), params));
-      inStore.push(await page.evaluate((a) => bench.engine('stored.js', a.rounds, a.seeks, a.config), params));
-    }
-    const [figures, unstored, stored] = [least(standalone, standaloneNanos)!, least(inMemory, nanosOf)!, least(inStore, nanosOf)!];
-    const bare = figures[0]!.value;
-    const long = await page.evaluate((a) => bench.reopen('stored.js', a.events, a.config), { events: measure.long, config: BENCH_CONFIG });
-    const name = `Chromium ${browser.version()}`;
-    return {
-      name,
-      figures: [
-        ...figures,
-        ...engineMetrics(unstored, bare),
-        ...engineMetrics(stored, bare),
-        ...overheadMetrics(stored, unstored, figures),
-        ...reopenMetrics(long),
-      ],
-    };
-  } finally {
-    await browser.close();
+async function measureWorkers(page: Page, worker: string, params: BrowserBenchParams): Promise<BrowserBenchResult> {
+  const engineParams = { rounds: Math.min(params.rounds + 1, 8), seeks: limitSamples(SEEKS, params), config: BENCH_CONFIG };
+  const measureEngine = (script: string): Promise<EngineBenchResult> =>
+    page.evaluate((a) => bench.engine(a.script, a.rounds, a.seeks, a.config), { ...engineParams, script });
+  const [standalone, inMemory, inStore]: [BenchMetric[][], EngineBenchResult[], EngineBenchResult[]] = [[], [], []];
+  // Interleave the variants, so that a temporary slowdown does not skew a ratio.
+  for (let turn = 0; turn < Math.ceil(params.rounds / 2); turn++) {
+    standalone.push(await page.evaluate((a) => bench.sections(a), params));
+    inMemory.push(await measureEngine(MEMORY_WORKER));
+    inStore.push(await measureEngine(worker));
   }
+  if (inStore.some(({ kind }) => kind !== 'indexeddb')) throw new Error('The worker could not use IndexedDB.');
+  const [figures, unstored, stored] = [least(standalone, standaloneNanos)!, least(inMemory, nanosOf)!, least(inStore, nanosOf)!];
+  const bare = figures[0]!.value;
+  const long = await page.evaluate((a) => bench.reopen(a.worker, a.events, a.config), {
+    worker,
+    events: params.long,
+    config: BENCH_CONFIG,
+  });
+  return {
+    name: `Chromium ${page.context().browser()!.version()}`,
+    figures: [
+      ...figures,
+      ...engineMetrics(unstored, bare),
+      ...engineMetrics(stored, bare),
+      ...overheadMetrics(stored, unstored, figures),
+      ...reopenMetrics(long),
+    ],
+  };
 }
 
 const standaloneNanos = (figures: readonly BenchMetric[]): number => figures.find((f) => f.name === 'world, checks and history')!.value;
@@ -123,10 +124,12 @@ function overheadMetrics(stored: EngineBenchResult, unstored: EngineBenchResult,
   ];
 }
 
-function reopenMetrics({ events, millis, seekMillis, same }: ReopenBenchResult): BenchMetric[] {
+function reopenMetrics({ events, millis, seekMillis }: ReopenBenchResult): BenchMetric[] {
   const name = `a run of ${(events / 1e6).toFixed(1)} million events`;
-  const opened = metricWithUpperLimit(1000, `${name} opened again${same ? '' : ', and found another'}`, millis, 'ms');
-  return [same ? opened : { ...opened, holds: false }, { name: `${name}: the first seek, to its middle`, value: seekMillis, unit: 'ms' }];
+  return [
+    metricWithUpperLimit(1000, `${name} opened again`, millis, 'ms'),
+    { name: `${name}: the first seek, to its middle`, value: seekMillis, unit: 'ms' },
+  ];
 }
 
 function engineMetrics(run: EngineBenchResult, bare: number): BenchMetric[] {

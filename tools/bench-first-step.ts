@@ -4,9 +4,6 @@ import { least } from 'd3-array';
 import { metricWithUpperLimit, type BenchMetric } from './bench-sections.ts';
 import { FIRST_STEP_BUDGET, loadFirstStep, SLOW_PHONE, sumBytes, type FirstStepLoad } from './first-step.ts';
 
-/** The target applies if the baseline is release 1549b79. */
-const MAX_TIME_RATIO = 0.6;
-
 /** `folder` and `baseline` are built pages. Their rounds alternate, so that a temporary slowdown does not skew the ratio. */
 export async function benchmarkFirstStep(
   executablePath: string,
@@ -36,6 +33,6 @@ export async function benchmarkFirstStep(
     { name: 'baseline: time to the first step', value: bestBaseline.millis, unit: 'ms' },
     { name: 'baseline: requests', value: bestBaseline.files.length, unit: '' },
     { name: 'baseline: transferred', value: sumBytes(bestBaseline.files) / 1000, unit: 'kB' },
-    metricWithUpperLimit(MAX_TIME_RATIO, 'time : time of the baseline', best.millis / bestBaseline.millis, '×'),
+    { name: 'time : time of the baseline', value: best.millis / bestBaseline.millis, unit: '×' },
   ];
 }

@@ -17,7 +17,6 @@ export interface ReopenBenchResult {
   readonly millis: number;
   /** Duration of the first seek, to the middle of the run. */
   readonly seekMillis: number;
-  readonly same: boolean;
 }
 
 export interface BenchPage {
@@ -28,8 +27,11 @@ export interface BenchPage {
 
 const sections = (measure: BenchParams): Promise<BenchMetric[]> =>
   new Promise((resolve, reject) => {
-    const worker = new Worker('bench-worker.js', { type: 'module' });
-    worker.onmessage = ({ data }) => resolve(data as BenchMetric[]);
+    const worker = new Worker(new URL('./bench-worker.ts', import.meta.url), { type: 'module' });
+    worker.onmessage = ({ data }) => {
+      worker.terminate();
+      resolve(data as BenchMetric[]);
+    };
     worker.onerror = (e) => reject(new Error(e.message));
     worker.postMessage(measure);
   });
@@ -40,7 +42,7 @@ interface WorkerState {
 }
 
 function connectToWorker(worker: Worker, workerState: WorkerState): SendRequest {
-  const waiting = new Map<number, readonly [(value: unknown) => void, (why: Error) => void]>();
+  const waiting = new Map<number, readonly [(value: unknown) => void, (error: Error) => void]>();
   let last = 0;
   const request: SendRequest = (type, body = {}) =>
     new Promise((resolve, reject) => {
@@ -52,6 +54,9 @@ function connectToWorker(worker: Worker, workerState: WorkerState): SendRequest 
     else if (data.type === 'reply') waiting.get(data.id)![1](new Error(data.error));
     else if (data.type === 'frame') requestAnimationFrame(() => void request('painted'));
     else if (data.type === 'run') workerState.run = data.run;
+  };
+  worker.onerror = (event) => {
+    for (const [, reject] of waiting.values()) reject(new Error(`The engine worker failed: ${event.message}`));
   };
   return request;
 }
@@ -100,12 +105,12 @@ async function reopen(script: string, events: number, config: WorldConfig): Prom
   // Report the previous tab as closed, as a real tab would, so that the engine does not check whether it is still open.
   await requestSecond('start', { ...start, left: [workerState.run!.token] });
   const millis = performance.now() - startedAt;
-  const same = JSON.stringify(await requestSecond('digest')) === before;
+  if (JSON.stringify(await requestSecond('digest')) !== before) throw new Error('The reopened run differs from the stored run.');
   const seekTiming = performance.now();
   await requestSecond('seek', { event: Math.floor(event / 2) });
   const seekMillis = performance.now() - seekTiming;
   second.terminate();
-  return { events: event, millis, seekMillis, same };
+  return { events: event, millis, seekMillis };
 }
 
 (globalThis as unknown as { bench: BenchPage }).bench = { sections, engine, reopen };

@@ -27,7 +27,11 @@ export const BENCH_CONFIG: WorldConfig = {
 export interface BenchParams {
   readonly events: number;
   readonly rounds: number;
+  /** The most seeks, presses, questions or tables that one figure samples. Null means no limit. */
+  readonly samples: number | null;
 }
+
+export const limitSamples = (count: number, { samples }: BenchParams): number => Math.min(count, samples ?? count);
 
 /** One benchmark measurement, with an optional design target. */
 export interface BenchMetric {
@@ -181,11 +185,11 @@ function withHistory(events: number): void {
 export const clearRecordedEventQueues = (): void => recordings.clear();
 
 /** Seeks to random events, as the scrubber does, each followed by one step. */
-export function benchmarkSeeks({ events }: Pick<BenchParams, 'events'>): BenchMetric[] {
+export function benchmarkSeeks(params: BenchParams): BenchMetric[] {
   const timeline = new Timeline({ config: BENCH_CONFIG });
-  const count = Math.max(events, 100_000);
+  const count = Math.max(params.events, 100_000);
   for (let i = 0; i < count; i++) timeline.forward();
-  return measureRandomSeeks(timeline, `${Math.round(count / 1000)} thousand events`, 1000);
+  return measureRandomSeeks(timeline, `${Math.round(count / 1000)} thousand events`, limitSamples(1000, params));
 }
 
 export function measureRandomSeeks(timeline: Timeline, length: string, seeks: number): BenchMetric[] {
@@ -202,11 +206,14 @@ export function measureRandomSeeks(timeline: Timeline, length: string, seeks: nu
   return seekLatencyMetrics(`seek in ${length}`, durations);
 }
 
+/** The number of events that a sampled position keeps from an end of the run, so that steps exist on that side of it. */
+const marginOf = (timeline: Timeline): number => Math.min(10_000, timeline.tipEvent >> 1);
+
 /** Measures the engine's work for Next at random positions, with no steps cached: finding the step, seeking, and building the board and its motion. */
 export function measureNextStep(timeline: Timeline, length: string, presses: number): BenchMetric[] {
   const stream = makeRandomStream(3, 'bench');
   const durations = Array.from({ length: presses }, () => {
-    timeline.seek(randomBelow(stream, timeline.tipEvent - 10_000));
+    timeline.seek(randomBelow(stream, timeline.tipEvent - marginOf(timeline)));
     const startedAt = performance.now();
     const cursor = new StepCursor(timeline);
     const step = cursor.next()!;
@@ -228,7 +235,7 @@ export function measureNextStep(timeline: Timeline, length: string, presses: num
 export function measureWhy(timeline: Timeline, length: string, questions: number): BenchMetric[] {
   const stream = makeRandomStream(4, 'bench');
   const durations = Array.from({ length: questions }, (_, i) => {
-    timeline.seek(10_000 + randomBelow(stream, timeline.tipEvent - 10_000));
+    timeline.seek(marginOf(timeline) + randomBelow(stream, timeline.tipEvent - marginOf(timeline)));
     const { world } = timeline.shown;
     const cell = { kind: 'slot', slot: world.node(1).node.commitIndex - randomBelow(stream, 8), node: 2 } as const;
     const question = [cell, { kind: 'node', node: 1 } as const, { kind: 'client', client: world.sessions[0]!.client } as const][i % 3]!;

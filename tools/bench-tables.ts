@@ -5,7 +5,7 @@ import { answerTable } from '../src/core/table/table-answers.ts';
 import { randomPossibleTable } from '../src/protocols/paxos/table/testing.ts';
 import { makeTable, randomLogs } from '../src/protocols/raft/table/testing.ts';
 import { tableSolverOf } from '../src/core/table/table-solver.ts';
-import { metricWithUpperLimit, type BenchMetric, type BenchParams } from './bench-sections.ts';
+import { limitSamples, metricWithUpperLimit, type BenchMetric, type BenchParams } from './bench-sections.ts';
 
 const NODES = 7;
 const TABLES = 100;
@@ -17,11 +17,12 @@ const GENERATORS: Readonly<Record<string, (seed: number) => LogTable>> = {
 };
 
 /** Measures the time to answer all five questions about one table, and reports the slowest table of each protocol. */
-export function benchmarkTableSolvers({ rounds }: Pick<BenchParams, 'rounds'>): BenchMetric[] {
+export function benchmarkTableSolvers(params: BenchParams): BenchMetric[] {
+  const tables = limitSamples(TABLES, params);
   return Object.entries(GENERATORS).map(([name, generate]) => {
-    const bestTime = (seed: number): number => Math.min(...Array.from({ length: rounds }, () => timeAnswers(generate(seed))));
-    const slowest = Math.max(...Array.from({ length: TABLES }, (_, i) => bestTime(i + 1)));
-    return metricWithUpperLimit(1000, `table solver, ${name}, slowest of ${TABLES} tables`, slowest, 'ms');
+    const bestTime = (seed: number): number => Math.min(...Array.from({ length: params.rounds }, () => timeAnswers(generate(seed))));
+    const slowest = Math.max(...Array.from({ length: tables }, (_, i) => bestTime(i + 1)));
+    return metricWithUpperLimit(1000, `table solver, ${name}, slowest of ${tables} tables`, slowest, 'ms');
   });
 }
 

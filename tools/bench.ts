@@ -1,7 +1,5 @@
 // npm run bench: measures the cost per event in Node and in a browser worker. Results are ratios to a bare heap loop over the same events,
 // so they are comparable across machines. Sections are interleaved over several rounds, and the best round is reported.
-// --long: events in the run that is closed and reopened. --json: machine-readable output. --quick: shorter runs. --node: skip the browser.
-// --page: only the whole page. --first-step: only its first load. --baseline: another built page, which is measured too.
 import '../src/protocols/register/all.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,18 +17,29 @@ import {
   clearRecordedEventQueues,
   benchmarkEventCost,
   benchmarkSeeks,
+  limitSamples,
   measureNextStep,
   measureWhy,
   measureRandomSeeks,
   type BenchMetric,
+  type BenchParams,
 } from './bench-sections.ts';
 import { benchmarkTableSolvers } from './bench-tables.ts';
 
-const USAGE = `npm run bench -- [--events N] [--rounds N] [--long N] [--quick] [--node | --page | --first-step] [--baseline FOLDER] [--json]`;
+const USAGE = `npm run bench -- [--events N] [--rounds N] [--samples N] [--long N] [--quick] [--node | --page | --first-step] [--baseline FOLDER] [--json]
 
-interface Options {
-  readonly events: number;
-  readonly rounds: number;
+  --events N         the number of events in each section (default: 100000)
+  --rounds N         the number of rounds, of which the best is reported (default: 7)
+  --samples N        time at most N seeks, presses, questions or tables for each figure
+  --long N           the number of events in the run that is closed and reopened (default: 3000000)
+  --quick            use fewer events and rounds
+  --node             measure only the engine in Node
+  --page             measure only the whole page
+  --first-step       measure only the page's first load
+  --baseline FOLDER  also measure the page in the dist folder of another checkout
+  --json             print the result as JSON`;
+
+interface Options extends BenchParams {
   readonly long: number;
   readonly json: boolean;
   /** Skip the browser benchmarks. */
@@ -67,6 +76,7 @@ function readOptions(args: readonly string[]): Options {
   let options: Options = {
     events: 100_000,
     rounds: 7,
+    samples: null,
     long: 3_000_000,
     json: false,
     nodeOnly: false,
@@ -77,7 +87,7 @@ function readOptions(args: readonly string[]): Options {
   const given = parseArguments(args, {
     command: 'bench',
     flags: ['--json', '--node', '--page', '--first-step', '--quick'],
-    values: ['--events', '--rounds', '--long', '--baseline'],
+    values: ['--events', '--rounds', '--samples', '--long', '--baseline'],
   });
   for (const option of given.options) {
     const { name } = option;
@@ -87,7 +97,7 @@ function readOptions(args: readonly string[]): Options {
     else if (name === '--first-step') options = { ...options, firstStepOnly: true };
     else if (name === '--baseline') options = { ...options, baseline: option.value ?? '' };
     else if (name === '--quick') options = { ...options, events: 30_000, rounds: 3, long: 500_000 };
-    else options = { ...options, [name.slice(2)]: parseCountOption(option, name === '--rounds' ? 1 : 1000) };
+    else options = { ...options, [name.slice(2)]: parseCountOption(option, name === '--rounds' || name === '--samples' ? 1 : 1000) };
   }
   if (options.nodeOnly && options.pageOnly) throw new UsageError('--node and --page cannot be used together.');
   if (options.nodeOnly && (options.firstStepOnly || options.baseline !== null))
@@ -98,7 +108,8 @@ function readOptions(args: readonly string[]): Options {
 }
 
 /** Checks that the cost per event does not grow, by comparing an early and a late tenth of a run ten times the usual length. */
-function benchmarkScaling({ events }: Options): BenchMetric[] {
+function benchmarkScaling(params: BenchParams): BenchMetric[] {
+  const { events } = params;
   clearRecordedEventQueues();
   const timeline = new Timeline({ config: BENCH_CONFIG });
   const tenths: number[] = [];
@@ -113,9 +124,9 @@ function benchmarkScaling({ events }: Options): BenchMetric[] {
   const million = `${((10 * events) / 1e6).toFixed(1)} million events`;
   return [
     metricWithUpperLimit(1.2, `last three tenths : early three tenths of ${million}`, late, '×'),
-    ...measureRandomSeeks(timeline, million, 400),
-    ...measureNextStep(timeline, million, 400),
-    ...measureWhy(timeline, million, 60),
+    ...measureRandomSeeks(timeline, million, limitSamples(400, params)),
+    ...measureNextStep(timeline, million, limitSamples(400, params)),
+    ...measureWhy(timeline, million, limitSamples(60, params)),
     metricWithUpperLimit(200, `heap with ${million} behind`, heap / 1e6, 'MB'),
   ];
 }

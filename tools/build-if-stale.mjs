@@ -25,7 +25,7 @@ export function buildIfStale({ force = false } = {}) {
   const sourcesHash = hashFiles(SOURCES);
   const stamp = () => `${sourcesHash} ${hashFiles(['dist'])}`;
   if (!force && existsSync(STAMP_FILE) && readFileSync(STAMP_FILE, 'utf8') === stamp()) return true;
-  console.log('Building the page.');
+  console.error('Building the page.'); // Standard output may be a tool's JSON.
   const env = { ...process.env, NODE_ENV: 'production' };
   if (run(process.execPath, [VITE, 'build', '--logLevel', 'warn'], { env }).status !== 0) return false;
   writeFileSync(STAMP_FILE, stamp());
