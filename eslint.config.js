@@ -127,6 +127,16 @@ const NO_SKIPPED_TESTS = [
   { selector: 'MemberExpression[property.name="waitForTimeout"]', message: 'Wait for a state, not for a fixed time.' },
 ];
 
+const NO_PINNED_SEEDS = [
+  'CallExpression[callee.object.name="fc"][callee.property.name=/^(assert|check|sample|configureGlobal)$/] > * > Property[key.name="seed"]',
+  'ObjectExpression:has(> Property[key.name="numRuns"]) > Property[key.name="seed"]',
+  'CallExpression[callee.name="makeRandomStream"][arguments.0.type="Literal"]',
+  'ForStatement > VariableDeclaration > VariableDeclarator[id.name="seed"][init.type="Literal"]',
+].map((selector) => ({
+  selector,
+  message: 'A property test obeys SYNOD_SEED. Give fast-check no seed, and take other seeds from src/base/seed-testing.ts.',
+}));
+
 const INEXACT_MATH = 'random|log.*|exp.*|pow|a?(sin|cos|tan)h?|atan2|cbrt|hypot';
 const NO_NONDETERMINISM = [
   {
@@ -175,6 +185,7 @@ export default tseslint.config(
       'no-warning-comments': 'error',
     },
   },
+  { files: [...TESTS, ...TEST_SUPPORT], rules: { 'no-restricted-syntax': ['error', ...NO_SKIPPED_TESTS, ...NO_PINNED_SEEDS] } },
   {
     files: ['**/*.{ts,tsx}'],
     ignores: TESTS,
@@ -239,6 +250,10 @@ export default tseslint.config(
       'no-restricted-globals': ['error', 'Date', 'Intl', 'Promise'],
       'no-restricted-syntax': ['error', ...NO_NONDETERMINISM],
     },
+  },
+  {
+    files: DETERMINISTIC.flatMap((folder) => TEST_SUPPORT.map((support) => [folder, support])),
+    rules: { 'no-restricted-syntax': ['error', ...NO_NONDETERMINISM, ...NO_PINNED_SEEDS] },
   },
   {
     files: ['src/**/*.tsx'],

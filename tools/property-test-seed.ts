@@ -1,4 +1,5 @@
-// Property tests use a fixed seed, so that results depend only on the code. To try other inputs: SYNOD_SEED=7 npm run unit
+// Makes fast-check use SYNOD_SEED.
 import fc from 'fast-check';
+import { BASE_SEED } from '../src/base/seed-testing.ts';
 
-fc.configureGlobal({ seed: Number(process.env['SYNOD_SEED'] ?? 1) });
+fc.configureGlobal({ seed: BASE_SEED });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { propertySeed } from './seed-testing.ts';
 import { ChunkedArray } from './chunked-array.ts';
 import { digestText, digestValue, makeDigest, addIntegerToDigest, formatDigest } from './digest.ts';
 import { heapKeyPrecedes, Heap, type HeapKey } from './heap.ts';
@@ -90,13 +91,13 @@ describe('random streams', () => {
   });
 
   it('advance independently after cloning', () => {
-    const s = makeRandomStream(7, 'x');
+    const s = makeRandomStream(propertySeed(7), 'x');
     const copy = cloneRandomStream(s);
     expect(nextUint32(copy)).toBe(nextUint32(s));
   });
 
   it('return values within their bounds', () => {
-    const s = makeRandomStream(3, 'bounds');
+    const s = makeRandomStream(propertySeed(3), 'bounds');
     for (let i = 0; i < 2000; i++) {
       expect(randomBelow(s, 7)).toBeLessThan(7);
       const b = randomBetween(s, 5, 6);

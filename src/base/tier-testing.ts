@@ -1,4 +1,5 @@
 // Divides a randomized test's seeds among the quick, slow and soak suites (docs/development/testing.md). Each runs the same assertions.
+import { propertySeeds } from './seed-testing.ts';
 
 export interface SeedRange {
   readonly seeds: readonly number[];
@@ -8,15 +9,15 @@ export interface SeedRange {
   readonly tags: string[];
 }
 
-/** `lastSeeds` gives the last seed of the quick, slow and soak suites. The seed ranges are consecutive and start at 1. */
+/** `lastSeeds` gives the last seed of the quick, slow and soak suites. The ranges are consecutive, and SYNOD_SEED shifts them. */
 export function seedRangesByTier(lastSeeds: { readonly quick: number; readonly slow?: number; readonly soak?: number }): SeedRange[] {
   const ranges: SeedRange[] = [];
   for (const tier of ['quick', 'slow', 'soak'] as const) {
-    const first = (ranges.at(-1)?.seeds.at(-1) ?? 0) + 1;
+    const used = ranges.flatMap((range) => range.seeds).length;
     const last = lastSeeds[tier];
     if (last === undefined) continue;
-    const seeds = Array.from({ length: last - first + 1 }, (_, i) => first + i);
-    ranges.push({ seeds, label: `seeds ${first} to ${last}`, tags: tier === 'quick' ? [] : [tier] });
+    const seeds = propertySeeds(last).slice(used);
+    ranges.push({ seeds, label: `seeds ${seeds[0]} to ${seeds.at(-1)}`, tags: tier === 'quick' ? [] : [tier] });
   }
   return ranges;
 }

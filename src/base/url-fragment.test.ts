@@ -11,7 +11,7 @@ import {
   type UrlFragmentInput,
 } from './url-fragment.ts';
 
-const SEEDED = { seed: 21, numRuns: 150 };
+const SETTINGS = { numRuns: 150 };
 
 /** The parameters that `parseFragment` must return for formatted values. */
 const asParams = (values: UrlFragmentInput): Map<string, string> =>
@@ -51,7 +51,7 @@ it('round-trips any values with both escape functions', () => {
           asParams(values),
         );
     }),
-    SEEDED,
+    SETTINGS,
   );
 });
 
@@ -65,7 +65,7 @@ it('parses malformed fragments like URLSearchParams', () => {
       const names = [...reference.keys()].filter((name) => name !== '');
       expect(parseFragment(`#${text}`)).toEqual(new Map(names.map((name) => [name, reference.get(name)])));
     }),
-    SEEDED,
+    SETTINGS,
   );
 });
 

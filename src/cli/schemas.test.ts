@@ -1,6 +1,7 @@
 // Checks the JSON Schemas in public/ against real output. The validator below implements only the keywords that those schemas use.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { propertySeed } from '../base/seed-testing.ts';
 import { TRACE_FILE_VERSION } from '../core/trace/version.ts';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import { writeScenarioJson } from '../core/scenario/scenario-json.ts';
@@ -75,12 +76,10 @@ function fieldsMatch(root: Schema, s: Schema, v: object): boolean {
 describe('public/synod-events.schema.json', () => {
   it('accepts every line of random runs, and rejects a wrong type or an extra field', { tags: ['slow'] }, () => {
     const schema = load('synod-events.schema.json');
-    const raftRuns = [2, 3].map((seed) => runFuzzSeed(seed, { protocol: 'raft', switches: [], maxEvents: 800 }));
+    const raftRuns = [2, 3].map(propertySeed).map((seed) => runFuzzSeed(seed, { protocol: 'raft', switches: [], maxEvents: 800 }));
     for (const run of [
       ...raftRuns,
-      runFuzzSeed(1),
-      runFuzzSeed(8),
-      runFuzzSeed(21),
+      ...[1, 8, 21].map((n) => runFuzzSeed(propertySeed(n))),
       runFuzzSeed(3, { switches: ['own-value'], maxEvents: 1500 }),
     ])
       for (const text of writeExportLines(makeEventLinesWriter(run.header), replayFlattenedRun(run))) {

@@ -1,5 +1,6 @@
 // Compares the per-event check of I10 with the linearizability checker, on runs in which deposed leaders answer reads.
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../base/seed-testing.ts';
 import { makeRandomStream, pickRandom, randomBelow } from '../../base/prng.ts';
 import type { Operation } from '../../consensus/entry.ts';
 import { ScenarioRunner } from '../scenario/runner.ts';
@@ -45,8 +46,8 @@ function runWithStaleLeaders(protocol: ProtocolName, seed: number) {
 
 describe.each(['multi-paxos', 'raft'] as const)('I10 in %s', (protocol) => {
   it('reports every history that is not linearizable, and otherwise only stale reads of an absent key', () => {
-    const runs = Array.from({ length: 30 }, (_, seed) => runWithStaleLeaders(protocol, seed));
-    for (const [seed, { violation, isLinearizable }] of runs.entries())
+    const runs = propertySeeds(30).map((seed) => ({ seed, ...runWithStaleLeaders(protocol, seed) }));
+    for (const { seed, violation, isLinearizable } of runs)
       if (!isLinearizable) expect(violation?.invariant, `seed ${seed}`).toBe('I10');
       else if (violation !== null) expect(violation.facts[1], `seed ${seed}`).toContain('with version 0');
     expect(runs.filter((run) => !run.isLinearizable).length).toBeGreaterThan(10);

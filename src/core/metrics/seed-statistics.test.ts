@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { propertySeed } from '../../base/seed-testing.ts';
 import { formatDuration } from '../../base/format.ts';
 import { makeRandomStream, randomBetween } from '../../base/prng.ts';
 import { compareSamples, describeSampleDifferences, formatSampleRange } from './seed-statistics.ts';
@@ -24,7 +25,7 @@ it.each([
 });
 
 it('rarely reports a difference between samples of the same distribution', () => {
-  const stream = makeRandomStream(1, 'samples');
+  const stream = makeRandomStream(propertySeed(1), 'samples');
   const draw = (): number[] => Array.from({ length: 10 }, () => randomBetween(stream, 200, 400));
   const orders = Array.from({ length: 2_000 }, () => compareSamples(draw(), draw()));
   expect(orders.filter((order) => order !== 'no-difference').length).toBeLessThan(40);

@@ -43,7 +43,7 @@ describe('the engine line', () => {
         const [named, read] = [declaredEngineVersion(text), readScenario(text)];
         return !read.ok || (read.value.engine === named && declaredEngineVersion(removeEngineDirective(text)) === null);
       }),
-      { seed: 1, numRuns: 1000 },
+      { numRuns: 1000 },
     );
   });
 });

@@ -1,5 +1,6 @@
 // Elections in the style of exam questions: explicit ballot numbers, and proposers that are not acceptors.
 import { expect, it } from 'vitest';
+import { propertySeeds } from '../../base/seed-testing.ts';
 import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
 import type { SimulationInput } from '../sim/inputs.ts';
 import { FaultInjector } from '../search/fault-injector.ts';
@@ -44,7 +45,7 @@ it('[E10] a proposer that is not an acceptor needs two of three promises and two
 
 it('[E10] proposers that are not acceptors violate no invariant in random runs', { tags: ['slow'] }, () => {
   let timesElected = 0;
-  for (let seed = 1; seed <= 60; seed++) {
+  for (const seed of propertySeeds(60)) {
     const world = makePaxosWorld({ config: randomSearchConfig(seed, []) });
     const checks = new PaxosChecks(world);
     const chaos = new FaultInjector(seed);

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { propertySeeds } from '../../base/seed-testing.ts';
 import type { Result } from '../../base/result.ts';
 import { protocolNames } from '../sim/protocol-catalog.ts';
 import { tableSolverOf } from '../table/table-solver.ts';
@@ -33,8 +34,8 @@ it('has the entries that a Raft server received in a snapshot', () => {
 });
 
 it.each(protocolNames())('is possible at any point of a %s run with crashes and checkpoints', (protocol) => {
-  for (let seed = 1; seed <= 12; seed++) {
-    const faults = [1, 2, 3].flatMap((n) => [`run ${150 + seed * 7}ms`, `crash n${n}`, 'run 300ms', `restart n${n}`]).slice(0, seed);
+  for (const [i, seed] of propertySeeds(12).entries()) {
+    const faults = [1, 2, 3].flatMap((n) => [`run ${157 + i * 7}ms`, `crash n${n}`, 'run 300ms', `restart n${n}`]).slice(0, i + 1);
     const table = tableAfter(`cluster 3 protocol=${protocol} seed=${seed} checkpoint=8 loss=5% timeout=100ms clients=1`, ...faults);
     expect(table.ok ? tableSolverOf(table.value).decide(table.value, { kind: 'possible' }) : table).toMatchObject({ verdict: 'yes' });
   }

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../base/seed-testing.ts';
 import { isClient, USER_CLIENT_ID } from '../../base/units.ts';
 import { clientOfSession, sessionIndexOf, formatSession, makeSessionId, type Entry } from '../../consensus/entry.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
@@ -130,7 +131,7 @@ describe('disks', () => {
 
   it('a crash keeps the synced rows and a prefix of the unsynced rows; a restart truncates a torn tail', () => {
     let torn = 0;
-    for (let seed = 0; seed < 40; seed++) {
+    for (const seed of propertySeeds(40)) {
       const w = world({ seed, syncMicros: 100_000, clients: 6, thinkMicros: 0, window: 16 });
       const leader = untilLeader(w);
       until(w, () => w.node(leader).disk.rows.length >= w.node(leader).disk.durable + 3);

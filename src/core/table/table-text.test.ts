@@ -265,7 +265,7 @@ it('reads a table in any accepted style as written, or refuses it with a line', 
         text,
       ).toEqual(expect.arrayContaining(remarks));
     }),
-    { seed: 1, numRuns: 400 },
+    { numRuns: 400 },
   );
 });
 
@@ -280,7 +280,7 @@ it('returns a grid or a sentence for a damaged table', () => {
       );
       expectGridOrSentence(text);
     }),
-    { seed: 1, numRuns: 400 },
+    { numRuns: 400 },
   );
 });
 
@@ -376,7 +376,7 @@ it('reads back any table that was printed as Markdown or as a scenario', () => {
       expect(tableFromText(printMarkdownTable(table))).toEqual(table);
       expect(scenarioToTable(tableToScenario(table))).toEqual({ ok: true, value: table });
     }),
-    { seed: 1, numRuns: 150 },
+    { numRuns: 150 },
   );
 });
 
@@ -408,6 +408,6 @@ it('returns a rectangular grid or a sentence for any text', { tags: ['slow'] }, 
   );
   fc.assert(
     fc.property(fc.array(piece, { maxLength: 25, size: 'max' }), (pieces) => expectGridOrSentence(pieces.flat().join(''))),
-    { seed: 1, numRuns: 1500 },
+    { numRuns: 1500 },
   );
 });

@@ -1,6 +1,7 @@
 // Deterministically derives invalid trace files from a valid one: truncated, reordered, mistyped, oversized, wrongly encoded, or extremely
 // expensive to replay.
 import { randomBetween, makeRandomStream, pickRandom } from '../../base/prng.ts';
+import { propertySeeds } from '../../base/seed-testing.ts';
 
 export interface InvalidTraceFile {
   readonly name: string;
@@ -149,7 +150,7 @@ function* oversizedFiles(lines: readonly string[]): Generator<InvalidTraceFile> 
 
 // Replaces, deletes or duplicates a few characters, chosen by seed.
 function* scrambledFiles(good: string): Generator<InvalidTraceFile> {
-  for (let seed = 1; seed <= 80; seed++) {
+  for (const seed of propertySeeds(80)) {
     const random = makeRandomStream(seed, 'hostile');
     let text = good;
     for (let n = randomBetween(random, 1, 6); n > 0; n--) {

@@ -1,5 +1,6 @@
 // Tests view data from real simulations: chosen slots against an independent oracle, crashed nodes, and size bounds.
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../base/seed-testing.ts';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord } from '../sim/events.ts';
@@ -79,7 +80,7 @@ const FAULTS: readonly SimulationInput[] = [
 
 describe('ground truth row', () => {
   it('matches the durable votes through crashes, elections and message loss', { tags: ['slow'] }, () => {
-    for (const seed of [1, 2, 3, 4, 5, 6]) {
+    for (const seed of propertySeeds(6)) {
       const w = world({ seed, lossPpm: 60_000, syncMicros: 6_000, clients: 4, electionTimeoutMicros: 60_000, keys: 3 });
       const oracle = new ChosenOracle();
       for (let i = 0; i < 4000; i++) {

@@ -1,5 +1,6 @@
 // Tests persistence: saving before the UI updates, resuming a killed tab, power failure, storage failures and multiple tabs.
 import { describe, expect, it } from 'vitest';
+import { propertySeed } from '../../base/seed-testing.ts';
 import { makeRandomStream, randomBelow } from '../../base/prng.ts';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
 import type { RunDatabase } from '../storage/run-database.ts';
@@ -345,7 +346,7 @@ describe('another tab', () => {
 
 describe('disks', () => {
   it('stores crashes, torn tails, lost and damaged disks, and forks exactly', { tags: ['slow'] }, async () => {
-    const random = makeRandomStream(4, 'faults');
+    const random = makeRandomStream(propertySeed(4), 'faults');
     const page = await HostTestPage.open(new FakeBrowserStorage(), loaded);
     await page.request('input', { input: { kind: 'set', field: 'syncMicros', value: 30_000 } });
     for (let i = 0; i < 60; i++) {

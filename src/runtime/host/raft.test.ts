@@ -2,6 +2,7 @@
 // Tests that Raft runs are described, drawn, stored, saved and exported correctly, and can be compared with Multi-Paxos.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../base/seed-testing.ts';
 import type { Result } from '../../base/result.ts';
 import { deserializeSimState, serializeSimState } from '../../core/history/snapshot.ts';
 import { Timeline } from '../../core/history/timeline.ts';
@@ -50,7 +51,7 @@ function playCourse({ header, journal, events }: FlattenedRun, onEvent: (t: Time
   return t;
 }
 
-const RANDOM = Array.from({ length: 25 }, (_, i) => runFuzzSeed(i + 1, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' }));
+const RANDOM = propertySeeds(25).map((seed) => runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft' }));
 
 describe('random runs of Raft', () => {
   it('are described and drawn with Raft terms and rule tags', () => {

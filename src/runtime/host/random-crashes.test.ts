@@ -4,6 +4,7 @@
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../base/seed-testing.ts';
 import { randomBelow, makeRandomStream } from '../../base/prng.ts';
 import { seedRangesByTier } from '../../base/tier-testing.ts';
 import { Timeline } from '../../core/history/timeline.ts';
@@ -97,7 +98,7 @@ describe.each([
   it('reopens with every disk matching the store', async () => {
     let truncated = 0;
     let added = 0;
-    for (let seed = 1; seed <= (kind === 'memory' ? 60 : 20); seed++) {
+    for (const seed of propertySeeds(kind === 'memory' ? 60 : 20)) {
       const device = make();
       if (kind !== 'memory') globalThis.indexedDB = new IDBFactory();
       await runUntilKilled(device, seed);

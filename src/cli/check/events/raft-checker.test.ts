@@ -1,5 +1,6 @@
 // Tests the independent checker on Raft's event lines: Synod's own runs, and the lines of other implementations.
 import { describe, expect, it } from 'vitest';
+import { propertySeed } from '../../../base/seed-testing.ts';
 import { makeRandomStream, pickRandom, randomBelow } from '../../../base/prng.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import { Moment } from '../../../core/history/moment.ts';
@@ -57,7 +58,7 @@ describe('Raft runs with all rules on', () => {
 it('never throws on Raft lines that are removed or have wrong values', () => {
   const lines = linesOf(scenarioRun('cluster 3 protocol=raft checkpoint=2\ntimeout n1\nrun until applied 3\npower failure', 10));
   const values = ['0', '1', '7', '-1', '9007199254740991', 'null', '"n2"', '[]', '{}'];
-  const stream = makeRandomStream(1, 'mutations');
+  const stream = makeRandomStream(propertySeed(1), 'mutations');
   const mutate = (line: string): string =>
     line.replace(/(?<=:)(\d+|"[^"]*")/g, (value) => (randomBelow(stream, 10) === 0 ? pickRandom(stream, values) : value));
   const found = new Set<string>();

@@ -1,6 +1,7 @@
 // Tests the checker on handwritten histories, against brute force on small random histories, and on simulated runs.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../../base/seed-testing.ts';
 import type { Operation, OperationResult } from '../../../consensus/entry.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
 import { DEFAULT_CONFIG } from '../../sim/config.ts';
@@ -122,7 +123,7 @@ describe('compared with brute force', () => {
         seen[verdict ? 'yes' : 'no']++;
         expect(verdict).toBe(bruteForceLinearizable(history, ABSENT_KEY_STATE));
       }),
-      { numRuns: 3000, seed: 7 },
+      { numRuns: 3000 },
     );
     expect(seen.yes).toBeGreaterThan(100);
     expect(seen.no).toBeGreaterThan(100);
@@ -171,7 +172,7 @@ describe('simulated runs', () => {
   }
 
   it('are linearizable with all rules enabled', () => {
-    for (let seed = 1; seed <= 6; seed++) {
+    for (const seed of propertySeeds(6)) {
       const verdict = checkLinearizability(run([], seed, true));
       expect(verdict.operations).toBeGreaterThan(100);
       expect(verdict).toMatchObject({ window: null, undecided: [] });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { protocolNames } from '../../sim/protocol-catalog.ts';
 import { bugSearchAdapterOf } from '../protocol-search.ts';
+import { propertySeeds } from '../../../base/seed-testing.ts';
 import { DEFAULT_CONFIG, isUnsafeConfig, parseWorldConfig } from '../../sim/config.ts';
 import { OptionPairCollector, possibleOptionPairs, coverageRarestFirst, emptyFuzzTotals } from '../search-totals.ts';
 import { baseConfigOf, DEFAULT_FUZZ_OPTIONS, replayRun } from '../run-seed.ts';
@@ -15,7 +16,7 @@ describe.each(protocolNames())('the guided search of %s', (protocol) => {
   const options = { ...DEFAULT_FUZZ_OPTIONS, protocol };
 
   it('draws valid and safe configurations', () => {
-    for (let seed = 1; seed <= 200; seed++) {
+    for (const seed of propertySeeds(200)) {
       const config = randomQuietConfig(baseConfigOf(seed, options));
       expect([seed, parseWorldConfig(config).ok, isUnsafeConfig(config)]).toEqual([seed, true, false]);
     }

@@ -2,6 +2,7 @@
 // Validates exported traces against Perfetto's import rules: events sort by time, then longest span first; spans on a track nest; a flow
 // arrow binds to the innermost open span; events with the same category and ID form one track, named by its first event.
 import { describe, expect, it } from 'vitest';
+import { propertySeed } from '../../../base/seed-testing.ts';
 import { runFuzzSeed } from '../../search/run-seed.ts';
 import { ChromeTraceWriter } from './chrome.ts';
 import { replayFlattenedRun, type FlattenedRun } from './replay-events.ts';
@@ -63,7 +64,7 @@ class Tracks {
   }
 }
 
-const RUNS = [1, 3, 8, 13, 21].map((seed) => runFuzzSeed(seed));
+const RUNS = [1, 3, 8, 13, 21].map((n) => runFuzzSeed(propertySeed(n)));
 
 describe('Chrome trace events', () => {
   it('have the fields required by their phase and belong to uniquely named tracks', () => {

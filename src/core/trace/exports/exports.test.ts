@@ -5,6 +5,7 @@ import { runInNewContext } from 'node:vm';
 import { csvParse } from 'd3-dsv';
 import { parseEDNString } from 'edn-data';
 import { describe, expect, it } from 'vitest';
+import { propertySeed } from '../../../base/seed-testing.ts';
 import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
 import { runFuzzSeed } from '../../search/run-seed.ts';
 import { makeHistoryWriter } from './client-history.ts';
@@ -15,7 +16,7 @@ import { makeMetricsWriter } from './metrics.ts';
 import { makeShivizWriter } from './shiviz.ts';
 import { writeExportLines } from './testing.ts';
 
-const RUNS = [1, 3, 8, 13, 21].map((seed) => runFuzzSeed(seed));
+const RUNS = [1, 3, 8, 13, 21].map((n) => runFuzzSeed(propertySeed(n)));
 
 const textOf = (writer: ExportWriter, run: FlattenedRun): string =>
   [...writeExportLines(writer, replayFlattenedRun(run))].map((l) => `${l}\n`).join('');

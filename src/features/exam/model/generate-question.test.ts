@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { propertySeed } from '../../../base/seed-testing.ts';
 import { makeRandomStream } from '../../../base/prng.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import { replayDemonstration } from '../../../core/table/testing.ts';
@@ -71,7 +72,10 @@ describe.each(KINDS.map((kind) => [formatQuestionKind(kind), kind] as const))('%
 
 it('finds a question for every misconception that a kind targets in edition 1', { tags: ['slow'] }, () => {
   for (const recipe of KINDS.flatMap((kind) => listRecipes(kind, 1)))
-    expectSoundQuestion(makeQuestionGenerator(recipe)(makeRandomStream(1, 'test')), `${formatQuestionKind(recipe.kind)} ${recipe.target}`);
+    expectSoundQuestion(
+      makeQuestionGenerator(recipe)(makeRandomStream(propertySeed(1), 'test')),
+      `${formatQuestionKind(recipe.kind)} ${recipe.target}`,
+    );
 });
 
 /** The arguments of a solution that need more than counting a majority, and the answer that is wrong for each misconception. */

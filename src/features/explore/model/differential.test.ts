@@ -2,6 +2,7 @@
 // simulator continue for a few events, and asks the model checker for the resulting state, for the last event, and for both together
 // with the messages in flight.
 import { describe, expect, it } from 'vitest';
+import { propertySeed } from '../../../base/seed-testing.ts';
 import { makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../../base/prng.ts';
 import type { Moment } from '../../../core/history/moment.ts';
 import { conditionHolds, parseCondition, printCondition, type ScenarioCondition } from '../../../core/scenario/condition.ts';
@@ -198,7 +199,7 @@ function compareWithRun(options: string, seed: number): { readonly missed: strin
 }
 
 function expectAgreement(options: string, firstSeed: number, seeds: number): void {
-  const results = Array.from({ length: seeds }, (_, i) => compareWithRun(options, firstSeed + i));
+  const results = Array.from({ length: seeds }, (_, i) => compareWithRun(options, propertySeed(firstSeed + i)));
   expect(results.flatMap((r) => r.missed)).toEqual([]);
   expect(results.reduce((sum, r) => sum + r.undecided, 0)).toBeLessThanOrEqual(2 * seeds); // There are three searches per seed.
 }

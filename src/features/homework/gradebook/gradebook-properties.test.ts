@@ -179,7 +179,7 @@ it('fills in every export as written, or names what it cannot know', () =>
       const reported = new Set(commentsNotWritten.map(({ student }) => student));
       expect(inputs.filter(({ name, mark }) => asText(bytes).includes(mark.comment) === reported.has(name))).toEqual([]);
     }),
-    { seed: 1, numRuns: 120 },
+    { numRuns: 120 },
   ));
 
 it('reads or refuses a damaged file, and filling in nothing changes nothing', () => {
@@ -201,6 +201,6 @@ it('reads or refuses a damaged file, and filling in nothing changes nothing', ()
       if (plan.column.index < gradebook.header.cells.length)
         expect(Buffer.compare(fill(gradebook, []).bytes, gradebook.document.bytes)).toBe(0);
     }),
-    { seed: 1, numRuns: 80 },
+    { numRuns: 80 },
   );
 });

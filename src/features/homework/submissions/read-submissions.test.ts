@@ -268,7 +268,7 @@ describe('properties', () => {
         for (const a of all.filter(({ student }) => student !== ''))
           for (const b of all) if (a.student === b.student || a.studentKey === b.studentKey) expect(sourceOf(b).id).toBe(sourceOf(a).id);
       }),
-      { seed: 20, numRuns: 200 },
+      { numRuns: 200 },
     ),
   );
 
@@ -289,7 +289,7 @@ describe('properties', () => {
           expect(refusal).not.toContain('cannot be read:');
         }
       }),
-      { seed: 14, numRuns: 300 },
+      { numRuns: 300 },
     ),
   );
 });

@@ -1,5 +1,6 @@
 // Over many random situations, the grader must accept exactly the answers that SPEC.md allows and name a violated rule for all others.
 import { expect, it } from 'vitest';
+import { propertySeed, propertySeeds } from '../../../base/seed-testing.ts';
 import { randomBelow, makeRandomStream, type RandomStream } from '../../../base/prng.ts';
 import {
   applicableQuestions,
@@ -40,12 +41,12 @@ const EXPECTED_RULES = [
 ];
 
 it('accepts the answers that the rules allow and names a violated rule for the others', { tags: ['soak'] }, () => {
-  const stream = makeRandomStream(14, 'moves');
+  const stream = makeRandomStream(propertySeed(14), 'moves');
   const named = new Set<string>();
   const mistakes: string[] = [];
   let allowed = 0;
   for (const level of PRACTICE_LEVELS)
-    for (let seed = 1; seed <= (EXERCISES[level.id] ?? 0); seed++)
+    for (const seed of propertySeeds(EXERCISES[level.id] ?? 0))
       for (const { situation, questions } of makeExercise(level, seed).steps) {
         const right = computeCorrectAnswers(situation, questions);
         const others = Array.from({ length: ANSWERS_PER_STEP }, (_, n) =>

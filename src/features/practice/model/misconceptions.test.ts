@@ -1,6 +1,7 @@
 // @module-tag slow
 // Tests that exercises expose misconceptions, that feedback names the values of the situation, and that links keep their exercises.
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../../base/seed-testing.ts';
 import { formatBallot } from '../../../consensus/ballot.ts';
 import { formatEntry } from '../../../consensus/entry.ts';
 import { reportedVotesIn } from './proposer.ts';
@@ -8,7 +9,7 @@ import { applicableQuestions, computeCorrectAnswers, incomingMessage } from './d
 import { makeExercise, PRACTICE_LEVELS, type PracticeExercise } from './exercise.ts';
 import { explainAnswer } from './explanations.ts';
 
-const exercises = PRACTICE_LEVELS.flatMap((level) => [1, 2, 3, 4, 5].map((seed) => makeExercise(level, seed)));
+const exercises = PRACTICE_LEVELS.flatMap((level) => propertySeeds(5).map((seed) => makeExercise(level, seed)));
 const steps = exercises.flatMap((exercise) => exercise.steps);
 
 /** Returns the questions about a slot in which different entries were reported, with the reports. */

@@ -2,6 +2,7 @@
 // Over many random runs, the grader must accept the engine's decisions. With a protocol rule disabled, the grader must reject the resulting
 // decisions and cite that rule.
 import { describe as group, expect, it } from 'vitest';
+import { propertySeeds } from '../../../base/seed-testing.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { ScenarioRunner } from '../../../core/scenario/runner.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
@@ -23,7 +24,7 @@ import { sameBallot } from '../../../consensus/ballot.ts';
 import { describeNodeKnowledge } from './node-knowledge.ts';
 import { firstDiskRecordWritten } from './acceptor.ts';
 
-const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
+const SEEDS = propertySeeds(12);
 const exercises = PRACTICE_LEVELS.flatMap((level) => SEEDS.map((seed) => makeExercise(level, seed)));
 const steps: readonly ExerciseStep[] = exercises.flatMap((e) => e.steps);
 const stepsFor = (decision: string): readonly ExerciseStep[] => steps.filter((s) => s.decision === decision);

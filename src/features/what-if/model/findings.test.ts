@@ -1,6 +1,7 @@
 // Compares random pairs of runs and verifies each reported difference independently, by replaying both runs' inputs and counting events or
 // reading the disks.
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../../base/seed-testing.ts';
 import { makeRandomStream, pickRandom } from '../../../base/prng.ts';
 import type { Micros } from '../../../base/units.ts';
 import { drainGenerator } from '../../../core/history/searching.ts';
@@ -133,7 +134,7 @@ function checkFinding(clause: WhatIfFinding, answer: WhatIfResult, both: readonl
 describe('comparing two runs', () => {
   it('reports only true findings for random pairs of runs', { tags: ['soak'] }, () => {
     const findingCounts = new Map<WhatIfFinding['kind'], number>();
-    for (let seed = 1; seed <= 60; seed++) {
+    for (const seed of propertySeeds(60)) {
       const run = makeRandomWhatIfRun(seed);
       const change = pickRandom(makeRandomStream(seed, 'changes'), CHANGES);
       if (changedConfigFields(run.header.config, change).length === 0) continue;

@@ -1,5 +1,6 @@
 // Replaying a what-if script with unchanged settings must reproduce the original run's recorded inputs exactly.
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../../base/seed-testing.ts';
 import { drainGenerator } from '../../../core/history/searching.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { parseCondition } from '../../../core/scenario/condition.ts';
@@ -22,7 +23,7 @@ describe('what-if script', () => {
   });
 
   it('reproduces random runs when replayed with the same settings', { tags: ['slow'] }, () => {
-    for (let seed = 1; seed <= 40; seed++) {
+    for (const seed of propertySeeds(40)) {
       const run = makeRandomWhatIfRun(seed);
       const replayed = replay(run);
       expect(replayed.ends, `seed ${seed}`).toBeNull();
@@ -58,7 +59,7 @@ describe('what-if script', () => {
   });
 
   it('converts to a scenario that runs', { tags: ['slow'] }, () => {
-    for (let seed = 1; seed <= 20; seed++) {
+    for (const seed of propertySeeds(20)) {
       const run = makeRandomWhatIfRun(seed);
       const text = whatIfScriptToScenario(run, deriveWhatIfScriptSync(run), 'What I did');
       if (!text.ok) throw new Error(`seed ${seed}: ${text.error}`);

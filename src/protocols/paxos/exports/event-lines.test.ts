@@ -1,5 +1,6 @@
 // Checks the event-lines format against docs/reference/event-lines.md.
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../../base/seed-testing.ts';
 import { runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { makeEventLinesWriter } from '../../../core/trace/exports/event-lines.ts';
 import { replayFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
@@ -58,7 +59,7 @@ describe('event lines', () => {
 
   it('have consecutive numbers, monotonic times, earlier causes and all required fields', { tags: ['slow'] }, () => {
     const kinds = new Set<string>();
-    for (let seed = 1; seed <= 20; seed++) {
+    for (const seed of propertySeeds(20)) {
       const [, ...lines] = linesOf(seed);
       const malformed = lines.filter(
         (line, i) =>
@@ -76,7 +77,7 @@ describe('event lines', () => {
   });
 
   it('send a message before it is delivered or dropped, and end it at most once', { tags: ['slow'] }, () => {
-    for (let seed = 1; seed <= 20; seed++) {
+    for (const seed of propertySeeds(20)) {
       const open = new Set<number>();
       const notInFlight: number[] = [];
       for (const { kind, id, copy } of linesOf(seed)) {

@@ -1,6 +1,7 @@
 // Validates ITF traces against Apalache ADR-015 and their declared types, and checks that the states satisfy Paxos invariants unless a rule
 // is disabled.
 import { describe, expect, it } from 'vitest';
+import { propertySeed, propertySeeds } from '../../../base/seed-testing.ts';
 import { runFuzzSeed, DEFAULT_FUZZ_OPTIONS } from '../../../core/search/run-seed.ts';
 import {
   assertConformsToItf,
@@ -31,7 +32,7 @@ function unsafeChoices({ states }: ItfTrace): string[] {
 
 describe('ITF', () => {
   it('conforms to ADR-015, and every state has all variables with their declared types', { tags: ['slow'] }, () => {
-    for (const seed of [1, 8]) {
+    for (const seed of [1, 8].map(propertySeed)) {
       const trace = itfTraceOf(runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, maxEvents: 1200 }));
       expect(trace.states.length).toBeGreaterThan(50);
       assertConformsToItf(trace);
@@ -53,7 +54,7 @@ describe('ITF', () => {
   });
 
   it('exposes the effect of a disabled rule', () => {
-    for (let seed = 1; seed < 40; seed++) {
+    for (const seed of propertySeeds(40)) {
       const run = runFuzzSeed(seed, { switches: ['small-quorum'], maxEvents: 1500 });
       if (run.violation !== null && unsafeChoices(itfTraceOf(run)).length > 0) return;
     }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../../base/seed-testing.ts';
 import { formatBallot } from '../../../consensus/ballot.ts';
 import { diskRecords } from '../../../core/sim/disk.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
@@ -51,12 +52,12 @@ const restarted = (node: number): SimulationInput[] => [
 describe('[D7] recovery description', () => {
   it("ends in the engine's recovered state, with and without checkpoints, after crashes and power failures", () => {
     let cut = 0;
-    for (let seed = 1; seed <= 12; seed++)
+    for (const seed of propertySeeds(12))
       for (const checkpointEvery of [0, 4]) {
         const world = makePaxosWorld({
           config: { ...DEFAULT_CONFIG, seed, checkpointEvery, syncMicros: 15_000, clients: 5, thinkMicros: 1_000 },
         });
-        while (world.events < 500 + 40 * seed) world.step();
+        while (world.events < 500 + 40 * (seed % 13)) world.step();
         for (const inputs of [restarted(1 + (seed % 5)), [{ kind: 'power-failure' } as const]]) {
           const { recoveries: stepsByNode } = applyAndDescribe(world, ...inputs);
           expect(stepsByNode.size).toBeGreaterThan(0);

@@ -1,5 +1,6 @@
 // A few hundred seeds should reach nearly all coverage points. `npm run fuzz` runs all 20,000.
 import { describe, expect, it } from 'vitest';
+import { propertySeed, propertySeeds } from '../../../base/seed-testing.ts';
 import { PAXOS_COVERAGE } from './paxos-coverage.ts';
 import { replayRun, runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
@@ -26,10 +27,10 @@ describe('coverage points', () => {
 
   it('200 seeds reach nearly all coverage points and report no unknown ones', { tags: ['soak'] }, () => {
     const seen = new Set<string>();
-    for (let seed = 1; seed <= 200; seed++) {
+    for (const seed of propertySeeds(200)) {
       const outcome = runFuzzSeed(seed);
       for (const mark of Object.keys(outcome.coverage)) seen.add(mark);
-      if (seed === 1) expect(replayRun(outcome.header, outcome.journal, outcome.events).digest).toBe(outcome.digest);
+      if (seed === propertySeed(1)) expect(replayRun(outcome.header, outcome.journal, outcome.events).digest).toBe(outcome.digest);
     }
     expect([...seen].filter((mark) => ![...PAXOS_COVERAGE.coveragePoints, ...Object.values(SHARED_COVERAGE)].includes(mark))).toEqual([]);
     expect(PAXOS_COVERAGE.coveragePoints.filter((mark) => !seen.has(mark)).length).toBeLessThan(10);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../../base/seed-testing.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
@@ -158,7 +159,7 @@ describe('the completion of a table', () => {
   });
 
   it('is a possible table that keeps everything known', () => {
-    for (let seed = 1; seed <= 40; seed++) {
+    for (const seed of propertySeeds(40)) {
       const table = randomPossibleTable(seed, { nodes: 3 + (seed % 5), slots: 3, ballots: 4, hasOwners: false });
       const completed = solver.complete(table)!;
       expect(answer(completed)).toMatch(/^yes/);

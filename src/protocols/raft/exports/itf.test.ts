@@ -1,6 +1,7 @@
 // @module-tag slow
 // Validates Raft's ITF traces against Apalache ADR-015, and checks Raft's safety properties on their states.
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../../base/seed-testing.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { builtInScenarioText } from '../../../core/scenario/built-in-scenarios.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed } from '../../../core/search/run-seed.ts';
@@ -49,7 +50,9 @@ describe('the ITF trace of a Raft run', () => {
   it('conforms to ADR-015 and its declared types, and its states are safe', () => {
     const tags = new Set<ItfValue>();
     const snapshot = 'cluster 3 protocol=raft checkpoint=5\ncrash n3\nrun until truncated 10 on n1\nrestart n3\nrun until installed n3';
-    const random = [1, 2].map((seed) => itfTraceOf(runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft', maxEvents: 200 })));
+    const random = propertySeeds(2).map((seed) =>
+      itfTraceOf(runFuzzSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, protocol: 'raft', maxEvents: 200 })),
+    );
     for (const trace of [traceOfScenario(snapshot), ...random]) {
       assertConformsToItf(trace);
       expect(findViolations(trace)).toEqual([]);

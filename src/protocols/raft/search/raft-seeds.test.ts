@@ -1,6 +1,7 @@
 // Fuzzes Raft. With all rules enabled, no invariant may fail and every request must be answered after recovery. With a rule disabled, the
 // search must find a violation.
 import { describe, expect, it } from 'vitest';
+import { propertySeeds } from '../../../base/seed-testing.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import { failingRunOf, RAFT_VIOLATION_SEEDS } from '../../../core/search/known-seeds-testing.ts';
 import { replayRun, runFuzzSeed, DEFAULT_FUZZ_OPTIONS, type FuzzSeedOutcome } from '../../../core/search/run-seed.ts';
@@ -42,7 +43,7 @@ describe('the same fault schedule on both protocols', () => {
         .filter((e) => ['crash', 'partition', 'reconfigure'].includes(e.input.kind))
         .map((e) => [e.at, e.input]);
     let count = 0;
-    for (let seed = 1; seed <= 20; seed++) {
+    for (const seed of propertySeeds(20)) {
       const [a, b] = runSeedOnBothProtocols(seed);
       expect([seed, a.why, b.why]).toEqual([seed, '', '']);
       expect(a.header.config.protocol).not.toBe(b.header.config.protocol);

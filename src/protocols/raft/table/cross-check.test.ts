@@ -1,6 +1,7 @@
 // @module-tag slow
 // Compares the solver with brute-force enumerations of textbook Raft, with the model checker, and with random runs of the engine.
 import { describe, expect, it } from 'vitest';
+import { propertySeed } from '../../../base/seed-testing.ts';
 import { makeRandomStream, randomBelow, randomBetween, type RandomStream } from '../../../base/prng.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import { type LogTable, tableToScenario } from '../../../core/table/log-table.ts';
@@ -68,7 +69,7 @@ describe('every interleaving of three servers', () => {
           if (outcome !== expected && !(showsVotes && outcome === 'undecided')) wrong.push(`${text}: ${JSON.stringify(claim)}`);
         }
       }
-      const random = makeRandomStream(1, 'unreachable tables');
+      const random = makeRandomStream(propertySeed(1), 'unreachable tables');
       for (let i = 0; i < 2000; i++) {
         const showsVotes = i % 2 === 0;
         const servers = randomLogs(random, 3, maxTerm, 2).map((long) => {
@@ -95,7 +96,7 @@ describe('every sequence of leaders', () => {
       const missed = [...reachable].flatMap(([key, logs]) => (verdictOf(tableOfLogs(logs)) === 'yes' ? [] : [key]));
       expect(missed.slice(0, 5)).toEqual([]);
 
-      const random = makeRandomStream(size, 'unreachable logs');
+      const random = makeRandomStream(propertySeed(size), 'unreachable logs');
       const others = range(0, 1500)
         .map(() => randomLogs(random, size, terms, 2).map((log) => log.slice(0, maxLength)))
         .filter((logs) => !reachable.has(logSetKey(logs)));
