@@ -1,7 +1,7 @@
 // Tests regions, leader placement and protocol comparisons, and links that repeat a measurement.
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
-import { runComparisonReport } from '../tools/measure-protocols.ts';
+import { prepareComparisonReport } from '../tools/measure-protocols.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -35,7 +35,7 @@ test('one click compares leader placements, and the link and the CLI reproduce t
   await expect(answer).toHaveText(resultText);
   const saving = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Save as Markdown' }).click();
-  expect(runComparisonReport(link)).toEqual({ ok: true, value: await readFile(await (await saving).path(), 'utf8') });
+  expect(prepareComparisonReport(link)()).toEqual({ ok: true, value: await readFile(await (await saving).path(), 'utf8') });
 
   await dialog.getByRole('button', { name: 'Open the run “Leader in Japan East: Raft, seed 1”' }).click();
   await expect(lab.clusterPicture()).toContainText('Japan East');

@@ -5,7 +5,7 @@ import { parseCountOption, UsageError } from '../src/cli/arguments.ts';
 import { COMMAND_NAMES, COMMANDS, type CommandName } from '../src/cli/commands.ts';
 import { main } from '../src/cli/main.ts';
 import { optionNameOf, parseOptions, type OptionTable, type OptionValues } from '../src/cli/options.ts';
-import { runCli, runNode, useTempFolder } from '../src/cli/testing.ts';
+import { runCli, useTempFolder } from '../src/cli/testing.ts';
 
 const { folder, at } = useTempFolder();
 
@@ -105,16 +105,4 @@ describe('the CLI', () => {
 
 describe('the developer tools', () => {
   it('accept a count with an exponent', () => expect(parseCountOption({ name: '--long', value: '1e8' }, 1000)).toBe(100_000_000));
-
-  // The last argument is invalid, so that the tool exits without doing its work.
-  it.each([
-    ['fuzz', '--seeds=1..2 -o found.txt --protocol=both --switch=amnesia', '--switch needs one protocol'],
-    ['switches', '--protocol=raft --switch=own-value', '--switch is own-value; expected one of'],
-    ['bench', '--events=1e4 --rounds=0', '--rounds is 0; expected a whole number from 1.'],
-    ['round-trips', '--seeds=1..2 surplus', 'surplus is not an option of round-trips.'],
-  ])('%s reads %s', { tags: ['slow'] }, (tool, args, error) => {
-    const { code, err } = runNode(['--import', 'tsx', `tools/${tool}.ts`, ...args.split(' ')]);
-    expect([code, err]).toEqual([2, expect.stringContaining(error)]);
-    expect(err).toContain(`npm run ${tool} --`);
-  });
 });

@@ -1,5 +1,5 @@
 // Command-line handling that the developer tools share.
-import { UsageError, hasHelpFlag } from '../src/cli/arguments.ts';
+import { UsageError, hasHelpFlag, parseRangeOption, throwInvalidValue, type ParsedOption } from '../src/cli/arguments.ts';
 
 /** Reads a tool's arguments with `read`. Prints the usage and exits on `--help` (code 0) and on a usage error (code 2). */
 export function readArgumentsOrExit<T>(usage: string, read: (args: readonly string[]) => T): T {
@@ -15,4 +15,10 @@ export function readArgumentsOrExit<T>(usage: string, read: (args: readonly stri
     console.error(`${error.message}\n\n${usage}`);
     process.exit(2);
   }
+}
+
+/** Reads a range that has at least one seed. */
+export function parseSeedRange(option: ParsedOption): { readonly first: number; readonly last: number } {
+  const range = parseRangeOption(option);
+  return range.first <= range.last ? range : throwInvalidValue(option, 'a range like 1..1000, with the lower seed first');
 }

@@ -19,16 +19,8 @@ import {
 import { describeIllegalAction } from '../src/core/search/trace-validation.ts';
 import { describeRuleSwitch, ruleSwitchesOf, unsupportedSwitchError } from '../src/core/sim/switches.ts';
 import { minimizedRunTitle, violatingRunToScenario } from '../src/core/scenario/write-scenario.ts';
-import {
-  parseChoiceOption,
-  parseCountOption,
-  throwInvalidValue,
-  parseArguments,
-  parseRangeOption,
-  parseTextOption,
-  UsageError,
-} from '../src/cli/arguments.ts';
-import { readArgumentsOrExit } from './arguments.ts';
+import { parseChoiceOption, parseCountOption, parseArguments, parseTextOption, UsageError } from '../src/cli/arguments.ts';
+import { parseSeedRange, readArgumentsOrExit } from './arguments.ts';
 import { searchSeedWithExplorer } from '../src/features/search/model/search-with-explorer.ts';
 import { shrinkStalledRun } from './shrink-stall.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION, newestEngineWith } from '../src/core/sim/engines.ts';
@@ -110,7 +102,7 @@ function readOptions(args: readonly string[]): Options {
   for (const option of options) {
     const { name } = option;
     if (name === '--switch') continue; // Rule switch names are parsed below, once the protocol is known.
-    if (name === '--seeds') o = { ...o, ...parseRangeOption(option) };
+    if (name === '--seeds') o = { ...o, ...parseSeedRange(option) };
     else if (name === '--protocol')
       o = {
         ...o,
@@ -122,7 +114,6 @@ function readOptions(args: readonly string[]): Options {
     else if (name === '--minutes') o = { ...o, minutes: parseCountOption(option, 1, 10_000) };
     else if (name === '--out') o = { ...o, out: parseTextOption(option, 'file') };
     else o = { ...o, [name.slice(2)]: true };
-    if (o.first > o.last) throwInvalidValue(option, 'a range like 1..1000');
   }
   const { protocol } = o;
   const switches = options.filter((option) => option.name === '--switch');

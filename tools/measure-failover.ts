@@ -5,7 +5,7 @@ import { DEFAULT_CONFIG, initialMembers, type WorldConfig } from '../src/core/si
 import { makeAnyWorld, type AnyWorld } from '../src/core/sim/world.ts';
 
 const T = DEFAULT_CONFIG.electionTimeoutMicros;
-const SEEDS = 1000;
+const DEFAULT_SEEDS = 1000;
 const OBSERVED_TIMEOUTS = 30;
 const NODES = initialMembers(5);
 
@@ -62,13 +62,15 @@ function measureOutage(config: WorldConfig, isWanted: (isLinked: IsLinked) => bo
 }
 
 /** Returns a Markdown table of the outages of each protocol variant and topology. */
-export function measureFailover(): string {
+export function measureFailover(seeds = DEFAULT_SEEDS): string {
   const rows = Object.entries(TOPOLOGIES).flatMap(([topology, isWanted]) =>
     Object.entries(VARIANTS).map(([variant, settings]) => {
-      const all = Array.from({ length: SEEDS }, (_, i) => measureOutage({ ...DEFAULT_CONFIG, ...settings, seed: i + 1 }, isWanted) / T);
+      const all = Array.from({ length: seeds }, (_, i) => measureOutage({ ...DEFAULT_CONFIG, ...settings, seed: i + 1 }, isWanted) / T);
       const recovered = all.filter(Number.isFinite).sort((a, b) => a - b);
-      const quantiles = [0.5, 0.99, 1].map((q) => `${recovered[Math.ceil(q * recovered.length) - 1]!.toFixed(1)} T`);
-      return [topology, variant, ...quantiles, SEEDS - recovered.length];
+      const quantiles = [0.5, 0.99, 1]
+        .map((q) => recovered[Math.ceil(q * recovered.length) - 1])
+        .map((outage) => (outage === undefined ? '–' : `${outage.toFixed(1)} T`));
+      return [topology, variant, ...quantiles, seeds - recovered.length];
     }),
   );
   const header = ['Links', 'Protocol', 'Median', '99th percentile', 'Maximum', 'No recovery'];

@@ -3,10 +3,8 @@
 // with and without checkpoints.
 import '../src/protocols/register/all.ts';
 import { drainGenerator } from '../src/core/history/searching.ts';
-import { ok } from '../src/base/result.ts';
 import { ms, type Micros, type NodeId } from '../src/base/units.ts';
 import { DISK_PRESETS } from '../src/core/sim/disk-presets.ts';
-import { COMPARISON_TOPIC_IDS } from '../src/features/compare/model/comparison.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
 import type { EventRecord } from '../src/core/sim/events.ts';
 import type { SimulationInput } from '../src/core/sim/inputs.ts';
@@ -16,14 +14,13 @@ import { predictSteadyLoad, predictCapacity } from '../src/core/metrics/performa
 import { measureSweepPoint, type ParameterSweep } from '../src/features/sweep/model/sweep.ts';
 import { makePaxosWorld } from '../src/protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../src/core/sim/world.ts';
-import { parseArguments } from '../src/cli/arguments.ts';
 import { readArgumentsOrExit } from './arguments.ts';
-import { runComparisonReport } from './measure-protocols.ts';
 import type { MultiPaxos } from '../src/protocols/paxos/simulation/multi-paxos.ts';
-import { measureFailover } from './measure-failover.ts';
+import { MEASURE_USAGE, parseMeasureOptions } from './measure-options.ts';
+
+const { includesTables, spanMicros, reports } = readArgumentsOrExit(MEASURE_USAGE, parseMeasureOptions);
 
 const WARM_UP = ms(2_000);
-const MEASURED = ms(10_000);
 const POLICIES: readonly (readonly [string, Partial<WorldConfig>])[] = [
   ['each', { syncPolicy: 'each' }],
   ['group', { syncPolicy: 'group' }],
@@ -54,7 +51,7 @@ function runSteadyState(change: Partial<WorldConfig>): Run {
   const run = start(change);
   runUntil(run, WARM_UP);
   run.meter.reset();
-  runUntil(run, WARM_UP + MEASURED);
+  runUntil(run, WARM_UP + spanMicros);
   return run;
 }
 
@@ -344,7 +341,7 @@ function churn(): void {
     field: 'electionTimeoutMicros',
     values: timeouts,
     warmUpMicros: WARM_UP,
-    spanMicros: MEASURED,
+    spanMicros,
   };
   const rows = timeouts.map((timeout) => {
     const point = drainGenerator(measureSweepPoint(sweep, timeout));
@@ -367,10 +364,7 @@ function churn(): void {
   );
 }
 
-// If topics or links are given, run only those comparisons.
-const USAGE = `npm run measure -- [TOPIC | LINK …]\n\n  TOPIC  ${COMPARISON_TOPIC_IDS.join(', ')}, failover\n  LINK   a link copied in Compare`;
-const requested = readArgumentsOrExit(USAGE, (args) => parseArguments(args, { command: 'measure', allowPositionals: true }).positionals);
-if (requested.length === 0) {
+if (includesTables) {
   messagesPerCommand();
   basicAndMulti();
   basicUnderLoad();
@@ -382,8 +376,8 @@ if (requested.length === 0) {
   pauses();
   recovery();
 }
-for (const topicOrLink of requested.length === 0 ? COMPARISON_TOPIC_IDS : requested) {
-  const text = topicOrLink === 'failover' ? ok(measureFailover()) : runComparisonReport(topicOrLink);
+for (const measureReport of reports) {
+  const text = measureReport();
   if (text.ok) console.log(`\n${text.value}`);
   else {
     console.error(text.error);

@@ -89,6 +89,8 @@ const names = selectScreenshotStates(
   options.only,
 );
 if (typeof names === 'string') exitWithError(names);
+if (options.against !== '' && !existsSync(options.against))
+  exitWithError(`--against is ${options.against}, which does not exist; expected the --out folder of an earlier run.`);
 if (!existsSync(join(ROOT, 'dist/index.html'))) exitWithError('There is no built page in dist; run npm run build first.');
 await mkdir(options.out, { recursive: true });
 process.exitCode = (await captureAll(options, names)) ? 0 : 1;

@@ -1,13 +1,13 @@
 // npm run round-trips [-- --seeds 1..1000]
 // Saves, reopens and replays every built-in scenario, every lesson and one random run per seed. Exits with 1 if any digest differs.
 import '../src/protocols/register/all.ts';
-import { parseArguments, parseRangeOption } from '../src/cli/arguments.ts';
-import { readArgumentsOrExit } from './arguments.ts';
+import { parseArguments } from '../src/cli/arguments.ts';
+import { parseSeedRange, readArgumentsOrExit } from './arguments.ts';
 import { ROUND_TRIP_SCENARIOS, checkScenarioRoundTrip, checkSeededRunSaveLoad, type RoundTripResult } from './round-trip.ts';
 
 function main(): number {
   const ranges = readArgumentsOrExit('npm run round-trips -- [--seeds FIRST..LAST]', (args) =>
-    parseArguments(args, { command: 'round-trips', values: ['--seeds'] }).options.map(parseRangeOption),
+    parseArguments(args, { command: 'round-trips', values: ['--seeds'] }).options.map(parseSeedRange),
   );
   const { first, last } = ranges.at(-1) ?? { first: 1, last: 1000 };
   const trips: RoundTripResult[] = ROUND_TRIP_SCENARIOS.map(checkScenarioRoundTrip);

@@ -85,7 +85,7 @@ describe('npm test without a browser', () => {
     write('node_modules/@playwright/test/index.js', 'exports.chromium = { executablePath: () => "" };');
     write('node_modules/@playwright/test/cli.js', 'console.log("playwright", ...process.argv.slice(2));');
     write('user.cjs', `process.getuid = () => ${userId};`);
-    for (const folder of ['e2e', 'src']) write(`${folder}/empty`, '');
+    for (const folder of ['compat', 'e2e', 'src']) write(`${folder}/empty`, '');
     const env = { PATH: join(project, 'bin') };
     const { stdout } = spawnSync(process.execPath, ['-r', './user.cjs', 'tools/test.mjs', 'journeys'], {
       cwd: project,

@@ -10,32 +10,37 @@ import { install, requireNode, ROOT, run } from './setup.mjs';
 import { findTestFiles } from './test-files.mjs';
 
 /**
- * The static checks of each tier, and the arguments with which Vitest and Playwright select its tests. `quick` and `slow` do not overlap. A
+ * The steps of each tier, and the arguments with which Vitest and Playwright select its tests. `quick` and `slow` do not overlap. A
  * runner must import a file to see its tags, so each tier lists only the files that can have tests in it. Vitest's `--exclude` cannot do
  * this, because projects ignore it.
  */
 const TIERS = {
   quick: {
-    checks: ['types', 'format'],
+    steps: ['types', 'format', 'build', 'unit tests', 'journeys'],
     unit: ['--tagsFilter', '!slow && !soak', ...findTestFiles(['src', 'compat', 'tools'], /^(?!.*@module-tag (slow|soak))/s)],
     e2e: ['--project=chromium*', '--grep', '@smoke', ...findTestFiles(['e2e'], /@smoke/)],
   },
   slow: {
-    checks: ['lint'],
+    steps: ['lint', 'build', 'unit tests', 'journeys', 'scripts'],
     unit: ['--tagsFilter', 'slow && !soak', ...findTestFiles(['src', 'compat', 'tools'], /'slow'|\bslow:|@module-tag slow/)],
     e2e: ['--project=chromium*', '--grep-invert', '@smoke|@soak'],
   },
-  all: { checks: ['types', 'format', 'lint'], unit: [], e2e: [] },
+  all: { steps: ['types', 'format', 'lint', 'build', 'unit tests', 'journeys', 'scripts'], unit: [], e2e: [] },
 };
 const STATIC_CHECKS = { types: 'npm run -s typecheck', format: 'npm run -s format -- --check', lint: 'npm run -s lint' };
-const TEST_STEPS = { build: () => singleResult(buildIfStale()), 'unit tests': runUnitTests, journeys: runEndToEndTests };
+const TEST_STEPS = {
+  build: () => singleResult(buildIfStale()),
+  'unit tests': runUnitTests,
+  journeys: () => runPlaywright('e2e', ['--config', 'e2e/playwright-config.ts', ...TIERS[tier].e2e]),
+  scripts: () => runPlaywright('scripts', ['--config', 'tools/scripts/playwright-config.ts']),
+};
 const STEP_NAMES = [...Object.keys(STATIC_CHECKS), ...Object.keys(TEST_STEPS)];
 
 requireNode();
 const { tier, steps } = readArguments();
 install();
 // Any installation comes first, so that its announcement is not buried in test output.
-const browser = steps.includes('journeys') ? await requireBrowser() : null;
+const browser = steps.includes('journeys') || steps.includes('scripts') ? await requireBrowser() : null;
 const missingPrograms = tier === 'all' && steps.includes('journeys') ? installExternalPrograms() : [];
 
 const reportsDir = `${ROOT}test-results/${tier}/`;
@@ -63,7 +68,7 @@ function readArguments() {
     const requested = positionals.map((name) => name.replace(/^types of .*/, 'types'));
     const unknown = requested.find((name) => !STEP_NAMES.includes(name));
     if (unknown !== undefined) throw new Error(`Unknown step "${unknown}".`);
-    const defaults = [...TIERS[values.tier].checks, ...Object.keys(TEST_STEPS)];
+    const defaults = TIERS[values.tier].steps;
     return { tier: values.tier, steps: requested.length > 0 ? STEP_NAMES.filter((name) => requested.includes(name)) : defaults };
   } catch (error) {
     console.error(`${error.message}\nUsage: npm test -- [--tier ${Object.keys(TIERS).join('|')}] [STEP…]\nSteps: ${STEP_NAMES.join(', ')}`);
@@ -89,16 +94,16 @@ async function runStaticCheck(command) {
 
 function runUnitTests() {
   const report = `${reportsDir}unit.json`;
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  const reporters = ['--reporter=minimal', '--reporter=./tools/progress-reporter.ts', '--reporter=json', `--outputFile.json=${report}`];
   const { status } = run(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...TIERS[tier].unit, ...reporters]);
   return readCounts(status, report, (json) => ({ passed: json.numPassedTests, failed: json.numFailedTests }));
 }
 
-function runEndToEndTests() {
+function runPlaywright(reportName, selection) {
   if (!buildIfStale()) return singleResult(false);
-  const report = `${reportsDir}e2e.json`;
+  const report = `${reportsDir}${reportName}.json`;
   const env = { ...process.env, [BROWSER_ENV_VAR]: browser, PLAYWRIGHT_JSON_OUTPUT_NAME: report };
-  const options = ['--config', 'e2e/playwright-config.ts', '--reporter', 'list,json', '--output', `${reportsDir}e2e`, ...TIERS[tier].e2e];
+  const options = ['--reporter', 'dot,json', '--output', reportsDir + reportName, ...selection];
   const { status } = run(process.execPath, ['node_modules/@playwright/test/cli.js', 'test', ...options], { env });
   return readCounts(status, report, ({ stats }) => ({ passed: stats.expected, failed: stats.unexpected + stats.flaky + stats.skipped }));
 }

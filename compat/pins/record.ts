@@ -14,16 +14,21 @@ import { recordPath } from './releases.ts';
 import { SEED_CASES } from './seed-cases.ts';
 import { generateFacts, loadGenerators, type SeedPin } from './seeds.ts';
 
-const checkout = readArgumentsOrExit('npx tsx compat/pins/record.ts CHECKOUT', (args) => {
-  const { positionals } = parseArguments(args, { command: 'record', allowPositionals: true });
+const USAGE = `npx tsx compat/pins/record.ts CHECKOUT [--trial]
+
+  --trial  record only the first command and the first seed, under the release name "trial"`;
+
+const { checkout, isTrial } = readArgumentsOrExit(USAGE, (args) => {
+  const { options, positionals } = parseArguments(args, { command: 'record', flags: ['--trial'], allowPositionals: true });
   if (positionals.length !== 1) throw new UsageError('Expected the path of a release checkout with its packages installed.');
-  return positionals[0]!;
+  return { checkout: positionals[0]!, isTrial: options.length > 0 };
 });
 
-const release = execFileSync('git', ['-C', checkout, 'rev-parse', 'HEAD'], { encoding: 'utf8' }).slice(0, 7);
+const selectCases = <T>(cases: readonly T[]): readonly T[] => (isTrial ? cases.slice(0, 1) : cases);
+const release = isTrial ? 'trial' : execFileSync('git', ['-C', checkout, 'rev-parse', 'HEAD'], { encoding: 'utf8' }).slice(0, 7);
 
 const tempFolder = mkdtempSync(join(tmpdir(), 'synod-pins-'));
-const commands = Object.entries(BASELINE_COMMANDS).map(([command, level]): CommandBaseline => {
+const commands = selectCases(Object.entries(BASELINE_COMMANDS)).map(([command, level]): CommandBaseline => {
   const [script, ...args] = splitCommand(command, tempFolder);
   const program = join(checkout, `tools/${script}.ts`);
   const { status: code, stdout } = spawnSync(process.execPath, ['--import', 'tsx', program, ...args], { encoding: 'utf8' });
@@ -34,7 +39,7 @@ const commands = Object.entries(BASELINE_COMMANDS).map(([command, level]): Comma
 rmSync(tempFolder, { recursive: true });
 
 const generators = await loadGenerators(checkout);
-const seeds = SEED_CASES.map((seedCase): SeedPin => ({ ...seedCase, facts: generateFacts(generators, seedCase.request) }));
+const seeds = selectCases(SEED_CASES).map((seedCase): SeedPin => ({ ...seedCase, facts: generateFacts(generators, seedCase.request) }));
 
 const toJsonLines = (values: readonly unknown[]): string => values.map((value) => `${JSON.stringify(value)}\n`).join('');
 mkdirSync(dirname(recordPath(release, 'cli.jsonl')), { recursive: true });

@@ -1,8 +1,8 @@
 // npm run claims: checks every claim in the steps of random runs and scenarios. Exits with 1 if a claim is false.
 import '../../src/protocols/register/all.ts';
-import { readFileSync } from 'node:fs';
-import { parseArguments, parseChoiceOption, parseRangeOption, parseTextOption } from '../../src/cli/arguments.ts';
-import { readArgumentsOrExit } from '../arguments.ts';
+import { readFileSync, statSync } from 'node:fs';
+import { parseArguments, parseChoiceOption, UsageError } from '../../src/cli/arguments.ts';
+import { parseSeedRange, readArgumentsOrExit } from '../arguments.ts';
 import { protocolNames } from '../../src/core/sim/protocol-catalog.ts';
 import { CLAIM_KINDS } from './check-claims.ts';
 import { checkPlantedErrors, checkRun, listScenarios, nameOf, scenarioToRun, type RunResult } from './check-run.ts';
@@ -46,21 +46,35 @@ function readOptions(args: readonly string[]): Options {
   const find = (name: string): (typeof options)[number] | undefined => options.findLast((option) => option.name === name);
   const [seeds, protocol, kind] = [find('--seeds'), find('--protocol'), find('--kind')];
   const checksAll = positionals.length === 0 && seeds === undefined && find('--scenarios') === undefined;
-  const { first, last } = seeds === undefined ? { first: 1, last: checksAll ? 1000 : 0 } : parseRangeOption(seeds);
+  const { first, last } = seeds === undefined ? { first: 1, last: checksAll ? 1000 : 0 } : parseSeedRange(seeds);
   const protocols: readonly ProtocolName[] = protocol === undefined ? protocolNames() : [parseChoiceOption(protocol, protocolNames())];
-  const known = new Map(listScenarios());
-  const scenarios = [...(checksAll || find('--scenarios') !== undefined ? known.keys() : []), ...positionals];
+  const isSelected = (text: string): boolean => protocol === undefined || scenarioToRun(text).header.config.protocol === protocol.value;
+  const includesKnown = checksAll || find('--scenarios') !== undefined;
+  const scenarios = [
+    ...(includesKnown ? listScenarios().filter(([, text]) => isSelected(text)) : []),
+    ...positionals.map((name) => [name, readScenario(name, isSelected)] as const),
+  ];
   return {
     runs: [
-      ...scenarios.map((name) => [name, () => scenarioToRun(known.get(name) ?? readFileSync(name, 'utf8'))] as const),
+      ...scenarios.map(([name, text]) => [name, () => scenarioToRun(text)] as const),
       ...protocols.flatMap((name) =>
         range(first, last).map((seed) => [`--protocol ${name} --seeds ${seed}..${seed}`, () => makeRandomRun(seed, name)] as const),
       ),
     ],
-    kind: kind === undefined ? null : parseTextOption(kind, 'kind'),
+    kind: kind === undefined ? null : parseChoiceOption(kind, CLAIM_KINDS),
     plants: find('--plant') !== undefined,
     printsEvents: find('--events') !== undefined,
   };
+}
+
+/** Returns the text of a known scenario or a file. @throws UsageError if there is none, or if `--protocol` excludes it. */
+function readScenario(name: string, isSelected: (text: string) => boolean): string {
+  const known = new Map(listScenarios());
+  const text = known.get(name) ?? (statSync(name, { throwIfNoEntry: false })?.isFile() ? readFileSync(name, 'utf8') : null);
+  if (text !== null && isSelected(text)) return text;
+  const problem = text === null ? `No scenario is called ${name}` : `${name} uses another protocol than --protocol selects`;
+  const choices = [...known.keys()].filter((choice) => isSelected(known.get(choice)!));
+  throw new UsageError(`${problem}; expected a file, or one of ${choices.join(', ')}.`);
 }
 
 const add = (counts: Map<string, number>, key: string): number => counts.set(key, (counts.get(key) ?? 0) + 1).get(key)!;
@@ -94,11 +108,15 @@ function printPlanted(planted: ReadonlyMap<string, number>, survivors: ReadonlyM
 function main(): void {
   const { runs, kind, plants, printsEvents } = readArgumentsOrExit(USAGE, readOptions);
   const [claims, faults, planted, survivors] = [0, 1, 2, 3].map(() => new Map<string, number>()) as [Counts, Counts, Counts, Counts];
+  const claimedKinds = new Set<string>();
   let explanations = 0;
   for (const [selection, makeRun] of runs) {
     const result = withContext(selection, () => checkRun(makeRun()));
     explanations += result.explanations.length;
-    for (const claim of result.explanations.flatMap((e) => e.claims)) add(claims, nameOf(claim));
+    for (const claim of result.explanations.flatMap((e) => e.claims)) {
+      add(claims, nameOf(claim));
+      claimedKinds.add(claim.kind);
+    }
     for (const { explanation, claim, reason } of result.rejected.filter((r) => kind === null || r.claim.kind === kind)) {
       if (add(faults, `${nameOf(claim)}: ${reason.replace(/: claimed .*/, '').replace(/\d+/g, 'N')}`) > MAX_EXAMPLES) continue;
       console.log(`${nameOf(claim)}: ${reason}\n  npm run claims -- ${selection} --kind ${claim.kind} --events`);
@@ -109,6 +127,10 @@ function main(): void {
       add(planted, `${type}: ${claim.kind} ${field}`);
       if (!isRejected) add(survivors, `${type}: ${claim.kind} ${field}`);
     }
+  }
+  if (kind !== null && !claimedKinds.has(kind)) {
+    console.error(`These runs make no claim of the kind ${kind}; expected one of ${[...claimedKinds].sort().join(', ')}.`);
+    process.exit(2);
   }
   const total = (counts: Counts): number => [...counts.values()].reduce((a, b) => a + b, 0);
   const names = [...CLAIM_KINDS.filter((k) => k !== 'idea'), ...IDEA_NAMES.map((name) => `idea ${name}`)];

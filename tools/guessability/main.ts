@@ -1,7 +1,7 @@
 // npm run guessability: measures how well a student scores on generated exam questions without knowing the protocols. The method is in
 // docs/reference/measurements.md.
 import '../../src/protocols/register/all.ts';
-import { parseArguments, parseCountOption, parseTextOption } from '../../src/cli/arguments.ts';
+import { parseArguments, parseCountOption, parseTextOption, throwInvalidValue, type ParsedOption } from '../../src/cli/arguments.ts';
 import { generateVariants } from '../../src/features/exam/model/exam.ts';
 import {
   formatQuestionKind,
@@ -23,9 +23,15 @@ const USAGE = `npm run guessability -- [--edition N] [--seed N] [--exams N] [--o
 
 const VARIANTS = 25;
 
+function parseKindFilter(option: ParsedOption): string {
+  const text = parseTextOption(option, 'text');
+  const names = listQuestionKinds().map(formatQuestionKind);
+  return names.some((name) => name.includes(text)) ? text : throwInvalidValue(option, `a part of one of ${names.join(', ')}`);
+}
+
 const options = readArgumentsOrExit(USAGE, (args) => {
   const given = parseArguments(args, { command: 'guessability', flags: [], values: ['--edition', '--seed', '--exams', '--only'] }).options;
-  const read = <T>(name: string, parse: (option: (typeof given)[number]) => T): T | undefined =>
+  const read = <T>(name: string, parse: (option: ParsedOption) => T): T | undefined =>
     given.filter((option) => option.name === name).map(parse)[0];
   return {
     edition:
@@ -33,7 +39,7 @@ const options = readArgumentsOrExit(USAGE, (args) => {
       LATEST_QUESTION_EDITION,
     seed: read('--seed', (option) => parseCountOption(option, 1, 999_000_000)) ?? 1,
     exams: read('--exams', (option) => parseCountOption(option, 1, 100)) ?? 2,
-    only: read('--only', (option) => parseTextOption(option, 'text')) ?? '',
+    only: read('--only', parseKindFilter) ?? '',
   };
 });
 

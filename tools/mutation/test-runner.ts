@@ -47,7 +47,7 @@ export async function startMutantTestRunner(): Promise<MutantTestRunner> {
       isolate: false,
       bail: 1,
       include: ['src/**/*.test.ts'],
-      setupFiles: ['tools/property-test-seed.ts'],
+      setupFiles: ['tools/property-test-seed.ts', 'src/protocols/register/all.ts'],
       env: { REWRITE: '' },
       update: 'none',
       testTimeout: 0,

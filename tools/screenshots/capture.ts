@@ -41,7 +41,7 @@ export async function captureUiState(options: CaptureOptions, name: string, stat
       // Functions passed to the page call `__name`, a helper that the compiler inserts.
       await context.addInitScript('globalThis.__name = (f) => f;');
       const page = await context.newPage();
-      page.setDefaultTimeout(15_000);
+      page.setDefaultTimeout(60_000);
       page.on('pageerror', (e) => note(`error: ${e.message}`, first));
       page.on('console', (m) => m.type() === 'error' && note(`error: ${m.text()}`, first));
       const tour = new PageDriver(context, page, first);

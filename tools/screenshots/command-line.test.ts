@@ -15,5 +15,13 @@ test('selects variants and states by name or prefix, and rejects unknown ones', 
   const all = ['cluster-one', 'cluster-one-way', 'dialog-keys'];
   expect(selectScreenshotStates(all, ['cluster-one'])).toEqual(['cluster-one']);
   expect(selectScreenshotStates(all, ['cluster-'])).toEqual(['cluster-one', 'cluster-one-way']);
-  expect(selectScreenshotStates(all, ['film'])).toMatch(/^No state is called film/);
+});
+
+test('selects a picture with or without its extension', () => {
+  expect(selectScreenshotStates(['why.png', 'why-not.png', 'rule.png'], ['why', 'rule.png'])).toEqual(['why.png', 'rule.png']);
+});
+
+test.each(['film', 'dialog', 'dialog-k', 'dialog-keys,film-', ',', ''])('lists the choices for --only "%s"', (list) => {
+  const { only } = parseScreenshotOptions(['--out', 'a', '--only', list]);
+  expect(selectScreenshotStates(['cluster-one', 'dialog-keys'], only)).toMatch(/matches nothing; .* cluster-one, dialog-keys\.$/);
 });

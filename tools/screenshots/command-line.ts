@@ -30,7 +30,12 @@ export function parseScreenshotOptions(args: readonly string[]): ScreenshotOptio
   return { docs, out, only: splitList(given.get('--only')), forms, against: given.get('--against') ?? '' };
 }
 
-const splitList = (text = ''): readonly string[] => text.split(',').filter((part) => part !== '');
+/** A list without items becomes one item that matches nothing, so that it is reported instead of selecting everything. */
+const splitList = (text: string | undefined): readonly string[] => {
+  if (text === undefined) return [];
+  const items = text.split(',').filter((item) => item !== '');
+  return items.length > 0 ? items : [JSON.stringify(text)];
+};
 
 function selectVariants(names: readonly string[]): readonly ScreenshotVariant[] {
   if (names.length === 0) return SCREENSHOT_VARIANTS;
@@ -40,11 +45,14 @@ function selectVariants(names: readonly string[]): readonly ScreenshotVariant[] 
   return SCREENSHOT_VARIANTS.filter((f) => names.some((name) => f.name.startsWith(name)));
 }
 
-/** Returns the states that match `only`, or an error message if a name matches none. */
+/** A filter is a whole name, a picture's name without its extension, or a prefix that ends with a dash. */
+const matchesFilter = (name: string, filter: string): boolean =>
+  name === filter || name.startsWith(`${filter}.`) || (filter.endsWith('-') && name.startsWith(filter));
+
+/** Returns the states or pictures that match `only`, or an error message if one filter matches none. */
 export function selectScreenshotStates(all: readonly string[], only: readonly string[]): readonly string[] | string {
-  const unknown = only.find((name) => !all.some((state) => state.startsWith(name)));
-  if (unknown !== undefined) return `No state is called ${unknown}, or begins so; there are ${all.join(', ')}.`;
-  return only.length === 0
-    ? all
-    : all.filter((state) => only.some((name) => state === name || (name.endsWith('-') && state.startsWith(name))));
+  const unknown = only.find((filter) => !all.some((name) => matchesFilter(name, filter)));
+  if (unknown !== undefined)
+    return `--only ${unknown} matches nothing; expected a prefix that ends with a dash, or one of ${all.join(', ')}.`;
+  return only.length === 0 ? all : all.filter((name) => only.some((filter) => matchesFilter(name, filter)));
 }
