@@ -116,7 +116,10 @@ class FactNumbering {
     for (const n of record.worldNotes) {
       if (n.kind === 'dropped') facts.push(this.dropFact(n.flight.id, formatAddress(n.flight.to), 'hand'));
       if (n.kind !== 'crashed') continue;
-      for (const id of this.waiting.get(n.node) ?? []) if (this.open.has(id)) facts.push(this.dropFact(id, formatAddress(n.node), 'down'));
+      // Resuming a node schedules its waiting messages again. Those outlive the crash, and a later event delivers or drops them.
+      const scheduled = new Set([...world.flights(), ...world.agenda.localMessages()].map((f) => f.id));
+      for (const id of this.waiting.get(n.node) ?? [])
+        if (this.open.has(id) && !scheduled.has(id)) facts.push(this.dropFact(id, formatAddress(n.node), 'down'));
       this.waiting.delete(n.node);
     }
     return facts;

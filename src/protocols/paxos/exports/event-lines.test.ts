@@ -77,7 +77,8 @@ describe('event lines', () => {
   });
 
   it('send a message before it is delivered or dropped, and end it at most once', { tags: ['slow'] }, () => {
-    for (const seed of propertySeeds(20)) {
+    // In seed 60017, a node resumes and crashes before it has handled its waiting messages.
+    for (const seed of [60017, ...propertySeeds(20)]) {
       const open = new Set<number>();
       const notInFlight: number[] = [];
       for (const { kind, id, copy } of linesOf(seed)) {
