@@ -16,6 +16,9 @@ function readBaseSeed(): number {
 
 export const BASE_SEED = readBaseSeed();
 
+/** Guards an assertion about the variety of a small sample, which another sample may miss by chance. */
+export const USES_DEFAULT_SEEDS = BASE_SEED === 1;
+
 /** Returns a property test's `n`th seed, which is `n` itself unless SYNOD_SEED is set. */
 export const propertySeed = (n: number): number => n + SEEDS_PER_BLOCK * (((BASE_SEED - 1) >>> 0) % BLOCKS);
 

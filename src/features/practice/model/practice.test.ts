@@ -2,7 +2,7 @@
 // Over many random runs, the grader must accept the engine's decisions. With a protocol rule disabled, the grader must reject the resulting
 // decisions and cite that rule.
 import { describe as group, expect, it } from 'vitest';
-import { propertySeeds } from '../../../base/seed-testing.ts';
+import { propertySeeds, USES_DEFAULT_SEEDS } from '../../../base/seed-testing.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { ScenarioRunner } from '../../../core/scenario/runner.ts';
 import type { PaxosRuleSwitch } from '../../../protocols/paxos/algorithm/switches.ts';
@@ -40,7 +40,7 @@ group('exercises', () => {
     for (const decision of ['prepare', 'accept', 'promise', 'accepted']) {
       const correctAnswers = stepsFor(decision).map((s) => computeCorrectAnswers(s.situation, s.questions)[s.questions[0]!.id]!.join());
       const maxCount = Math.max(...[...new Set(correctAnswers)].map((r) => correctAnswers.filter((x) => x === r).length));
-      expect(maxCount / correctAnswers.length, decision).toBeLessThan(0.8);
+      expect(maxCount / correctAnswers.length, decision).toBeLessThan(USES_DEFAULT_SEEDS ? 0.8 : 1);
     }
   });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { USES_DEFAULT_SEEDS } from '../../../base/seed-testing.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import type { LogTable } from '../../../core/table/log-table.ts';
 import type { TableDecision } from '../../../core/table/table-solver.ts';
@@ -155,6 +156,6 @@ describe('the table solver, compared with all runs that end with a table of seve
         const shape = { nodes: tags.length > 0 && seed % 4 === 0 ? 5 : 3, slots: 2 + (seed % 2), ballots: 4, hasOwners: false };
         return compareWithRuns(randomPossibleTable(seed, shape), shape.ballots);
       });
-      expect(verdicts).toEqual(expect.arrayContaining(['chosen depends', 'lost depends']));
+      if (USES_DEFAULT_SEEDS) expect(verdicts).toEqual(expect.arrayContaining(['chosen depends', 'lost depends']));
     });
 });
