@@ -68,9 +68,9 @@ it.each([
 ])('names the line and the cause for %j', (text, error) => expect(() => tableFromText(text)).toThrow(error));
 
 it('suggests forms that it reads', () => {
-  expect(() => tableFromText('S1 put inc get')).toThrow('“S1 1:put - 2:get” (Paxos) or “S1 1 1 2” (Raft)');
-  expect(tableFromText('S1 1:put - 2:get').protocol).toBe('multi-paxos');
-  expect(tableFromText('S1 1 1 2\n# S2 put inc get').protocol).toBe('raft');
+  expect(() => tableFromText('S1 put inc get')).toThrow('“S1 2:put - 3:get” (Paxos) or “S1 2 2 3” (Raft)');
+  expect(tableFromText('S1 2:put - 3:get').protocol).toBe('multi-paxos');
+  expect(tableFromText('S1 2 2 3\n# S2 put inc get').protocol).toBe('raft');
 });
 
 it.each([

@@ -35,7 +35,7 @@ export function checkNoRowDiscarded(layout: TableLayout, ignored: readonly (Sour
   refuse(
     row.line,
     `${quote(value)} without a ballot or term in ${text}`,
-    `one in each entry, as in “S1 1:put - 2:get” (Paxos) or “S1 1 1 2” (Raft). ${REMARK_ADVICE}`,
+    `one in each entry, as in “S1 2:put - 3:get” (Paxos) or “S1 2 2 3” (Raft). ${REMARK_ADVICE}`,
   );
 }
 
