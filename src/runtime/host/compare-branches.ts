@@ -15,7 +15,7 @@ import { describeEventWithViolation } from './describe-checked-event.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
 import { invariantNameOf } from '../../core/view/labels.ts';
 
-export function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment): RunOutcomeSummary {
+function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment): RunOutcomeSummary {
   const leader = buildLeaderFrame(world);
   return {
     event,

@@ -2,12 +2,12 @@
 import type { Address, Micros } from '../../../base/units.ts';
 import { nodeBit } from '../../../consensus/members.ts';
 import { NOOP } from '../../../consensus/entry.ts';
-import type { RaftRecord } from '../../raft/algorithm/records.ts';
 import { countVotes, isVoter, votersOf } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
 import { appendAsLeader } from './leader.ts';
 import { addRaftClockDrift } from './leases.ts';
 import type { RequestVote, VoteReply } from './messages.ts';
+import type { RaftRecord } from './records.ts';
 import { isMembershipSettled, makeFollowerProgress, mayCampaign, otherVoters, voteToPersist, type RaftServer } from './server.ts';
 import { fixedTimerEffect } from '../../../consensus/effects.ts';
 import { sendRedirect } from '../../../consensus/replies.ts';
