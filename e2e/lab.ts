@@ -1,5 +1,6 @@
 // Shared fixture and page object for the end-to-end tests. Tests act like a user, read state through `window.synod`, and wait for
 // conditions, never for a fixed time.
+import { readFile } from 'node:fs/promises';
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { insertEngineDirective } from '../src/core/scenario/engine-line.ts';
 import { DEFAULT_SCENARIO } from '../src/core/scenario/built-in-scenarios.ts';
@@ -80,6 +81,14 @@ const DRAWERS_BY_MENU: Readonly<Record<string, readonly string[]>> = {
   Analyze: ['Invariants', 'Metrics'],
   Teach: ['Notes and bookmarks', 'Write a lesson'],
 };
+
+const MAX_NEXT_PRESSES = 30;
+
+export interface DownloadedFile {
+  readonly name: string;
+  readonly bytes: Buffer;
+  readonly text: string;
+}
 
 export class LabPage {
   readonly page: Page;
@@ -202,6 +211,48 @@ export class LabPage {
 
   playButton(): Locator {
     return this.page.locator('.transport-play, .step-play');
+  }
+
+  /** The first sentence of the current step's explanation. */
+  headline(): Locator {
+    return this.page.getByRole('region', { name: 'Explanation' }).getByRole('heading');
+  }
+
+  lessonHeading(name: string): Locator {
+    return this.page.locator('[data-part="lesson"]').getByRole('heading', { name });
+  }
+
+  /** Presses Next, and watches the motion to its end. A press during the motion would skip it instead of moving on. */
+  async next(): Promise<void> {
+    const readPosition = (): Promise<unknown> =>
+      this.page.evaluate(() => [window.synod.frame()!.event, window.synod.frame()!.board?.step?.index]);
+    const before = await readPosition();
+    await this.button('Next').click();
+    await expect.poll(readPosition).not.toEqual(before);
+    await expect(this.page.locator('.motion-note')).toHaveCount(0);
+  }
+
+  /** Presses Next until the step's headline contains `text`. */
+  async nextUntil(text: string): Promise<void> {
+    // A run that has just opened gets its steps with a later frame.
+    await this.waitForFrame();
+    await this.page.waitForFunction(() => window.synod.frame()!.board !== undefined);
+    for (let n = 0; n < MAX_NEXT_PRESSES && !(await this.headline().textContent())!.includes(text); n++) await this.next();
+    await expect(this.headline()).toContainText(text);
+  }
+
+  /** Clicks a button that copies a link, and returns the link. */
+  async copyLink(button: Locator): Promise<string> {
+    await button.click();
+    await expect(this.notice('Link copied')).toBeVisible();
+    return this.page.evaluate(() => navigator.clipboard.readText());
+  }
+
+  /** Runs an action that saves a file, and returns the file. */
+  async download(action: () => Promise<void>): Promise<DownloadedFile> {
+    const [file] = await Promise.all([this.page.waitForEvent('download'), action()]);
+    const bytes = await readFile(await file.path());
+    return { name: file.suggestedFilename(), bytes, text: bytes.toString() };
   }
 
   leaderStatus(): Locator {

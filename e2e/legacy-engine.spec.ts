@@ -28,8 +28,6 @@ test('a scenario and a lesson that need a legacy engine run on it, with a notice
   // The whole lesson runs on engine version 3, although its first step would also run on the current version.
   await drop(lab, 'old.md', lessonForEngine3());
   await expect(notice).toContainText('Line 22');
-  // The notice appears while the lesson is still opening.
-  await expect(page.locator('.lesson[data-phase="there"]')).toBeVisible();
   await lab.button('Next').click();
   await stepUntilVisible(page.getByRole('heading', { name: 'A candidate', exact: true }));
   await expect.poll(async () => (await lab.node(2)).role).toBe('candidate');

@@ -1,6 +1,6 @@
 // Global key handler, which runs the registered commands. Text fields, dialogs and arrow-key widgets (sliders, menus, lists, tabs) keep
 // their own keys.
-import { findShortcut, getCommand, listShortcuts, runCommand } from '../ui/state/commands.ts';
+import { findShortcut, getCommand, listShortcuts } from '../ui/state/commands.ts';
 import type { CommandId } from '../ui/state/feature-registry.ts';
 import { dismissNotice } from '../ui/state/notices.ts';
 import { isPresentingToClass } from '../ui/state/open-run.ts';
@@ -61,6 +61,7 @@ export function isKeyHandledByElement(target: Pick<Element, 'closest'>, key: str
 export function installShortcuts(): () => void {
   const focus = { byPointer: false };
   const held = new Set<string>();
+  const running = new Set<CommandId>();
   const onKeyDown = (event: KeyboardEvent): void => {
     const clicked = focus.byPointer;
     if (event.key === 'Tab' || event.key === 'F6') focus.byPointer = false;
@@ -80,7 +81,10 @@ export function installShortcuts(): () => void {
     event.preventDefault();
     // Also cancel the keyup of Space, which would activate the focused button.
     if (event.key === ' ') held.add(' ');
-    runShortcut(match);
+    // A held key repeats faster than a slow engine replies. Queued repeats would keep the run moving after the key is released.
+    if (event.repeat && running.has(match.command)) return;
+    running.add(match.command);
+    void runShortcut(match).finally(() => running.delete(match.command));
   };
   const listeners = new AbortController();
   const { signal } = listeners;
@@ -90,7 +94,7 @@ export function installShortcuts(): () => void {
   return () => listeners.abort();
 }
 
-function runShortcut({ command, digit }: ShortcutMatch): void {
+async function runShortcut({ command, digit }: ShortcutMatch): Promise<void> {
   const { group, exitsEmbed = false, inAudienceView = group !== 'Page' && !exitsEmbed } = findShortcut(command)!;
   const { lecture, embed, drawer } = useUiState.getState();
   // Dismiss the hint from the previous shortcut.
@@ -98,5 +102,5 @@ function runShortcut({ command, digit }: ShortcutMatch): void {
   if (lecture === 'hall' && !inAudienceView) return;
   if (embed && exitsEmbed) setEmbedMode(false);
   if (getCommand(command).drawer === drawer) closeDrawer();
-  else runCommand(command, digit);
+  else await getCommand(command).run(digit);
 }

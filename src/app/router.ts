@@ -21,6 +21,7 @@ import { isSameRunOrLesson, type HistoryEntry } from './history-entry.ts';
 import { currentPlace, startPageHistory, wasWrittenByThisPage } from './page-history.ts';
 import { findDrawer, listFeatureHooks, featureRegistry } from '../ui/state/feature-registry.ts';
 import type { BuiltInScenario } from '../core/scenario/built-in-scenarios.ts';
+import { runTransition } from '../ui/state/transitions.ts';
 
 /** Navigates to the page's URL, then keeps the URL in sync. Returns true if the URL selected a different run or event. */
 export const startRouter = (): Promise<boolean> => keepDialogDuring(() => startPageHistory({ load, followLink, restore }));
@@ -48,13 +49,13 @@ async function load(hash: string, entry: HistoryEntry | null): Promise<boolean> 
 function followLink(hash: string): Promise<boolean> {
   const params = parseAddress(hash);
   setEmbedMode(params.has('embed'));
-  return navigate(params);
+  return runTransition(() => navigate(params));
 }
 
 async function restore(to: HistoryEntry, from: HistoryEntry): Promise<void> {
   const position = parseFragment(to.position);
   setEmbedMode(position.has('embed'));
-  if (!isSameRunOrLesson(currentPlace(), to.place)) await restoreRunOrLesson(to);
+  if (!isSameRunOrLesson(currentPlace(), to.place)) await runTransition(() => restoreRunOrLesson(to));
   // A link may have changed only the playhead. Otherwise the playhead stays, so that closing a dialog does not rewind the run.
   else if ((to.index > from.index ? to : from).openedBy === 'link') await openPosition(position, true);
   // A dialog's content does not survive a reload.

@@ -22,6 +22,7 @@ import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
 import { isSelfContainedLink, navigate, startRouter } from './router.ts';
 import { startFeatures } from './features.ts';
+import { runTransition } from '../ui/state/transitions.ts';
 
 const trace = standalonePageData?.trace ?? null;
 const event = standalonePageData?.event ?? null;
@@ -40,7 +41,7 @@ const fallback: FallbackRun = {
 };
 
 /** `lecture` is the trace file text to continue from when a lecture's presenter window has closed. */
-async function startEngine(lecture: string | null = null): Promise<void> {
+async function startEngine(lecture: string | null): Promise<void> {
   await startFeatures();
   const initialRun = lecture === null ? fallback : { ...fallback, trace: { name: 'The run of the lecture', text: lecture, event: null } };
   await connectEngine(() => makeWorker('synod engine'), initialRun);
@@ -100,7 +101,9 @@ function warnOnUnsavedChanges(): void {
   });
 }
 
+const start = (lecture: string | null = null): Promise<void> => runTransition(() => startEngine(lecture));
+
 setJobWorkerFactory(() => makeWorker(JOB_WORKER_NAME));
 renderApp(createRoot(document.getElementById('root')!));
-if (isProjectorPage) void import('./projector.ts').then(({ runProjectorWindow }) => runProjectorWindow(startEngine));
-else void startEngine();
+if (isProjectorPage) void import('./projector.ts').then(({ runProjectorWindow }) => runProjectorWindow(start));
+else void start();

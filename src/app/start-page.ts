@@ -18,6 +18,7 @@ import { markStartupComplete } from './console.ts';
 import { startFeatures } from './features.ts';
 import { renderApp } from './render-app.tsx';
 import { startRouter } from './router.ts';
+import { runTransition } from '../ui/state/transitions.ts';
 import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
 
@@ -37,11 +38,11 @@ async function startEngine(makeWorker: () => Worker, trace: string | null): Prom
   const navigated = await startRouter();
   await startAutoplay(navigated);
   markStartupComplete();
-  await enableOfflineCache();
 }
 
 export function startPage(root: Root, makeEngineWorker: () => Worker, makeWorker: (name: string) => Worker): void {
-  const start = (trace: string | null = null): Promise<void> => startEngine(makeEngineWorker, trace);
+  const start = (trace: string | null = null): Promise<void> =>
+    runTransition(() => startEngine(makeEngineWorker, trace)).then(enableOfflineCache);
   // Vite fires this event for every dynamic import that fails in the page.
   window.addEventListener('vite:preloadError', ({ payload }) => reportLoadError(payload));
   setJobWorkerFactory(() => makeWorker(JOB_WORKER_NAME), reportLoadError);

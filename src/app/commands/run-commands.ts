@@ -5,6 +5,7 @@ import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { openAndPlayScenario, openNewCluster } from '../../ui/state/open-run.ts';
 import { useRunState, type RunState } from '../../ui/state/run-state.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../core/sim/protocol-registry.ts';
+import { runTransition } from '../../ui/state/transitions.ts';
 
 const SEED_RANGE = 100_000;
 
@@ -30,27 +31,31 @@ async function rerun(nextSeed: (seed: number) => number): Promise<void> {
   if (run !== null && frame !== null) await openNewCluster(run.title, { ...frame.config, seed: nextSeed(frame.config.seed) });
 }
 
+const usesProtocol = ({ frame }: RunState, protocol: ProtocolName): boolean =>
+  protocolInfoOf(frame?.config) === protocolInfoOf({ protocol });
+
 function protocolCommand(protocol: ProtocolName, order: number): AppCommand {
   const { title } = protocolInfoOf({ protocol }).texts;
-  const isChecked = ({ frame }: RunState): boolean => protocolInfoOf(frame?.config) === protocolInfoOf({ protocol });
   return {
     label: title,
     tooltip: (texts) => (texts.title === title ? 'The protocol of this run.' : `Starts a ${title} run with the same settings.`),
     menu: { name: 'Protocol', order },
-    isChecked,
+    isChecked: (state) => usesProtocol(state, protocol),
     isEnabled: isRunReady,
-    run: async () => {
-      const { applyDraftToConfig, formatRunTitleFromConfig } = await import('../../ui/panels/controls/world-draft.ts');
-      const state = useRunState.getState();
-      if (state.frame === null || isChecked(state)) return;
-      const { findBuiltInScenario } = await import('../../core/scenario/built-in-scenarios.ts');
-      // Changing the protocol of an opening story tells the same story.
-      const storyOf = (name: ProtocolName): BuiltInScenario => findBuiltInScenario(protocolInfoOf({ protocol: name }).texts.storyId)!;
-      if (state.run?.title === storyOf(state.frame.config.protocol ?? DEFAULT_PROTOCOL).title)
-        return void (await openAndPlayScenario(storyOf(protocol).title, storyOf(protocol).text));
-      // This also drops the broken rules that the other protocol does not have.
-      const config = applyDraftToConfig(state.frame.config, { fields: { protocol }, switches: null });
-      await openNewCluster(formatRunTitleFromConfig(config), config);
-    },
+    run: () => runTransition(() => switchProtocol(protocol)),
   };
+}
+
+async function switchProtocol(protocol: ProtocolName): Promise<void> {
+  const { applyDraftToConfig, formatRunTitleFromConfig } = await import('../../ui/panels/controls/world-draft.ts');
+  const state = useRunState.getState();
+  if (state.frame === null || usesProtocol(state, protocol)) return;
+  const { findBuiltInScenario } = await import('../../core/scenario/built-in-scenarios.ts');
+  // Changing the protocol of an opening story tells the same story.
+  const storyOf = (name: ProtocolName): BuiltInScenario => findBuiltInScenario(protocolInfoOf({ protocol: name }).texts.storyId)!;
+  if (state.run?.title === storyOf(state.frame.config.protocol ?? DEFAULT_PROTOCOL).title)
+    return void (await openAndPlayScenario(storyOf(protocol).title, storyOf(protocol).text));
+  // This also drops the broken rules that the other protocol does not have.
+  const config = applyDraftToConfig(state.frame.config, { fields: { protocol }, switches: null });
+  await openNewCluster(formatRunTitleFromConfig(config), config);
 }

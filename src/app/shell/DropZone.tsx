@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react';
 import { FolderOpen } from 'lucide-react';
 import type { DropOrPasteContent } from '../drop-and-paste.ts';
+import { runTransition } from '../../ui/state/transitions.ts';
 
 export function DropZone() {
   const [over, setOver] = useState(false);
@@ -34,12 +35,12 @@ function listen(setOver: (over: boolean) => void): () => void {
     event.preventDefault();
     setOver(false);
     const payload = readDataTransfer(event.dataTransfer);
-    void import('../drop-and-paste.ts').then(({ importDroppedFiles }) => importDroppedFiles(payload));
+    void runTransition(() => import('../drop-and-paste.ts').then(({ importDroppedFiles }) => importDroppedFiles(payload)));
   };
   const paste = (event: ClipboardEvent): void => {
     if (event.target instanceof Element && event.target.closest('input, textarea, [contenteditable]') !== null) return;
     const payload = readDataTransfer(event.clipboardData);
-    void import('../drop-and-paste.ts').then(({ importPastedContent }) => importPastedContent(payload));
+    void runTransition(() => import('../drop-and-paste.ts').then(({ importPastedContent }) => importPastedContent(payload)));
   };
   const listeners = new AbortController();
   window.addEventListener('dragover', over, { signal: listeners.signal });

@@ -4,6 +4,7 @@ import { opensDrawer } from '../../ui/state/commands.ts';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { announcedCourse, applyCourseNotation } from './state/announced-course.ts';
 import { GettingStartedHint } from './ui/GettingStartedHint.tsx';
+import { runTransition } from '../../ui/state/transitions.ts';
 
 export const learnManifest: Feature<{ drawers: 'lessons'; commands: 'continuePath' | 'lessons'; routes: 'notation' | 'course' }> = {
   drawers: {
@@ -18,7 +19,7 @@ export const learnManifest: Feature<{ drawers: 'lessons'; commands: 'continuePat
       label: 'Continue learning',
       tooltip: 'Start lesson 1, or open your first unfinished item.',
       menu: { name: 'Learn', order: 10 },
-      run: async () => (await import('./state/path-progress.ts')).continuePath(),
+      run: () => runTransition(async () => (await import('./state/path-progress.ts')).continuePath()),
     },
     lessons: {
       label: 'Learning path',

@@ -6,6 +6,7 @@ import { showNotice } from './notices.ts';
 import { replaceRun, type OpenRunResult } from './open-run.ts';
 import type { PageNotice } from './run-state.ts';
 import { markRunSaved } from './unsaved-changes.ts';
+import { runTransition } from './transitions.ts';
 
 type ImportedFile = File | { readonly name: string; readonly text: string };
 
@@ -13,7 +14,10 @@ type ImportedFile = File | { readonly name: string; readonly text: string };
  * Opens a trace, a scenario, or a file that a feature imports. A trace is replayed and verified against its digests; a notice reports
  * a partial match. With `offersPlayback`, a notice offers to play the run from its start.
  */
-export async function openTraceFile(file: ImportedFile, { offersPlayback = file instanceof Blob } = {}): Promise<OpenRunResult> {
+export const openTraceFile = (file: ImportedFile, { offersPlayback = file instanceof Blob } = {}): Promise<OpenRunResult> =>
+  runTransition(() => readAndOpenFile(file, offersPlayback));
+
+async function readAndOpenFile(file: ImportedFile, offersPlayback: boolean): Promise<OpenRunResult> {
   // Only a local file may restore a user data backup: following a link must not change stored answers or preferences.
   if (file instanceof Blob) {
     for (const importFile of listFeatureHooks('importFile')) {

@@ -9,6 +9,7 @@ import { useRunState } from './run-state.ts';
 import { saveRunAsFile } from './save-run.ts';
 import { leaveLesson, useUiState } from './ui-state.ts';
 import { confirmReplaceRun } from './unsaved-changes.ts';
+import { runTransition } from './transitions.ts';
 
 /** Result of opening a run. On failure, `error` is a message for the caller to display. */
 export type OpenRunResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
@@ -31,7 +32,7 @@ export async function replaceRun(
   if (answer === 'save-first') await saveRunAsFile();
   useRunState.setState(({ pendingOpens }) => ({ pendingOpens: pendingOpens + 1 }));
   try {
-    await request();
+    await runTransition(request);
   } catch (error) {
     const text = errorMessageOf(error);
     if (!(error instanceof EngineLostError)) showNotice({ id: 'open', tone: 'error', title: `${label} was not opened`, text });

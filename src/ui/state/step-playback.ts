@@ -14,6 +14,7 @@ import { scopeToRun } from './run-scope.ts';
 import { isOnFrozenEngine, useRunState } from './run-state.ts';
 import { useSequenceGuide, type StepTarget } from './sequence-guide.ts';
 import { selectForwardMotion, finishMotion } from './step-motion.ts';
+import { afterTransitions, isInTransition } from './transitions.ts';
 
 /** `hasControls` is true while the page shows the step controls, so that the arrow keys and Space move by steps. */
 export const useStepPlayback = create<{ readonly isPlaying: boolean; readonly hasControls: boolean }>()(() => ({
@@ -27,14 +28,11 @@ scopeToRun(() => useShownRule.setState({ isShown: false }));
 
 export const toggleRule = (): void => useShownRule.setState(({ isShown }) => ({ isShown: !isShown }));
 
-/** Limits pending requests, so that holding down a key does not build a long queue. */
-const MAX_PENDING = 3;
 const DEFAULT_STEP_SECONDS = 3;
 
 const playback = {
   timer: undefined as ReturnType<typeof setTimeout> | undefined,
   generation: 0,
-  pending: 0,
   lastMove: Promise.resolve(true),
 };
 
@@ -43,11 +41,9 @@ const playback = {
  * At an open question, 'next' reveals the answer instead.
  */
 export async function moveInSequence(to: StepTarget): Promise<boolean> {
-  if (typeof to === 'string' && playback.pending >= MAX_PENDING) return true;
-  playback.pending++;
   // Each move starts from the frame that the previous one produced, so that fast presses cannot pass a stop.
   playback.lastMove = playback.lastMove.then(async () => (to === 'next' && revealAnswer()) || moveTo(await preferAdjacentStop(to)));
-  return playback.lastMove.finally(() => playback.pending--);
+  return playback.lastMove;
 }
 
 /** Returns the position of the stop that comes before the adjacent step, or else `to`. */
@@ -74,10 +70,11 @@ async function moveTo(to: StepTarget): Promise<boolean> {
   return reply?.moved === true;
 }
 
-/** During a motion, Next only finishes it. */
+/** During a motion, Next only finishes it. A press that came before the motion began still moves. */
 function moveWithGuide(to: StepTarget): Promise<boolean> {
   dismissNotice('forked');
-  if (to !== 'next' || selectForwardMotion() === null) return (useSequenceGuide.getState().guide?.move ?? moveInSequence)(to);
+  const skipsMotion = to === 'next' && selectForwardMotion() !== null && !isInTransition();
+  if (!skipsMotion) return afterTransitions(() => (useSequenceGuide.getState().guide?.move ?? moveInSequence)(to));
   finishMotion();
   return Promise.resolve(true);
 }
@@ -114,7 +111,10 @@ export async function toggleStepPlayback(): Promise<void> {
   if (useRunState.getState().playing) return pausePlayback();
   if (useStepPlayback.getState().isPlaying) return stopStepPlayback();
   useStepPlayback.setState({ isPlaying: true });
-  await playNextStep(playback.generation, useRunState.getState().run?.session);
+  const { generation } = playback;
+  await afterTransitions(async () => {
+    if (generation === playback.generation) await playNextStep(generation, useRunState.getState().run?.session);
+  });
 }
 
 async function playNextStep(generation: number, session: string | undefined): Promise<void> {

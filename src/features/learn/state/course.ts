@@ -16,6 +16,7 @@ import { queueLessonImport, useUserLessons, type UserLesson } from '../../lesson
 import { COURSE_FILE, CourseSchema, type Course, type CourseItem } from '../model/course.ts';
 import { announcedCourse, applyCourseNotation } from './announced-course.ts';
 import { markPathItemDone, showAssignment } from './path-progress.ts';
+import { runTransition } from '../../../ui/state/transitions.ts';
 
 /** After this time, the browser's cached copy is used. */
 const SERVER_TIMEOUT_MS = 10_000;
@@ -50,7 +51,7 @@ async function fetchCachedCourse(): Promise<Course | null> {
 
 /** Opens `#course=ID`. Without an ID, opens the list. A run opens at `event`, or else at its start. */
 export async function openCourseLink(id: string, params: FragmentParams = new Map()): Promise<boolean> {
-  const course = await loadCourse();
+  const course = await runTransition(loadCourse);
   const item = course?.items.find((each) => each.id === id.toLowerCase());
   if (item !== undefined) return openCourseItem(item, parseEventNumber(params.get('event')) ?? 0);
   const text = useCourse.getState().error || 'It may have been renamed or removed. The course’s material is listed under Learn.';

@@ -142,19 +142,12 @@ export function findUpcomingBookmark(): BookmarkViewModel | undefined {
   return findAdjacentBookmark(run, frame.event, 1) ?? (passed.every((b) => planned.includes(b)) ? planned[passed.length] : undefined);
 }
 
-const moveQueue = { last: Promise.resolve(true), waiting: 0 };
-/** Further key presses are dropped. */
-const MAX_QUEUED_MOVES = 3;
+let lastMove = Promise.resolve(true);
 
 /** Serializes moves, so that each starts after the previous one has finished or failed. */
 function enqueueMove(move: () => Promise<boolean>): Promise<boolean> {
-  if (moveQueue.waiting >= MAX_QUEUED_MOVES) return moveQueue.last;
-  moveQueue.waiting++;
-  moveQueue.last = moveQueue.last
-    .then(move)
-    .catch((error: unknown) => (reportDisplayError(error), false))
-    .finally(() => moveQueue.waiting--);
-  return moveQueue.last;
+  lastMove = lastMove.then(move).catch((error: unknown) => (reportDisplayError(error), false));
+  return lastMove;
 }
 
 const moveInLecture = (to: StepTarget): Promise<boolean> =>

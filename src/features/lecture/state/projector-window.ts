@@ -2,6 +2,7 @@
 // connect through `opener`, which works in every browser, over plain HTTP and from a file. The message protocol is in projector.ts.
 import { PROJECTOR_HASH } from '../../../ui/state/standalone.ts';
 import { appBasePath } from '../../../ui/state/tab-state.ts';
+import { runTransition } from '../../../ui/state/transitions.ts';
 
 /** Handshake message that the projector window repeats until it gets a reply. */
 export const PROJECTOR_HANDSHAKE = 'synod projector';
@@ -25,7 +26,7 @@ function openProjector(): Window | null {
 /** Starts a lecture, either with a separate projector window ('two') or in this window ('one'). */
 export function startPresenting(where: 'two' | 'one'): void {
   const opened = where === 'two' ? openProjector() : null;
-  void import('./lecture.ts').then(({ startLecture }) => startLecture(where, opened));
+  void runTransition(() => import('./lecture.ts').then(({ startLecture }) => startLecture(where, opened)));
 }
 
 /** Toggles full screen for the current window. Some phone browsers lack the Fullscreen API. */

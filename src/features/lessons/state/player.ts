@@ -26,6 +26,7 @@ import { useLessonQuestion } from '../../../ui/state/open-question.ts';
 import { choosePassageSteps } from '../model/passage-steps.ts';
 import { describeStopQuestion } from './lesson-sequence.ts';
 import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
+import { runTransition } from '../../../ui/state/transitions.ts';
 
 /** The way from one stop to the next within a run. */
 interface Passage {
@@ -133,7 +134,7 @@ export const openLessonStop = async (lesson: Lesson, stop: number): Promise<bool
 
 /** Like `openLessonStop`, but returns the error on failure. The error is '' if a newer request superseded this one. */
 export const tryOpenLessonStop = (lesson: Lesson, stop: number): Promise<OpenRunResult> =>
-  frameSource.holdDuring(() => loadStop(lesson, stop));
+  runTransition(() => frameSource.holdDuring(() => loadStop(lesson, stop)));
 
 async function loadStop(lesson: Lesson, stop: number): Promise<OpenRunResult> {
   const number = ++transition.number;
@@ -183,7 +184,9 @@ function showLesson(lesson: Lesson): void {
 }
 
 /** Resumes the lesson in its stored run, or in a new run if that was deleted. */
-export async function resumeLesson(lesson: Lesson): Promise<void> {
+export const resumeLesson = (lesson: Lesson): Promise<void> => runTransition(() => reopenLessonRun(lesson));
+
+async function reopenLessonRun(lesson: Lesson): Promise<void> {
   const stored = useUiState.getState().lessonRuns[lesson.id];
   const runs = stored === undefined ? [] : await engine.request('runs').catch(() => []);
   const isStored = stored !== undefined && runs.some((r) => r.id === stored.run);
@@ -221,7 +224,7 @@ async function leaveStop(lesson: Lesson): Promise<void> {
   if (next === undefined) return saveProgress(lesson, { ...lessonProgressOf(lesson.id), done: true });
   // Engine 3 has no steps.
   if (next.scenario !== undefined || place === null || isOnFrozenEngine()) return void (await openLessonStop(lesson, stop + 1));
-  const passage = await frameSource.holdDuring(() => loadPassage(lesson, place.event));
+  const passage = await runTransition(() => frameSource.holdDuring(() => loadPassage(lesson, place.event)));
   if (passage !== null) await showPassageStep(lesson, passage, 1);
 }
 

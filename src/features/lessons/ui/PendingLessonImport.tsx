@@ -1,11 +1,14 @@
+import { useLayoutEffect } from 'react';
 import { NoticeBoundary } from '../../../ui/kit/Boundaries.tsx';
 import { lazyComponent } from '../../../ui/state/lazy-component.ts';
 import { usePendingLesson } from '../state/user-lessons.ts';
+import { beginTransition } from '../../../ui/state/transitions.ts';
 
 const LessonImporter = lazyComponent(async () => (await import('./LessonImporter.tsx')).LessonImporter);
 
 export function PendingLessonImport() {
   const isPending = usePendingLesson((state) => state.lesson !== null);
+  useLayoutEffect(() => (isPending ? beginTransition() : undefined), [isPending]);
   return (
     isPending && (
       <NoticeBoundary onError={() => usePendingLesson.setState({ lesson: null })}>

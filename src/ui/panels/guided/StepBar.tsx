@@ -1,5 +1,5 @@
 // Back, Play and Next, and a marker for each nearby step and stop, grouped into episodes.
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { Maximize2, SkipBack } from 'lucide-react';
 import { verbatim } from '../../../base/index.ts';
 import { sequenceUpToQuestion, type NearbySequence, type SequenceItem } from '../../../core/view/board/sequence.ts';
@@ -48,7 +48,7 @@ export function StepBar() {
   const isAtEnd = !isAsking && !(guide?.hasNext ?? (!isKnown || sequence.later.length > 0));
   return (
     <div className="step-bar">
-      <div className="step-buttons" role="group" aria-label="Playback">
+      <div className="step-buttons" role="group" aria-label="Playback" onKeyDown={ignoreHeldEnter}>
         <IconButton
           icon={SkipBack}
           label="Go to the start"
@@ -85,6 +85,11 @@ export function StepBar() {
       {embed && <IconButton icon={Maximize2} label="Open the full page" variant="quiet" onClick={() => setEmbedMode(false)} />}
     </div>
   );
+}
+
+/** Every click is queued, and a held Enter key would click faster than a slow engine replies. */
+function ignoreHeldEnter(event: KeyboardEvent): void {
+  if (event.key === 'Enter' && event.repeat) event.preventDefault();
 }
 
 const keyOf = ({ event, index }: SequenceItem): string => `${event} ${index}`;

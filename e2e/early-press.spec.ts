@@ -1,0 +1,91 @@
+// A press of Next counts even if the page is still busy. The tests hold back scripts or press within one task, so each press is early.
+import type { Page } from '@playwright/test';
+import { dropFiles } from './drop-files.ts';
+import { expect, test } from './new-user.ts';
+
+// Routes do not see the requests that a service worker answers.
+test.use({ serviceWorkers: 'block' });
+
+type Release = () => Promise<void>;
+
+const LESSON = [
+  '# Three clusters',
+  ...[3, 5, 7].map((size) => `## ${size} nodes\n\n\`\`\`scenario\ncluster ${size}\n\`\`\`\n\nCount the nodes.`),
+].join('\n\n');
+
+/** Delays the scripts whose names start with `prefix`. */
+async function holdScripts(page: Page, prefix = ''): Promise<Release> {
+  let release: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(`**/assets/${prefix}*.js`, (route) => released.then(() => route.continue()));
+  return () => Promise.resolve(release());
+}
+
+/** Clicks Next several times before the engine can reply. */
+const clickNextAtOnce = (page: Page, count: number): Promise<void> =>
+  page.locator('.step-next').evaluate(async (button: HTMLElement, clicks) => {
+    for (let n = 0; n < clicks; n++) {
+      button.click();
+      await Promise.resolve(); // React renders in a microtask.
+    }
+  }, count);
+
+test('a key that is pressed before the engine starts applies to the linked run', async ({ lab, page }) => {
+  const release = await holdScripts(page, 'worker-main-');
+  await page.goto('#world=failover', { waitUntil: 'commit' });
+  await expect(lab.button('Next')).toBeDisabled();
+  await page.keyboard.press('ArrowRight');
+  await release();
+  await expect(lab.headline()).toContainText('no running node knows it yet');
+});
+
+test('a click while another run opens applies to that run', async ({ lab, page }) => {
+  await lab.open();
+  await lab.menuButton('.*Multi-Paxos').click();
+  const raft = page.getByRole('menu').getByText('Raft', { exact: true });
+  await expect(raft).toBeVisible();
+  const release = await holdScripts(page);
+  await raft.click();
+  await lab.button('Next').click();
+  await release();
+  await expect(lab.headline()).toContainText('voted for n1 in term 1');
+});
+
+for (const [what, prefix] of [
+  ['a dropped lesson is read', ''],
+  ['a lesson’s panel loads', 'LessonPlayer-'],
+] as const)
+  test(`a click while ${what} applies to the lesson`, async ({ lab, page }) => {
+    await lab.open();
+    const release = await holdScripts(page, prefix);
+    await Promise.all([page.waitForRequest(`**/assets/${prefix}*.js`), dropFiles(page, [['clusters.md', LESSON]])]);
+    await lab.button('Next').click();
+    await release();
+    await expect(lab.lessonHeading('5 nodes')).toBeVisible();
+  });
+
+test('every click counts while earlier ones wait for the engine', async ({ lab, page }) => {
+  await lab.open('#world=failover');
+  await clickNextAtOnce(page, 6);
+  await expect(lab.headline()).toContainText('fills that gap');
+});
+
+test('a held key does not queue moves', async ({ lab, page }) => {
+  await lab.open('#world=failover');
+  await page.evaluate(() => {
+    for (let n = 0; n < 9; n++) window.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', repeat: n > 0 }));
+  });
+  await expect(lab.headline()).toContainText('now chosen');
+  await lab.button('Back').click();
+  await expect(lab.headline()).toHaveText('The leader n5 crashes.');
+});
+
+test('every click counts while a lesson opens its next stop, but none passes a question', async ({ lab, page }) => {
+  const question = '### Question: How many?\n\n- [ ] Six\n- [x] Seven\n\n## The end\n\nThat is all.';
+  await lab.open();
+  await dropFiles(page, [['clusters.md', `${LESSON}\n\n${question}`]]);
+  await expect(page.locator('.lesson[data-phase="there"]')).toBeVisible();
+  await clickNextAtOnce(page, 3);
+  await expect(lab.lessonHeading('7 nodes')).toBeVisible();
+  await expect(lab.lessonHeading('How many?')).toBeFocused();
+});
