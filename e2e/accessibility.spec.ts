@@ -182,7 +182,7 @@ test('the lesson', async ({ lab, page }) => {
   await expectNoViolations(lab);
 });
 
-test('on a phone', { tag: '@soak' }, async ({ lab, page }) => {
+test('on a phone', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.openPaused();
   await expectNoViolations(lab);
@@ -208,7 +208,7 @@ test('with reduced motion, a message is drawn at no more than three positions', 
   expect(positions.size).toBeLessThanOrEqual(3);
 });
 
-test('with forced colors, everything remains visible', { tag: '@soak' }, async ({ lab, page }) => {
+test('with forced colors, everything remains visible', async ({ lab, page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await lab.openWorld(HEALTHY_SCENARIO);
   for (const node of [1, 2, 3]) await expect(lab.card(node)).toBeVisible();

@@ -1,16 +1,9 @@
 // Tests regions, leader placement and protocol comparisons, and links that repeat a measurement.
 import { readFile } from 'node:fs/promises';
-import type { Locator } from '@playwright/test';
 import { prepareComparisonReport } from '../tools/measure-protocols.ts';
 import { HEALTHY_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
-
-async function copyLink(lab: LabPage, button: Locator): Promise<string> {
-  await button.click();
-  await expect(lab.notice('Link copied')).toBeVisible();
-  return lab.page.evaluate(() => navigator.clipboard.readText());
-}
 
 /** Opens the link in a fresh page, so that no earlier result is reused. */
 async function followLink(lab: LabPage, link: string): Promise<void> {
@@ -30,7 +23,7 @@ test('one click compares leader placements, and the link and the CLI reproduce t
   await dialog.getByRole('button', { name: 'Move n3 to Japan East' }).click();
   await expect(answer).toContainText('A leader in the central region, West US,');
   const resultText = await answer.innerText();
-  const link = await copyLink(lab, dialog.getByRole('button', { name: 'Copy a link' }));
+  const link = await lab.copyLink(dialog.getByRole('button', { name: 'Copy a link' }));
   await followLink(lab, link);
   await expect(answer).toHaveText(resultText);
   const saving = page.waitForEvent('download');
@@ -80,7 +73,7 @@ test('a link reproduces a sweep', async ({ lab, page }) => {
   await page.goto(fragment);
   const dialog = page.getByRole('dialog', { name: 'Measure' });
   await expect(dialog.getByRole('status')).toHaveText('All 2 values are measured.');
-  expect(await copyLink(lab, dialog.getByRole('button', { name: 'Copy a link' }))).toContain(fragment);
+  expect(await lab.copyLink(dialog.getByRole('button', { name: 'Copy a link' }))).toContain(fragment);
 });
 
 test('a link reproduces an exploration', { tag: '@soak' }, async ({ lab, page }) => {
@@ -90,7 +83,7 @@ test('a link reproduces an exploration', { tag: '@soak' }, async ({ lab, page })
   await drawer.getByRole('radiogroup', { name: 'Election timeouts' }).getByRole('radio', { name: '0' }).click();
   await drawer.getByRole('textbox', { name: /^Condition to reach/ }).fill('leader n3');
   await page.keyboard.press('Enter');
-  const link = await copyLink(lab, drawer.getByRole('button', { name: 'Copy a link to this exploration' }));
+  const link = await lab.copyLink(drawer.getByRole('button', { name: 'Copy a link to this exploration' }));
   const found = drawer.getByRole('region', { name: 'Possible outcomes' });
   const resultText = await found.textContent();
   await lab.world(HEALTHY_SCENARIO);

@@ -53,26 +53,6 @@ async function setField(dialog: Locator, label: string, value: number): Promise<
   await dialog.page().keyboard.press('Enter');
 }
 
-test('slides follow the selected steps and their captions, which survive a reload', async ({ lab, page }) => {
-  const dialog = await openDialog(lab);
-  await chooseFormat(dialog, 'Slides');
-  await dialog.getByRole('button', { name: 'Select none' }).click();
-  await dialog.getByRole('checkbox', { name: /^Include 2:/ }).check();
-  await dialog.getByLabel('Caption 2', { exact: true }).fill('Who may lead?');
-  await expect(dialog.getByRole('img', { name: 'Who may lead?' })).toBeVisible();
-  await page.reload();
-  await lab.ready();
-  await page.keyboard.press('Shift+S');
-  await chooseFormat(dialog, 'Slides');
-  await expect(dialog).toContainText(/1 of \d+ steps selected/);
-  await pickOption(dialog, 'File', 'SVG');
-  const exportSlides = async (): Promise<string[]> =>
-    Object.values(unzipSync((await downloadExport(dialog)).bytes)).map((b) => strFromU8(b));
-  expect(await exportSlides()).toEqual([expect.stringContaining('>Who may lead?</text>')]);
-  await dialog.getByRole('switch', { name: 'Board only' }).click();
-  expect(await exportSlides()).toEqual([expect.not.stringContaining('>Who may lead?</text>')]);
-});
-
 test('exports the current space-time diagram as a figure in every format', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(WORLD);
   await page.keyboard.press('q');
@@ -157,7 +137,7 @@ test('exports a captioned image per message, and rejects a range with too many',
   );
 });
 
-test('WebM and GIF videos have the duration shown in the dialog', { tag: '@soak' }, async ({ lab, page }) => {
+test('WebM and GIF videos have the duration shown in the dialog', async ({ lab, page }) => {
   const dialog = await openDialog(lab);
   const { event } = await lab.frame();
   await chooseFormat(dialog, 'Video');

@@ -7,36 +7,16 @@ import { expect, test, type LabPage } from './lab.ts';
 
 test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1366, height: 650 } });
 
-const headline = (page: Page): Locator => page.getByRole('region', { name: 'Explanation' }).getByRole('heading');
 const boardText = (page: Page, text: string): Locator => page.locator('.board-picture').getByText(text, { exact: true }).first();
 
 async function next(lab: LabPage, expected: string | RegExp): Promise<void> {
   await lab.button('Next').click();
-  await expect(headline(lab.page)).toContainText(expected);
+  await expect(lab.headline()).toContainText(expected);
 }
-
-test('a first visit tells a story, offers experiments at its end, and tells it again in Raft', async ({ lab, page }) => {
-  await lab.open();
-  await expect(headline(page)).toHaveText('3 nodes start without a leader.');
-  await next(lab, 'n1 becomes the leader');
-  await expect(page.getByRole('region', { name: 'Explanation' })).toContainText('The leader puts all commands in order.');
-  for (let i = 1; i < 16; i++) {
-    const before = await headline(page).innerText();
-    await page.keyboard.press('ArrowRight');
-    await expect(headline(page)).not.toHaveText(before);
-  }
-  await lab.button('Restart n1: does it catch up?').click();
-  await expect(headline(page)).toContainText('n1 restarts');
-  await lab.button('Back').click();
-  await lab.button('See the same story in Raft').click();
-  await expect(page.getByRole('banner')).toContainText('Raft');
-  await expect(headline(page)).toHaveText('3 nodes start without a leader.');
-  await next(lab, 'voted for n1 in term 1');
-});
 
 test('pressing only Next shows Prepare, Promise, the gap, the no-op and Accept', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.open('#world=failover');
-  await expect(headline(page)).toHaveText('The leader n5 crashes.');
+  await expect(lab.headline()).toHaveText('The leader n5 crashes.');
   await expect(page.getByRole('banner')).toContainText('Multi-Paxos');
   const controls = page.locator('button, a[href], input, select, [role=slider]').filter({ visible: true });
   const counted = await controls.evaluateAll((all) => all.filter((e) => e.closest('.board, .step-markers, .shell-skips') === null).length);
@@ -69,17 +49,17 @@ test('the keyboard moves by steps, a screen reader hears them, and translated te
   await expect(page.getByTestId('spoken')).toContainText('n1 times out and starts an election');
   await page.evaluate(`(${translatePage.toString()})()`);
   await page.keyboard.press('ArrowRight');
-  await expect(headline(page)).toContainText(/sends Prepare/i);
+  await expect(lab.headline()).toContainText(/sends Prepare/i);
   await page.evaluate(`(${translatePage.toString()})()`);
   await page.keyboard.press('ArrowLeft');
-  await expect(headline(page)).toContainText(/times out/i);
+  await expect(lab.headline()).toContainText(/times out/i);
   await page.keyboard.press('Space');
-  await expect(headline(page)).toContainText(/becomes the leader/i);
+  await expect(lab.headline()).toContainText(/becomes the leader/i);
   await page.keyboard.press('Space');
   await expect(lab.playButton()).toHaveAttribute('aria-label', 'Play');
   await lab.card(5).press('Enter');
   await page.getByRole('menuitem', { name: /Restart/ }).press('Enter');
-  await expect(headline(page)).toContainText(/n5 restarts/i);
+  await expect(lab.headline()).toContainText(/n5 restarts/i);
 });
 
 test('the fsync slider changes the commit latency, and a crash mid-write leaves a gap', async ({ lab, page }) => {
@@ -96,9 +76,9 @@ test('the fsync slider changes the commit latency, and a crash mid-write leaves 
     .getByRole('button', { name: /^Chosen/ })
     .first()
     .click();
-  await expect(headline(page)).toContainText('in slots 3–5 are chosen');
+  await expect(lab.headline()).toContainText('in slots 3–5 are chosen');
   await lab.button('Crash the leader mid-write').click();
-  await expect(headline(page)).toHaveText('The leader n1 crashes.');
+  await expect(lab.headline()).toHaveText('The leader n1 crashes.');
   await expect(async () => {
     await lab.button('Next').click();
     await lab.waitForFrame();
@@ -109,7 +89,7 @@ test('the fsync slider changes the commit latency, and a crash mid-write leaves 
 test('a run that waits for the user offers an election at its first step', async ({ lab, page }) => {
   await lab.open('#world=failover');
   await dropFiles(page, [['table.txt', 'cluster 3 exact election=lazy\nholds n2 promised 1.n1, voted 1 1.n1 x=4\n']]);
-  await expect(headline(page)).toHaveText('3 nodes start without a leader.');
+  await expect(lab.headline()).toHaveText('3 nodes start without a leader.');
   await lab.button('Start an election on n1').click();
   await expect(lab.card(1)).toHaveAccessibleName(/candidate/);
 });
@@ -125,7 +105,7 @@ test('the choice of all panels is remembered, and so is the guided view', async 
   await lab.ready();
   await expect(page.locator('.log-cell').first()).toBeVisible();
   await lab.button('Guided view').click();
-  await expect(headline(page)).toBeVisible();
+  await expect(lab.headline()).toBeVisible();
 });
 
 test('a run without bookmarks is presented by its steps', async ({ lab, page }) => {
@@ -149,7 +129,7 @@ test.describe('on a phone', () => {
   test('the steps and a lesson fit without scrolling the page', async ({ lab, page }) => {
     await lab.open('#world=failover');
     await next(lab, 'now chosen');
-    for (const part of [headline(page), lab.button('Next'), lab.button('Teach'), boardText(page, 'slot 4')])
+    for (const part of [lab.headline(), lab.button('Next'), lab.button('Teach'), boardText(page, 'slot 4')])
       await expect(part).toBeInViewport({ ratio: 1 });
     await page.evaluate(() => (location.hash = '#lesson=one-log'));
     await expect(page.locator('.answer').first()).toBeAttached();

@@ -16,7 +16,7 @@ const stability = getCourseLesson('stability');
 
 const FIRST_THREE = LESSONS.slice(0, 3);
 
-test('a beginner takes the first three lessons and is asked missed questions again', { tag: '@soak' }, async ({ lab, page }) => {
+test('a beginner takes the first three lessons and is asked missed questions again', async ({ lab, page }) => {
   await lab.open();
   await page.getByRole('group', { name: 'Where to start' }).getByRole('button', { name: 'Start lesson 1' }).click();
   const player = page.locator('[data-part="lesson"]');
@@ -96,7 +96,7 @@ for (const { tag, ...viewport } of [
     },
   );
 
-test("acting at a stop leaves the lesson's run, and the student can return to it", { tag: '@soak' }, async ({ lab, page }) => {
+test("acting at a stop leaves the lesson's run, and the student can return to it", async ({ lab, page }) => {
   const player = await beginLesson(lab, lesson);
   await expect(player).toContainText('step 1 of');
   const { event, digest } = await lab.digest();

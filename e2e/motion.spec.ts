@@ -1,11 +1,5 @@
-// The motion between steps, which the other tests turn off.
-import { expect, test } from './lab.ts';
-
-test.use({
-  storageState: { cookies: [], origins: [] },
-  viewport: { width: 1366, height: 650 },
-  contextOptions: { reducedMotion: 'no-preference' },
-});
+// The motion between steps.
+import { expect, test } from './new-user.ts';
 
 test('Next plays the events in order, a second press finishes them, and Back reverses them', async ({ lab, page }) => {
   const [board, note] = [page.locator('.board-picture'), page.locator('.motion-note')];

@@ -59,7 +59,7 @@ async function chooseCourseNotation(lab: LabPage, page: Page): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
-test('no panel or dialog shows the default notation, and the digest stays', { tag: '@soak' }, async ({ lab, page }) => {
+test('no panel or dialog shows the default notation, and the digest stays', async ({ lab, page }) => {
   test.slow();
   await lab.openWorld(FAILOVER);
   const { digest } = await lab.digest();

@@ -56,7 +56,7 @@ test('bookmarks can be named, navigated, edited, removed and restored, and survi
   await expect(card(page)).toContainText('Six <b>answers</b>');
 });
 
-test('the author and bookmarks are saved in the file and appear when it is opened', { tag: '@soak' }, async ({ lab, page, browser }) => {
+test('the author and bookmarks are saved in the file and appear when it is opened', async ({ lab, page, browser }) => {
   await lab.openPaused();
   await annotateRun(lab);
   const downloading = page.waitForEvent('download');

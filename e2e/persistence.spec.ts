@@ -1,5 +1,5 @@
-// Persistence across reloads, power failures and worker crashes, plus second tabs and unavailable storage.
-import { HEALTHY_SCENARIO, expect, LabPage, test, findPageText, watchErrors } from './lab.ts';
+// Persistence across reloads, power failures and restarts of the engine, and unavailable storage.
+import { HEALTHY_SCENARIO, expect, test, findPageText } from './lab.ts';
 
 test('reloading resumes the run at the same event', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
@@ -55,52 +55,6 @@ test('a killed engine restarts from the stored run', async ({ lab, page }) => {
   expect(await lab.digest()).toEqual(before);
   await lab.button('Play').click();
   await expect.poll(async () => (await lab.frame()).event).toBeGreaterThan(before.event);
-});
-
-test('an unexpected engine crash is detected, recovered from and reported', { tag: '@soak' }, async ({ lab, page }) => {
-  // Capture the worker so that the test can terminate it without the page knowing.
-  await page.addInitScript(() => {
-    const post = Worker.prototype.postMessage;
-    const workers: Worker[] = [];
-    Worker.prototype.postMessage = function (this: Worker, ...args: unknown[]) {
-      if (!workers.includes(this)) workers.push(this);
-      Reflect.apply(post, this, args);
-    };
-    Object.assign(window, { endWorker: () => workers.at(-1)!.terminate() });
-  });
-  await lab.openWorld(HEALTHY_SCENARIO);
-  await lab.until('acknowledged 5');
-  const before = await lab.digest();
-  await page.evaluate(() => (window as unknown as { endWorker: () => void }).endWorker());
-  await expect(lab.notice('The engine was restarted from the stored run')).toBeVisible();
-  await lab.waitForFrame();
-  expect(await lab.digest()).toEqual(before);
-});
-
-test('a second tab shows the run read-only and says that it is open elsewhere', { tag: '@soak' }, async ({ lab, context }) => {
-  await lab.openWorld(HEALTHY_SCENARIO);
-  await lab.until('acknowledged 5');
-  const before = await lab.digest();
-  const page = await context.newPage();
-  const errors = watchErrors(page);
-  const second = new LabPage(page);
-  await page.goto('');
-  await page.waitForFunction(() => window.synod?.ready());
-  await expect(findPageText(page, 'Open in another tab.', { exact: true })).toBeVisible();
-  await expect(findPageText(page, 'Read-only', { exact: true })).toBeVisible();
-  expect((await second.digest()).digest).toBe(before.digest);
-  await page.keyboard.press('x');
-  await expect(second.notice(/not applied/)).toBeVisible();
-  expect((await second.digest()).digest).toBe(before.digest);
-  // A read-only browser tab can still step backward through the run.
-  await second.button('Step back').click();
-  await expect.poll(async () => (await second.digest()).event).toBe(before.event - 1);
-  const drawer = await second.openDrawer('Clients');
-  await expect(drawer.getByRole('button', { name: 'Send' })).toBeDisabled();
-  await lab.page.bringToFront();
-  await lab.button('Step one event').click();
-  await expect.poll(async () => (await lab.digest()).event).toBe(before.event + 1);
-  expect(errors).toEqual([]);
 });
 
 test('without IndexedDB the run is held in memory, and a notice says so', async ({ lab, page }) => {

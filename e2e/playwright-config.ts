@@ -40,15 +40,15 @@ export default defineConfig({
     actionTimeout: STEP_TIMEOUT_MS,
     // SYNOD_PAUSE adds a delay after each action, to expose tests that depend on timing.
     launchOptions: { ...CHROMIUM_OPTIONS, slowMo: Number(process.env['SYNOD_PAUSE'] ?? 0) },
-    // During the motion between two steps, Next would only finish it. motion.spec.ts enables the motion.
+    // During the motion between two steps, Next would only finish it. new-user.ts enables the motion.
     contextOptions: { reducedMotion: 'reduce' },
     screenshot: 'only-on-failure',
-    // Most tests are about the full set of panels. guided.spec.ts starts from an empty profile instead.
+    // Most tests are about the full set of panels. new-user.ts starts from an empty profile instead.
     storageState: {
       cookies: [],
       origins: Number.isNaN(APP_PORT) ? [] : [{ origin: new URL(APP_URL).origin, localStorage: [ALL_PANELS_PREFERENCE] }],
     },
-    // Each test starts with an empty profile, so precaching would only waste time. offline.spec.ts enables service workers.
+    // Each test starts with an empty profile, so precaching would only waste time. offline.spec.ts and new-user.ts enable service workers.
     serviceWorkers: 'block',
   },
   projects: [

@@ -36,7 +36,7 @@ export const SAMPLE_STOPS: readonly [SampleStop, SampleStop, SampleStop] = [
   },
 ];
 
-async function addBookmark(page: Page, { title, notes, ask, answers = [], why = '' }: SampleStop): Promise<void> {
+export async function addBookmark(page: Page, { title, notes, ask, answers = [], why = '' }: SampleStop): Promise<void> {
   await page.locator('body').press('b');
   const dialog = page.getByRole('dialog', { name: 'Bookmark' });
   await dialog.getByLabel('Title').fill(title);

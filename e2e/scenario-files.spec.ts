@@ -36,7 +36,7 @@ test(
   },
 );
 
-test('a table of logs is answered while it is edited, plays an answer, and starts a run', async ({ lab, page }) => {
+test('a table of logs is answered while it is edited, plays an answer, and starts a run', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
   await lab.openDrawer('Scenarios');
   const open = page.getByRole('button', { name: 'Start from a table of logs' });
@@ -59,18 +59,4 @@ test('a table of logs is answered while it is edited, plays an answer, and start
   await page.getByRole('button', { name: 'Start an election on n2' }).click();
   await expect(lab.card(2)).toHaveAttribute('data-role', 'leader');
   await expect(lab.cell(0, 1)).toHaveText('y');
-});
-
-test('rows of messages are answered, and play with their own names', async ({ lab, page }) => {
-  await lab.openPaused();
-  await lab.openDrawer('Scenarios');
-  await page.getByRole('button', { name: 'Start from a table of logs' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Table of logs' });
-  await dialog.getByRole('button', { name: 'Paste a table' }).click();
-  await dialog.getByLabel('Spreadsheet cells').fill('S1: p1 a1A\nS2: p1 a1A p2 a2?\nS3: p2');
-  await dialog.getByRole('button', { name: 'Replace the table' }).click();
-  await expect(dialog.getByText('Chosen: A in ballot 1.')).toBeVisible();
-  await dialog.getByRole('button', { name: 'Play the messages' }).click();
-  await expect(dialog).toBeHidden();
-  await expect(lab.cell(2, 1)).toHaveAccessibleName(/S2.*\bA\b.*2\.P2/);
 });

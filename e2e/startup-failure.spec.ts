@@ -41,7 +41,7 @@ test('a run that fails to open can be saved and replaced, and its file opens as 
   await expect.poll(async () => (await lab.digest()).digest).toBe(before.digest);
 });
 
-test('retrying opens the run once the engine responds', { tag: '@soak' }, async ({ lab, page }) => {
+test('retrying opens the run once the engine responds', async ({ lab, page }) => {
   const blockStart = await installStartBlocker(page);
   await lab.openWorld(HEALTHY_SCENARIO);
   const before = await lab.digest();
