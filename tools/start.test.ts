@@ -77,6 +77,13 @@ it('npm run dev starts the development server without building', () => {
   expect(start('--dev', '--open').calls).toEqual(['npm ci', 'vite --open']);
 });
 
+it('npm run bench installs the dependencies only if they are missing', () => {
+  write('node_modules/tsx/index.js', '');
+  expect(node('tools/install-if-missing.mjs')).toEqual({ status: 0, calls: [] });
+  rmSync(join(project, 'node_modules'), { recursive: true });
+  expect(node('tools/install-if-missing.mjs')).toEqual({ status: 0, calls: ['npm ci'] });
+});
+
 describe('npm test without a browser', () => {
   /** Returns what `npm test` prints before its first test, on a machine that has only Node, npm and apt-get. */
   function installBrowser(userId: number): string[] {
