@@ -253,6 +253,7 @@ export default tseslint.config(
   },
   {
     files: DETERMINISTIC.flatMap((folder) => TEST_SUPPORT.map((support) => [folder, support])),
+    ignores: TESTS,
     rules: { 'no-restricted-syntax': ['error', ...NO_NONDETERMINISM, ...NO_PINNED_SEEDS] },
   },
   {
