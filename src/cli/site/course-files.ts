@@ -21,7 +21,7 @@ interface CourseSelection {
   readonly errors: readonly string[];
 }
 
-export const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 
 export function selectCourseFiles(folder: string): CourseSelection {
   if (!isFolder(folder)) throw new UserFacingError(`${folder} is not a folder; expected a folder of runs, lessons and assignments.`);
