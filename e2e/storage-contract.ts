@@ -1,5 +1,4 @@
 // Test page that runs the storage contract suite in a worker and displays the results.
-import '../src/protocols/register/all.ts';
 import type { StorageSuiteResult } from './storage-suite.ts';
 
 declare global {
@@ -21,5 +20,6 @@ worker.onmessage = ({ data }: MessageEvent<StorageSuiteResult>) => {
   report.textContent = [...lines, '', `${data.cases.length - failed.length} passed, ${failed.length} failed`, ...data.figures].join('\n');
 };
 worker.onerror = (event) => {
+  window.storageContract = { cases: [{ name: 'the worker runs', error: event.message }], figures: [] };
   report.textContent = `The worker stopped: ${event.message}`;
 };
