@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, vi } from 'vitest';
 import { main } from './main.ts';
+import { CLI_CODE_SPLITTING } from '../../tools/package/code-splitting.ts';
 
 export interface CliResult {
   readonly code: number | null;
@@ -96,7 +97,7 @@ async function buildCli(): Promise<Bundle> {
     logLevel: 'silent',
     publicDir: false,
     ssr: { noExternal: true },
-    build: { ssr: 'tools/synod.ts', minify: false, write: false },
+    build: { ssr: 'tools/synod.ts', minify: false, write: false, rolldownOptions: { output: { codeSplitting: CLI_CODE_SPLITTING } } },
   });
   return [built].flat().flatMap((result) => ('output' in result ? result.output.filter((file) => file.type === 'chunk') : []));
 }

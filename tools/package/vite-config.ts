@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { defineConfig, type Plugin } from 'vite';
 import { licenseNoticePlugins } from '../license-notices.ts';
+import { CLI_CODE_SPLITTING } from './code-splitting.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const API_ENTRY = `${ROOT}src/api/index.ts`;
@@ -41,8 +42,7 @@ export default defineConfig({
       output: {
         entryFileNames: '[name].js',
         chunkFileNames: 'parts/[name]-[hash].js',
-        // One chunk keeps the order of its modules, in which the protocols are registered before anything reads them.
-        codeSplitting: { groups: [{ name: 'engine', test: /[\\/]protocols[\\/]register[\\/]/ }] },
+        codeSplitting: CLI_CODE_SPLITTING,
         banner: ({ name }) => (name === 'synod' ? '#!/usr/bin/env node' : ''),
       },
     },

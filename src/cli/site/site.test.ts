@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
 import type { Run } from '../../core/history/run.ts';
 import { findAssignmentInTrace } from '../../features/homework/job/load-assignment.ts';
@@ -30,8 +30,11 @@ function makeFolder(files: Readonly<Record<string, string>>): string {
   return folder;
 }
 
-const read = (files: Readonly<Record<string, string>>): ReturnType<typeof readCourse> =>
-  withProgress('test', false, (reporter) => readCourse(makeFolder(files), reporter));
+/** Discards the warnings, which the tests check through `runCli`. */
+function read(files: Readonly<Record<string, string>>): ReturnType<typeof readCourse> {
+  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  return withProgress('test', false, (reporter) => readCourse(makeFolder(files), reporter)).finally(() => stderr.mockRestore());
+}
 
 const record = async (scenario: string): Promise<string> => (await runCli(['run', '-'], scenario)).out;
 
