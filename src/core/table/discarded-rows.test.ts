@@ -65,6 +65,13 @@ it.each([
   ['S1,1,1\nS2,1,1\nS3 put inc get', 'Line 3: found “put” without a ballot'],
   ['S1: [{1 7}]\nS2: [{1 7}]\nS3: put inc get', 'Line 3: found “put” without a ballot'],
   ['| | 1 | 2 |\n|--|--|--|\n| S1 | 1 | 1 |\n| S2 | 1 | 1 |\nS3 1 2', 'Line 5: found “S3 1 2” outside the table'],
+  ['1:x 1:y\n1:x\nx y', 'Line 1: found “1:x 1:y” without a node'],
+  ['1:put 1:inc\n1:put\nput dec', 'Line 3: found “dec” without a ballot'],
+  ['Alice 1:on 1:off\nBob 1:on\nCarol on off on', 'Line 3: found “on” without a ballot'],
+  ['Alice 1:x 1:y\nBob 1:x\nCarol: x, y.', 'Line 3: found “x” without a ballot'],
+  ['S1 1:x 1:y\nS2 1:x\nNew leader: x y', 'Line 3: found “x” without a ballot'],
+  ['S1 1:put 1:inc\nS2 1:put\nCarol put dec', 'Line 3: found “put” without a ballot'],
+  ['Paris 1:x 1:y\nRome 1:x\nNew York (down): x, y.', 'Line 3: found “x” without a ballot'],
 ])('names the line and the cause for %j', (text, error) => expect(() => tableFromText(text)).toThrow(error));
 
 it('suggests forms that it reads', () => {
@@ -87,3 +94,11 @@ it.each([
       expect(tableFromText([remark, ...lines, remark].join('\n'))).toEqual(tableFromText(lines.join('\n')));
     }
 });
+
+it.each(['Is x chosen?', 'Chosen: x, y', 'Both x and y were proposed.', 'Clients send x, y.'])(
+  'ignores the remark “%s” about its values',
+  (remark) => {
+    const table = 'S1 1:x 1:y\nS2 1:x 1:y';
+    expect(tableFromText(`${table}\n${remark}`)).toEqual(tableFromText(table));
+  },
+);

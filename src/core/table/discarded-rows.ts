@@ -23,13 +23,24 @@ const ANNOTATION =
 const CAPTION = /^\W*\p{L}+\.? \d+ ?[:.] /u;
 /** A capitalized word that is longer than a command such as `Put` or `Write`. */
 const TITLE_WORD = /^\p{Lu}\p{Ll}{5}/u;
+/** Such as `2:put` or `2.n1:x`. */
+const BALLOT_AND_VALUE = /^\d+(\.\w+)?:\p{L}/u;
 const MAX_VALUE_WORDS = 3;
+
+const wordsOf = (text: string): string[] => text.match(/\p{L}[\p{L}\d]*/gu) ?? [];
 
 export function checkNoRowDiscarded(layout: TableLayout, ignored: readonly (SourceLine | TextRow)[]): void {
   const candidates = ignored.filter(({ text }) => !isComment(text)).map(toCandidate);
-  const row = candidates.find((candidate) => isDataRow(candidate, layout));
+  const log = candidates.find(({ name, values }) => [name, ...values].every((word) => BALLOT_AND_VALUE.test(word)));
+  if (log !== undefined)
+    refuse(log.line, `${quote(log.text)} without a node`, `a name and entries in every row, as in “S1 2:put - 3:get”. ${REMARK_ADVICE}`);
+  const tableWords = new Set(
+    layout.rows.flatMap(({ cells }) => cells.filter((_, i) => layout.columns[i]?.kind !== 'name').flatMap(wordsOf)),
+  );
+  const row = candidates.find((candidate) => isDataRow(candidate, layout, tableWords));
   if (row === undefined) return;
-  const value = row.values.find((cell) => !isEntry(cell) && !isBlankCell(cell));
+  const nonEntries = row.values.filter((cell) => !isEntry(cell) && !isBlankCell(cell));
+  const value = nonEntries.find((cell) => tableWords.has(cell)) ?? nonEntries[0];
   const text = quote([row.name, ...row.values].join(' '));
   if (value === undefined) refuse(row.line, `${text} outside the table`, `all rows in one table, in the same format. ${REMARK_ADVICE}`);
   refuse(
@@ -60,7 +71,7 @@ function hasLogs({ rows, columns }: TableLayout): boolean {
   return filled.length > 1 || !countsUp || (filled.length === 1 && NODE_NAME.test(rows[0]!.cells[0]!));
 }
 
-function isDataRow(row: Candidate, layout: TableLayout): boolean {
+function isDataRow(row: Candidate, layout: TableLayout, tableWords: ReadonlySet<string>): boolean {
   const { name, values, text, hasColumns } = row;
   if (values.length === 0 || ANNOTATION.test(name) || layout.headings.some((heading) => heading.text === text)) return false;
   const names = layout.columns[0]?.kind === 'name' ? layout.rows.map(({ cells }) => cells[0]!) : [];
@@ -69,11 +80,22 @@ function isDataRow(row: Candidate, layout: TableLayout): boolean {
   const isNumberedNode = NODE_NAME.test(name) && /\d/.test(name);
   const isLikeNodes = families.length > 0 ? families.includes(familyOf(name) ?? '') : isNumberedNode;
   if (isLikeNodes && !hasOwnRow && (hasColumns || !hasLogs(layout) || !isProse(text))) return true;
+  if (!hasOwnRow && repeatsTableValues(row, names.length > 0, tableWords)) return true;
   if (isProse(text) || CAPTION.test(text) || /^\s*[*†‡] /.test(text) || !/^[\p{L}(∞]/u.test(name)) return false;
   if (values.some((value) => value.split(' ').length > MAX_VALUE_WORDS)) return false;
   // `Leader: S1` names a node, whereas `leader put` is a log.
   if (values.length === 1 && (!isRole(name) || names.includes(values[0]!) || (NODE_NAME.test(values[0]!) && /\d/.test(text)))) return false;
   return row.hasTableFormat && isPlacedLikeRow(row, layout, names, hasOwnRow);
+}
+
+/** A line that mostly lists values of the other rows is a log, even if its name is unusual or its values are words such as “on”. */
+function repeatsTableValues({ name, values }: Candidate, hasNames: boolean, tableWords: ReadonlySet<string>): boolean {
+  const cells = [name, ...values];
+  const nameLength = hasNames ? Math.max(1, cells.findIndex((cell) => cell.endsWith(':')) + 1) : 0;
+  const words = cells.slice(nameLength).flatMap(wordsOf);
+  const isValue = (word: string): boolean => tableWords.has(word);
+  const otherWords = cells.flatMap(wordsOf).filter((word) => !isValue(word));
+  return words.length > 1 && isValue(words[0]!) && 2 * words.filter(isValue).length >= words.length && !isProse(otherWords.join(' '));
 }
 
 /** Decides by position and capitalization, for a line whose name and words fit both a row and a remark. */
