@@ -11,7 +11,7 @@ import { requireSiteFolder, writeSite } from './site/write-site.ts';
 import { resolveLinks } from './input-protection.ts';
 
 const NO_LIST_NOTICE =
-  'The course has no list, so Synod chose its files. To choose them yourself, add a line “publish FILE” to course.txt for each.';
+  'The course has no list, so Synod publishes every file that looks like course material. To choose the files yourself, add a line “publish FILE” to course.txt for each.';
 
 export async function siteCommand({ files: [folder], out, progress }: CommandOptions<'site'>): Promise<ExitCode> {
   if (out === '-' || (out === null && folder === undefined)) throw new UsageError('site needs --out with a folder, or a course to check.');
@@ -22,6 +22,7 @@ export async function siteCommand({ files: [folder], out, progress }: CommandOpt
     const reading = folder === undefined ? null : await withProgress('site', progress, (reporter) => readCourse(folder, reporter));
     const { course = null, omissions = [], errors = [] } = reading ?? {};
     for (const omission of omissions) printStderr(`Not published: ${omission}`);
+    if (reading?.hasList === false) printStderr(NO_LIST_NOTICE);
     if (errors.length > 0) {
       printStderr(
         `${errors.join('\n')}\nNothing was written. Correct the errors, or ${reading?.hasList === true ? 'remove these files from the list' : 'move these files to a subfolder'}.`,
@@ -29,7 +30,6 @@ export async function siteCommand({ files: [folder], out, progress }: CommandOpt
       return EXIT_CODES.problemFound;
     }
     if (course?.items.length === 0) printStderr(`warning: ${folder} has no run, lesson or assignment to publish.`);
-    if (reading?.hasList === false) printStderr(NO_LIST_NOTICE);
     if (out !== null) writeSite(resolveCurrentDist(), course, out);
     for (const { id, kind, title } of course?.items ?? []) printStdout(`${`#course=${id}`.padEnd(32)} ${kind}: ${title}`);
     if (out === null) printStderr('The course has no errors. To write the site, add --out FOLDER.');

@@ -30,3 +30,6 @@ export function isPrivateName(name: string): boolean {
 
 export const isPrivateTitle = (title: string): boolean =>
   TITLE_LABEL.test(title) || COMMON_PATTERNS.some((pattern) => pattern.test(toWords(title)));
+
+/** True for “DRAFT, do not publish”, but not for “Draft a plan”. */
+export const isDraftNotice = (paragraph: string): boolean => /^\W*draft\s*($|[^\s\p{L}])/iu.test(paragraph);

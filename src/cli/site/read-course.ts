@@ -14,7 +14,7 @@ import { isMarkdownFile, prepareMaterial, type Material } from './prepare-materi
 import { readInputText } from '../files.ts';
 import { findSolvedAssignment } from './find-solution.ts';
 import { hasLessonSyntax, isDraftLesson } from './lesson-text.ts';
-import { isPrivateName, isPrivateTitle } from './private-names.ts';
+import { isDraftNotice, isPrivateName, isPrivateTitle } from './private-names.ts';
 
 export interface CourseReading {
   readonly course: Course;
@@ -90,11 +90,14 @@ async function prepareFile({ path, entry }: CourseFile, reporter: ProgressReport
 
   const material = await prepareMaterial(path, text, reporter);
   if (typeof material === 'string') return material;
-  const { title } = material.item;
+  const { title, description } = material.item;
   const titleDoubt = checksNames && isPrivateTitle(title) ? `its title, “${title}”, suggests that it is not for students.` : null;
   if (entry === null && titleDoubt !== null) return titleDoubt;
 
-  for (const doubt of [nameDoubt, contentDoubt, titleDoubt])
+  const summaryDoubt = isDraftNotice(description) ? 'its first paragraph marks it as a draft.' : null;
+  if (entry === null && summaryDoubt !== null) return summaryDoubt;
+
+  for (const doubt of [nameDoubt, contentDoubt, titleDoubt, summaryDoubt])
     if (doubt !== null) printStderr(`${path}: warning: it is listed, but ${doubt}`);
   return material;
 }

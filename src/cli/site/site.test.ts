@@ -295,3 +295,12 @@ describe('the site', () => {
     expect(readFileSync(join(folder, 'index.html'), 'utf8')).toBe('My home page');
   });
 });
+
+it.each([
+  ['DRAFT, do not publish.', 0],
+  ['**Draft**', 0],
+  ['Draft a plan.', 1],
+])('given the summary “%s”, publishes %i lessons', async (summary, count) => {
+  const { course, omissions } = await read({ 'week5.md': LESSON.replace('Two of three.', summary) });
+  expect([course.items.length, omissions.length]).toEqual([count, 1 - count]);
+});
