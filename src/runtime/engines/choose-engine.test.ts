@@ -128,9 +128,10 @@ describe('the fallback', () => {
       newestEngineWith: () => 4,
     }));
     await import('../../protocols/register/all.ts');
-    const released = await import('./choose-engine.ts').finally(() => {
+    const released = await import('./choose-engine.ts').finally(async () => {
       vi.doUnmock('../../core/sim/engines.ts');
       vi.resetModules();
+      await import('../../protocols/register/all.ts'); // Later dynamic imports get new modules, with empty registries.
     });
     expect(await released.chooseEngine([text])).toEqual({
       ok: false,

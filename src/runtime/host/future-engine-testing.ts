@@ -29,5 +29,6 @@ export async function importWithMockNextEngine<T>(load: () => Promise<T>): Promi
     vi.doUnmock('../../core/sim/engines.ts');
     vi.doUnmock('../../base/prng.ts');
     vi.resetModules();
+    await import('../../protocols/register/all.ts'); // Later dynamic imports get new modules, with empty registries.
   }
 }
