@@ -60,4 +60,9 @@ describe('a planted error', () => {
     // The rest are true as well, such as that the slot after an unused slot is unused.
     expect(planted.filter((p) => p.isRejected).length / planted.length).toBeGreaterThan(0.95);
   });
+
+  it('is rejected if it names a slot that no configuration decides', { tags: ['slow'] }, () => {
+    const planted = checkPlantedErrors(checkRun(makeRandomRun(8, 'multi-paxos')));
+    expect(planted.filter((p) => p.claim.kind === 'not-asked' && p.type === 'slot').map((p) => p.isRejected)).toContain(true);
+  });
 });

@@ -4,7 +4,7 @@ import type { SlotVote } from '../../src/core/claims/parts.ts';
 import type { DiskRow } from '../../src/core/sim/inputs.ts';
 import type { AnyWorld } from '../../src/core/sim/world.ts';
 import type { Ballot } from '../../src/consensus/ballot.ts';
-import { range } from './ensure.ts';
+import { ensure, range } from './ensure.ts';
 import { knownEntryOf, memberListsOf, quorumSizeOf, termBallot, viewNode, voteOf, type NodeView } from './nodes.ts';
 
 /** The event number of whatever the disks held when the run began. */
@@ -65,7 +65,9 @@ export class Choices {
 
   /** Multi-Paxos: the members that decide the slot, by the configurations that are chosen after `events` events. */
   membersFor(slot: Slot, events: EventNumber): readonly NodeId[] {
-    return this.configurations.filter((c) => c.from <= slot && c.since < events).reduce((a, b) => (b.from >= a.from ? b : a)).members;
+    const known = this.configurations.filter((c) => c.from <= slot && c.since < events);
+    ensure(known.length > 0, `no configuration decides slot ${slot}`);
+    return known.reduce((a, b) => (b.from >= a.from ? b : a)).members;
   }
 
   /** Takes note of the rows that the node wrote in this event, and of those that have become durable. */
