@@ -32,9 +32,16 @@ const clickNextAtOnce = (page: Page, count: number): Promise<void> =>
 
 test('a key that is pressed before the engine starts applies to the linked run', async ({ lab, page }) => {
   const release = await holdScripts(page, 'worker-main-');
+  // Presses the key as soon as Next appears, before React's passive effects.
+  await page.addInitScript(() => {
+    new MutationObserver((_, observer) => {
+      if (document.querySelector('.step-next') === null) return;
+      observer.disconnect();
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', code: 'ArrowRight', bubbles: true }));
+    }).observe(document, { childList: true, subtree: true });
+  });
   await page.goto('#world=failover', { waitUntil: 'commit' });
   await expect(lab.button('Next')).toBeDisabled();
-  await page.keyboard.press('ArrowRight');
   await release();
   await expect(lab.headline()).toContainText('no running node knows it yet');
 });

@@ -1,5 +1,5 @@
 // Back, Play and Next, and a marker for each nearby step and stop, grouped into episodes.
-import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { Maximize2, SkipBack } from 'lucide-react';
 import { verbatim } from '../../../base/index.ts';
 import { sequenceUpToQuestion, type NearbySequence, type SequenceItem } from '../../../core/view/board/sequence.ts';
@@ -31,13 +31,12 @@ export function StepBar() {
   const isPlaying = useStepPlayback((s) => s.isPlaying) || isRunning;
   const embed = useUiState((c) => c.embed);
   const hidesStepsAhead = useIsHiddenByQuestion('explanation') || guide?.hidesStepsAhead === true;
-  useEffect(() => {
+  // The arrow keys must move by steps as soon as the bar is visible. A passive effect could run after a key press.
+  useLayoutEffect(() => {
     useStepPlayback.setState({ hasControls: true });
-    return () => {
-      useStepPlayback.setState({ hasControls: false });
-      stopStepPlayback();
-    };
+    return () => useStepPlayback.setState({ hasControls: false });
   }, []);
+  useEffect(() => stopStepPlayback, []);
   const responses = useBookmarkResponses();
   const isAsking = useCurrentBookmark()?.isOpen === true;
   const bookmarks = run === null || isRunning ? [] : bookmarksOnBranchPath(run);
