@@ -92,7 +92,7 @@ test('a lesson that is saved as a web page opens at its first step, also after a
   await expect(lab.lessonHeading('One leader')).toBeVisible();
 });
 
-test('the command line saves a challenge and a lesson as web pages', { tag: '@soak' }, async ({ lab, page, at }) => {
+test('the command line saves a challenge and a lesson as web pages', async ({ lab, page, at }) => {
   for (const [text, heading] of [
     [ASSIGNMENT, 'A new leader'],
     [LESSON, 'One leader'],
