@@ -6,6 +6,7 @@ import { isMotionReduced } from '../kit/reduced-motion.ts';
 
 /** The motion that the board plays after a move to another step. The other stores already describe the destination. */
 export interface PlayingMotion extends MotionSchedule {
+  /** The frame that was shown before the move. */
   readonly origin: Frame;
   readonly destination: Frame;
   /** The number of events that the motion leaves out. */
