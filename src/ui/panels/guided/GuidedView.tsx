@@ -1,5 +1,5 @@
 // The guided view: the board, a few actions, and the explanation of the current step. `StepBar` moves between the steps.
-import { Suspense, useState } from 'react';
+import { Suspense } from 'react';
 import { NoticeBoundary } from '../../kit/Boundaries.tsx';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 import type { InstructionPanelSpec } from '../../state/feature-registry.ts';
@@ -12,20 +12,15 @@ import { Board } from './Board.tsx';
 import { Explanation } from './Explanation.tsx';
 import { useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { ChevronDown } from 'lucide-react';
-import { formatDuration } from '../../../base/format.ts';
-import type { Micros } from '../../../base/units.ts';
 import { BOARD_VIEWS } from '../../../core/history/run-annotations.ts';
-import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Menu } from '../../kit/Menu.tsx';
-import { Slider } from '../../kit/Slider.tsx';
-import { crashNode, restartNode, sendCommand, setConfigField } from '../../state/actions.ts';
+import { crashNode, restartNode, sendCommand } from '../../state/actions.ts';
 import { getCommand } from '../../state/commands.ts';
-import { useLatestReply } from '../../state/use-reply.ts';
-import { engine } from '../../state/engine-client.ts';
 import { BOARD_VIEW_LABELS } from './board-view-labels.ts';
 import './guided.css';
+import { FsyncControl } from './FsyncControl.tsx';
 
 const Pseudocode = lazyComponent(async () => (await import('./Pseudocode.tsx')).Pseudocode);
 
@@ -94,7 +89,6 @@ export function GuidedView({ short, panel, isReading }: GuidedViewProps) {
 
 // The guided view's actions on the cluster: crash, restart, send a command, and change the fsync latency.
 const KEYS = ['x', 'y', 'z'];
-const FSYNC_RANGE_MICROS = { min: 100, max: 100_000, step: 100 } as const;
 
 function Experiments({ frame, short }: { readonly frame: Frame; readonly short: boolean }) {
   const isFrozen = useFrozenEngine() !== null;
@@ -118,33 +112,7 @@ function Experiments({ frame, short }: { readonly frame: Frame; readonly short: 
       <Button needs="commands" aria-label="Send a command" onClick={() => void sendCommand(operation, leader?.node)}>
         {short ? 'Send' : 'Send a command'}
       </Button>
-      <FsyncControl config={frame.config} />
-    </div>
-  );
-}
-
-function FsyncControl({ config }: { readonly config: WorldConfig }) {
-  const [dragged, setDragged] = useState<Micros | null>(null);
-  const syncMicros = dragged ?? config.syncMicros;
-  // Every frame carries a new copy of the configuration. An engine that cannot measure the latency rejects the request.
-  const { reply, error } = useLatestReply(JSON.stringify([config, syncMicros]), () => engine.request('commit-latency', { syncMicros }));
-  return (
-    <div className="fsync">
-      <Slider
-        label="fsync"
-        value={config.syncMicros}
-        {...FSYNC_RANGE_MICROS}
-        scale="log"
-        format={formatDuration}
-        needs="syncMicros"
-        onChange={setDragged}
-        onCommit={(micros) => void setConfigField('syncMicros', micros).then(() => setDragged(null))}
-      />
-      {reply !== null && error === '' && (
-        <p className="fsync-effect" title="The median of nine commands in a healthy, idle cluster with these settings">
-          {reply.micros === null ? 'No commit succeeds' : `Commit if healthy: ${formatDuration(reply.micros)}`}
-        </p>
-      )}
+      <FsyncControl />
     </div>
   );
 }
