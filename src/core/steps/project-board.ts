@@ -59,15 +59,17 @@ export function buildBoardFrame(
   const { world, checks, event } = moment;
   const position = { event, index: stepIndex };
   const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1, NEIGHBOR_SEARCH_EVENTS) ?? [];
-  const step = earlier.at(-1)?.event === event ? earlier.pop()! : null;
+  const recentStep = earlier.at(-1) ?? null;
+  const step = recentStep?.event === event ? earlier.pop()! : null;
   const later = steps?.after(position, MAX_NEIGHBORS, NEIGHBOR_SEARCH_EVENTS) ?? [];
   const { last, commitIndex } = frameBuilderOf(world).extent(world);
-  const columns = keptColumns ?? { last, commitIndex, slots: slots.length > 0 ? slots : slotsToShow(step), ...(log && { fixed: log }) };
+  const columns = keptColumns ?? { last, commitIndex, slots: slots.length > 0 ? slots : slotsToShow(recentStep), ...(log && { fixed: log }) };
   const shownLog = buildLogFrame(world, columns.fixed ?? viewportOf(columns), checks).log;
   const elected = step?.claims.find((claim) => claim.kind === 'elected');
   return {
     view,
     step,
+    recentStep,
     earlier: earlier.map(toMarker),
     later: later.filter((s, i) => i === 0 || !isIdle(s) || !isIdle(later[i - 1]!)).map(toMarker),
     log: shownLog,

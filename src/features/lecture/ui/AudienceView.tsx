@@ -11,7 +11,6 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import { Board } from '../../../ui/panels/guided/Board.tsx';
 import { explainFrame } from '../../../ui/panels/guided/explain-frame.ts';
-import { MotionNote } from '../../../ui/panels/guided/MotionNote.tsx';
 import { Pseudocode } from '../../../ui/panels/guided/Pseudocode.tsx';
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import { AnswerList } from '../../../ui/kit/AnswerList.tsx';
@@ -80,7 +79,6 @@ const MAX_SHORT_HEADLINE_LENGTH = 70;
 
 const Caption = ({ headline, reason }: { readonly headline: string; readonly reason: string }) => (
   <div className="hall-caption">
-    <MotionNote />
     <p className="hall-sentence" data-long={headline.length > MAX_SHORT_HEADLINE_LENGTH || undefined}>
       {headline}
     </p>

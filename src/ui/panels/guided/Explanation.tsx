@@ -12,7 +12,6 @@ import { explainFrame } from './explain-frame.ts';
 import { HIDDEN_EXPLANATION, useCurrentBookmark, useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { useStepPlayback } from '../../state/step-playback.ts';
 import { GlossaryText } from './GlossaryText.tsx';
-import { MotionNote } from './MotionNote.tsx';
 
 const StoryEnding = lazyComponent(async () => (await import('./StoryEnding.tsx')).StoryEnding);
 const WaitingRunHint = lazyComponent(async () => (await import('./WaitingRunHint.tsx')).WaitingRunHint);
@@ -46,7 +45,6 @@ export function Explanation({ showsRule, onToggleRule, children }: ExplanationPr
   return (
     <section className="guided-card explanation" aria-label="Explanation" data-part="now">
       <div className="explanation-text">
-        <MotionNote />
         <BookmarkSlot>
           {headline !== '' && (
             <h2>

@@ -13,7 +13,7 @@ import { useRunState } from '../../state/run-state.ts';
 import { useSequenceGuide } from '../../state/sequence-guide.ts';
 import { showStep, stopStepPlayback, toggleStepPlayback, useStepPlayback } from '../../state/step-playback.ts';
 import { setEmbedMode, useUiState } from '../../state/ui-state.ts';
-import './guided.css';
+import './step-bar.css';
 
 const MARKER_WIDTH_REM = 6.5;
 /** If fewer labeled markers fit, the bar shows dots, and names only the current step. */
