@@ -9,6 +9,7 @@ export * from './majority.ts';
 export * from './memoize.ts';
 export * from './notation/notate.ts';
 export * from './notation/notation.ts';
+export * from './notation/terms.ts';
 export * from './prng.ts';
 export * from './result.ts';
 export * from './slug.ts';

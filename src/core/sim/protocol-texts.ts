@@ -1,5 +1,6 @@
 // The capabilities and UI strings that differ between protocols. Each protocol implements these interfaces. Properties are named after the
 // Multi-Paxos term, and the comments give the Raft text as an example.
+import type { Terms } from '../../base/index.ts';
 import type { ProtocolLimitations } from './limitation.ts';
 import type { AnyMessageType } from './messages/table.ts';
 import type { ConfigFieldName } from './types.ts';
@@ -149,6 +150,8 @@ export interface ProtocolInfo {
   readonly supportsLogGaps: boolean;
   /** Whether a scenario can declare the initial disks with `holds` lines. */
   readonly supportsTables: boolean;
-  /** Whether a notation can replace “ballot” and “vote”. In Raft, a vote is something else. */
-  readonly supportsProposalWords: boolean;
+  /** Look these up with `termsOf`, which applies the notation. */
+  readonly terms: Terms;
+  /** The terms for the notation `words=proposal`. Raft has none, because its vote is something else. */
+  readonly proposalTerms?: Terms;
 }

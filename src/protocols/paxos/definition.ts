@@ -5,6 +5,7 @@ import { PAXOS_HELP } from './presentation/paxos-help.ts';
 import { PAXOS_MESSAGE_METADATA } from './simulation/messages.ts';
 import type { MultiPaxos } from './simulation/multi-paxos.ts';
 import { PAXOS_RECORD_FORMAT } from './simulation/record-format.ts';
+import { PAXOS_TERMS, PROPOSAL_TERMS } from './terms.ts';
 
 export const PAXOS_UI_STRINGS: ProtocolUiStrings = {
   title: 'Multi-Paxos',
@@ -89,7 +90,8 @@ const PAXOS_INFO: ProtocolInfo = {
   supportsPerformanceModel: true,
   supportsLogGaps: true,
   supportsTables: true,
-  supportsProposalWords: true,
+  terms: PAXOS_TERMS,
+  proposalTerms: PROPOSAL_TERMS,
 };
 
 export const PAXOS_DEFINITION: ProtocolDefinition<MultiPaxos> = {

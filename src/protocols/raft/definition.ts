@@ -5,6 +5,7 @@ import { RAFT_HELP } from './presentation/raft-help.ts';
 import { RAFT_MESSAGE_METADATA } from './simulation/messages.ts';
 import type { Raft } from './simulation/raft.ts';
 import { RAFT_RECORD_FORMAT } from './simulation/record-format.ts';
+import { RAFT_TERMS } from './terms.ts';
 
 export const RAFT_UI_STRINGS: ProtocolUiStrings = {
   title: 'Raft',
@@ -79,7 +80,7 @@ const RAFT_INFO: ProtocolInfo = {
   supportsPerformanceModel: false,
   supportsLogGaps: false,
   supportsTables: true,
-  supportsProposalWords: false,
+  terms: RAFT_TERMS,
 };
 
 export const RAFT_DEFINITION: ProtocolDefinition<Raft> = {

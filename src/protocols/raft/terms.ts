@@ -1,0 +1,13 @@
+import { makeNoun, makeVerb, type Terms } from '../../base/index.ts';
+
+export const RAFT_TERMS: Terms = {
+  ballot: makeNoun('a', 'term'),
+  slot: makeNoun('an', 'index', 'indexes'),
+  slotPreposition: 'at',
+  vote: makeNoun('an', 'entry', 'entries'),
+  countedVote: makeNoun('a', 'copy', 'copies'),
+  promise: makeNoun('a', 'vote'),
+  checkpoint: makeNoun('a', 'snapshot'),
+  voteFor: makeVerb('store', 'stores', 'stored'),
+  choose: makeVerb('commit', 'commits', 'committed'),
+};
