@@ -3,7 +3,7 @@ import { capitalize, formatAddress, notate, verbatim, type Slot } from '../../ba
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { focusOfStep } from '../view/board/board-frame.ts';
-import { isNodeDown, namedMessages, summarizeCluster, withoutAnswers, type BoardScene } from '../view/board/board-scene.ts';
+import { isNodeDown, namedMessages, summarizeCluster, type BoardScene } from '../view/board/board-scene.ts';
 import { describeBoardChart, drawBoardChart } from '../view/board/draw-chart.ts';
 import { drawBoardCluster } from '../view/board/draw-cluster.ts';
 import { boardLogOf, cellAt } from '../view/board/log-content.ts';
@@ -15,6 +15,7 @@ import { isKnownChosen, spellOutCell } from '../view/labels.ts';
 import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type FigurePart, type SlotRange } from './figure-style.ts';
 import { drawLogGridFigure, type GridCell, type GridRow } from './grid-figure.ts';
 import { drawSpaceTimeFigure } from './space-time-figure.ts';
+import { withoutAnswers } from '../view/board/without-answers.ts';
 
 interface RunFigureOptions {
   readonly view: BoardView;

@@ -3,11 +3,11 @@
 import { create } from 'zustand';
 import type { Bookmark } from '../../core/history/run-annotations.ts';
 import { sequenceAround } from '../../core/view/board/sequence.ts';
-import { refersToGlobalView } from '../../core/view/board/board-scene.ts';
 import type { BookmarkViewModel } from '../../runtime/host/protocol.ts';
 import { bookmarksOnBranchPath } from './bookmark-queries.ts';
 import { latestSimFrame } from './frame-source.ts';
 import { useRunState, type RunState } from './run-state.ts';
+import { refersToGlobalView } from '../../core/view/board/without-answers.ts';
 
 /** `explanation` stands for the step's text and rule, "Why?" and the steps ahead. `global-view` includes the board's other conclusions. */
 export type AnswerSource = 'explanation' | 'global-view' | 'events' | 'checks' | 'inspector';

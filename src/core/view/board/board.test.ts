@@ -8,11 +8,12 @@ import { CSS_THEME_COLORS, THEME_COLORS } from '../drawing/colors.ts';
 import type { ImageShape, CenteredBox } from '../drawing/shapes.ts';
 import { buildViewFrame } from '../project-frame.ts';
 import { firstBoardSlot } from './board-frame.ts';
-import { namedMessages, withoutAnswers, type BoardScene } from './board-scene.ts';
+import { namedMessages, type BoardScene } from './board-scene.ts';
 import { describeBoard, drawBoard } from './draw-board.ts';
 import { drawClients } from './draw-cluster.ts';
 import { buildLegend } from './legend.ts';
 import { buildBoardFrame } from '../../steps/project-board.ts';
+import { withoutAnswers } from './without-answers.ts';
 
 const LAPTOP = { width: 1318, height: 360, text: 14 };
 const PHONE = { width: 364, height: 340, text: 14 };

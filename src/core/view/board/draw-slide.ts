@@ -18,9 +18,10 @@ import {
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth, wrapToWidth } from '../drawing/text-width.ts';
 import type { Frame } from '../frame.ts';
 import { answerOptionLetter } from '../labels.ts';
-import { refersToGlobalView, withoutAnswers, type BoardScene } from './board-scene.ts';
+import { type BoardScene } from './board-scene.ts';
 import { describeBoard, drawBoard } from './draw-board.ts';
 import type { Step } from './step.ts';
+import { refersToGlobalView, withoutAnswers } from './without-answers.ts';
 
 export interface LectureSlideContent {
   readonly sentence: string;

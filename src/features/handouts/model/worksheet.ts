@@ -9,7 +9,6 @@ import { defaultFigureSlots, drawRunFigure, hasFigureData } from '../../../core/
 import type { ScenarioInterpreter } from '../../../core/scenario/interpreter.ts';
 import { buildBoardFrame } from '../../../core/steps/project-board.ts';
 import { sequentialStepSource } from '../../../core/steps/step-index.ts';
-import { refersToGlobalView } from '../../../core/view/board/board-scene.ts';
 import { boardLogOf } from '../../../core/view/board/log-content.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -18,6 +17,7 @@ import { notationForProtocol } from '../../../core/sim/protocol-catalog.ts';
 import { declaredNotation } from '../../lessons/model/lesson-scenarios.ts';
 import { optionDisplayOrder, type Lesson, type LessonQuestion, type LessonStop } from '../../lessons/model/lesson.ts';
 import { lastLessonStopPerRun, visitLessonStops } from '../../lessons/model/stop-scenario.ts';
+import { refersToGlobalView } from '../../../core/view/board/without-answers.ts';
 
 export interface WorksheetOptions {
   readonly onePerPage: boolean;

@@ -1,6 +1,6 @@
 // The board without steps: a run's state at the playhead, with all its messages. All panels and What if show it.
 import { useMemo, useRef, type ReactNode } from 'react';
-import { withoutAnswers, type BoardHighlight, type BoardTraffic } from '../../../core/view/board/board-scene.ts';
+import { type BoardHighlight, type BoardTraffic } from '../../../core/view/board/board-scene.ts';
 import { describeBoard, drawBoard } from '../../../core/view/board/draw-board.ts';
 import type { BoardCluster } from '../../../core/view/board/draw-cluster.ts';
 import { explainMessageCounts } from '../../../core/view/board/draw-flows.ts';
@@ -13,6 +13,7 @@ import { useBoardSize } from '../guided/use-board-size.ts';
 import { usePlayhead } from '../guided/Board.tsx';
 import { TextList } from '../../kit/Lists.tsx';
 import '../guided/board.css';
+import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 
 interface TrafficBoardProps extends Pick<BoardTraffic, 'pointedFlight' | 'command'> {
   readonly frame: Frame;

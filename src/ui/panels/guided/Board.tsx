@@ -3,7 +3,7 @@ import { Network } from 'lucide-react';
 import { Suspense, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Micros } from '../../../base/units.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
-import { withoutAnswers, type BoardHighlight, type BoardScene } from '../../../core/view/board/board-scene.ts';
+import { type BoardHighlight, type BoardScene } from '../../../core/view/board/board-scene.ts';
 import { describeBoard, drawBoard, type BoardDrawing } from '../../../core/view/board/draw-board.ts';
 import { ENTRY_SECONDS, sceneDuringMotion } from '../../../core/view/board/motion.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
@@ -22,6 +22,7 @@ import { describeOpeningProgress } from '../start/describe-status.ts';
 import { BoardTargets } from './BoardTargets.tsx';
 import { useBoardSize } from './use-board-size.ts';
 import './board.css';
+import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 
 const CellTargets = lazyComponent(async () => (await import('./CellTargets.tsx')).CellTargets);
 
