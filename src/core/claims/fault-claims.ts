@@ -9,14 +9,11 @@ import {
   type Micros,
   type NodeId,
   type Slot,
-} from "../../base/index.ts";
-import type { Ballot } from "../../consensus/index.ts";
-import { describeAppliedInput } from "../narration/describe-input.ts";
-import {
-  formatClientAndVerb,
-  formatNodeNames,
-} from "../narration/narration-helpers.ts";
-import type { InFlightMessageAction, SimulationInput } from "../sim/types.ts";
+} from '../../base/index.ts';
+import type { Ballot } from '../../consensus/index.ts';
+import { describeAppliedInput } from '../narration/describe-input.ts';
+import { formatClientAndVerb, formatNodeNames } from '../narration/narration-helpers.ts';
+import type { InFlightMessageAction, SimulationInput } from '../sim/types.ts';
 import {
   isQuorum,
   describeShortfall,
@@ -31,34 +28,23 @@ import {
   type MessageRef,
   type Tally,
   type Wordings,
-} from "./parts.ts";
+} from './parts.ts';
 
-export type Goal = "election" | "write" | "read";
+export type Goal = 'election' | 'write' | 'read';
 
 export interface FaultClaims {
   /** The run begins with this many nodes, none of which leads. Of the `members`, an election and a write each need this many. */
-  start: {
-    nodes: number;
-    members: number;
-    election: number;
-    write: number;
-    isBasic: boolean;
-  };
+  start: { nodes: number; members: number; election: number; write: number; isBasic: boolean };
   /** The event applies this input. */
   input: { input: SimulationInput };
   /** The simulator rejects the event's input for this reason, or (null) the node that gets it reports nothing. */
-  "input-refused": { why: string | null };
+  'input-refused': { why: string | null };
   /** The node stops, in a crash or because its disk is full, and loses `lostRecords` records from its write cache. */
-  crash: {
-    node: NodeId;
-    wasLeader: boolean;
-    cause: "crash" | "disk-full";
-    lostRecords: number;
-  };
+  crash: { node: NodeId; wasLeader: boolean; cause: 'crash' | 'disk-full'; lostRecords: number };
   /** The crash leaves this many records on the node's disk that no sync had covered. */
-  "records-kept": { node: NodeId; records: number };
+  'records-kept': { node: NodeId; records: number };
   /** The event crashes these nodes, and each loses at least one record from its write cache. */
-  "records-lost": { nodes: readonly NodeId[] };
+  'records-lost': { nodes: readonly NodeId[] };
   /** The node had proposed in these slots as the leader, and had not learned that they are chosen. */
   unfinished: { node: NodeId; slots: readonly Slot[] };
   /** The node starts from its disk, which has this promise or term, and a log up to `lastSlot`. A damaged node takes no part. */
@@ -75,283 +61,201 @@ export interface FaultClaims {
    * No leader reaches a quorum for a write, and no other node for both an election and a write.
    * `tally` has the members that are up. `hasLeader` if a leader is up.
    */
-  "no-quorum": { tally: Tally; hasLeader: boolean };
+  'no-quorum': { tally: Tally; hasLeader: boolean };
   /** The event's input ends at least one standing loss. */
-  "losses-end": object;
+  'losses-end': object;
   /** The node is paused and has the role of leader. */
-  "leader-paused": { node: NodeId };
+  'leader-paused': { node: NodeId };
   /** The event adds this node, which is not a member. */
-  "node-added": { node: NodeId };
+  'node-added': { node: NodeId };
   /** These running nodes have applied fewer slots than `leader`, which is up and has applied up to `upTo`. */
   behind: { nodes: readonly NodeId[]; leader: NodeId; upTo: Slot };
   /** By the configured fsync latencies, the `needed` fastest of the members that are up sync within `micros`. It was `before` before. */
-  "quorum-fsync": { micros: Micros; before: Micros; tally: Tally };
+  'quorum-fsync': { micros: Micros; before: Micros; tally: Tally };
   /** The user dropped these messages at this instant. */
   dropped: { messages: readonly MessageRef[] };
   /** The user changes the delivery of a message. `micros` is the added delay. */
-  "delivery-changed": {
-    action: "delay" | "hold" | "duplicate";
-    message: MessageRef;
-    micros: Micros;
-  };
+  'delivery-changed': { action: 'delay' | 'hold' | 'duplicate'; message: MessageRef; micros: Micros };
   /** The sender had sent the same election request to the same node before. */
-  "resent-copy": { message: MessageRef };
+  'resent-copy': { message: MessageRef };
   /** The receiver handles this message in this event. It arrived in the claim's first event, while the receiver was paused. */
-  "was-queued": { message: MessageRef };
+  'was-queued': { message: MessageRef };
   /** The message does not reach its receiver in this event. */
-  "message-lost": { message: MessageRef; why: LossReason };
+  'message-lost': { message: MessageRef; why: LossReason };
   /**
    * The receiver handles the message in this event, with this result. It is null if the receiver reports none of these.
    * `repeated` means that a request makes it write nothing. `action` is how the user had changed the delivery, if at all.
    */
   handled: {
     message: MessageRef;
-    action?: InFlightMessageAction["kind"];
-    outcome:
-      | "ignored"
-      | "repeated"
-      | "refused"
-      | "promised"
-      | "voted"
-      | "counted"
-      | null;
+    action?: InFlightMessageAction['kind'];
+    outcome: 'ignored' | 'repeated' | 'refused' | 'promised' | 'voted' | 'counted' | null;
   };
 }
 
-export const SETTING_LABEL = "Setting";
+export const SETTING_LABEL = 'Setting';
 
-const INPUT_LABELS: Readonly<Partial<Record<SimulationInput["kind"], string>>> =
-  {
-    set: SETTING_LABEL,
-    "set-node-sync": SETTING_LABEL,
-    "break-rule": "Line removed",
-    pause: "Pause",
-    resume: "Resume",
-    partition: "Partition",
-    isolate: "Isolate",
-    cut: "Link cut",
-    mend: "Link healed",
-    "drop-every": "Drop every",
-    "stop-dropping": "Stop dropping",
-    heal: "Heal",
-    checkpoint: "Save the state",
-    stall: "Disk stall",
-    "power-failure": "Power failure",
-    "go-on": "Continue",
-    "election-timer": "Timer",
-    campaign: "Election",
-  };
+const INPUT_LABELS: Readonly<Partial<Record<SimulationInput['kind'], string>>> = {
+  set: SETTING_LABEL,
+  'set-node-sync': SETTING_LABEL,
+  'break-rule': 'Line removed',
+  pause: 'Pause',
+  resume: 'Resume',
+  partition: 'Partition',
+  isolate: 'Isolate',
+  cut: 'Link cut',
+  mend: 'Link healed',
+  'drop-every': 'Drop every',
+  'stop-dropping': 'Stop dropping',
+  heal: 'Heal',
+  checkpoint: 'Save the state',
+  stall: 'Disk stall',
+  'power-failure': 'Power failure',
+  'go-on': 'Continue',
+  'election-timer': 'Timer',
+  campaign: 'Election',
+};
 
 /** The steps of these inputs say what changes in this run, which replaces the general description. */
-const HAS_CONSEQUENCE_CLAIMS: ReadonlySet<SimulationInput["kind"]> = new Set([
-  "partition",
-  "isolate",
-  "cut",
-  "drop-every",
-]);
+const HAS_CONSEQUENCE_CLAIMS: ReadonlySet<SimulationInput['kind']> = new Set(['partition', 'isolate', 'cut', 'drop-every']);
 
 const LOSS_REASONS = {
-  loss: "is lost",
-  hand: "is lost",
-  cut: "is lost on the cut link",
-  "standing-loss": "is dropped, as are all such messages on that link",
-  down: "is lost, because its receiver is down",
+  loss: 'is lost',
+  hand: 'is lost',
+  cut: 'is lost on the cut link',
+  'standing-loss': 'is dropped, as are all such messages on that link',
+  down: 'is lost, because its receiver is down',
 } as const;
 
-const DELIVERIES = {
-  delay: "delayed ",
-  hold: "held ",
-  duplicate: "duplicated ",
-  deliver: "",
-  drop: "",
-} as const;
+const DELIVERIES = { delay: 'delayed ', hold: 'held ', duplicate: 'duplicated ', deliver: '', drop: '' } as const;
 
 const OUTCOMES = {
-  ignored: " and ignores it",
-  repeated: ", and has nothing new to write",
-  refused: " and refuses it",
-  promised: " and supports that election",
-  voted: " and adds the entry to its log",
-  counted: " and counts it",
+  ignored: ' and ignores it',
+  repeated: ', and has nothing new to write',
+  refused: ' and refuses it',
+  promised: ' and supports that election',
+  voted: ' and adds the entry to its log',
+  counted: ' and counts it',
 } as const;
 
 export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   start: ({ nodes, members, election, write, isBasic }, t) => ({
-    label: "Start",
+    label: 'Start',
     text: [
-      `${pluralize(nodes, "node starts", "nodes start")} without a leader.`,
-      `${isBasic ? "Basic Paxos" : t.title} makes them agree on one log of commands${election === write ? `, and every decision needs a quorum: ${write} of ${members}` : `, here with quorums of ${election} for an election (Phase 1) and ${write} for a write (Phase 2)`}.`,
+      `${pluralize(nodes, 'node starts', 'nodes start')} without a leader.`,
+      `${isBasic ? 'Basic Paxos' : t.title} makes them agree on one log of commands${election === write ? `, and every decision needs a quorum: ${write} of ${members}` : `, here with quorums of ${election} for an election (Phase 1) and ${write} for a write (Phase 2)`}.`,
     ],
   }),
   input: ({ input }, t) => ({
-    label: INPUT_LABELS[input.kind] ?? "Disk fault",
-    text: (input.kind === "go-on"
-      ? "From here on, a violation does not stop the run."
-      : describeAppliedInput(input, t)
-    ).split(
+    label: INPUT_LABELS[input.kind] ?? 'Disk fault',
+    text: (input.kind === 'go-on' ? 'From here on, a violation does not stop the run.' : describeAppliedInput(input, t)).split(
       /(?<=\.) (?=[A-Z])/,
       HAS_CONSEQUENCE_CLAIMS.has(input.kind) ? 1 : 2,
     ),
-    nodes: "node" in input ? [input.node] : [],
+    nodes: 'node' in input ? [input.node] : [],
   }),
-  "input-refused": ({ why }) => ({
-    label: "No effect",
-    text: ["The action changes nothing.", ...(why === null ? [] : [why])],
-  }),
+  'input-refused': ({ why }) => ({ label: 'No effect', text: ['The action changes nothing.', ...(why === null ? [] : [why])] }),
   crash: ({ node, wasLeader, cause, lostRecords }) => ({
-    label:
-      cause === "disk-full"
-        ? "Disk full"
-        : wasLeader
-          ? "Leader crashes"
-          : "Crash",
+    label: cause === 'disk-full' ? 'Disk full' : wasLeader ? 'Leader crashes' : 'Crash',
     text: [
-      `${wasLeader ? "The leader " : ""}n${node} ${cause === "crash" ? "crashes" : "stops, because its disk is full"}.`,
+      `${wasLeader ? 'The leader ' : ''}n${node} ${cause === 'crash' ? 'crashes' : 'stops, because its disk is full'}.`,
       ...(lostRecords === 0
         ? []
-        : [
-            `It loses ${pluralize(lostRecords, "record")} that ${lostRecords === 1 ? "was" : "were"} only in its write cache.`,
-          ]),
+        : [`It loses ${pluralize(lostRecords, 'record')} that ${lostRecords === 1 ? 'was' : 'were'} only in its write cache.`]),
     ],
     nodes: [node],
   }),
-  "records-kept": ({ records }) => ({
-    text: `By chance, ${pluralize(records, "record")} reached its disk without an fsync.`,
-  }),
-  "records-lost": ({ nodes }) => ({
-    text: `${nodesAndVerb(nodes, "loses", "lose")} records that were only in the write cache.`,
+  'records-kept': ({ records }) => ({ text: `By chance, ${pluralize(records, 'record')} reached its disk without an fsync.` }),
+  'records-lost': ({ nodes }) => ({
+    text: `${nodesAndVerb(nodes, 'loses', 'lose')} records that were only in the write cache.`,
     nodes,
   }),
   unfinished: ({ node, slots }, t) => ({
-    text: `n${node} had not yet learned the outcome of its ${slots.length === 1 ? "entry" : "entries"} for ${nameSlots(slots, t)}.`,
+    text: `n${node} had not yet learned the outcome of its ${slots.length === 1 ? 'entry' : 'entries'} for ${nameSlots(slots, t)}.`,
     slots,
   }),
   restart({ node, ballot, lastSlot, isDamaged }, t) {
-    const kept = [
-      ballot.round > 0 && nameBallot(ballot, t),
-      lastSlot > 0 && `a log up to ${t.slot} ${lastSlot}`,
-    ].filter(Boolean);
+    const kept = [ballot.round > 0 && nameBallot(ballot, t), lastSlot > 0 && `a log up to ${t.slot} ${lastSlot}`].filter(Boolean);
     return {
-      label: "Restart",
+      label: 'Restart',
       text: isDamaged
-        ? [
-            `n${node} restarts, but cannot trust its disk.`,
-            `It may have forgotten a ${t.promise} or an entry, so it takes no part.`,
-          ]
-        : `n${node} restarts as a follower, with ${kept.length === 0 ? "an empty log" : `${kept.join(" and ")} from its disk`}.`,
+        ? [`n${node} restarts, but cannot trust its disk.`, `It may have forgotten a ${t.promise} or an entry, so it takes no part.`]
+        : `n${node} restarts as a follower, with ${kept.length === 0 ? 'an empty log' : `${kept.join(' and ')} from its disk`}.`,
       nodes: [node],
-      captions: { [node]: isDamaged ? "disk damaged" : "replays its log" },
+      captions: { [node]: isDamaged ? 'disk damaged' : 'replays its log' },
     };
   },
   reach({ node, isLeader, goal, tally }, t) {
     const others = tally.nodes.filter((n) => n !== node);
-    const subject = `${isLeader ? "The leader " : ""}n${node}`;
+    const subject = `${isLeader ? 'The leader ' : ''}n${node}`;
     if (isQuorum(tally)) {
-      const partners = `can ${goal === "election" ? "hold an election with" : "get acknowledgments from"} ${formatNodeNames(others)}, and together they are`;
-      return {
-        text: `${subject} ${others.length === 0 ? "alone is" : partners} ${nameQuorum(tally.electorates)}.`,
-      };
+      const partners = `can ${goal === 'election' ? 'hold an election with' : 'get acknowledgments from'} ${formatNodeNames(others)}, and together they are`;
+      return { text: `${subject} ${others.length === 0 ? 'alone is' : partners} ${nameQuorum(tally.electorates)}.` };
     }
-    const replies = {
-      election: t.promises,
-      write: "acknowledgments",
-      read: "confirmations",
-    }[goal];
-    const sources = formatWordList([
-      ...(tally.nodes.includes(node) ? ["itself"] : []),
-      ...others.map(formatAddress),
-    ]);
-    const offer =
-      sources === ""
-        ? `no ${replies}`
-        : `${replies} only from ${sources}, ${describeShortfall(tally, "")}`;
-    return {
-      text: `${subject} can get ${offer}, so it cannot ${goal === "election" ? "win for now" : `complete a ${goal}`}.`,
-    };
+    const replies = { election: t.promises, write: 'acknowledgments', read: 'confirmations' }[goal];
+    const sources = formatWordList([...(tally.nodes.includes(node) ? ['itself'] : []), ...others.map(formatAddress)]);
+    const offer = sources === '' ? `no ${replies}` : `${replies} only from ${sources}, ${describeShortfall(tally, '')}`;
+    return { text: `${subject} can get ${offer}, so it cannot ${goal === 'election' ? 'win for now' : `complete a ${goal}`}.` };
   },
   connected: ({ tally }) => ({
-    text: `${formatNodeNames(tally.nodes)} can ${tally.nodes.length > 2 ? "all " : ""}exchange messages, and they are ${nameQuorum(tally.electorates)}.`,
+    text: `${formatNodeNames(tally.nodes)} can ${tally.nodes.length > 2 ? 'all ' : ''}exchange messages, and they are ${nameQuorum(tally.electorates)}.`,
   }),
-  "no-quorum": ({ tally, hasLeader }) => ({
-    label: "No quorum",
+  'no-quorum': ({ tally, hasLeader }) => ({
+    label: 'No quorum',
     text: isQuorum(tally)
-      ? `No node can get the replies that it needs ${hasLeader ? "to complete a new write" : "to be elected and to lead, so no new write can complete"}.`
-      : `Too few nodes are available for ${nameQuorum(tally.electorates)}, so ${tally.electorates[0]!.phase === 1 ? "no leader can be elected, and " : ""}no new write can complete.`,
+      ? `No node can get the replies that it needs ${hasLeader ? 'to complete a new write' : 'to be elected and to lead, so no new write can complete'}.`
+      : `Too few nodes are available for ${nameQuorum(tally.electorates)}, so ${tally.electorates[0]!.phase === 1 ? 'no leader can be elected, and ' : ''}no new write can complete.`,
   }),
-  "losses-end": () => ({
-    text: "The network also stops dropping messages by their type.",
-  }),
-  "leader-paused": ({ node }) => ({
-    text: `n${node} is the leader, so its heartbeats stop.`,
-  }),
-  "node-added": ({ node }) => ({
-    label: "New node",
-    text: [
-      `n${node} is added, with an empty disk.`,
-      "It is not a member yet, so it counts toward no quorum.",
-    ],
+  'losses-end': () => ({ text: 'The network also stops dropping messages by their type.' }),
+  'leader-paused': ({ node }) => ({ text: `n${node} is the leader, so its heartbeats stop.` }),
+  'node-added': ({ node }) => ({
+    label: 'New node',
+    text: [`n${node} is added, with an empty disk.`, 'It is not a member yet, so it counts toward no quorum.'],
     nodes: [node],
   }),
   behind: ({ nodes, leader, upTo }, t) => ({
-    text: `${nodesAndVerb(nodes, "is", "are")} behind n${leader}, which has applied the log up to ${t.slot} ${upTo}.`,
+    text: `${nodesAndVerb(nodes, 'is', 'are')} behind n${leader}, which has applied the log up to ${t.slot} ${upTo}.`,
   }),
-  "quorum-fsync": ({ micros, before, tally }) => ({
+  'quorum-fsync': ({ micros, before, tally }) => ({
     text:
       micros === before
-        ? `A write waits only for the fastest quorum, and ${nodesAndVerb(tally.nodes, "still syncs", "still sync")} within ${formatDuration(micros)}.`
+        ? `A write waits only for the fastest quorum, and ${nodesAndVerb(tally.nodes, 'still syncs', 'still sync')} within ${formatDuration(micros)}.`
         : `A write waits for the fsync of a quorum, which now takes about ${formatDuration(micros)} instead of ${formatDuration(before)}.`,
   }),
   dropped({ messages }, t) {
     const first = messages[0]!;
-    const type = messages.every((m) => m.type === first.type)
-      ? `${first.type} `
-      : "";
+    const type = messages.every((m) => m.type === first.type) ? `${first.type} ` : '';
     return {
-      label: "Lost",
+      label: 'Lost',
       text: `The network loses ${messages.length === 1 ? nameMessage(first) : `${messages.length} ${type}messages, to ${formatNodeNames([...new Set(messages.map((m) => m.to))])}`}.`,
-      slots: [...new Set(messages.map((m) => m.slot))].filter(
-        (slot) => slot > 0,
-      ),
-      messages: messages.flatMap((m) =>
-        draw([m], "lost", m.slot === 0 ? "" : `${t.slot} ${m.slot}`),
-      ),
+      slots: [...new Set(messages.map((m) => m.slot))].filter((slot) => slot > 0),
+      messages: messages.flatMap((m) => draw([m], 'lost', m.slot === 0 ? '' : `${t.slot} ${m.slot}`)),
     };
   },
-  "delivery-changed"({ action, message, micros }) {
+  'delivery-changed'({ action, message, micros }) {
     const [label, effect] = {
-      delay: ["Delay", `is delayed by ${formatExactDuration(micros)}`],
-      hold: ["Hold", "is held until you deliver it"],
-      duplicate: ["Duplicate", "is duplicated"],
+      delay: ['Delay', `is delayed by ${formatExactDuration(micros)}`],
+      hold: ['Hold', 'is held until you deliver it'],
+      duplicate: ['Duplicate', 'is duplicated'],
     }[action];
-    return {
-      label: label!,
-      text: sentenceCase(`${nameMessage(message)} ${effect!}.`),
-      messages: draw([message], "sent"),
-    };
+    return { label: label!, text: sentenceCase(`${nameMessage(message)} ${effect!}.`), messages: draw([message], 'sent') };
   },
-  "resent-copy": ({ message: { from, to } }) => ({
-    text: `That is a repeated request: n${from} has asked n${to} before.`,
+  'resent-copy': ({ message: { from, to } }) => ({ text: `That is a repeated request: n${from} has asked n${to} before.` }),
+  'was-queued': ({ message }) => ({
+    text: `n${message.to} is handling ${nameMessage(message).replace(/ to \w+$/, '')}, which was queued during its pause.`,
   }),
-  "was-queued": ({ message }) => ({
-    text: `n${message.to} is handling ${nameMessage(message).replace(/ to \w+$/, "")}, which was queued during its pause.`,
-  }),
-  "message-lost": ({ message, why }) => ({
-    label: "Lost",
+  'message-lost': ({ message, why }) => ({
+    label: 'Lost',
     text: sentenceCase(`${nameMessage(message)} ${LOSS_REASONS[why]}.`),
-    messages: draw([message], "lost"),
+    messages: draw([message], 'lost'),
   }),
-  handled: ({ message, action = "deliver", outcome }) => ({
+  handled: ({ message, action = 'deliver', outcome }) => ({
     label: message.type,
-    text: `${formatClientAndVerb(message.to, "receives", "receive")} ${nameMessage(
-      message,
-    )
-      .replace(/ to \w+$/, "")
-      .replace(
-        " ",
-        ` ${DELIVERIES[action]}`,
-      )}${outcome === null ? "" : OUTCOMES[outcome]}.`,
+    text: `${formatClientAndVerb(message.to, 'receives', 'receive')} ${nameMessage(message)
+      .replace(/ to \w+$/, '')
+      .replace(' ', ` ${DELIVERIES[action]}`)}${outcome === null ? '' : OUTCOMES[outcome]}.`,
     nodes: isClient(message.to) ? [] : [message.to],
     slots: message.slot === 0 ? [] : [message.slot],
-    messages: draw([message], "arrived"),
+    messages: draw([message], 'arrived'),
   }),
 };

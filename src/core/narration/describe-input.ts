@@ -1,13 +1,7 @@
 // The label, description, event list topic and timeline marker of each kind of input.
-import {
-  capitalize,
-  formatAddress,
-  formatExactDuration,
-  formatTime,
-  type NodeId,
-} from "../../base/index.ts";
-import { protocolUiTextsOf } from "../sim/protocol-catalog.ts";
-import { formatShortOperation, type ReadMode } from "../../consensus/index.ts";
+import { capitalize, formatAddress, formatExactDuration, formatTime, type NodeId } from '../../base/index.ts';
+import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { formatShortOperation, type ReadMode } from '../../consensus/index.ts';
 import {
   CONFIG_FIELDS,
   formatStandingLoss,
@@ -17,138 +11,102 @@ import {
   type ConfigFieldName,
   type InFlightMessageAction,
   type SimulationInput,
-} from "../sim/index.ts";
-import type {
-  ProtocolUiStrings,
-  TimelineMarkerKind,
-} from "../sim/protocol-texts.ts";
+} from '../sim/index.ts';
+import type { ProtocolUiStrings, TimelineMarkerKind } from '../sim/protocol-texts.ts';
 import {
   formatNodeNames,
   formatMessageWithSender,
   READ_MODE_LABELS,
   type NarrationContext,
   type EventDescriptionPart,
-} from "./narration-helpers.ts";
-import type { EventFilterCategory } from "./described-event.ts";
+} from './narration-helpers.ts';
+import type { EventFilterCategory } from './described-event.ts';
 
 type InputText<Input> = (input: Input, t: ProtocolUiStrings) => string;
-type InputTexts = {
-  readonly [K in SimulationInput["kind"]]: InputText<
-    Extract<SimulationInput, { kind: K }>
-  >;
-};
+type InputTexts = { readonly [K in SimulationInput['kind']]: InputText<Extract<SimulationInput, { kind: K }>> };
 
 const INPUT_LABELS: InputTexts = {
-  set: ({ field, value }, t) =>
-    `Set ${lowercaseFirst(configFieldLabel(field, t))} to ${formatSettingValue(field, value)}`,
-  "set-node-sync": ({ micros, node }) =>
-    micros === null
-      ? `Reset n${node}’s fsync latency`
-      : `Set n${node}’s fsync latency to ${formatExactDuration(micros)}`,
-  "break-rule": ({ name }) => `Break the rule “${name}”`,
+  set: ({ field, value }, t) => `Set ${lowercaseFirst(configFieldLabel(field, t))} to ${formatSettingValue(field, value)}`,
+  'set-node-sync': ({ micros, node }) =>
+    micros === null ? `Reset n${node}’s fsync latency` : `Set n${node}’s fsync latency to ${formatExactDuration(micros)}`,
+  'break-rule': ({ name }) => `Break the rule “${name}”`,
   crash: ({ node }) => `Crash n${node}`,
   restart: ({ node }) => `Restart n${node}`,
   pause: ({ node }) => `Pause n${node}`,
   resume: ({ node }) => `Resume n${node}`,
-  "lose-disk": ({ node }) => `Wipe n${node}’s disk`,
+  'lose-disk': ({ node }) => `Wipe n${node}’s disk`,
   damage: ({ lsn, node }) => `Corrupt record ${lsn} of n${node}’s log`,
   partition: ({ groups }) => `Partition the network: ${groupsText(groups)}`,
-  cut: ({ from, to }) =>
-    `Cut the link from ${formatAddress(from)} to ${formatAddress(to)}`,
-  mend: ({ from, to }) =>
-    `Heal the link from ${formatAddress(from)} to ${formatAddress(to)}`,
+  cut: ({ from, to }) => `Cut the link from ${formatAddress(from)} to ${formatAddress(to)}`,
+  mend: ({ from, to }) => `Heal the link from ${formatAddress(from)} to ${formatAddress(to)}`,
   isolate: ({ node }) => `Isolate n${node}`,
-  "drop-every": (input) => `Drop every ${formatStandingLoss(input)}`,
-  "stop-dropping": (input) => `Stop dropping ${formatStandingLoss(input)}`,
-  heal: () => "Heal all links",
+  'drop-every': (input) => `Drop every ${formatStandingLoss(input)}`,
+  'stop-dropping': (input) => `Stop dropping ${formatStandingLoss(input)}`,
+  heal: () => 'Heal all links',
   drop: ({ flight }) => `Drop message ${flight}`,
-  delay: ({ flight, byMicros }) =>
-    `Delay message ${flight} by ${formatExactDuration(byMicros)}`,
+  delay: ({ flight, byMicros }) => `Delay message ${flight} by ${formatExactDuration(byMicros)}`,
   duplicate: ({ flight }) => `Duplicate message ${flight}`,
   hold: ({ flight }) => `Hold message ${flight}`,
   deliver: ({ flight }) => `Deliver message ${flight}`,
   command: ({ operation, to, mode }) =>
-    `Send ${formatShortOperation(operation)}${to === undefined ? "" : ` to ${formatAddress(to)}`}${modeText(mode)}`,
-  stall: ({ node, micros }) =>
-    `Stall n${node}’s fsync for ${formatExactDuration(micros)}`,
-  "fill-disk": ({ node }) => `Fill n${node}’s disk`,
-  "free-disk": ({ node }) => `Free space on n${node}’s disk`,
-  "battery-failure": ({ node }) => `Fail n${node}’s cache battery`,
+    `Send ${formatShortOperation(operation)}${to === undefined ? '' : ` to ${formatAddress(to)}`}${modeText(mode)}`,
+  stall: ({ node, micros }) => `Stall n${node}’s fsync for ${formatExactDuration(micros)}`,
+  'fill-disk': ({ node }) => `Fill n${node}’s disk`,
+  'free-disk': ({ node }) => `Free space on n${node}’s disk`,
+  'battery-failure': ({ node }) => `Fail n${node}’s cache battery`,
   checkpoint: ({ node }, t) => `Take a ${t.checkpoint} on n${node}`,
-  "add-node": () => "Add a node",
+  'add-node': () => 'Add a node',
   reconfigure: ({ members, policy }, t) =>
-    `Change the members to ${formatNodeNames(members)}${t.namesMembershipPolicy ? ` (${POLICIES[policy]})` : ""}`,
-  "cancel-reconfigure": () => "Cancel the membership change",
+    `Change the members to ${formatNodeNames(members)}${t.namesMembershipPolicy ? ` (${POLICIES[policy]})` : ''}`,
+  'cancel-reconfigure': () => 'Cancel the membership change',
   transfer: ({ to }) => `Transfer leadership to n${to}`,
   campaign: ({ node }) => `Start an election on n${node}`,
-  "election-timer": ({ node }) => `Fire n${node}’s election timer`,
-  "power-failure": () => "Cut the power",
-  "go-on": () => "Continue past the violation",
+  'election-timer': ({ node }) => `Fire n${node}’s election timer`,
+  'power-failure': () => 'Cut the power',
+  'go-on': () => 'Continue past the violation',
 };
 
 /** Returns an imperative label for an input, such as "Crash n1". Used for undo and branch names. */
-export const describeInput: InputText<SimulationInput> = (input, t) =>
-  (INPUT_LABELS[input.kind] as InputText<SimulationInput>)(input, t);
+export const describeInput: InputText<SimulationInput> = (input, t) => (INPUT_LABELS[input.kind] as InputText<SimulationInput>)(input, t);
 
-const POLICIES = {
-  "stop-the-world": "stop-the-world",
-  "alpha-window": "α-window",
-} as const;
-const modeText = (mode: ReadMode | undefined): string =>
-  mode === undefined || mode === "log" ? "" : ` (${READ_MODE_LABELS[mode]})`;
+const POLICIES = { 'stop-the-world': 'stop-the-world', 'alpha-window': 'α-window' } as const;
+const modeText = (mode: ReadMode | undefined): string => (mode === undefined || mode === 'log' ? '' : ` (${READ_MODE_LABELS[mode]})`);
 
 /**
  * Describes an applied input: "n1 is paused." Returns null for a crash, restart, command or election, whose results are described
  * separately.
  */
-export function describeInputEvent(
-  input: SimulationInput,
-  c: NarrationContext<AnyProtocol>,
-): EventDescriptionPart | null {
+export function describeInputEvent(input: SimulationInput, c: NarrationContext<AnyProtocol>): EventDescriptionPart | null {
   const text = inputEventText(input, c);
   if (text === null) return null;
   const { topic, isLandmark } = INPUT_KINDS[input.kind];
-  const interest = isLandmark === true ? "landmark" : "notable";
-  return {
-    weight: 95,
-    text: () => text,
-    rules: [],
-    topics: ["input", topic],
-    interest,
-  };
+  const interest = isLandmark === true ? 'landmark' : 'notable';
+  return { weight: 95, text: () => text, rules: [], topics: ['input', topic], interest };
 }
 
-function inputEventText(
-  input: SimulationInput,
-  c: NarrationContext<AnyProtocol>,
-): string | null {
-  const applied = describeAppliedInput(
-    input,
-    protocolUiTextsOf(c.world.config),
-  );
+function inputEventText(input: SimulationInput, c: NarrationContext<AnyProtocol>): string | null {
+  const applied = describeAppliedInput(input, protocolUiTextsOf(c.world.config));
   const hasEffect = c.record.notes.length > 0;
   switch (input.kind) {
-    case "crash":
-    case "restart":
-    case "drop":
-    case "transfer":
-    case "command":
-    case "add-node":
-    case "reconfigure":
-    case "cancel-reconfigure":
+    case 'crash':
+    case 'restart':
+    case 'drop':
+    case 'transfer':
+    case 'command':
+    case 'add-node':
+    case 'reconfigure':
+    case 'cancel-reconfigure':
       return null;
-    case "campaign":
+    case 'campaign':
       return hasEffect ? null : describeNoElection(input.node, c.world);
-    case "election-timer":
-      return hasEffect
-        ? applied
-        : `${applied} ${describeNoElection(input.node, c.world)}`;
-    case "free-disk":
+    case 'election-timer':
+      return hasEffect ? applied : `${applied} ${describeNoElection(input.node, c.world)}`;
+    case 'free-disk':
       return hasEffect ? null : applied;
-    case "delay":
-    case "duplicate":
-    case "hold":
-    case "deliver":
+    case 'delay':
+    case 'duplicate':
+    case 'hold':
+    case 'deliver':
       return describeFlightInput(input, c);
     default:
       return applied;
@@ -157,108 +115,73 @@ function inputEventText(
 
 const INPUT_EFFECTS: Partial<InputTexts> = {
   set: ({ field, value }, t) =>
-    `“${configFieldLabel(field, t)}” is ${typeof value === "boolean" ? "turned" : "set to"} ${formatSettingValue(field, value)}.`,
-  "set-node-sync": ({ micros, node }) =>
+    `“${configFieldLabel(field, t)}” is ${typeof value === 'boolean' ? 'turned' : 'set to'} ${formatSettingValue(field, value)}.`,
+  'set-node-sync': ({ micros, node }) =>
     micros === null
       ? `n${node}’s fsync latency is reset to the cluster’s setting.`
       : `n${node}’s fsync latency is now ${formatExactDuration(micros)}.`,
-  "break-rule": ({ name }) =>
-    `From here on, the nodes skip one line of their rules (the switch “${name}”).`,
-  "election-timer": ({ node }) =>
-    `n${node}’s election timer is fired manually.`,
+  'break-rule': ({ name }) => `From here on, the nodes skip one line of their rules (the switch “${name}”).`,
+  'election-timer': ({ node }) => `n${node}’s election timer is fired manually.`,
   checkpoint: ({ node }, t) => `n${node} is asked to take a ${t.checkpoint}.`,
-  stall: ({ node, micros }) =>
-    `n${node}’s disk stalls. The next fsync to complete takes ${formatExactDuration(micros)} longer.`,
-  "fill-disk": ({ node }) =>
-    `n${node}’s disk is full, so its next write will fail.`,
-  "free-disk": ({ node }) => `n${node}’s disk has free space again.`,
-  "battery-failure": ({ node }) =>
-    `n${node}’s cache battery has failed. Its next crash can lose records that were reported as durable.`,
-  pause: ({ node }) =>
-    `n${node} is paused. Its messages and timers are queued until it resumes.`,
+  stall: ({ node, micros }) => `n${node}’s disk stalls. The next fsync to complete takes ${formatExactDuration(micros)} longer.`,
+  'fill-disk': ({ node }) => `n${node}’s disk is full, so its next write will fail.`,
+  'free-disk': ({ node }) => `n${node}’s disk has free space again.`,
+  'battery-failure': ({ node }) => `n${node}’s cache battery has failed. Its next crash can lose records that were reported as durable.`,
+  pause: ({ node }) => `n${node} is paused. Its messages and timers are queued until it resumes.`,
   resume: ({ node }) => `n${node} resumes and processes its queued events.`,
-  "lose-disk": ({ node }, t) =>
-    `n${node}’s disk is wiped, so ${t.diskEmptied}.`,
-  damage: ({ lsn, node }) =>
-    `Record ${lsn} of n${node}’s log is corrupted on disk.`,
-  partition: ({ groups }) =>
-    `The network is partitioned: ${groupsText(groups)}. Messages pass only within a group.`,
+  'lose-disk': ({ node }, t) => `n${node}’s disk is wiped, so ${t.diskEmptied}.`,
+  damage: ({ lsn, node }) => `Record ${lsn} of n${node}’s log is corrupted on disk.`,
+  partition: ({ groups }) => `The network is partitioned: ${groupsText(groups)}. Messages pass only within a group.`,
   cut: ({ from, to }) =>
     `Messages from ${formatAddress(from)} to ${formatAddress(to)} are now dropped. The opposite direction is not affected.`,
-  mend: ({ from, to }) =>
-    `The link from ${formatAddress(from)} to ${formatAddress(to)} is healed.`,
-  isolate: ({ node }) =>
-    `n${node} is isolated. All messages to and from it are dropped.`,
-  "drop-every": (input) =>
-    `Every ${formatStandingLoss(input)} is now dropped. This does not affect other messages.`,
-  "stop-dropping": (input) =>
-    `The standing loss of ${formatStandingLoss(input)} ends.`,
-  heal: () => "All links are healed.",
-  "power-failure": () =>
-    "The power fails. All memory, write caches and messages in flight are lost, and every node restarts from its disk.",
-  "go-on": () =>
-    "The run continues past the violation. Later violations do not stop it.",
+  mend: ({ from, to }) => `The link from ${formatAddress(from)} to ${formatAddress(to)} is healed.`,
+  isolate: ({ node }) => `n${node} is isolated. All messages to and from it are dropped.`,
+  'drop-every': (input) => `Every ${formatStandingLoss(input)} is now dropped. This does not affect other messages.`,
+  'stop-dropping': (input) => `The standing loss of ${formatStandingLoss(input)} ends.`,
+  heal: () => 'All links are healed.',
+  'power-failure': () =>
+    'The power fails. All memory, write caches and messages in flight are lost, and every node restarts from its disk.',
+  'go-on': () => 'The run continues past the violation. Later violations do not stop it.',
 };
 
 /** Describes what an input does, as far as that does not depend on the state of the run. */
 export const describeAppliedInput: InputText<SimulationInput> = (input, t) =>
-  (INPUT_EFFECTS[input.kind] as InputText<SimulationInput> | undefined)?.(
-    input,
-    t,
-  ) ?? `${describeInput(input, t)}.`;
+  (INPUT_EFFECTS[input.kind] as InputText<SimulationInput> | undefined)?.(input, t) ?? `${describeInput(input, t)}.`;
 
 /** Explains why a node ignored a forced election or its election timer. */
 export function describeNoElection(node: NodeId, world: AnyWorld): string {
-  const reason = nodeStateReaderOf(world).explainNoElection?.(
-    world.node(node).node,
-  );
-  return `n${node} does not start an election${reason === undefined ? "" : `, because ${reason}`}.`;
+  const reason = nodeStateReaderOf(world).explainNoElection?.(world.node(node).node);
+  return `n${node} does not start an election${reason === undefined ? '' : `, because ${reason}`}.`;
 }
 
-function describeFlightInput(
-  input: Exclude<InFlightMessageAction, { kind: "drop" }>,
-  c: NarrationContext<AnyProtocol>,
-): string {
+function describeFlightInput(input: Exclude<InFlightMessageAction, { kind: 'drop' }>, c: NarrationContext<AnyProtocol>): string {
   const flight = c.record.sent.at(-1);
-  if (flight === undefined)
-    return `${describeInput(input, protocolUiTextsOf(c.world.config))}.`;
+  if (flight === undefined) return `${describeInput(input, protocolUiTextsOf(c.world.config))}.`;
   const what = `${formatMessageWithSender(flight.message, flight.from)} to ${formatAddress(flight.to)}`;
-  if (input.kind === "duplicate")
-    return `${what} is duplicated and will arrive twice.`;
-  if (input.kind === "hold")
-    return `${what} is held until it is delivered manually.`;
-  if (input.kind === "deliver") return `${what} is delivered manually.`;
+  if (input.kind === 'duplicate') return `${what} is duplicated and will arrive twice.`;
+  if (input.kind === 'hold') return `${what} is held until it is delivered manually.`;
+  if (input.kind === 'deliver') return `${what} is delivered manually.`;
   return `${what} is delayed by ${formatExactDuration(input.byMicros)} and will arrive at ${formatTime(flight.arrivesAt)}.`;
 }
 
-const groupsText = (groups: readonly (readonly number[])[]): string =>
-  groups.map((g) => g.map(formatAddress).join(" ")).join(" | ");
+const groupsText = (groups: readonly (readonly number[])[]): string => groups.map((g) => g.map(formatAddress).join(' ')).join(' | ');
 
 /** Returns a setting's label in the protocol's terms. */
-export const configFieldLabel = (
-  field: ConfigFieldName,
-  t: ProtocolUiStrings,
-): string =>
-  CONFIG_FIELDS[field].label
-    .replace(/\bCheckpoint/, capitalize(t.checkpoint))
-    .replace(/\bcheckpoint/, t.checkpoint);
+export const configFieldLabel = (field: ConfigFieldName, t: ProtocolUiStrings): string =>
+  CONFIG_FIELDS[field].label.replace(/\bCheckpoint/, capitalize(t.checkpoint)).replace(/\bcheckpoint/, t.checkpoint);
 
 /** Formats a setting's value with its unit: `20 ms`, `1.5 %`, `on`. */
-function formatSettingValue(
-  field: ConfigFieldName,
-  value: number | string | boolean,
-): string {
-  if (typeof value === "boolean") return value ? "on" : "off";
-  if (typeof value === "string") return value.replaceAll(",", ", ");
+function formatSettingValue(field: ConfigFieldName, value: number | string | boolean): string {
+  if (typeof value === 'boolean') return value ? 'on' : 'off';
+  if (typeof value === 'string') return value.replaceAll(',', ', ');
   const spec = CONFIG_FIELDS[field];
-  const unit = spec.type === "number" ? spec.unit : "";
-  if (unit === "µs") return formatExactDuration(value);
-  if (unit === "ppm") return `${value / 10_000} %`;
-  return unit === "" ? String(value) : `${value} ${unit}`;
+  const unit = spec.type === 'number' ? spec.unit : '';
+  if (unit === 'µs') return formatExactDuration(value);
+  if (unit === 'ppm') return `${value / 10_000} %`;
+  return unit === '' ? String(value) : `${value} ${unit}`;
 }
 
-export const lowercaseFirst = (label: string): string =>
-  label.charAt(0).toLowerCase() + label.slice(1);
+export const lowercaseFirst = (label: string): string => label.charAt(0).toLowerCase() + label.slice(1);
 
 interface InputAppearance {
   readonly topic: EventFilterCategory;
@@ -267,46 +190,40 @@ interface InputAppearance {
   readonly isLandmark?: true;
 }
 
-export const INPUT_KINDS: Readonly<
-  Record<SimulationInput["kind"], InputAppearance>
-> = {
-  set: { topic: "input", marker: "input" },
-  "set-node-sync": { topic: "disk", marker: "input" },
-  "break-rule": { topic: "fault", marker: "input" },
-  crash: { topic: "fault", marker: null },
-  restart: { topic: "fault", marker: "restart" },
-  pause: { topic: "fault", marker: "input", isLandmark: true },
-  resume: { topic: "fault", marker: "input", isLandmark: true },
-  "lose-disk": { topic: "fault", marker: "input", isLandmark: true },
-  damage: { topic: "fault", marker: "input", isLandmark: true },
-  partition: { topic: "network", marker: "cut", isLandmark: true },
-  cut: { topic: "network", marker: "cut" },
-  mend: { topic: "network", marker: "healed" },
-  isolate: { topic: "network", marker: "cut", isLandmark: true },
-  "drop-every": { topic: "network", marker: "cut" },
-  "stop-dropping": { topic: "network", marker: "healed" },
-  heal: { topic: "network", marker: "healed", isLandmark: true },
-  drop: { topic: "network", marker: null },
-  delay: { topic: "network", marker: "input" },
-  duplicate: { topic: "network", marker: "input" },
-  hold: { topic: "network", marker: "input" },
-  deliver: { topic: "network", marker: null },
-  command: { topic: "client", marker: "input" },
-  campaign: { topic: "election", marker: "input" },
-  "election-timer": { topic: "election", marker: "input" },
-  transfer: { topic: "election", marker: "input" },
-  stall: { topic: "disk", marker: "input" },
-  "fill-disk": { topic: "disk", marker: "input" },
-  "free-disk": { topic: "disk", marker: "restart", isLandmark: true },
-  "battery-failure": { topic: "fault", marker: "input" },
-  checkpoint: { topic: "checkpoint", marker: "input" },
-  "add-node": { topic: "membership", marker: "membership" },
-  reconfigure: { topic: "membership", marker: "input" },
-  "cancel-reconfigure": { topic: "membership", marker: "input" },
-  "power-failure": {
-    topic: "fault",
-    marker: "power-failure",
-    isLandmark: true,
-  },
-  "go-on": { topic: "violation", marker: "input", isLandmark: true },
+export const INPUT_KINDS: Readonly<Record<SimulationInput['kind'], InputAppearance>> = {
+  set: { topic: 'input', marker: 'input' },
+  'set-node-sync': { topic: 'disk', marker: 'input' },
+  'break-rule': { topic: 'fault', marker: 'input' },
+  crash: { topic: 'fault', marker: null },
+  restart: { topic: 'fault', marker: 'restart' },
+  pause: { topic: 'fault', marker: 'input', isLandmark: true },
+  resume: { topic: 'fault', marker: 'input', isLandmark: true },
+  'lose-disk': { topic: 'fault', marker: 'input', isLandmark: true },
+  damage: { topic: 'fault', marker: 'input', isLandmark: true },
+  partition: { topic: 'network', marker: 'cut', isLandmark: true },
+  cut: { topic: 'network', marker: 'cut' },
+  mend: { topic: 'network', marker: 'healed' },
+  isolate: { topic: 'network', marker: 'cut', isLandmark: true },
+  'drop-every': { topic: 'network', marker: 'cut' },
+  'stop-dropping': { topic: 'network', marker: 'healed' },
+  heal: { topic: 'network', marker: 'healed', isLandmark: true },
+  drop: { topic: 'network', marker: null },
+  delay: { topic: 'network', marker: 'input' },
+  duplicate: { topic: 'network', marker: 'input' },
+  hold: { topic: 'network', marker: 'input' },
+  deliver: { topic: 'network', marker: null },
+  command: { topic: 'client', marker: 'input' },
+  campaign: { topic: 'election', marker: 'input' },
+  'election-timer': { topic: 'election', marker: 'input' },
+  transfer: { topic: 'election', marker: 'input' },
+  stall: { topic: 'disk', marker: 'input' },
+  'fill-disk': { topic: 'disk', marker: 'input' },
+  'free-disk': { topic: 'disk', marker: 'restart', isLandmark: true },
+  'battery-failure': { topic: 'fault', marker: 'input' },
+  checkpoint: { topic: 'checkpoint', marker: 'input' },
+  'add-node': { topic: 'membership', marker: 'membership' },
+  reconfigure: { topic: 'membership', marker: 'input' },
+  'cancel-reconfigure': { topic: 'membership', marker: 'input' },
+  'power-failure': { topic: 'fault', marker: 'power-failure', isLandmark: true },
+  'go-on': { topic: 'violation', marker: 'input', isLandmark: true },
 };

@@ -1,101 +1,76 @@
 // The actions and settings that an assignment allows. Each has a word for the assignment's `allow` line: the name of a group of actions,
 // or a setting's scenario option.
-import { formatWordList } from "../../base/index.ts";
-import {
-  CONFIG_FIELD_NAMES,
-  CONFIG_FIELDS,
-  type ConfigFieldName,
-} from "../sim/fields.ts";
-import type { SimulationInput } from "../sim/types.ts";
+import { formatWordList } from '../../base/index.ts';
+import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName } from '../sim/fields.ts';
+import type { SimulationInput } from '../sim/types.ts';
 
 export const ACTION_GROUPS = {
-  commands: "send commands",
-  elections: "start elections",
-  crashes: "crash, pause or restart nodes",
-  partitions: "cut or heal links",
-  messages: "drop, delay, duplicate or deliver messages",
-  disks: "stall, fill, corrupt or wipe disks",
-  checkpoints: "take checkpoints",
-  membership: "add nodes or change the members",
-  rules: "turn off protocol rules",
+  commands: 'send commands',
+  elections: 'start elections',
+  crashes: 'crash, pause or restart nodes',
+  partitions: 'cut or heal links',
+  messages: 'drop, delay, duplicate or deliver messages',
+  disks: 'stall, fill, corrupt or wipe disks',
+  checkpoints: 'take checkpoints',
+  membership: 'add nodes or change the members',
+  rules: 'turn off protocol rules',
 } as const;
 type ActionGroup = keyof typeof ACTION_GROUPS;
 
 /** The settings that can change during a run, by their word. */
 export const LIVE_SETTINGS: ReadonlyMap<string, ConfigFieldName> = new Map(
-  CONFIG_FIELD_NAMES.filter((name) => CONFIG_FIELDS[name].live).map((name) => [
-    CONFIG_FIELDS[name].option ?? name,
-    name,
-  ]),
+  CONFIG_FIELD_NAMES.filter((name) => CONFIG_FIELDS[name].live).map((name) => [CONFIG_FIELDS[name].option ?? name, name]),
 );
 
-export const ALLOW_WORDS: readonly string[] = [
-  ...Object.keys(ACTION_GROUPS),
-  ...LIVE_SETTINGS.keys(),
-];
+export const ALLOW_WORDS: readonly string[] = [...Object.keys(ACTION_GROUPS), ...LIVE_SETTINGS.keys()];
 
 /** What a new assignment allows until the teacher changes it. */
-export const DEFAULT_ALLOWED: readonly ActionGroup[] = [
-  "commands",
-  "elections",
-  "crashes",
-  "partitions",
-  "messages",
-];
+export const DEFAULT_ALLOWED: readonly ActionGroup[] = ['commands', 'elections', 'crashes', 'partitions', 'messages'];
 
-const WORD_BY_INPUT: Readonly<
-  Record<
-    Exclude<SimulationInput["kind"], "set" | "go-on">,
-    ActionGroup | "sync"
-  >
-> = {
-  command: "commands",
-  campaign: "elections",
-  "election-timer": "elections",
-  transfer: "elections",
-  crash: "crashes",
-  restart: "crashes",
-  pause: "crashes",
-  resume: "crashes",
-  "power-failure": "crashes",
-  partition: "partitions",
-  cut: "partitions",
-  mend: "partitions",
-  isolate: "partitions",
-  heal: "partitions",
-  drop: "messages",
-  delay: "messages",
-  duplicate: "messages",
-  hold: "messages",
-  deliver: "messages",
-  "drop-every": "messages",
-  "stop-dropping": "messages",
-  "lose-disk": "disks",
-  damage: "disks",
-  stall: "disks",
-  "fill-disk": "disks",
-  "free-disk": "disks",
-  "battery-failure": "disks",
-  checkpoint: "checkpoints",
-  "add-node": "membership",
-  reconfigure: "membership",
-  "cancel-reconfigure": "membership",
-  "break-rule": "rules",
-  "set-node-sync": "sync",
+const WORD_BY_INPUT: Readonly<Record<Exclude<SimulationInput['kind'], 'set' | 'go-on'>, ActionGroup | 'sync'>> = {
+  command: 'commands',
+  campaign: 'elections',
+  'election-timer': 'elections',
+  transfer: 'elections',
+  crash: 'crashes',
+  restart: 'crashes',
+  pause: 'crashes',
+  resume: 'crashes',
+  'power-failure': 'crashes',
+  partition: 'partitions',
+  cut: 'partitions',
+  mend: 'partitions',
+  isolate: 'partitions',
+  heal: 'partitions',
+  drop: 'messages',
+  delay: 'messages',
+  duplicate: 'messages',
+  hold: 'messages',
+  deliver: 'messages',
+  'drop-every': 'messages',
+  'stop-dropping': 'messages',
+  'lose-disk': 'disks',
+  damage: 'disks',
+  stall: 'disks',
+  'fill-disk': 'disks',
+  'free-disk': 'disks',
+  'battery-failure': 'disks',
+  checkpoint: 'checkpoints',
+  'add-node': 'membership',
+  reconfigure: 'membership',
+  'cancel-reconfigure': 'membership',
+  'break-rule': 'rules',
+  'set-node-sync': 'sync',
 };
 
 /** Returns the word that allows an input. Continuing after a violation needs none. */
 export function allowWordOf(input: SimulationInput): string | null {
-  if (input.kind === "set")
-    return CONFIG_FIELDS[input.field].option ?? input.field;
-  return input.kind === "go-on" ? null : WORD_BY_INPUT[input.kind];
+  if (input.kind === 'set') return CONFIG_FIELDS[input.field].option ?? input.field;
+  return input.kind === 'go-on' ? null : WORD_BY_INPUT[input.kind];
 }
 
 /** An assignment without an `allow` line allows everything. */
-export function isInputAllowed(
-  allowed: readonly string[] | undefined,
-  input: SimulationInput,
-): boolean {
+export function isInputAllowed(allowed: readonly string[] | undefined, input: SimulationInput): boolean {
   const word = allowWordOf(input);
   return allowed === undefined || word === null || allowed.includes(word);
 }
@@ -103,21 +78,12 @@ export function isInputAllowed(
 /** Returns a verb phrase, such as "send commands" or "change the setting “Loss”". */
 export function describeAllowWord(word: string): string {
   const field = LIVE_SETTINGS.get(word);
-  return field === undefined
-    ? ACTION_GROUPS[word as ActionGroup]
-    : `change the setting “${CONFIG_FIELDS[field].label}”`;
+  return field === undefined ? ACTION_GROUPS[word as ActionGroup] : `change the setting “${CONFIG_FIELDS[field].label}”`;
 }
 
 export function describeAllowed(allowed: readonly string[]): string {
-  const actions = allowed
-    .filter((word) => !LIVE_SETTINGS.has(word))
-    .map(describeAllowWord);
-  const settings = allowed
-    .flatMap((word) => LIVE_SETTINGS.get(word) ?? [])
-    .map((field) => `“${CONFIG_FIELDS[field].label}”`);
-  const actionText =
-    actions.length === 0
-      ? "No action on the cluster is allowed."
-      : `Allowed actions: ${actions.join("; ")}.`;
-  return `${actionText} All settings are locked${settings.length === 0 ? "" : `, except ${formatWordList(settings)}`}.`;
+  const actions = allowed.filter((word) => !LIVE_SETTINGS.has(word)).map(describeAllowWord);
+  const settings = allowed.flatMap((word) => LIVE_SETTINGS.get(word) ?? []).map((field) => `“${CONFIG_FIELDS[field].label}”`);
+  const actionText = actions.length === 0 ? 'No action on the cluster is allowed.' : `Allowed actions: ${actions.join('; ')}.`;
+  return `${actionText} All settings are locked${settings.length === 0 ? '' : `, except ${formatWordList(settings)}`}.`;
 }

@@ -1,111 +1,63 @@
 // Applies inputs to a world: faults, message manipulation, setting changes and user commands. An invalid input changes nothing and records
 // the reason.
-import {
-  assertNever,
-  USER_CLIENT_ID,
-  type Address,
-  type Micros,
-  type NodeId,
-} from "../../base/index.ts";
-import type { Operation, ReadMode } from "../../consensus/index.ts";
-import { sendNewRequest } from "./clients.ts";
-import type {
-  WorldConfig,
-  Flight,
-  InFlightMessageAction,
-  SimulationInput,
-  AnyProtocol,
-  AnyWorld,
-} from "./types.ts";
-import { crashDisk, makeDisk } from "./disk.ts";
-import { EVENT_TIE_BREAK_ORDER } from "./event-queue.ts";
-import {
-  fireTimerEarly,
-  stepNodeAndRunEffects,
-  rescheduleDeferredEvents,
-  stallSync,
-} from "./node-host.ts";
-import {
-  bootNode,
-  makeSimNode,
-  nodeSettingsOf,
-  type SimNode,
-} from "./sim-node.ts";
-import { nodeStateReaderOf } from "./reader.ts";
-import {
-  formatStandingLoss,
-  isSameLoss,
-  type StandingLoss,
-} from "./standing-loss.ts";
-import { validateInput } from "./validate-input.ts";
+import { assertNever, USER_CLIENT_ID, type Address, type Micros, type NodeId } from '../../base/index.ts';
+import type { Operation, ReadMode } from '../../consensus/index.ts';
+import { sendNewRequest } from './clients.ts';
+import type { WorldConfig, Flight, InFlightMessageAction, SimulationInput, AnyProtocol, AnyWorld } from './types.ts';
+import { crashDisk, makeDisk } from './disk.ts';
+import { EVENT_TIE_BREAK_ORDER } from './event-queue.ts';
+import { fireTimerEarly, stepNodeAndRunEffects, rescheduleDeferredEvents, stallSync } from './node-host.ts';
+import { bootNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
+import { nodeStateReaderOf } from './reader.ts';
+import { formatStandingLoss, isSameLoss, type StandingLoss } from './standing-loss.ts';
+import { validateInput } from './validate-input.ts';
 
 /** Applies the input and returns the address of the node or client that the event is attributed to. */
-export function applyWorldInput(
-  world: AnyWorld,
-  input: SimulationInput,
-): Address {
+export function applyWorldInput(world: AnyWorld, input: SimulationInput): Address {
   const rejection = validateInput(world, input);
-  if (rejection !== null)
-    return refuse(world, rejection, "node" in input ? input.node : 0);
+  if (rejection !== null) return refuse(world, rejection, 'node' in input ? input.node : 0);
   const { network } = world;
   const ids = world.nodes.map((n) => n.id);
   switch (input.kind) {
-    case "set":
+    case 'set':
       return setField(world, input.field, input.value);
-    case "set-node-sync":
+    case 'set-node-sync':
       return setNodeSync(world, input.node, input.micros);
-    case "break-rule":
-      return setField(world, "switches", [
-        ...world.config.switches,
-        input.name,
-      ]);
-    case "add-node":
+    case 'break-rule':
+      return setField(world, 'switches', [...world.config.switches, input.name]);
+    case 'add-node':
       return addNode(world);
-    case "transfer":
-    case "reconfigure":
-    case "cancel-reconfigure":
+    case 'transfer':
+    case 'reconfigure':
+    case 'cancel-reconfigure':
       return sendToLeader(world, input);
-    case "partition":
-      for (const a of ids)
-        for (const b of ids)
-          network.setCut(
-            a,
-            b,
-            !input.groups.some((g) => g.includes(a) && g.includes(b)),
-          );
+    case 'partition':
+      for (const a of ids) for (const b of ids) network.setCut(a, b, !input.groups.some((g) => g.includes(a) && g.includes(b)));
       return 0;
-    case "cut":
-    case "mend":
-      network.setCut(input.from, input.to, input.kind === "cut");
+    case 'cut':
+    case 'mend':
+      network.setCut(input.from, input.to, input.kind === 'cut');
       return input.from;
-    case "isolate":
-      network.isolate(input.node, [
-        ...ids,
-        ...new Set(world.sessions.map((s) => s.client)),
-      ]);
+    case 'isolate':
+      network.isolate(input.node, [...ids, ...new Set(world.sessions.map((s) => s.client))]);
       return input.node;
-    case "heal":
+    case 'heal':
       network.heal();
       return 0;
-    case "drop-every":
-    case "stop-dropping":
+    case 'drop-every':
+    case 'stop-dropping':
       return applyLossInput(world, input);
-    case "drop":
-    case "delay":
-    case "duplicate":
-    case "hold":
-    case "deliver":
+    case 'drop':
+    case 'delay':
+    case 'duplicate':
+    case 'hold':
+    case 'deliver':
       return applyFlightInput(world, input);
-    case "command":
-      return sendUserCommand(
-        world,
-        input.operation,
-        input.to,
-        input.mode ?? "log",
-      );
-    case "power-failure":
+    case 'command':
+      return sendUserCommand(world, input.operation, input.to, input.mode ?? 'log');
+    case 'power-failure':
       return powerFailure(world);
-    case "go-on":
+    case 'go-on':
       return 0;
     default:
       return applyNodeInput(world, input, world.node(input.node));
@@ -114,85 +66,68 @@ export function applyWorldInput(
 
 /** Records why the input was rejected, and returns `actor`, the address that the event is attributed to. */
 function refuse(world: AnyWorld, why: string, actor: Address = 0): Address {
-  world.note({ kind: "refused", why });
+  world.note({ kind: 'refused', why });
   return actor;
 }
 
-function setField(
-  world: AnyWorld,
-  field: keyof WorldConfig,
-  value: WorldConfig[keyof WorldConfig],
-): Address {
+function setField(world: AnyWorld, field: keyof WorldConfig, value: WorldConfig[keyof WorldConfig]): Address {
   world.config = { ...world.config, [field]: value } as WorldConfig;
   world.applySettings();
-  if (field === "clients" || field === "load") world.reconcileClients();
-  if (field === "byHand" && value === false) releaseHeldMessages(world);
+  if (field === 'clients' || field === 'load') world.reconcileClients();
+  if (field === 'byHand' && value === false) releaseHeldMessages(world);
   return 0;
 }
 
-function setNodeSync(
-  world: AnyWorld,
-  node: NodeId,
-  micros: Micros | null,
-): Address {
-  const nodeSyncMicros = world.nodes.map((n) =>
-    n.id === node ? micros : (world.config.nodeSyncMicros[n.id - 1] ?? null),
-  );
+function setNodeSync(world: AnyWorld, node: NodeId, micros: Micros | null): Address {
+  const nodeSyncMicros = world.nodes.map((n) => (n.id === node ? micros : (world.config.nodeSyncMicros[n.id - 1] ?? null)));
   world.config = { ...world.config, nodeSyncMicros };
   return node;
 }
 
-type SingleNodeInput = Exclude<
-  Extract<SimulationInput, { node: NodeId }>,
-  { kind: "set-node-sync" | "isolate" }
->;
+type SingleNodeInput = Exclude<Extract<SimulationInput, { node: NodeId }>, { kind: 'set-node-sync' | 'isolate' }>;
 
-function applyNodeInput(
-  world: AnyWorld,
-  input: SingleNodeInput,
-  n: SimNode<AnyProtocol>,
-): Address {
+function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyProtocol>): Address {
   switch (input.kind) {
-    case "crash":
+    case 'crash':
       crash(world, n, input.keeps ?? null);
       break;
-    case "restart":
+    case 'restart':
       bootNode(world, n);
       break;
-    case "pause":
-      n.status = "paused";
+    case 'pause':
+      n.status = 'paused';
       break;
-    case "resume": {
+    case 'resume': {
       const { deferred } = n;
-      n.status = "up";
+      n.status = 'up';
       n.deferred = [];
       rescheduleDeferredEvents(world, n, deferred);
       break;
     }
-    case "lose-disk":
+    case 'lose-disk':
       n.disk = { ...makeDisk([]), nextLsn: n.disk.nextLsn };
       break;
-    case "damage":
+    case 'damage':
       damage(world, n, input.lsn);
       break;
-    case "campaign":
-    case "checkpoint":
+    case 'campaign':
+    case 'checkpoint':
       stepNodeAndRunEffects(world, n, input);
       break;
-    case "election-timer":
+    case 'election-timer':
       fireElectionTimer(world, n);
       break;
-    case "stall":
+    case 'stall':
       stallSync(world, n, input.micros);
       break;
-    case "fill-disk":
+    case 'fill-disk':
       n.disk.full = true;
       break;
-    case "free-disk":
+    case 'free-disk':
       n.disk.full = false;
-      if (n.status === "damaged") bootNode(world, n);
+      if (n.status === 'damaged') bootNode(world, n);
       break;
-    case "battery-failure":
+    case 'battery-failure':
       n.disk.batteryFailed = true;
       break;
     default:
@@ -204,43 +139,26 @@ function applyNodeInput(
 function fireElectionTimer(world: AnyWorld, n: SimNode<AnyProtocol>): void {
   const reader = nodeStateReaderOf(world);
   const timer = reader.electionTimer?.(n.node);
-  if (timer !== undefined && n.timers.has(timer))
-    return fireTimerEarly(world, n, timer);
-  const hasFired = n.inbox.some(
-    ({ what }) => what.kind === "timer" && what.timer === timer,
-  );
-  const reason = hasFired
-    ? "it has already fired and is waiting for the CPU"
-    : reader.explainNoElection?.(n.node);
-  refuse(
-    world,
-    `n${n.id}’s election timer is not running${reason === undefined ? "" : `: ${reason}`}.`,
-  );
+  if (timer !== undefined && n.timers.has(timer)) return fireTimerEarly(world, n, timer);
+  const hasFired = n.inbox.some(({ what }) => what.kind === 'timer' && what.timer === timer);
+  const reason = hasFired ? 'it has already fired and is waiting for the CPU' : reader.explainNoElection?.(n.node);
+  refuse(world, `n${n.id}’s election timer is not running${reason === undefined ? '' : `: ${reason}`}.`);
 }
 
-function crash(
-  world: AnyWorld,
-  n: SimNode<AnyProtocol>,
-  survivingRows: number | null,
-): void {
-  const { lost, torn } = crashDisk(
-    n.disk,
-    world.config,
-    world.faultStream,
-    survivingRows,
-  );
-  n.status = "crashed";
+function crash(world: AnyWorld, n: SimNode<AnyProtocol>, survivingRows: number | null): void {
+  const { lost, torn } = crashDisk(n.disk, world.config, world.faultStream, survivingRows);
+  n.status = 'crashed';
   n.timers.clear();
   n.deferred = [];
   n.inbox = [];
-  world.note({ kind: "crashed", node: n.id, lost, torn });
+  world.note({ kind: 'crashed', node: n.id, lost, torn });
 }
 
 function damage(world: AnyWorld, n: SimNode<AnyProtocol>, lsn: number): void {
   for (let i = 0; i < n.disk.rows.length; i++) {
     const row = n.disk.rows.get(i)!;
     if (row.lsn !== lsn) continue;
-    n.disk.rows.set(i, { ...row, flaw: "damaged" });
+    n.disk.rows.set(i, { ...row, flaw: 'damaged' });
     return;
   }
   refuse(world, `n${n.id}’s log has no record ${lsn}.`);
@@ -250,7 +168,7 @@ function damage(world: AnyWorld, n: SimNode<AnyProtocol>, lsn: number): void {
 function powerFailure(world: AnyWorld): Address {
   world.recorder.trackNoteActors();
   for (const f of world.flights()) world.agenda.takeFlight(f.id);
-  for (const n of world.nodes) if (n.status !== "crashed") crash(world, n, 0);
+  for (const n of world.nodes) if (n.status !== 'crashed') crash(world, n, 0);
   for (const n of world.nodes) {
     const { lost } = n.disk;
     bootNode(world, n);
@@ -259,51 +177,37 @@ function powerFailure(world: AnyWorld): Address {
   return 0;
 }
 
-function applyLossInput(
-  world: AnyWorld,
-  { kind, ...loss }: Extract<SimulationInput, StandingLoss>,
-): Address {
+function applyLossInput(world: AnyWorld, { kind, ...loss }: Extract<SimulationInput, StandingLoss>): Address {
   const { standingLosses } = world.network;
   const others = standingLosses.filter((other) => !isSameLoss(other, loss));
-  if (kind === "stop-dropping" && others.length === standingLosses.length) {
-    const current = others.map(formatStandingLoss).join(", ") || "none";
-    return refuse(
-      world,
-      `There is no standing loss of ${formatStandingLoss(loss)}. Standing losses: ${current}.`,
-    );
+  if (kind === 'stop-dropping' && others.length === standingLosses.length) {
+    const current = others.map(formatStandingLoss).join(', ') || 'none';
+    return refuse(world, `There is no standing loss of ${formatStandingLoss(loss)}. Standing losses: ${current}.`);
   }
-  world.network.standingLosses =
-    kind === "drop-every" ? [...others, loss] : others;
+  world.network.standingLosses = kind === 'drop-every' ? [...others, loss] : others;
   return 0;
 }
 
-function applyFlightInput(
-  world: AnyWorld,
-  input: InFlightMessageAction,
-): Address {
+function applyFlightInput(world: AnyWorld, input: InFlightMessageAction): Address {
   const flight = world.agenda.takeFlight(input.flight);
-  if (flight === undefined)
-    return refuse(world, `Message ${input.flight} is no longer in flight.`);
+  if (flight === undefined) return refuse(world, `Message ${input.flight} is no longer in flight.`);
   switch (input.kind) {
-    case "drop":
-      world.note({ kind: "dropped", flight });
+    case 'drop':
+      world.note({ kind: 'dropped', flight });
       break;
-    case "delay":
+    case 'delay':
       world.launch(delayFlight(flight, input.byMicros, world.now));
       break;
-    case "duplicate":
+    case 'duplicate':
       world.launch(flight);
       world.launch(world.network.copy(world.config, flight, world.now));
       break;
-    case "hold":
-      world.launch({ ...flight, fate: "arrive", waits: true });
+    case 'hold':
+      world.launch({ ...flight, fate: 'arrive', waits: true });
       break;
-    case "deliver":
+    case 'deliver':
       // Deliver before any other message that arrives at this instant.
-      world.launch(
-        withArrivalAt(flight, world.now),
-        EVENT_TIE_BREAK_ORDER.local,
-      );
+      world.launch(withArrivalAt(flight, world.now), EVENT_TIE_BREAK_ORDER.local);
       break;
     default:
       assertNever(input);
@@ -312,12 +216,9 @@ function applyFlightInput(
 }
 
 /** Returns a copy of the in-flight message with arrival time `at`. The copy arrives even if the original would have been lost. */
-function withArrivalAt(
-  flight: Flight<AnyProtocol>,
-  at: Micros,
-): Flight<AnyProtocol> {
+function withArrivalAt(flight: Flight<AnyProtocol>, at: Micros): Flight<AnyProtocol> {
   const { waits: _, ...rest } = flight;
-  return { ...rest, fate: "arrive", endsAt: at, arrivesAt: at };
+  return { ...rest, fate: 'arrive', endsAt: at, arrivesAt: at };
 }
 
 // Releases all held messages in the order in which they were sent.
@@ -329,48 +230,28 @@ function releaseHeldMessages(world: AnyWorld): void {
 }
 
 // Delays a message, releasing it if it was held for manual delivery. An overdue message is delayed from `now`.
-function delayFlight(
-  { waits: _, ...flight }: Flight<AnyProtocol>,
-  byMicros: Micros,
-  now: Micros,
-): Flight<AnyProtocol> {
+function delayFlight({ waits: _, ...flight }: Flight<AnyProtocol>, byMicros: Micros, now: Micros): Flight<AnyProtocol> {
   const endsAt = Math.max(flight.endsAt, now) + byMicros;
-  return {
-    ...flight,
-    endsAt,
-    arrivesAt: Math.max(flight.arrivesAt, now) + byMicros,
-  };
+  return { ...flight, endsAt, arrivesAt: Math.max(flight.arrivesAt, now) + byMicros };
 }
 
 // Rule M5: adds a node with an empty disk. It is not a member until a configuration entry includes it.
 function addNode(world: AnyWorld): Address {
   const id = world.nodes.length + 1;
-  const n = makeSimNode(
-    world.rules,
-    id,
-    world.config,
-    nodeSettingsOf(world),
-    undefined,
-  );
+  const n = makeSimNode(world.rules, id, world.config, nodeSettingsOf(world), undefined);
   world.nodes = [...world.nodes, n];
-  world.note({ kind: "added", node: id });
+  world.note({ kind: 'added', node: id });
   bootNode(world, n, true);
   return id;
 }
 
 function sendToLeader(
   world: AnyWorld,
-  input: Extract<
-    SimulationInput,
-    { kind: "transfer" | "reconfigure" | "cancel-reconfigure" }
-  >,
+  input: Extract<SimulationInput, { kind: 'transfer' | 'reconfigure' | 'cancel-reconfigure' }>,
 ): Address {
   const leader = likelyLeader(world, 0);
   if (leader === 0) {
-    const what =
-      input.kind === "transfer"
-        ? "a leadership transfer"
-        : "a membership change";
+    const what = input.kind === 'transfer' ? 'a leadership transfer' : 'a membership change';
     return refuse(world, `There is no leader, and ${what} needs one.`);
   }
   stepNodeAndRunEffects(world, world.node(leader), input);
@@ -380,25 +261,12 @@ function sendToLeader(
 const MAX_USER_SESSIONS = 64;
 
 // Rule S1: each of the user's outstanding commands has its own session.
-function sendUserCommand(
-  world: AnyWorld,
-  operation: Operation,
-  to: NodeId | undefined,
-  mode: ReadMode,
-): Address {
-  let s = world.sessions.find(
-    (x) => x.client === USER_CLIENT_ID && x.state === "idle",
-  );
+function sendUserCommand(world: AnyWorld, operation: Operation, to: NodeId | undefined, mode: ReadMode): Address {
+  let s = world.sessions.find((x) => x.client === USER_CLIENT_ID && x.state === 'idle');
   if (s === undefined) {
-    const sessionCount = world.sessions.filter(
-      (x) => x.client === USER_CLIENT_ID,
-    ).length;
+    const sessionCount = world.sessions.filter((x) => x.client === USER_CLIENT_ID).length;
     if (sessionCount >= MAX_USER_SESSIONS)
-      return refuse(
-        world,
-        `You already have ${MAX_USER_SESSIONS} commands waiting for a reply.`,
-        USER_CLIENT_ID,
-      );
+      return refuse(world, `You already have ${MAX_USER_SESSIONS} commands waiting for a reply.`, USER_CLIENT_ID);
     s = world.open(USER_CLIENT_ID, sessionCount, world.nodes[0]!.id);
   }
   s.to = to ?? likelyLeader(world, s.to);
@@ -411,7 +279,7 @@ function likelyLeader(world: AnyWorld, fallback: NodeId): NodeId {
   let best = fallback;
   let latest = 0;
   for (const n of world.nodes) {
-    const leaderRank = n.status === "up" ? world.rules.reign(n.node) : 0;
+    const leaderRank = n.status === 'up' ? world.rules.reign(n.node) : 0;
     if (leaderRank <= latest) continue;
     best = n.id;
     latest = leaderRank;

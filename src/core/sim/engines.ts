@@ -5,46 +5,33 @@ export const ENGINE_VERSION = 6;
 /** The engine versions that this source can run. Earlier engines are frozen bundles. */
 export const BUILT_IN_ENGINES: readonly number[] = [4, 5, ENGINE_VERSION];
 
-export const isFrozenEngine = (engine: number): boolean =>
-  engine < BUILT_IN_ENGINES[0]!;
+export const isFrozenEngine = (engine: number): boolean => engine < BUILT_IN_ENGINES[0]!;
 
 /** Whether the nodes of this built-in engine run the code in `protocols/released`. */
-export const usesReleasedAlgorithm = (engine: number): boolean =>
-  engine < ENGINE_VERSION;
+export const usesReleasedAlgorithm = (engine: number): boolean => engine < ENGINE_VERSION;
 
 /** The trace file version of the first release of each engine. */
-export const FILE_VERSION_BY_ENGINE: Readonly<Record<number, number>> = {
-  3: 3,
-  4: 4,
-  5: 5,
-  6: 6,
-};
+export const FILE_VERSION_BY_ENGINE: Readonly<Record<number, number>> = { 3: 3, 4: 4, 5: 5, 6: 6 };
 
 /** The first and last engine of each rule switch that some engine lacks. */
-const ENGINES_BY_SWITCH: Readonly<
-  Record<string, { readonly first?: number; readonly last?: number }>
-> = {
-  "longest-log-wins": { first: 5 },
-  "forget-vote": { first: 5 },
-  "always-truncate": { first: 5 },
-  "adopt-stale-stop": { last: 5 },
-  "adopt-any-vote": { first: 6 },
-  "forget-vote-ballot": { first: 6 },
-  "vote-keeps-promise": { first: 6 },
-  "count-old-promise": { first: 6 },
-  "trust-heartbeat-commit": { first: 6 },
+const ENGINES_BY_SWITCH: Readonly<Record<string, { readonly first?: number; readonly last?: number }>> = {
+  'longest-log-wins': { first: 5 },
+  'forget-vote': { first: 5 },
+  'always-truncate': { first: 5 },
+  'adopt-stale-stop': { last: 5 },
+  'adopt-any-vote': { first: 6 },
+  'forget-vote-ballot': { first: 6 },
+  'vote-keeps-promise': { first: 6 },
+  'count-old-promise': { first: 6 },
+  'trust-heartbeat-commit': { first: 6 },
 };
 
-export const firstEngineOf = (name: string): number =>
-  ENGINES_BY_SWITCH[name]?.first ?? 0;
-export const lastEngineOf = (name: string): number =>
-  ENGINES_BY_SWITCH[name]?.last ?? Infinity;
-export const hasRuleSwitch = (engine: number, name: string): boolean =>
-  firstEngineOf(name) <= engine && engine <= lastEngineOf(name);
+export const firstEngineOf = (name: string): number => ENGINES_BY_SWITCH[name]?.first ?? 0;
+export const lastEngineOf = (name: string): number => ENGINES_BY_SWITCH[name]?.last ?? Infinity;
+export const hasRuleSwitch = (engine: number, name: string): boolean => firstEngineOf(name) <= engine && engine <= lastEngineOf(name);
 
 /** Returns the newest engine that has the rules of all these switches. A run that names no engine uses it. */
-export const newestEngineWith = (switches: readonly string[]): number =>
-  Math.min(ENGINE_VERSION, ...switches.map(lastEngineOf));
+export const newestEngineWith = (switches: readonly string[]): number => Math.min(ENGINE_VERSION, ...switches.map(lastEngineOf));
 
 const FIRST_ENGINE_WITH_CHECKPOINT_INPUT = 6;
 

@@ -1,116 +1,80 @@
 // External inputs to a world. Each input is journaled before it takes effect (rule T5), so the header and the journal fully determine a
 // run.
-import type { EventNumber, Lsn, Micros, NodeId } from "../../base/index.ts";
-import type {
-  MembershipPolicy,
-  Operation,
-  ReadMode,
-} from "../../consensus/index.ts";
-import type { WorldConfig, AnyProtocol } from "./types.ts";
-import type { ConfigFieldName } from "./config.ts";
-import type { StandingLoss } from "./standing-loss.ts";
-import type { AnyRuleSwitch } from "./protocol-registry.ts";
+import type { EventNumber, Lsn, Micros, NodeId } from '../../base/index.ts';
+import type { MembershipPolicy, Operation, ReadMode } from '../../consensus/index.ts';
+import type { WorldConfig, AnyProtocol } from './types.ts';
+import type { ConfigFieldName } from './config.ts';
+import type { StandingLoss } from './standing-loss.ts';
+import type { AnyRuleSwitch } from './protocol-registry.ts';
 
 export type SimulationInput =
   /** Changes a configuration field while the simulation runs. */
-  | {
-      readonly kind: "set";
-      readonly field: ConfigFieldName;
-      readonly value: number | string | boolean;
-    }
+  | { readonly kind: 'set'; readonly field: ConfigFieldName; readonly value: number | string | boolean }
   /** Overrides one node's sync latency. Null removes the override. */
-  | {
-      readonly kind: "set-node-sync";
-      readonly node: NodeId;
-      readonly micros: Micros | null;
-    }
+  | { readonly kind: 'set-node-sync'; readonly node: NodeId; readonly micros: Micros | null }
   /** Turns a rule switch on for the rest of the run. */
-  | { readonly kind: "break-rule"; readonly name: AnyRuleSwitch }
+  | { readonly kind: 'break-rule'; readonly name: AnyRuleSwitch }
   /** `keeps` is the number of unsynced records that survive the crash; random if absent. */
-  | { readonly kind: "crash"; readonly node: NodeId; readonly keeps?: number }
-  | { readonly kind: "restart"; readonly node: NodeId }
+  | { readonly kind: 'crash'; readonly node: NodeId; readonly keeps?: number }
+  | { readonly kind: 'restart'; readonly node: NodeId }
   /** Pauses the node. Its messages and timers are deferred until it resumes. */
-  | { readonly kind: "pause"; readonly node: NodeId }
-  | { readonly kind: "resume"; readonly node: NodeId }
+  | { readonly kind: 'pause'; readonly node: NodeId }
+  | { readonly kind: 'resume'; readonly node: NodeId }
   /** Wipes the disk of a crashed node. */
-  | { readonly kind: "lose-disk"; readonly node: NodeId }
+  | { readonly kind: 'lose-disk'; readonly node: NodeId }
   /** Corrupts one record on the disk of a crashed node. */
-  | { readonly kind: "damage"; readonly node: NodeId; readonly lsn: Lsn }
+  | { readonly kind: 'damage'; readonly node: NodeId; readonly lsn: Lsn }
   /** Messages pass only within a group. Nodes in no group are isolated. */
-  | {
-      readonly kind: "partition";
-      readonly groups: readonly (readonly NodeId[])[];
-    }
+  | { readonly kind: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
   /** Cuts one direction of one link. */
-  | { readonly kind: "cut"; readonly from: NodeId; readonly to: NodeId }
-  | { readonly kind: "mend"; readonly from: NodeId; readonly to: NodeId }
+  | { readonly kind: 'cut'; readonly from: NodeId; readonly to: NodeId }
+  | { readonly kind: 'mend'; readonly from: NodeId; readonly to: NodeId }
   /** Cuts all of the node's links in both directions, including links to clients. */
-  | { readonly kind: "isolate"; readonly node: NodeId }
+  | { readonly kind: 'isolate'; readonly node: NodeId }
   /** Starts or ends a standing loss of one message type. */
-  | ({ readonly kind: "drop-every" } & StandingLoss)
-  | ({ readonly kind: "stop-dropping" } & StandingLoss)
+  | ({ readonly kind: 'drop-every' } & StandingLoss)
+  | ({ readonly kind: 'stop-dropping' } & StandingLoss)
   /** Restores all links, and ends all standing losses. */
-  | { readonly kind: "heal" }
+  | { readonly kind: 'heal' }
   /** These inputs target an in-flight message by its ID. */
-  | { readonly kind: "drop"; readonly flight: number }
-  | {
-      readonly kind: "delay";
-      readonly flight: number;
-      readonly byMicros: Micros;
-    }
-  | { readonly kind: "duplicate"; readonly flight: number }
+  | { readonly kind: 'drop'; readonly flight: number }
+  | { readonly kind: 'delay'; readonly flight: number; readonly byMicros: Micros }
+  | { readonly kind: 'duplicate'; readonly flight: number }
   /** Holds the message at its receiver until it is delivered manually. */
-  | { readonly kind: "hold"; readonly flight: number }
+  | { readonly kind: 'hold'; readonly flight: number }
   /** Delivers the message immediately, ahead of all other in-flight messages. */
-  | { readonly kind: "deliver"; readonly flight: number }
+  | { readonly kind: 'deliver'; readonly flight: number }
   /** The user sends a command to node `to`, or to the likely leader. */
-  | {
-      readonly kind: "command";
-      readonly operation: Operation;
-      readonly to?: NodeId;
-      readonly mode?: ReadMode;
-    }
+  | { readonly kind: 'command'; readonly operation: Operation; readonly to?: NodeId; readonly mode?: ReadMode }
   /**
    * Forces an election, without a pre-vote. Rule E10: `round` sets the round or term, and `proposer` lets a non-acceptor campaign.
    */
-  | {
-      readonly kind: "campaign";
-      readonly node: NodeId;
-      readonly round?: number;
-      readonly proposer?: true;
-    }
+  | { readonly kind: 'campaign'; readonly node: NodeId; readonly round?: number; readonly proposer?: true }
   /** Fires the node's running election timer now. The node reacts as to any timeout, so it may run a pre-vote or start no election. */
-  | { readonly kind: "election-timer"; readonly node: NodeId }
+  | { readonly kind: 'election-timer'; readonly node: NodeId }
   /** An operator requests a leadership transfer to this node (rule H1). */
-  | { readonly kind: "transfer"; readonly to: NodeId }
+  | { readonly kind: 'transfer'; readonly to: NodeId }
   /** An operator asks the node for a checkpoint of its applied state (rules C7, RS3). */
-  | { readonly kind: "checkpoint"; readonly node: NodeId }
+  | { readonly kind: 'checkpoint'; readonly node: NodeId }
   /** Delays the disk's current or next sync by `micros`. */
-  | { readonly kind: "stall"; readonly node: NodeId; readonly micros: Micros }
+  | { readonly kind: 'stall'; readonly node: NodeId; readonly micros: Micros }
   /** Makes writes fail, so the node stops at its next write. After `free-disk`, it restarts from its disk. */
-  | { readonly kind: "fill-disk"; readonly node: NodeId }
-  | { readonly kind: "free-disk"; readonly node: NodeId }
+  | { readonly kind: 'fill-disk'; readonly node: NodeId }
+  | { readonly kind: 'free-disk'; readonly node: NodeId }
   /** Fails the write cache's battery, so a crash can lose cached rows even if they were reported as synced. */
-  | { readonly kind: "battery-failure"; readonly node: NodeId }
+  | { readonly kind: 'battery-failure'; readonly node: NodeId }
   /** Adds a node with an empty disk. It is a learner until a configuration entry makes it a member (rule M5). */
-  | { readonly kind: "add-node" }
+  | { readonly kind: 'add-node' }
   /** An operator requests a membership change from the leader (rule M1). */
-  | {
-      readonly kind: "reconfigure";
-      readonly members: readonly NodeId[];
-      readonly policy: MembershipPolicy;
-    }
+  | { readonly kind: 'reconfigure'; readonly members: readonly NodeId[]; readonly policy: MembershipPolicy }
   /** An operator asks the leader to cancel the membership change in progress (rule M7). */
-  | { readonly kind: "cancel-reconfigure" }
+  | { readonly kind: 'cancel-reconfigure' }
   /** All nodes lose their memory and unsynced writes, all in-flight messages are lost, and the nodes restart from their disks. */
-  | { readonly kind: "power-failure" }
+  | { readonly kind: 'power-failure' }
   /** The user continues the run after an invariant violation. The cluster state does not change. */
-  | { readonly kind: "go-on" };
+  | { readonly kind: 'go-on' };
 
-export type InFlightMessageAction = Extract<
-  SimulationInput,
-  { readonly flight: number }
->;
+export type InFlightMessageAction = Extract<SimulationInput, { readonly flight: number }>;
 
 /** `input` takes effect as event number `event`, at virtual time `at`. */
 export interface InputJournalEntry {
@@ -129,8 +93,8 @@ export interface InputJournalEntry {
  */
 export interface DiskRow<P extends AnyProtocol = AnyProtocol> {
   readonly lsn: Lsn;
-  readonly record: P["record"];
-  readonly flaw?: "torn" | "damaged";
+  readonly record: P['record'];
+  readonly flaw?: 'torn' | 'damaged';
 }
 
 /** The initial conditions of a run. */

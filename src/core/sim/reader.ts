@@ -1,15 +1,10 @@
 // Protocol-independent, read-only views of a node and of the whole cluster, used by counters, scenario conditions, timeline markers and
 // diagrams. Raft maps to Paxos terms: a term is a ballot without an owner, a log entry is a vote, and committed means chosen.
-import type { Micros, NodeId, Slot } from "../../base/index.ts";
-import {
-  compareBallots,
-  type Ballot,
-  type Entry,
-  type Vote,
-} from "../../consensus/index.ts";
-import type { StateMachineDump } from "../../consensus/state-machine.ts";
-import { protocolSimulationOf } from "./protocol.ts";
-import { localTime } from "./clock.ts";
+import type { Micros, NodeId, Slot } from '../../base/index.ts';
+import { compareBallots, type Ballot, type Entry, type Vote } from '../../consensus/index.ts';
+import type { StateMachineDump } from '../../consensus/state-machine.ts';
+import { protocolSimulationOf } from './protocol.ts';
+import { localTime } from './clock.ts';
 import type {
   WorldConfig,
   EventRecord,
@@ -20,9 +15,9 @@ import type {
   SimNode,
   AnyWorld,
   World,
-} from "./types.ts";
+} from './types.ts';
 
-export type MembershipStatus = "member" | "learner" | "removed";
+export type MembershipStatus = 'member' | 'learner' | 'removed';
 
 /** A Raft leader's record of one follower's log. */
 export interface FollowerIndexes {
@@ -35,97 +30,70 @@ export interface FollowerIndexes {
 
 export interface NodeStateReader<P extends AnyProtocol> {
   /** The node's own ballot if it is a leader or candidate, otherwise its promised ballot. */
-  ballot(node: P["node"]): Ballot;
+  ballot(node: P['node']): Ballot;
   /** The promised ballot. The node rejects leaders with a lower ballot. */
-  promised(node: P["node"]): Ballot;
+  promised(node: P['node']): Ballot;
   /** The candidate that the node voted for in its current term, or 0. Defined only if a term has no owner. */
-  votedFor?(node: P["node"]): NodeId;
+  votedFor?(node: P['node']): NodeId;
   /** A leader's record of each follower's log, in node order. Empty on other nodes. */
-  followers?(node: P["node"]): readonly FollowerIndexes[];
+  followers?(node: P['node']): readonly FollowerIndexes[];
   /** The highest ballot round that the node has seen. Defined only if a `campaign` input may specify the round. */
-  highestRound?(node: P["node"]): number;
+  highestRound?(node: P['node']): number;
   /** The timer that limits how long the node waits for a leader or, as a candidate, for a quorum. */
-  electionTimer?(node: P["node"]): P["timer"];
+  electionTimer?(node: P['node']): P['timer'];
   /** Explains why the node has just ignored a forced election or its election timer, as a clause: "it is a witness". */
-  explainNoElection?(node: P["node"]): string;
+  explainNoElection?(node: P['node']): string;
   /** Explains why the node cannot start a checkpoint now, as a clause, or returns null. Defined only if the protocol has checkpoints. */
-  explainNoCheckpoint?(node: P["node"]): string | null;
+  explainNoCheckpoint?(node: P['node']): string | null;
   /** Whether the note reports that the node refused an operator's request, such as a transfer or a membership change. */
-  isRefusal?(note: P["note"]): boolean;
+  isRefusal?(note: P['note']): boolean;
   /** The node's vote in the slot, whether or not it is chosen. */
-  vote(node: P["node"], slot: Slot): Vote | undefined;
+  vote(node: P['node'], slot: Slot): Vote | undefined;
   /** The entry that the node knows to be chosen in the slot. */
-  chosen(node: P["node"], slot: Slot): Entry | undefined;
+  chosen(node: P['node'], slot: Slot): Entry | undefined;
   /** The entry that a quorum has chosen in the slot, or null. Only `checks` remembers past syncs. */
-  findChosen(
-    world: World<P>,
-    slot: Slot,
-    checks: ChosenValueLookup | null,
-  ): Vote | null;
+  findChosen(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): Vote | null;
   /** Replaces `findChosen` in the conditions of a run of engine 4 or 5. `checks` are that engine's own. */
-  findChosenAsReleased?(
-    world: World<P>,
-    slot: Slot,
-    checks: ChosenValueLookup | null,
-  ): Vote | null;
+  findChosenAsReleased?(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): Vote | null;
   /** The vote stored in a disk record, or null for other record types. */
-  voteIn(record: P["record"]): (Vote & { readonly slot: Slot }) | null;
+  voteIn(record: P['record']): (Vote & { readonly slot: Slot }) | null;
   /** Number of slots that the leader has proposed but does not yet know to be chosen. */
-  open(node: P["node"]): number;
+  open(node: P['node']): number;
   /** On a leader, the last slot that it must get chosen to complete the log of earlier leaders. */
-  lastRecoveredSlot?(node: P["node"]): Slot | undefined;
+  lastRecoveredSlot?(node: P['node']): Slot | undefined;
   /** Number of requests waiting for a slot. */
-  queued(node: P["node"]): number;
+  queued(node: P['node']): number;
   /** The voting members for the next slot, according to this node. */
-  members(node: P["node"]): readonly NodeId[];
-  membership(node: P["node"]): MembershipStatus;
+  members(node: P['node']): readonly NodeId[];
+  membership(node: P['node']): MembershipStatus;
   /** The node's newest synced checkpoint. */
-  checkpoint(
-    node: P["node"],
-  ): {
-    readonly index: Slot;
-    readonly bytes: number;
-    readonly state?: StateMachineDump;
-  } | null;
+  checkpoint(node: P['node']): { readonly index: Slot; readonly bytes: number; readonly state?: StateMachineDump } | null;
   /** Local time until which the node may answer reads without contacting other nodes. */
-  leaseUntil(node: P["node"], now: Micros): Micros;
+  leaseUntil(node: P['node'], now: Micros): Micros;
   /** Converts the protocol-specific state changes in an event record to protocol-independent node events. */
   common(record: EventRecord<P>): NormalizedEventRecord;
 }
 
 /** Returns the node state reader for the protocol of a world or run header. */
-export const nodeStateReaderOf = ({
-  config,
-}: {
-  readonly config: WorldConfig;
-}): NodeStateReader<AnyProtocol> => protocolSimulationOf(config).reader;
+export const nodeStateReaderOf = ({ config }: { readonly config: WorldConfig }): NodeStateReader<AnyProtocol> =>
+  protocolSimulationOf(config).reader;
 
 /** Returns the leader with the highest ballot, or null. */
-export function findCurrentLeader<P extends AnyProtocol>(
-  world: World<P>,
-): SimNode<P> | null {
+export function findCurrentLeader<P extends AnyProtocol>(world: World<P>): SimNode<P> | null {
   const reader = nodeStateReaderOf(world);
   let best: SimNode<P> | null = null;
   for (const n of world.nodes) {
-    if (n.status === "crashed" || n.node.role !== "leader") continue;
-    if (
-      best === null ||
-      compareBallots(reader.ballot(n.node), reader.ballot(best.node)) > 0
-    )
-      best = n;
+    if (n.status === 'crashed' || n.node.role !== 'leader') continue;
+    if (best === null || compareBallots(reader.ballot(n.node), reader.ballot(best.node)) > 0) best = n;
   }
   return best;
 }
 
-export const highestLogSlot = (world: AnyWorld): Slot =>
-  Math.max(...world.nodes.map((n) => n.node.log.last()));
+export const highestLogSlot = (world: AnyWorld): Slot => Math.max(...world.nodes.map((n) => n.node.log.last()));
 
 /** Returns the entry that a quorum has chosen in the slot, whether or not any running node knows it, or null. */
-export const findChosenByQuorum = (
-  world: AnyWorld,
-  slot: Slot,
-  checks: ChosenValueLookup | null,
-): Vote | null => nodeStateReaderOf(world).findChosen(world, slot, checks);
+export const findChosenByQuorum = (world: AnyWorld, slot: Slot, checks: ChosenValueLookup | null): Vote | null =>
+  nodeStateReaderOf(world).findChosen(world, slot, checks);
 
 /** Whether the node may serve reads locally, according to its own clock. */
 export function holdsLease(world: AnyWorld, n: AnySimNode): boolean {

@@ -1,91 +1,64 @@
 // Checks whether a run can start from a header, and whether an input can be applied to a world in its current state.
-import {
-  formatAddress,
-  isClient,
-  type Micros,
-  type NodeId,
-} from "../../base/index.ts";
-import { protocolUiTextsOf, PROTOCOL_DEFINITIONS } from "./protocol-catalog.ts";
-import { validateConfigField } from "./config.ts";
-import { CONFIG_FIELDS } from "./fields.ts";
-import { MAX_TOTAL_NODES } from "./node-limits.ts";
-import type { RunHeader, SimulationInput, AnyWorld } from "./types.ts";
-import { nodeStateReaderOf } from "./reader.ts";
-import { unsupportedSwitchError, validateNewSwitch } from "./switches.ts";
-import { findCheckpointEngineError } from "./engines.ts";
+import { formatAddress, isClient, type Micros, type NodeId } from '../../base/index.ts';
+import { protocolUiTextsOf, PROTOCOL_DEFINITIONS } from './protocol-catalog.ts';
+import { validateConfigField } from './config.ts';
+import { CONFIG_FIELDS } from './fields.ts';
+import { MAX_TOTAL_NODES } from './node-limits.ts';
+import type { RunHeader, SimulationInput, AnyWorld } from './types.ts';
+import { nodeStateReaderOf } from './reader.ts';
+import { unsupportedSwitchError, validateNewSwitch } from './switches.ts';
+import { findCheckpointEngineError } from './engines.ts';
 
 /** Maximum manual message delay or disk stall: ten minutes. */
 const MAX_DELAY_MICROS: Micros = 600_000_000;
 
 /** Returns the reason why the input is rejected, or null. */
-export function validateInput(
-  world: AnyWorld,
-  input: SimulationInput,
-): string | null {
+export function validateInput(world: AnyWorld, input: SimulationInput): string | null {
   const ids = world.nodes.map((n) => n.id);
   const unknownNode = referencedNodes(input).find((n) => !ids.includes(n));
-  if (unknownNode !== undefined)
-    return `There is no n${unknownNode}; expected ${ids.map(formatAddress).join(", ")}.`;
+  if (unknownNode !== undefined) return `There is no n${unknownNode}; expected ${ids.map(formatAddress).join(', ')}.`;
   switch (input.kind) {
-    case "set": {
-      if (!CONFIG_FIELDS[input.field].live)
-        return `The setting “${CONFIG_FIELDS[input.field].label}” can be changed only in a new run.`;
+    case 'set': {
+      if (!CONFIG_FIELDS[input.field].live) return `The setting “${CONFIG_FIELDS[input.field].label}” can be changed only in a new run.`;
       const checked = validateConfigField(input.field, input.value);
       return checked.ok ? null : checked.error;
     }
-    case "set-node-sync": {
-      const checked =
-        input.micros === null
-          ? null
-          : validateConfigField("syncMicros", input.micros);
+    case 'set-node-sync': {
+      const checked = input.micros === null ? null : validateConfigField('syncMicros', input.micros);
       return checked === null || checked.ok ? null : checked.error;
     }
-    case "break-rule":
+    case 'break-rule':
       return validateNewSwitch(world.config, input.name);
-    case "crash":
-      return world.node(input.node).status === "crashed"
-        ? `n${input.node} is down already.`
-        : null;
-    case "restart":
-    case "lose-disk":
-    case "damage":
+    case 'crash':
+      return world.node(input.node).status === 'crashed' ? `n${input.node} is down already.` : null;
+    case 'restart':
+    case 'lose-disk':
+    case 'damage':
       return requireCrashed(world, input.node);
-    case "pause":
-    case "campaign":
-    case "election-timer":
-      return world.node(input.node).status === "up"
+    case 'pause':
+    case 'campaign':
+    case 'election-timer':
+      return world.node(input.node).status === 'up'
         ? validateCampaign(world, input)
         : `n${input.node} is ${world.node(input.node).status}; expected it to be up.`;
-    case "checkpoint":
-      return (
-        findCheckpointEngineError(world.config.engine) ??
-        validateCheckpoint(world, input.node)
-      );
-    case "delay":
-      return validateDelay("delay", input.byMicros);
-    case "free-disk":
-      return world.node(input.node).disk.full
+    case 'checkpoint':
+      return findCheckpointEngineError(world.config.engine) ?? validateCheckpoint(world, input.node);
+    case 'delay':
+      return validateDelay('delay', input.byMicros);
+    case 'free-disk':
+      return world.node(input.node).disk.full ? null : `The disk of n${input.node} is not full.`;
+    case 'stall':
+      return validateDelay('stall', input.micros);
+    case 'battery-failure':
+      return world.config.battery ? null : 'The battery-backed cache is turned off.';
+    case 'add-node':
+      return world.nodes.length < MAX_TOTAL_NODES ? null : `The cluster already has the maximum of ${MAX_TOTAL_NODES} nodes.`;
+    case 'reconfigure':
+      return input.members.length > 0 && new Set(input.members).size === input.members.length
         ? null
-        : `The disk of n${input.node} is not full.`;
-    case "stall":
-      return validateDelay("stall", input.micros);
-    case "battery-failure":
-      return world.config.battery
-        ? null
-        : "The battery-backed cache is turned off.";
-    case "add-node":
-      return world.nodes.length < MAX_TOTAL_NODES
-        ? null
-        : `The cluster already has the maximum of ${MAX_TOTAL_NODES} nodes.`;
-    case "reconfigure":
-      return input.members.length > 0 &&
-        new Set(input.members).size === input.members.length
-        ? null
-        : "The list of members is empty or contains a duplicate.";
-    case "resume":
-      return world.node(input.node).status === "paused"
-        ? null
-        : `n${input.node} is not paused.`;
+        : 'The list of members is empty or contains a duplicate.';
+    case 'resume':
+      return world.node(input.node).status === 'paused' ? null : `n${input.node} is not paused.`;
     default:
       return null;
   }
@@ -93,80 +66,49 @@ export function validateInput(
 
 function validateCheckpoint(world: AnyWorld, id: NodeId): string | null {
   const { status, node } = world.node(id);
-  if (status !== "up") return `n${id} is ${status}; expected it to be up.`;
+  if (status !== 'up') return `n${id} is ${status}; expected it to be up.`;
   const texts = protocolUiTextsOf(world.config);
   const reason = nodeStateReaderOf(world).explainNoCheckpoint?.(node);
-  if (reason === undefined)
-    return `${texts.title} has no ${texts.checkpoints}.`;
-  return reason === null
-    ? null
-    : `n${id} cannot take a ${texts.checkpoint}: ${reason}.`;
+  if (reason === undefined) return `${texts.title} has no ${texts.checkpoints}.`;
+  return reason === null ? null : `n${id} cannot take a ${texts.checkpoint}: ${reason}.`;
 }
 
 function validateDelay(noun: string, micros: Micros): string | null {
-  const isValid =
-    Number.isSafeInteger(micros) && micros > 0 && micros <= MAX_DELAY_MICROS;
-  return isValid
-    ? null
-    : `The ${noun} is ${micros} µs; expected 1 to ${MAX_DELAY_MICROS}.`;
+  const isValid = Number.isSafeInteger(micros) && micros > 0 && micros <= MAX_DELAY_MICROS;
+  return isValid ? null : `The ${noun} is ${micros} µs; expected 1 to ${MAX_DELAY_MICROS}.`;
 }
 
 const requireCrashed = (world: AnyWorld, node: NodeId): string | null =>
-  world.node(node).status === "crashed"
-    ? null
-    : `n${node} is ${world.node(node).status}; expected it to be crashed.`;
+  world.node(node).status === 'crashed' ? null : `n${node} is ${world.node(node).status}; expected it to be crashed.`;
 
 function referencedNodes(input: SimulationInput): readonly NodeId[] {
-  if ("node" in input) return [input.node];
-  if (input.kind === "transfer") return [input.to];
-  if (input.kind === "partition") return input.groups.flat();
-  if (input.kind === "reconfigure") return input.members;
-  if (input.kind === "cut" || input.kind === "mend")
-    return [input.from, input.to];
-  if ("type" in input)
-    return [input.from ?? [], input.to ?? []]
-      .flat()
-      .filter((address) => !isClient(address));
-  return input.kind === "command" && input.to !== undefined ? [input.to] : [];
+  if ('node' in input) return [input.node];
+  if (input.kind === 'transfer') return [input.to];
+  if (input.kind === 'partition') return input.groups.flat();
+  if (input.kind === 'reconfigure') return input.members;
+  if (input.kind === 'cut' || input.kind === 'mend') return [input.from, input.to];
+  if ('type' in input) return [input.from ?? [], input.to ?? []].flat().filter((address) => !isClient(address));
+  return input.kind === 'command' && input.to !== undefined ? [input.to] : [];
 }
 
 // Rule E10: validates the `round` and `proposer` options of a `campaign` input, which starts an election.
-function validateCampaign(
-  world: AnyWorld,
-  input: SimulationInput,
-): string | null {
-  if (
-    input.kind !== "campaign" ||
-    (input.round === undefined && input.proposer === undefined)
-  )
-    return null;
-  const seen = nodeStateReaderOf(world).highestRound?.(
-    world.node(input.node).node,
-  );
+function validateCampaign(world: AnyWorld, input: SimulationInput): string | null {
+  if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
+  const seen = nodeStateReaderOf(world).highestRound?.(world.node(input.node).node);
   if (seen === undefined) return validateCampaignTerm(world, input);
-  return (input.round ?? Infinity) > seen
-    ? null
-    : `n${input.node} has seen ballot ${seen}; expected a higher number.`;
+  return (input.round ?? Infinity) > seen ? null : `n${input.node} has seen ballot ${seen}; expected a higher number.`;
 }
 
 // Rule RE9: in a protocol with terms, `round` is the term of the election. Engine 4 rejects it.
-function validateCampaignTerm(
-  world: AnyWorld,
-  { node, round, proposer }: Extract<SimulationInput, { kind: "campaign" }>,
-): string | null {
+function validateCampaignTerm(world: AnyWorld, { node, round, proposer }: Extract<SimulationInput, { kind: 'campaign' }>): string | null {
   if (round === undefined || proposer !== undefined || world.config.engine <= 4)
     return `${protocolUiTextsOf(world.config).title} has no ballots and no proposers; expected a plain timeout.`;
   const term = nodeStateReaderOf(world).promised(world.node(node).node).round;
-  return round > term
-    ? null
-    : `n${node} is in term ${term}; expected a higher term.`;
+  return round > term ? null : `n${node} is in term ${term}; expected a higher term.`;
 }
 
 /** Explains why the header's engine cannot start a run with its rule switches and disks, or returns null. */
-export function findRunHeaderError({
-  config,
-  disks = [],
-}: RunHeader): string | null {
+export function findRunHeaderError({ config, disks = [] }: RunHeader): string | null {
   const { records } = PROTOCOL_DEFINITIONS.get(config.protocol);
   for (const [i, rows] of disks.entries()) {
     const error =

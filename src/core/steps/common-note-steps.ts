@@ -1,39 +1,24 @@
 // Steps for the notes that all protocols report in the same form.
-import type { NodeId, Slot } from "../../base/index.ts";
-import type { CommonNodeDecision } from "../../consensus/index.ts";
-import type { ClaimFields } from "../claims/claim.ts";
-import {
-  isUnsafeConfig,
-  nodeStateReaderOf,
-  type AnyInFlightMessage,
-  type AnySimNode,
-} from "../sim/index.ts";
-import { explainRequestNote } from "./client-steps.ts";
-import { explainLag } from "./connectivity.ts";
-import { explainApplied } from "./proposal-steps.ts";
-import {
-  claim,
-  deliveredMessages,
-  idea,
-  sentMessages,
-  type Claims,
-  type StepContext,
-} from "./step-context.ts";
-import { claimMissed } from "./waits.ts";
+import type { NodeId, Slot } from '../../base/index.ts';
+import type { CommonNodeDecision } from '../../consensus/index.ts';
+import type { ClaimFields } from '../claims/claim.ts';
+import { isUnsafeConfig, nodeStateReaderOf, type AnyInFlightMessage, type AnySimNode } from '../sim/index.ts';
+import { explainRequestNote } from './client-steps.ts';
+import { explainLag } from './connectivity.ts';
+import { explainApplied } from './proposal-steps.ts';
+import { claim, deliveredMessages, idea, sentMessages, type Claims, type StepContext } from './step-context.ts';
+import { claimMissed } from './waits.ts';
 
-export function explainCommonNote(
-  c: StepContext,
-  note: CommonNodeDecision,
-): Claims {
+export function explainCommonNote(c: StepContext, note: CommonNodeDecision): Claims {
   switch (note.kind) {
-    case "apply":
+    case 'apply':
       return explainApplied(c);
-    case "queue":
-    case "known":
+    case 'queue':
+    case 'known':
       return explainRequestNote(c, note);
-    case "checkpoint":
-      return note.stage === "saved" ? explainCheckpoint(c, note.index) : [];
-    case "offer":
+    case 'checkpoint':
+      return note.stage === 'saved' ? explainCheckpoint(c, note.index) : [];
+    case 'offer':
       return explainOffer(c, note.to, note.index);
     default:
       return [];
@@ -43,132 +28,59 @@ export function explainCommonNote(
 const MAX_SHOWN_VALUES = 4;
 
 /** Returns keys and values, or null if there are too many for a sentence. */
-export const shownValues = (
-  items: readonly (readonly [string, string | null, ...unknown[]])[],
-): (readonly [string, string])[] | null => {
-  const present = items.flatMap(([key, value]) =>
-    value === null ? [] : [[key, value] as const],
-  );
+export const shownValues = (items: readonly (readonly [string, string | null, ...unknown[]])[]): (readonly [string, string])[] | null => {
+  const present = items.flatMap(([key, value]) => (value === null ? [] : [[key, value] as const]));
   return present.length > MAX_SHOWN_VALUES ? null : present;
 };
 
 // Only the first node to reach a checkpoint gets a step, unless the user has requested the checkpoint.
 function explainCheckpoint(c: StepContext, slot: Slot): Claims {
   const { world, record } = c;
-  const checkpointOf = (n: AnySimNode) =>
-    nodeStateReaderOf(world).checkpoint(n.node);
+  const checkpointOf = (n: AnySimNode) => nodeStateReaderOf(world).checkpoint(n.node);
   const own = world.node(record.actor);
-  const isRequested =
-    c.memory.takeExpected(`checkpoint ${own.id} ${slot}`) !== null;
-  const isFirst = world.nodes.every(
-    (n) => n === own || (checkpointOf(n)?.index ?? 0) < slot,
-  );
-  if (!isRequested && !(isFirst && c.memory.takeTopic("checkpoint"))) return [];
-  const items =
-    checkpointOf(own)?.index === slot
-      ? checkpointOf(own)!.state?.items
-      : undefined;
-  const fields = {
-    node: own.id,
-    slot,
-    values: items === undefined ? null : shownValues(items),
-    isTruncated: own.node.log.floor >= slot,
-  };
-  return [
-    claim(c, "checkpoint", fields),
-    ...idea(
-      c,
-      "checkpoint",
-      !world.config.switches.includes("forget-sessions"),
-    ),
-  ];
+  const isRequested = c.memory.takeExpected(`checkpoint ${own.id} ${slot}`) !== null;
+  const isFirst = world.nodes.every((n) => n === own || (checkpointOf(n)?.index ?? 0) < slot);
+  if (!isRequested && !(isFirst && c.memory.takeTopic('checkpoint'))) return [];
+  const items = checkpointOf(own)?.index === slot ? checkpointOf(own)!.state?.items : undefined;
+  const fields = { node: own.id, slot, values: items === undefined ? null : shownValues(items), isTruncated: own.node.log.floor >= slot };
+  return [claim(c, 'checkpoint', fields), ...idea(c, 'checkpoint', !world.config.switches.includes('forget-sessions'))];
 }
 
 const isCheckpointPart = ({ message: { type } }: AnyInFlightMessage): boolean =>
-  type.startsWith("Install") && !/^Installed|Reply$/.test(type);
+  type.startsWith('Install') && !/^Installed|Reply$/.test(type);
 
 function explainOffer(c: StepContext, to: NodeId, slot: Slot): Claims {
   const { world, record } = c;
-  if (
-    world.node(to).status !== "up" ||
-    world.isCut(record.actor, to) ||
-    !c.memory.takeTopic(`offer ${to} ${slot}`)
-  )
-    return [];
+  if (world.node(to).status !== 'up' || world.isCut(record.actor, to) || !c.memory.takeTopic(`offer ${to} ${slot}`)) return [];
   const messages = sentMessages(c, (f) => f.to === to && isCheckpointPart(f));
-  const isAsked = deliveredMessages(c)[0]?.type === "CatchUpRequest";
-  const earlier = c.memory.messages.findLast(
-    ({ flight: f }) =>
-      f.from === record.actor && f.to === to && isCheckpointPart(f),
-  );
-  return [
-    claim(c, "checkpoint-sent", {
-      node: record.actor,
-      to,
-      slot,
-      isAsked,
-      messages,
-    }),
-    ...claimMissed(c, earlier),
-  ];
+  const isAsked = deliveredMessages(c)[0]?.type === 'CatchUpRequest';
+  const earlier = c.memory.messages.findLast(({ flight: f }) => f.from === record.actor && f.to === to && isCheckpointPart(f));
+  return [claim(c, 'checkpoint-sent', { node: record.actor, to, slot, isAsked, messages }), ...claimMissed(c, earlier)];
 }
 
-export function explainChangeStage(
-  c: StepContext,
-  fields: Omit<ClaimFields["change"], "node">,
-): Claims {
+export function explainChangeStage(c: StepContext, fields: Omit<ClaimFields['change'], 'node'>): Claims {
   const node = c.record.actor;
   // A later leader also learns that a change is complete.
-  if (fields.stage === "asked") c.memory.returnIdea("change done");
-  const old = c.protocol.electorates(c, node, "phase1")[0]!.members;
-  const onlyRemoves =
-    old.join() !== fields.members.join() &&
-    fields.members.every((m) => old.includes(m));
-  if (fields.stage === "caught-up" && onlyRemoves) return [];
-  if (fields.stage === "done" && !c.memory.takeIdea("change done")) return [];
-  const [message] =
-    fields.stage === "removed" && c.memory.roleBefore(node)?.role !== "leader"
-      ? deliveredMessages(c)
-      : [];
-  return [
-    claim(c, "change", { node, ...fields }),
-    ...(message === undefined ? [] : [claim(c, "informed-by", { message })]),
-  ];
+  if (fields.stage === 'asked') c.memory.returnIdea('change done');
+  const old = c.protocol.electorates(c, node, 'phase1')[0]!.members;
+  const onlyRemoves = old.join() !== fields.members.join() && fields.members.every((m) => old.includes(m));
+  if (fields.stage === 'caught-up' && onlyRemoves) return [];
+  if (fields.stage === 'done' && !c.memory.takeIdea('change done')) return [];
+  const [message] = fields.stage === 'removed' && c.memory.roleBefore(node)?.role !== 'leader' ? deliveredMessages(c) : [];
+  return [claim(c, 'change', { node, ...fields }), ...(message === undefined ? [] : [claim(c, 'informed-by', { message })])];
 }
 
-export const explainTransferStage = (
-  c: StepContext,
-  fields: Omit<ClaimFields["transfer"], "node">,
-): Claims => [
-  claim(c, "transfer", { node: c.record.actor, ...fields }),
-  ...(fields.stage === "asked" ? explainLag(c, fields.to) : []),
-  ...idea(
-    c,
-    "lease-transfer",
-    fields.stage === "sent" &&
-      c.world.config.leaseMicros > 0 &&
-      !isUnsafeConfig(c.world.config),
-  ),
+export const explainTransferStage = (c: StepContext, fields: Omit<ClaimFields['transfer'], 'node'>): Claims => [
+  claim(c, 'transfer', { node: c.record.actor, ...fields }),
+  ...(fields.stage === 'asked' ? explainLag(c, fields.to) : []),
+  ...idea(c, 'lease-transfer', fields.stage === 'sent' && c.world.config.leaseMicros > 0 && !isUnsafeConfig(c.world.config)),
 ];
 
-export function explainInstall(
-  c: StepContext,
-  from: NodeId,
-  slot: Slot,
-): Claims {
+export function explainInstall(c: StepContext, from: NodeId, slot: Slot): Claims {
   const node = c.record.actor;
   c.memory.takeExpected(`catch-up ${node}`);
   c.memory.forgetTopics(`catch-up of n${node} `);
-  if (c.world.node(from).node.log.last() > slot)
-    c.memory.expect(`repair ${node} ${slot + 1}`);
+  if (c.world.node(from).node.log.last() > slot) c.memory.expect(`repair ${node} ${slot + 1}`);
   if (!c.memory.takeTopic(`install ${node} ${slot}`)) return [];
-  return [
-    claim(c, "checkpoint-installed", {
-      node,
-      from,
-      slot,
-      messages: deliveredMessages(c),
-    }),
-    ...idea(c, "install"),
-  ];
+  return [claim(c, 'checkpoint-installed', { node, from, slot, messages: deliveredMessages(c) }), ...idea(c, 'install')];
 }

@@ -1,18 +1,8 @@
 // Steps for the user's actions. Each says what the action changes, or that it changes nothing.
-import type { Micros, NodeId, Slot } from "../../base/index.ts";
-import {
-  compareBallots,
-  NO_BALLOT,
-  sameBallot,
-  sameEntry,
-} from "../../consensus/index.ts";
-import type { Claim, ClaimKind } from "../claims/claim.ts";
-import {
-  isQuorum,
-  makeTally,
-  membersOf,
-  type SlotVote,
-} from "../claims/parts.ts";
+import type { Micros, NodeId, Slot } from '../../base/index.ts';
+import { compareBallots, NO_BALLOT, sameBallot, sameEntry } from '../../consensus/index.ts';
+import type { Claim, ClaimKind } from '../claims/claim.ts';
+import { isQuorum, makeTally, membersOf, type SlotVote } from '../claims/parts.ts';
 import {
   isUnsafeConfig,
   nodeStateReaderOf,
@@ -20,173 +10,97 @@ import {
   type AnyProtocol,
   type SimulationInput,
   type WorldConfig,
-} from "../sim/index.ts";
-import type { StepContent } from "../view/board/step.ts";
-import { explainLostClientMessage, explainRequest } from "./client-steps.ts";
-import {
-  claimOutranked,
-  claimUnawareOfRemoval,
-  explainConnectivity,
-  explainLag,
-  runningLeaders,
-} from "./connectivity.ts";
-import { explainNoCampaign } from "./election-steps.ts";
-import {
-  claim,
-  deliveredMessages,
-  idea,
-  toMessageRef,
-  isKnownAsChosen,
-  type Claims,
-  type StepContext,
-} from "./step-context.ts";
-import { isHandled, type FinishedMessage } from "./step-memory.ts";
-import {
-  messageTypesOf,
-  tallyOpenRound,
-  withExpectedReplies,
-} from "./waits.ts";
+} from '../sim/index.ts';
+import type { StepContent } from '../view/board/step.ts';
+import { explainLostClientMessage, explainRequest } from './client-steps.ts';
+import { claimOutranked, claimUnawareOfRemoval, explainConnectivity, explainLag, runningLeaders } from './connectivity.ts';
+import { explainNoCampaign } from './election-steps.ts';
+import { claim, deliveredMessages, idea, toMessageRef, isKnownAsChosen, type Claims, type StepContext } from './step-context.ts';
+import { isHandled, type FinishedMessage } from './step-memory.ts';
+import { messageTypesOf, tallyOpenRound, withExpectedReplies } from './waits.ts';
 
 /** Returns the input's own step, which precedes those of the node's notes. `before` is the configuration before the input. */
-export function explainInput(
-  c: StepContext,
-  input: SimulationInput,
-  before: WorldConfig,
-): Claims {
+export function explainInput(c: StepContext, input: SimulationInput, before: WorldConfig): Claims {
   const { record, memory, world } = c;
-  const refusal = record.worldNotes.find((n) => n.kind === "refused");
-  if (refusal !== undefined)
-    return [claim(c, "input-refused", { why: refusal.why })];
-  const action = claim(c, "input", { input });
+  const refusal = record.worldNotes.find((n) => n.kind === 'refused');
+  if (refusal !== undefined) return [claim(c, 'input-refused', { why: refusal.why })];
+  const action = claim(c, 'input', { input });
   switch (input.kind) {
-    case "crash":
-      return explainCrash(c, input.node, "crash");
-    case "restart":
+    case 'crash':
+      return explainCrash(c, input.node, 'crash');
+    case 'restart':
       return explainRestart(c, input.node);
-    case "free-disk":
-      return [
-        action,
-        ...(record.notes.length > 0 ? explainRestart(c, input.node) : []),
-      ];
-    case "command":
+    case 'free-disk':
+      return [action, ...(record.notes.length > 0 ? explainRestart(c, input.node) : [])];
+    case 'command':
       return explainRequest(c);
-    case "campaign":
-    case "election-timer":
-      return record.notes.length > 0
-        ? []
-        : explainNoCampaign(c, isHeldByLease(c));
-    case "transfer":
-    case "reconfigure":
-    case "cancel-reconfigure":
-      return record.notes.length > 0
-        ? []
-        : [claim(c, "input-refused", { why: null })];
-    case "drop":
+    case 'campaign':
+    case 'election-timer':
+      return record.notes.length > 0 ? [] : explainNoCampaign(c, isHeldByLease(c));
+    case 'transfer':
+    case 'reconfigure':
+    case 'cancel-reconfigure':
+      return record.notes.length > 0 ? [] : [claim(c, 'input-refused', { why: null })];
+    case 'drop':
       return [];
-    case "deliver":
-    case "delay":
-    case "hold":
-    case "duplicate": {
+    case 'deliver':
+    case 'delay':
+    case 'hold':
+    case 'duplicate': {
       const flight = record.sent.at(-1)!;
-      if (input.kind !== "deliver" || !memory.watched.has(flight.id))
-        memory.watched.set(flight.id, input.kind);
-      if (input.kind === "deliver") return [];
-      const micros = input.kind === "delay" ? input.byMicros : 0;
-      return [
-        claim(c, "delivery-changed", {
-          action: input.kind,
-          message: toMessageRef(flight),
-          micros,
-        }),
-        ...claimResentCopy(c, flight),
-      ];
+      if (input.kind !== 'deliver' || !memory.watched.has(flight.id)) memory.watched.set(flight.id, input.kind);
+      if (input.kind === 'deliver') return [];
+      const micros = input.kind === 'delay' ? input.byMicros : 0;
+      return [claim(c, 'delivery-changed', { action: input.kind, message: toMessageRef(flight), micros }), ...claimResentCopy(c, flight)];
     }
-    case "set":
-    case "set-node-sync":
-      return input.kind === "set" && input.field !== "syncMicros"
-        ? [action]
-        : [action, ...explainDiskSpeed(c, before)];
-    case "checkpoint":
-      memory.expect(
-        `checkpoint ${input.node} ${world.node(input.node).node.appliedIndex}`,
-      );
+    case 'set':
+    case 'set-node-sync':
+      return input.kind === 'set' && input.field !== 'syncMicros' ? [action] : [action, ...explainDiskSpeed(c, before)];
+    case 'checkpoint':
+      memory.expect(`checkpoint ${input.node} ${world.node(input.node).node.appliedIndex}`);
       return [action];
-    case "stall":
-      memory.expect("next command");
+    case 'stall':
+      memory.expect('next command');
       memory.expect(`slow disk ${input.node}`);
       return [action];
-    case "drop-every": {
-      memory.expect("next command");
-      memory.expect("standing loss");
-      memory.expect("heal");
-      const isCounted = (["election", "replication"] as const).some((phase) =>
+    case 'drop-every': {
+      memory.expect('next command');
+      memory.expect('standing loss');
+      memory.expect('heal');
+      const isCounted = (['election', 'replication'] as const).some((phase) =>
         Object.values(messageTypesOf(world, phase)).includes(input.type),
       );
-      return [
-        action,
-        ...(isCounted
-          ? explainConnectivity(c)
-          : idea(c, "no-heartbeats", input.type === "Heartbeat")),
-      ];
+      return [action, ...(isCounted ? explainConnectivity(c) : idea(c, 'no-heartbeats', input.type === 'Heartbeat'))];
     }
-    case "partition":
-    case "isolate":
-    case "cut":
-      memory.expect("next command");
+    case 'partition':
+    case 'isolate':
+    case 'cut':
+      memory.expect('next command');
       return [action, ...explainConnectivity(c)];
-    case "pause": {
-      memory.expect("next command");
-      const stopsHeartbeats =
-        world.node(input.node).node.role === "leader" &&
-        !c.protocol.modes(world.config).isBasic;
-      return [
-        action,
-        ...(stopsHeartbeats
-          ? [claim(c, "leader-paused", { node: input.node })]
-          : []),
-        ...explainConnectivity(c),
-      ];
+    case 'pause': {
+      memory.expect('next command');
+      const stopsHeartbeats = world.node(input.node).node.role === 'leader' && !c.protocol.modes(world.config).isBasic;
+      return [action, ...(stopsHeartbeats ? [claim(c, 'leader-paused', { node: input.node })] : []), ...explainConnectivity(c)];
     }
-    case "resume": {
+    case 'resume': {
       memory.expect(`resumed ${input.node} ${record.at}`);
       const outranked = claimOutranked(c, input.node);
-      return [
-        action,
-        ...(outranked.length > 0
-          ? outranked
-          : [...explainConnectivity(c), ...explainLag(c)]),
-      ];
+      return [action, ...(outranked.length > 0 ? outranked : [...explainConnectivity(c), ...explainLag(c)])];
     }
-    case "power-failure": {
-      for (const { id } of world.nodes)
-        memory.restarts.set(id, { event: record.number, at: world.now });
-      const nodes = record.worldNotes.flatMap((n) =>
-        n.kind === "crashed" && n.lost.length > 0 ? [n.node] : [],
-      );
-      const losses =
-        nodes.length === 0
-          ? []
-          : [findLostEntry(c, nodes) ?? claim(c, "records-lost", { nodes })];
-      const hasOpenSlots = world.nodes.some(
-        (n) => n.node.commitIndex < n.node.log.last(),
-      );
-      return [action, ...losses, ...idea(c, "lost-commit-index", hasOpenSlots)];
+    case 'power-failure': {
+      for (const { id } of world.nodes) memory.restarts.set(id, { event: record.number, at: world.now });
+      const nodes = record.worldNotes.flatMap((n) => (n.kind === 'crashed' && n.lost.length > 0 ? [n.node] : []));
+      const losses = nodes.length === 0 ? [] : [findLostEntry(c, nodes) ?? claim(c, 'records-lost', { nodes })];
+      const hasOpenSlots = world.nodes.some((n) => n.node.commitIndex < n.node.log.last());
+      return [action, ...losses, ...idea(c, 'lost-commit-index', hasOpenSlots)];
     }
-    case "add-node":
-      return [claim(c, "node-added", { node: world.nodes.length })];
-    case "heal":
-    case "mend":
-    case "stop-dropping": {
-      const endsLosses =
-        world.network.standingLosses.length === 0 &&
-        memory.takeExpected("heal") !== null &&
-        input.kind === "heal";
-      return [
-        action,
-        ...(endsLosses ? [claim(c, "losses-end", {})] : []),
-        ...explainConnectivity(c),
-        ...explainLag(c),
-      ];
+    case 'add-node':
+      return [claim(c, 'node-added', { node: world.nodes.length })];
+    case 'heal':
+    case 'mend':
+    case 'stop-dropping': {
+      const endsLosses = world.network.standingLosses.length === 0 && memory.takeExpected('heal') !== null && input.kind === 'heal';
+      return [action, ...(endsLosses ? [claim(c, 'losses-end', {})] : []), ...explainConnectivity(c), ...explainLag(c)];
     }
     default:
       return [action];
@@ -194,106 +108,53 @@ export function explainInput(
 }
 
 /** Names the entry, if one node has lost exactly one in a power failure. */
-function findLostEntry(
-  c: StepContext,
-  [id, ...others]: readonly NodeId[],
-): Claim | null {
+function findLostEntry(c: StepContext, [id, ...others]: readonly NodeId[]): Claim | null {
   const { node } = c.world.node(id!);
-  const isGone = ({ slot }: SlotVote): boolean =>
-    slot > Math.max(node.log.last(), node.log.floor);
+  const isGone = ({ slot }: SlotVote): boolean => slot > Math.max(node.log.last(), node.log.floor);
   const [lost, ...more] = c.memory.votesBefore(id!).filter(isGone);
   return lost === undefined || others.length + more.length > 0
     ? null
-    : claim(c, "entry-lost", { node: id!, slot: lost.slot, entry: lost.entry });
+    : claim(c, 'entry-lost', { node: id!, slot: lost.slot, entry: lost.entry });
 }
 
 /** Whether a node that could otherwise campaign has ignored the request to do so. Only a lease makes it do that without a note. */
 function isHeldByLease(c: StepContext): boolean {
   const { id, status, node } = c.world.node(c.record.actor);
-  const mayLead =
-    membersOf(c.protocol.electorates(c, id, "phase1")).includes(id) &&
-    node.role !== "leader";
-  return (
-    c.protocol.choosesPrefix &&
-    c.world.config.leaseMicros > 0 &&
-    status === "up" &&
-    c.record.worldNotes.length === 0 &&
-    mayLead
-  );
+  const mayLead = membersOf(c.protocol.electorates(c, id, 'phase1')).includes(id) && node.role !== 'leader';
+  return c.protocol.choosesPrefix && c.world.config.leaseMicros > 0 && status === 'up' && c.record.worldNotes.length === 0 && mayLead;
 }
 
-export function explainCrash(
-  c: StepContext,
-  id: NodeId,
-  cause: "crash" | "disk-full",
-): Claims {
+export function explainCrash(c: StepContext, id: NodeId, cause: 'crash' | 'disk-full'): Claims {
   const { record, world, memory } = c;
   memory.deposed.delete(id);
-  const wasLeader = memory.roleBefore(id)?.role === "leader";
-  const lostRecords = record.worldNotes.flatMap((n) =>
-    n.kind === "crashed" ? n.lost : [],
-  ).length;
+  const wasLeader = memory.roleBefore(id)?.role === 'leader';
+  const lostRecords = record.worldNotes.flatMap((n) => (n.kind === 'crashed' ? n.lost : [])).length;
   const { node } = world.node(id);
   const reader = nodeStateReaderOf(world);
-  const open =
-    wasLeader && cause === "crash"
-      ? Math.max(0, node.log.last() - node.commitIndex)
-      : 0;
-  const isOwn = (slot: Slot): boolean =>
-    sameBallot(
-      reader.vote(node, slot)?.ballot ?? NO_BALLOT,
-      memory.roleBefore(id)!.ballot,
-    );
-  const slots = Array.from(
-    { length: open },
-    (_, i) => node.commitIndex + 1 + i,
-  ).filter((slot) => reader.chosen(node, slot) === undefined && isOwn(slot));
-  const connectivity = explainConnectivity(c);
-  const hasQuorum = connectivity[0]?.kind !== "no-quorum";
-  if (!wasLeader) memory.expect("next command");
-  const silence = idea(
-    c,
-    "silent-leader",
-    wasLeader &&
-      hasQuorum &&
-      world.nodes.length > 1 &&
-      !c.protocol.modes(world.config).isBasic,
+  const open = wasLeader && cause === 'crash' ? Math.max(0, node.log.last() - node.commitIndex) : 0;
+  const isOwn = (slot: Slot): boolean => sameBallot(reader.vote(node, slot)?.ballot ?? NO_BALLOT, memory.roleBefore(id)!.ballot);
+  const slots = Array.from({ length: open }, (_, i) => node.commitIndex + 1 + i).filter(
+    (slot) => reader.chosen(node, slot) === undefined && isOwn(slot),
   );
-  const unfinished =
-    slots.length > 0 ? [claim(c, "unfinished", { node: id, slots })] : [];
+  const connectivity = explainConnectivity(c);
+  const hasQuorum = connectivity[0]?.kind !== 'no-quorum';
+  if (!wasLeader) memory.expect('next command');
+  const silence = idea(c, 'silent-leader', wasLeader && hasQuorum && world.nodes.length > 1 && !c.protocol.modes(world.config).isBasic);
+  const unfinished = slots.length > 0 ? [claim(c, 'unfinished', { node: id, slots })] : [];
   const votes = slots.flatMap((slot) => {
-    const [chosen, { ballot, entry }] = [
-      c.checks.chosen(slot),
-      reader.vote(node, slot)!,
-    ];
-    const isChosen =
-      chosen !== undefined &&
-      sameEntry(chosen.entry, entry) &&
-      sameBallot(chosen.ballot ?? ballot, ballot);
-    return isChosen && !isKnownAsChosen(world, slot)
-      ? [{ slot, ballot, entry }]
-      : [];
+    const [chosen, { ballot, entry }] = [c.checks.chosen(slot), reader.vote(node, slot)!];
+    const isChosen = chosen !== undefined && sameEntry(chosen.entry, entry) && sameBallot(chosen.ballot ?? ballot, ballot);
+    return isChosen && !isKnownAsChosen(world, slot) ? [{ slot, ballot, entry }] : [];
   });
   const choiceEvents = votes.map(({ slot }) => c.checks.chosen(slot)!.event);
-  const kept =
-    cause === "crash" && !world.config.battery
-      ? memory.unsyncedBefore(id) - lostRecords
-      : 0;
+  const kept = cause === 'crash' && !world.config.battery ? memory.unsyncedBefore(id) - lostRecords : 0;
   return [
-    claim(c, "crash", { node: id, wasLeader, cause, lostRecords }),
-    ...(kept > 0 && lostRecords === 0
-      ? [claim(c, "records-kept", { node: id, records: kept })]
-      : []),
+    claim(c, 'crash', { node: id, wasLeader, cause, lostRecords }),
+    ...(kept > 0 && lostRecords === 0 ? [claim(c, 'records-kept', { node: id, records: kept })] : []),
     ...unfinished,
-    ...(votes.length > 0
-      ? [claim(c, "chosen-unknown", { votes, isEarlier: true }, choiceEvents)]
-      : []),
+    ...(votes.length > 0 ? [claim(c, 'chosen-unknown', { votes, isEarlier: true }, choiceEvents)] : []),
     ...(silence.length > 0 ? silence : connectivity),
-    ...idea(
-      c,
-      "crash",
-      cause === "crash" && unfinished.length === 0 && lostRecords === 0,
-    ),
+    ...idea(c, 'crash', cause === 'crash' && unfinished.length === 0 && lostRecords === 0),
   ];
 }
 
@@ -301,66 +162,34 @@ function explainRestart(c: StepContext, id: NodeId): Claims {
   const { node } = c.world.node(id);
   const ballot = nodeStateReaderOf(c.world).promised(node);
   c.memory.restarts.set(id, { event: c.record.number, at: c.world.now });
-  const restart = claim(c, "restart", {
-    node: id,
-    ballot,
-    lastSlot: node.log.last(),
-    isDamaged: node.damage !== null,
-  });
+  const restart = claim(c, 'restart', { node: id, ballot, lastSlot: node.log.last(), isDamaged: node.damage !== null });
   if (node.damage !== null) return [restart];
   // That the others were a quorum anyway is no consequence of the restart.
   const needsNode = (x: Claim): boolean =>
-    x.kind !== "connected" ||
-    !isQuorum({ ...x.tally, nodes: x.tally.nodes.filter((n) => n !== id) });
+    x.kind !== 'connected' || !isQuorum({ ...x.tally, nodes: x.tally.nodes.filter((n) => n !== id) });
   const news = [...claimUnawareOfRemoval(c, id), ...explainLag(c, id)];
   return [
     restart,
     ...(news.length > 0 ? news : explainConnectivity(c).filter(needsNode)),
-    ...idea(c, "lost-commit-index", node.commitIndex < node.log.last()),
+    ...idea(c, 'lost-commit-index', node.commitIndex < node.log.last()),
   ];
 }
 
 function explainDiskSpeed(c: StepContext, before: WorldConfig): Claims {
   const { world, memory } = c;
-  memory.expect("next command");
-  memory.expect("next fsync");
-  const electorates = c.protocol.electorates(
-    c,
-    runningLeaders(world)[0] ?? 1,
-    "phase2",
-  );
-  const running = membersOf(electorates).filter(
-    (id) => world.node(id).status === "up",
-  );
-  const latencyOf = (config: WorldConfig, id: NodeId): Micros =>
-    config.nodeSyncMicros[id - 1] ?? config.syncMicros;
+  memory.expect('next command');
+  memory.expect('next fsync');
+  const electorates = c.protocol.electorates(c, runningLeaders(world)[0] ?? 1, 'phase2');
+  const running = membersOf(electorates).filter((id) => world.node(id).status === 'up');
+  const latencyOf = (config: WorldConfig, id: NodeId): Micros => config.nodeSyncMicros[id - 1] ?? config.syncMicros;
   const within = (config: WorldConfig, micros: Micros) =>
-    makeTally(
-      electorates,
-      (id) => running.includes(id) && latencyOf(config, id) <= micros,
-    );
+    makeTally(electorates, (id) => running.includes(id) && latencyOf(config, id) <= micros);
   const fastest = (config: WorldConfig): Micros =>
-    Math.min(
-      ...running
-        .map((id) => latencyOf(config, id))
-        .filter((micros) => isQuorum(within(config, micros))),
-    );
+    Math.min(...running.map((id) => latencyOf(config, id)).filter((micros) => isQuorum(within(config, micros))));
   const micros = fastest(world.config);
-  for (const id of running)
-    if (latencyOf(world.config, id) > micros) memory.expect(`slow disk ${id}`);
-  if (
-    micros === Infinity ||
-    world.config.battery ||
-    isUnsafeConfig(world.config)
-  )
-    return [];
-  return [
-    claim(c, "quorum-fsync", {
-      micros,
-      before: fastest(before),
-      tally: within(world.config, micros),
-    }),
-  ];
+  for (const id of running) if (latencyOf(world.config, id) > micros) memory.expect(`slow disk ${id}`);
+  if (micros === Infinity || world.config.battery || isUnsafeConfig(world.config)) return [];
+  return [claim(c, 'quorum-fsync', { micros, before: fastest(before), tally: within(world.config, micros) })];
 }
 
 /** Says that an election request is not the first of its round to that node, if it is not. Later copies have no step. */
@@ -371,15 +200,9 @@ function claimResentCopy(c: StepContext, flight: AnyInFlightMessage): Claims {
     f.copyOf === undefined &&
     f.from === flight.from &&
     f.to === flight.to &&
-    c.protocol.roleIn(round!, f.message) === "request";
-  const isResent =
-    round?.slot === null &&
-    round.node === flight.from &&
-    flight.copyOf === undefined &&
-    c.memory.messages.some(isEarlier);
-  return isResent
-    ? [claim(c, "resent-copy", { message: toMessageRef(flight) })]
-    : [];
+    c.protocol.roleIn(round!, f.message) === 'request';
+  const isResent = round?.slot === null && round.node === flight.from && flight.copyOf === undefined && c.memory.messages.some(isEarlier);
+  return isResent ? [claim(c, 'resent-copy', { message: toMessageRef(flight) })] : [];
 }
 
 const MAX_EXPLAINED_ROUNDS = 2;
@@ -387,171 +210,95 @@ const MAX_EXPLAINED_ROUNDS = 2;
 /** Explains messages that the user dropped at one instant, in these events. */
 export function explainDropped(
   c: StepContext,
-  dropped: readonly {
-    readonly flight: AnyInFlightMessage;
-    readonly event: number;
-  }[],
+  dropped: readonly { readonly flight: AnyInFlightMessage; readonly event: number }[],
 ): Claims {
   const flights = dropped.map((d) => d.flight);
-  const rounds = new Map(
-    flights
-      .flatMap((f) => c.protocol.roundOf(f) ?? [])
-      .map((round) => [JSON.stringify(round), round]),
-  );
-  const effects = [...rounds.values()]
-    .slice(0, MAX_EXPLAINED_ROUNDS)
-    .map((round) => {
-      const tally = tallyOpenRound(c, round);
-      return tally === null
-        ? claim(c, "round-over", round)
-        : claim(c, "prospect", {
-            ...round,
-            tally: withExpectedReplies(c, round, tally),
-          });
-    });
+  const rounds = new Map(flights.flatMap((f) => c.protocol.roundOf(f) ?? []).map((round) => [JSON.stringify(round), round]));
+  const effects = [...rounds.values()].slice(0, MAX_EXPLAINED_ROUNDS).map((round) => {
+    const tally = tallyOpenRound(c, round);
+    return tally === null ? claim(c, 'round-over', round) : claim(c, 'prospect', { ...round, tally: withExpectedReplies(c, round, tally) });
+  });
   const known = [...effects, ...explainLostClientMessage(c, flights.at(-1)!)];
-  const areHeartbeats = flights.every((f) =>
-    toMessageRef(f).type.startsWith("Heartbeat"),
-  );
+  const areHeartbeats = flights.every((f) => toMessageRef(f).type.startsWith('Heartbeat'));
   const events = dropped.map((d) => d.event);
   return [
-    claim(c, "dropped", { messages: flights.map(toMessageRef) }, events),
+    claim(c, 'dropped', { messages: flights.map(toMessageRef) }, events),
     ...(flights.length === 1 ? claimResentCopy(c, flights[0]!) : []),
-    ...(known.length > 0
-      ? known
-      : idea(c, areHeartbeats ? "lost-heartbeat" : "lost-message")),
+    ...(known.length > 0 ? known : idea(c, areHeartbeats ? 'lost-heartbeat' : 'lost-message')),
   ];
 }
 
 /** Says that the event handles a message that arrived during a pause, if it does. */
 export function claimQueued(c: StepContext): Claims {
   const [message] = isHandled(c.record) ? deliveredMessages(c) : [];
-  const arrival =
-    message === undefined
-      ? null
-      : c.memory.takeExpected(`queued ${message.id}`);
-  return arrival === null
-    ? []
-    : [
-        claim(c, "was-queued", { message: message! }, [
-          arrival,
-          c.record.number,
-        ]),
-      ];
+  const arrival = message === undefined ? null : c.memory.takeExpected(`queued ${message.id}`);
+  return arrival === null ? [] : [claim(c, 'was-queued', { message: message! }, [arrival, c.record.number])];
 }
 
 /** The steps after which a story depends on one message. */
 const SINGLE_MESSAGE_STEPS: ReadonlySet<ClaimKind> = new Set([
-  "request",
-  "retry",
-  "retry-at-leader",
-  "redirect",
-  "stored-reply",
-  "local-read",
-  "learned",
-  "applied",
-  "catch-up-request",
-  "checkpoint-sent",
-  "transfer",
+  'request',
+  'retry',
+  'retry-at-leader',
+  'redirect',
+  'stored-reply',
+  'local-read',
+  'learned',
+  'applied',
+  'catch-up-request',
+  'checkpoint-sent',
+  'transfer',
 ]);
 
 /** Makes sure that a step follows if the message that this step sends is lost, unless the step has said so already. */
-export function watchSentMessage(
-  { memory }: Pick<StepContext, "memory">,
-  { kind, claims, messages = [] }: StepContent,
-): void {
-  const sent = messages.filter((m) => m.fate === "sent");
-  const isForetold =
-    kind === "request" && claims.some((claim) => claim.kind === "unanswered");
-  if (sent.length === 1 && SINGLE_MESSAGE_STEPS.has(kind) && !isForetold)
-    memory.expect(`loss ${sent[0]!.id}`);
+export function watchSentMessage({ memory }: Pick<StepContext, 'memory'>, { kind, claims, messages = [] }: StepContent): void {
+  const sent = messages.filter((m) => m.fate === 'sent');
+  const isForetold = kind === 'request' && claims.some((claim) => claim.kind === 'unanswered');
+  if (sent.length === 1 && SINGLE_MESSAGE_STEPS.has(kind) && !isForetold) memory.expect(`loss ${sent[0]!.id}`);
 }
 
 /** Follows a message whose delivery the user has changed or that a step has shown, and the first victim of a standing loss. */
-export function explainWatchedMessage(
-  c: StepContext,
-  isExplained: boolean,
-): Claims {
+export function explainWatchedMessage(c: StepContext, isExplained: boolean): Claims {
   const { record, memory, world } = c;
   const { happening } = record;
-  if (happening.kind === "lose") {
+  if (happening.kind === 'lose') {
     const isWatched =
       memory.watched.delete(happening.flight.id) ||
       memory.takeExpected(`loss ${happening.flight.id}`) !== null ||
-      (happening.why === "standing-loss" &&
-        memory.takeExpected("standing loss") !== null);
+      (happening.why === 'standing-loss' && memory.takeExpected('standing loss') !== null);
     // The request for missing entries is repeated, which then needs a step too.
-    if (isWatched) memory.forgetTopics("catch-up", "offer");
-    return isWatched
-      ? [
-          claim(c, "message-lost", {
-            message: toMessageRef(happening.flight),
-            why: happening.why,
-          }),
-        ]
-      : [];
+    if (isWatched) memory.forgetTopics('catch-up', 'offer');
+    return isWatched ? [claim(c, 'message-lost', { message: toMessageRef(happening.flight), why: happening.why })] : [];
   }
-  if (happening.kind !== "deliver" || !isHandled(record)) return [];
+  if (happening.kind !== 'deliver' || !isHandled(record)) return [];
   const action = memory.watched.get(happening.flight.id);
   memory.watched.delete(happening.flight.id);
-  if (action === undefined || (isExplained && action === "deliver")) return [];
+  if (action === undefined || (isExplained && action === 'deliver')) return [];
   const { notes } = nodeStateReaderOf(world).common(record);
   const message = toMessageRef(happening.flight);
   const round = c.protocol.roundOf(happening.flight);
   const isReply = round?.node === message.to;
   // Only a sender's first reply in a round counts toward the quorum, so a repeated reply must not be described as counted.
-  const others = memory.messages.filter(
-    ({ flight, fate }) =>
-      flight.from === message.from &&
-      flight.id !== message.id &&
-      fate !== "lost",
-  );
-  const isCopy =
-    isReply &&
-    others.some(
-      ({ flight }) => c.protocol.roleIn(round, flight.message) === "reply",
-    );
-  const isRequestOf = (phase: "election" | "replication"): boolean =>
-    message.type === messageTypesOf(world, phase).request;
+  const others = memory.messages.filter(({ flight, fate }) => flight.from === message.from && flight.id !== message.id && fate !== 'lost');
+  const isCopy = isReply && others.some(({ flight }) => c.protocol.roleIn(round, flight.message) === 'reply');
+  const isRequestOf = (phase: 'election' | 'replication'): boolean => message.type === messageTypesOf(world, phase).request;
   // The receiver can also support its own election, or add an entry of its own.
   const isExcluded: Partial<Record<string, boolean>> = {
-    supported: !isRequestOf("election"),
-    vote: !isRequestOf("replication"),
-    count:
-      !isReply ||
-      isCopy ||
-      (round.slot === null &&
-        memory.roleBefore(message.to)?.role !== "candidate"),
+    supported: !isRequestOf('election'),
+    vote: !isRequestOf('replication'),
+    count: !isReply || isCopy || (round.slot === null && memory.roleBefore(message.to)?.role !== 'candidate'),
   };
-  const outcome =
-    OUTCOMES.find(
-      ([kind]) =>
-        notes.some((n) => n.kind === kind) && isExcluded[kind] !== true,
-    )?.[1] ?? null;
-  const isCurrent =
-    round !== null &&
-    compareBallots(
-      round.ballot,
-      nodeStateReaderOf(world).promised(world.node(message.to).node),
-    ) >= 0;
-  const isAccepted =
-    outcome === "voted" ||
-    outcome === "promised" ||
-    (outcome === null && isRequestOf("replication") && isCurrent);
-  return [
-    claim(c, "handled", {
-      message,
-      action,
-      outcome: isAccepted && record.written.length === 0 ? "repeated" : outcome,
-    }),
-  ];
+  const outcome = OUTCOMES.find(([kind]) => notes.some((n) => n.kind === kind) && isExcluded[kind] !== true)?.[1] ?? null;
+  const isCurrent = round !== null && compareBallots(round.ballot, nodeStateReaderOf(world).promised(world.node(message.to).node)) >= 0;
+  const isAccepted = outcome === 'voted' || outcome === 'promised' || (outcome === null && isRequestOf('replication') && isCurrent);
+  return [claim(c, 'handled', { message, action, outcome: isAccepted && record.written.length === 0 ? 'repeated' : outcome })];
 }
 
 const OUTCOMES = [
-  ["ignore", "ignored"],
-  ["rejected", "refused"],
-  ["lease-refused", "refused"],
-  ["count", "counted"],
-  ["supported", "promised"],
-  ["vote", "voted"],
+  ['ignore', 'ignored'],
+  ['rejected', 'refused'],
+  ['lease-refused', 'refused'],
+  ['count', 'counted'],
+  ['supported', 'promised'],
+  ['vote', 'voted'],
 ] as const;

@@ -1,17 +1,10 @@
 // Validation schemas for untrusted run data: inputs, disk records, journal entries, headers and branches. Shared by trace files and
 // storage. Every number, string and list is bounded. Invalid data is rejected, never repaired.
-import * as v from "valibot";
-import {
-  errorResult,
-  ok,
-  formatAddress,
-  USER_CLIENT_ID,
-  parseNotation,
-  type Result,
-} from "../../base/index.ts";
-import type { ReadMode } from "../../consensus/index.ts";
-import { BOARD_VIEWS, ANNOTATION_LIMITS } from "../history/run-annotations.ts";
-import type { RunBranch } from "../history/run.ts";
+import * as v from 'valibot';
+import { errorResult, ok, formatAddress, USER_CLIENT_ID, parseNotation, type Result } from '../../base/index.ts';
+import type { ReadMode } from '../../consensus/index.ts';
+import { BOARD_VIEWS, ANNOTATION_LIMITS } from '../history/run-annotations.ts';
+import type { RunBranch } from '../history/run.ts';
 import {
   ALL_RULE_SWITCHES,
   CONFIG_FIELD_NAMES,
@@ -25,13 +18,10 @@ import {
   type SimulationInput,
   type StoredConfig,
   type WorldConfig,
-} from "../sim/index.ts";
-import { MAX_TEXT_FIELD_LENGTH } from "../sim/field-spec.ts";
-import type {
-  ProtocolDiskRecord,
-  DiskRecordFormat,
-} from "../sim/record-format.ts";
-import { isJsonObject } from "./read-lines.ts";
+} from '../sim/index.ts';
+import { MAX_TEXT_FIELD_LENGTH } from '../sim/field-spec.ts';
+import type { ProtocolDiskRecord, DiskRecordFormat } from '../sim/record-format.ts';
+import { isJsonObject } from './read-lines.ts';
 import {
   boundedArraySchema as boundedArray,
   eventNumberSchema as event,
@@ -42,186 +32,117 @@ import {
   kvOperationSchema,
   RUN_DATA_LIMITS,
   boundedStringSchema as text,
-} from "./value-schemas.ts";
-import { PROTOCOL_DEFINITIONS } from "../sim/protocol-catalog.ts";
+} from './value-schemas.ts';
+import { PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
 
 const lsn = integer(1, RUN_DATA_LIMITS.lsn);
 
 export const titleSchema = text(ANNOTATION_LIMITS.title);
 
-const identitySchema = v.strictObject({
-  type: v.literal("identity"),
-  node,
-  incarnation: integer(0, RUN_DATA_LIMITS.round),
-});
+const identitySchema = v.strictObject({ type: v.literal('identity'), node, incarnation: integer(0, RUN_DATA_LIMITS.round) });
 
 /** Accepts the disk records of every protocol, because a stored record does not name its protocol. */
-export const diskRecordSchema: v.GenericSchema<unknown, AnyProtocol["record"]> =
-  v.variant("type", [
-    identitySchema,
-    ...PROTOCOL_DEFINITIONS.values().flatMap((s) => s.records.schemas),
-  ]);
+export const diskRecordSchema: v.GenericSchema<unknown, AnyProtocol['record']> = v.variant('type', [
+  identitySchema,
+  ...PROTOCOL_DEFINITIONS.values().flatMap((s) => s.records.schemas),
+]);
 
 export const diskRowSchema: v.GenericSchema<unknown, DiskRow> = v.strictObject({
   lsn,
   record: diskRecordSchema,
-  flaw: v.exactOptional(v.picklist(["torn", "damaged"])),
+  flaw: v.exactOptional(v.picklist(['torn', 'damaged'])),
 });
 
-const READ_MODES = [
-  "log",
-  "quorum",
-  "leader-lease",
-  "follower-lease",
-  "stale",
-] as const satisfies readonly ReadMode[];
+const READ_MODES = ['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'] as const satisfies readonly ReadMode[];
 
 const flight = integer(0, RUN_DATA_LIMITS.events);
-const address = v.union(
-  [node, integer(USER_CLIENT_ID, USER_CLIENT_ID + 99)],
-  "expected a node or a client",
-);
+const address = v.union([node, integer(USER_CLIENT_ID, USER_CLIENT_ID + 99)], 'expected a node or a client');
 const nodes = v.pipe(v.array(node), v.maxLength(RUN_DATA_LIMITS.nodes));
-const fieldValue = v.union([
-  v.pipe(v.number(), v.safeInteger()),
-  text(MAX_TEXT_FIELD_LENGTH),
-  v.boolean(),
-]);
+const fieldValue = v.union([v.pipe(v.number(), v.safeInteger()), text(MAX_TEXT_FIELD_LENGTH), v.boolean()]);
 
-export const simInputSchema: v.GenericSchema<unknown, SimulationInput> =
-  v.variant("kind", [
-    v.strictObject({
-      kind: v.literal("set"),
-      field: v.picklist(CONFIG_FIELD_NAMES, "expected the name of a setting"),
-      value: fieldValue,
-    }),
-    v.strictObject({
-      kind: v.literal("campaign"),
-      node,
-      round: v.exactOptional(integer(1, 1_000_000)),
-      proposer: v.exactOptional(v.literal(true)),
-    }),
-    v.strictObject({
-      kind: v.literal("break-rule"),
-      name: v.picklist(ALL_RULE_SWITCHES),
-    }),
-    v.strictObject({
-      kind: v.literal("set-node-sync"),
-      node,
-      micros: v.nullable(micros),
-    }),
-    v.strictObject({
-      kind: v.picklist([
-        "restart",
-        "pause",
-        "resume",
-        "lose-disk",
-        "isolate",
-        "fill-disk",
-        "free-disk",
-        "battery-failure",
-        "election-timer",
-        "checkpoint",
-      ]),
-      node,
-    }),
-    v.strictObject({
-      kind: v.literal("crash"),
-      node,
-      keeps: v.exactOptional(integer(0, RUN_DATA_LIMITS.lsn)),
-    }),
-    v.strictObject({ kind: v.literal("transfer"), to: node }),
-    v.strictObject({ kind: v.literal("stall"), node, micros }),
-    v.strictObject({
-      kind: v.literal("reconfigure"),
-      members,
-      policy: v.picklist(["stop-the-world", "alpha-window"]),
-    }),
-    v.strictObject({ kind: v.literal("damage"), node, lsn }),
-    v.strictObject({
-      kind: v.literal("partition"),
-      groups: v.pipe(v.array(nodes), v.maxLength(RUN_DATA_LIMITS.nodes)),
-    }),
-    v.strictObject({ kind: v.picklist(["cut", "mend"]), from: node, to: node }),
-    v.strictObject({
-      kind: v.picklist(["drop-every", "stop-dropping"]),
-      type: v.picklist(MESSAGE_TYPES, "expected a message type"),
-      from: v.exactOptional(address),
-      to: v.exactOptional(address),
-    }),
-    v.strictObject({
-      kind: v.picklist([
-        "heal",
-        "power-failure",
-        "add-node",
-        "cancel-reconfigure",
-        "go-on",
-      ]),
-    }),
-    v.strictObject({
-      kind: v.picklist(["drop", "duplicate", "hold", "deliver"]),
-      flight,
-    }),
-    v.strictObject({ kind: v.literal("delay"), flight, byMicros: micros }),
-    v.strictObject({
-      kind: v.literal("command"),
-      operation: kvOperationSchema,
-      to: v.exactOptional(node),
-      mode: v.exactOptional(v.picklist(READ_MODES)),
-    }),
-  ]) as v.GenericSchema<unknown, SimulationInput>;
+export const simInputSchema: v.GenericSchema<unknown, SimulationInput> = v.variant('kind', [
+  v.strictObject({
+    kind: v.literal('set'),
+    field: v.picklist(CONFIG_FIELD_NAMES, 'expected the name of a setting'),
+    value: fieldValue,
+  }),
+  v.strictObject({
+    kind: v.literal('campaign'),
+    node,
+    round: v.exactOptional(integer(1, 1_000_000)),
+    proposer: v.exactOptional(v.literal(true)),
+  }),
+  v.strictObject({ kind: v.literal('break-rule'), name: v.picklist(ALL_RULE_SWITCHES) }),
+  v.strictObject({ kind: v.literal('set-node-sync'), node, micros: v.nullable(micros) }),
+  v.strictObject({
+    kind: v.picklist([
+      'restart',
+      'pause',
+      'resume',
+      'lose-disk',
+      'isolate',
+      'fill-disk',
+      'free-disk',
+      'battery-failure',
+      'election-timer',
+      'checkpoint',
+    ]),
+    node,
+  }),
+  v.strictObject({ kind: v.literal('crash'), node, keeps: v.exactOptional(integer(0, RUN_DATA_LIMITS.lsn)) }),
+  v.strictObject({ kind: v.literal('transfer'), to: node }),
+  v.strictObject({ kind: v.literal('stall'), node, micros }),
+  v.strictObject({ kind: v.literal('reconfigure'), members, policy: v.picklist(['stop-the-world', 'alpha-window']) }),
+  v.strictObject({ kind: v.literal('damage'), node, lsn }),
+  v.strictObject({ kind: v.literal('partition'), groups: v.pipe(v.array(nodes), v.maxLength(RUN_DATA_LIMITS.nodes)) }),
+  v.strictObject({ kind: v.picklist(['cut', 'mend']), from: node, to: node }),
+  v.strictObject({
+    kind: v.picklist(['drop-every', 'stop-dropping']),
+    type: v.picklist(MESSAGE_TYPES, 'expected a message type'),
+    from: v.exactOptional(address),
+    to: v.exactOptional(address),
+  }),
+  v.strictObject({ kind: v.picklist(['heal', 'power-failure', 'add-node', 'cancel-reconfigure', 'go-on']) }),
+  v.strictObject({ kind: v.picklist(['drop', 'duplicate', 'hold', 'deliver']), flight }),
+  v.strictObject({ kind: v.literal('delay'), flight, byMicros: micros }),
+  v.strictObject({
+    kind: v.literal('command'),
+    operation: kvOperationSchema,
+    to: v.exactOptional(node),
+    mode: v.exactOptional(v.picklist(READ_MODES)),
+  }),
+]) as v.GenericSchema<unknown, SimulationInput>;
 
 const entryFields = { event, at: micros, input: simInputSchema };
-export const journalEntrySchema: v.GenericSchema<unknown, InputJournalEntry> =
-  v.strictObject({
-    ...entryFields,
-    joined: v.exactOptional(v.literal(true)),
-  });
+export const journalEntrySchema: v.GenericSchema<unknown, InputJournalEntry> = v.strictObject({
+  ...entryFields,
+  joined: v.exactOptional(v.literal(true)),
+});
 /** A recorded simulation input as written in a trace file, without the `joined` flag that groups inputs for undo. */
-export const traceJournalEntrySchema: v.GenericSchema<
-  unknown,
-  InputJournalEntry
-> = v.strictObject(entryFields);
+export const traceJournalEntrySchema: v.GenericSchema<unknown, InputJournalEntry> = v.strictObject(entryFields);
 
-export const branchSchema: v.GenericSchema<unknown, RunBranch> = v.strictObject(
-  {
-    id: integer(0, RUN_DATA_LIMITS.branches * 1_000),
-    name: titleSchema,
-    parent: v.nullable(integer(0, RUN_DATA_LIMITS.branches * 1_000)),
-    forkEvent: event,
-    tip: event,
-  },
-);
+export const branchSchema: v.GenericSchema<unknown, RunBranch> = v.strictObject({
+  id: integer(0, RUN_DATA_LIMITS.branches * 1_000),
+  name: titleSchema,
+  parent: v.nullable(integer(0, RUN_DATA_LIMITS.branches * 1_000)),
+  forkEvent: event,
+  tip: event,
+});
 
 /** Single-line and multi-line user-visible text. Control characters are rejected. */
 const singleLineText = (max: number): v.GenericSchema<string> =>
-  v.pipe(
-    text(max),
-    v.regex(/^\P{Cc}*$/u, "expected text without control characters"),
-  );
+  v.pipe(text(max), v.regex(/^\P{Cc}*$/u, 'expected text without control characters'));
 const multiLineText = (max: number): v.GenericSchema<string> =>
-  v.pipe(
-    text(max),
-    v.regex(
-      /^(?:\P{Cc}|[\n\t])*$/u,
-      "expected text without control characters",
-    ),
-  );
+  v.pipe(text(max), v.regex(/^(?:\P{Cc}|[\n\t])*$/u, 'expected text without control characters'));
 
 export const authorSchema = singleLineText(ANNOTATION_LIMITS.author);
 export const studentIdSchema = v.pipe(authorSchema, v.minLength(1));
 export const runNotesSchema = multiLineText(ANNOTATION_LIMITS.notes);
-const bookmarkTitle = v.pipe(
-  singleLineText(ANNOTATION_LIMITS.bookmarkTitle),
-  v.minLength(1),
-);
+const bookmarkTitle = v.pipe(singleLineText(ANNOTATION_LIMITS.bookmarkTitle), v.minLength(1));
 const questionSchema = v.strictObject({
   ask: v.pipe(singleLineText(ANNOTATION_LIMITS.ask), v.minLength(1)),
   answers: boundedArray(
-    v.strictObject({
-      text: v.pipe(singleLineText(ANNOTATION_LIMITS.answer), v.minLength(1)),
-      right: v.boolean(),
-    }),
+    v.strictObject({ text: v.pipe(singleLineText(ANNOTATION_LIMITS.answer), v.minLength(1)), right: v.boolean() }),
     ANNOTATION_LIMITS.answers,
   ),
   why: singleLineText(ANNOTATION_LIMITS.why),
@@ -237,10 +158,7 @@ export const bookmarkSchema = v.strictObject({
 });
 export const notationSchema = v.pipe(
   singleLineText(400),
-  v.check(
-    (line) => parseNotation(line).ok,
-    "expected a notation, such as names=S1 ballots=2.5",
-  ),
+  v.check((line) => parseNotation(line).ok, 'expected a notation, such as names=S1 ballots=2.5'),
 );
 export const annotationsSchema = v.strictObject({
   title: titleSchema,
@@ -251,15 +169,11 @@ export const annotationsSchema = v.strictObject({
 });
 
 /** Validates a configuration with `parseWorldConfig` and passes its error message through. `toOutput` also gets the unparsed value. */
-const makeConfigSchema = <T>(
-  toOutput: (parsed: WorldConfig, found: unknown) => T,
-  allowsEngine: boolean,
-): v.GenericSchema<unknown, T> =>
+const makeConfigSchema = <T>(toOutput: (parsed: WorldConfig, found: unknown) => T, allowsEngine: boolean): v.GenericSchema<unknown, T> =>
   v.pipe(
     v.unknown(),
     v.check(
-      (found) =>
-        allowsEngine || !isJsonObject(found) || !Object.hasOwn(found, "engine"),
+      (found) => allowsEngine || !isJsonObject(found) || !Object.hasOwn(found, 'engine'),
       'The configuration has a field "engine"; expected it beside the configuration',
     ),
     v.rawTransform(({ dataset, addIssue, NEVER }) => {
@@ -272,94 +186,61 @@ const makeConfigSchema = <T>(
 export const simConfigSchema = makeConfigSchema((config) => config, true);
 export const storedConfigSchema = makeConfigSchema(toStoredConfig, false);
 /** Adds no defaults, because they depend on the engine, which the caller knows. */
-export const partialConfigSchema = makeConfigSchema(
-  (_, found) => found as Partial<StoredConfig>,
-  false,
-);
+export const partialConfigSchema = makeConfigSchema((_, found) => found as Partial<StoredConfig>, false);
 
-export type StoredRunHeader = Omit<RunHeader, "config"> & {
-  readonly config: Partial<StoredConfig>;
-};
+export type StoredRunHeader = Omit<RunHeader, 'config'> & { readonly config: Partial<StoredConfig> };
 
-export const runHeaderSchema: v.GenericSchema<unknown, StoredRunHeader> =
-  v.strictObject({
-    config: partialConfigSchema,
-    disks: v.exactOptional(
-      boundedArray(
-        boundedArray(diskRowSchema, RUN_DATA_LIMITS.rowsOfDisk),
-        RUN_DATA_LIMITS.nodes,
-      ),
-    ),
-    scripted: v.exactOptional(integer(0, RUN_DATA_LIMITS.inputs)),
-    student: v.exactOptional(studentIdSchema),
-  });
+export const runHeaderSchema: v.GenericSchema<unknown, StoredRunHeader> = v.strictObject({
+  config: partialConfigSchema,
+  disks: v.exactOptional(boundedArray(boundedArray(diskRowSchema, RUN_DATA_LIMITS.rowsOfDisk), RUN_DATA_LIMITS.nodes)),
+  scripted: v.exactOptional(integer(0, RUN_DATA_LIMITS.inputs)),
+  student: v.exactOptional(studentIdSchema),
+});
 
 const MAX_QUOTE_LENGTH = 120;
 
 /** Validates untrusted data. The error message starts with `what` and gives the path, the found value and the expected value. */
-export function validateWithSchema<T>(
-  schema: v.GenericSchema<unknown, T>,
-  what: string,
-  found: unknown,
-): Result<T> {
+export function validateWithSchema<T>(schema: v.GenericSchema<unknown, T>, what: string, found: unknown): Result<T> {
   const result = v.safeParse(schema, found, { abortEarly: true });
   if (result.success) return ok(result.output);
   const issue = result.issues[0];
   const path = v.getDotPath(issue);
-  return errorResult(
-    `${what}${path === null ? "" : `, at ${truncateUntrusted(path)}`}: ${describeIssue(issue)}.`,
-  );
+  return errorResult(`${what}${path === null ? '' : `, at ${truncateUntrusted(path)}`}: ${describeIssue(issue)}.`);
 }
 
 // Uses the schema's custom message if it has one, otherwise reports the found and expected values.
-function describeIssue({
-  message,
-  received,
-  expected,
-  type,
-  requirement,
-}: v.BaseIssue<unknown>): string {
-  const found =
-    received === "undefined" ? "nothing" : truncateUntrusted(received);
-  if (!message.startsWith("Invalid"))
-    return message.startsWith("expected")
-      ? `found ${found}; ${message}`
-      : truncateUntrusted(message.replace(/\.$/, ""), 400);
+function describeIssue({ message, received, expected, type, requirement }: v.BaseIssue<unknown>): string {
+  const found = received === 'undefined' ? 'nothing' : truncateUntrusted(received);
+  if (!message.startsWith('Invalid'))
+    return message.startsWith('expected') ? `found ${found}; ${message}` : truncateUntrusted(message.replace(/\.$/, ''), 400);
   const bound = BOUNDS[type];
-  if (bound !== undefined)
-    return `found ${found}; expected ${bound.replace("#", String(requirement))}`;
-  return `found ${found}; expected ${expected === "never" ? "no field of that name" : truncateUntrusted(formatChoices(expected ?? "another"), 400)}`;
+  if (bound !== undefined) return `found ${found}; expected ${bound.replace('#', String(requirement))}`;
+  return `found ${found}; expected ${expected === 'never' ? 'no field of that name' : truncateUntrusted(formatChoices(expected ?? 'another'), 400)}`;
 }
 
 // Rewrites valibot's union syntax, `("a" | ("b" | "c"))`, as a readable list.
 const formatChoices = (expected: string): string =>
   expected
-    .replace(/[()]/g, "")
-    .replaceAll(" | ", ", ")
-    .replace(/, ([^,]*)$/, " or $1");
+    .replace(/[()]/g, '')
+    .replaceAll(' | ', ', ')
+    .replace(/, ([^,]*)$/, ' or $1');
 
 const BOUNDS: Readonly<Record<string, string>> = {
-  safe_integer: "a whole number",
-  min_value: "at least #",
-  max_value: "at most #",
-  min_length: "a length of at least #",
-  max_length: "a length of at most #",
+  safe_integer: 'a whole number',
+  min_value: 'at least #',
+  max_value: 'at most #',
+  min_length: 'a length of at least #',
+  max_length: 'a length of at most #',
 };
 
 // Truncates and sanitizes untrusted text, which may be megabytes long.
 function truncateUntrusted(raw: string, maxLength = MAX_QUOTE_LENGTH): string {
-  const plain = raw.slice(0, maxLength * 2).replace(/\p{C}+/gu, " ");
-  return plain.length > maxLength || raw.length > maxLength * 2
-    ? `${plain.slice(0, maxLength)}…`
-    : plain;
+  const plain = raw.slice(0, maxLength * 2).replace(/\p{C}+/gu, ' ');
+  return plain.length > maxLength || raw.length > maxLength * 2 ? `${plain.slice(0, maxLength)}…` : plain;
 }
 
 /** Parses JSON text and validates the result like `validateWithSchema`. */
-export function parseJsonWithSchema<T>(
-  schema: v.GenericSchema<unknown, T>,
-  what: string,
-  found: string,
-): Result<T> {
+export function parseJsonWithSchema<T>(schema: v.GenericSchema<unknown, T>, what: string, found: string): Result<T> {
   let parsed: unknown;
   try {
     parsed = JSON.parse(found);
@@ -369,20 +250,14 @@ export function parseJsonWithSchema<T>(
   return validateWithSchema(schema, what, parsed);
 }
 
-type AnyRecord = AnyProtocol["record"];
+type AnyRecord = AnyProtocol['record'];
 
 const FORMATS = new Map(
-  PROTOCOL_DEFINITIONS.values().flatMap(({ records }) =>
-    records.schemas.map((s) => [s.entries.type.literal, records]),
-  ),
+  PROTOCOL_DEFINITIONS.values().flatMap(({ records }) => records.schemas.map((s) => [s.entries.type.literal, records])),
 );
 
-export const diskRecordFormatOf = (
-  record: ProtocolDiskRecord<AnyRecord>,
-): DiskRecordFormat<AnyRecord> => FORMATS.get(record.type)!;
+export const diskRecordFormatOf = (record: ProtocolDiskRecord<AnyRecord>): DiskRecordFormat<AnyRecord> => FORMATS.get(record.type)!;
 
 /** Formats a disk record for golden scenario output, such as `promise 1.n1` or `vote 3 1.n1 x=4`. */
 export const formatDiskRecord = (r: AnyRecord): string =>
-  r.type === "identity"
-    ? `identity ${formatAddress(r.node)}`
-    : diskRecordFormatOf(r).print(r);
+  r.type === 'identity' ? `identity ${formatAddress(r.node)}` : diskRecordFormatOf(r).print(r);

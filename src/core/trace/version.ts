@@ -1,8 +1,8 @@
-import type { Run } from "../history/run.ts";
-import { BUILT_IN_ENGINES, ENGINE_VERSION } from "../sim/engines.ts";
-import type { TraceDigest } from "../history/branch.ts";
+import type { Run } from '../history/run.ts';
+import { BUILT_IN_ENGINES, ENGINE_VERSION } from '../sim/engines.ts';
+import type { TraceDigest } from '../history/branch.ts';
 
-export const TRACE_FORMAT = "synod-trace";
+export const TRACE_FORMAT = 'synod-trace';
 /** Version of the trace file syntax. The reader supports all earlier versions. */
 export const TRACE_FILE_VERSION = 7;
 
@@ -23,7 +23,5 @@ export interface TraceFile {
 /** Returns a sentence, with a leading space, to append to a replay error if this source lacks the trace's engine. Otherwise returns ''. */
 export function describeEngineMismatch({ run }: TraceFile): string {
   const { engine } = run.header.config;
-  return BUILT_IN_ENGINES.includes(engine)
-    ? ""
-    : ` It was saved by version ${engine} of the engine; this is version ${ENGINE_VERSION}.`;
+  return BUILT_IN_ENGINES.includes(engine) ? '' : ` It was saved by version ${engine} of the engine; this is version ${ENGINE_VERSION}.`;
 }

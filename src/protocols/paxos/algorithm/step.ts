@@ -3,24 +3,13 @@
 // `runEnabledNodeActions` makes any progress that became possible.
 //
 // To learn the algorithm, read `acceptor.ts`, `candidate.ts`, `leader.ts` and `learner.ts` in that order. The `extensions` folder is optional.
-import { assertNever, type Address, type Micros } from "../../../base/index.ts";
-import { sameBallot, fixedTimerEffect } from "../../../consensus/index.ts";
-import { onAccept, onPrepare } from "./acceptor.ts";
-import { runEnabledNodeActions } from "./advance-node.ts";
-import { requestMissingPromises } from "./apply-configuration.ts";
-import {
-  onCandidacyTimeout,
-  onPromise,
-  onReject,
-  resendPrepare,
-} from "./candidate.ts";
-import {
-  onCatchUpReply,
-  onCatchUpRequest,
-  onCatchUpTimer,
-  onInstallCheckpoint,
-  onLearnTimeout,
-} from "./catch-up.ts";
+import { assertNever, type Address, type Micros } from '../../../base/index.ts';
+import { sameBallot, fixedTimerEffect } from '../../../consensus/index.ts';
+import { onAccept, onPrepare } from './acceptor.ts';
+import { runEnabledNodeActions } from './advance-node.ts';
+import { requestMissingPromises } from './apply-configuration.ts';
+import { onCandidacyTimeout, onPromise, onReject, resendPrepare } from './candidate.ts';
+import { onCatchUpReply, onCatchUpRequest, onCatchUpTimer, onInstallCheckpoint, onLearnTimeout } from './catch-up.ts';
 import {
   onCheckpointAtMessage,
   onCheckpointDeadline,
@@ -31,115 +20,65 @@ import {
   onCheckpointTimer,
   onTruncate,
   takeDueCheckpoint,
-} from "./checkpoint.ts";
-import { isRemoved } from "./configuration.ts";
-import {
-  type PaxosNodeEffect,
-  type NodeInput,
-  type TimerName,
-  reportIgnoredMessage,
-} from "./effects.ts";
-import {
-  onCampaignRequest,
-  onElectionTimeout,
-  onPreVote,
-  onPreVoteReply,
-} from "./election.ts";
-import {
-  onProbe,
-  onProbeTimer,
-  restAfterFailedPhase1,
-  startBallotElection,
-} from "./extensions/ballot-election.ts";
-import { sendHeartbeatDuringChange } from "./extensions/basic-mode.ts";
-import {
-  blockPromisesOnRestart,
-  isBoundByLease,
-  rejectUnderLease,
-  releaseLease,
-} from "./extensions/leases.ts";
-import { onLeaseGrant, onLeaseRequest } from "./extensions/reads.ts";
+} from './checkpoint.ts';
+import { isRemoved } from './configuration.ts';
+import { type PaxosNodeEffect, type NodeInput, type TimerName, reportIgnoredMessage } from './effects.ts';
+import { onCampaignRequest, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
+import { onProbe, onProbeTimer, restAfterFailedPhase1, startBallotElection } from './extensions/ballot-election.ts';
+import { sendHeartbeatDuringChange } from './extensions/basic-mode.ts';
+import { blockPromisesOnRestart, isBoundByLease, rejectUnderLease, releaseLease } from './extensions/leases.ts';
+import { onLeaseGrant, onLeaseRequest } from './extensions/reads.ts';
 import {
   recordProbeReply,
   onTakeOverMessage,
   onTransferLeadership,
   probeIfPreferredLeader,
   transferToPreferredLeader,
-} from "./extensions/transfer.ts";
-import {
-  informRemovedLeader,
-  onMembersMessage,
-  replyToRemovedNode,
-} from "./handover.ts";
-import {
-  acknowledgeHeartbeat,
-  onHeartbeat,
-  onHeartbeatAck,
-  onHeartbeatTimer,
-} from "./heartbeats.ts";
-import { commit, onAccepted } from "./leader.ts";
-import { advanceCommitIndex, applyChosenEntries } from "./learner.ts";
-import {
-  onCancelReconfigure,
-  onLatePromise,
-  onReconfigure,
-} from "./membership.ts";
-import type { Message, PromiseMessage } from "./messages.ts";
-import type { PaxosNode } from "./node.ts";
-import { reportQueuedRequest, onBatchTimer, onRequest } from "./requests.ts";
-import { resendAccepts } from "./resend.ts";
-import { resetElectionTimer } from "./role.ts";
+} from './extensions/transfer.ts';
+import { informRemovedLeader, onMembersMessage, replyToRemovedNode } from './handover.ts';
+import { acknowledgeHeartbeat, onHeartbeat, onHeartbeatAck, onHeartbeatTimer } from './heartbeats.ts';
+import { commit, onAccepted } from './leader.ts';
+import { advanceCommitIndex, applyChosenEntries } from './learner.ts';
+import { onCancelReconfigure, onLatePromise, onReconfigure } from './membership.ts';
+import type { Message, PromiseMessage } from './messages.ts';
+import type { PaxosNode } from './node.ts';
+import { reportQueuedRequest, onBatchTimer, onRequest } from './requests.ts';
+import { resendAccepts } from './resend.ts';
+import { resetElectionTimer } from './role.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the node's local time. */
-export function stepPaxosNode(
-  node: PaxosNode,
-  input: NodeInput,
-  now: Micros,
-): PaxosNodeEffect[] {
+export function stepPaxosNode(node: PaxosNode, input: NodeInput, now: Micros): PaxosNodeEffect[] {
   const out: PaxosNodeEffect[] = [];
-  if (node.damage !== null && input.kind !== "start") {
-    if (input.kind === "message")
-      reportIgnoredMessage(input.message.type, "damaged", out);
+  if (node.damage !== null && input.kind !== 'start') {
+    if (input.kind === 'message') reportIgnoredMessage(input.message.type, 'damaged', out);
     return out;
   }
   handle(node, input, now, out);
   if (node.damage !== null) return out;
   runEnabledNodeActions(node, now, out);
-  if (input.kind === "message" && input.message.type === "Heartbeat")
-    acknowledgeHeartbeat(
-      node,
-      input.from,
-      input.message,
-      probeIfPreferredLeader(node, now, out),
-      out,
-    );
-  if (input.kind === "message" && input.message.type === "Request")
-    reportQueuedRequest(node, input.message, out);
+  if (input.kind === 'message' && input.message.type === 'Heartbeat')
+    acknowledgeHeartbeat(node, input.from, input.message, probeIfPreferredLeader(node, now, out), out);
+  if (input.kind === 'message' && input.message.type === 'Request') reportQueuedRequest(node, input.message, out);
   return out;
 }
 
-function handle(
-  node: PaxosNode,
-  input: NodeInput,
-  now: Micros,
-  out: PaxosNodeEffect[],
-): void {
+function handle(node: PaxosNode, input: NodeInput, now: Micros, out: PaxosNodeEffect[]): void {
   switch (input.kind) {
-    case "start":
+    case 'start':
       return start(node, input.isNew, now, out);
-    case "message":
+    case 'message':
       return onMessage(node, input.from, input.message, now, out);
-    case "timer":
+    case 'timer':
       return onTimer(node, input.timer, now, out);
-    case "campaign":
+    case 'campaign':
       return onCampaignRequest(node, input, now, out);
-    case "checkpoint":
+    case 'checkpoint':
       return onCheckpointRequest(node, out);
-    case "transfer":
+    case 'transfer':
       return onTransferLeadership(node, input.to, now, out);
-    case "reconfigure":
+    case 'reconfigure':
       return onReconfigure(node, input.members, input.policy, now, out);
-    case "cancel-reconfigure":
+    case 'cancel-reconfigure':
       return onCancelReconfigure(node, out);
     default:
       return assertNever(input);
@@ -147,100 +86,78 @@ function handle(
 }
 
 // Rule D7: reports the recovery result before the known chosen entries are replayed through the state machine.
-function start(
-  node: PaxosNode,
-  isNew: boolean,
-  now: Micros,
-  out: PaxosNodeEffect[],
-): void {
+function start(node: PaxosNode, isNew: boolean, now: Micros, out: PaxosNodeEffect[]): void {
   const { replayed, promised, damage } = node;
-  out.push({
-    kind: "recover",
-    replayed,
-    promised,
-    applied: node.commitIndex,
-    damage,
-  });
+  out.push({ kind: 'recover', replayed, promised, applied: node.commitIndex, damage });
   if (damage !== null) return;
   if (!isNew) blockPromisesOnRestart(node, now);
   advanceCommitIndex(node);
   resetElectionTimer(node, out);
-  if (node.settings.election === "ble") startBallotElection(node, out);
+  if (node.settings.election === 'ble') startBallotElection(node, out);
   takeDueCheckpoint(node, applyChosenEntries(node, out), out);
 }
 
-function onMessage(
-  node: PaxosNode,
-  from: Address,
-  m: Message,
-  now: Micros,
-  out: PaxosNodeEffect[],
-): void {
-  if (
-    (m.type === "Prepare" || m.type === "PreVote" || m.type === "Probe") &&
-    isRemoved(node, from)
-  )
+function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out: PaxosNodeEffect[]): void {
+  if ((m.type === 'Prepare' || m.type === 'PreVote' || m.type === 'Probe') && isRemoved(node, from))
     return replyToRemovedNode(node, from, m.type, out);
   switch (m.type) {
-    case "PreVote":
+    case 'PreVote':
       return onPreVote(node, from, m, now, out);
-    case "PreVoteReply":
+    case 'PreVoteReply':
       return onPreVoteReply(node, from, m, now, out);
-    case "Probe":
+    case 'Probe':
       return onProbe(node, from, out);
-    case "ProbeReply":
+    case 'ProbeReply':
       node.ble?.replies.set(from, m);
       return recordProbeReply(node, from);
-    case "TakeOver":
+    case 'TakeOver':
       return onTakeOverMessage(node, from, m, now, out);
-    case "Prepare":
+    case 'Prepare':
       if (m.resigned !== undefined) releaseLease(node, m.resigned);
-      if (isBoundByLease(node, from, now))
-        return rejectUnderLease(node, from, m, now, out);
+      if (isBoundByLease(node, from, now)) return rejectUnderLease(node, from, m, now, out);
       return onPrepare(node, from, m, now, out);
-    case "Promise":
+    case 'Promise':
       return onAnyPromise(node, from, m, out);
-    case "Accept":
+    case 'Accept':
       return onAccept(node, from, m, now, out);
-    case "Accepted":
+    case 'Accepted':
       return onAccepted(node, from, m, now, out);
-    case "Reject":
+    case 'Reject':
       return onReject(node, m, out);
-    case "Heartbeat":
+    case 'Heartbeat':
       informRemovedLeader(node, from, m, out);
       return onHeartbeat(node, from, m, now, out);
-    case "HeartbeatAck":
+    case 'HeartbeatAck':
       onHeartbeatAck(node, from, m, now, out);
-      if (m.readyToLead === true && from === node.settings.preferredLeader)
-        transferToPreferredLeader(node, now, out);
+      if (m.readyToLead === true && from === node.settings.preferredLeader) transferToPreferredLeader(node, now, out);
       return;
-    case "CatchUpRequest":
+    case 'CatchUpRequest':
       return onCatchUpRequest(node, from, m, now, out);
-    case "CatchUpReply":
+    case 'CatchUpReply':
       return onCatchUpReply(node, from, m, out);
-    case "InstallCheckpoint":
+    case 'InstallCheckpoint':
       return onInstallCheckpoint(node, from, m, out);
-    case "Installed":
+    case 'Installed':
       node.offers.delete(from);
       return;
-    case "CheckpointAt":
+    case 'CheckpointAt':
       return onCheckpointAtMessage(node, m);
-    case "CheckpointDone":
+    case 'CheckpointDone':
       return onCheckpointDone(node, from, m.index, out);
-    case "Truncate":
+    case 'Truncate':
       return onTruncate(node, m, out);
-    case "CheckpointSaved":
+    case 'CheckpointSaved':
       return onCheckpointSaved(node, m.checkpoint, out);
-    case "Members":
+    case 'Members':
       return onMembersMessage(node, from, m, out);
-    case "LeaseRequest":
+    case 'LeaseRequest':
       return onLeaseRequest(node, from, m, now, out);
-    case "LeaseGrant":
+    case 'LeaseGrant':
       return onLeaseGrant(node, from, m, now, out);
-    case "Request":
+    case 'Request':
       return onRequest(node, from, m, now, out);
-    case "Reply":
-    case "Redirect":
+    case 'Reply':
+    case 'Redirect':
       return; // Only clients receive these messages.
     default:
       return assertNever(m);
@@ -248,61 +165,47 @@ function onMessage(
 }
 
 // Routes a promise to the candidate (rule L1), or to a leader that needs promises from a new configuration (rule M4).
-function onAnyPromise(
-  node: PaxosNode,
-  from: Address,
-  m: PromiseMessage,
-  out: PaxosNodeEffect[],
-): void {
+function onAnyPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
-  if (l !== null && sameBallot(l.ballot, m.ballot))
-    onLatePromise(node, l, from, m, out);
+  if (l !== null && sameBallot(l.ballot, m.ballot)) onLatePromise(node, l, from, m, out);
   else onPromise(node, from, m, out);
 }
 
-function onTimer(
-  node: PaxosNode,
-  timer: TimerName,
-  now: Micros,
-  out: PaxosNodeEffect[],
-): void {
+function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   switch (timer) {
-    case "election":
+    case 'election':
       return onElectionTimeout(node, now, out);
-    case "candidacy":
-      if (node.role !== "candidate") return;
+    case 'candidacy':
+      if (node.role !== 'candidate') return;
       if (node.ble !== null) restAfterFailedPhase1(node.ble);
       return onCandidacyTimeout(node, out);
-    case "heartbeat":
+    case 'heartbeat':
       if (l !== null) onHeartbeatTimer(node, l, now, out);
       return;
-    case "probe":
+    case 'probe':
       if (node.ble !== null) onProbeTimer(node, node.ble, now, out);
       return;
-    case "resend":
+    case 'resend':
       return onResendTimer(node, now, out);
-    case "catch-up":
+    case 'catch-up':
       return onCatchUpTimer(node, out);
-    case "learn":
+    case 'learn':
       if (l === null) return;
       onLearnTimeout(node, l, out);
-      if (node.role !== "leader" && node.ble !== null)
-        restAfterFailedPhase1(node.ble);
+      if (node.role !== 'leader' && node.ble !== null) restAfterFailedPhase1(node.ble);
       return;
-    case "batch":
+    case 'batch':
       return onBatchTimer(node);
-    case "checkpoint":
+    case 'checkpoint':
       return onCheckpointTimer(node, out);
-    case "checkpoint-idle":
+    case 'checkpoint-idle':
       return onCheckpointDue(node, out);
-    case "checkpoint-bound":
+    case 'checkpoint-bound':
       return onCheckpointDeadline(node, out);
-    case "lease":
+    case 'lease':
       // A follower's lease has expired, so the slots that waited for its vote can commit (rule Q4).
-      if (l !== null)
-        for (const [slot, p] of [...l.proposals])
-          if (p.chosen) commit(node, l, slot, p, now, out);
+      if (l !== null) for (const [slot, p] of [...l.proposals]) if (p.chosen) commit(node, l, slot, p, now, out);
       return;
     default:
       return assertNever(timer);
@@ -310,18 +213,12 @@ function onTimer(
 }
 
 // Rule L6: resends unanswered messages.
-function onResendTimer(
-  node: PaxosNode,
-  now: Micros,
-  out: PaxosNodeEffect[],
-): void {
+function onResendTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
   const { candidacy, leadership: l } = node;
-  if (node.role !== "follower")
-    out.push(fixedTimerEffect("resend", node.settings.resendMicros));
+  if (node.role !== 'follower') out.push(fixedTimerEffect('resend', node.settings.resendMicros));
   if (candidacy !== null) resendPrepare(node, candidacy, out);
   if (l === null) return;
   requestMissingPromises(node, l, out);
-  if (node.settings.election === "basic")
-    sendHeartbeatDuringChange(node, l, now, out);
+  if (node.settings.election === 'basic') sendHeartbeatDuringChange(node, l, now, out);
   resendAccepts(node, l, out);
 }

@@ -6,53 +6,38 @@ import {
   sameEntry,
   type Configuration,
   type Vote,
-} from "../../../consensus/index.ts";
-import { isObsoleteVote } from "../checks/choice-tracker.ts";
-import type { PaxosNode } from "../algorithm/node.ts";
-import { paxosAlgorithmOf, type MultiPaxos } from "./multi-paxos.ts";
-import type {
-  MembershipStatus,
-  NodeStateReader,
-  World,
-  ChosenValueLookup,
-} from "../../../core/sim/types.ts";
-import { assertNever, type Slot } from "../../../base/index.ts";
-import type {
-  PaxosDecision,
-  PaxosDecisionOfKind,
-} from "../algorithm/effects.ts";
-import { syncedVotes } from "../../../core/sim/disk.ts";
-import { configuredQuorumSize } from "../../../core/sim/quorums.ts";
-import {
-  normalizeEventRecord,
-  type NodeEvent,
-  type NodeEventOrList,
-} from "../../../core/sim/node-event.ts";
-import { repliesBeforeSync } from "../../../core/sim/config.ts";
-import { explainNoCheckpoint } from "../algorithm/checkpoint.ts";
+} from '../../../consensus/index.ts';
+import { isObsoleteVote } from '../checks/choice-tracker.ts';
+import type { PaxosNode } from '../algorithm/node.ts';
+import { paxosAlgorithmOf, type MultiPaxos } from './multi-paxos.ts';
+import type { MembershipStatus, NodeStateReader, World, ChosenValueLookup } from '../../../core/sim/types.ts';
+import { assertNever, type Slot } from '../../../base/index.ts';
+import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
+import { syncedVotes } from '../../../core/sim/disk.ts';
+import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
+import { normalizeEventRecord, type NodeEvent, type NodeEventOrList } from '../../../core/sim/node-event.ts';
+import { repliesBeforeSync } from '../../../core/sim/config.ts';
+import { explainNoCheckpoint } from '../algorithm/checkpoint.ts';
 
 /** Returns the node's membership status according to its own state (rules M5, A4). */
 export function membershipStatusOf(node: PaxosNode): MembershipStatus {
   const algorithm = paxosAlgorithmOf(node.settings);
-  if (algorithm.isMember(node)) return "member";
-  return algorithm.knowsRemoval(node) ? "removed" : "learner";
+  if (algorithm.isMember(node)) return 'member';
+  return algorithm.knowsRemoval(node) ? 'removed' : 'learner';
 }
 
 export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
-  ballot: (node) => (node.role === "follower" ? node.promised : node.ballot),
+  ballot: (node) => (node.role === 'follower' ? node.promised : node.ballot),
   promised: (node) => node.promised,
   highestRound: (node) => node.roundSeen,
-  electionTimer: (node) =>
-    node.role === "candidate" ? "candidacy" : "election",
+  electionTimer: (node) => (node.role === 'candidate' ? 'candidacy' : 'election'),
   explainNoElection,
-  isRefusal: (n) =>
-    (n.kind === "transfer" || n.kind === "membership") &&
-    (n.stage === "refused" || n.stage === "not-cancelled"),
+  isRefusal: (n) => (n.kind === 'transfer' || n.kind === 'membership') && (n.stage === 'refused' || n.stage === 'not-cancelled'),
   vote: (node, slot) => node.log.vote(slot),
   chosen: (node, slot) => node.log.chosen(slot),
   findChosen,
   findChosenAsReleased,
-  voteIn: (record) => (record.type === "vote" ? record : null),
+  voteIn: (record) => (record.type === 'vote' ? record : null),
   open: (node) => node.leadership?.proposals.size ?? 0,
   lastRecoveredSlot: (node) => node.leadership?.recoverTo,
   queued: (node) => node.queue.length,
@@ -62,82 +47,49 @@ export const PAXOS_STATE_READER: NodeStateReader<MultiPaxos> = {
   checkpoint: (node) => node.checkpoint,
   // Leader lease (rule Q3) or follower lease (rule Q4).
   leaseUntil(node, now) {
-    if (node.leadership !== null)
-      return paxosAlgorithmOf(node.settings).leaderLeaseExpiry(
-        node,
-        node.leadership,
-        now,
-      );
-    return paxosAlgorithmOf(node.settings).isFollowerLeaseUsable(node)
-      ? node.followerLease.until
-      : 0;
+    if (node.leadership !== null) return paxosAlgorithmOf(node.settings).leaderLeaseExpiry(node, node.leadership, now);
+    return paxosAlgorithmOf(node.settings).isFollowerLeaseUsable(node) ? node.followerLease.until : 0;
   },
   common: (record) => normalizeEventRecord(record, mapNote),
 };
 
 // Rules A4, W1, E8, E3, E4. A node that is bound by a lease reports that itself (rule Q3).
 function explainNoElection(node: PaxosNode): string {
-  if (node.role === "leader") return "it is already the leader";
-  if (!paxosAlgorithmOf(node.settings).isMember(node))
-    return "it is not a member";
-  if (isWitness(node.settings, node.id)) return "it is a witness";
-  if (node.ble !== null)
-    return "in ballot leader election, only a probe round starts an election";
+  if (node.role === 'leader') return 'it is already the leader';
+  if (!paxosAlgorithmOf(node.settings).isMember(node)) return 'it is not a member';
+  if (isWitness(node.settings, node.id)) return 'it is a witness';
+  if (node.ble !== null) return 'in ballot leader election, only a probe round starts an election';
   return `in ${node.settings.election} mode, only a client request starts an election`;
 }
 
 /** Returns the configuration that governs the slot, according to the node with the highest applied index. */
-function actualConfigurationAt(
-  world: World<MultiPaxos>,
-  slot: Slot,
-): Configuration {
+function actualConfigurationAt(world: World<MultiPaxos>, slot: Slot): Configuration {
   let best = world.nodes[0]!.node;
-  for (const { node } of world.nodes)
-    if (node.appliedIndex > best.appliedIndex) best = node;
+  for (const { node } of world.nodes) if (node.appliedIndex > best.appliedIndex) best = node;
   return configurationForSlot(best, slot);
 }
 
-function findChosen(
-  _world: World<MultiPaxos>,
-  slot: Slot,
-  checks: ChosenValueLookup | null,
-): Vote | null {
+function findChosen(_world: World<MultiPaxos>, slot: Slot, checks: ChosenValueLookup | null): Vote | null {
   const chosen = checks?.chosen?.(slot);
-  return chosen === undefined
-    ? null
-    : { ballot: chosen.ballot!, entry: chosen.entry };
+  return chosen === undefined ? null : { ballot: chosen.ballot!, entry: chosen.entry };
 }
 
 // Engine 4 counts the votes that are still on disk. Engine 5 also counts sent Accepted messages, if they imply a sync.
-function findChosenAsReleased(
-  world: World<MultiPaxos>,
-  slot: Slot,
-  checks: ChosenValueLookup | null,
-): Vote | null {
+function findChosenAsReleased(world: World<MultiPaxos>, slot: Slot, checks: ChosenValueLookup | null): Vote | null {
   const { config } = world;
-  const countsSent =
-    config.engine > 4 &&
-    !repliesBeforeSync(config) &&
-    !config.switches.includes("vote-before-sync");
-  return (
-    findChosenOnDisks(world, slot) ??
-    (countsSent ? findChosen(world, slot, checks) : null)
-  );
+  const countsSent = config.engine > 4 && !repliesBeforeSync(config) && !config.switches.includes('vote-before-sync');
+  return findChosenOnDisks(world, slot) ?? (countsSent ? findChosen(world, slot, checks) : null);
 }
 
 /** Returns the entry chosen by a quorum of synced votes in one ballot, with the lowest such ballot, or null. */
-export function findChosenOnDisks(
-  world: World<MultiPaxos>,
-  slot: Slot,
-): Vote | null {
+export function findChosenOnDisks(world: World<MultiPaxos>, slot: Slot): Vote | null {
   const configuration = actualConfigurationAt(world, slot);
   if (configuration.from > slot) return findChosenByFormerMembers(world, slot);
   const { members } = configuration;
   const voters = world.nodes.filter((n) => members.includes(n.id));
-  const quorum = configuredQuorumSize(world.config, "phase2", members.length);
+  const quorum = configuredQuorumSize(world.config, 'phase2', members.length);
   // Fast path: a vote is in memory before it is on disk, so skip the disk scan if too few nodes have one in memory.
-  if (voters.filter((n) => n.node.log.vote(slot) !== undefined).length < quorum)
-    return null;
+  if (voters.filter((n) => n.node.log.vote(slot) !== undefined).length < quorum) return null;
   const tally = new Map<string, Vote & { readonly count: number }>();
   for (const n of voters)
     for (const vote of syncedVotes(n.disk, slot, PAXOS_STATE_READER)) {
@@ -152,104 +104,74 @@ export function findChosenOnDisks(
 }
 
 // Nodes discard a configuration once all its slots are applied, so the applied entry shows which votes chose the slot.
-function findChosenByFormerMembers(
-  { nodes }: World<MultiPaxos>,
-  slot: Slot,
-): Vote | null {
-  const entry = nodes
-    .find((n) => n.node.log.chosen(slot) !== undefined)
-    ?.node.log.chosen(slot);
+function findChosenByFormerMembers({ nodes }: World<MultiPaxos>, slot: Slot): Vote | null {
+  const entry = nodes.find((n) => n.node.log.chosen(slot) !== undefined)?.node.log.chosen(slot);
   if (entry === undefined) return null;
-  const votes = nodes
-    .flatMap((n) => syncedVotes(n.disk, slot, PAXOS_STATE_READER))
-    .filter((v) => sameEntry(v.entry, entry));
-  const voters = ({ ballot }: Vote): number =>
-    votes.filter((v) => sameBallot(v.ballot, ballot)).length;
-  return (
-    votes.toSorted(
-      (a, b) => voters(b) - voters(a) || compareBallots(a.ballot, b.ballot),
-    )[0] ?? null
-  );
+  const votes = nodes.flatMap((n) => syncedVotes(n.disk, slot, PAXOS_STATE_READER)).filter((v) => sameEntry(v.entry, entry));
+  const voters = ({ ballot }: Vote): number => votes.filter((v) => sameBallot(v.ballot, ballot)).length;
+  return votes.toSorted((a, b) => voters(b) - voters(a) || compareBallots(a.ballot, b.ballot))[0] ?? null;
 }
 
 function mapNote(n: PaxosDecision): NodeEventOrList {
   switch (n.kind) {
-    case "vote":
-    case "count":
-    case "chosen":
-    case "propose":
-    case "apply":
-    case "ignore":
-    case "queue":
-    case "known":
-    case "known-fault":
-    case "read":
-    case "checkpoint":
-    case "truncate":
-    case "offer":
+    case 'vote':
+    case 'count':
+    case 'chosen':
+    case 'propose':
+    case 'apply':
+    case 'ignore':
+    case 'queue':
+    case 'known':
+    case 'known-fault':
+    case 'read':
+    case 'checkpoint':
+    case 'truncate':
+    case 'offer':
       return n;
-    case "recover":
-      return { kind: "recovered", ballot: n.promised };
-    case "candidate":
-      return { kind: "campaigned", ballot: n.ballot };
-    case "promise":
-      return { kind: "supported" };
-    case "refuse":
-      return { kind: "rejected", slot: n.slot ?? null };
-    case "promised":
-      return { kind: "count", ballot: n.ballot, slot: null };
-    case "lead":
-      return { kind: "elected", ballot: n.ballot, quorum: n.quorum };
-    case "step-down":
-      return { kind: "stepped-down", was: n.was };
-    case "abdicate":
-      return { kind: "abdicated" };
-    case "follow":
-      return { kind: "followed" };
-    case "back-off":
-      return { kind: "backed-off" };
-    case "resend":
-      return {
-        kind: "resent",
-        phase: n.what === "Prepare" ? "election" : "replication",
-      };
-    case "ask":
-      return { kind: "requested-entries" };
-    case "install":
-      return { kind: "installed", index: n.index, from: n.from };
-    case "configuration":
-      return {
-        kind: "configured",
-        slot: n.slot,
-        from: n.from,
-        members: n.members,
-      };
-    case "membership":
-      if (n.stage === "draining")
-        return { kind: "membership", stage: "holding" };
-      return isReportedStage(n.stage)
-        ? { kind: "membership", stage: n.stage }
-        : [];
-    case "lease":
-      return n.what === "refused" ? { kind: "lease-refused" } : [];
-    case "pre-vote":
-    case "ble":
-    case "thrifty":
-    case "transfer":
-    case "lose-leader":
-    case "name-checkpoint":
+    case 'recover':
+      return { kind: 'recovered', ballot: n.promised };
+    case 'candidate':
+      return { kind: 'campaigned', ballot: n.ballot };
+    case 'promise':
+      return { kind: 'supported' };
+    case 'refuse':
+      return { kind: 'rejected', slot: n.slot ?? null };
+    case 'promised':
+      return { kind: 'count', ballot: n.ballot, slot: null };
+    case 'lead':
+      return { kind: 'elected', ballot: n.ballot, quorum: n.quorum };
+    case 'step-down':
+      return { kind: 'stepped-down', was: n.was };
+    case 'abdicate':
+      return { kind: 'abdicated' };
+    case 'follow':
+      return { kind: 'followed' };
+    case 'back-off':
+      return { kind: 'backed-off' };
+    case 'resend':
+      return { kind: 'resent', phase: n.what === 'Prepare' ? 'election' : 'replication' };
+    case 'ask':
+      return { kind: 'requested-entries' };
+    case 'install':
+      return { kind: 'installed', index: n.index, from: n.from };
+    case 'configuration':
+      return { kind: 'configured', slot: n.slot, from: n.from, members: n.members };
+    case 'membership':
+      if (n.stage === 'draining') return { kind: 'membership', stage: 'holding' };
+      return isReportedStage(n.stage) ? { kind: 'membership', stage: n.stage } : [];
+    case 'lease':
+      return n.what === 'refused' ? { kind: 'lease-refused' } : [];
+    case 'pre-vote':
+    case 'ble':
+    case 'thrifty':
+    case 'transfer':
+    case 'lose-leader':
+    case 'name-checkpoint':
       return [];
     default:
       return assertNever(n);
   }
 }
 
-const isReportedStage = (
-  s: PaxosDecisionOfKind<"membership">["stage"],
-): s is Extract<NodeEvent, { kind: "membership" }>["stage"] =>
-  s === "holding" ||
-  s === "proposed" ||
-  s === "resumed" ||
-  s === "promises" ||
-  s === "removed" ||
-  s === "handed-over";
+const isReportedStage = (s: PaxosDecisionOfKind<'membership'>['stage']): s is Extract<NodeEvent, { kind: 'membership' }>['stage'] =>
+  s === 'holding' || s === 'proposed' || s === 'resumed' || s === 'promises' || s === 'removed' || s === 'handed-over';

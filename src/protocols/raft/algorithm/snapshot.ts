@@ -1,18 +1,12 @@
 // A snapshot holds the state machine and session table at an applied index, and replaces the log through that index (rules RS1–RS3).
-import type { Slot } from "../../../base/index.ts";
-import {
-  checkpointBytes,
-  type StateMachineDump,
-} from "../../../consensus/state-machine.ts";
-import type { RaftConfiguration } from "./configuration.ts";
-import type { RaftEffect } from "./effects.ts";
-import type { RaftOutgoingMessage } from "./messages.ts";
-import { voteToPersist, type RaftServer } from "./server.ts";
-import {
-  replyAfterCheckpointInstall,
-  fixedTimerEffect,
-} from "../../../consensus/index.ts";
-import { checkpointCostMicros } from "../../../consensus/node.ts";
+import type { Slot } from '../../../base/index.ts';
+import { checkpointBytes, type StateMachineDump } from '../../../consensus/state-machine.ts';
+import type { RaftConfiguration } from './configuration.ts';
+import type { RaftEffect } from './effects.ts';
+import type { RaftOutgoingMessage } from './messages.ts';
+import { voteToPersist, type RaftServer } from './server.ts';
+import { replyAfterCheckpointInstall, fixedTimerEffect } from '../../../consensus/index.ts';
+import { checkpointCostMicros } from '../../../consensus/node.ts';
 
 /** Immutable, because the disk, the server's memory and messages share the same object. */
 export interface RaftSnapshot {
@@ -31,22 +25,15 @@ export interface RaftSnapshot {
 /** Rule RS1: starts a snapshot once enough entries have been applied since the last one. Each server decides independently. */
 export function takeDueSnapshot(s: RaftServer, out: RaftEffect[]): void {
   const { checkpointEvery } = s.settings;
-  if (
-    checkpointEvery === 0 ||
-    s.taking !== null ||
-    s.appliedIndex - (s.snapshot?.index ?? 0) < checkpointEvery
-  )
-    return;
+  if (checkpointEvery === 0 || s.taking !== null || s.appliedIndex - (s.snapshot?.index ?? 0) < checkpointEvery) return;
   beginSnapshot(s, out);
 }
 
 /** Rule RS3: returns the reason why the server cannot start a snapshot on request, as a clause, or null. */
 export function explainNoSnapshot(s: RaftServer): string | null {
-  if (s.taking !== null) return "it is still saving one";
-  if (s.appliedIndex === 0) return "it has not applied an entry yet";
-  return s.appliedIndex > (s.snapshot?.index ?? 0)
-    ? null
-    : "it has applied nothing since its last one";
+  if (s.taking !== null) return 'it is still saving one';
+  if (s.appliedIndex === 0) return 'it has not applied an entry yet';
+  return s.appliedIndex > (s.snapshot?.index ?? 0) ? null : 'it has applied nothing since its last one';
 }
 
 /** Rule RS3: starts a snapshot at once, without waiting for the interval. */
@@ -68,15 +55,14 @@ function beginSnapshot(s: RaftServer, out: RaftEffect[]): void {
   s.taking = snapshot;
   const cost = checkpointCostMicros(s, snapshot);
   out.push({
-    kind: "checkpoint",
+    kind: 'checkpoint',
     index,
     digest: snapshot.digest,
     bytes: snapshot.bytes,
-    stage: "begun",
+    stage: 'begun',
   });
-  if (s.settings.checkpointMode === "blocking")
-    out.push({ kind: "busy", micros: cost });
-  out.push(fixedTimerEffect("checkpoint", cost));
+  if (s.settings.checkpointMode === 'blocking') out.push({ kind: 'busy', micros: cost });
+  out.push(fixedTimerEffect('checkpoint', cost));
 }
 
 /** Writes the snapshot to disk once serialization has finished. */
@@ -84,72 +70,35 @@ export function onSnapshotTimer(s: RaftServer, out: RaftEffect[]): void {
   const { taking } = s;
   if (taking === null) return;
   writeSnapshot(s, taking, [], out);
-  out.push({
-    kind: "checkpoint",
-    index: taking.index,
-    digest: taking.digest,
-    bytes: taking.bytes,
-    stage: "written",
-  });
+  out.push({ kind: 'checkpoint', index: taking.index, digest: taking.digest, bytes: taking.bytes, stage: 'written' });
 }
 
-function writeSnapshot(
-  s: RaftServer,
-  snapshot: RaftSnapshot,
-  then: readonly RaftOutgoingMessage[],
-  out: RaftEffect[],
-): void {
-  const record = {
-    type: "snapshot",
-    snapshot,
-    last: s.log.last(),
-    term: s.term,
-    votedFor: voteToPersist(s),
-  } as const;
-  out.push({
-    kind: "write",
-    record,
-    then: [...then, { to: s.id, message: { type: "SnapshotSaved", snapshot } }],
-  });
+function writeSnapshot(s: RaftServer, snapshot: RaftSnapshot, then: readonly RaftOutgoingMessage[], out: RaftEffect[]): void {
+  const record = { type: 'snapshot', snapshot, last: s.log.last(), term: s.term, votedFor: voteToPersist(s) } as const;
+  out.push({ kind: 'write', record, then: [...then, { to: s.id, message: { type: 'SnapshotSaved', snapshot } }] });
 }
 
 /** Rule RS1: the log is compacted only after the snapshot is synced. */
-export function onSnapshotSaved(
-  s: RaftServer,
-  snapshot: RaftSnapshot,
-  out: RaftEffect[],
-): void {
+export function onSnapshotSaved(s: RaftServer, snapshot: RaftSnapshot, out: RaftEffect[]): void {
   if (s.taking?.index === snapshot.index) s.taking = null;
   if (snapshot.index < (s.snapshot?.index ?? 0)) return;
   s.snapshot = snapshot;
   s.log.compact(snapshot.index);
-  out.push({
-    kind: "checkpoint",
-    index: snapshot.index,
-    digest: snapshot.digest,
-    bytes: snapshot.bytes,
-    stage: "saved",
-  });
-  out.push({ kind: "truncate", index: snapshot.index });
+  out.push({ kind: 'checkpoint', index: snapshot.index, digest: snapshot.digest, bytes: snapshot.bytes, stage: 'saved' });
+  out.push({ kind: 'truncate', index: snapshot.index });
 }
 
 /** Rule RS2: treats the covered entries as committed. Later entries are kept only if the log matches the snapshot. */
-export function installSnapshot(
-  s: RaftServer,
-  snapshot: RaftSnapshot,
-  reply: RaftOutgoingMessage,
-  out: RaftEffect[],
-): void {
+export function installSnapshot(s: RaftServer, snapshot: RaftSnapshot, reply: RaftOutgoingMessage, out: RaftEffect[]): void {
   const { index, term, digest } = snapshot;
-  if (s.log.termAt(index) !== term)
-    s.log.replace(index, term, snapshot.configuration);
+  if (s.log.termAt(index) !== term) s.log.replace(index, term, snapshot.configuration);
   s.machine.load(snapshot.state);
   s.snapshot = snapshot;
   s.commitIndex = s.appliedIndex = index;
   s.taking = null;
-  out.push({ kind: "cancel", timer: "checkpoint" });
-  out.push({ kind: "install", index, digest, from: reply.to });
-  out.push({ kind: "busy", micros: checkpointCostMicros(s, snapshot) });
+  out.push({ kind: 'cancel', timer: 'checkpoint' });
+  out.push({ kind: 'install', index, digest, from: reply.to });
+  out.push({ kind: 'busy', micros: checkpointCostMicros(s, snapshot) });
   writeSnapshot(s, snapshot, [reply], out);
   replyAfterCheckpointInstall(s, out);
 }

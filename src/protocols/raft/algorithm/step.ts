@@ -1,22 +1,10 @@
 // Raft as one deterministic function of server, input and time. Each input goes to its handler, and then `advanceServer` makes any progress
 // that became possible.
-import {
-  assert,
-  assertNever,
-  type Address,
-  type Micros,
-} from "../../../base/index.ts";
-import {
-  type AppliedCommandOutcome,
-  fixedTimerEffect,
-} from "../../../consensus/index.ts";
-import type { RaftEffect, RaftInput, RaftTimer } from "./effects.ts";
-import { onVote, sendVoteRequests, startElection } from "./candidate.ts";
-import {
-  onAppendEntries,
-  onInstallSnapshot,
-  onRequestVote,
-} from "./follower.ts";
+import { assert, assertNever, type Address, type Micros } from '../../../base/index.ts';
+import { type AppliedCommandOutcome, fixedTimerEffect } from '../../../consensus/index.ts';
+import type { RaftEffect, RaftInput, RaftTimer } from './effects.ts';
+import { onVote, sendVoteRequests, startElection } from './candidate.ts';
+import { onAppendEntries, onInstallSnapshot, onRequestVote } from './follower.ts';
 import {
   appendQueuedRequests,
   commitReplicatedEntries,
@@ -25,52 +13,28 @@ import {
   resendEntries,
   sendEntries,
   sendHeartbeats,
-} from "./leader.ts";
-import { addRaftClockDrift } from "./leases.ts";
+} from './leader.ts';
+import { addRaftClockDrift } from './leases.ts';
 import {
   reportConfigurationChange,
   onCancelReconfigure,
   onConfigurationApplied,
   onReconfigure,
   advanceRaftMembership,
-} from "./membership.ts";
-import type { RaftMessage } from "./messages.ts";
-import { startPreVote } from "./pre-vote.ts";
-import {
-  serveReadyReads,
-  replyAfterApply,
-  reportQueuedRequest,
-  onRequest,
-} from "./requests.ts";
-import { adoptTerm, resetElectionTimer, resignLeadership } from "./roles.ts";
-import {
-  highestValueOnQuorum,
-  isResponsive,
-  type RaftServer,
-} from "./server.ts";
-import {
-  onSnapshotRequest,
-  onSnapshotSaved,
-  onSnapshotTimer,
-  takeDueSnapshot,
-} from "./snapshot.ts";
-import {
-  onTimeoutNow,
-  onTransferLeadership,
-  onTransferTick,
-  advanceRaftTransfer,
-} from "./transfer.ts";
+} from './membership.ts';
+import type { RaftMessage } from './messages.ts';
+import { startPreVote } from './pre-vote.ts';
+import { serveReadyReads, replyAfterApply, reportQueuedRequest, onRequest } from './requests.ts';
+import { adoptTerm, resetElectionTimer, resignLeadership } from './roles.ts';
+import { highestValueOnQuorum, isResponsive, type RaftServer } from './server.ts';
+import { onSnapshotRequest, onSnapshotSaved, onSnapshotTimer, takeDueSnapshot } from './snapshot.ts';
+import { onTimeoutNow, onTransferLeadership, onTransferTick, advanceRaftTransfer } from './transfer.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the server's local time. */
-export function stepRaftServer(
-  s: RaftServer,
-  input: RaftInput,
-  now: Micros,
-): RaftEffect[] {
+export function stepRaftServer(s: RaftServer, input: RaftInput, now: Micros): RaftEffect[] {
   const out: RaftEffect[] = [];
-  if (s.damage !== null && input.kind !== "start") {
-    if (input.kind === "message")
-      out.push({ kind: "ignore", what: input.message.type, why: "damaged" });
+  if (s.damage !== null && input.kind !== 'start') {
+    if (input.kind === 'message') out.push({ kind: 'ignore', what: input.message.type, why: 'damaged' });
     return out;
   }
   const configuration = s.log.configuration();
@@ -78,33 +42,27 @@ export function stepRaftServer(
   if (s.damage !== null) return out;
   advanceServer(s, now, out);
   reportConfigurationChange(s, configuration, out);
-  if (input.kind === "message" && input.message.type === "Request")
-    reportQueuedRequest(s, input.message, out);
+  if (input.kind === 'message' && input.message.type === 'Request') reportQueuedRequest(s, input.message, out);
   return out;
 }
 
-function handle(
-  s: RaftServer,
-  input: RaftInput,
-  now: Micros,
-  out: RaftEffect[],
-): void {
+function handle(s: RaftServer, input: RaftInput, now: Micros, out: RaftEffect[]): void {
   switch (input.kind) {
-    case "start":
+    case 'start':
       return start(s, input.isNew, now, out);
-    case "message":
+    case 'message':
       return onMessage(s, input.from, input.message, now, out);
-    case "timer":
+    case 'timer':
       return onTimer(s, input.timer, now, out);
-    case "campaign":
-      return startElection(s, "asked", now, out, input.round);
-    case "checkpoint":
+    case 'campaign':
+      return startElection(s, 'asked', now, out, input.round);
+    case 'checkpoint':
       return onSnapshotRequest(s, out);
-    case "transfer":
+    case 'transfer':
       return onTransferLeadership(s, input.to, now, out);
-    case "reconfigure":
+    case 'reconfigure':
       return onReconfigure(s, input.members, now, out);
-    case "cancel-reconfigure":
+    case 'cancel-reconfigure':
       return onCancelReconfigure(s, out);
     default:
       return assertNever(input);
@@ -112,76 +70,51 @@ function handle(
 }
 
 // Rule RP1: reports the recovery result first. Rule RR2: a restarted server has forgotten its lease grant, so it waits a full lease period.
-function start(
-  s: RaftServer,
-  isNew: boolean,
-  now: Micros,
-  out: RaftEffect[],
-): void {
-  out.push({
-    kind: "restart",
-    replayed: s.replayed,
-    term: s.term,
-    applied: s.appliedIndex,
-    damage: s.damage,
-  });
+function start(s: RaftServer, isNew: boolean, now: Micros, out: RaftEffect[]): void {
+  out.push({ kind: 'restart', replayed: s.replayed, term: s.term, applied: s.appliedIndex, damage: s.damage });
   if (s.damage !== null) return;
-  if (!isNew && s.settings.leaseMicros > 0)
-    s.barredUntil = now + addRaftClockDrift(s, s.settings.leaseMicros);
+  if (!isNew && s.settings.leaseMicros > 0) s.barredUntil = now + addRaftClockDrift(s, s.settings.leaseMicros);
   resetElectionTimer(s, out);
 }
 
-function onMessage(
-  s: RaftServer,
-  from: Address,
-  m: RaftMessage,
-  now: Micros,
-  out: RaftEffect[],
-): void {
+function onMessage(s: RaftServer, from: Address, m: RaftMessage, now: Micros, out: RaftEffect[]): void {
   switch (m.type) {
-    case "RequestVote":
+    case 'RequestVote':
       return onRequestVote(s, from, m, now, out);
-    case "Vote":
+    case 'Vote':
       return onVote(s, from, m, now, out);
-    case "TimeoutNow":
+    case 'TimeoutNow':
       return onTimeoutNow(s, m, now, out);
-    case "AppendEntries":
+    case 'AppendEntries':
       return onAppendEntries(s, from, m, now, out);
-    case "InstallSnapshot":
+    case 'InstallSnapshot':
       return onInstallSnapshot(s, from, m, now, out);
-    case "AppendReply":
+    case 'AppendReply':
       if (m.term > s.term) return adoptTerm(s, m.term, out);
       return onAppendReply(s, from, m, now, out);
-    case "Appended":
+    case 'Appended':
       return onLeaderAppendSynced(s, m, out);
-    case "SnapshotSaved":
+    case 'SnapshotSaved':
       return onSnapshotSaved(s, m.snapshot, out);
-    case "Request":
+    case 'Request':
       return onRequest(s, from, m, now, out);
-    case "Reply":
-    case "Redirect":
+    case 'Reply':
+    case 'Redirect':
       return; // Only clients receive these messages.
     default:
       return assertNever(m);
   }
 }
 
-function onTimer(
-  s: RaftServer,
-  timer: RaftTimer,
-  now: Micros,
-  out: RaftEffect[],
-): void {
+function onTimer(s: RaftServer, timer: RaftTimer, now: Micros, out: RaftEffect[]): void {
   switch (timer) {
-    case "election":
-      return s.settings.preVote
-        ? startPreVote(s, now, out)
-        : startElection(s, "timeout", now, out);
-    case "heartbeat":
+    case 'election':
+      return s.settings.preVote ? startPreVote(s, now, out) : startElection(s, 'timeout', now, out);
+    case 'heartbeat':
       return onHeartbeatTimer(s, now, out);
-    case "resend":
+    case 'resend':
       return onResendTimer(s, now, out);
-    case "checkpoint":
+    case 'checkpoint':
       return onSnapshotTimer(s, out);
     default:
       return assertNever(timer);
@@ -192,11 +125,10 @@ function onTimer(
 function onHeartbeatTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null) return;
-  const heardAt = highestValueOnQuorum(s, l, "heardAt", now);
-  if (s.settings.checkQuorum && !isResponsive(s, heardAt, now))
-    return resignLeadership(s, l, "no-quorum", out);
+  const heardAt = highestValueOnQuorum(s, l, 'heardAt', now);
+  if (s.settings.checkQuorum && !isResponsive(s, heardAt, now)) return resignLeadership(s, l, 'no-quorum', out);
   sendHeartbeats(s, l, now, out);
-  out.push(fixedTimerEffect("heartbeat", s.settings.heartbeatMicros));
+  out.push(fixedTimerEffect('heartbeat', s.settings.heartbeatMicros));
   onTransferTick(s, l, now, out);
 }
 
@@ -204,7 +136,7 @@ function onHeartbeatTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
 function onResendTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   const { leadership: l, candidacy: c } = s;
   if (l === null && (c === null || c.pre)) return; // Rule RE6: only the next election timeout repeats a pre-vote.
-  out.push(fixedTimerEffect("resend", s.settings.resendMicros));
+  out.push(fixedTimerEffect('resend', s.settings.resendMicros));
   if (l !== null) resendEntries(s, l, now, out);
   else if (c !== null && c.votes !== 0) sendVoteRequests(s, c, out); // No request is sent before the candidate's own vote is synced.
 }
@@ -227,28 +159,13 @@ function applyCommitted(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   while (s.appliedIndex < s.commitIndex) {
     const slot = ++s.appliedIndex;
     const logEntry = s.log.get(slot);
-    assert(logEntry !== undefined, "what is committed is in the log", {
-      server: s.id,
-      slot,
-    });
+    assert(logEntry !== undefined, 'what is committed is in the log', { server: s.id, slot });
     const { entry } = logEntry;
     const results: AppliedCommandOutcome[] = [];
-    if (entry.type === "commands")
-      for (const c of entry.commands)
-        results.push({
-          session: c.session,
-          sequence: c.sequence,
-          ...s.machine.apply(c, true),
-        });
-    out.push({
-      kind: "apply",
-      slot,
-      entry,
-      digest: s.machine.digest(),
-      results,
-    });
+    if (entry.type === 'commands')
+      for (const c of entry.commands) results.push({ session: c.session, sequence: c.sequence, ...s.machine.apply(c, true) });
+    out.push({ kind: 'apply', slot, entry, digest: s.machine.digest(), results });
     for (const r of results) replyAfterApply(s, r, out);
-    if (entry.type === "configuration")
-      onConfigurationApplied(s, slot, now, out);
+    if (entry.type === 'configuration') onConfigurationApplied(s, slot, now, out);
   }
 }
