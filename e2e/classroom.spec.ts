@@ -34,7 +34,7 @@ async function prepareTeacherRun(lab: LabPage): Promise<string> {
   await page.keyboard.type(NOTES);
   await page.keyboard.press('Tab');
   await expect.poll(async () => (await lab.run()).notes).toBe(NOTES);
-  await page.locator('.transport-play').focus();
+  await page.locator('.step-play').focus();
   await page.keyboard.press('b');
   const bookmark = page.getByRole('dialog', { name: 'Bookmark' });
   await bookmark.getByLabel('Title').fill(QUESTION);
@@ -62,7 +62,7 @@ async function submitAsStudent(browser: Browser, link: string, author: string, s
     await runDrawer.getByLabel('Author').blur();
     await expect.poll(async () => (await lab.run()).author).toBe(author);
     await solve(lab);
-    await lab.page.locator('.transport-play').focus();
+    await lab.page.locator('.step-play').focus();
     const [download] = await Promise.all([lab.page.waitForEvent('download'), lab.page.keyboard.press('s')]);
     expect(errors).toEqual([]);
     return await readFile(await download.path(), 'utf8');

@@ -210,7 +210,7 @@ export class LabPage {
   }
 
   playButton(): Locator {
-    return this.page.locator('.transport-play, .step-play');
+    return this.page.locator('.step-play');
   }
 
   /** The first sentence of the current step's explanation. */
@@ -222,14 +222,13 @@ export class LabPage {
     return this.page.locator('[data-part="lesson"]').getByRole('heading', { name });
   }
 
-  /** Presses Next, and watches the motion to its end. A press during the motion would skip it instead of moving on. */
+  /** Presses Next, and waits for the new position. */
   async next(): Promise<void> {
     const readPosition = (): Promise<unknown> =>
       this.page.evaluate(() => [window.synod.frame()!.event, window.synod.frame()!.board?.step?.index]);
     const before = await readPosition();
     await this.button('Next').click();
     await expect.poll(readPosition).not.toEqual(before);
-    await expect(this.page.locator('.motion-note')).toHaveCount(0);
   }
 
   /** Presses Next until the step's headline contains `text`. */

@@ -148,7 +148,7 @@ test(
       await survivor.locator('body').press('PageDown');
       await expect(survivor.getByRole('region', { name: 'Question' })).toContainText(SAMPLE_STOPS[2].why!);
       await survivor.locator('body').press('Escape');
-      await expect(survivor.locator('.transport-play')).toBeEnabled();
+      await expect(survivor.locator('.step-play')).toBeEnabled();
       expect(survivorErrors).toEqual([]);
     });
     expect(errors).toEqual([]);

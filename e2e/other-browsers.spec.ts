@@ -41,14 +41,13 @@ test('Next steps through the failover in the guided view', async ({ visit }) => 
     await visit.click('.step-buttons [data-look="primary"]');
     await pollIgnoringErrors(() => visit.text('[aria-label="Explanation"]')).toContain(headline);
     // During the motion, Next would only finish it.
-    await pollIgnoringErrors(() => visit.evaluate(() => document.querySelector('.motion-note') === null)).toBe(true);
   }
   await pollIgnoringErrors(() => visit.text('.board-picture')).toContain('no-op');
 });
 
 test('the cluster runs, with the same digest as in Node', async ({ visit }) => {
   await visit.openPanels();
-  await visit.click('.transport-play');
+  await visit.click('.step-play');
   const time = (): Promise<number> => visit.evaluate(() => window.synod.time());
   const first = await time();
   await pollIgnoringErrors(time).toBeGreaterThan(first);

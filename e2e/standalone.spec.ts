@@ -116,7 +116,7 @@ async function goOffline(context: BrowserContext): Promise<string[]> {
 async function playToEnd(lab: LabPage, last: TraceDigest): Promise<void> {
   const endNotice = lab.notice('End of the recorded run');
   await lab.button('All panels').click();
-  await lab.page.locator('.transport-play').click();
+  await lab.page.locator('.step-play').click();
   // On a slow machine, a short run has already played to its end.
   await expect(lab.button('Pause').or(endNotice).first()).toBeVisible();
   await lab.page.evaluate((speed) => window.synod.speed(speed), MAX_SPEED);

@@ -43,12 +43,14 @@ test('stepping back and coming forward again gives the same digest', { tag: '@sh
 test('steps by message, commit, phase and landmark, forward and back', { tag: '@shared' }, async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const sentence = async (): Promise<string> => (await lab.frame()).sentence;
-  await lab.button('Step one message').click();
+  await lab.button('Other step sizes').click();
+  await lab.page.getByRole('menuitem', { name: 'Step one message' }).click();
   await lab.waitForFrame();
   const [first] = await page.evaluate(async () => window.synod.events((await window.synod.digest()).event - 1, 1));
   expect(first!.topics.length).toBeGreaterThan(0);
   const { log } = await lab.frame();
-  await lab.button('Step one commit').click();
+  await lab.button('Other step sizes').click();
+  await lab.page.getByRole('menuitem', { name: 'Step one commit' }).click();
   await lab.waitForFrame();
   expect(await sentence()).not.toBe('');
   await expect
@@ -61,7 +63,8 @@ test('steps by message, commit, phase and landmark, forward and back', { tag: '@
   await expect.poll(async () => (await lab.digest()).event).toBe(chosen.event);
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
-  await lab.button('Next key event').click();
+  await lab.button('Other step sizes').click();
+  await lab.page.getByRole('menuitem', { name: 'Next key event' }).click();
   await expect.poll(async () => (await lab.frame()).nodes.some((n) => n.role === 'candidate' && n.status === 'up')).toBe(true);
   await page.keyboard.press('p');
   await lab.waitForFrame();

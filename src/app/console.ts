@@ -3,22 +3,14 @@ import type { Micros, EventNumber } from '../base/index.ts';
 import type { SimulationInput } from '../core/sim/types.ts';
 import type { Frame } from '../core/view/frame.ts';
 import type { EngineReplies, RunViewModel, StepGranularity } from '../runtime/host/protocol.ts';
-import {
-  pausePlayback,
-  seekTime,
-  seekToBranchTip,
-  seekToEvent,
-  sendSimInput,
-  setSpeed,
-  startPlayback,
-  stepPlayhead,
-  undoLastAction,
-} from '../ui/state/actions.ts';
+import { seekTime, seekToBranchTip, seekToEvent, sendSimInput, stepPlayhead, undoLastAction } from '../ui/state/actions.ts';
 import { engine } from '../ui/state/engine-client.ts';
 import { latestSimFrame, virtualNow } from '../ui/state/frame-source.ts';
 import { openAndPlayScenario, isPresentingToClass, type OpenRunResult } from '../ui/state/open-run.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import type { StandalonePageOptions } from '../ui/state/standalone-export.ts';
+import { playAtFixedSpeed, pausePlayback } from '../ui/state/playback.ts';
+import { setSpeed } from '../ui/state/speed.ts';
 
 let isStartupComplete = false;
 
@@ -74,7 +66,7 @@ const CONSOLE_API: BrowserConsoleApi = {
   },
   runUntil: (condition: string) => engine.request('run-until', { condition, speed: null }),
   killEngine: (powerFailure = false) => engine.restart({ powerFailure }),
-  play: startPlayback,
+  play: playAtFixedSpeed,
   pause: pausePlayback,
   speed: setSpeed,
   step: stepPlayhead,
@@ -83,7 +75,9 @@ const CONSOLE_API: BrowserConsoleApi = {
   toTip: seekToBranchTip,
   input: sendSimInput,
   undo: undoLastAction,
-  openScenario: (title: string, text: string) => openAndPlayScenario(title, text, isPresentingToClass()),
+  openScenario(title: string, text: string): Promise<OpenRunResult> {
+    return openAndPlayScenario(title, text, { paused: isPresentingToClass(), tempo: null });
+  },
 };
 
 declare global {

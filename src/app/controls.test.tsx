@@ -239,7 +239,7 @@ describe('asking why', () => {
   it('answers on the board, leads to a cause and back, and closes on Escape or a step', async () => {
     await openScenario('cluster 3 clients=0\ntimeout n1\nrun until leader n1\ncrash n3\ncommand x=1 to n1\nrun until acknowledged 1');
     act(() => useUiState.setState({ view: 'guided' }));
-    await act(() => engine.request('board', { view: 'both', steps: true }));
+    await act(() => engine.request('board', { view: 'both' }));
     const asked = await waitForFrame();
     await ask('Why? slot 1, n3');
     expect((await answer()).textContent).toContain('n3 has no entry in slot 1.');

@@ -15,12 +15,19 @@ import { installShortcuts } from './keyboard.ts';
 import { applyAppearance } from './theme.ts';
 import { Button } from '../ui/kit/Button.tsx';
 import './failure.css';
+import { watchDefaultSpeed } from '../ui/state/speed.ts';
+import { watchSavedRun } from '../ui/state/saved-run.ts';
+import { startPlayback } from '../ui/state/playback.ts';
+import { installAutoPause } from './auto-pause.ts';
 
 export function renderApp(root: Root): void {
   applyAppearance();
   watchNotation();
   installShortcuts();
   startBoardRequests();
+  watchDefaultSpeed();
+  watchSavedRun(() => void startPlayback());
+  installAutoPause();
   installFocusRecovery();
   installConsoleApi();
   root.render(

@@ -4,12 +4,11 @@ import './standalone-fonts.css';
 import { createRoot } from 'react-dom/client';
 import { parseFragment } from '../base/index.ts';
 import { assignedBookmark } from '../ui/state/bookmark-queries.ts';
-import { dismissNotice, showNotice } from '../ui/state/notices.ts';
+import { showNotice } from '../ui/state/notices.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import { keepDialogDuring } from '../ui/state/run-scope.ts';
 import { goToBookmark } from '../ui/state/step-playback.ts';
 import { DEFAULT_SCENARIO } from '../core/scenario/built-in-scenarios.ts';
-import { startPlayback } from '../ui/state/actions.ts';
 import { standalonePageData, isProjectorPage } from '../ui/state/standalone.ts';
 import { openDrawer, useUiState } from '../ui/state/ui-state.ts';
 import { connectEngine } from '../ui/state/connect.ts';
@@ -23,6 +22,7 @@ import { renderApp } from './render-app.tsx';
 import { isSelfContainedLink, navigate, startRouter } from './router.ts';
 import { startFeatures } from './features.ts';
 import { runTransition } from '../ui/state/transitions.ts';
+import { setViewedRun } from '../ui/state/saved-run.ts';
 
 const trace = standalonePageData?.trace ?? null;
 const event = standalonePageData?.event ?? null;
@@ -50,7 +50,7 @@ async function startEngine(lecture: string | null): Promise<void> {
   const assignment = assignedBookmark(useRunState.getState().run);
   if (assignment === undefined) {
     openNotesIfPresent();
-    notifyAtRecordingEnd();
+    if (trace !== null) setViewedRun(useRunState.getState().run?.id ?? null);
   } else if (event === null) await goToBookmark(assignment);
   const hasOwnLink = isSelfContainedLink(parseFragment(location.hash));
   await startRouter();
@@ -74,24 +74,6 @@ function openNotesIfPresent(): void {
   const { run } = useRunState.getState();
   if (run === null || (run.notes === '' && run.bookmarks.length === 0) || isPhoneLayout()) return;
   openDrawer('notes');
-}
-
-/** Shows a notice when playback stops at the end of the recording, after which the simulation is live. */
-function notifyAtRecordingEnd(): void {
-  const recorded = useRunState.getState().run;
-  if (trace === null || recorded === null) return;
-  useRunState.subscribe((now, before) => {
-    const { run, frame } = now;
-    const ended = before.playing && !now.playing && now.live && frame?.event === recorded.tipEvent && run?.session === recorded.session;
-    if (!ended || useUiState.getState().embed) return;
-    dismissNotice('alone');
-    showNotice({
-      id: 'recorded-end',
-      title: 'End of the recorded run',
-      text: 'Keep playing to simulate new events, or press Home to go back to the start.',
-      action: { label: 'Keep playing', run: () => void startPlayback() },
-    });
-  });
 }
 
 /** Makes the browser confirm before closing a page with unsaved changes. */

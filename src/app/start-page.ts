@@ -3,14 +3,13 @@ import type { Root } from 'react-dom/client';
 import { DEFAULT_SCENARIO, GUIDED_SCENARIO } from '../core/scenario/first-visit-scenarios.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
-import { startPlayback } from '../ui/state/actions.ts';
 import { connectEngine } from '../ui/state/connect.ts';
 import { reportLoadError } from '../ui/state/error-reports.ts';
 import { enableOfflineCache } from '../ui/state/offline.ts';
 import { startsPaused } from '../ui/state/open-run.ts';
 import { watchOtherTabs } from '../ui/state/other-tabs.ts';
 import { watchPageLifecycle } from '../ui/state/page-lifecycle.ts';
-import { DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
+import { useRunState } from '../ui/state/run-state.ts';
 import { isProjectorPage } from '../ui/state/standalone.ts';
 import { watchStoragePersistence } from '../ui/state/storage-persistence.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
@@ -21,6 +20,8 @@ import { startRouter } from './router.ts';
 import { runTransition } from '../ui/state/transitions.ts';
 import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
+import { startPlayback } from '../ui/state/playback.ts';
+import { isViewingSavedRun } from '../ui/state/saved-run.ts';
 
 /** If no run is stored, opens the trace file text `trace` at its last event. */
 async function startEngine(makeWorker: () => Worker, trace: string | null): Promise<void> {
@@ -52,16 +53,22 @@ export function startPage(root: Root, makeEngineWorker: () => Worker, makeWorker
 }
 
 /**
- * Plays the run unless it was paused when the page closed, the URL selected a position (`navigated`), or the page is presented or guided.
+ * Plays the run unless it was paused when the page closed, the URL selected a position (`navigated`), or the run starts paused.
  * Then persists the play state on each change.
  */
 async function startAutoplay(navigated: boolean): Promise<void> {
-  const shouldPlay = useUiState.getState().playOnStart && !navigated && !startsPaused() && useRunState.getState().run?.readOnly !== true;
-  if (shouldPlay) await startPlayback(DEFAULT_PLAYBACK_SPEED);
+  const shouldPlay =
+    useUiState.getState().playOnStart &&
+    !navigated &&
+    !startsPaused() &&
+    !isViewingSavedRun() &&
+    useRunState.getState().run?.readOnly !== true;
+  if (shouldPlay) await startPlayback();
   if (navigated) savePlayState(useRunState.getState().playing);
   useRunState.subscribe((now, before) => {
-    // Do not save a paused state when playback stopped only because the engine worker became unavailable.
-    if (now.playing !== before.playing && now.engine === 'ready' && before.engine === 'ready') savePlayState(now.playing);
+    // Do not save a paused state when playback stopped only because the tab is hidden or the engine worker became unavailable.
+    if (now.playing !== before.playing && document.visibilityState !== 'hidden' && now.engine === 'ready' && before.engine === 'ready')
+      savePlayState(now.playing);
   });
 }
 

@@ -1,32 +1,21 @@
 // Commands that move the playhead or change the playback speed.
 import { ChevronsRight, CornerUpRight, FastForward, Goal, SkipBack, StepBack, Undo2 } from 'lucide-react';
-import {
-  changeSpeed,
-  seekToBranchTip,
-  seekToEvent,
-  sendSimInput,
-  stepBack,
-  stepPlayhead,
-  togglePlay,
-  undoLastAction,
-} from '../../ui/state/actions.ts';
+import { seekToBranchTip, seekToEvent, sendSimInput, stepBack, stepPlayhead, undoLastAction } from '../../ui/state/actions.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
-import { isOnFrozenEngine } from '../../ui/state/run-state.ts';
 import { openDialog, useUiState } from '../../ui/state/ui-state.ts';
-import { showStep, toggleStepPlayback, useStepPlayback } from '../../ui/state/step-playback.ts';
+import { showStep, useStepPlayback } from '../../ui/state/step-playback.ts';
+import { togglePlay } from '../../ui/state/playback.ts';
+import { changeSpeed } from '../../ui/state/speed.ts';
 
 /** In the guided view and in a lecture, the arrow keys move by steps instead of events. */
 const movesBySteps = (): boolean => useStepPlayback.getState().hasControls || useUiState.getState().lecture !== 'off';
-
-/** Engine 3 has no steps, so its lecture plays at a fixed speed up to the next bookmark instead. */
-const playsBySteps = (): boolean => movesBySteps() && (useUiState.getState().lecture === 'off' || !isOnFrozenEngine());
 
 export const PLAYBACK_COMMANDS = {
   play: {
     label: 'Play or pause',
     shortcut: { key: 'Space', group: 'Time' },
     isEnabled: isRunReady,
-    run: () => (playsBySteps() ? toggleStepPlayback() : togglePlay()),
+    run: togglePlay,
   },
   event: {
     label: 'Step one event',

@@ -27,7 +27,7 @@ import type { StepIndex, StepSource } from './step-index.ts';
 
 /** A figure for print shows a log of up to this many slots completely. */
 const MIN_LOG_SLOTS = 12;
-const MAX_NEIGHBORS = 8;
+const MAX_NEIGHBORS = 40;
 /** Limits the search for neighboring steps, which is most of the cost of Next in a long, routine run. */
 const NEIGHBOR_SEARCH_EVENTS = 512;
 /** How far back the space-time diagram and the chart reach at most. */
@@ -63,7 +63,12 @@ export function buildBoardFrame(
   const step = recentStep?.event === event ? earlier.pop()! : null;
   const later = steps?.after(position, MAX_NEIGHBORS, NEIGHBOR_SEARCH_EVENTS) ?? [];
   const { last, commitIndex } = frameBuilderOf(world).extent(world);
-  const columns = keptColumns ?? { last, commitIndex, slots: slots.length > 0 ? slots : slotsToShow(recentStep), ...(log && { fixed: log }) };
+  const columns = keptColumns ?? {
+    last,
+    commitIndex,
+    slots: slots.length > 0 ? slots : slotsToShow(recentStep),
+    ...(log && { fixed: log }),
+  };
   const shownLog = buildLogFrame(world, columns.fixed ?? viewportOf(columns), checks).log;
   const elected = step?.claims.find((claim) => claim.kind === 'elected');
   return {
@@ -80,9 +85,9 @@ export function buildBoardFrame(
   };
 }
 
-export function toMarker({ event, index, kind, label, headline, episode, claims }: Step): StepMarker {
+export function toMarker({ event, index, at, kind, label, headline, episode, claims }: Step): StepMarker {
   const [operation, ...others] = operationsOf(claims[0]!);
-  const marker = { event, index, kind, label, headline, episode };
+  const marker = { event, index, at, kind, label, headline, episode };
   return operation === undefined || others.length > 0 ? marker : { ...marker, command: formatShortOperation(operation) };
 }
 

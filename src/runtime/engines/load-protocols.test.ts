@@ -29,7 +29,7 @@ afterAll(() => void vi.resetModules());
 
 it.each([GUIDED_SCENARIO, DEFAULT_SCENARIO])('loads no protocol to step through or resume “$title”', async ({ title, text }) => {
   const page = await openPage(undefined, { fallback: { title, scenario: text } });
-  await page.request('board', { view: 'cluster', steps: true });
+  await page.request('board', { view: 'cluster' });
   expect(await page.request('show-step', { to: 'next' })).toEqual({ moved: true });
   expect(await listLoadedProtocols()).toEqual(['multi-paxos']);
   page.kill();

@@ -9,8 +9,8 @@ import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 const MAX_EVENTS_AHEAD = 100_000;
 
 export const boardHandlers = {
-  board: (context, { view, steps, slots = [] }) => {
-    context.sender.board = view === null ? null : { view, steps, slots };
+  board: (context, { view, onlyAtSteps = false, slots = [] }) => {
+    context.sender.board = view === null ? null : { view, onlyAtSteps, slots };
     context.sender.changed(false);
   },
 

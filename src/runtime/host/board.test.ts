@@ -5,7 +5,7 @@ import { isViolationAhead } from '../../core/view/board/board-frame.ts';
 
 async function openBoard({ title, text } = findBuiltInScenario('failover')!): Promise<HostTestPage> {
   const page = await HostTestPage.open(undefined, { fallback: { title, scenario: text } });
-  await page.request('board', { view: 'both', steps: true });
+  await page.request('board', { view: 'both' });
   return page;
 }
 
@@ -76,12 +76,6 @@ describe('moving by steps', () => {
     await page.request('seek', { event: 0 });
     expect(await page.request('show-step', { to: 'previous' })).toEqual({ moved: false });
     expect(labelOf(page)).toBe('Start');
-  });
-
-  it('hides the steps on request, as in a lesson', async () => {
-    const page = await openBoard();
-    await page.request('board', { view: 'log', steps: false });
-    expect(page.frame.frame.board).toMatchObject({ view: 'log', step: null, later: [] });
   });
 });
 

@@ -28,6 +28,8 @@ const REQUEST_LIMITS = { text: 2_000, scenario: 200_000, trace: 100_000_000, cou
 const shortText = text(REQUEST_LIMITS.text);
 const runTitle = v.pipe(titleSchema, v.minLength(1));
 const speed = v.pipe(v.number(), v.minValue(0.0001), v.maxValue(100_000));
+/** Selects the automatic speed, times this factor. Engine 3 ignores it, and plays at `speed`. */
+const tempo = v.optional(v.nullable(v.pipe(v.number(), v.minValue(0.1), v.maxValue(100))));
 const slot: v.GenericSchema<number, Slot> = integer(1, 1_000_000_000);
 const branch = integer(0, 1_000_000_000);
 const count = integer(1, REQUEST_LIMITS.count);
@@ -98,16 +100,24 @@ const requestSchema = v.variant('type', [
   withoutFields('save'),
   // Exports a minimal trace and the number of the displayed event, for a share link.
   withoutFields('link'),
-  // Starts playback. `toTip`: if starting in the past, pause at the branch's last event. `until`: pause at this event number. `mayStand`:
-  // do not fail if the run cannot advance.
-  withFields('play', { speed, toTip: v.optional(v.boolean()), until: v.optional(eventNumberSchema), mayStand: v.optional(v.boolean()) }),
+  // Starts playback. `toTip`: if starting in the past, pause at the branch's last event. `until`: pause at this event number, at its step
+  // `untilStep`. `mayStand`: do not fail if the run cannot advance.
+  withFields('play', {
+    speed,
+    tempo,
+    toTip: v.optional(v.boolean()),
+    until: v.optional(eventNumberSchema),
+    untilStep: v.optional(integer(0, 99)),
+    mayStand: v.optional(v.boolean()),
+  }),
   withoutFields('pause'),
-  withFields('speed', { speed }),
+  withFields('speed', { speed, tempo }),
   // Moves to just after the next or previous event, message delivery, chosen slot, phase change or notable event.
   withFields('step', { unit: v.picklist(['event', 'message', 'commit', 'phase', 'landmark']), direction: v.picklist([1, -1]) }),
   // Adds the board's data to every frame, or stops doing so if `view` is null. The board's log keeps `slots` in view.
   withFields('board', {
-    steps: v.boolean(),
+    // Adds the data only after a move to a step, and at the automatic speed.
+    onlyAtSteps: v.optional(v.boolean()),
     view: v.nullable(v.picklist(BOARD_VIEWS)),
     slots: v.optional(v.pipe(v.array(slot), v.maxLength(REQUEST_LIMITS.slots))),
   }),

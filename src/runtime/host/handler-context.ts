@@ -4,13 +4,14 @@ import type { LiveRun } from './live-run.ts';
 import type { EngineDeps } from '../engines/engine.ts';
 import type { EngineWorkerMessage, EngineReplies } from './protocol.ts';
 import type { SerialQueue } from './serial-queue.ts';
-import type { PlaybackLoop, Playhead } from './playback-loop.ts';
+import type { PlaybackLoop } from './playback-loop.ts';
 import type { PageUpdateSender } from './update-sender.ts';
 import type { RunLibrary } from '../storage/library.ts';
 import type { BranchReplay } from './branch-replay.ts';
 import type { TrendCollector } from '../../core/metrics/trend.ts';
 import type { GoalTracker } from '../../core/scenario/goal-tracker.ts';
 import type { EngineRequest } from './check-request.ts';
+import type { Playhead } from './playhead.ts';
 
 export interface EngineHostDeps extends Omit<EngineDeps, 'post'> {
   readonly post: (message: EngineWorkerMessage) => void;

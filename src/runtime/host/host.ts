@@ -5,7 +5,7 @@ import type { EngineHost } from '../engines/engine.ts';
 import { validateEngineRequest } from './check-request.ts';
 import { SerialQueue } from './serial-queue.ts';
 import { BranchReplay } from './branch-replay.ts';
-import { PlaybackLoop, Playhead } from './playback-loop.ts';
+import { PlaybackLoop } from './playback-loop.ts';
 import type { EngineRequest } from './protocol.ts';
 import { UserFacingError } from './rejected-error.ts';
 import { PageUpdateSender } from './update-sender.ts';
@@ -16,6 +16,7 @@ import { actionHandlers } from './action-handlers.ts';
 import { openHandlers } from './open-handlers.ts';
 import { playbackHandlers } from './playback-handlers.ts';
 import { queryHandlers } from './query-handlers.ts';
+import { Playhead } from './playhead.ts';
 
 export const requestHandlers: RequestHandlerMap = {
   ...actionHandlers,

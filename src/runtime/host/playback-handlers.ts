@@ -7,9 +7,11 @@ import { describeEvent } from '../../core/narration/describe.ts';
 import { queueMutation, queueQuery, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
 import type { LiveRun } from './live-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
-import type { EngineReplies, StepGranularity } from './protocol.ts';
+import type { EngineReplies, EngineRequest, StepGranularity } from './protocol.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
 import { findConditionWarnings } from '../../core/scenario/warnings.ts';
+import { compareStepPositions, LAST_STEP_INDEX } from '../../core/view/board/step.ts';
+import type { PlaybackStopCondition } from './playback-loop.ts';
 
 /** Maximum number of events that one `step` request scans for its target event. */
 const MAX_STEP_EVENTS = 20_000;
@@ -24,19 +26,18 @@ const STEP_TARGETS: Readonly<Record<StepGranularity, { readonly name: string; re
 };
 
 export const playbackHandlers = {
-  play: (context, { speed: at, toTip = false, until, mayStand = false }) =>
+  play: (context, request) =>
     queueMutation(context, (run) => {
-      const stuck = run.blockedReason();
+      const { speed, tempo = null, mayStand = false } = request;
+      const stuck = tempo !== null && run.steps.nextOfSameEvent() !== undefined ? null : run.blockedReason();
       if (stuck !== null && mayStand) return;
       if (stuck !== null) throw new UserFacingError(stuck);
-      const { atTip, shown } = run.timeline;
-      if (until !== undefined && until > shown.event) context.playbackLoop.play(at, { holds: () => run.timeline.shown.event >= until });
-      else context.playbackLoop.play(at, toTip && !atTip ? { holds: () => run.timeline.atTip } : null);
+      context.playbackLoop.play(speed, makeStopCondition(context, run, request), tempo);
     }),
 
   pause: (context) => queueMutation(context, () => context.playbackLoop.pause()),
 
-  speed: (context, { speed }) => context.playbackLoop.setSpeed(speed),
+  speed: (context, { speed, tempo = null }) => context.playbackLoop.setSpeed(speed, tempo),
 
   step: (context, { unit, direction }) => {
     const generation = context.cancelGeneration;
@@ -86,6 +87,28 @@ export const playbackHandlers = {
     return context.queue.run(() => reply); // Reply only after the playback loop's pending writes to browser storage.
   },
 } satisfies Partial<RequestHandlerMap>;
+
+/** A stop belongs to the history that was ahead when playback began, so an action cancels it. */
+function makeStopCondition(
+  { playhead }: HandlerContext,
+  { timeline, steps }: LiveRun,
+  { toTip = false, until, untilStep = 0 }: Extract<EngineRequest, { type: 'play' }>,
+): PlaybackStopCondition | null {
+  const requested = until === undefined ? null : { event: until, index: untilStep };
+  const tip = toTip && !timeline.atTip ? { event: timeline.tipEvent, index: LAST_STEP_INDEX } : null;
+  const stop = requested !== null && compareStepPositions(requested, steps.position) > 0 ? requested : tip;
+  if (stop === null) return null;
+  const branch = timeline.current;
+  const inputs = branch.journal.length;
+  return {
+    holds: () => {
+      if (timeline.current !== branch || branch.journal.length !== inputs || timeline.shown.event < stop.event) return false;
+      return playhead.tempo === null || steps.position.index >= stop.index || steps.nextOfSameEvent() === undefined;
+    },
+    // A fixed speed does not go through the steps of an event.
+    done: (reached) => reached && stop === requested && steps.select(stop),
+  };
+}
 
 // Finds the target before advancing, so that a failed search leaves the run unchanged.
 async function stepToNextTarget(context: HandlerContext, run: LiveRun, unit: StepGranularity, generation: number): Promise<void> {

@@ -1,57 +1,11 @@
 // The playback loop. Executes the events up to the playback position, in time slices of a few milliseconds, then sleeps until the next
 // event is due. The wall clock affects how many events a slice runs, never which ones (rule T4). Playback slows down if the speed cannot be
 // sustained, and waits if browser storage lags too far behind.
-import { MICROS_PER_MILLI } from '../../base/index.ts';
 import type { Micros } from '../../base/units.ts';
 import { LAST_STEP_INDEX } from '../../core/view/board/step.ts';
 import type { EngineHostDeps, HandlerContext } from './handler-context.ts';
 import type { LiveRun } from './live-run.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
-
-/** The playback position in virtual time. It is paused, or advances with real time at `speed`. */
-export class Playhead {
-  playing = false;
-  speed = 1;
-  private anchor: Micros = 0;
-  /** Real time in ms at which the playback position was at the virtual time `anchor`. */
-  private anchoredAtMs = 0;
-  private readonly now: () => number;
-
-  constructor(now: () => number) {
-    this.now = now;
-  }
-
-  /** Returns the current virtual time. */
-  at(): Micros {
-    return this.playing ? Math.floor(this.anchor + (this.now() - this.anchoredAtMs) * MICROS_PER_MILLI * this.speed) : this.anchor;
-  }
-
-  set(at: Micros): void {
-    this.anchor = at;
-    this.anchoredAtMs = this.now();
-  }
-
-  play(speed: number): void {
-    this.set(this.at());
-    this.playing = true;
-    this.speed = speed;
-  }
-
-  pause(): void {
-    this.set(this.at());
-    this.playing = false;
-  }
-
-  setSpeed(speed: number): void {
-    this.set(this.at());
-    this.speed = speed;
-  }
-
-  /** Returns the real time in ms until playback reaches the virtual time `at`. */
-  millisTo(at: Micros): number {
-    return Math.max(0, (at - this.at()) / MICROS_PER_MILLI / this.speed);
-  }
-}
 
 /** Maximum time that the playback loop sleeps. A speed change or a user action wakes it earlier. */
 const MAX_SLEEP_MS = 500;
@@ -63,7 +17,7 @@ const MAX_COMMIT_LAG_MS = 300;
 const MAX_LAG_MS = 500;
 
 /** A condition that stops playback when the `holds` callback returns true. `done` is called exactly once, even if interrupted. */
-interface PlaybackStopCondition {
+export interface PlaybackStopCondition {
   readonly holds: () => boolean;
   readonly done?: (reached: boolean) => void;
   readonly maxEvents?: number;
@@ -78,6 +32,8 @@ export class PlaybackLoop {
   private until: PlaybackStopCondition | null = null;
   private eventsLeft = Infinity;
   private running = false;
+  /** The state through which the playhead glides at the automatic speed. */
+  private glideKey = '';
   private committedAt = Number.NEGATIVE_INFINITY;
   private wake: () => void = () => undefined;
 
@@ -86,11 +42,11 @@ export class PlaybackLoop {
   }
 
   /** Starts playback from the displayed state. Call only from the engine host's task queue. */
-  play(speed: number, until: PlaybackStopCondition | null = null): void {
+  play(speed: number, until: PlaybackStopCondition | null = null, tempo: number | null = null): void {
     this.endUntil(false);
     this.until = until;
     this.eventsLeft = until?.maxEvents ?? Infinity;
-    this.parts.playhead.play(speed);
+    this.parts.playhead.play(speed, tempo);
     this.parts.sender.changed(true);
     this.nudge();
     if (!this.running) this.loop().catch(this.parts.failed);
@@ -103,8 +59,8 @@ export class PlaybackLoop {
     if (run !== null) await run.recorder.commitAtTip(run.timeline);
   }
 
-  setSpeed(speed: number): void {
-    this.parts.playhead.setSpeed(speed);
+  setSpeed(speed: number, tempo: number | null): void {
+    this.parts.playhead.setSpeed(speed, tempo);
     this.parts.sender.changed(true);
     this.nudge();
   }
@@ -144,10 +100,17 @@ export class PlaybackLoop {
 
   // Runs one time slice and returns the ms until the next event is due.
   private async slice(): Promise<number> {
-    const { queue, playhead, sender } = this.parts;
+    const { playhead, sender } = this.parts;
     const run = this.parts.run();
     if (run === null || !playhead.playing) return 0;
     await this.commitIfDue(run);
+    const millis = await (playhead.tempo === null ? this.playAtFixedSpeed(run) : this.playAtAutomaticSpeed(run));
+    sender.flush(false);
+    return Math.min(MAX_SLEEP_MS, millis);
+  }
+
+  private async playAtFixedSpeed(run: LiveRun): Promise<number> {
+    const { queue, playhead, sender } = this.parts;
     const clock = queue.slice();
     const { timeline } = run;
     const horizon = playhead.at();
@@ -170,9 +133,35 @@ export class PlaybackLoop {
     }
     if (playhead.playing && behind) this.limitLag(timeline.nextAt() ?? horizon, horizon);
     sender.changed(true);
-    sender.flush(false);
     const next = timeline.nextAt();
-    return behind || next === null ? 0 : Math.min(MAX_SLEEP_MS, playhead.millisTo(next));
+    return behind || next === null ? 0 : playhead.millisTo(next);
+  }
+
+  /** Shows each state for its screen time, and each of an event's steps in turn. */
+  private async playAtAutomaticSpeed(run: LiveRun): Promise<number> {
+    const { queue, playhead, sender } = this.parts;
+    const { timeline, steps } = run;
+    const clock = queue.slice();
+    while (playhead.playing) {
+      const sibling = steps.nextOfSameEvent();
+      if (sibling === undefined && run.blockedReason() !== null) break;
+      const { event, index } = steps.position;
+      const key = [timeline.current.id, timeline.current.journal.length, event, index].join();
+      if (key !== this.glideKey || !playhead.isGliding) {
+        this.glideKey = key;
+        const { at } = timeline.shown;
+        playhead.glideTo(at, sibling === undefined ? timeline.nextAt()! : at, steps.screenSeconds());
+        sender.changed(true);
+      }
+      const millis = playhead.glideMillisLeft();
+      if (millis > 0 || clock.over()) return millis;
+      if (sibling !== undefined) steps.select({ event, index: sibling.index });
+      else if (run.forward() === null) break;
+      else steps.select({ event: event + 1, index: 0 });
+      if (this.until?.holds() === true) await this.finishUntil(run, true);
+    }
+    await this.pause();
+    return 0;
   }
 
   // Moves the playback position back so that event execution never lags behind it by more than `MAX_LAG_MS`.

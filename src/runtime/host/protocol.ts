@@ -274,6 +274,8 @@ export type EngineWorkerMessage =
       readonly shownAt: Micros;
       readonly playing: boolean;
       readonly speed: number;
+      /** Set at the automatic speed. The playhead then advances at `rate`, which holds only for this frame. */
+      readonly automatic?: { readonly tempo: number; readonly rate: number };
       readonly live: boolean;
     }
   /** `engine` is the version of the engine that executes the run. */

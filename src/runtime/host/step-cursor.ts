@@ -11,8 +11,9 @@ import type { Motion } from '../../core/view/board/motion.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { buildViewFrame } from '../../core/view/project-frame.ts';
 import { buildBoardFrame, buildMotion, toMarker, type BoardRequest } from '../../core/steps/project-board.ts';
+import { idleSeconds, planPassage } from '../../core/steps/pace.ts';
 
-export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly steps: boolean };
+export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly onlyAtSteps: boolean };
 
 /** `between` looks at no more events than this, so that it answers quickly. */
 const MAX_LISTED_EVENTS = 8_192;
@@ -29,6 +30,7 @@ export class StepCursor {
   private readonly timeline: Timeline;
   private cache: BranchSteps | null = null;
   private selected: StepPosition | null = null;
+  private passage: { readonly step: Step; readonly seconds: readonly number[] } | null = null;
   private move: Pick<Motion, 'from' | 'to'> | null = null;
 
   constructor(timeline: Timeline) {
@@ -39,6 +41,11 @@ export class StepCursor {
   get position(): StepPosition {
     const { event } = this.timeline.shown;
     return this.selected?.event === event ? this.selected : { event, index: 0 };
+  }
+
+  /** Whether the displayed event was reached by a move to a step or at the automatic speed. */
+  get isSelected(): boolean {
+    return this.selected?.event === this.timeline.shown.event;
   }
 
   /** `from` is the event at which a motion to the position starts. */
@@ -68,10 +75,24 @@ export class StepCursor {
     return [...this.steps().index.between(from, Math.min(to, from + MAX_LISTED_EVENTS))].map(toMarker);
   }
 
-  /** Playback at a fixed speed has no steps, because they would change faster than anyone can read. */
-  board(request: BoardOptions, isPlaying: boolean): BoardFrame {
+  nextOfSameEvent(): Step | undefined {
+    const next = this.next();
+    return next?.event === this.position.event ? next : undefined;
+  }
+
+  /** Returns how long the automatic speed shows the displayed state. */
+  screenSeconds(): number {
     const { source, index } = this.steps();
-    return buildBoardFrame(this.timeline.shown, source, isPlaying || !request.steps ? null : index, {
+    const [[step], next] = [index.upTo(this.position, 1), this.next()];
+    if (step === undefined || next === undefined) return idleSeconds(this.timeline.shown, source);
+    if (this.passage?.step !== step) this.passage = { step, seconds: planPassage(source, step, next) };
+    return this.passage.seconds[this.position.event - step.event] ?? 0;
+  }
+
+  /** Fast playback has no steps, because they would change faster than anyone can read. */
+  board(request: BoardOptions, isFast: boolean): BoardFrame {
+    const { source, index } = this.steps();
+    return buildBoardFrame(this.timeline.shown, source, isFast ? null : index, {
       ...request,
       stepIndex: this.position.index,
     });

@@ -7,7 +7,7 @@ import { HostTestPage } from './testing.ts';
 async function openStory(id: string): Promise<HostTestPage> {
   const { title, text } = findBuiltInScenario(id)!;
   const page = await HostTestPage.open(undefined, { fallback: { title, scenario: text } });
-  await page.request('board', { view: 'both', steps: true });
+  await page.request('board', { view: 'both' });
   return page;
 }
 

@@ -10,7 +10,6 @@ import { describeInput } from '../../core/narration/describe-input.ts';
 import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import type { ProtocolUiStrings } from '../../core/sim/protocol-texts.ts';
 import type { LiveRun } from './live-run.ts';
-import type { Playhead } from './playback-loop.ts';
 import type { EngineWorkerMessage, Notice, RunLoadProgress, RunViewModel, BranchViewModel } from './protocol.ts';
 import { describeLatestEvent } from './describe-checked-event.ts';
 import { formatViolationLine } from '../../core/checks/findings.ts';
@@ -20,6 +19,7 @@ import type { BoardOptions } from './step-cursor.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import type { EngineHostDeps } from './handler-context.ts';
 import type { LogViewport } from '../../core/view/project-log.ts';
+import type { Playhead } from './playhead.ts';
 
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
 const summarizeBranchForUi = (t: Timeline, b: Branch): BranchViewModel => ({
@@ -45,6 +45,7 @@ function describeDivergence(b: Branch, texts: ProtocolUiStrings): string {
 
 /** Minimum interval between run updates during playback. */
 const RUN_UPDATE_INTERVAL_MS = 200;
+const MAX_SPEED_WITH_STEPS = 0.2;
 
 export class PageUpdateSender {
   view: LogViewport = { firstSlot: null, slots: 16 };
@@ -151,17 +152,34 @@ export class PageUpdateSender {
     const frame = {
       ...buildDisplayedFrame(run.timeline, this.view),
       ...(violationCause === null ? {} : { violationCause }),
-      ...(this.board === null ? {} : { board: run.steps.board(this.board, this.playhead.playing) }),
+      ...this.boardOf(run),
     };
     const motion = run.steps.takeMotion(frame.board);
     if (notices.length > 0) messages.push(() => ({ type: 'notice', notice: knownFaultNotice(notices) }));
     const live = run.timeline.atTip;
-    const { playing, speed } = this.playhead;
+    const { playing, speed, tempo, rate } = this.playhead;
     messages.push(() => {
       this.sentPlaying = playing;
-      return { type: 'frame', frame, ...(motion && { motion }), shownAt: clampToFrame(frame, this.playhead.at()), playing, speed, live };
+      return {
+        type: 'frame',
+        frame,
+        ...(motion && { motion }),
+        shownAt: clampToFrame(frame, this.playhead.at()),
+        playing,
+        speed,
+        ...(tempo !== null && { automatic: { tempo, rate } }),
+        live,
+      };
     });
     return messages;
+  }
+
+  private boardOf({ steps }: LiveRun): Pick<Frame, 'board'> {
+    const { board } = this;
+    const { playing, speed, tempo } = this.playhead;
+    const followsSteps = playing ? tempo !== null : steps.isSelected;
+    if (board === null || (board.onlyAtSteps && !followsSteps)) return {};
+    return { board: steps.board(board, playing && tempo === null && speed > MAX_SPEED_WITH_STEPS) };
   }
 
   /** Describes the faults up to the displayed event. `notices` is empty unless one of the faults is new to the page. */

@@ -3,17 +3,13 @@ import { errorMessageOf, type EventNumber, type Micros, type NodeId } from '../.
 import type { ConfigFieldName, SimulationInput } from '../../core/sim/types.ts';
 import type { MembershipPolicy, Operation, ReadMode } from '../../consensus/index.ts';
 import type { EngineRequest, StepGranularity } from '../../runtime/host/protocol.ts';
-import { assignedBookmark, findAdjacentBookmark } from './bookmark-queries.ts';
+import { assignedBookmark } from './bookmark-queries.ts';
 import { engine, EngineLostError } from './engine-client.ts';
-import { latestSimFrame } from './frame-source.ts';
 import { showNotice } from './notices.ts';
 import { useRunState } from './run-state.ts';
-import { standalonePageData } from './standalone.ts';
 import { coalesceCalls } from './throttle.ts';
 import { setPanelOpen, useUiState, type SelectedItem } from './ui-state.ts';
 
-const MIN_SPEED = 0.01;
-const MAX_SPEED = 100;
 /** Limits pending steps, so that holding down a key does not build a long queue. */
 const MAX_STEPS_WAITING = 2;
 
@@ -26,50 +22,6 @@ export async function requestOrShowError<T>(title: string, request: () => Promis
     if (!(error instanceof EngineLostError)) showNotice({ id: `refused:${title}`, tone, title, text: errorMessageOf(error) });
     return null;
   }
-}
-
-export async function startPlayback(speed = useRunState.getState().speed): Promise<void> {
-  // A standalone page is a recording, so playback pauses at its end. Playing again continues from there.
-  const until = useUiState.getState().lecture === 'off' ? {} : untilNextBookmark();
-  await requestOrShowError(
-    'Could not start playback',
-    () => engine.request('play', { speed, toTip: standalonePageData !== null, ...until }),
-    'info',
-  );
-}
-
-/** Returns the playback option that pauses a lecture at its next bookmark. */
-function untilNextBookmark(): { readonly until?: EventNumber } {
-  const { run } = useRunState.getState();
-  const frame = latestSimFrame();
-  const next = run === null || frame === null ? undefined : findAdjacentBookmark(run, frame.event, 1);
-  return next === undefined ? {} : { until: next.event };
-}
-export async function pausePlayback(): Promise<void> {
-  await requestOrShowError('Could not pause', () => engine.request('pause'));
-}
-export const togglePlay = (): Promise<void> => (useRunState.getState().playing ? pausePlayback() : startPlayback());
-
-const sendSpeed = coalesceCalls((speed: number) => engine.request('speed', { speed }));
-
-export async function setSpeed(speed: number): Promise<void> {
-  const clamped = Math.min(MAX_SPEED, Math.max(MIN_SPEED, speed));
-  useRunState.setState({ speed: clamped });
-  await requestOrShowError('Could not change the speed', () => sendSpeed(clamped));
-}
-
-/** Round speed values that the slider and the [ and ] keys snap to. */
-export const PLAYBACK_SPEEDS = [MIN_SPEED, 0.02, 0.03, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, MAX_SPEED] as const;
-
-export function nearestSpeedIndex(speed: number): number {
-  const distance = (i: number): number => Math.abs(Math.log(PLAYBACK_SPEEDS[i]! / speed));
-  return PLAYBACK_SPEEDS.reduce((best, _, i) => (distance(i) < distance(best) ? i : best), 0);
-}
-
-/** Selects the next faster (1) or slower (-1) speed. */
-export function changeSpeed(direction: 1 | -1): Promise<void> {
-  const index = nearestSpeedIndex(useRunState.getState().speed);
-  return setSpeed(PLAYBACK_SPEEDS[index + direction] ?? PLAYBACK_SPEEDS[index]!);
 }
 
 const steps = { waiting: 0 };
@@ -280,9 +232,9 @@ const PLAYHEAD_REQUESTS: ReadonlySet<EngineRequest['type']> = new Set([
   'move-run',
 ]);
 
-engine.onRequest = (type) => {
+engine.requestListeners.add((type) => {
   if (PLAYHEAD_REQUESTS.has(type)) stepHistory.length = 0;
-};
+});
 
 /** Seeks to the playhead position before the last step. Returns false if no step is recorded. */
 async function undoLastStep(): Promise<boolean> {

@@ -4,7 +4,7 @@ import type { EngineRequest } from '../../runtime/host/protocol.ts';
 import { bookmarkAt } from './bookmark-queries.ts';
 import { engine } from './engine-client.ts';
 import { useRunState, type RunState } from './run-state.ts';
-import { useUiState, type UiState } from './ui-state.ts';
+import { showsCaptions, useUiState, type UiState } from './ui-state.ts';
 
 type BoardRequest = Omit<Extract<EngineRequest, { type: 'board' }>, 'type'>;
 
@@ -17,10 +17,9 @@ function chooseBoardView({ lessonHighlight, lecture, boardView }: UiState, { run
 /** Decides what the board shows. The engine adds the matching data to its frames. */
 export function buildBoardRequest(ui: UiState, run: RunState): BoardRequest {
   const isInLesson = ui.lesson !== '' && ui.lecture === 'off';
-  const isShown = ui.view === 'guided' || ui.embed || ui.lecture !== 'off';
-  return isShown
-    ? { view: chooseBoardView(ui, run), steps: true, slots: isInLesson ? (ui.lessonHighlight?.slots ?? []) : [] }
-    : { view: null, steps: false };
+  return showsCaptions(ui)
+    ? { view: chooseBoardView(ui, run), slots: isInLesson ? (ui.lessonHighlight?.slots ?? []) : [] }
+    : { view: 'both', onlyAtSteps: true };
 }
 
 /** Keeps the engine informed from now on. A new run or worker may have a new host, which needs the request again. */
@@ -30,7 +29,7 @@ export function startBoardRequests(): void {
     const [ui, run] = [useUiState.getState(), useRunState.getState()];
     if (run.engine !== 'ready' || ui.lecture === 'projector') return void (sent = '');
     const request = buildBoardRequest(ui, run);
-    const key = request.view === null ? '' : JSON.stringify([request, run.run?.session]);
+    const key = JSON.stringify([request, run.run?.session]);
     if (key === sent) return;
     sent = key;
     // A frozen engine rejects the request, and the board then draws its plain frames.

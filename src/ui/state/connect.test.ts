@@ -28,7 +28,7 @@ it('shows a bookmark’s view only at its event, also in a lecture', () => {
 
 it('follows a lesson’s highlight', () => {
   const lessonHighlight = { panel: 'log', nodes: [], slots: [7], clients: [], view: 'space-time' } as const;
-  expect(requestAt(0, { lesson: 'gaps', lessonHighlight })).toEqual({ view: 'space-time', steps: true, slots: [7] });
+  expect(requestAt(0, { lesson: 'gaps', lessonHighlight })).toEqual({ view: 'space-time', slots: [7] });
 });
 
 it('starts only a first visit in the guided view', () => {

@@ -14,7 +14,7 @@ import { handleRunTakenOver } from './other-tabs.ts';
 import { currentPlaybackPosition } from './page-lifecycle.ts';
 import { makeBrowserPaintDeps, makePaintScheduler } from './paint-scheduler.ts';
 import { PlaybackSpeedMeter } from './playback-speed-meter.ts';
-import { useRunState } from './run-state.ts';
+import { isOnFrozenEngine, useRunState } from './run-state.ts';
 import { updateMotion } from './step-motion.ts';
 import { getEngineStartOptions, rememberOpenRun } from './tab-state.ts';
 import { useUiState } from './ui-state.ts';
@@ -24,10 +24,16 @@ export function startRenderLoop(painted: () => void): void {
   frameSource.connect({
     schedule: makePaintScheduler(makeBrowserPaintDeps()),
     now: () => performance.now(),
-    publish: ({ frame, motion, playing, speed, live }) => {
-      updateMotion(playing ? null : useRunState.getState().frame, frame, motion);
+    publish: ({ frame, motion, playing, speed, automatic, live }) => {
+      updateMotion(playing ? null : useRunState.getState().frame, frame, motion, useRunState.getState().playing);
       // During playback, use the speed that the engine reports. While paused, keep the speed selected in the UI.
-      useRunState.setState({ frame, playing, live, ...(playing ? { speed } : {}) });
+      useRunState.setState({
+        frame,
+        playing,
+        live,
+        ...(playing && { speed }),
+        ...(playing && !isOnFrozenEngine() && { tempo: automatic?.tempo ?? null }),
+      });
     },
     painted,
     onPaintError: reportDisplayError,
@@ -74,9 +80,10 @@ function updateOpeningProgress(progress: RunLoadProgress | null): void {
 const trueSpeed = new PlaybackSpeedMeter();
 
 function handleFrame(message: ViewUpdateMessage): void {
-  const speed = trueSpeed.record(message, performance.now());
+  const speed = trueSpeed.record({ ...message, playing: message.playing && message.automatic === undefined }, performance.now());
   if (speed !== useRunState.getState().trueSpeed) useRunState.setState({ trueSpeed: speed });
-  frameSource.accept(message);
+  const { motion } = message;
+  frameSource.accept(motion === undefined ? message : { ...message, motion: { ...motion, fromTime: frameSource.virtualNow() } });
 }
 
 const listener: Parameters<typeof engine.begin>[1] = {

@@ -70,7 +70,8 @@ export class EngineClient {
   #silentTicks = 0;
   #crashCount = 0;
   #ticksSinceCrash = 0;
-  onRequest: (type: Kind) => void = () => undefined;
+  /** Called just before each request is sent. */
+  readonly requestListeners = new Set<(type: Kind) => void>();
   #watchdog: ReturnType<typeof setInterval> | null = null;
 
   /**
@@ -108,7 +109,7 @@ export class EngineClient {
   request<K extends Kind>(type: K, ...rest: Rest<K>): Promise<EngineReplies[K]> {
     const worker = this.#worker;
     if (worker === null) return Promise.reject(new EngineLostError('The engine is not running.'));
-    this.onRequest(type);
+    for (const listener of this.requestListeners) listener(type);
     const id = this.#nextId++;
     const reply = new Promise<EngineReplies[Kind]>((resolve, reject) => this.#pending.set(id, { type, resolve, reject }));
     worker.postMessage({ ...(rest[0] ?? {}), type, id } as unknown as EngineRequestMessage);

@@ -29,6 +29,8 @@ export const ANIMATION_CUTOFF_SPEED = 20;
 /** A view update that is late by less than this much real time does not move the playhead backward. */
 const BACKWARD_TOLERANCE_MS = 120;
 
+const rateOf = ({ automatic, speed }: ViewUpdateMessage): number => automatic?.rate ?? speed;
+
 export class FrameSource {
   #host: RenderLoopDeps | null = null;
   #painters = new Set<PaintCallback>();
@@ -115,7 +117,7 @@ export class FrameSource {
     const m = this.#message;
     if (m === null || this.#host === null) return 0;
     if (!m.playing) return m.shownAt;
-    const t = this.#anchor + (this.#host.now() - this.#since) * MICROS_PER_MILLI * m.speed;
+    const t = this.#anchor + (this.#host.now() - this.#since) * MICROS_PER_MILLI * rateOf(m);
     return m.frame.nextAt === null ? t : Math.min(t, m.frame.nextAt);
   }
 
@@ -123,7 +125,7 @@ export class FrameSource {
   #continues(last: ViewUpdateMessage, next: ViewUpdateMessage, before: Micros): boolean {
     if (!last.playing || !next.playing || next.frame.event < last.frame.event) return false;
     const ahead = before - next.shownAt;
-    return ahead > 0 && ahead < BACKWARD_TOLERANCE_MS * MICROS_PER_MILLI * next.speed;
+    return ahead > 0 && ahead < BACKWARD_TOLERANCE_MS * MICROS_PER_MILLI * rateOf(next);
   }
 
   #wake(): void {
@@ -165,7 +167,12 @@ export class FrameSource {
   #publish(message: ViewUpdateMessage, host: RenderLoopDeps): void {
     const last = this.#published;
     if (last === message) return;
-    const changed = last === null || last.playing !== message.playing || last.speed !== message.speed || last.live !== message.live;
+    const changed =
+      last === null ||
+      last.playing !== message.playing ||
+      last.speed !== message.speed ||
+      last.automatic?.tempo !== message.automatic?.tempo ||
+      last.live !== message.live;
     const due = !message.playing || changed || host.now() - this.#publishedAt >= publishIntervalMs(message.speed);
     if (!due) return;
     this.#published = message;

@@ -10,6 +10,10 @@ import { saveRunAsFile } from './save-run.ts';
 import { leaveLesson, useUiState } from './ui-state.ts';
 import { confirmReplaceRun } from './unsaved-changes.ts';
 import { runTransition } from './transitions.ts';
+import { selectedSpeed } from './speed.ts';
+import { isStory } from './saved-run.ts';
+import { assignedBookmark } from './bookmark-queries.ts';
+import { isMotionReduced } from '../kit/reduced-motion.ts';
 
 /** Result of opening a run. On failure, `error` is a message for the caller to display. */
 export type OpenRunResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
@@ -48,12 +52,22 @@ export async function replaceRun(
 /** Returns whether the page is being presented to a class. Runs then open paused. */
 export const isPresentingToClass = ({ presenter, lecture } = useUiState.getState()): boolean => presenter || lecture !== 'off';
 
-/** The guided view waits for the user to press Next. */
-export const startsPaused = (ui = useUiState.getState()): boolean => isPresentingToClass(ui) || ui.view === 'guided' || ui.embed;
+/** In the guided view, only a story plays by itself. Any other run waits for Next or Play. */
+export function startsPaused(ui = useUiState.getState()): boolean {
+  const { run, frame } = useRunState.getState();
+  if (isPresentingToClass(ui) || ui.embed || isMotionReduced() || assignedBookmark(run) !== undefined) return true;
+  return ui.view === 'guided' && !isStory(frame);
+}
+
+interface PlayOptions {
+  readonly paused?: boolean;
+  /** Null plays at the fixed speed. */
+  readonly tempo?: null;
+}
 
 // Plays the newly opened run, unless it starts paused. A finished run stays at its end.
-const playOrPause = (paused = startsPaused()): Promise<null> =>
-  paused ? engine.request('pause') : engine.request('play', { speed: useRunState.getState().speed, mayStand: true });
+const playOrPause = ({ paused = startsPaused(), ...speed }: PlayOptions = {}): Promise<null> =>
+  paused ? engine.request('pause') : engine.request('play', { ...selectedSpeed(), ...speed, mayStand: true });
 
 const openScenario = (
   title: string,
@@ -63,9 +77,9 @@ const openScenario = (
 ): Promise<OpenRunResult> =>
   replaceRun(`“${verbatim(title)}”`, () => engine.request('open-scenario', { title, scenario }).then(afterOpening), options);
 
-/** Opens a scenario and plays it at the selected speed. It stays paused when presenting and in the guided view. */
-export const openAndPlayScenario = (title: string, text: string, paused?: boolean): Promise<OpenRunResult> =>
-  openScenario(title, text, () => playOrPause(paused));
+/** Opens a scenario and plays it at the selected speed. By default, `startsPaused` decides whether it stays paused. */
+export const openAndPlayScenario = (title: string, text: string, options?: PlayOptions): Promise<OpenRunResult> =>
+  openScenario(title, text, () => playOrPause(options));
 
 /** Opens a scenario, seeks back to virtual time `at` and plays toward its end. */
 export const openScenarioAtTime = (title: string, text: string, at: Micros): Promise<OpenRunResult> =>

@@ -44,7 +44,7 @@ export function watchPageLifecycle(): void {
 }
 
 async function restoreAfterPageShow(): Promise<void> {
-  const { playing, speed } = useRunState.getState();
+  const { playing, speed, tempo } = useRunState.getState();
   await engine.restart();
-  if (playing && useUiState.getState().playOnStart) await engine.request('play', { speed });
+  if (playing && useUiState.getState().playOnStart) await engine.request('play', { speed, tempo });
 }

@@ -4,7 +4,6 @@ import { seekToEvent } from './actions.ts';
 import { runCommand } from './commands.ts';
 import { dismissNotice, showNotice } from './notices.ts';
 import { useRunState } from './run-state.ts';
-import { stopStepPlayback } from './step-playback.ts';
 import { useUiState } from './ui-state.ts';
 
 export function offerPlayFromStart(): void {
@@ -28,7 +27,6 @@ export function offerPlayFromStart(): void {
 }
 
 async function playFromStart(): Promise<void> {
-  stopStepPlayback();
   await seekToEvent(0);
   if (!useRunState.getState().playing) runCommand('play');
 }

@@ -39,6 +39,8 @@ export interface RunState {
   readonly playing: boolean;
   /** Playback speed in virtual seconds per real second. 0.05 is 1/20 of real time. */
   readonly speed: number;
+  /** The multiplier of the automatic speed, or null if the run plays at `speed`. */
+  readonly tempo: number | null;
   /** Achieved speed if this machine cannot reach `speed`, otherwise null. */
   readonly trueSpeed: number | null;
   /** True if the playhead is at the tip of the branch, where playing generates new events. */
@@ -67,6 +69,7 @@ export const useRunState = create<RunState>()(() => ({
   earlierEngine: null,
   playing: false,
   speed: DEFAULT_PLAYBACK_SPEED,
+  tempo: null,
   trueSpeed: null,
   live: true,
   notices: [],

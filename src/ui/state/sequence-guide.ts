@@ -5,10 +5,12 @@ import type { StepPosition } from '../../core/view/board/step.ts';
 
 export type StepTarget = 'next' | 'previous' | StepPosition;
 
-/** A lesson or a lecture that leads through the sequence. The step bar, the arrow keys and Play all call its `move`. */
+/** A lesson or a lecture that leads through the sequence. The step bar and the arrow keys call its `move`. */
 export interface SequenceGuide {
-  /** Usually does the guide's own work at a stop, and otherwise calls `moveInSequence`. Resolves to false to end Play. */
+  /** Usually does the guide's own work at a stop, and otherwise calls `moveInSequence`. Resolves to false at a stop or the end. */
   readonly move: (to: StepTarget) => Promise<boolean>;
+  /** Replaces what Play does. */
+  readonly play?: () => Promise<void>;
   /** Replaces the run's sequence in the step bar. `move` then gets the positions of these items. */
   readonly sequence?: NearbySequence;
   /** Replaces the description of the last event where there is no step. */

@@ -165,3 +165,6 @@ export const setEmbedMode = (embed: boolean): void => useUiState.setState({ embe
 export const showAllPanels = (): void => useUiState.setState({ view: 'panels' });
 
 export const toggleGuidedView = (): void => useUiState.setState((c) => ({ view: c.view === 'guided' ? 'panels' : 'guided' }));
+
+/** Whether the page shows the board with its caption, and not All panels. */
+export const showsCaptions = ({ view, embed, lecture }: UiState): boolean => view === 'guided' || embed || lecture !== 'off';

@@ -2,11 +2,12 @@
 import { create } from 'zustand';
 import type { WhyAnswer, WhyQuestion } from '../../core/steps/why/answer-why.ts';
 import type { StepPosition } from '../../core/view/board/step.ts';
-import { pausePlayback, requestOrShowError } from './actions.ts';
+import { requestOrShowError } from './actions.ts';
 import { engine } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';
 import { currentBranchKey, useRunState, type RunState } from './run-state.ts';
-import { moveInSequence, stopStepPlayback } from './step-playback.ts';
+import { moveInSequence } from './step-playback.ts';
+import { pausePlayback } from './playback.ts';
 
 export interface OpenQuestion {
   readonly question: WhyQuestion;
@@ -21,7 +22,6 @@ export interface OpenQuestion {
 export const useWhyQuestion = create<{ readonly open: OpenQuestion | null }>()(() => ({ open: null }));
 
 export async function askWhy(question: WhyQuestion, opener: HTMLElement | null): Promise<void> {
-  stopStepPlayback();
   if (useRunState.getState().playing) await pausePlayback();
   const answer = await requestOrShowError('Could not answer that', () => engine.request('why', { question }), 'info');
   const frame = latestSimFrame();

@@ -56,8 +56,4 @@ export const MENU_SCREENSHOTS: ScreenshotSetups = {
     await t.lab.command('Theme, panels and notation…');
     await expect(t.page.getByRole('dialog')).toBeVisible();
   },
-  'menu-speed': async (t) => {
-    await t.open();
-    if (t.phone) await openMenu(t, /^Speed /);
-  },
 };

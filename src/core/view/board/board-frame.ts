@@ -7,7 +7,7 @@ import type { BallotViewModel, Frame, LogViewModel } from '../frame.ts';
 import type { LogViewport } from '../project-log.ts';
 import type { SpaceTimeData } from '../space-time/model.ts';
 
-export type StepMarker = Pick<Step, 'event' | 'index' | 'kind' | 'label' | 'headline' | 'episode'> & {
+export type StepMarker = Pick<Step, 'event' | 'index' | 'at' | 'kind' | 'label' | 'headline' | 'episode'> & {
   /** The command that the step is about, such as `x=1`, if there is exactly one. It tells apart steps with the same label. */
   readonly command?: string;
 };

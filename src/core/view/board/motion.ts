@@ -4,7 +4,7 @@ import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { Frame } from '../frame.ts';
 import { focusOfStep } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
-import { isRoutineStep } from './step.ts';
+import { isRoutineStep, type Step } from './step.ts';
 
 export interface Motion {
   /** The displayed events before and after the move. `to` is the lower one for Back. */
@@ -12,6 +12,8 @@ export interface Motion {
   readonly to: EventNumber;
   /** The consecutive states that lead to the later of the two events, without that event. A long way starts with a cut. */
   readonly frames: readonly Frame[];
+  /** The playhead's time before the move, which can lie between two events. */
+  readonly fromTime?: Micros;
 }
 
 type MotionPicture = Pick<BoardScene, 'frame' | 't'>;
@@ -25,15 +27,31 @@ const REVERSE_SPEED = 2;
 /** After the events, the step's new messages leave their senders. */
 export const ENTRY_SECONDS = 0.3;
 
-/** Returns the screen time that a state needs until `end`: for its messages and disks, and for its timers and heartbeats. */
-function measureState({ at, flights, nodes, config }: Frame, end: Micros): { readonly busy: number; readonly waiting: number } {
-  const share = (from: Micros, to: Micros): number => Math.max(0, Math.min(end, to) - at) / Math.max(1, to - from);
-  const longestFlight = (isHeartbeat: boolean): number =>
-    Math.max(0, ...flights.filter((f) => (f.shape === 'heartbeat') === isHeartbeat).map((f) => share(f.sentAt, f.arrivesAt)));
-  const disks = nodes.flatMap(({ disk }) => disk.sync ?? disk.replay ?? []).map(({ began, dueAt }) => share(began, dueAt));
+/** The virtual times at which a flight, an fsync or a replay begins and ends. */
+export type Span = readonly [from: Micros, to: Micros];
+
+/** Returns the largest share of any span that passes during `state`. */
+const largestShare = ([at, end]: Span, spans: readonly Span[]): number =>
+  spans.reduce((largest, [from, to]) => Math.max(largest, (Math.min(end, to) - at) / Math.max(1, to - from)), 0);
+
+/** Returns the screen time that a state needs so that the eye can follow its messages and disks. */
+export const busySeconds = (state: Span, messages: readonly Span[], disks: readonly Span[]): number =>
+  Math.max(SECONDS.message * largestShare(state, messages), SECONDS.disk * largestShare(state, disks));
+
+/** A state's screen time: for its messages and disks, and for its timers and heartbeats. */
+export interface ScreenTime {
+  readonly busy: number;
+  readonly waiting: number;
+}
+
+function measureState({ flights, nodes, config }: Frame, state: Span): ScreenTime {
+  const spansOf = (isHeartbeat: boolean): Span[] =>
+    flights.filter((f) => (f.shape === 'heartbeat') === isHeartbeat).map((f) => [f.sentAt, f.arrivesAt]);
+  const disks = nodes.flatMap(({ disk }) => disk.sync ?? disk.replay ?? []).map(({ began, dueAt }): Span => [began, dueAt]);
+  const timeoutShare = Math.min(1, (state[1] - state[0]) / config.electionTimeoutMicros);
   return {
-    busy: Math.max(SECONDS.message * longestFlight(false), SECONDS.disk * Math.max(0, ...disks)),
-    waiting: Math.max(SECONDS.heartbeat * longestFlight(true), SECONDS.timeout * Math.min(1, (end - at) / config.electionTimeoutMicros)),
+    busy: busySeconds(state, spansOf(false), disks),
+    waiting: Math.max(SECONDS.heartbeat * largestShare(state, spansOf(true)), SECONDS.timeout * timeoutShare),
   };
 }
 
@@ -45,9 +63,10 @@ export interface MotionSchedule {
 }
 
 /** `destination` is the frame at which the motion ends. */
-export function scheduleMotion({ from, to, frames }: Motion, destination: Frame): MotionSchedule {
+export function scheduleMotion({ from, to, frames, fromTime = 0 }: Motion, destination: Frame): MotionSchedule {
   const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
-  const needs = frames.map((frame) => measureState(frame, frame.nextAt!));
+  const spans = frames.map(({ at, nextAt }): Span => [to < from ? at : Math.min(nextAt!, Math.max(at, fromTime)), nextAt!]);
+  const needs = frames.map((frame, i) => measureState(frame, spans[i]!));
   const waitingScale = Math.min(1, MAX_SECONDS.waiting / sum(needs.map(({ waiting }) => waiting)));
   const weights = needs.map(({ busy, waiting }) => Math.max(busy, waiting * waitingScale));
   const total = sum(weights);
@@ -59,8 +78,8 @@ export function scheduleMotion({ from, to, frames }: Motion, destination: Frame)
     let position = total * (to < from ? 1 - elapsed / seconds : elapsed / seconds);
     let i = 0;
     for (; i < frames.length - 1 && position >= weights[i]!; i++) position -= weights[i]!;
-    const frame = frames[i]!;
-    return { frame, t: frame.at + (frame.nextAt! - frame.at) * Math.min(1, position / (weights[i]! || 1)) };
+    const [start, end] = spans[i]!;
+    return { frame: frames[i]!, t: start + (end - start) * Math.min(1, position / (weights[i]! || 1)) };
   };
   return { seconds, pictureAt };
 }
@@ -76,4 +95,11 @@ export function sceneDuringMotion(schedule: MotionSchedule, origin: Frame, desti
     highlight: destination.highlight ?? { nodes: [], slots: focusOfStep(destination.step), clients: [] },
     motion: { ends: [{ frame: origin, step: origin.board?.step ?? null }, destination] },
   };
+}
+
+/** Returns the step whose caption is shown. Once time has passed, what it says about each node and its arrived messages is out of date. */
+export function stepToDraw({ board, at }: Frame): Step | null {
+  const step = board?.recentStep ?? null;
+  if (step === null || step.at === at) return step;
+  return { ...step, captions: {}, messages: (step.messages ?? []).filter(({ fate }) => fate === 'sent') };
 }

@@ -65,3 +65,6 @@ export function sequenceUpToQuestion<S extends Stop>(
   const last = sequence.later.findIndex(({ stop }) => stop !== null && isUnanswered(stop));
   return last < 0 ? sequence : { ...sequence, later: sequence.later.slice(0, last + 1) };
 }
+
+/** False only if the frame lists its steps, and neither a step nor a chapter follows. */
+export const mayHaveNextStep = (board: BoardFrame | undefined): boolean => !board?.recentStep || board.later.length > 0;

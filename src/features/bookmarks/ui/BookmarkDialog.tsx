@@ -7,7 +7,6 @@ import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { useFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
-import { pausePlayback } from '../../../ui/state/actions.ts';
 import { goToBookmark } from '../../../ui/state/step-playback.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
@@ -18,6 +17,7 @@ import { ANNOTATION_LIMITS, type BookmarkAnswer, type BookmarkQuestion } from '.
 import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.ts';
 import { answerOptionLetter } from '../../../core/view/labels.ts';
 import './notes.css';
+import { pausePlayback } from '../../../ui/state/playback.ts';
 
 export function BookmarkDialog() {
   const place = useEditedBookmark((e) => e.location);

@@ -7,7 +7,7 @@ import { MODEL_CHECKER_FAULTS, ZERO_FAULT_COUNTS, type ExplorationBoundName, typ
 import { showNotice } from '../../../ui/state/notices.ts';
 import type { ExplorationReport } from '../job/explore.ts';
 import type { ReproducedFinding } from '../model/replay.ts';
-import { requestOrShowError, startPlayback } from '../../../ui/state/actions.ts';
+import { requestOrShowError } from '../../../ui/state/actions.ts';
 import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { requestSolver } from '../../../ui/state/solver-access.ts';
@@ -20,6 +20,7 @@ import { downloadText } from '../../../ui/state/download.ts';
 import { compressLinkPayload } from '../../../ui/state/share-link.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';
 import { makeMeasurementLinkHandler } from '../../sweep/state/measurement-links.ts';
+import { startPlayback } from '../../../ui/state/playback.ts';
 
 /** What an exploration started from. The run and the form may have changed since. */
 export interface ExplorationStart {

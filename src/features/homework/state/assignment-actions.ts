@@ -2,7 +2,7 @@
 import { replaceUnsafeFileNameCharacters } from '../../../base/index.ts';
 import type { BookmarkViewModel, EngineReplies } from '../../../runtime/host/protocol.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
-import { requestOrShowError, pausePlayback } from '../../../ui/state/actions.ts';
+import { requestOrShowError } from '../../../ui/state/actions.ts';
 import { downloadText } from '../../../ui/state/download.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { showNotice } from '../../../ui/state/notices.ts';
@@ -10,6 +10,7 @@ import { openTraceFile } from '../../../ui/state/open-file.ts';
 import { buildTraceLink } from '../../../ui/state/share-link.ts';
 import type { SharedItem } from '../../../ui/state/share.ts';
 import { printDraft, useAssignmentDraft, type AssignmentDraft } from './assignment-draft.ts';
+import { pausePlayback } from '../../../ui/state/playback.ts';
 
 export const requestAssignment = (draft: AssignmentDraft): Promise<EngineReplies['assignment']> =>
   engine.request('assignment', { title: draft.title.trim() || 'An assignment', text: printDraft(draft) });

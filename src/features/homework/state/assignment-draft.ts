@@ -5,10 +5,10 @@ import { currentNotation, notate, sameJson } from '../../../base/index.ts';
 import { ALLOW_WORDS, DEFAULT_ALLOWED } from '../../../core/scenario/allowed-actions.ts';
 import { parseAssignment, pointsOfGoal, printAssignment, withDefaultNodeNames } from '../../../core/scenario/assignment.ts';
 import type { BookmarkViewModel } from '../../../runtime/host/protocol.ts';
-import { pausePlayback } from '../../../ui/state/actions.ts';
 import { bookmarkAt } from '../../../ui/state/bookmark-queries.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { persistDraft } from '../../../ui/state/form-drafts.ts';
+import { pausePlayback } from '../../../ui/state/playback.ts';
 
 const WordsSchema = v.pipe(v.array(v.string()), v.readonly());
 /** The defaults are the values of a new draft. */

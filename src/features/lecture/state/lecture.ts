@@ -2,7 +2,6 @@
 // starts.
 import { create } from 'zustand';
 import type { BookmarkViewModel, RunViewModel } from '../../../runtime/host/protocol.ts';
-import { pausePlayback } from '../../../ui/state/actions.ts';
 import { bookmarksOnBranchPath, findAdjacentBookmark } from '../../../ui/state/bookmark-queries.ts';
 import { reportDisplayError } from '../../../ui/state/error-reports.ts';
 import { dismissNotice, showNotice } from '../../../ui/state/notices.ts';
@@ -10,10 +9,11 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { getCurrentBookmark, respondToBookmark, revealAnswer, useBookmarkResponses } from '../../../ui/state/open-question.ts';
 import { frameSource, latestSimFrame } from '../../../ui/state/frame-source.ts';
 import { useSequenceGuide, type StepTarget } from '../../../ui/state/sequence-guide.ts';
-import { goToBookmark, moveInSequence, stopStepPlayback, type BookmarkLocation } from '../../../ui/state/step-playback.ts';
+import { goToBookmark, moveInSequence, type BookmarkLocation } from '../../../ui/state/step-playback.ts';
 import { leaveLesson, selectPhoneLessonTab, useUiState } from '../../../ui/state/ui-state.ts';
 import type { LessonResumePoint } from './lesson-lecture.ts';
 import { closeProjector, connectProjector, markProjectorOpening, useAudience } from './projector.ts';
+import { pausePlayback } from '../../../ui/state/playback.ts';
 
 /** A move that skipped steps or changed the branch or the run. Back reverses it as a whole. */
 interface Jump {
@@ -88,7 +88,6 @@ export function attachProjectorWindow(window: Window): void {
 
 export function endLecture(): void {
   closeProjector();
-  stopStepPlayback();
   watch.stop();
   useLecture.setState(INITIAL_LECTURE_STATE);
   useSequenceGuide.setState({ guide: null });
@@ -164,7 +163,6 @@ async function advance(): Promise<boolean> {
 
 /** Skips the steps before the next bookmark, and leaves an open question unanswered. */
 export function skipToNextBookmark(): Promise<boolean> {
-  stopStepPlayback();
   return enqueueMove(jumpToNextBookmark);
 }
 

@@ -3,7 +3,7 @@
 import { ChevronLeft, ChevronRight, Code, Expand, MonitorUp, Pause, Play, SkipForward, X } from 'lucide-react';
 import { CommandIconButton } from '../../../ui/kit/CommandButton.tsx';
 import { runCommand } from '../../../ui/state/commands.ts';
-import { useShownRule, toggleRule, useStepPlayback } from '../../../ui/state/step-playback.ts';
+import { useShownRule, toggleRule } from '../../../ui/state/step-playback.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { endLecture, skipToNextBookmark } from '../state/lecture.ts';
 import { startPresenting, toggleFullScreen } from '../state/projector-window.ts';
@@ -96,8 +96,7 @@ const FullScreenButton = () => (
 
 /** Controls for single-window mode. Icons only, because the audience sees them too. */
 function LectureControls() {
-  const playsSteps = useStepPlayback((s) => s.isPlaying);
-  const playing = useRunState((s) => s.playing) || playsSteps;
+  const playing = useRunState((s) => s.playing);
   const hasBookmarks = useRunState((s) => s.run?.bookmarks.length !== 0);
   const showsRule = useShownRule((s) => s.isShown);
   return (

@@ -10,7 +10,7 @@ import { moveInSequence } from '../../../ui/state/step-playback.ts';
 import { FIRST_BRANCH_NAME } from '../../../core/history/run.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { LESSONS } from '../model/index.ts';
-import { requestOrShowError, seekToEvent, setSpeed } from '../../../ui/state/actions.ts';
+import { requestOrShowError, seekToEvent } from '../../../ui/state/actions.ts';
 import { selectPhoneLessonTab, selectPhoneTab, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
@@ -21,12 +21,14 @@ import { isOnFrozenEngine, useRunState } from '../../../ui/state/run-state.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
 import { requestLessonFocus } from '../../../ui/kit/focus.ts';
 import { EMPTY_LESSON_PROGRESS, isAwaitingAnswer, withLessonAnswer, withLessonStopReached } from './progress.ts';
-import { frameSource } from '../../../ui/state/frame-source.ts';
+import { frameSource, latestSimFrame } from '../../../ui/state/frame-source.ts';
 import { useLessonQuestion } from '../../../ui/state/open-question.ts';
 import { choosePassageSteps } from '../model/passage-steps.ts';
 import { describeStopQuestion } from './lesson-sequence.ts';
-import { LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
+import { compareStepPositions, LAST_STEP_INDEX } from '../../../core/view/board/step.ts';
 import { runTransition } from '../../../ui/state/transitions.ts';
+import { chooseSpeed, selectedSpeed, type SpeedChoice } from '../../../ui/state/speed.ts';
+import { playUntil } from '../../../ui/state/playback.ts';
 
 /** The way from one stop to the next within a run. */
 interface Passage {
@@ -91,14 +93,14 @@ function lessonProgressOf(id: string): LessonProgress {
  * `number` identifies the latest move, so that older ones can abort. `speed` is the user's playback speed, which is restored after the
  * lesson. `scenario` leads to the last stop reached.
  */
-const transition = { number: 0, speed: 0, scenario: '' };
+const transition = { number: 0, speed: null as SpeedChoice | null, scenario: '' };
 
 // Clean up when the lesson closes, either by its button or because another run was opened.
 useUiState.subscribe((now, before) => {
   if (now.lesson !== '' || before.lesson === '') return;
   transition.number++;
-  if (transition.speed > 0) void setSpeed(transition.speed);
-  transition.speed = 0;
+  if (transition.speed !== null) void chooseSpeed(transition.speed);
+  transition.speed = null;
 });
 
 useLesson.subscribe(updateViews);
@@ -173,7 +175,7 @@ function hasUserChanges({ author, notes, bookmarks, branches }: RunViewModel): b
 }
 
 function showLesson(lesson: Lesson): void {
-  transition.speed ||= useRunState.getState().speed;
+  transition.speed ??= selectedSpeed();
   requestLessonFocus();
   useUiState.setState((c) => {
     c.lesson = lesson.id;
@@ -201,7 +203,7 @@ async function reopenLessonRun(lesson: Lesson): Promise<void> {
     await seekToEvent(place.event);
 }
 
-/** Does what Next, Back or a marker of the step bar does in the lesson's sequence. Resolves to false at a stop, which ends Play. */
+/** Does what Next, Back or a marker of the step bar does in the lesson's sequence. Resolves to false at a stop. */
 export async function moveInLesson(lesson: Lesson, to: StepTarget): Promise<boolean> {
   const { stop, phase, passage, step } = useLesson.getState();
   if (isLoading(phase)) return false;
@@ -216,6 +218,26 @@ export async function moveInLesson(lesson: Lesson, to: StepTarget): Promise<bool
   else if (passage?.from === target.event - 1) await completePassage(lesson, passage);
   else await openLessonStop(lesson, target.event);
   return useLesson.getState().phase === 'running';
+}
+
+/** Runs the clock up to the next stop, and keeps the step bar at the step that was passed last. */
+export async function playInLesson(lesson: Lesson): Promise<void> {
+  const { phase, passage: known } = useLesson.getState();
+  if ((phase !== 'running' || known === null) && !(await moveInLesson(lesson, 'next'))) return;
+  const { passage } = useLesson.getState();
+  if (passage === null) return;
+  const { number } = transition;
+  // The stop's own state may answer its question, so it must not appear before the stop does.
+  const end = { event: passage.endEvent - 1, index: LAST_STEP_INDEX };
+  if (latestSimFrame()!.event >= end.event) return completePassage(lesson, passage);
+  const unsubscribe = frameSource.onFrame(({ frame, playing }) => {
+    if (number !== transition.number || hasRunChangedSince(passage.start)) return unsubscribe();
+    const position = { event: frame.event, index: frame.board?.step?.index ?? 0 };
+    const step = passage.steps.filter((marker) => compareStepPositions(marker, position) <= 0).length;
+    if (step !== useLesson.getState().step) useLesson.setState({ step });
+    if (!playing && frame.event === end.event) void completePassage(lesson, passage);
+  });
+  await playUntil(end);
 }
 
 async function leaveStop(lesson: Lesson): Promise<void> {
@@ -257,7 +279,9 @@ async function showPassageStep(lesson: Lesson, passage: Passage, step: number): 
   if (marker !== undefined) return void (await moveInSequence({ event: marker.event, index: marker.index }));
   const speed = lesson.stops[from + 1]?.speed ?? lesson.speed;
   const play = () => engine.request('run-until', { condition: `event ${endEvent}`, speed });
+  const selected = selectedSpeed();
   const reply = await requestOrShowError('The lesson could not continue', play);
+  if (useRunState.getState().speed === speed) useRunState.setState(selected);
   if (reply?.reached === true && number === transition.number && !hasRunChangedSince(start)) await completePassage(lesson, passage);
 }
 

@@ -27,7 +27,15 @@ import { watchRun } from '../../../ui/state/watch-run.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
 import { optionDisplayOrder, type Lesson, type LessonHighlight, type LessonTask } from '../model/lesson.ts';
 import { buildLessonSequence } from '../state/lesson-sequence.ts';
-import { answerLessonQuestion, findLessonById, isOnOwnRun, moveInLesson, openLessonStop, useLesson } from '../state/player.ts';
+import {
+  answerLessonQuestion,
+  findLessonById,
+  isOnOwnRun,
+  moveInLesson,
+  openLessonStop,
+  playInLesson,
+  useLesson,
+} from '../state/player.ts';
 import { answerAtLessonStop, EMPTY_LESSON_PROGRESS, findPredictionFeedback, isAwaitingAnswer } from '../state/progress.ts';
 import { useUserLessons } from '../state/user-lessons.ts';
 import { chooseInitialHighlight, LessonHighlightStyle, toActiveHighlight } from './LessonHighlightStyle.tsx';
@@ -267,6 +275,7 @@ function useLessonGuide(lesson: Lesson): boolean {
       ? { move: moveInSequence, hidesStepsAhead: true, caption: 'You have changed the run. Press Next to see what follows.' }
       : {
           move,
+          play: async () => void (await (isAsking ? move('next') : playInLesson(lesson))),
           sequence: buildLessonSequence(lesson, progress, state),
           caption: isLast ? 'This is the last step of the lesson.' : 'Explore the board, or press Next when you are ready.',
           ...(isAsking ? { nextLabel: 'Question' } : isLast && { nextLabel: 'Finish' }),

@@ -20,12 +20,12 @@ import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { layoutTimelineMarkers, layoutLeaderSpans, describeTimelineMarkers, markerColorIndex } from '../../../ui/panels/timeline/layout.ts';
 import { TimelineMarkerIcon } from '../../../ui/panels/timeline/marker-icons.tsx';
 import { describeSpeed } from '../../../ui/panels/transport/SpeedControls.tsx';
-import { PLAYBACK_SPEEDS } from '../../../ui/state/actions.ts';
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import { makeScrubHandlers } from '../../../ui/kit/scrub.ts';
 import { LeaderBars } from '../../../ui/panels/timeline/LeaderBars.tsx';
 import '../../../ui/panels/timeline/timeline.css';
 import '../../../ui/panels/transport/transport.css';
+import { PLAYBACK_SPEEDS } from '../../../ui/state/speed.ts';
 
 interface ComparisonTimelineProps {
   readonly result: WhatIfViewModel;

@@ -5,7 +5,6 @@ import { pluralize } from '../../../base/index.ts';
 import { notateAbout, protocolNames } from '../../../core/sim/protocol-catalog.ts';
 import { BUILT_IN_SCENARIOS, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
-import { startPlayback } from '../../state/actions.ts';
 import { openScenarioPaused } from '../../state/open-run.ts';
 import { openDialog, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -16,6 +15,7 @@ import { ListCard, TextList } from '../../kit/Lists.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { filterBuiltInScenarios, groupBuiltInScenarios } from './find-scenarios.ts';
 import './start.css';
+import { startPlayback } from '../../state/playback.ts';
 
 export function ScenariosDrawer() {
   const [search, setSearch] = useState('');

@@ -9,6 +9,8 @@ import { protocolUiTextsOf, protocolUsesSetting } from '../../../core/sim/protoc
 import { describeStandingLosses } from '../../../core/view/describe-cluster.ts';
 
 export function formatSimulationStatus(frame: Frame, playing: boolean): string {
+  const step = playing ? frame.board?.recentStep : frame.board?.step;
+  if (step && frame.violation === null) return step.headline;
   if (playing) return describeClusterState(frame);
   const { violation } = frame;
   return violation?.event === frame.event - 1 ? `${violatedInvariantName(frame)} is violated: ${violation.says}` : frame.sentence;

@@ -1,6 +1,6 @@
-// Playback controls: step back, play, step forward, fast-forward and speed, plus the playhead position.
+// The footer of All panels: the playback controls, stepping by events, and the playhead position.
 import { useState } from 'react';
-import { Pause, Play, GitBranch, ChevronDown } from 'lucide-react';
+import { GitBranch, ChevronDown } from 'lucide-react';
 import { CommandButton, CommandIconButton } from '../../kit/CommandButton.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { useRunState } from '../../state/run-state.ts';
@@ -9,10 +9,11 @@ import { Tooltip } from '../../kit/Tooltip.tsx';
 import type { LayoutMode } from '../../kit/layout-mode.ts';
 import { pluralize, formatInteger, formatTime } from '../../../base/index.ts';
 import { onPaint } from '../../state/frame-source.ts';
-import { SpeedMenu, SpeedSlider } from './SpeedControls.tsx';
-import { getCommand, isRunReady, runCommand } from '../../state/commands.ts';
+import { getCommand, runCommand } from '../../state/commands.ts';
 import { Menu } from '../../kit/Menu.tsx';
 import './transport.css';
+import { PlaybackControls } from './PlaybackControls.tsx';
+import { mayHaveNextStep } from '../../../core/view/board/sequence.ts';
 
 /**
  * Shows whether the playhead is at the end of the branch. If not, warns that an action would create a new branch, and offers to jump to the
@@ -76,20 +77,17 @@ const paintTime = (element: HTMLElement): (() => void) =>
 export function TransportBar({ mode }: { readonly mode: LayoutMode }) {
   const phone = mode === 'phone';
   const handheld = phone || mode === 'tablet';
+  const hasPrevious = useRunState(({ frame }) => frame?.event !== 0);
+  const hasNext = useRunState(({ frame }) => mayHaveNextStep(frame?.board));
   return (
     <div className="transport" role="group" aria-label="Time">
-      <CommandIconButton command="back" />
-      <PlayButton />
+      <PlaybackControls hasPrevious={hasPrevious} hasNext={hasNext} />
       <div className="transport-steps" role="group" aria-label="Step">
-        {phone ? <SplitStepButton /> : STEP_UNITS.map((unit) => <StepButton key={unit} unit={unit} showKey={!handheld} />)}
+        {!phone && <CommandIconButton command="back" />}
+        <SplitStepButton isCompact={phone} />
       </div>
-      <CommandButton className="transport-key-event" command="hurry" aria-label={getCommand('hurry').label}>
-        {!phone && 'key event'}
-        {!handheld && <KeyHint shortcut="hurry" />}
-      </CommandButton>
       {!handheld && <CommandIconButton command="until" />}
       {!handheld && <CommandIconButton command="whatIf" />}
-      {handheld ? <SpeedMenu /> : <SpeedSlider />}
       <span className="kit-spacer" />
       {!phone && <CommandIconButton command="undo" variant="quiet" />}
       <div className="kit-row transport-where" data-short={handheld || undefined}>
@@ -100,41 +98,13 @@ export function TransportBar({ mode }: { readonly mode: LayoutMode }) {
   );
 }
 
-function PlayButton() {
-  const ready = useRunState(isRunReady);
-  const playing = useRunState((s) => s.playing);
-  return (
-    <Tooltip text={playing ? 'Pause' : 'Play'} keys="play">
-      <button
-        type="button"
-        className="transport-play"
-        aria-label={playing ? 'Pause' : 'Play'}
-        aria-keyshortcuts="Space"
-        disabled={!ready}
-        onClick={() => runCommand('play')}
-      >
-        {playing ? <Pause aria-hidden /> : <Play aria-hidden />}
-      </button>
-    </Tooltip>
-  );
-}
+const STEP_UNITS = { event: 'event', message: 'message', commit: 'commit', phase: 'phase', hurry: 'key event' } as const;
+type StepUnit = keyof typeof STEP_UNITS;
 
-const STEP_UNITS = ['event', 'message', 'commit', 'phase'] as const;
-type StepUnit = (typeof STEP_UNITS)[number];
-
-function StepButton({ unit, showKey }: { readonly unit: StepUnit; readonly showKey: boolean }) {
-  return (
-    <CommandButton command={unit} aria-label={getCommand(unit).label}>
-      {unit}
-      {showKey && <KeyHint shortcut={unit} />}
-    </CommandButton>
-  );
-}
-
-/** A phone has room for one step button. The menu offers every unit, and the button repeats the last choice. */
-function SplitStepButton() {
+/** The menu offers every unit that is finer or coarser than a step, and the button repeats the last choice. */
+function SplitStepButton({ isCompact }: { readonly isCompact: boolean }) {
   const [lastUnit, setLastUnit] = useState<StepUnit>('event');
-  const items = STEP_UNITS.map((unit) => ({
+  const items = (Object.keys(STEP_UNITS) as StepUnit[]).map((unit) => ({
     command: unit,
     run: () => {
       setLastUnit(unit);
@@ -143,8 +113,11 @@ function SplitStepButton() {
   }));
   return (
     <>
-      <StepButton unit={lastUnit} showKey={false} />
-      <Menu items={[...items, 'line', { command: 'hurry' }]}>
+      <CommandButton command={lastUnit} icon={undefined} aria-label={getCommand(lastUnit).label}>
+        {STEP_UNITS[lastUnit]}
+        {!isCompact && <KeyHint shortcut={lastUnit} />}
+      </CommandButton>
+      <Menu items={isCompact ? [...items, 'line', { command: 'back' }] : items}>
         <IconButton label="Other step sizes" icon={ChevronDown} />
       </Menu>
     </>

@@ -1,0 +1,75 @@
+// The automatic speed. It decides how long each state between two steps stays on screen: slow near the steps, fast through quiet time, and
+// long enough in total to read the first step's caption.
+import type { Moment } from '../history/moment.ts';
+import { isHeartbeat } from '../sim/messages/table.ts';
+import { busySeconds, type ScreenTime, type Span } from '../view/board/motion.ts';
+import { stepSeconds, type Step } from '../view/board/step.ts';
+import type { StepSource } from './step-index.ts';
+
+/** The screen time of one heartbeat interval in an idle cluster. */
+const HEARTBEAT_SECONDS = 2;
+/** For this long after a step and before the next, the clock does not hurry. */
+const NEAR_STEP_SECONDS = 0.8;
+/** The rest of the way is shortened to these durations. */
+const MAX_SECONDS: ScreenTime = { busy: 4, waiting: 2.5 };
+/** Messages never get less than this share of their usual screen time. */
+const MIN_BUSY_SCALE = 0.25;
+/** A slide needs time to look at its picture. A moving picture is watched while the caption is read. */
+const READING_SHARE = 0.8;
+/** Spare reading time goes mostly to the states just after the step, which the caption describes best. */
+const EARLY_WEIGHT = 2;
+
+const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
+
+function measureState(moment: Moment, { journal }: StepSource): ScreenTime {
+  const { world, at } = moment;
+  const end = moment.nextAt(journal) ?? at;
+  if (end === at) return { busy: 0, waiting: 0 };
+  const messages = world.flights().flatMap((f): Span[] => (isHeartbeat(f.message) ? [] : [[f.sentAt, f.arrivesAt]]));
+  const syncs = world.nodes.flatMap(({ status, disk: { sync } }): Span[] =>
+    sync === null || status === 'crashed' ? [] : [[sync.began, sync.dueAt]],
+  );
+  return {
+    busy: busySeconds([at, end], messages, syncs),
+    waiting: HEARTBEAT_SECONDS * Math.min(1, (end - at) / world.config.heartbeatMicros),
+  };
+}
+
+const unhurried = ({ busy, waiting }: ScreenTime): number => Math.max(busy, waiting);
+
+/** Returns the screen time of a state after the run's last step. */
+export const idleSeconds = (moment: Moment, source: StepSource): number => unhurried(measureState(moment, source));
+
+/**
+ * Returns the screen time of each state from `step` up to `next`, starting with the step's own. Two steps of one event have one state. The
+ * clock stands still only if no virtual time passes between the two.
+ */
+export function planPassage(source: StepSource, step: Step, next: Step): number[] {
+  const reading = READING_SHARE * stepSeconds(step);
+  if (next.at === step.at) return [reading];
+  const moment = source.momentAt(step.event);
+  const needs = [measureState(moment, source)];
+  while (moment.event < next.event - 1 && moment.step(source.journal) !== null) needs.push(measureState(moment, source));
+  const early = sharesNearStart(needs);
+  const late = sharesNearStart(needs.toReversed()).reverse();
+  const busyScale = Math.max(MIN_BUSY_SCALE, Math.min(1, MAX_SECONDS.busy / sum(needs.map(({ busy }) => busy))));
+  const waitingScale = Math.min(1, MAX_SECONDS.waiting / sum(needs.map(({ waiting }) => waiting)));
+  const seconds = needs.map((need, i) => {
+    const near = Math.min(1, early[i]! + late[i]!);
+    return near * unhurried(need) + (1 - near) * Math.max(need.busy * busyScale, need.waiting * waitingScale);
+  });
+  const spare = Math.max(0, reading - sum(seconds));
+  const weights = seconds.map((value, i) => value * (1 + EARLY_WEIGHT * early[i]!));
+  const totalWeight = sum(weights);
+  return totalWeight === 0 ? [reading] : seconds.map((value, i) => value + (spare * weights[i]!) / totalWeight);
+}
+
+/** Returns the share of each state that lies within `NEAR_STEP_SECONDS` of the first. */
+function sharesNearStart(needs: readonly ScreenTime[]): number[] {
+  let remaining = NEAR_STEP_SECONDS;
+  return needs.map(unhurried).map((seconds) => {
+    const near = Math.min(seconds, remaining);
+    remaining -= near;
+    return seconds === 0 ? 0 : near / seconds;
+  });
+}

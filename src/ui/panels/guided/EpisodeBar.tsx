@@ -1,0 +1,128 @@
+// The bar of episodes. Each step has a cell that lasts until the next step. A click goes to the step, and a drag moves through time.
+import { useLayoutEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react';
+import { verbatim, type Micros } from '../../../base/index.ts';
+import type { NearbySequence, SequenceItem } from '../../../core/view/board/sequence.ts';
+import { useElementMetrics } from '../../kit/observe-size.ts';
+import { seekTime } from '../../state/actions.ts';
+import { onPaint } from '../../state/frame-source.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { finishMotion } from '../../state/step-motion.ts';
+import { showStep } from '../../state/step-playback.ts';
+import { coalesceCalls } from '../../state/throttle.ts';
+import { episodeWidthOf, fitEpisodes, groupByEpisode, itemKeyOf, type Episode } from './episode-layout.ts';
+
+const DRAG_THRESHOLD_PX = 4;
+/** A drag stays at the step in this first part of its cell. */
+const SNAP_SHARE = 0.2;
+
+interface EpisodeBarProps {
+  readonly sequence: NearbySequence;
+  /** The titles of the chapters that have not begun. */
+  readonly upcoming: readonly string[];
+  /** False in a lesson, whose stops belong to several runs. */
+  readonly isTimed: boolean;
+}
+
+const labelOf = ({ step, stop }: SequenceItem): string =>
+  stop !== null ? verbatim(stop.title) : [step!.label, step!.command].filter(Boolean).join(' ');
+
+export function EpisodeBar({ sequence, upcoming, isTimed }: EpisodeBarProps): ReactNode {
+  const ref = useRef<HTMLOListElement>(null);
+  const { width, rem } = useElementMetrics(ref);
+  const [firstKey, setFirstKey] = useState('');
+  // The cells stay under the pointer during a drag.
+  const [dragged, setDragged] = useState<readonly Episode[] | null>(null);
+  const pressedAt = useRef<number | null>(null);
+  const lastTarget = useRef<SequenceItem | Micros | null>(null);
+  const passed = [...sequence.earlier, ...(sequence.current === null ? [] : [sequence.current])];
+  const current = passed.at(-1);
+  const episodes = [...groupByEpisode([...passed, ...sequence.later]), ...upcoming.map((title) => ({ title, items: [] }))];
+  const shown = dragged ?? fitEpisodes(episodes, current, width / rem, firstKey);
+  const items = shown.flatMap((episode) => episode.items);
+  if (width > 0 && items.length > 0 && itemKeyOf(items[0]!) !== firstKey) setFirstKey(itemKeyOf(items[0]!));
+  const at = items.findIndex((item) => current !== undefined && itemKeyOf(item) === itemKeyOf(current));
+  const drag = (event: PointerEvent<HTMLElement>): void => {
+    if (pressedAt.current === null || event.buttons !== 1 || items.length === 0) return;
+    if (dragged === null && Math.abs(event.clientX - pressedAt.current) < DRAG_THRESHOLD_PX) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    setDragged(shown);
+    const target = findDragTarget(event, items, isTimed);
+    if (target !== lastTarget.current) void dragTo(target);
+    lastTarget.current = target;
+  };
+  const endDrag = (): void => {
+    pressedAt.current = lastTarget.current = null;
+    setDragged(null);
+  };
+  return (
+    <ol
+      ref={ref}
+      className="step-markers"
+      aria-label="Steps"
+      onPointerDown={({ clientX }) => (pressedAt.current = clientX)}
+      onPointerMove={drag}
+      onPointerUp={endDrag}
+      onPointerCancel={endDrag}
+    >
+      {shown.map((episode) => (
+        <li
+          key={episode.items.length === 0 ? episode.title : itemKeyOf(episode.items[0]!)}
+          style={{ flexGrow: episodeWidthOf(episode) }}
+          data-current={episode.items.includes(items[at]!) || undefined}
+        >
+          <span className="step-episode">{episode.title}</span>
+          {episode.items.map((item) => (
+            <button
+              key={itemKeyOf(item)}
+              type="button"
+              // The arrow keys reach the other steps.
+              tabIndex={item === items[at] || item.stop !== null ? 0 : -1}
+              aria-label={labelOf(item)}
+              title={item.stop === null ? item.step!.headline : labelOf(item)}
+              aria-current={item === items[at] ? 'step' : undefined}
+              data-later={items.indexOf(item) > at || undefined}
+              data-stop={item.stop !== null || undefined}
+              onClick={() => void showStep({ event: item.event, index: item.index })}
+            >
+              {item === items[at] && <Needle from={item.step?.at} to={sequence.later[0]?.step?.at} />}
+            </button>
+          ))}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Returns the step under the pointer, or a time between two steps. */
+function findDragTarget(event: PointerEvent<HTMLElement>, items: readonly SequenceItem[], isTimed: boolean): SequenceItem | Micros {
+  const cells = [...event.currentTarget.querySelectorAll('button')].map((cell) => cell.getBoundingClientRect());
+  const index = Math.max(
+    0,
+    cells.findLastIndex(({ left }) => left <= event.clientX),
+  );
+  const share = Math.min(0.99, (event.clientX - cells[index]!.left) / cells[index]!.width);
+  const [from, to] = [items[index]!.step, items[index + 1]?.step];
+  // A seek cannot go beyond the executed events.
+  if (!isTimed || share < SNAP_SHARE || !from || !to || to.at === from.at || to.event > useRunState.getState().run!.tipEvent)
+    return items[index]!;
+  return from.at + share * (to.at - from.at);
+}
+
+const dragTo = coalesceCalls(async (target: SequenceItem | Micros) => {
+  await (typeof target === 'number' ? seekTime(target) : showStep({ event: target.event, index: target.index }));
+  finishMotion();
+});
+
+/** Marks the playhead within the cell of a step that lasts from `from` to `to`. */
+function Needle({ from = Infinity, to = 0 }: { readonly from: Micros | undefined; readonly to: Micros | undefined }): ReactNode {
+  const ref = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(
+    () =>
+      onPaint((_, t) => {
+        const share = to > from ? Math.min(1, Math.max(0, (t - from) / (to - from))) : 0;
+        ref.current!.style.left = `${Math.round(100 * share)}%`;
+      }),
+    [from, to],
+  );
+  return <span ref={ref} className="step-needle" />;
+}

@@ -1,0 +1,57 @@
+// Back, Play, Next and the speed. The guided view and All panels share these controls.
+import type { KeyboardEvent, ReactNode } from 'react';
+import { Button } from '../../kit/Button.tsx';
+import { useLayoutMode } from '../../kit/layout-mode.ts';
+import { isRunReady } from '../../state/commands.ts';
+import { useCurrentBookmark } from '../../state/open-question.ts';
+import { togglePlay } from '../../state/playback.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { useSequenceGuide } from '../../state/sequence-guide.ts';
+import { showStep, useStepPlayback } from '../../state/step-playback.ts';
+import { SpeedControl } from './SpeedControls.tsx';
+import './playback-controls.css';
+
+interface PlaybackControlsProps {
+  readonly hasPrevious: boolean;
+  readonly hasNext: boolean;
+}
+
+export function PlaybackControls({ hasPrevious, hasNext }: PlaybackControlsProps): ReactNode {
+  const ready = useRunState(isRunReady);
+  const playing = useRunState((s) => s.playing);
+  const nextLabel = useSequenceGuide(({ guide }) => guide?.nextLabel ?? 'Next');
+  const hasArrowKeys = useStepPlayback((s) => s.hasControls);
+  const isAsking = useCurrentBookmark()?.isOpen === true;
+  const mode = useLayoutMode();
+  return (
+    <div className="step-buttons" role="group" aria-label="Playback" onKeyDown={ignoreHeldEnter}>
+      <Button
+        keys={hasArrowKeys ? 'back' : undefined}
+        disabled={!ready}
+        aria-disabled={!hasPrevious || undefined}
+        onClick={() => void showStep('previous')}
+      >
+        Back
+      </Button>
+      <Button className="step-play" keys="play" aria-label={playing ? 'Pause' : 'Play'} disabled={!ready} onClick={() => void togglePlay()}>
+        {playing ? 'Pause' : 'Play'}
+      </Button>
+      <Button
+        className="step-next"
+        variant="primary"
+        keys={hasArrowKeys ? 'event' : undefined}
+        disabled={!ready}
+        aria-disabled={(!hasNext && !isAsking) || undefined}
+        onClick={() => void showStep('next')}
+      >
+        {isAsking ? 'Reveal' : nextLabel}
+      </Button>
+      <SpeedControl isCompact={mode === 'phone' || mode === 'tablet'} />
+    </div>
+  );
+}
+
+/** Every click is queued, and a held Enter key would click faster than a slow engine replies. */
+function ignoreHeldEnter(event: KeyboardEvent): void {
+  if (event.key === 'Enter' && event.repeat) event.preventDefault();
+}

@@ -1,0 +1,67 @@
+// Play and Pause, and where playback stops by itself.
+import { compareStepPositions, type StepPosition } from '../../core/view/board/step.ts';
+import { requestOrShowError } from './actions.ts';
+import { bookmarksOnBranchPath } from './bookmark-queries.ts';
+import { engine } from './engine-client.ts';
+import { latestSimFrame } from './frame-source.ts';
+import { getCurrentBookmark, revealAnswer } from './open-question.ts';
+import { useRunState } from './run-state.ts';
+import { isViewingSavedRun } from './saved-run.ts';
+import { useSequenceGuide } from './sequence-guide.ts';
+import { selectedSpeed, type SpeedChoice } from './speed.ts';
+import { standalonePageData } from './standalone.ts';
+import { afterTransitions } from './transitions.ts';
+import { showsCaptions, useUiState } from './ui-state.ts';
+
+let isForProgram = false;
+engine.requestListeners.add((type) => {
+  if (type === 'play') isForProgram = false;
+});
+
+/** Whether the console started the current playback. */
+export const isPlayingForProgram = (): boolean => isForProgram;
+
+async function requestPlay(speed: SpeedChoice, stop: StepPosition | undefined, toTip: boolean): Promise<void> {
+  const request = { ...speed, toTip, ...(stop && { until: stop.event, untilStep: stop.index }) };
+  await requestOrShowError('Could not start playback', () => engine.request('play', request), 'info');
+}
+
+/** Plays at the selected speed. It pauses at the end of a saved run and, except in All panels, at the next bookmark. */
+export function startPlayback(): Promise<void> {
+  const stop = showsCaptions(useUiState.getState()) ? findNextBookmark() : undefined;
+  return requestPlay(selectedSpeed(), stop, isViewingSavedRun());
+}
+
+/** The console's `play`. It pauses only at a lecture's next bookmark, and at the end of a standalone page's run. */
+export function playAtFixedSpeed(speed = useRunState.getState().speed): Promise<void> {
+  const stop = useUiState.getState().lecture === 'off' ? undefined : findNextBookmark();
+  const started = requestPlay({ speed, tempo: null }, stop, standalonePageData !== null);
+  isForProgram = true;
+  return started;
+}
+
+export const playUntil = (stop: StepPosition): Promise<void> => requestPlay(selectedSpeed(), stop, false);
+
+function findNextBookmark(): StepPosition | undefined {
+  const { run } = useRunState.getState();
+  const frame = latestSimFrame();
+  if (run === null || frame === null) return undefined;
+  const position = { event: frame.event, index: frame.board?.step?.index ?? Infinity };
+  const current = getCurrentBookmark()?.bookmark;
+  return bookmarksOnBranchPath(run)
+    .filter((bookmark) => bookmark !== current)
+    .map(({ event, step = 0 }) => ({ event, index: step }))
+    .find((stop) => compareStepPositions(stop, position) > 0);
+}
+
+export async function pausePlayback(): Promise<void> {
+  await requestOrShowError('Could not pause', () => engine.request('pause'));
+}
+
+/** Does what the Play button does. At an open question, it reveals the answer instead. */
+export function togglePlay(): Promise<void> {
+  if (useRunState.getState().playing) return pausePlayback();
+  return afterTransitions(async () => {
+    if (!revealAnswer()) await (useSequenceGuide.getState().guide?.play ?? startPlayback)();
+  });
+}
