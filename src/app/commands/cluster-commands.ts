@@ -1,5 +1,5 @@
 // Commands that send an input to the cluster. Without a target, a command acts on the selected node or message.
-import { Copy, Hand, HardDriveUpload, Hourglass, MailCheck, Pause, Power, PowerOff, Trash2, Unlink, Waypoints } from 'lucide-react';
+import { Copy, Hand, HardDriveUpload, Hourglass, MailCheck, Pause, Power, PowerOff, Save, Trash2, Unlink, Waypoints } from 'lucide-react';
 import { focusWhenRendered } from '../../ui/kit/focus.ts';
 import {
   crashNode,
@@ -7,6 +7,7 @@ import {
   restartNode,
   sendSimInput,
   sendSimInputs,
+  takeCheckpoint,
   triggerPowerFailure,
 } from '../../ui/state/actions.ts';
 import type { AppCommand } from '../../ui/state/commands.ts';
@@ -84,6 +85,16 @@ export const CLUSTER_COMMANDS = {
     shortcut: { key: 'R', group: 'Actions', description: 'Restart the selected node' },
     needs: 'crashes',
     run: onNode(restartNode),
+  },
+  checkpoint: {
+    label: 'Take a checkpoint on a node',
+    icon: Save,
+    tooltip: 'The node saves its state, and discards the log up to there.',
+    needs: 'checkpoints',
+    run: (target) => {
+      const hasNode = target !== undefined || useUiState.getState().selection?.kind === 'node';
+      return hasNode ? onNode(takeCheckpoint)(target) : onLeader('checkpoints', takeCheckpoint)();
+    },
   },
   isolate: {
     label: 'Isolate',

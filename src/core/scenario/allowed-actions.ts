@@ -24,6 +24,9 @@ export const LIVE_SETTINGS: ReadonlyMap<string, ConfigFieldName> = new Map(
 
 export const ALLOW_WORDS: readonly string[] = [...Object.keys(ACTION_GROUPS), ...LIVE_SETTINGS.keys()];
 
+/** What an assignment without an `allow` line allows. It may predate checkpoints on request, which must not make it easier. */
+export const IMPLICITLY_ALLOWED: readonly string[] = ALLOW_WORDS.filter((word) => word !== 'checkpoints');
+
 /** What a new assignment allows until the teacher changes it. */
 export const DEFAULT_ALLOWED: readonly ActionGroup[] = ['commands', 'elections', 'crashes', 'partitions', 'messages'];
 
@@ -69,10 +72,9 @@ export function allowWordOf(input: SimulationInput): string | null {
   return input.kind === 'go-on' ? null : WORD_BY_INPUT[input.kind];
 }
 
-/** An assignment without an `allow` line allows everything. */
 export function isInputAllowed(allowed: readonly string[] | undefined, input: SimulationInput): boolean {
   const word = allowWordOf(input);
-  return allowed === undefined || word === null || allowed.includes(word);
+  return word === null || (allowed ?? IMPLICITLY_ALLOWED).includes(word);
 }
 
 /** Returns a verb phrase, such as "send commands" or "change the setting “Loss”". */

@@ -25,7 +25,7 @@ export interface AssignmentOptions {
   /** The maximum mark for the written answer. */
   readonly answerPoints?: number;
   readonly hints?: readonly string[];
-  /** The actions and settings that a student may use, in the order of `ALLOW_WORDS`. If absent, all are allowed. */
+  /** The actions and settings that a student may use, in the order of `ALLOW_WORDS`. Defaults to `IMPLICITLY_ALLOWED`. */
   readonly allowed?: readonly string[];
   readonly solversOff?: true;
   /** If absent, a student may enter any ID. */

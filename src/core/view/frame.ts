@@ -126,6 +126,8 @@ export interface NodeViewModel {
   /** Leader only: one sentence that describes why the membership change is waiting, or '' if none is in progress. */
   readonly change?: string;
   readonly checkpoint?: CheckpointViewModel;
+  /** Why the node cannot take a checkpoint on request, as a clause. */
+  readonly checkpointRefusal?: string | undefined;
   /** All slots up to this slot are covered by the node's checkpoint and truncated from its log. */
   readonly logFloor?: Slot;
   readonly leases?: readonly LeaseViewModel[];

@@ -45,6 +45,7 @@ export function buildNodeFrame(
     waitsFor: wordWait(n.id, findWait(world, n), protocolUiTextsOf(world.config)),
     values: projectValues(down ? [] : n.node.machine.contents(), userKeys),
     disk: projectDisk(world, n),
+    checkpointRefusal: nodeStateReaderOf(world).explainNoCheckpoint?.(n.node) ?? undefined,
     queued: down ? 0 : nodeStateReaderOf(world).queued(n.node),
     processor: { busyUntil: down ? 0 : n.busyUntil, waiting: n.inbox.length },
     ...(world.config.cardKibPerSecond > 0 ? { cardBusyUntil: world.network.cardBusyUntil(n.id) } : {}),

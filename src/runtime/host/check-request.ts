@@ -93,8 +93,13 @@ const requestSchema = v.variant('type', [
   withFields('save-run', { run: shortText }),
   // Starts a new run. The previous run stays stored.
   withFields('open-scenario', { title: shortText, scenario: text(REQUEST_LIMITS.scenario) }),
-  // `at` is the virtual time to display first. Defaults to the start.
-  withFields('open-config', { title: shortText, config: simConfigSchema, at: v.optional(microsSchema) }),
+  // `at` is the virtual time to display first. Defaults to the start. With `electsLeader`, n1 starts an election before any timer fires.
+  withFields('open-config', {
+    title: shortText,
+    config: simConfigSchema,
+    at: v.optional(microsSchema),
+    electsLeader: v.optional(v.boolean()),
+  }),
   withFields('open-trace', { name: shortText, text: text(REQUEST_LIMITS.trace) }),
   // Exports the run as trace text.
   withoutFields('save'),

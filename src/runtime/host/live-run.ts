@@ -101,10 +101,12 @@ export class LiveRun {
   ): string | null {
     for (const bookmark of this.timeline.annotations.bookmarks()) {
       if (bookmark.event > event || findForkParent(branch, bookmark.event).id !== bookmark.branch) continue;
-      const allowed = parseAssignment(bookmark.text)?.allowed;
+      const assignment = parseAssignment(bookmark.text);
+      if (assignment === null) continue;
+      const { allowed } = assignment;
       const forbidden = inputs.find((input) => !isInputAllowed(allowed, input));
       if (forbidden !== undefined)
-        return `This assignment does not allow you to ${describeAllowWord(allowWordOf(forbidden)!)}. ${describeAllowed(allowed!)}`;
+        return `This assignment does not allow you to ${describeAllowWord(allowWordOf(forbidden)!)}.${allowed === undefined ? '' : ` ${describeAllowed(allowed)}`}`;
     }
     return null;
   }

@@ -32,10 +32,13 @@ const MAX_LINK_DIGESTS = 8;
 export const openHandlers = {
   'open-scenario': (context, { title, scenario }) => replaceRun(context, () => timelineFromScenario(context, title, scenario)),
 
-  'open-config': (context, { title, config, at = 0 }) =>
+  'open-config': (context, { title, config, at = 0, electsLeader = false }) =>
     replaceRun(context, () => {
       const about = makeRunAnnotations(title, context.run?.timeline.annotations.notation);
-      return timelineFromHeader(context, about, { config }, [], (t) => (t.nextAt() ?? Infinity) > at, at);
+      const election = { event: 0, at: 0, input: { kind: 'campaign', node: 1 } } as const;
+      // The other election modes choose their own first candidate.
+      const script = electsLeader && config.election === 'eager' ? [election] : [];
+      return timelineFromHeader(context, about, { config }, script, (t) => (t.nextAt() ?? Infinity) > at, at);
     }),
 
   /** Opens a file that contains a trace, a scenario or a challenge. A challenge opens as an assignment. */

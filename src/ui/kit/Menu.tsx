@@ -26,7 +26,12 @@ export interface CommandMenuItem extends Partial<MenuAction> {
   readonly command: CommandId;
 }
 
-export type MenuItem = MenuAction | CommandMenuItem | 'line' | { readonly heading: string };
+/** An item that is replaced by the less common items when it is chosen. The first of them must be an action, which takes the focus. */
+interface MoreMenuItem {
+  readonly more: readonly MenuItem[];
+}
+
+export type MenuItem = MenuAction | MoreMenuItem | CommandMenuItem | 'line' | { readonly heading: string };
 
 interface MenuState {
   readonly items: readonly MenuItem[];

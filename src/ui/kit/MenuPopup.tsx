@@ -1,5 +1,6 @@
 // Shared popup for all menus. Stays mounted once loaded, so that it handles the first key press.
 import { useEffect, useRef } from 'react';
+import { Ellipsis } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { findLockReason } from '../state/locks.ts';
 import { focusChainOf, restoreFocus, type FocusChain } from './focus.ts';
@@ -84,6 +85,18 @@ function Items({ items }: { readonly items: readonly MenuItem[] }) {
           {item.heading}
         </DropdownMenu.Label>
       );
+    if ('more' in item) {
+      const expand = (event: Event): void => {
+        event.preventDefault();
+        useMenu.setState(({ menu }) => ({ menu: menu && { ...menu, items: items.toSpliced(i, 1, ...item.more) } }));
+      };
+      return (
+        <DropdownMenu.Item key={i} className="kit-item" onSelect={expand}>
+          <Ellipsis className="kit-icon" aria-hidden />
+          <span className="kit-item-text">More</span>
+        </DropdownMenu.Item>
+      );
+    }
     const { label, sentence, icon: Icon, keys, look, needs, disabled, checked, run } = 'command' in item ? toMenuAction(item) : item;
     const lock = findLockReason(useRunState.getState(), needs);
     // Each lock is explained once, so that the allowed actions stay in view.

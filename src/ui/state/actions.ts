@@ -9,6 +9,7 @@ import { showNotice } from './notices.ts';
 import { useRunState } from './run-state.ts';
 import { coalesceCalls } from './throttle.ts';
 import { setPanelOpen, useUiState, type SelectedItem } from './ui-state.ts';
+import { ENGINE_VERSION, findCheckpointEngineError } from '../../core/sim/engines.ts';
 
 /** Limits pending steps, so that holding down a key does not build a long queue. */
 const MAX_STEPS_WAITING = 2;
@@ -92,6 +93,12 @@ export function notifyForked(): void {
 export const crashNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'crash', node });
 export const restartNode = (node: NodeId): Promise<void> => sendSimInput({ kind: 'restart', node });
 export const requestElection = (node: NodeId): Promise<void> => sendSimInput({ kind: 'campaign', node });
+export async function takeCheckpoint(node: NodeId): Promise<void> {
+  // A frozen engine would only call the request malformed.
+  const error = findCheckpointEngineError(useRunState.getState().earlierEngine ?? ENGINE_VERSION);
+  if (error === null) await sendSimInput({ kind: 'checkpoint', node });
+  else showNotice({ id: 'refused', title: 'This run’s engine is too old', text: error });
+}
 /** Delivers an in-flight message now. If paused, also steps to its arrival. */
 export async function deliverInFlightMessage(flight: number): Promise<void> {
   await sendSimInput({ kind: 'deliver', flight });

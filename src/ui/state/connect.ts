@@ -122,12 +122,12 @@ function notifyRestarted(why: string): void {
   });
 }
 
-/** An assignment's `allow` line applies from its bookmark on, as in the engine. The parser loads only for a run that has such a line. */
+/** An assignment's limits apply from its bookmark on, as in the engine. The parser loads only for a run that has an assignment. */
 function watchAssignmentLocks(): void {
   let current: readonly string[] = [];
   useRunState.subscribe(({ run, frame }) => {
     const passed = run === null ? [] : bookmarksOnBranchPath(run).filter(({ event }) => event <= (frame?.event ?? 0));
-    const texts = passed.map(({ text }) => text).filter((text) => /^allow /m.test(text));
+    const texts = passed.map(({ text }) => text).filter((text) => /^goal /m.test(text));
     if (sameJson(texts, current)) return;
     current = texts;
     void import('./solver-access.ts').then(({ listLocks }) => useRunState.setState({ locks: listLocks(current) }));

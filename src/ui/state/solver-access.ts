@@ -1,7 +1,7 @@
 // Decides which controls and solvers an assignment allows. The use of a solver is recorded in the run, so that the grade can mention it.
 import { capitalize } from '../../base/index.ts';
 import { pickBookmarkFields } from '../../core/history/run-annotations.ts';
-import { ALLOW_WORDS, describeAllowWord, LIVE_SETTINGS } from '../../core/scenario/allowed-actions.ts';
+import { ALLOW_WORDS, describeAllowWord, IMPLICITLY_ALLOWED, LIVE_SETTINGS } from '../../core/scenario/allowed-actions.ts';
 import { parseAssignment, printAssignment, SOLVER_NAMES, type SolverId } from '../../core/scenario/assignment.ts';
 import { requestOrShowError } from './actions.ts';
 import { engine } from './engine-client.ts';
@@ -36,7 +36,7 @@ export async function requestSolver(solver: SolverId): Promise<boolean> {
 
 /** Returns what the assignments in these bookmark texts do not allow, with the reasons. */
 export function listLocks(texts: readonly string[]): NonNullable<RunState['locks']> {
-  const allowLists = texts.map((text) => parseAssignment(text)?.allowed ?? ALLOW_WORDS);
+  const allowLists = texts.flatMap((text) => parseAssignment(text) ?? []).map(({ allowed }) => allowed ?? IMPLICITLY_ALLOWED);
   const locked = ALLOW_WORDS.filter((word) => allowLists.some((allowed) => !allowed.includes(word)));
   return Object.fromEntries(
     locked.map((word) => [LIVE_SETTINGS.get(word) ?? word, `This assignment does not allow you to ${describeAllowWord(word)}.`]),

@@ -1,16 +1,33 @@
 // Actions on a node, its disk or a message, for the inspector's buttons and the cluster diagram's context menu. An action that does not
 // apply is omitted, or disabled with a reason.
-import { BatteryWarning, Crown, DatabaseZap, Eraser, FunnelX, HardDriveDownload, Play, Snail, Timer, Vote } from 'lucide-react';
+import {
+  BatteryWarning,
+  Crown,
+  DatabaseZap,
+  Eraser,
+  FunnelX,
+  Gauge,
+  HardDriveDownload,
+  Play,
+  Scissors,
+  Snail,
+  Timer,
+  Vote,
+} from 'lucide-react';
 import type { MenuAction } from '../../kit/Menu.tsx';
-import { requestElection, sendSimInput } from '../../state/actions.ts';
+import { requestElection, sendSimInput, sendSimInputs } from '../../state/actions.ts';
 import { canStartElection } from '../../../core/view/node-card.ts';
 import { type MessageViewModel, type Frame, type NodeViewModel } from '../../../core/view/frame.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import { getCommand, resolveAppCommandText } from '../../state/commands.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { formatStandingLoss, type StandingLoss } from '../../../core/sim/standing-loss.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
+import { capitalize, formatDuration, formatNodeList } from '../../../base/index.ts';
+import { findCheckpointEngineError } from '../../../core/sim/engines.ts';
+import { DISK_FIELDS } from '../../../core/sim/disk-fields.ts';
+import { findPartitionSides } from '../controls/cuts.ts';
 
 export function clusterActionForCommand(command: CommandId, target?: number, look?: MenuAction['look']): MenuAction {
   const { label, icon, tooltip = label, needs, run } = getCommand(command);
@@ -30,6 +47,9 @@ export const disableAction = (action: MenuAction, reason: string): MenuAction =>
 const RESUME_TEXTS = { label: 'Resume', icon: Play, sentence: 'The node continues and handles its queued events in order.' };
 
 const STALL_MICROS = 100_000;
+/** A slow disk takes longer than a round trip at the default network delay, so that its vote is visibly late. */
+const MIN_SLOW_DISK_MICROS = 40_000;
+const SLOW_DISK_FACTOR = 4;
 
 const STATUS_LABELS: Readonly<Record<NodeViewModel['status'], string>> = {
   up: 'up',
@@ -38,21 +58,72 @@ const STATUS_LABELS: Readonly<Record<NodeViewModel['status'], string>> = {
   damaged: 'stopped by a disk fault',
 };
 
-export function getNodeActions(node: NodeViewModel, frame: Frame): readonly MenuAction[] {
+/** A menu lists the `common` actions, and has the `other` ones under More. */
+interface ActionGroups {
+  readonly common: readonly MenuAction[];
+  readonly other: readonly MenuAction[];
+}
+
+export const listAllActions = ({ common, other }: ActionGroups): readonly MenuAction[] => [...common, ...other];
+
+export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups {
   const { id, status } = node;
-  const up = status === 'up';
   const sleep = clusterActionForCommand('sleep', id);
-  return [
-    status === 'crashed' ? clusterActionForCommand('restart', id, 'primary') : clusterActionForCommand('crash', id, 'danger'),
-    ...(up ? [clusterActionForCommand('crashWrite', id, 'danger')] : []),
-    ...(status === 'damaged' && node.disk.full === true ? [fillOrFreeDisk(node)] : []),
-    status === 'paused' ? { ...sleep, ...RESUME_TEXTS } : up ? sleep : disableAction(sleep, `n${id} is ${STATUS_LABELS[status]}.`),
-    clusterActionForCommand('isolate', id),
-    ...(hasNetworkFault(frame) ? [clusterActionForCommand('heal')] : []),
-    election(node),
-    electionTimer(node),
-    ...(canTakeOver(node, frame) ? [transfer(id)] : []),
-  ];
+  return {
+    common: [
+      status === 'crashed' ? clusterActionForCommand('restart', id, 'primary') : clusterActionForCommand('crash', id, 'danger'),
+      ...(status === 'damaged' && node.disk.full === true ? [fillOrFreeDisk(node)] : []),
+      ...(status === 'paused' ? [{ ...sleep, ...RESUME_TEXTS }] : []),
+      election(node),
+      checkpoint(node, frame),
+      diskSpeed(node, frame),
+      ...(hasNetworkFault(frame) ? [clusterActionForCommand('heal')] : []),
+    ],
+    other: [
+      ...(frame.nodes.length > 1 ? [changeSide(node, frame)] : []),
+      clusterActionForCommand('isolate', id),
+      ...(status === 'up' ? [sleep, clusterActionForCommand('crashWrite', id, 'danger')] : []),
+      electionTimer(node),
+      ...(canTakeOver(node, frame) ? [transfer(id)] : []),
+    ],
+  };
+}
+
+function checkpoint(node: NodeViewModel, { config }: Frame): MenuAction {
+  const action = { ...clusterActionForCommand('checkpoint', node.id), label: `Take ${termsOf(config).checkpoint.withArticle}` };
+  if (node.status !== 'up') return disableAction(action, `n${node.id} is ${STATUS_LABELS[node.status]}.`);
+  const reason = findCheckpointEngineError(config.engine) ?? (node.checkpointRefusal && `${capitalize(node.checkpointRefusal)}.`);
+  return reason === undefined ? action : disableAction(action, reason);
+}
+
+function diskSpeed({ id }: NodeViewModel, { config }: Frame): MenuAction {
+  const hasOwnSpeed = (config.nodeSyncMicros[id - 1] ?? config.syncMicros) !== config.syncMicros;
+  const slowMicros = Math.min(DISK_FIELDS.syncMicros.max, Math.max(MIN_SLOW_DISK_MICROS, SLOW_DISK_FACTOR * config.syncMicros));
+  const micros = hasOwnSpeed ? null : slowMicros;
+  const action: MenuAction = {
+    label: hasOwnSpeed ? 'Reset its disk speed' : 'Slow down its disk',
+    icon: Gauge,
+    sentence: `Sets its fsync latency to ${formatDuration(micros ?? config.syncMicros)}.`,
+    needs: 'syncMicros',
+    run: () => sendSimInputs([{ kind: 'set-node-sync', node: id, micros }]),
+  };
+  return config.battery ? disableAction(action, 'The battery-backed cache hides the disk’s latency.') : action;
+}
+
+/** The keyboard form of the partition line: any two sides can be formed one node at a time. */
+function changeSide({ id }: NodeViewModel, { cuts, nodes }: Frame): MenuAction {
+  const ids = nodes.map((node) => node.id);
+  const sides = findPartitionSides(cuts, ids);
+  const opposite = sides?.length === 2 ? sides.find((side) => !side.includes(id))! : [];
+  const joined = ids.filter((node) => node === id || opposite.includes(node));
+  const left = ids.filter((node) => !joined.includes(node));
+  return {
+    label: opposite.length === 0 ? 'Partition it from the others' : 'Move it to the other side',
+    icon: Scissors,
+    sentence: opposite.length === 0 ? 'Clients can still reach it.' : `It joins ${formatNodeList(opposite)}.`,
+    needs: 'partitions',
+    run: () => sendSimInput(left.length === 0 ? { kind: 'heal' } : { kind: 'partition', groups: [joined, left] }),
+  };
 }
 
 const canTakeOver = (node: NodeViewModel, { leader }: Frame): boolean =>
@@ -105,13 +176,25 @@ export const getDiskActions = (node: NodeViewModel): readonly MenuAction[] => [
   loseDisk(node),
 ];
 
-export const getMessageActions = ({ id, type, from, to, waits }: MessageViewModel, frame: Frame): readonly MenuAction[] => [
-  clusterActionForCommand('deliver', id),
-  ...(waits !== undefined ? [] : [clusterActionForCommand('hold', id)]),
-  clusterActionForCommand('drop', id, 'danger'),
-  ...(frame.messageTypes ?? []).filter((known) => known === type && from !== to).map((known) => dropEvery({ type: known, from, to })),
-  clusterActionForCommand('delay', id),
-  clusterActionForCommand('duplicate', id),
+export function getMessageActions({ id, type, from, to, waits }: MessageViewModel, frame: Frame): ActionGroups {
+  const deliver = clusterActionForCommand('deliver', id);
+  const faults = [
+    clusterActionForCommand('drop', id, 'danger'),
+    clusterActionForCommand('delay', id),
+    clusterActionForCommand('duplicate', id),
+  ];
+  const losses = (frame.messageTypes ?? [])
+    .filter((known) => known === type && from !== to)
+    .map((known) => dropEvery({ type: known, from, to }));
+  if (waits !== undefined) return { common: [deliver, ...faults], other: losses };
+  return { common: faults, other: [deliver, clusterActionForCommand('hold', id), ...losses] };
+}
+
+/** Each of these actions rewinds the run to just before the message arrived. */
+export const getArrivedMessageActions = (id: number): readonly MenuAction[] => [
+  { ...clusterActionForCommand('drop', id, 'danger'), label: 'Drop it instead', sentence: 'Goes back, and the message never arrives.' },
+  { ...clusterActionForCommand('delay', id), label: 'Delay it instead', sentence: 'Goes back, and the message arrives 20 ms later.' },
+  { ...clusterActionForCommand('duplicate', id), label: 'Duplicate it', sentence: 'Goes back, and a copy follows the message.' },
 ];
 
 const dropEvery = (loss: StandingLoss): MenuAction => ({

@@ -5,7 +5,16 @@ import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import { hasNetworkFault, describeInFlightMessage, describeNodeStatus } from '../../../core/view/describe-cluster.ts';
 import type { MenuItem } from '../../kit/Menu.tsx';
 import { openDiskDialog } from '../../state/ui-state.ts';
-import { getDiskActions, getMessageActions, clusterActionForCommand, disableAction, getNodeActions } from './cluster-actions.ts';
+import {
+  getArrivedMessageActions,
+  getDiskActions,
+  getMessageActions,
+  clusterActionForCommand,
+  disableAction,
+  getNodeActions,
+} from './cluster-actions.ts';
+import { isOnFrozenEngine } from '../../state/run-state.ts';
+import { formatAddress } from '../../../base/units.ts';
 
 export type ClusterClickTarget =
   | { readonly kind: 'node'; readonly node: number }
@@ -78,13 +87,20 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
   ];
 }
 
-const nodeItems = (node: NodeViewModel, frame: Frame): readonly MenuItem[] => [
-  { heading: `n${node.id}, ${describeNodeStatus(node)}` },
-  ...getNodeActions(node, frame),
-  { heading: 'Disk' },
-  { label: 'Show the stored rows', sentence: 'Lists the rows that this disk stores.', icon: HardDrive, run: () => openDiskDialog(node.id) },
-  ...getDiskActions(node),
-];
+function nodeItems(node: NodeViewModel, frame: Frame): readonly MenuItem[] {
+  const { common, other } = getNodeActions(node, frame);
+  const rows = {
+    label: 'Show the stored rows',
+    sentence: 'Lists the rows that this disk stores.',
+    icon: HardDrive,
+    run: () => openDiskDialog(node.id),
+  };
+  return [
+    { heading: `n${node.id}, ${describeNodeStatus(node)}` },
+    ...common,
+    { more: [rows, ...other, { heading: 'Disk faults' }, ...getDiskActions(node)] },
+  ];
+}
 
 function crashLeaderItem({ leader }: Frame): MenuItem {
   const action = clusterActionForCommand('crashLeader');
@@ -96,8 +112,20 @@ function crashLeaderItem({ leader }: Frame): MenuItem {
 const healItem = (frame: Frame): MenuItem =>
   hasNetworkFault(frame) ? clusterActionForCommand('heal') : disableAction(clusterActionForCommand('heal'), 'No link is cut.');
 
+/** Names a message of the current step that rests at its receiver. Returns null for any other message. */
+export function describeArrivedMessage(id: number, { board }: Frame): string | null {
+  const message = board?.step?.messages?.find((m) => m.id === id);
+  if (message === undefined || message.fate === 'lost') return null;
+  return `${message.name} from ${formatAddress(message.from)} to ${formatAddress(message.to)}, arrived`;
+}
+
 function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);
-  if (f === undefined) return [{ heading: 'This message is no longer in flight.' }];
-  return [{ heading: describeInFlightMessage(f) }, ...getMessageActions(f, frame)];
+  if (f === undefined)
+    return [
+      { heading: describeArrivedMessage(id, frame) ?? 'This message is no longer in flight.' },
+      ...(isOnFrozenEngine() ? [] : getArrivedMessageActions(id)),
+    ];
+  const { common, other } = getMessageActions(f, frame);
+  return [{ heading: describeInFlightMessage(f) }, ...common, ...(other.length > 1 ? [{ more: other }] : other)];
 }

@@ -174,9 +174,10 @@ function PartitionControls() {
   const move = (n: NodeId): void =>
     setSelected(secondSide.includes(n) ? secondSide.filter((o) => o !== n) : [...secondSide, n].sort((a, b) => a - b));
   return (
-    <Section title="Partition" setting="partition" note={APPLIES_IMMEDIATELY_HINT}>
+    <Section title="Partition" setting="partition">
       <p className="kit-sentence">
-        Select a node to move it to the other side. A partition drops all messages between the sides. Clients can still reach every node.
+        Select a node to move it to the other side, then press Partition the network. A partition drops all messages between the sides.
+        Clients can still reach every node.
       </p>
       <div className="kit-stack controls-sides">
         <Side title="Side A" nodes={firstSide} frame={frame} onMove={move} />

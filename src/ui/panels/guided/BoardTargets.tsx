@@ -1,5 +1,5 @@
-// Invisible buttons over the drawn nodes, clients, messages and links.
-import type { CSSProperties, MouseEvent } from 'react';
+// Invisible buttons over the drawn nodes, clients, messages and links. They are rendered on every animation frame during playback.
+import { Suspense, type ComponentProps, type CSSProperties, type MouseEvent } from 'react';
 import { CircleQuestionMark } from 'lucide-react';
 import { formatAddress, isClient } from '../../../base/units.ts';
 import { toPath } from '../../../core/view/board/cluster-layout.ts';
@@ -8,14 +8,18 @@ import { listLinks } from '../../../core/view/board/draw-flows.ts';
 import { describeClientFrame, describeInFlightMessage, describeNodeFrame, summarizeNode } from '../../../core/view/describe-cluster.ts';
 import type { CenteredBox } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { openMenu } from '../../kit/Menu.tsx';
+import { openMenu, useMenu } from '../../kit/Menu.tsx';
 import { selectItem } from '../../state/actions.ts';
 import { latestSimFrame } from '../../state/frame-source.ts';
+import { lazyComponent } from '../../state/lazy-component.ts';
 import { useIsHiddenByQuestion } from '../../state/open-question.ts';
+import { pointingHandlers, usePointedNode } from '../../state/pointed-node.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { openDiskDialog, useUiState } from '../../state/ui-state.ts';
+import { useUiState } from '../../state/ui-state.ts';
 import { askWhy } from '../../state/why-question.ts';
-import { buildClusterContextMenu, type ClusterClickTarget } from '../cluster/cluster-menu.ts';
+import { buildClusterContextMenu, describeArrivedMessage, type ClusterClickTarget } from '../cluster/cluster-menu.ts';
+
+const PartitionSurface = lazyComponent(async () => (await import('./PartitionSurface.tsx')).PartitionSurface);
 
 type Item = Extract<ClusterClickTarget, { readonly kind: 'node' | 'flight' | 'client' }>;
 
@@ -31,70 +35,56 @@ const positionOf = ({ x, y, w, h }: CenteredBox): CSSProperties => ({ left: x - 
 
 export function BoardTargets({ frame, cluster, canAsk = false, selects = false }: BoardTargetsProps) {
   const selection = useUiState((c) => c.selection);
+  const pointedNode = usePointedNode((s) => s.node);
+  const isPlaying = useRunState((s) => s.playing);
   const hidesAnswers = useIsHiddenByQuestion('global-view');
   // Accessible names stay short and stable during playback.
-  const isBrief = useRunState((s) => s.playing) || !selects || hidesAnswers;
-  const buttonProps = (item: Item, box: CenteredBox, isSelected: boolean) => {
-    const open = (event: MouseEvent<HTMLElement>): void => openItemMenu(event, item, canAsk);
-    const onClick = (event: MouseEvent<HTMLElement>): void => {
-      if (item.kind === 'node' && (event.target as Element).matches('[data-disk]')) openDiskDialog(item.node);
-      else if (selects) selectItem(item);
-      else open(event);
-    };
-    const behavior = selects ? { 'aria-pressed': isSelected } : ({ 'aria-haspopup': 'menu', onContextMenu: open } as const);
-    return {
-      type: 'button',
-      className: 'board-target',
-      style: positionOf(box),
-      'data-selected': isSelected || undefined,
-      onClick,
-      ...behavior,
-    } as const;
-  };
+  const isBrief = isPlaying || !selects || hidesAnswers;
+  const mode = { canAsk, selects };
   return (
     <>
-      {selects && (
-        <svg className="board-links" aria-hidden>
-          {listLinks(frame, cluster.layout).map(({ name, line, cutCount }) => (
-            <path key={name} data-link={name} data-cuts={cutCount} d={toPath(...line)} />
-          ))}
-        </svg>
-      )}
+      <Suspense>
+        <PartitionSurface cluster={cluster}>
+          {selects && (
+            <g className="board-links">
+              {listLinks(frame, cluster.layout).map(({ name, line, cutCount }) => (
+                <path key={name} data-link={name} data-cuts={cutCount} d={toPath(...line)} />
+              ))}
+            </g>
+          )}
+        </PartitionSurface>
+      </Suspense>
       {frame.nodes.map((node) => (
-        <button
+        <Target
           key={node.id}
+          {...mode}
+          item={{ kind: 'node', node: node.id }}
+          box={cluster.cards.get(node.id)!}
+          isSelected={selects && selection?.kind === 'node' && selection.node === node.id}
           data-card={node.id}
           data-status={node.status}
           data-role={node.role}
+          data-pointed={pointedNode === node.id || undefined}
           aria-label={isBrief ? summarizeNode(node) : describeNodeFrame(node)}
-          {...buttonProps(
-            { kind: 'node', node: node.id },
-            cluster.cards.get(node.id)!,
-            selects && selection?.kind === 'node' && selection.node === node.id,
-          )}
-        >
-          {/* A disk is too small for a button of its own. With the keyboard, the node's menu opens it. */}
-          <span
-            className="board-disk"
-            data-disk={node.id}
-            title={`Show the stored rows of n${node.id}`}
-            style={{ height: cluster.layout.diskHeight }}
-          />
-        </button>
+          {...pointingHandlers(node.id)}
+        />
       ))}
       {[...cluster.cards]
         .filter(([address]) => (selects || canAsk) && isClient(address))
         .map(([client, box]) =>
           selects ? (
-            <button
-              key={`client ${client}`}
+            <Target
+              key={client}
+              {...mode}
+              item={{ kind: 'client', client }}
+              box={box}
+              isSelected={selection?.kind === 'client' && selection.client === client}
               data-client={client}
               aria-label={hidesAnswers ? formatAddress(client) : describeSessions(frame, client, isBrief)}
-              {...buttonProps({ kind: 'client', client }, box, selection?.kind === 'client' && selection.client === client)}
             />
           ) : (
             <button
-              key={`client ${client}`}
+              key={client}
               type="button"
               className="board-target board-why"
               aria-label={`Why? The command of ${formatAddress(client)}`}
@@ -103,22 +93,56 @@ export function BoardTargets({ frame, cluster, canAsk = false, selects = false }
             />
           ),
         )}
-      {frame.flights
-        .filter((f) => cluster.labels.has(f.id))
-        .map((f) => {
-          const isSelected = selection?.kind === 'flight' && selection.flight === f.id;
-          return (
-            <button
-              key={`message ${f.id}`}
-              data-flight={f.id}
-              aria-label={describeInFlightMessage(f)}
-              // All panels can show dozens of messages, so a shortcut moves between them instead of Tab.
-              tabIndex={selects && !isSelected ? -1 : 0}
-              {...buttonProps({ kind: 'flight', flight: f.id }, cluster.labels.get(f.id)!, isSelected)}
-            />
-          );
-        })}
+      {[...cluster.labels].map(([id, box]) => {
+        const flight = frame.flights.find((f) => f.id === id);
+        const label = flight === undefined ? describeArrivedMessage(id, frame) : describeInFlightMessage(flight);
+        if (label === null) return null;
+        const isSelected = selection?.kind === 'flight' && selection.flight === id;
+        return (
+          <Target
+            key={id}
+            {...mode}
+            item={{ kind: 'flight', flight: id }}
+            box={box}
+            isSelected={isSelected}
+            isMoving={isPlaying}
+            data-flight={id}
+            aria-label={label}
+            // A shortcut moves between the messages if they are many, or if they would vanish while they have the focus.
+            tabIndex={(selects || isPlaying) && !isSelected ? -1 : 0}
+          />
+        );
+      })}
     </>
+  );
+}
+
+interface TargetProps extends ComponentProps<'button'>, Required<Pick<BoardTargetsProps, 'canAsk' | 'selects'>> {
+  readonly item: Item;
+  readonly box: CenteredBox;
+  readonly isSelected: boolean;
+  /** A moving target reacts to the press, because it has left the pointer before the click is complete. */
+  readonly isMoving?: boolean;
+}
+
+function Target({ item, box, isSelected, isMoving = false, canAsk, selects, ...rest }: TargetProps) {
+  const activate = (event: MouseEvent<HTMLElement>): void => (selects ? selectItem(item) : openItemMenu(event, item, canAsk));
+  return (
+    <button
+      type="button"
+      className="board-target"
+      style={positionOf(box)}
+      data-selected={isSelected || undefined}
+      onClick={activate}
+      onPointerDown={(event) => {
+        if (!isMoving || event.button !== 0) return;
+        // Without the capture, the click would go to whatever lies under the pointer by then.
+        event.currentTarget.setPointerCapture(event.pointerId);
+        activate(event);
+      }}
+      {...(selects ? { 'aria-pressed': isSelected } : { 'aria-haspopup': 'menu', onContextMenu: activate })}
+      {...rest}
+    />
   );
 }
 
@@ -130,10 +154,12 @@ function describeSessions({ clients, at }: Frame, client: number, isBrief: boole
 function openItemMenu(event: MouseEvent<HTMLElement>, target: Item, canAsk: boolean): void {
   event.preventDefault();
   const from = event.currentTarget;
+  const { open, menu } = useMenu.getState();
+  if (open && menu?.from === from) return;
   const { left, top, width, height } = from.getBoundingClientRect();
   const items = buildClusterContextMenu(target, latestSimFrame());
   const sentence = 'Explains its state, and what it is waiting for.';
   const why =
     canAsk && target.kind === 'node' ? [{ label: 'Why?', sentence, icon: CircleQuestionMark, run: () => void askWhy(target, null) }] : [];
-  openMenu({ items: items.toSpliced(1, 0, ...why), align: 'start', from, at: { left, top, width, height } });
+  openMenu({ items: items.toSpliced(-1, 0, ...why), align: 'start', from, at: { left, top, width, height } });
 }

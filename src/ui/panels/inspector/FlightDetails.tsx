@@ -9,10 +9,11 @@ import { messageProgress } from '../../../core/view/flight-motion.ts';
 import { messageShapeLabel, messageShapePath } from '../../../core/view/symbols.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { useMessageDetails, type MessageDetails } from '../../state/message-details.ts';
-import { getMessageActions } from '../cluster/cluster-actions.ts';
+import { getArrivedMessageActions, getMessageActions, listAllActions } from '../cluster/cluster-actions.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { InspectorActions, InspectorSummary, NodeName, PropertyList, seekAction } from './PropertyList.tsx';
 import { ballotCssColor } from '../../../core/view/drawing/colors.ts';
+import { isOnFrozenEngine } from '../../state/run-state.ts';
 
 interface FlightDetailsProps {
   readonly id: number;
@@ -29,6 +30,8 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   const f = found ?? past?.flight ?? lastSeen;
   if (f === null) return <InspectorSummary>This message is not in flight at the current event.</InspectorSummary>;
   const notInFlight = found === undefined;
+  const canRewind = notInFlight && past?.ended?.lost === false && past.ended.event < frame.event && !isOnFrozenEngine();
+  const actions = canRewind ? getArrivedMessageActions(id) : listAllActions(getMessageActions(f, frame));
   const sendEvent = f.sentBy ?? sentBy;
   return (
     <div className="kit-sections inspector-body">
@@ -52,7 +55,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
           <FlightProgress flight={f} />
         )}
         {sendEvent !== null && <InspectorActions actions={listSeekActions(sendEvent, past?.ended?.event ?? null)} />}
-        <InspectorActions label="Actions on this message" actions={getMessageActions(f, frame)} disabled={notInFlight} />
+        <InspectorActions label="Actions on this message" actions={actions} disabled={notInFlight && !canRewind} />
       </div>
       <Section title="Contents">
         <PropertyList entries={f.fields} />

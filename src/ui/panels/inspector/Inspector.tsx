@@ -28,7 +28,7 @@ import { Button } from '../../kit/Button.tsx';
 import { useLatestReply } from '../../state/use-reply.ts';
 import { FlightDetails } from './FlightDetails.tsx';
 import { DiskDetails } from './DiskDetails.tsx';
-import { getNodeActions } from '../cluster/cluster-actions.ts';
+import { getNodeActions, listAllActions } from '../cluster/cluster-actions.ts';
 import { optionalNodeProperties } from './node-properties.ts';
 import { StoredLog } from './StoredLog.tsx';
 import { RecoveryDetails, LastRecovery } from './RecoveryDetails.tsx';
@@ -126,7 +126,7 @@ function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame
           frame={frame}
           fallback={<InspectorSummary>{node.waitsFor || 'Idle.'}</InspectorSummary>}
         />
-        <InspectorActions label={`Actions on n${id}`} actions={getNodeActions(node, frame)} />
+        <InspectorActions label={`Actions on n${id}`} actions={listAllActions(getNodeActions(node, frame))} />
       </div>
       <Section title="Node state" note={node.status === 'crashed' ? 'read from disk; memory was lost' : undefined}>
         <PropertyList entries={protocolStateEntries(node, frame)} />

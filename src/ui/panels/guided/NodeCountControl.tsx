@@ -1,0 +1,33 @@
+// The number of nodes. Changing it starts a new cluster, and is not a membership change.
+import { Minus, Plus } from 'lucide-react';
+import { MAX_INITIAL_NODES } from '../../../core/sim/node-limits.ts';
+import { ToolButton } from '../../kit/Button.tsx';
+import { useDraftValue } from '../../kit/use-draft-value.ts';
+import { assignedBookmark } from '../../state/bookmark-queries.ts';
+import { useRunState } from '../../state/run-state.ts';
+import './cluster-settings.css';
+
+const resize = async (nodes: number): Promise<void> => (await import('./resize-cluster.ts')).openResizedCluster(nodes);
+
+export function NodeCountControl() {
+  const current = useRunState((s) => s.frame?.nodes.length);
+  const isAssignment = useRunState((s) => assignedBookmark(s.run) !== undefined);
+  const { draft, commitSoon } = useDraftValue(resize);
+  if (current === undefined || isAssignment) return null;
+  const count = draft ?? current;
+  const common = { needs: 'editing', tooltip: 'Starts a new cluster of that size.' } as const;
+  return (
+    <div className="node-count" role="group" aria-label="Number of nodes">
+      <span>Nodes</span>
+      <ToolButton
+        {...common}
+        icon={Minus}
+        label="Fewer nodes"
+        disabled={count <= 1}
+        onClick={() => commitSoon(Math.min(count - 1, MAX_INITIAL_NODES))}
+      />
+      <b aria-live="polite">{count}</b>
+      <ToolButton {...common} icon={Plus} label="More nodes" disabled={count >= MAX_INITIAL_NODES} onClick={() => commitSoon(count + 1)} />
+    </div>
+  );
+}
