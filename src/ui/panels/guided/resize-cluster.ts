@@ -3,7 +3,7 @@ import { formatWordList, pluralize } from '../../../base/index.ts';
 import { newestEngineWith } from '../../../core/sim/engines.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { WorldConfig } from '../../../core/sim/types.ts';
-import { startPlayback } from '../../state/actions.ts';
+import { startPlayback } from '../../state/playback.ts';
 import { engine } from '../../state/engine-client.ts';
 import { showNotice } from '../../state/notices.ts';
 import { openStoredRun, replaceRun } from '../../state/open-run.ts';
