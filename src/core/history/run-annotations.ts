@@ -1,6 +1,7 @@
 // User-written annotations of a run: title, author, notes, bookmarks and notation. They are stored and exported with the run but never
 // affect the simulation.
 import type { EventNumber } from '../../base/index.ts';
+import type { Conclusion } from '../view/board/conclusions.ts';
 
 /** The content of the board: the cluster and the log, one of them, the space-time diagram, or a chart. */
 export const BOARD_VIEWS = ['both', 'cluster', 'log', 'space-time', 'chart'] as const;
@@ -29,6 +30,8 @@ export interface BookmarkQuestion {
   readonly answers: readonly BookmarkAnswer[];
   /** Explanation shown with the correct answer. For an open-ended question, the answer itself. */
   readonly why: string;
+  /** What the board hides until the answer is revealed. `hiddenByQuestion` supplies the default. */
+  readonly hide?: readonly Conclusion[];
 }
 
 export interface BookmarkAnswer {

@@ -34,6 +34,7 @@ import {
   boundedStringSchema as text,
 } from './value-schemas.ts';
 import { PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
+import { CONCLUSIONS } from '../view/board/conclusions.ts';
 
 const lsn = integer(1, RUN_DATA_LIMITS.lsn);
 
@@ -146,6 +147,7 @@ const questionSchema = v.strictObject({
     ANNOTATION_LIMITS.answers,
   ),
   why: singleLineText(ANNOTATION_LIMITS.why),
+  hide: v.exactOptional(v.pipe(v.array(v.picklist(CONCLUSIONS)), v.maxLength(CONCLUSIONS.length))),
 });
 export const bookmarkSchema = v.strictObject({
   branch: integer(0, RUN_DATA_LIMITS.branches * 1_000),

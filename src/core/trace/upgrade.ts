@@ -24,14 +24,15 @@ const ADDED_SYNTAX: Readonly<Record<number, readonly string[]>> = {
     ...['drop-every', 'stop-dropping', 'break-rule'].map(inputKind),
     ...['adopt-any-vote', 'forget-vote-ballot', 'vote-keeps-promise', 'count-old-promise', 'trust-heartbeat-commit'].map(ruleSwitch),
   ],
-  7: [inputKind('checkpoint')],
+  7: [field('hide'), inputKind('checkpoint')],
 };
 
 function listSyntax(line: JsonObject): readonly string[] {
-  const { config, input, record } = line;
+  const { config, input, record, question } = line;
   const syntax = Object.keys(line).map(field);
   if (isJsonObject(input) && typeof input['kind'] === 'string') syntax.push(inputKind(input['kind']));
   if (isJsonObject(record) && record['type'] === 'vote' && Object.hasOwn(record, 'configuration')) syntax.push(field('configuration'));
+  if (isJsonObject(question) && Object.hasOwn(question, 'hide')) syntax.push(field('hide'));
   if (!isJsonObject(config)) return syntax;
   const switches = Array.isArray(config['switches']) ? config['switches'].filter((name) => typeof name === 'string') : [];
   return [...syntax, ...Object.keys(config).map(setting), ...switches.map(ruleSwitch)];

@@ -7,33 +7,42 @@ import type { BookmarkViewModel } from '../../runtime/host/protocol.ts';
 import { bookmarksOnBranchPath } from './bookmark-queries.ts';
 import { latestSimFrame } from './frame-source.ts';
 import { useRunState, type RunState } from './run-state.ts';
-import { refersToGlobalView } from '../../core/view/board/without-answers.ts';
+import { hiddenByQuestion, type Conclusion } from '../../core/view/board/conclusions.ts';
 
-/** `explanation` stands for the step's text and rule, "Why?" and the steps ahead. `global-view` includes the board's other conclusions. */
+/**
+ * `explanation` stands for the step's text and rule, "Why?" and the steps ahead. `global-view` stands for the views that cannot hide
+ * one conclusion alone, such as the log panel.
+ */
 export type AnswerSource = 'explanation' | 'global-view' | 'events' | 'checks' | 'inspector';
 
 export const HIDDEN_EXPLANATION = 'The explanation is hidden until the question is answered.';
 
-interface OpenQuestion {
-  /** The question and the text that leads to it. If it mentions the global view, that row stays. */
-  readonly text: string;
-  /** The panels at which the author points. They stay too. */
+export interface OpenQuestion {
+  readonly hidden: readonly Conclusion[];
+  /** The panels at which the author points. They stay visible. */
   readonly needs: readonly AnswerSource[];
 }
 
 /** A lesson's question, until it is answered or left. A bookmark's question follows from the playhead. */
 export const useLessonQuestion = create<{ readonly question: OpenQuestion | null }>()(() => ({ question: null }));
 
-function hides(source: AnswerSource, lessonQuestion: OpenQuestion | null, current: CurrentBookmark | null): boolean {
-  const question = current?.isOpen === true ? { text: current.bookmark.question!.ask, needs: [] } : lessonQuestion;
-  if (question === null || question.needs.some((needed) => needed === source)) return false;
-  return source !== 'global-view' || !refersToGlobalView(question.text);
+const findOpenQuestion = (lessonQuestion: OpenQuestion | null, current: CurrentBookmark | null): OpenQuestion | null =>
+  current?.isOpen === true ? { hidden: hiddenByQuestion(current.bookmark.question!), needs: [] } : lessonQuestion;
+
+const useOpenQuestion = (): OpenQuestion | null => findOpenQuestion(useLessonQuestion().question, useCurrentBookmark());
+
+function hides(source: AnswerSource, question: OpenQuestion | null): boolean {
+  if (question === null || question.needs.includes(source)) return false;
+  return source !== 'global-view' || question.hidden.length > 0;
 }
 
 export const isHiddenByQuestion = (source: AnswerSource): boolean =>
-  hides(source, useLessonQuestion.getState().question, getCurrentBookmark());
+  hides(source, findOpenQuestion(useLessonQuestion.getState().question, getCurrentBookmark()));
 
-export const useIsHiddenByQuestion = (source: AnswerSource): boolean => hides(source, useLessonQuestion().question, useCurrentBookmark());
+export const useIsHiddenByQuestion = (source: AnswerSource): boolean => hides(source, useOpenQuestion());
+
+/** Returns what the open question hides on the board, or null if no question is open. */
+export const useHiddenConclusions = (): readonly Conclusion[] | null => useOpenQuestion()?.hidden ?? null;
 
 export function findCurrentBookmark({ run, frame }: Pick<RunState, 'run' | 'frame'>): BookmarkViewModel | null {
   if (run === null || frame === null || run.bookmarks.length === 0) return null;

@@ -20,3 +20,10 @@ export type Conclusion = (typeof CONCLUSIONS)[number];
 
 export const hides = (scene: { readonly hidden?: readonly Conclusion[] }, conclusion: Conclusion): boolean =>
   scene.hidden?.includes(conclusion) === true;
+
+/** Whether a question mentions the global view, and therefore cannot be answered without that row. */
+export const refersToGlobalView = (text: string): boolean => /\b(chosen|committed)\W{0,3}row\b|global view/i.test(text);
+
+/** Returns what a question hides. If its author has not listed that, any conclusion could be the answer. */
+export const hiddenByQuestion = ({ ask, hide }: { readonly ask: string; readonly hide?: readonly Conclusion[] }): readonly Conclusion[] =>
+  hide ?? (refersToGlobalView(ask) ? [] : CONCLUSIONS);

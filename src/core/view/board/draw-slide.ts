@@ -21,7 +21,8 @@ import { answerOptionLetter } from '../labels.ts';
 import { type BoardScene } from './board-scene.ts';
 import { describeBoard, drawBoard } from './draw-board.ts';
 import type { Step } from './step.ts';
-import { refersToGlobalView, withoutAnswers } from './without-answers.ts';
+import { withoutAnswers } from './without-answers.ts';
+import { hiddenByQuestion } from './conclusions.ts';
 
 export interface LectureSlideContent {
   readonly sentence: string;
@@ -59,6 +60,7 @@ export function composeSlide(
 /** Protects the texts of a bookmark's question from the notation. */
 export const verbatimQuestion = (question: BookmarkQuestion | undefined): BookmarkQuestion | undefined =>
   question && {
+    ...question,
     ask: verbatim(question.ask),
     answers: question.answers.map(({ text, right }) => ({ text: verbatim(text), right })),
     why: verbatim(question.why),
@@ -101,7 +103,7 @@ export function drawLectureSlide(
   const headerHeight = SMALL_TEXT * ((shown.reason ?? '') === '' ? 5.2 : 7.6);
   const still = { frame, step: frame.board?.step ?? null, t, progress: 1, colors: c };
   const complete = animate?.(still) ?? still;
-  const scene = isQuestionSlide(shown) && !refersToGlobalView(question!.ask) ? withoutAnswers(complete) : complete;
+  const scene = isQuestionSlide(shown) ? withoutAnswers(complete, hiddenByQuestion(question!)) : complete;
   const boardText = describeBoard({ ...scene, frame: { ...scene.frame, at: t } }, view);
   const background = (h: number): ImageShape => rectShape(0, 0, width, h, 0, { fill: c.surface });
   if (isBoardOnly) {

@@ -5,9 +5,6 @@ import type { BoardScene } from './board-scene.ts';
 import { CONCLUSIONS, type Conclusion } from './conclusions.ts';
 import type { Step } from './step.ts';
 
-/** Whether a question mentions the global view, and therefore cannot be answered without that row. */
-export const refersToGlobalView = (text: string): boolean => /\b(chosen|committed)\W{0,3}row\b|global view/i.test(text);
-
 /** Removes the given conclusions and all later events. Roles, logs and disks always stay, because questions start from them. */
 export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] = CONCLUSIONS): BoardScene {
   const { frame, step } = scene;
@@ -15,7 +12,7 @@ export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] 
   const hidesQuorums = hidden.includes('quorums');
   return {
     ...scene,
-    hidesAnswers: true,
+    hidesAnswers: hidden.length > 0,
     hidden,
     frame: {
       ...frame,

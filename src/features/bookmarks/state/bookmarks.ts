@@ -97,10 +97,10 @@ export async function saveBookmark(b: Bookmark, { title, text, question, view }:
 }
 
 /** Removes empty answers. Returns null if the question text is empty. */
-function normalizeQuestion({ ask, answers, why }: BookmarkQuestion): BookmarkQuestion | null {
+function normalizeQuestion({ ask, answers, why, hide }: BookmarkQuestion): BookmarkQuestion | null {
   if (toSingleLine(ask) === '') return null;
   const filled = answers.map((a) => ({ ...a, text: toSingleLine(a.text) })).filter((a) => a.text !== '');
-  return { ask: toSingleLine(ask), answers: filled, why: toSingleLine(why) };
+  return { ask: toSingleLine(ask), answers: filled, why: toSingleLine(why), ...(hide && { hide }) };
 }
 
 export async function removeBookmark({ branch, event }: BookmarkLocation): Promise<void> {

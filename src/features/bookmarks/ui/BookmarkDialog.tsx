@@ -18,6 +18,8 @@ import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.t
 import { answerOptionLetter } from '../../../core/view/labels.ts';
 import './notes.css';
 import { pausePlayback } from '../../../ui/state/playback.ts';
+import { CONCLUSIONS, hiddenByQuestion, type Conclusion } from '../../../core/view/board/conclusions.ts';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 
 export function BookmarkDialog() {
   const place = useEditedBookmark((e) => e.location);
@@ -189,6 +191,7 @@ function BookmarkQuestionFields({ question, onChange }: QuestionFieldsProps) {
         value={why}
         onChange={(e) => onChange({ ...question, why: e.target.value })}
       />
+      <HiddenConclusionsField hidden={hiddenByQuestion(question)} onChange={(hide) => onChange({ ...question, hide })} />
       <div className="kit-actions">
         <Button
           size="sm"
@@ -203,5 +206,39 @@ function BookmarkQuestionFields({ question, onChange }: QuestionFieldsProps) {
         </Button>
       </div>
     </fieldset>
+  );
+}
+
+interface HiddenConclusionsFieldProps {
+  readonly hidden: readonly Conclusion[];
+  readonly onChange: (hidden: readonly Conclusion[]) => void;
+}
+
+function HiddenConclusionsField({ hidden, onChange }: HiddenConclusionsFieldProps) {
+  const labels: Readonly<Record<Conclusion, string>> = {
+    chosen: `What is ${useProtocolTexts().chosen}`,
+    state: 'Applied values',
+    outcomes: 'Outcomes of commands',
+    timers: 'Election timers',
+    waiting: 'Messages that wait for fsync',
+    quorums: 'Who has a quorum',
+    decisions: 'This step’s decisions',
+  };
+  return (
+    <details>
+      <summary>What the board hides during the question</summary>
+      <div className="kit-row-wrap">
+        {CONCLUSIONS.map((conclusion) => (
+          <label key={conclusion} className="notes-right">
+            <input
+              type="checkbox"
+              checked={hidden.includes(conclusion)}
+              onChange={(e) => onChange(CONCLUSIONS.filter((each) => (each === conclusion ? e.target.checked : hidden.includes(each))))}
+            />
+            {labels[conclusion]}
+          </label>
+        ))}
+      </div>
+    </details>
   );
 }

@@ -17,7 +17,7 @@ import { notationForProtocol } from '../../../core/sim/protocol-catalog.ts';
 import { declaredNotation } from '../../lessons/model/lesson-scenarios.ts';
 import { optionDisplayOrder, type Lesson, type LessonQuestion, type LessonStop } from '../../lessons/model/lesson.ts';
 import { lastLessonStopPerRun, visitLessonStops } from '../../lessons/model/stop-scenario.ts';
-import { refersToGlobalView } from '../../../core/view/board/without-answers.ts';
+import { refersToGlobalView } from '../../../core/view/board/conclusions.ts';
 
 export interface WorksheetOptions {
   readonly onePerPage: boolean;

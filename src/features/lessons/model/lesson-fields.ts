@@ -3,6 +3,7 @@ import { parseNodeName, USER_CLIENT_ID, type Notation } from '../../../base/inde
 import { readMicros } from '../../../core/syntax/token-reader.ts';
 import { LESSON_PANELS, PANEL_BY_BOARD_VIEW, WORKSHEET_MODES, type LessonHighlight } from './lesson.ts';
 import { truncateForDiagnostic } from './diagnostics.ts';
+import { CONCLUSIONS, type Conclusion } from '../../../core/view/board/conclusions.ts';
 
 const LESSON_FIELDS = {
   teaches: 'Teaches',
@@ -11,6 +12,7 @@ const LESSON_FIELDS = {
   language: 'Language',
   ballots: 'Ballots',
   engine: 'Engine',
+  hide: 'Hide',
 } as const;
 const STOP_FIELDS = {
   'look at': 'Look at',
@@ -18,6 +20,7 @@ const STOP_FIELDS = {
   try: 'Try',
   goal: 'Goal',
   done: 'Done',
+  hide: 'Hide',
   // `FIELD_PATTERN` tries the names in order, so the longer name comes first.
   'worksheet text': 'Worksheet text',
   worksheet: 'Worksheet',
@@ -56,7 +59,16 @@ export function parseLessonField(item: string): ParsedLessonField | null {
   // The colon of a URL, as in “Look at [the paper](https://…)”, does not make the item a field.
   if (field === 'look at' && /^[^:]*:\/\//.test(item)) return null;
   const text = item.slice(match[0].length);
+  if (field === 'hide' && parseHideField(text) === null) return null;
   return FIELD_KEYWORDS[field]?.includes(text.trim()) === false ? null : { field, exact, text };
+}
+
+/** Parses a list such as `chosen, timers`, or `nothing`. Returns null for any other text, which makes the item ordinary prose. */
+export function parseHideField(text: string): readonly Conclusion[] | null {
+  if (text.trim() === 'nothing') return [];
+  const words = new Set(text.trim().split(/[\s,]+/));
+  const listed = CONCLUSIONS.filter((conclusion) => words.has(conclusion));
+  return listed.length === words.size ? listed : null;
 }
 
 /** Parses a lesson's `Look at` field, such as `log n2 n3 slot 2: no vote on n2, n3`. Returns an error message if invalid. */

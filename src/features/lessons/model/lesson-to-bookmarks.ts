@@ -69,13 +69,14 @@ function bookmarkAtStop(lesson: Lesson, stop: number, event: number): StopBookma
 }
 
 function questionAtStop(lesson: Lesson, stop: number): BookmarkQuestion | null {
-  const { question } = lesson.stops[stop]!;
+  const { question, hide } = lesson.stops[stop]!;
   if (question === null) return null;
   const answers = optionDisplayOrder(lesson, stop).map((i) => question.options[i]!);
   return {
     ask: lastSentences(inlineToPlainText(question.ask), ANNOTATION_LIMITS.ask),
     answers: answers.map(({ text, right }) => ({ text: truncateText(inlineToPlainText(text), ANNOTATION_LIMITS.answer), right })),
     why: firstSentences(blocksToPlainText(rightAnswerOf(question).reason).replace(/\s+/g, ' '), ANNOTATION_LIMITS.why),
+    ...(hide && { hide }),
   };
 }
 

@@ -5,6 +5,7 @@ import { makeRandomStream, shuffled, type ClientId, type NodeId, type Slot } fro
 import type { InFlightMessageAction, SimulationInput } from '../../../core/sim/types.ts';
 import { escapeMarkdownBlockStart } from './escape-markdown.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
+import type { Conclusion } from '../../../core/view/board/conclusions.ts';
 
 /** An input that a lesson can apply: any input that does not target a specific in-flight message. */
 export type LessonAction = Exclude<SimulationInput, InFlightMessageAction>;
@@ -60,6 +61,8 @@ export interface LessonStop {
   readonly prose: readonly string[];
   readonly highlights: readonly LessonHighlight[];
   readonly question: LessonQuestion | null;
+  /** What the board hides until the question is answered, if the step or the lesson has a `Hide` field. */
+  readonly hide?: readonly Conclusion[];
   readonly task: LessonTask | null;
   /** Absent if the step has no worksheet field and no text between its question and the options. */
   readonly worksheet?: LessonWorksheetSettings;

@@ -7,7 +7,7 @@ import { parseCondition } from '../../../core/scenario/condition-syntax.ts';
 import { parseEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { DiagnosticCollector, MAX_DIAGNOSTICS, truncateForDiagnostic, type LessonDiagnostic } from './diagnostics.ts';
 import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
-import { LESSON_FIELD_LABELS, parseHighlightField, parseLessonSpeed, type LessonField } from './lesson-fields.ts';
+import { LESSON_FIELD_LABELS, parseHideField, parseHighlightField, parseLessonSpeed, type LessonField } from './lesson-fields.ts';
 import {
   buildLineAlignedScenario,
   declaredNotation,
@@ -256,6 +256,7 @@ class LessonParser {
       );
     const transition = parseLessonStopTransition(part.scenario, index === 0, notation);
     const speed = this.numberField(part, 'speed');
+    const hide = parseHideField((part.fields.get('hide') ?? this.head!.fields.get('hide'))?.text ?? '');
     return {
       id: part.id,
       title: part.title,
@@ -268,6 +269,7 @@ class LessonParser {
         return typeof lookAt === 'string' ? [] : [lookAt];
       }),
       question: part.questionDraft === null ? null : this.question(part.questionDraft),
+      ...(hide !== null && { hide }),
       task: this.task(part, notation),
       ...this.worksheet(part),
     };

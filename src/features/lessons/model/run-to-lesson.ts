@@ -91,6 +91,7 @@ function writeStop({ text, question, view = 'both' }: Bookmark, micros: Micros, 
   const speedMillis = 10 * Math.ceil(micros / MAX_SEGMENT_SECONDS / 10_000);
   const fields = [
     ...(speedMillis > DEFAULT_SPEED_MILLIS ? [writeSpeed(speedMillis)] : []),
+    ...(question?.hide === undefined ? [] : [`- Hide: ${question.hide.join(', ') || 'nothing'}`]),
     ...(view === 'both' ? [] : [`- Look at only ${view}: the ${view === 'space-time' ? 'space-time diagram' : view}`]),
   ].join('\n');
   const prose = writeParagraphs(text.split('\n'));

@@ -3,10 +3,11 @@
 import { attachStops, type NearbySequence } from '../../../core/view/board/sequence.ts';
 import { compareStepPositions } from '../../../core/view/board/step.ts';
 import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
-import type { AnswerSource } from '../../../ui/state/open-question.ts';
+import type { AnswerSource, OpenQuestion } from '../../../ui/state/open-question.ts';
 import type { Lesson, LessonHighlight, LessonStop } from '../model/lesson.ts';
 import type { LessonState } from './player.ts';
 import { isAwaitingAnswer } from './progress.ts';
+import { hiddenByQuestion, type Conclusion } from '../../../core/view/board/conclusions.ts';
 
 /** Lists the stops that the student has reached, and the current steps. Nothing follows an open question. */
 export function buildLessonSequence(
@@ -32,11 +33,15 @@ const SOURCE_BY_PANEL: Partial<Record<LessonHighlight['panel'], AnswerSource>> =
   clients: 'inspector',
 };
 
+const CONCLUSION_BY_PANEL: Partial<Record<LessonHighlight['panel'], Conclusion>> = { disks: 'waiting', clients: 'outcomes' };
+
 /** Describes a stop's question to the views. What the stop's text or highlights point at stays visible. */
-export function describeStopQuestion({ prose, highlights, question, until }: LessonStop): { text: string; needs: AnswerSource[] } {
+export function describeStopQuestion({ prose, highlights, question, until, hide }: LessonStop): OpenQuestion {
   const needs = highlights.flatMap(({ panel, view }) => (view === 'space-time' ? 'events' : (SOURCE_BY_PANEL[panel] ?? [])));
+  const text = [...prose, ...highlights.map(({ label }) => label), question?.ask].join('\n');
+  const pointedAt = highlights.map(({ panel }) => CONCLUSION_BY_PANEL[panel]);
   return {
-    text: [...prose, ...highlights.map(({ label }) => label), question?.ask].join('\n'),
+    hidden: hide ?? hiddenByQuestion({ ask: text }).filter((conclusion) => !pointedAt.includes(conclusion)),
     needs: until?.startsWith('violation') === true ? [...needs, 'checks'] : needs,
   };
 }

@@ -13,7 +13,7 @@ import { TextList } from '../../kit/Lists.tsx';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { frameSource, type FrameSource } from '../../state/frame-source.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
-import { useIsHiddenByQuestion } from '../../state/open-question.ts';
+import { useHiddenConclusions } from '../../state/open-question.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { finishMotion, useStepMotion, type PlayingMotion } from '../../state/step-motion.ts';
 import { useUiState, type UiState } from '../../state/ui-state.ts';
@@ -54,10 +54,9 @@ export function BoardPlaceholder() {
 
 function BoardPicture(props: BoardProps & { readonly frame: Frame }) {
   const { frame: published, view: fixedView, plain = false } = props;
-  const hidesAnswers = useIsHiddenByQuestion('global-view');
-  const hidesExplanation = useIsHiddenByQuestion('explanation');
+  const hidden = useHiddenConclusions();
   // A frozen engine adds no board to its frames, and has no answers.
-  const canAsk = props.canAsk === true && !hidesAnswers && !hidesExplanation && published.board !== undefined;
+  const canAsk = props.canAsk === true && hidden === null && published.board !== undefined;
   const asked = useWhyQuestion(({ open }) => (canAsk && open?.isAway === false ? open : null));
   const ref = useRef<HTMLDivElement>(null);
   const size = useBoardSize(ref);
@@ -71,7 +70,7 @@ function BoardPicture(props: BoardProps & { readonly frame: Frame }) {
   const selection = useUiState((c) => c.selection);
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const view = fixedView ?? frame.board?.view ?? 'both';
-  const conceal = (scene: BoardScene): BoardScene => (hidesAnswers ? withoutAnswers(scene) : scene);
+  const conceal = (scene: BoardScene): BoardScene => (hidden === null ? scene : withoutAnswers(scene, hidden));
   const plainScene = {
     frame,
     step,
