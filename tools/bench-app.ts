@@ -3,24 +3,24 @@ import type { Page } from '@playwright/test';
 import type {} from '../src/app/console.ts';
 import type { BrowserBenchResult } from './bench-browser.ts';
 import { benchmarkFirstStep } from './bench-first-step.ts';
-import type { BenchMetric } from './bench-sections.ts';
+import type { BenchMetric, BenchParams } from './bench-sections.ts';
 import { withProductionBuild, withServedPage } from './bench-site.ts';
 import { findBrowser } from './browser.mjs';
 import { serveFolder } from '../src/cli/static-server.mjs';
+import { benchmarkBoard } from './bench-board.ts';
 
 /** The client think time is chosen so that playback at 100× speed processes about 85,000 events per second. */
 const SCENARIO = 'cluster 9 clients=32 think=1800ms\nrun 5s';
 const SPEED = 100;
 const ROUND_MS = 3_000;
 
-interface AppBenchOptions {
-  readonly rounds: number;
+interface AppBenchOptions extends BenchParams {
   readonly baseline: string | null;
   readonly firstStepOnly: boolean;
 }
 
 /** Benchmarks the page, or returns the reason that it cannot. */
-export async function benchmarkApp(options: AppBenchOptions): Promise<{ firstStep?: BrowserBenchResult; page?: BrowserBenchResult }> {
+export async function benchmarkApp(options: AppBenchOptions): Promise<Partial<Record<'firstStep' | 'board' | 'page', BrowserBenchResult>>> {
   const executablePath = await findBrowser();
   if (executablePath === null) return { page: { why: 'No Chromium or Chrome was found: the page was not measured.' } };
   const benchmarkPlayback = (folder: string): Promise<BenchMetric[]> =>
@@ -34,7 +34,12 @@ export async function benchmarkApp(options: AppBenchOptions): Promise<{ firstSte
       const baseline = await benchmarkPlayback(options.baseline);
       figures.push(...baseline.map(({ name, value, unit }) => ({ name: `baseline: ${name}`, value, unit })));
     }
-    return { firstStep, page: { name: `The page at ${SPEED}×, nine nodes and 32 clients`, figures } };
+    const board = await withServedPage(executablePath, serveFolder(folder), (page) => benchmarkBoard(page, options));
+    return {
+      firstStep,
+      board: { name: 'The guided view', figures: board },
+      page: { name: `The page at ${SPEED}×, nine nodes and 32 clients`, figures },
+    };
   });
 }
 

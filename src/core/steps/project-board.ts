@@ -15,7 +15,7 @@ import {
   type StepMarker,
 } from '../view/board/board-frame.ts';
 import type { Motion } from '../view/board/motion.ts';
-import type { Step } from '../view/board/step.ts';
+import { isRoutineStep, type Step } from '../view/board/step.ts';
 import type { Frame } from '../view/frame.ts';
 import { buildViewFrame } from '../view/project-frame.ts';
 import { buildLogFrame, type LogViewport } from '../view/project-log.ts';
@@ -29,7 +29,7 @@ import type { StepIndex, StepSource } from './step-index.ts';
 const MIN_LOG_SLOTS = 12;
 const MAX_NEIGHBORS = 40;
 /** Limits the search for neighboring steps, which is most of the cost of Next in a long, routine run. */
-const NEIGHBOR_SEARCH_EVENTS = 512;
+const NEIGHBOR_SEARCH_EVENTS = 256;
 /** How far back the space-time diagram and the chart reach at most. */
 const DIAGRAM_EVENTS = 1024;
 const CHART_EVENTS = 16_384;
@@ -128,15 +128,18 @@ function collectTrend({ event }: Moment, source: StepSource): NonNullable<BoardF
 }
 
 const MAX_FRAMES = 48;
+/** A summary of routine work has no single cause to show. */
+const MAX_ROUTINE_FRAMES = 12;
 /** Limits the messages in all frames together, which decide the cost in a busy run. */
 const MAX_FLIGHTS = 1000;
 
 /** `destination` is the board at `to`, whose columns every frame keeps. The diagram and the chart have no motion. */
 export function buildMotion(source: StepSource, from: EventNumber, to: EventNumber, destination: BoardFrame): Motion | undefined {
-  const { view, columns } = destination;
+  const { view, columns, step } = destination;
   if (view === 'space-time' || view === 'chart') return undefined;
   const end = Math.max(from, to);
-  const moment = source.momentAt(Math.max(Math.min(from, to), end - MAX_FRAMES));
+  const maxFrames = step !== null && isRoutineStep(step) ? MAX_ROUTINE_FRAMES : MAX_FRAMES;
+  const moment = source.momentAt(Math.max(Math.min(from, to), end - maxFrames));
   const affordable = Math.ceil(MAX_FLIGHTS / (1 + moment.world.flights().length));
   const frames: Frame[] = [];
   for (; moment.event < end; moment.step(source.journal)) {
