@@ -9,13 +9,7 @@ import {
   type NodeId,
   type Slot,
 } from '../../base/index.ts';
-import {
-  formatShortOperation,
-  type CommonNodeDecision,
-  type Operation,
-  type OperationResult,
-  type ReadMode,
-} from '../../consensus/index.ts';
+import { type CommonNodeDecision, type Operation, type OperationResult, type ReadMode } from '../../consensus/index.ts';
 import { formatClientAndVerb, READ_MODE_LABELS } from '../narration/narration-helpers.ts';
 import {
   draw,
@@ -113,7 +107,7 @@ function wordRequests(commands: readonly SentCommand[], label: string, sentence:
     label,
     text: sentence(operations.length > MAX_NAMED_COMMANDS ? `${operations.length} commands` : formatWordList(operations), `n${to}`),
     nodes: [to],
-    messages: commands.flatMap((c) => draw([c.message], 'sent', formatShortOperation(c.operation))),
+    messages: commands.flatMap((c) => draw([c.message], 'sent')),
   };
 }
 
@@ -141,7 +135,7 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
         ? `n${claim.node} rejects ${nameCommand(claim)}, and names no leader.`
         : `n${claim.node} redirects ${nameCommand(claim)} to n${claim.leader}, which it believes to be the leader.`,
     nodes: [claim.node],
-    messages: draw([claim.message], 'sent', claim.leader === 0 ? 'no leader' : `to n${claim.leader}`),
+    messages: draw([claim.message], 'sent'),
   }),
   queued: (claim) => ({
     label: 'Queued',
@@ -169,7 +163,7 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
   answered: ({ client, operation, result, micros, timeouts, message }) => ({
     label: 'Reply',
     text: `${formatClientAndVerb(client, 'hears', 'hear')} from n${message.from} that ${describeResult(operation, result)}, after ${formatDuration(micros)}${timeouts === 0 ? '' : ` and ${pluralize(timeouts, 'timeout')}`}.`,
-    messages: draw([message], 'arrived', operation.op === 'get' ? (result.value ?? 'absent') : ''),
+    messages: draw([message], 'arrived'),
   }),
   'stale-read': ({ write }) => ({ text: `That is stale: ${nameCommand(write)} had been acknowledged before the read began.` }),
   'unapplied-write': ({ node, slot, operation }, t) => ({

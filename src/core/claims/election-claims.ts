@@ -163,7 +163,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   'pre-vote-before': ({ node }) => ({ text: `n${node} had started another pre-vote in the meantime.` }),
   'pre-vote-granted': ({ message }) => ({
     text: `The pre-vote of n${message.from} completes its quorum, so the refusal does not matter.`,
-    messages: draw([message], 'arrived', 'yes'),
+    messages: draw([message], 'arrived'),
   }),
   follows: ({ message }) => ({
     label: 'Follow',
@@ -175,7 +175,6 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     label: trigger === 'timeout' || trigger === 'retry' ? 'Timeout' : 'Election',
     text: `n${node} ${TRIGGERS[trigger]} an election in ${nameBallot(ballot, t)}.`,
     nodes: [node],
-    captions: { [node]: nameBallot(ballot, t) },
   }),
   'no-campaign': ({ node, occasion, reason }) => ({
     label: reason === 'lease' ? 'Lease' : 'No election',
@@ -188,21 +187,19 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
         ? `n${rivals[0]!.node} is also a candidate, in ${nameBallot(rivals[0]!.ballot, t)}.`
         : `${formatNodeNames(rivals.map((r) => r.node))} are also candidates.`,
     nodes: rivals.map((r) => r.node),
-    captions: Object.fromEntries(rivals.map((r) => [r.node, nameBallot(r.ballot, t)])),
   }),
-  'election-request': ({ node, ballot, messages, firstSlot, logEnd }, t) => ({
+  'election-request': ({ node, messages, firstSlot, logEnd }, t) => ({
     label: messages[0]!.type,
     text:
       `n${node} sends ${messages[0]!.type} to ${formatNodeNames(messages.map((m) => m.to))}` +
       (logEnd === undefined ? `, for ${t.slot} ${firstSlot!} and all later slots.` : `, and reports that its log ${nameLogEnd(logEnd)}.`),
     nodes: [node],
-    messages: draw(messages, 'sent', nameBallot(ballot, t)),
-    captions: { [node]: nameBallot(ballot, t) },
+    messages: draw(messages, 'sent'),
   }),
   'vote-refused'(claim, t) {
     const { node, candidate } = claim;
     const refuses = `n${node} refuses the request of n${candidate} for a ${claim.isPreVote ? 'pre-vote' : t.promise}`;
-    const shown = { label: 'Refused', nodes: [node, candidate], messages: draw(claim.messages, 'sent', 'no') };
+    const shown = { label: 'Refused', nodes: [node, candidate], messages: draw(claim.messages, 'sent') };
     if (claim.reason === 'higher-ballot') return { ...shown, text: `${refuses}, because it has ${t.bound(nameBallot(claim.ballot, t))}.` };
     if (claim.reason === 'voted')
       return {
@@ -234,13 +231,13 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
       `That promise says nothing about votes that n${message.from} has cast since, which ballot ${formatBallot(ballot)} must know.`,
     ],
     nodes: [message.to],
-    messages: draw([message], 'arrived', `ballot ${formatBallot(message.ballot!)}`),
+    messages: draw([message], 'arrived'),
   }),
   'election-failed': ({ node, tally }, t) => ({
     label: 'Election fails',
     text: `The election of n${node} times out with ${describeShortfall(tally, t.promises)}.`,
     nodes: [node],
-    captions: captionAll(tally.nodes, `${t.promise} received`),
+    captions: captionAll(tally.nodes, `${t.promise} counted`),
   }),
   'split-vote': ({ ballot, down, candidates }, t) => ({
     label: 'Split vote',
@@ -259,17 +256,13 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
           text: `n${leader} becomes the leader: ${formatNodeNames(tally.nodes)}, ${nameQuorum(tally.electorates)}, ${t.supported(`n${leader}`, `${nameBallot(ballot, t)}${countsOldPromise ? ' or an earlier one' : ''}`)}.`,
           nodes: [leader],
           messages: [...draw(replies, 'arrived'), ...draw(late, 'late')],
-          captions: {
-            ...Object.fromEntries(late.map((m) => [m.from, `${t.promise} in flight`])),
-            ...captionAll(tally.nodes, `${t.promise} received`),
-            [leader]: captionQuorum(tally),
-          },
+          captions: { [leader]: captionQuorum(tally) },
         },
   'step-down': ({ node, was, why, seen, messages }, t) => ({
     label: 'Step down',
     text: `n${node} ${was === 'leader' ? 'steps down as leader' : 'abandons its election'}, because ${seen === null ? STEP_DOWN_REASONS[why] : `it learns of the higher ${nameBallot(seen, t)}${messages.length === 0 ? '' : ` from the ${messages[0]!.type} of n${messages[0]!.from}`}`}.`,
     nodes: [node],
-    messages: draw(messages, 'arrived', seen === null ? '' : nameBallot(seen, t)),
+    messages: draw(messages, 'arrived'),
     captions: { [node]: 'stepped down' },
   }),
   'just-resumed': ({ node }) => ({ text: `n${node} sent and handled nothing during its pause, and its timer is now overdue.` }),

@@ -222,14 +222,14 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
         ? `A write waits only for the fastest quorum, and ${nodesAndVerb(tally.nodes, 'still syncs', 'still sync')} within ${formatDuration(micros)}.`
         : `A write waits for the fsync of a quorum, which now takes about ${formatDuration(micros)} instead of ${formatDuration(before)}.`,
   }),
-  dropped({ messages }, t) {
+  dropped({ messages }) {
     const first = messages[0]!;
     const type = messages.every((m) => m.type === first.type) ? `${first.type} ` : '';
     return {
       label: 'Lost',
       text: `The network loses ${messages.length === 1 ? nameMessage(first) : `${messages.length} ${type}messages, to ${formatNodeNames([...new Set(messages.map((m) => m.to))])}`}.`,
       slots: [...new Set(messages.map((m) => m.slot))].filter((slot) => slot > 0),
-      messages: messages.flatMap((m) => draw([m], 'lost', m.slot === 0 ? '' : `${t.slot} ${m.slot}`)),
+      messages: draw(messages, 'lost'),
     };
   },
   'delivery-changed'({ action, message, micros }) {

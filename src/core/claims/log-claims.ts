@@ -135,7 +135,6 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   propose({ leader, entries, isRecovery, isPartial = false, messages }, t) {
     const slots = slotsOf(entries);
     const first = entries[0]!;
-    const isShort = entries.length === 1 && first.entry.type !== 'configuration';
     const type = messages[0]?.type;
     const commands = entries.length === 1 && !isRecovery && first.entry.type === 'commands' ? first.entry.commands : [];
     const client = commands.length === 1 ? clientOfSession(commands[0]!.session) : USER_CLIENT_ID;
@@ -145,7 +144,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
       text: `n${leader} ${t.proposes} ${what} ${inSlots(slots, t)}${type === undefined ? '' : `, and sends ${type}${isPartial ? ` only to ${formatNodeNames(messages.map((m) => m.to))}` : ''}`}${isRecovery && type === 'Accept' ? ' in its own ballot' : ''}.`,
       nodes: [leader],
       slots,
-      messages: draw(messages, 'sent', isShort ? `${first.slot}: ${nameEntry(first.entry).replace(/^an? /, '')}` : nameSlots(slots, t)),
+      messages: draw(messages, 'sent'),
     };
   },
   vote: ({ node, slot, entry, waits, micros, messages }, t) => ({
@@ -155,7 +154,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
       : `n${node} acknowledges ${nameEntry(entry)} before fsync.`,
     nodes: [node],
     slots: [slot],
-    messages: draw(messages, 'arrived', nameSlots([slot], t)),
+    messages: draw(messages, 'arrived'),
     captions: { [node]: waits ? 'waits for fsync' : 'skips fsync' },
   }),
   'accept-refused': ({ message, promised }, t) => ({
@@ -163,7 +162,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     text: `n${message.to} refuses the Accept of n${message.from}, because it has promised the higher ${nameBallot(promised, t)}.`,
     nodes: [message.to],
     slots: [message.slot],
-    messages: draw([message], 'arrived', nameBallot(message.ballot!, t)),
+    messages: draw([message], 'arrived'),
   }),
   'chosen-unknown': ({ votes, isEarlier = false }, t) => ({
     label: 'On disk',
@@ -205,7 +204,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
       tally.electorates.length > 1
         ? `It needs both majorities: ${describeQuorum(tally)}.`
         : `${formatNodeNames(tally.nodes)}, ${nameQuorum(tally.electorates)}, ${agree(tally.nodes, 'has', 'have')} acknowledged ${nameSlots([slot!], t)}.`,
-    messages: draw(replies, 'arrived', nameSlots([slot!], t)),
+    messages: draw(replies, 'arrived'),
     captions: { ...captionAll(tally.nodes, t.voted), [node]: captionQuorum(tally) },
   }),
   'not-on-disk': ({ nodes, slot }, t) => ({
@@ -268,14 +267,14 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     text: `n${leader} ${isRepeat ? 'tries again, and ' : ''}sends ${messages[0]!.type} ${messages[0]!.type === 'Accept' ? 'for' : 'that includes'} ${nameSlots(slots, t)} to ${formatNodeNames(messages.map((m) => m.to))}.`,
     nodes: [leader],
     slots,
-    messages: draw(messages, 'sent', nameSlots(slots, t)),
+    messages: draw(messages, 'sent'),
   }),
   'catch-up-request': ({ node, from, first, last, messages }) => ({
     label: 'Behind',
     text: `n${node} is behind, and asks n${from} for the chosen ${last > first ? `entries in slots ${first}–${last}` : `entry in slot ${first}`}.`,
     nodes: [node],
     slots: [first],
-    messages: messages.map((message) => ({ message, fate: 'sent', name: 'Catch up', detail: `from slot ${first}` })),
+    messages: draw(messages, 'sent'),
     captions: { [node]: 'behind' },
   }),
   'entry-missed'({ message: { type, slot, from, to }, why }) {
@@ -299,7 +298,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     text: `n${node} catches up: it copies ${nameSlots(slotsOf(entries), t)}${messages.length === 0 ? '' : ` from n${messages[0]!.from}`}.`,
     nodes: [node],
     slots: slotsOf(entries),
-    messages: messages.map((message) => ({ message, fate: 'arrived', name: 'Entries', detail: nameSlots(slotsOf(entries), t) })),
+    messages: draw(messages, 'arrived'),
     captions: { [node]: 'catches up' },
   }),
   replaced: ({ node, old, entry, messages }, t) => ({
@@ -307,7 +306,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     text: `n${node} had ${nameEntry(old.entry)} from ${nameBallot(old.ballot, t)} ${inSlots([old.slot], t)}, and replaces it with ${nameEntry(entry)}.`,
     nodes: [node],
     slots: [old.slot],
-    messages: draw(messages, 'arrived', nameSlots([old.slot], t)),
+    messages: draw(messages, 'arrived'),
   }),
   'suffix-deleted': ({ node, count }) => ({
     text: `A conflict discards the rest of the log, so n${node} also deletes the ${count === 1 ? 'entry' : `${count} entries`} after it.`,
@@ -325,7 +324,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     text: `n${node} tells the leader that their logs do not match: it has ${term === null ? 'no entry' : `an entry of another term (${term})`} at index ${slot}.`,
     nodes: [node],
     slots: [slot],
-    messages: draw(messages, 'sent', `no match at ${slot}`),
+    messages: draw(messages, 'sent'),
     captions: { [node]: 'log differs' },
   }),
   truncated: ({ node, slots, messages }, t) => ({
@@ -347,7 +346,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     ],
     nodes: [node],
     slots: [slot],
-    messages: draw(messages, 'arrived', 'commit index'),
+    messages: draw(messages, 'arrived'),
   }),
   checkpoint({ node, slot, values, isTruncated }, t) {
     return {
@@ -369,14 +368,14 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     ],
     nodes: [node, to],
     slots: [slot],
-    messages: messages.map((message) => ({ message, fate: 'sent', name: capitalize(t.checkpoint), detail: `up to ${slot}` })),
+    messages: draw(messages, 'sent'),
   }),
   'checkpoint-installed': ({ node, from, slot, messages }, t) => ({
     label: 'Install',
     text: `n${node} installs the ${t.checkpoint} from n${from}, and so has the state after ${t.slot} ${slot}.`,
     nodes: [node],
     slots: [slot],
-    messages: messages.map((message) => ({ message, fate: 'arrived', name: capitalize(t.checkpoint), detail: `up to ${slot}` })),
+    messages: draw(messages, 'arrived'),
     captions: { [node]: `${t.checkpoint} at ${slot}` },
   }),
 };

@@ -1,7 +1,7 @@
 // Claims about changes of the members and transfers of the leadership.
 import type { NodeId, Slot } from '../../base/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
-import { agree, captionAll, draw, inSlots, nameSlots, nodesAndVerb, type MessageRef, type Wordings } from './parts.ts';
+import { agree, captionAll, draw, inSlots, nodesAndVerb, type MessageRef, type Wordings } from './parts.ts';
 
 type ChangeStage =
   | 'asked'
@@ -114,7 +114,7 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
     text: `n${leader} proposes ${agree(slots, 'a no-op', 'no-ops')} ${inSlots(slots, t)}, to reach slot ${from} without waiting for commands.`,
     nodes: [leader],
     slots,
-    messages: draw(messages, 'sent', nameSlots(slots, t)),
+    messages: draw(messages, 'sent'),
   }),
   joint: ({ leader, old, members }) => ({
     text:

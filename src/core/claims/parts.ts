@@ -7,6 +7,7 @@ import {
   USER_CLIENT_ID,
   groupBy,
   type Address,
+  type Micros,
   type NodeId,
   type Slot,
 } from '../../base/index.ts';
@@ -23,6 +24,7 @@ import {
 import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 import type { AnyMessageType } from '../sim/messages/table.ts';
 import { formatNodeNames, formatSlotRanges } from '../narration/narration-helpers.ts';
+import type { MessageContent } from '../sim/messages/content.ts';
 
 export interface MessageRef {
   readonly id: number;
@@ -35,6 +37,12 @@ export interface MessageRef {
   readonly slot: Slot;
   /** Set if a standing loss drops the message. */
   readonly isDropped?: true;
+  /** The remaining fields are for drawing the message. No sentence depends on them. */
+  readonly content: MessageContent;
+  /** The scheduled arrival, even if the message is lost. */
+  readonly arrivesAt: Micros;
+  /** Set if the network has lost the message, or is going to. */
+  readonly isLostInTransit?: true;
 }
 
 export type LossReason = 'loss' | 'cut' | 'standing-loss' | 'down' | 'hand';
@@ -126,8 +134,6 @@ export type Vocabulary = ProtocolUiStrings & StepWords;
 export interface DrawnMessage {
   readonly message: MessageRef;
   readonly fate: 'sent' | 'arrived' | 'late' | 'lost';
-  readonly detail?: string;
-  readonly name?: string;
 }
 
 /** Phase 1 as a new leader saw it. */
@@ -204,8 +210,8 @@ export const sentenceCase = (text: string): string => (/^(?:a|the|you|your) /.te
 export const nameMessage = ({ type, from, to }: MessageRef): string =>
   `${from === USER_CLIENT_ID ? `your ${type}` : `the ${type} from ${formatAddress(from)}`} to ${formatAddress(to)}`;
 
-export const draw = (messages: readonly MessageRef[], fate: DrawnMessage['fate'], detail = ''): DrawnMessage[] =>
-  messages.map((message) => ({ message, fate, detail }));
+export const draw = (messages: readonly MessageRef[], fate: DrawnMessage['fate']): DrawnMessage[] =>
+  messages.map((message) => ({ message, fate }));
 
 export const captionAll = (nodes: readonly NodeId[], caption: string): NonNullable<Wording['captions']> =>
   Object.fromEntries(nodes.map((n) => [n, caption]));

@@ -1,5 +1,5 @@
 // Claims about what a new Multi-Paxos leader takes over.
-import { pluralize, type NodeId, type Slot } from '../../base/index.ts';
+import type { NodeId, Slot } from '../../base/index.ts';
 import { compareBallots, formatBallot, sameEntry } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
@@ -45,10 +45,6 @@ function reasonToAdopt(phase1: Phase1, { slot, entry }: SlotEntry): string {
 
 function drawPhase1(phase1: Phase1, adopted: readonly SlotEntry[], filled: readonly Slot[]): Omit<Wording, 'text'> {
   const { leader, ballot, firstSlot, promises } = phase1;
-  const describeVotes = (slots: readonly Slot[]): string =>
-    slots.length === 0 || slots.length > 3
-      ? pluralize(slots.length, 'earlier vote')
-      : `${agree(slots, 'vote in slot', 'votes in')} ${slots.join(', ')}`;
   const noops = filled.map((slot) => ({
     slot,
     entry: { type: 'noop' } as const,
@@ -57,7 +53,7 @@ function drawPhase1(phase1: Phase1, adopted: readonly SlotEntry[], filled: reado
   const proposals = [...adopted.map((e) => ({ ...e, reason: reasonToAdopt(phase1, e) })), ...noops].sort((a, b) => a.slot - b.slot);
   return {
     nodes: [leader],
-    messages: promises.flatMap((p) => draw([p.message], 'arrived', describeVotes(slotsOf(p.votes)).replace(/^0 /, 'no '))),
+    messages: promises.flatMap((p) => draw([p.message], 'arrived')),
     takeover: { leader, ballot, firstSlot, promises, proposals },
   };
 }

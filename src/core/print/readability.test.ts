@@ -85,9 +85,11 @@ it('lists the arrows of a crowded cluster that have no label', () => {
           from,
           to,
           name: `Ping${from}${to}`,
-          detail: '',
+          detail: null,
+          isReply: false,
+          arrivesAt: 0,
           ballot: null,
-          fate: 'sent' as const,
+          fate: 'arrived' as const,
         })),
   );
   const { takeover: _, ...step } = frame.board!.step!;

@@ -3,12 +3,12 @@ import { capitalize, formatAddress, notate, verbatim, type Slot } from '../../ba
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { focusOfStep } from '../view/board/board-frame.ts';
-import { isNodeDown, namedMessages, summarizeCluster, type BoardScene } from '../view/board/board-scene.ts';
+import { isNodeDown, summarizeCluster, type BoardScene } from '../view/board/board-scene.ts';
 import { describeBoardChart, drawBoardChart } from '../view/board/draw-chart.ts';
 import { drawBoardCluster } from '../view/board/draw-cluster.ts';
 import { boardLogOf, cellAt } from '../view/board/log-content.ts';
 import type { StepMessage } from '../view/board/step.ts';
-import { makeGroupShape, rectShape, textShape, type ImageShape, type VectorImage } from '../view/drawing/shapes.ts';
+import { makeGroupShape, rectShape, textShape, type VectorImage } from '../view/drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, wrapToWidth } from '../view/drawing/text-width.ts';
 import type { Frame, LogCellViewModel, LogViewModel, NodeViewModel } from '../view/frame.ts';
 import { isKnownChosen, spellOutCell } from '../view/labels.ts';
@@ -98,16 +98,17 @@ const PREFERRED_TEXT_SIZE = 7.3;
 function drawClusterFigure(scene: BoardScene): FigurePart {
   const { nodes } = scene.frame;
   const height = nodes.length <= 3 ? 175 : nodes.length <= 5 ? 220 : nodes.length <= 9 ? 290 : 380;
-  const { shapes, labels } = drawBoardCluster(
+  const { shapes, tokens } = drawBoardCluster(
     { ...scene, isPrinted: true, highlight: { nodes: [], slots: [], clients: [] } },
     { width: FIGURE_WIDTH, height, text: PREFERRED_TEXT_SIZE, minText: MIN_FIGURE_TEXT_SIZE },
+    true,
   );
-  const unlabeled = namedMessages(scene).filter(({ id }) => !labels.has(id));
+  const unlabeled = tokens.filter(({ label }) => label === null).map(({ message }) => message);
   const note = drawFigureNote(listUnlabeledArrows(unlabeled), height, FIGURE_WIDTH);
   return {
     width: FIGURE_WIDTH,
     height: height + note.height,
-    shapes: [...shapes.map(adaptToPrint), ...note.shapes],
+    shapes: [...shapes, ...note.shapes],
     description: summarizeCluster(scene).join(' '),
   };
 }
@@ -120,15 +121,6 @@ function listUnlabeledArrows(messages: readonly StepMessage[]): string {
   });
   return groups.length === 0 ? '' : `Arrows without a label: ${groups.join('; ')}.`;
 }
-
-/** Enlarges the smallest text of a crowded cluster, and removes the faint dots of other messages, which look like dirt on paper. */
-function adaptToPrint(shape: ImageShape): ImageShape {
-  if (shape.kind === 'text') return { ...shape, size: Math.max(shape.size, MIN_FIGURE_TEXT_SIZE) };
-  if (shape.kind === 'group') return { ...shape, shapes: shape.shapes.filter((inner) => !isFaintDot(inner)).map(adaptToPrint) };
-  return shape.stroke === PRINT_COLORS.surface ? { ...shape, width: 0.75 } : shape;
-}
-
-const isFaintDot = (shape: ImageShape): boolean => shape.kind === 'path' && shape.fill !== undefined && (shape.opacity ?? 1) < 1;
 
 /** This many slots usually fit side by side. */
 const DEFAULT_SLOTS = 8;

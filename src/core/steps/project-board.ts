@@ -1,8 +1,7 @@
 // Builds a `BoardFrame`, and the `Motion` between two steps. Except at an election, which reads the disks, the cost depends neither on the
 // length of the run nor on the distance between the steps.
 import type { EventNumber, Slot } from '../../base/index.ts';
-import { formatShortOperation, type Operation } from '../../consensus/index.ts';
-import type { Claim } from '../claims/claim.ts';
+import { formatShortOperation } from '../../consensus/index.ts';
 import type { Moment } from '../history/moment.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { TrendCollector } from '../metrics/trend.ts';
@@ -15,7 +14,7 @@ import {
   type StepMarker,
 } from '../view/board/board-frame.ts';
 import type { Motion } from '../view/board/motion.ts';
-import { isRoutineStep, type Step } from '../view/board/step.ts';
+import { isRoutineStep, operationsOf, type Step } from '../view/board/step.ts';
 import type { Frame } from '../view/frame.ts';
 import { buildViewFrame } from '../view/project-frame.ts';
 import { buildLogFrame, type LogViewport } from '../view/project-log.ts';
@@ -89,13 +88,6 @@ export function toMarker({ event, index, at, kind, label, headline, episode, cla
   const [operation, ...others] = operationsOf(claims[0]!);
   const marker = { event, index, at, kind, label, headline, episode };
   return operation === undefined || others.length > 0 ? marker : { ...marker, command: formatShortOperation(operation) };
-}
-
-function operationsOf(claim: Claim): readonly Operation[] {
-  if ('operation' in claim) return [claim.operation];
-  if (claim.kind === 'request' || claim.kind === 'retry') return claim.commands.map((c) => c.operation);
-  const slots = 'entry' in claim ? [claim] : 'entries' in claim ? claim.entries : claim.kind === 'chosen-unknown' ? claim.votes : [];
-  return slots.flatMap(({ entry }) => (entry?.type === 'commands' ? entry.commands.map((c) => c.operation) : []));
 }
 
 /** Returns a part of the log that includes the columns of a board of any width. */

@@ -9,7 +9,7 @@ export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent
   const wordings = claims.map((claim) => wordClaim(claim, t));
   const [headline, ...sentences] = wordings.flatMap((w, i) => (claims[i]!.isImplied === true ? [] : w.text));
   const takeover = wordings.find((w) => w.takeover !== undefined)?.takeover;
-  // Of two descriptions of one message, the later one has more detail.
+  // If two claims draw one message, the later one decides its fate.
   const messages = new Map(wordings.flatMap((w) => w.messages ?? []).map((m) => [m.message.id, m]));
   return {
     claims,
@@ -25,8 +25,8 @@ export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent
   };
 }
 
-function toStepMessage({ message: { id, from, to, type, ballot, isDropped }, fate, name = type, detail = '' }: DrawnMessage): StepMessage {
-  return { id, from, to, name, detail, ballot: toBallotViewModel(ballot ?? NO_BALLOT), fate, ...(isDropped && { isDropped }) };
+function toStepMessage({ message: { type: _type, slot: _slot, ballot, content, ...route }, fate }: DrawnMessage): StepMessage {
+  return { ...route, ...content, ballot: toBallotViewModel(ballot ?? NO_BALLOT), fate };
 }
 
 function toTakeover({ leader, ballot, firstSlot, promises, proposals }: NonNullable<Wording['takeover']>): Takeover {

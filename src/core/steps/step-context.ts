@@ -17,6 +17,7 @@ import type { Electorate, MessageRef, Round, StepWords, SlotEntry } from '../cla
 import type { StepMemory } from './step-memory.ts';
 import {
   messageBallotOf,
+  messageContentOf,
   messageSlotOf,
   messageSpecOf,
   nodeStateReaderOf,
@@ -90,7 +91,7 @@ export function claim<K extends ClaimKind>(
 export const idea = (c: StepContext, name: IdeaName, holds = true): Claims =>
   holds && c.memory.takeIdea(name) ? [claim(c, 'idea', { name })] : [];
 
-export function toMessageRef({ id, from, to, message, fate }: AnyInFlightMessage): MessageRef {
+export function toMessageRef({ id, from, to, message, fate, arrivesAt }: AnyInFlightMessage): MessageRef {
   const { alias } = messageSpecOf(message);
   const ballot = messageBallotOf(message) ?? NO_BALLOT;
   return {
@@ -101,6 +102,9 @@ export function toMessageRef({ id, from, to, message, fate }: AnyInFlightMessage
     ballot: sameBallot(ballot, NO_BALLOT) ? null : ballot,
     slot: messageSlotOf(message),
     ...(fate === 'standing-loss' && { isDropped: true }),
+    content: messageContentOf(message),
+    arrivesAt,
+    ...(fate !== 'arrive' && { isLostInTransit: true }),
   };
 }
 

@@ -9,6 +9,7 @@ import type { PowerFailureLoss } from '../metrics/crash-cost.ts';
 import type { BoardFrame } from './board/board-frame.ts';
 import type { StandingLoss } from '../sim/standing-loss.ts';
 import type { ProtocolName } from '../sim/protocol-registry.ts';
+import type { MessageContent } from '../sim/messages/content.ts';
 
 /** A ballot for display. `node` determines the color, and `text` is always shown with the color. */
 export interface BallotViewModel {
@@ -150,12 +151,14 @@ export interface MessageViewModel {
   readonly to: Address;
   readonly type: string;
   readonly shape: MessageShape;
-  /** True for a response. Requests are drawn hollow and dashed, responses filled and solid, and they curve to opposite sides. */
+  /** True for a response. */
   readonly answer: boolean;
   /** The ballot that determines the message's color. Null for client and catch-up messages. */
   readonly ballot: BallotViewModel | null;
   /** Short label, such as `Accept 14 no-op`, `Promise` or `x=4`. */
   readonly label: string;
+  /** The fields of the label on the board. Absent in view data from engine version 3. */
+  readonly content?: MessageContent;
   readonly sentAt: Micros;
   /** Scheduled arrival time, even for a lost message. Progress along the path at time t is (t - sentAt) / (arrivesAt - sentAt). */
   readonly arrivesAt: Micros;

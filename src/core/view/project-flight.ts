@@ -3,6 +3,7 @@ import { NO_BALLOT, formatCommandId } from '../../consensus/index.ts';
 import {
   logEntryInMessage,
   messageBallotOf,
+  messageContentOf,
   messageKindOf,
   messageSlotOf,
   messageSpecOf,
@@ -24,6 +25,7 @@ export const MAX_MESSAGES_PER_FRAME = 240;
 export const toMessageFrame = (world: AnyWorld, f: AnyInFlightMessage): MessageViewModel => ({
   ...toMessageAppearance(world, f),
   sentBy: f.sentBy,
+  content: messageContentOf(f.message),
   ...(f.fate === 'arrive' ? {} : { lostAt: f.endsAt }),
   fields: messageSpecOf(f.message).fields(f.message),
 });
@@ -41,7 +43,7 @@ export function toMessageFrames(world: AnyWorld, flights: readonly AnyInFlightMe
 }
 
 /** Display fields common to in-flight and past messages. */
-export type MessageAppearance = Omit<MessageViewModel, 'sentBy' | 'lostAt' | 'waits' | 'fields'>;
+export type MessageAppearance = Omit<MessageViewModel, 'sentBy' | 'lostAt' | 'waits' | 'fields' | 'content'>;
 
 export function toMessageAppearance(world: AnyWorld, f: AnyInFlightMessage): MessageAppearance {
   const m = f.message;

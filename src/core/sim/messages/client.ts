@@ -9,12 +9,14 @@ import {
   type ClientMessage,
 } from '../../../consensus/index.ts';
 import { formatSlotProgress, type MessageTable } from './spec.ts';
+import { operationValue } from './content.ts';
 
 export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
   Request: {
     kind: 'client',
     label: (m) => (m.operation.op === 'put' ? `set ${formatOperation(m.operation)}` : formatOperation(m.operation)),
     name: (m) => `Request (${formatCommandId(m.session, m.sequence)})`,
+    detail: (m) => ({ kind: 'command', value: operationValue(m.operation) }),
     line: (m) => `Request ${formatCommandId(m.session, m.sequence)} ${formatOperation(m.operation)}${modeSuffix(m.mode)}`,
     fields: (m) => [
       ['Session', formatSession(m.session)],
@@ -28,6 +30,7 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
     isReply: true,
     label: (m) => replyText(m.result),
     name: (m) => `Reply (${formatCommandId(m.session, m.sequence)})`,
+    detail: (m) => ({ kind: 'result', value: m.result.value === undefined ? replyText(m.result).toLowerCase() : `got ${m.result.value}` }),
     line: (m) =>
       `Reply ${formatCommandId(m.session, m.sequence)} ${printOperationResult(m.result)}${modeSuffix(m.mode)}${m.behind === 0 ? '' : `, ${m.behind} behind`}`,
     fields: (m) => [
@@ -48,6 +51,7 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
     isReply: true,
     label: (m) => (m.leader === 0 ? 'Redirect: no leader' : `Redirect to n${m.leader}`),
     name: (m) => `Redirect (${formatCommandId(m.session, m.sequence)})`,
+    detail: (m) => ({ kind: 'leader', node: m.leader }),
     line: (m) => `Redirect ${formatCommandId(m.session, m.sequence)} to ${m.leader === 0 ? 'nobody' : formatAddress(m.leader)}`,
     fields: (m) => [
       ['Session', formatSession(m.session)],

@@ -1,6 +1,7 @@
 // Defines how a message type is classified and displayed, plus shared formatting helpers.
 import type { Slot } from '../../../base/index.ts';
 import { formatEntry, formatSession, type Entry, type Ballot, type Vote } from '../../../consensus/index.ts';
+import type { MessageDetail } from './content.ts';
 
 /** Message category, used for counting, filtering and the shape in diagrams. `phase1` is leader election and `phase2` is replication. */
 export type MessageKind = 'phase1' | 'phase2' | 'heartbeat' | 'lease' | 'catch-up' | 'checkpoint' | 'membership' | 'client';
@@ -10,12 +11,14 @@ export type MessageFields = (readonly [string, string])[];
 
 export interface MessageSpec<M> {
   readonly kind: MessageKind;
-  /** Diagrams draw replies filled and requests hollow. */
+  /** Diagrams draw replies and requests differently. */
   readonly isReply?: true;
   /** True if the message has no payload and therefore counts as a heartbeat. */
   isEmpty?(m: M): boolean;
   /** Short label for diagrams: `Accept 14 x=4`. */
   label(m: M): string;
+  /** What the label on the board says below the type and the ballot. Defaults to the slot. */
+  detail?(m: M): MessageDetail | null;
   /** Name for use in a sentence, as in "n1's `Accept (14, 2.n1, x=4)`". Defaults to the message type. */
   name?(m: M): string;
   /** Formats the message as a single line of scenario output. */

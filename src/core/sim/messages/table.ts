@@ -6,6 +6,7 @@ import { CLIENT_MESSAGES } from './client.ts';
 import type { MessageKind, MessageSpec } from './spec.ts';
 import { protocolNames, PROTOCOL_DEFINITIONS } from '../protocol-catalog.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../protocol-registry.ts';
+import type { MessageContent } from './content.ts';
 
 export type AnyMessageType = AnyMessage['type'];
 
@@ -57,3 +58,13 @@ export const logEntryInMessage = (m: AnyMessage): Entry | undefined => messageSp
 
 export const messageBallotOf = (m: AnyMessage): Ballot | null =>
   messageSpecOf(m).ballot?.(m) ?? ('ballot' in m ? m.ballot : 'term' in m ? raftTermToBallot(m.term) : null);
+
+export function messageContentOf(m: AnyMessage): MessageContent {
+  const spec = messageSpecOf(m);
+  const slot = messageSlotOf(m);
+  return {
+    name: spec.alias?.applies(m) === true ? spec.alias.type : m.type,
+    isReply: spec.isReply === true,
+    detail: spec.detail?.(m) ?? (slot === 0 ? null : { kind: 'slot', slot }),
+  };
+}

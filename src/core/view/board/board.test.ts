@@ -8,9 +8,9 @@ import { CSS_THEME_COLORS, THEME_COLORS } from '../drawing/colors.ts';
 import type { ImageShape, CenteredBox } from '../drawing/shapes.ts';
 import { buildViewFrame } from '../project-frame.ts';
 import { firstBoardSlot } from './board-frame.ts';
-import { namedMessages, type BoardScene } from './board-scene.ts';
+import type { BoardScene } from './board-scene.ts';
 import { describeBoard, drawBoard } from './draw-board.ts';
-import { drawClients } from './draw-cluster.ts';
+import { drawClients } from './draw-clients.ts';
 import { buildLegend } from './legend.ts';
 import { buildBoardFrame } from '../../steps/project-board.ts';
 import { withoutAnswers } from './without-answers.ts';
@@ -53,7 +53,7 @@ describe('the board', () => {
     const busy = openSteppedScenario(`cluster 5 clients=0\ntimeout n1\nrun until leader n1\n${'command a=1\n'.repeat(5)}run 200ms`);
     for (const step of [...busy.index.between(0, busy.start)].filter(({ kind }) => kind === 'propose' || kind === 'answered'))
       for (const scene of [sceneAt(busy, step), withoutAnswers(sceneAt(busy, step))]) {
-        const texts = textsOf(drawClients(scene, drawBoard(scene, 'both', area).cluster!.layout, []).shapes);
+        const texts = textsOf(drawClients(scene, drawBoard(scene, 'both', area).cluster!.layout).shapes);
         expect(texts[0]).toBe('You: 5 commands');
       }
   });
@@ -64,7 +64,7 @@ describe('the board', () => {
     const all = [...busy.index.between(0, busy.start)];
     const [proposal, reply] = [all.find(({ kind }) => kind === 'propose')!, all.findLast(({ kind }) => kind === 'answered')!];
     const { layout, shapes } = drawBoard(sceneAt(busy, reply), 'both', PHONE).cluster!;
-    expect(textsOf(drawClients(sceneAt(busy, proposal), layout, []).shapes)).toContain('a=1');
+    expect(textsOf(drawClients(sceneAt(busy, proposal), layout).shapes)).toContain('a=1');
     expect(textsOf(shapes)).toContainEqual(expect.stringMatching(/d=4 e=5 \+\d$/));
   });
 
@@ -242,22 +242,4 @@ describe('the legend', () => {
       expect([...new Set(drawn)].filter((style) => !known.has(style) && !NOT_MARKS.some((pattern) => pattern.test(style)))).toEqual([]);
     },
   );
-});
-
-describe('two messages on one link', () => {
-  it.each([
-    ['slot 4', 'slot 5', 'slot 4, slot 5'],
-    ['slot 4', '', 'slot 4'],
-    ['', 'slot 5', 'slot 5'],
-    ['', '', 'and 1 more'],
-  ])('with the details “%s” and “%s” share an arrow that says “%s”', (first, second, expected) => {
-    const run = openSteppedScenario('intro');
-    const steps = run.index.after({ event: 0, index: 0 }, 40, 0);
-    const scene = sceneAt(
-      run,
-      steps.find((step) => step.kind === 'vote')!,
-    );
-    const messages = [first, second].map((detail, id) => ({ ...scene.step!.messages![0]!, id, from: 1, to: 2, detail }));
-    expect(namedMessages({ ...scene, step: { ...scene.step!, messages } }).map(({ detail }) => detail)).toEqual([expected]);
-  });
 });

@@ -1,18 +1,20 @@
 import { expect, it } from 'vitest';
-import { layOutCluster, overlapArea } from './cluster-layout.ts';
+import { distanceBetween, layOutCluster, overlapArea } from './cluster-layout.ts';
 
-const CLIENTS = [101, 102, 103, 104];
 const AREAS = [
   { name: 'a printed figure', width: 360, height: 290, text: 7.3 },
+  { name: 'a phone', width: 374, height: 170, text: 14 },
   { name: 'half a slide', width: 534, height: 585, text: 18.4 },
   { name: 'a slide with a question', width: 780, height: 275, text: 18.4 },
 ];
 
-it.each(AREAS)('keeps the clients clear of 1 to 15 nodes in $name', (area) => {
+it.each(AREAS)('keeps 1 to 15 nodes clear of each other and of the clients in $name', (area) => {
   for (let count = 1; count <= 15; count++) {
-    const nodes = Array.from({ length: count }, (_, i) => i + 1);
-    const { cards } = layOutCluster(area, nodes, CLIENTS);
-    const covered = nodes.filter((node) => CLIENTS.some((client) => overlapArea(cards.get(node)!, cards.get(client)!) > 0));
-    expect(covered, `${count} nodes`).toEqual([]);
+    const { nodes, clients, radius } = layOutCluster(area, count);
+    for (const [id, node] of nodes) {
+      expect(overlapArea(node, clients), `n${id} of ${count}`).toBe(0);
+      const touching = [...nodes.values()].filter((other) => distanceBetween(node, other) < 2 * radius);
+      expect(touching, `n${id} of ${count}`).toEqual([node]);
+    }
   }
 });

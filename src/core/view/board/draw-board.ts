@@ -3,7 +3,7 @@ import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
 import type { BoardView } from '../../history/run-annotations.ts';
 import { describeClusterDiagram, describeCuts, describeDiskRecords } from '../describe-cluster.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
-import { lineShape, makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
+import { makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
 import { NO_HIGHLIGHT, NO_SELECTION } from '../space-time/causes.ts';
 import { describeDiagramRange } from '../space-time/describe-diagram.ts';
 import { drawSpaceTimeDiagram } from '../space-time/draw.ts';
@@ -27,7 +27,7 @@ export interface BoardDrawing {
 }
 
 /** The cluster's share of the width, or of the height on a narrow board. */
-const CLUSTER_SHARE = { beside: 0.44, above: 0.48 } as const;
+const CLUSTER_SHARE = { beside: 0.44, above: 0.5, aboveManyRows: 0.46 } as const;
 
 /** A run of a frozen engine has no data for a diagram or chart, and shows the cluster and the log instead. */
 export function drawBoard(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
@@ -37,20 +37,19 @@ export function drawBoard(scene: BoardScene, view: BoardView, area: BoardArea): 
   if (view === 'space-time' && spaceTime !== undefined) return { shapes: [drawDiagram(spaceTime, area, scene.colors)], cluster: null };
   if (view === 'log') return { ...drawBoardLog(scene, area), cluster: null };
   if (view === 'cluster') {
-    const cluster = drawBoardCluster(scene, area);
+    const cluster = drawBoardCluster(scene, area, true);
     return { shapes: cluster.shapes, cluster };
   }
-  const rule = { stroke: scene.colors.line };
   if (width < height * 1.55) {
-    const split = height * CLUSTER_SHARE.above;
+    const split = height * (scene.frame.nodes.length > 5 ? CLUSTER_SHARE.aboveManyRows : CLUSTER_SHARE.above);
     const cluster = drawBoardCluster(scene, { ...area, height: split - text * 0.3 });
     const log = drawBoardLog(scene, { ...area, height: height - split - text * 0.2 }, 0, split + text * 0.2);
-    return { shapes: [...cluster.shapes, lineShape(0, split, width, split, rule), ...log.shapes], cluster, cells: log.cells };
+    return { shapes: [...cluster.shapes, ...log.shapes], cluster, cells: log.cells };
   }
   const split = width * CLUSTER_SHARE.beside;
   const cluster = drawBoardCluster(scene, { ...area, width: split - text * 0.7 });
   const log = drawBoardLog(scene, { ...area, width: width - split - text }, split + text);
-  return { shapes: [...cluster.shapes, lineShape(split, 0, split, height, rule), ...log.shapes], cluster, cells: log.cells };
+  return { shapes: [...cluster.shapes, ...log.shapes], cluster, cells: log.cells };
 }
 
 /** Describes the board in sentences, for screen readers and as the alt text of images. */

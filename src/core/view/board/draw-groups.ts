@@ -1,40 +1,25 @@
-// Shades groups of nodes, and names them under the cluster: the sides of a partition, or the two quorums that overlap at a takeover.
+// Draws and names groups of nodes: the sides of a partition, and the two quorums that overlap at a takeover.
+import { formatNodeList, type NodeId } from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
 import { describeStandingLosses } from '../describe-cluster.ts';
-import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
-import { pathShape, type CenteredBox, type ImageShape, type ShapesWithHeight } from '../drawing/shapes.ts';
+import { ballotColor, mixColors } from '../drawing/colors.ts';
+import { pathShape, textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, wrapToWidth } from '../drawing/text-width.ts';
-import type { Frame, BallotViewModel } from '../frame.ts';
-import type { BoardArea, BoardScene } from './board-scene.ts';
-import { boxShape, fittedText, padBox, toPath, type ClusterLayout } from './cluster-layout.ts';
-import { formatNodeList, type NodeId } from '../../../base/index.ts';
+import type { BallotViewModel, Frame, SideViewModel } from '../frame.ts';
+import { answerOptionLetter } from '../labels.ts';
+import type { BoardScene } from './board-scene.ts';
+import { circleShape, directionOf, findFreeBox, pointBetween, toPath, type ClusterLayout } from './cluster-layout.ts';
+import { hides } from './conclusions.ts';
+import type { NodeNote } from './node-notes.ts';
 
-interface NodeGroup {
-  readonly nodes: readonly NodeId[];
-  readonly color: string;
-  /** How far the shading reaches beyond the cards, in multiples of the text size. */
-  readonly padding: number;
-}
-
-interface NodeGroups {
-  readonly shaded: readonly NodeGroup[];
-  /** A note without a color belongs to no shading. */
-  readonly notes: readonly { readonly text: string; readonly color?: string }[];
-  /** The nodes that are in both quorums. */
-  readonly overlap: readonly NodeId[];
-}
-
-/** With more sides than this, those without a quorum share one note. */
+/** With more sides than this, those without a quorum have no caption. */
 const MAX_NAMED_SIDES = 3;
 
-const listNodes = (nodes: readonly NodeId[]): string => nodes.map((id) => `n${id}`).join(' ');
+/** A larger overlap has no notes, which would crowd the board. */
+const MAX_NOTED_OVERLAP = 2;
+export const QUORUM_TINT = 0.2;
 
-/** Returns the nodes in ring order. They change places only if the nodes of a side are not neighbors. */
-export function orderBySide({ nodes, sides = [] }: Frame): NodeId[] {
-  const sideAt = (i: number): number => sides.findIndex((side) => side.nodes.includes(nodes[i % nodes.length]!.id));
-  const borders = nodes.filter((_, i) => sideAt(i) !== sideAt(i + 1)).length;
-  return borders <= sides.length ? nodes.map(({ id }) => id) : sides.flatMap((side) => side.nodes);
-}
+const listNodes = (nodes: readonly NodeId[]): string => nodes.map((id) => `n${id}`).join(' ');
 
 interface QuorumOverlap {
   readonly quorums: readonly { readonly nodes: readonly NodeId[]; readonly ballot: BallotViewModel | null; readonly text: string }[];
@@ -43,11 +28,12 @@ interface QuorumOverlap {
 }
 
 /** At the step in which a leader is elected, returns its voters and the nodes that stored the last visible value chosen before. */
-function findQuorumOverlap({ frame, step, hidesAnswers }: Pick<BoardScene, 'frame' | 'step' | 'hidesAnswers'>): QuorumOverlap | null {
+function findQuorumOverlap(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>): QuorumOverlap | null {
+  const { frame, step } = scene;
   const elected = step?.claims.find((claim) => claim.kind === 'elected');
   const leader = frame.nodes.find(({ id, role }) => id === elected?.leader && role === 'leader');
   const earlier = frame.board?.earlierQuorum;
-  if (!elected || !leader || !earlier || elected.tally.nodes.length === 0 || hidesAnswers === true) return null;
+  if (!elected || !leader || !earlier || elected.tally.nodes.length === 0 || hides(scene, 'quorums')) return null;
   const voters = elected.tally.nodes;
   const holders = earlier.nodes.length === frame.nodes.length ? 'All nodes' : listNodes(earlier.nodes);
   const quorums = [
@@ -64,62 +50,111 @@ export function describeQuorumOverlap(scene: Pick<BoardScene, 'frame' | 'step'>)
   return [...quorums.map(({ text }) => `${text}.`), `In both quorums: ${both.length > 0 ? formatNodeList(both) : 'no node'}.`];
 }
 
-export function findNodeGroups(scene: BoardScene): NodeGroups {
+/** Draws a band around each node of a quorum. A node in both quorums has two bands. */
+export function drawQuorums(scene: BoardScene, { nodes, radius }: ClusterLayout): ImageShape[] {
   const { colors: c } = scene;
-  const takeover = findQuorumOverlap(scene);
-  const quorums = (takeover?.quorums ?? []).map((q, i) => ({ ...q, color: ballotColor(c, q.ballot), padding: i === 0 ? 0.75 : 0.4 }));
-  const overlap = takeover?.both ?? [];
-  if (scene.frame.sides === undefined) return { shaded: quorums, notes: quorums, overlap };
-  const sides = scene.frame.sides.map((side) => ({
-    ...side,
-    color: side.verdict === '' ? c.ink3 : side.hasQuorum ? c.ok : c.bad,
-    padding: 0.45,
-    text: `${listNodes(side.nodes)} (${side.size})${side.verdict === '' ? '' : `: ${side.verdict}`}`,
-  }));
-  const rest = sides.length > MAX_NAMED_SIDES ? sides.filter(({ verdict }) => verdict === '' || verdict.startsWith('no ')) : [];
-  const summary = rest
-    .slice(0, 1)
-    .map(({ verdict, color }) => ({ color, text: `${rest.length} groups${verdict === '' ? '' : ': no quorum'}` }));
-  return {
-    shaded: sides,
-    notes: [...sides.filter((side) => !rest.includes(side)), ...summary, ...quorums.map(({ text }) => ({ text }))],
-    overlap,
-  };
+  return (findQuorumOverlap(scene)?.quorums ?? []).flatMap((quorum, i) => {
+    const fill = mixColors(ballotColor(c, quorum.ballot), QUORUM_TINT, c.surface);
+    return quorum.nodes.map((id) => circleShape(nodes.get(id)!, radius * (i === 0 ? 1.42 : 1.24), { fill }));
+  });
 }
 
-export const drawGroupBox = (c: ThemeColors, box: CenteredBox, color: string): ImageShape =>
-  boxShape(box, box.h * 0.3, { fill: mixColors(color, 0.13, c.surface), stroke: mixColors(color, 0.6, c.surface) });
+const sideOf = ({ sides }: Frame, node: NodeId): SideViewModel | undefined => sides?.find((side) => side.nodes.includes(node));
 
-/** A group is the union of its padded cards and a band that joins them. It is drawn twice, first slightly larger, to get an outline. */
-export const drawGroupShading = ({ colors: c }: BoardScene, { cards, text }: ClusterLayout, { shaded }: NodeGroups): ImageShape[] =>
-  shaded.flatMap(({ nodes, color, padding }) => {
-    const boxes = [...cards].filter(([address]) => nodes.includes(address)).map(([, box]) => box);
-    const drawLayer = (extra: number, fill: string): ImageShape[] => [
-      pathShape(`${toPath(...boxes)}Z`, { fill, stroke: fill, width: text * 4 * padding + 2 * extra, round: true }),
-      ...boxes.map((box) => boxShape(padBox(box, text * padding + extra), text * 0.9 + extra, { fill })),
-    ];
-    return [...drawLayer(1, mixColors(color, 0.6, c.surface)), ...drawLayer(0, mixColors(color, 0.13, c.surface))];
+/** Returns the nodes whose clockwise neighbor is on another side. */
+const listBorderNodes = (frame: Frame): NodeId[] =>
+  frame.nodes.map(({ id }) => id).filter((id) => sideOf(frame, id) !== sideOf(frame, (id % frame.nodes.length) + 1));
+
+/** Returns a name such as `side A` if the nodes of some side are not neighbors, and otherwise ''. */
+const nameSide = (frame: Frame, index: number): string =>
+  listBorderNodes(frame).length > frame.sides!.length ? `side ${answerOptionLetter(index)}` : '';
+
+/** Returns where the ray from the center through a point leaves the area. */
+function projectToEdge({ center, width, height }: ClusterLayout, through: Point): Point {
+  const d = directionOf(center, through);
+  const reach = (step: number, from: number, size: number): number => (step === 0 ? width + height : ((step > 0 ? size : 0) - from) / step);
+  const length = Math.min(reach(d.x, center.x, width), reach(d.y, center.y, height));
+  return { x: center.x + d.x * length, y: center.y + d.y * length };
+}
+
+/** Each node has a sector of the area. A dashed line separates the sectors of different sides, and those without a quorum are shaded. */
+export function drawPartition({ frame, colors: c }: BoardScene, layout: ClusterLayout): ImageShape[] {
+  if (frame.sides === undefined) return [];
+  const { center, nodes, width, height, text } = layout;
+  const borderAfter = (id: NodeId): Point =>
+    nodes.size === 2
+      ? { x: center.x, y: id === 1 ? 0 : height }
+      : projectToEdge(layout, pointBetween(nodes.get(id)!, nodes.get((id % nodes.size) + 1)!, 0.5));
+  /** Positive if `b` is clockwise from `a`. */
+  const turn = (a: Point, b: Point): number => (a.x - center.x) * (b.y - center.y) - (a.y - center.y) * (b.x - center.x);
+  const corners = [0, width].flatMap((x) => [0, height].map((y) => ({ x, y })));
+  const sectorOf = (id: NodeId): string => {
+    const [from, to] = [borderAfter(id === 1 ? nodes.size : id - 1), borderAfter(id)];
+    const inside = corners.filter((corner) => turn(from, corner) > 0 && turn(corner, to) > 0).sort((a, b) => turn(b, a));
+    return `${toPath(center, from, ...inside, to)}Z`;
+  };
+  const shaded = frame.sides.filter(({ hasQuorum, verdict }) => !hasQuorum && verdict !== '').flatMap((side) => side.nodes);
+  const borders = listBorderNodes(frame).map((id) => toPath(center, borderAfter(id)));
+  return [
+    ...(shaded.length === 0 ? [] : [pathShape(shaded.map(sectorOf).join(''), { fill: c.badSoft, opacity: 0.65 })]),
+    pathShape(borders.join(''), { stroke: c.bad, width: text * 0.15, dash: [text * 0.55, text * 0.4] }),
+  ];
+}
+
+export function listGroupNotes(scene: BoardScene): (readonly [NodeId, NodeNote])[] {
+  const { frame, colors } = scene;
+  const both = findQuorumOverlap(scene)?.both ?? [];
+  const noteAll = (nodes: readonly NodeId[], wordings: readonly string[]): (readonly [NodeId, NodeNote])[] =>
+    nodes.map((id) => [id, { kind: 'property', color: colors.ink, wordings }]);
+  return [
+    ...(frame.sides ?? []).flatMap((side, i) => (nameSide(frame, i) === '' ? [] : noteAll(side.nodes, [nameSide(frame, i)]))),
+    ...noteAll(both.length <= MAX_NOTED_OVERLAP ? both : [], ['in both quorums', 'in both']),
+  ];
+}
+
+interface GroupCaption {
+  readonly lines: readonly string[];
+  readonly color: string;
+  /** The caption takes the nearest free place. */
+  readonly near: Point;
+  /** Set if the caption is left out unless it fits outside the ring. */
+  readonly isOptional?: boolean;
+}
+
+function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCaption[] {
+  const { frame, colors: c } = scene;
+  const { width, smallText, center, nodes } = layout;
+  const { sides = [] } = frame;
+  const wrap = (content: string): string[] => wrapToWidth(content, smallText, width * (layout.isCompact ? 0.28 : 0.3), 5);
+  const corner = { x: width, y: 0 };
+  const ofSides = sides.flatMap((side, i): GroupCaption[] => {
+    if (sides.length > MAX_NAMED_SIDES && !side.hasQuorum) return [];
+    const lines = [[nameSide(frame, i), side.size].filter(Boolean).join(': '), side.verdict];
+    const color = side.verdict === '' ? c.ink2 : side.hasQuorum ? c.ok : c.bad;
+    return [{ lines, color, near: pointBetween(center, nodes.get(side.nodes[Math.floor(side.nodes.length / 2)]!)!, 1.2) }];
   });
+  const quorums = findQuorumOverlap(scene)?.quorums ?? [];
+  const losses = describeStandingLosses(frame);
+  return [
+    ...(losses === '' ? [] : [{ lines: wrap(losses), color: c.bad, near: corner }]),
+    ...ofSides,
+    ...quorums.map(({ text, ballot }) => ({ lines: wrap(text), color: ballotColor(c, ballot), near: corner, isOptional: true })),
+  ];
+}
 
-/** Draws the notes and the standing losses along the bottom edge. A tall area always reserves one row, so that the cards stay still. */
-export function drawGroupNotes({ colors: c, frame, isPrinted }: BoardScene, { notes }: NodeGroups, area: BoardArea): ShapesWithHeight {
-  const size = Math.max(area.minText ?? 0, Math.min(area.text * 0.92, area.width / 36));
-  const losses = wrapToWidth(describeStandingLosses(frame), size * BOLD_WIDTH_FACTOR, area.width - size, 2).filter((line) => line !== '');
-  const widthOf = ({ text }: { readonly text: string }): number => Math.min(area.width, estimateTextWidth(text, size) + size * 1.4);
-  const totalWidth = (row: NodeGroups['notes']): number => row.reduce((sum, note) => sum + widthOf(note), 0);
-  const rows: NodeGroups['notes'][number][][] = [];
-  for (const note of [...notes, ...losses.map((text) => ({ text }))])
-    if (rows.length > 0 && totalWidth([...rows.at(-1)!, note]) <= area.width) rows.at(-1)!.push(note);
-    else rows.push([note]);
-  const pitch = size * 1.8;
-  const height = pitch * Math.max(rows.length, area.height > area.text * 16 && isPrinted !== true ? 1 : 0);
-  const shapes = rows.flatMap((row, r) =>
-    row.flatMap((note, i) => {
-      const x = (area.width - totalWidth(row)) / 2 + totalWidth(row.slice(0, i)) + widthOf(note) / 2;
-      const box = { x, y: area.height - height + (r + 0.5) * pitch, w: widthOf(note) - size * 0.4, h: size * 1.4 };
-      const label = fittedText({ minText: area.minText ?? size * 0.7 }, box, note.text, size, losses.includes(note.text) ? c.bad : c.ink);
-      return note.color === undefined ? [label] : [drawGroupBox(c, box, note.color), label];
-    }),
-  );
-  return { shapes, height };
+/** Draws the captions of the groups and of the standing losses in places that `occupied` leaves free. */
+export function drawGroupCaptions(scene: BoardScene, layout: ClusterLayout, occupied: readonly CenteredBox[]): ImageShape[] {
+  const size = layout.smallText;
+  const pitch = size * 1.25;
+  const interior = { ...layout.center, w: layout.width * 0.4, h: layout.height * 0.4 };
+  const taken = [...occupied];
+  return listGroupCaptions(scene, layout).flatMap(({ lines, color, near, isOptional = false }) => {
+    const w = Math.max(...lines.map((line) => estimateTextWidth(line, size))) * BOLD_WIDTH_FACTOR;
+    const box = findFreeBox(layout, { ...near, w, h: lines.length * pitch }, isOptional ? [...taken, interior] : taken);
+    if (box === null) return [];
+    taken.push(box);
+    return lines.map((line, i) =>
+      textShape(box.x, box.y - box.h / 2 + i * pitch + size, line, size, color, { weight: 600, anchor: 'middle' }),
+    );
+  });
 }

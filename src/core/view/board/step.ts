@@ -3,12 +3,12 @@ import type { EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { Claim, ClaimKind } from '../../claims/claim.ts';
 import type { BallotViewModel, LogCellViewModel } from '../frame.ts';
 import type { DrawnMessage, MessageRef } from '../../claims/parts.ts';
+import type { MessageContent } from '../../sim/messages/content.ts';
+import type { Operation } from '../../../consensus/index.ts';
 
 /** A message that a step is about. */
-export interface StepMessage extends Pick<MessageRef, 'id' | 'from' | 'to' | 'isDropped'> {
-  readonly name: string;
-  /** The part of the content that matters, such as `votes in 7 and 9`. May be empty. */
-  readonly detail: string;
+export interface StepMessage
+  extends MessageContent, Pick<MessageRef, 'id' | 'from' | 'to' | 'arrivesAt' | 'isDropped' | 'isLostInTransit'> {
   readonly ballot: BallotViewModel | null;
   readonly fate: DrawnMessage['fate'];
 }
@@ -27,7 +27,7 @@ interface SlotCell {
   readonly cell: LogCellViewModel;
 }
 
-/** A short status for each node that has a part in the step, such as `promise received`. */
+/** A short status for each node that has a part in the step, such as `promise counted`. */
 type NodeCaptions = Readonly<Partial<Record<NodeId, string>>>;
 
 /** Everything but `claims` is derived from the claims, by `renderStep`. */
@@ -63,6 +63,14 @@ export interface Step extends StepContent, StepPosition {
 
 /** Whether the step only summarizes a stretch of the run. */
 export const isRoutineStep = ({ kind }: Pick<StepContent, 'kind'>): boolean => kind === 'routine' || kind === 'time-passes';
+
+/** Returns the client operations that a claim is about. */
+export function operationsOf(claim: Claim): readonly Operation[] {
+  if ('operation' in claim) return [claim.operation];
+  if (claim.kind === 'request' || claim.kind === 'retry') return claim.commands.map((c) => c.operation);
+  const slots = 'entry' in claim ? [claim] : 'entries' in claim ? claim.entries : claim.kind === 'chosen-unknown' ? claim.votes : [];
+  return slots.flatMap(({ entry }) => (entry?.type === 'commands' ? entry.commands.map((c) => c.operation) : []));
+}
 
 /** An index beyond an event's last step selects that step. */
 export const LAST_STEP_INDEX = 99;

@@ -10,6 +10,7 @@ import {
   type MessageFields,
   type MessageTable,
 } from '../../../core/sim/messages/spec.ts';
+import { checkpointDetail, entriesDetail, votesDetail } from '../../../core/sim/messages/content.ts';
 
 const ballotField = (m: { readonly ballot: Ballot }): MessageFields[number] => ['Ballot', formatBallot(m.ballot)];
 
@@ -26,6 +27,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     isReply: true,
     label: (m) => (m.granted ? 'Pre-vote: yes' : 'Pre-vote: no'),
     name: (m) => `Pre-vote reply (${m.granted ? 'yes' : 'no'}) for ballot ${formatBallot(m.ballot)}`,
+    detail: (m) => ({ kind: 'answer', isGranted: m.granted }),
     line: (m) =>
       `PreVoteReply ${formatBallot(m.ballot)} ${m.granted ? 'yes' : 'no'}${m.promised.round === 0 ? '' : `, promised ${formatBallot(m.promised)}`}`,
     fields: (m) => [
@@ -57,6 +59,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     voteReport: (m) => m,
     label: (m) => (m.votes.length === 0 ? 'Promise' : `Promise, ${pluralize(m.votes.length, 'vote')}`),
     name: (m) => `Promise for ballot ${formatBallot(m.ballot)}`,
+    detail: (m) => votesDetail(m.votes),
     line: (m) => {
       const votes = m.votes.map((v) => `${v.slot} ${formatBallot(v.ballot)} ${formatEntry(v.entry)}`).join(', ');
       return `Promise ${formatBallot(m.ballot)} [${votes}]${m.chosenUpTo === 0 ? '' : ` chosen up to ${m.chosenUpTo}`}${m.checkpointIndex === 0 ? '' : ` checkpoint ${m.checkpointIndex}`}`;
@@ -69,6 +72,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     isReply: true,
     inheritsKind: true,
     label: (m) => `Reject ${formatBallot(m.refused)}`,
+    detail: (m) => ({ kind: 'promised', ballot: m.promised }),
     line: (m) => `Reject ${formatBallot(m.refused)}, promised ${formatBallot(m.promised)}`,
     fields: (m) => [
       ['Rejected ballot', formatBallot(m.refused)],
@@ -80,6 +84,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'phase2',
     label: (m) => `Accept ${m.slot} ${formatEntry(m.entry)}`,
     name: (m) => `Accept (${m.slot}, ${formatBallot(m.ballot)}, ${formatShortEntry(m.entry)})`,
+    detail: (m) => entriesDetail(m.slot, [m.entry]),
     line: (m) => `Accept ${m.slot} ${formatBallot(m.ballot)} ${formatEntry(m.entry)}`,
     fields: (m) => [
       ballotField(m),
@@ -150,6 +155,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'lease',
     isReply: true,
     label: () => 'LeaseGrant',
+    detail: (m) => ({ kind: 'answer', isGranted: m.lastsMicros > 0 }),
     line: (m) =>
       m.lastsMicros === 0 ? `LeaseGrant ${formatBallot(m.ballot)} refused` : `LeaseGrant ${formatBallot(m.ballot)} up to ${m.upTo}`,
     fields: (m) => [
@@ -162,6 +168,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   CatchUpRequest: {
     kind: 'catch-up',
     label: (m) => `CatchUpRequest ${m.fromSlot}`,
+    detail: (m) => ({ kind: 'from-slot', slot: m.fromSlot }),
     line: (m) => `CatchUpRequest from slot ${m.fromSlot}`,
     fields: (m) => [['From slot', String(m.fromSlot)]],
     slot: (m) => m.fromSlot,
@@ -172,6 +179,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     copiedEntries: (m) => m.entries,
     label: (m) =>
       m.entries.length === 1 ? `CatchUpReply ${m.fromSlot}` : `CatchUpReply ${m.fromSlot}–${m.fromSlot + m.entries.length - 1}`,
+    detail: (m) => entriesDetail(m.fromSlot, m.entries),
     line: (m) => `CatchUpReply from slot ${m.fromSlot} [${m.entries.map(formatEntry).join(', ')}]`,
     fields: (m) => [
       ['From slot', String(m.fromSlot)],
@@ -184,6 +192,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'checkpoint',
     label: (m) => `Checkpoint ${m.checkpoint.index}`,
     name: (m) => `checkpoint at slot ${m.checkpoint.index}`,
+    detail: (m) => checkpointDetail(m.checkpoint),
     line: (m) => `InstallCheckpoint ${formatCheckpointSummary(m.checkpoint)}`,
     fields: (m) => checkpointFields(m.checkpoint),
     slot: (m) => m.checkpoint.index,
@@ -227,6 +236,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'checkpoint',
     label: (m) => `Truncate ${m.index}`,
     name: (m) => `Truncate for slot ${m.index}`,
+    detail: (m) => ({ kind: 'up-to-slot', slot: m.index }),
     line: (m) => `Truncate ${m.index} ${formatBallot(m.ballot)}`,
     fields: (m) => [ballotField(m), ['Truncate up to', `slot ${m.index}`]],
     slot: (m) => m.index,

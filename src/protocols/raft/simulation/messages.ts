@@ -9,6 +9,7 @@ import {
   type MessageFields,
   type MessageTable,
 } from '../../../core/sim/messages/spec.ts';
+import { checkpointDetail, entriesDetail } from '../../../core/sim/messages/content.ts';
 
 const upTo = (index: Slot): string => (index === 0 ? 'nothing yet' : `index ${index}`);
 const entryAt = (index: Slot, term: number): string => (index === 0 ? 'none' : `index ${index}, term ${term}`);
@@ -49,6 +50,7 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     alias: { type: 'PreVoteReply', applies: (m) => m.pre },
     label: (m) => `${m.pre ? 'Pre-vote' : 'Vote'}: ${m.granted ? 'yes' : 'no'}`,
     name: (m) => `${m.pre ? 'Pre-vote reply' : 'Vote'} (${m.granted ? 'yes' : 'no'}) for term ${m.election}`,
+    detail: (m) => ({ kind: 'answer', isGranted: m.granted }),
     line: (m) => `Vote t${m.election}${m.pre ? ' pre' : ''} ${m.granted ? 'yes' : 'no'}`,
     fields: (m) => [
       ['For term', String(m.election)],
@@ -69,6 +71,11 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     alias: { type: 'Heartbeat', applies: (m) => m.entries.length === 0 },
     label: (m) => (m.entries.length === 0 ? 'Heartbeat' : `AppendEntries ${formatEntries(m)}`),
     name: (m) => (m.entries.length === 0 ? `heartbeat (term ${m.term})` : `AppendEntries (${formatEntries(m)})`),
+    detail: (m) =>
+      entriesDetail(
+        m.prevIndex + 1,
+        m.entries.map(({ entry }) => entry),
+      ),
     line: (m) =>
       `AppendEntries t${m.term} after ${m.prevIndex} t${m.prevTerm} [${m.entries.map((e) => `t${e.term} ${formatEntry(e.entry)}`).join(', ')}] commit ${m.commitIndex}`,
     fields: (m) => [
@@ -87,6 +94,7 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     label: (m) =>
       m.refused !== null ? `AppendReply: no match at ${m.refused.prevIndex}` : m.match === 0 ? 'AppendReply' : `AppendReply ${m.match}`,
     name: (m) => (m.match === 0 ? 'AppendReply' : `AppendReply for index ${m.match}`),
+    detail: (m) => (m.refused === null ? null : { kind: 'mismatch', slot: m.refused.prevIndex }),
     line: (m) =>
       `AppendReply t${m.term}${m.match === 0 ? '' : ` match ${m.match}`}${m.refused === null ? '' : ` no match at ${m.refused.prevIndex}, try ${m.refused.hint}`}`,
     fields({ term, match, refused }) {
@@ -111,6 +119,7 @@ export const RAFT_MESSAGE_METADATA: MessageTable<Exclude<RaftMessage, ClientMess
     kind: 'checkpoint',
     label: (m) => `InstallSnapshot ${m.snapshot.index}`,
     name: (m) => `InstallSnapshot (index ${m.snapshot.index})`,
+    detail: (m) => checkpointDetail(m.snapshot),
     line: (m) => `InstallSnapshot t${m.term} ${m.snapshot.index} (${m.snapshot.bytes} bytes)`,
     fields: snapshotFields,
     slot: (m) => m.snapshot.index,

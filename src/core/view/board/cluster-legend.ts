@@ -1,0 +1,99 @@
+// The legend's entries for the cluster. Their samples come from the functions that draw the board.
+import { termsOf } from '../../sim/protocol-catalog.ts';
+import { ballotColor, mixColors } from '../drawing/colors.ts';
+import { makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
+import type { Frame, MessageViewModel, NodeViewModel } from '../frame.ts';
+import { toStepMessage, type BoardArea, type BoardScene } from './board-scene.ts';
+import { boxShape, type ClusterLayout } from './cluster-layout.ts';
+import { drawPerson } from './draw-clients.ts';
+import { drawCounts, drawCuts } from './draw-flows.ts';
+import { drawPartition, QUORUM_TINT } from './draw-groups.ts';
+import { drawMessages } from './draw-messages.ts';
+import { drawNode } from './draw-node.ts';
+import { drawNote } from './draw-notes.ts';
+import type { MessageToken } from './message-tokens.ts';
+import { DISC_SIZE, DOT_SIZE, trackThrough } from './message-track.ts';
+import type { NodeNote } from './node-notes.ts';
+
+type Mark = readonly [sample: readonly ImageShape[], meaning: string];
+
+/** Only its color is drawn. */
+const SAMPLE_BALLOT = { round: 1, node: 1, text: '' };
+
+/** Returns a layout with two invisible nodes, at the left and the right edge. */
+function layOutSample({ width, height, text }: BoardArea): ClusterLayout {
+  const nodes = new Map([0, width].map((x, i) => [i + 1, { x, y: height / 2, w: 0, h: 0 }]));
+  const sizes = { width, height, text, smallText: text * 0.9, minText: text * 0.7, isCompact: true, radius: 0 };
+  return { ...sizes, center: { x: width / 2, y: height / 2 }, nodes, clients: { x: 0, y: 0, w: 0, h: 0 } };
+}
+
+/** The scene's frame has two running followers. */
+export function listNodeMarks(scene: BoardScene, area: BoardArea): Mark[] {
+  const { frame, colors: c } = scene;
+  const terms = termsOf(frame.config);
+  const layout = layOutSample(area);
+  const box = { ...layout.center, w: area.width * 0.8, h: area.text * 1.5 };
+  const single = { ...layout, text: area.text * 0.8, radius: area.height / 2, nodes: new Map([[1, box]]) };
+  const node = (changes: Partial<NodeViewModel>): ImageShape[] => [
+    drawNode(scene, single, { ...frame.nodes[0]!, membership: 'member', ballot: SAMPLE_BALLOT, timeout: null, ...changes }),
+  ];
+  const color = ballotColor(c, SAMPLE_BALLOT);
+  const note = (wording: string, fields: Pick<NodeNote, 'kind' | 'dots'>): ImageShape[] =>
+    drawNote(c, layout, { note: { color, wordings: [], ...fields }, wording, box });
+  const sides = [1, 2].map((id) => ({ nodes: [id], size: '', verdict: 'known', hasQuorum: id === 1 }));
+  const timeout = { setAt: 0, dueAt: 1.4 * frame.config.electionTimeoutMicros };
+  const timed = { ...scene, frame: { ...frame, nodes: [] } };
+  return [
+    [node({ role: 'leader' }), `The leader, in the color of its ${terms.ballot.singular}`],
+    [
+      [drawNode(timed, single, { ...frame.nodes[0]!, membership: 'member', ballot: SAMPLE_BALLOT, timeout })],
+      'A follower. The ring is its election timer, and the emptiest ring expires first.',
+    ],
+    [
+      [makeGroupShape(-area.width * 0.3, 0, node({ role: 'candidate' })), ...note('', { kind: 'role', dots: { filled: 1, count: 2 } })],
+      `A candidate, with a dot for each ${terms.promise.singular} that it needs. Filled dots have arrived.`,
+    ],
+    [node({ membership: 'learner' }), 'A node that is not a member, such as a learner'],
+    [node({ status: 'paused' }), 'A paused node'],
+    [node({ status: 'crashed' }), 'A node that is down'],
+    [[drawPerson((area.width - area.height) / 2, 0, area.height, c.ink2)], 'The clients and their latest commands'],
+    [note('fsync', { kind: 'waiting' }), 'A message that waits for fsync'],
+    [drawPartition({ ...scene, frame: { ...frame, sides } }, layout), 'A partition. A side without a quorum is shaded.'],
+    [
+      [boxShape(box, box.h / 2, { fill: mixColors(color, QUORUM_TINT, c.surface) })],
+      'At a takeover, the outer band marks the earlier quorum, and the inner band the new one',
+    ],
+  ];
+}
+
+export function listMessageMarks(scene: BoardScene, area: BoardArea): Mark[] {
+  const layout = layOutSample(area);
+  const route = { id: 1, from: 1, to: 2, sentAt: 0, arrivesAt: 1, duplicate: false };
+  const content = { type: '', label: 'A', command: '', slot: 0, fields: [], ballot: SAMPLE_BALLOT };
+  const request: MessageViewModel = { ...route, ...content, shape: 'phase2', answer: false };
+  const track = trackThrough(layout.nodes.get(1)!, layout.center, layout.nodes.get(2)!);
+  const token = (flight: MessageViewModel, changes: Partial<MessageToken> = {}): ImageShape[] => {
+    const size = area.text * (flight.shape === 'heartbeat' ? DOT_SIZE : DISC_SIZE);
+    const place = { track, box: { ...layout.center, w: size, h: size }, progress: 0, opacity: 1 };
+    const sample = { ...place, message: toStepMessage(flight), flight, isSubject: false, label: null, ...changes };
+    const { lines, tokens } = drawMessages(scene, layout, [sample]);
+    return [...lines, ...tokens];
+  };
+  const withFrame = (changes: Partial<Frame>): BoardScene => ({ ...scene, frame: { ...scene.frame, ...changes } });
+  const counts = drawCounts(withFrame({ flights: [request, request, request] }), layout);
+  return [
+    [token(request), 'A request, with a dashed line ahead of it. It shows only its initial if its label is repeated or has no room.'],
+    [token({ ...request, answer: true }), 'A reply'],
+    [token({ ...request, shape: 'heartbeat' }), 'A heartbeat, which resets the receiver’s election timer'],
+    [token(request, { message: { ...toStepMessage(request), fate: 'lost' } }), 'A lost message'],
+    [token({ ...request, waits: 0 }), 'A message that waits for you to deliver it'],
+    [
+      drawCuts(withFrame({ cuts: [[1, 2]] }), layout),
+      'A link that is cut in one direction. Without the arrowhead, both directions are cut.',
+    ],
+    [
+      [makeGroupShape(0, -area.text / 2, [...counts.lines, ...counts.tokens])],
+      'The number of messages on a link, if they are too fast or too many to follow',
+    ],
+  ];
+}

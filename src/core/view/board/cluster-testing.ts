@@ -1,0 +1,41 @@
+// Scenes of real runs, for the tests of the cluster's drawing.
+import type { ProtocolName } from '../../sim/protocol-registry.ts';
+import { buildBoardFrame } from '../../steps/project-board.ts';
+import { openSteppedScenario, type SteppedRun } from '../../steps/testing.ts';
+import { THEME_COLORS } from '../drawing/colors.ts';
+import { buildViewFrame } from '../project-frame.ts';
+import type { BoardScene } from './board-scene.ts';
+import type { StepPosition } from './step.ts';
+
+export function sceneAtPosition({ source, index }: SteppedRun, position: StepPosition): BoardScene {
+  const moment = source.momentAt(position.event);
+  const board = buildBoardFrame(moment, source, index, { view: 'both', stepIndex: position.index });
+  const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, ''), board };
+  return { frame, step: board.step, t: frame.at, progress: 1, colors: THEME_COLORS.light };
+}
+
+/** Returns the scene of each step of a scenario's script. */
+export const scenesOfSteps = (run: SteppedRun): BoardScene[] =>
+  [...run.index.between(0, run.start)].map((step) => sceneAtPosition(run, step));
+
+/** The leader loses a command and crashes. The next leader repairs the log, and sends a checkpoint to the restarted node. */
+export const openFailover = (protocol: ProtocolName, nodes: number): SteppedRun =>
+  openSteppedScenario(`cluster ${nodes} protocol=${protocol} clients=0 checkpoint=4 pre-vote=no client-timeout=5s
+timeout n1
+run until leader n1
+run 60ms
+command x=1 to n1
+run until acknowledged 1
+command y=2 to n1
+run until in flight ${nodes - 1} ${protocol === 'raft' ? 'AppendEntries 3' : 'Accept 2'}
+drop all ${protocol === 'raft' ? 'AppendEntries 3' : 'Accept 2'}
+command z=3 to n1
+run 18ms
+crash n1
+run 40ms
+timeout n2
+run until leader n2
+run 60ms
+${['a=4', 'b=5', 'c=6'].map((write) => `command ${write} to n2\nrun 100ms`).join('\n')}
+restart n1
+run 500ms`);

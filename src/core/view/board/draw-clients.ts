@@ -1,0 +1,124 @@
+// Draws the clients as one figure, with the status of their latest commands below it.
+import { formatAddress, formatDuration, USER_CLIENT_ID, type ClientId, type Micros } from '../../../base/index.ts';
+import { formatOperation } from '../../../consensus/index.ts';
+import { formatClientStatus } from '../describe-cluster.ts';
+import { makeGroupShape, pathShape, textShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
+import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
+import type { AnswerViewModel, Frame } from '../frame.ts';
+import type { BoardScene } from './board-scene.ts';
+import { boxShape, circleShape, fittedText, type ClusterLayout } from './cluster-layout.ts';
+import { hides } from './conclusions.ts';
+import { operationsOf } from './step.ts';
+
+interface ClientsDrawing {
+  readonly shapes: readonly ImageShape[];
+  /** The box of each listed client. */
+  readonly rows: readonly (readonly [ClientId, CenteredBox])[];
+}
+
+/** Sizes in multiples of the text size. */
+const TITLE_HEIGHT = { full: 2.4, compact: 1.5 } as const;
+const ROW_HEIGHT = 1.28;
+/** The smallest button that WCAG 2.2 allows. */
+const MIN_TARGET_PIXELS = 24;
+
+interface CommandRow extends Pick<AnswerViewModel, 'client' | 'operation' | 'since'> {
+  /** The status, and a shorter form of it. */
+  readonly status: readonly [string, string];
+  readonly tone: 'ok' | 'bad' | 'ink2';
+}
+
+/** Returns the pending commands and then the answered ones, each from the latest. */
+function listCommands({ clients, answers }: Frame, t: Micros): CommandRow[] {
+  // Frames of engine 3 have no answers, only each session's last command.
+  const sessions = clients.filter((c) => c.state !== 'idle' || (answers === undefined && c.last !== ''));
+  const pending = sessions.map((c): CommandRow => {
+    const [short, tone] = ({ idle: ['answered', 'ok'], waiting: ['waiting', 'ink2'], unknown: ['no reply', 'bad'] } as const)[c.state];
+    return {
+      client: c.id,
+      operation: c.operation,
+      since: c.since,
+      status: [c.state === 'waiting' ? short : formatClientStatus(c, t), short],
+      tone,
+    };
+  });
+  const answered = (answers ?? []).map(({ outcome, micros, ...command }): CommandRow => ({
+    ...command,
+    status: [`${outcome}, ${formatDuration(micros < 10_000 ? micros : Math.round(micros / 1000) * 1000)}`, outcome],
+    tone: outcome === 'failed' ? 'bad' : 'ok',
+  }));
+  return [pending, answered].flatMap((rows) => rows.toReversed().sort((a, b) => b.since - a.since));
+}
+
+/** Returns up to `count` commands in the order of their sending. The step's own command is always among them. */
+function chooseCommands({ step, highlight }: BoardScene, commands: readonly CommandRow[], count: number): CommandRow[] {
+  const ofStep = step?.claims.slice(0, 1).flatMap(operationsOf).map(formatOperation) ?? [];
+  const latest = commands.filter((row) => row.client === USER_CLIENT_ID).sort((a, b) => b.since - a.since)[0];
+  const rank = (row: CommandRow): number => {
+    if (ofStep.includes(row.operation)) return -1;
+    if (row === latest) return 0;
+    if (highlight?.clients.includes(row.client) === true) return 1;
+    return step?.messages?.some(({ from, to }) => from === row.client || to === row.client) === true ? 2 : row.client;
+  };
+  const chosen = commands.toSorted((a, b) => rank(a) - rank(b)).slice(0, count);
+  return commands
+    .filter((row) => chosen.includes(row))
+    .reverse()
+    .sort((a, b) => a.client - b.client || a.since - b.since);
+}
+
+/** Draws a head and shoulders in a square of the given size. */
+export const drawPerson = (x: number, y: number, size: number, fill: string): ImageShape =>
+  makeGroupShape(x, y, [circleShape({ x: 10, y: 6 }, 4, { fill }), pathShape('M2.5 18.5A7.5 7.5 0 0 1 17.5 18.5Z', { fill })], {
+    scale: size / 20,
+  });
+
+/** If the row is too narrow, the status shrinks to a sign before the command is truncated. */
+function drawCommand(scene: BoardScene, layout: ClusterLayout, box: CenteredBox, name: string, row: CommandRow): ImageShape[] {
+  const { colors: c, highlight } = scene;
+  const size = Math.max(layout.minText, layout.text * 0.88);
+  const gap = size * 0.3;
+  const nameWidth = Math.min(box.w - size - gap, estimateTextWidth(name, size) * BOLD_WIDTH_FACTOR + 1);
+  const room = box.w - nameWidth - gap;
+  const sign = { ok: 'ok', bad: '!', ink2: '···' }[row.tone];
+  // The author of a question may point at a client's status.
+  const isHidden = hides(scene, 'outcomes') && highlight?.clients.includes(row.client) !== true;
+  const status = isHidden ? '?' : (row.status.find((wording) => estimateTextWidth(wording, size) <= room) ?? sign);
+  const left = box.x - box.w / 2;
+  return [
+    fittedText(layout, { ...box, x: left + nameWidth / 2, w: nameWidth }, name, size, c.ink, { weight: 600, anchor: 'start' }),
+    textShape(left + nameWidth + gap, box.y + size * 0.35, status, size, isHidden ? c.ink2 : c[row.tone], { weight: 500 }),
+  ];
+}
+
+export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDrawing {
+  const { colors: c, frame, highlight, t, isPrinted, traffic } = scene;
+  const { text, clients: box } = layout;
+  const commands = listCommands(frame, t);
+  if (isPrinted === true && commands.length === 0) return { shapes: [], rows: [] };
+  const others = new Set(frame.clients.map(({ id }) => id).filter((id) => id !== USER_CLIENT_ID));
+  const isUserOnly = others.size === 0;
+  // In All panels, each client's row is a button.
+  const hasButtons = traffic !== undefined && !isUserOnly;
+  const titleHeight = text * (layout.isCompact || !isUserOnly ? TITLE_HEIGHT.compact : TITLE_HEIGHT.full);
+  const pitch = Math.max(text * ROW_HEIGHT, hasButtons ? MIN_TARGET_PIXELS : 0);
+  const shown = chooseCommands(scene, commands, Math.max(1, Math.floor((box.h - titleHeight) / pitch)));
+  const sent = frame.userCommandCount ?? commands.length;
+  const unlisted = [...others].filter((id) => !shown.some((row) => row.client === id)).length;
+  const ownTitle = sent > shown.length ? `You sent ${sent}` : 'You';
+  const title = isUserOnly ? ownTitle : unlisted === 0 ? 'Clients' : `${others.size} clients`;
+  const rowBox = (i: number): CenteredBox => ({ x: box.x, y: titleHeight + (i + 0.5) * pitch, w: box.w - text * 0.7, h: pitch });
+  const rows = isUserOnly ? [[USER_CLIENT_ID, box] as const] : shown.map(({ client }, i) => [client, rowBox(i)] as const);
+  const titleBox = { x: (box.w + titleHeight) / 2, y: titleHeight * 0.58, w: box.w - titleHeight - text * 0.2 };
+  const shapes = [
+    // The background hides the ends of lines, and a partition, which does not apply to clients.
+    boxShape(box, text * 0.5, { fill: c.sunken }),
+    ...rows.filter(([client]) => highlight?.clients.includes(client)).map(([, row]) => boxShape(row, text * 0.4, { fill: c.highlight })),
+    drawPerson(0, 0, titleHeight, c.ink2),
+    fittedText(layout, titleBox, title, text * 1.08, c.ink, { weight: 700, anchor: 'start' }),
+    ...shown.flatMap((row, i) =>
+      drawCommand(scene, layout, rowBox(i), isUserOnly ? row.operation : `${formatAddress(row.client)} ${row.operation}`, row),
+    ),
+  ];
+  return { shapes, rows };
+}

@@ -1,0 +1,94 @@
+// Places the notes around their nodes, outside the ring if possible, because the messages travel inside it.
+import type { NodeId } from '../../../base/index.ts';
+import type { ThemeColors } from '../drawing/colors.ts';
+import { textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
+import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
+import {
+  boxShape,
+  circleShape,
+  coversNodeOrClients,
+  distanceToBox,
+  keepInArea,
+  NOTE_HEIGHT,
+  overlapsAny,
+  type ClusterLayout,
+} from './cluster-layout.ts';
+import { NOTE_KINDS, type NodeNote } from './node-notes.ts';
+
+export interface PlacedNote {
+  readonly note: NodeNote;
+  readonly wording: string;
+  readonly box: CenteredBox;
+}
+
+/** Sizes in multiples of the text size. */
+const DOT_PITCH = 0.85;
+const MAX_WIDTH = { full: 14, compact: 11 } as const;
+/** How far the edge of the area may push a note away from the middle of its node. */
+const MAX_OFFSET = 3.2;
+
+/** Returns the places for a note of width `w`, best first. */
+function listPlaces(layout: ClusterLayout, node: Point, w: number, isOutside: boolean): CenteredBox[] {
+  const { center, radius, text } = layout;
+  const pitch = text * NOTE_HEIGHT;
+  const sign = isOutside ? 1 : -1;
+  const [dx, dy] = [node.x < center.x - 1 ? -1 : 1, node.y < center.y ? -1 : 1];
+  const at = (x: number, y: number): CenteredBox => keepInArea({ x: node.x + x, y: node.y + y, w, h: pitch * 0.96 }, layout);
+  const stacked = (row: number, x = 0): CenteredBox => at(x, sign * dy * (radius + text * 0.25 + (row + 0.5) * pitch));
+  const beside = (row: number): CenteredBox => at(sign * dx * (radius + text * 0.4 + w / 2), dy * row * pitch);
+  const centered = (box: CenteredBox): CenteredBox[] => (Math.abs(box.x - node.x) <= text * MAX_OFFSET ? [box] : []);
+  return [...centered(stacked(0)), ...centered(stacked(1)), beside(0.5), beside(-0.5), ...centered(stacked(0, dx * text * 2))];
+}
+
+function placeNote(layout: ClusterLayout, node: Point, note: NodeNote, taken: readonly CenteredBox[]): PlacedNote | null {
+  const { text, smallText, nodes } = layout;
+  const isNearestNode = (box: CenteredBox): boolean =>
+    [...nodes.values()].every((other) => distanceToBox(other, box) >= distanceToBox(node, box));
+  const extra = text * ((note.kind === 'waiting' ? 0.9 : 0.2) + DOT_PITCH * (note.dots?.count ?? 0));
+  const mayBeInside = nodes.size <= 3 || (note.kind !== 'activity' && (note.kind !== 'state' || nodes.size <= 5));
+  for (const isOutside of mayBeInside ? [true, false] : [true])
+    for (const wording of note.wordings) {
+      const w = estimateTextWidth(wording, smallText) * (note.kind === 'role' ? BOLD_WIDTH_FACTOR : 1) + extra;
+      if (w > text * MAX_WIDTH[layout.isCompact ? 'compact' : 'full'] && wording !== note.wordings.at(-1)) continue;
+      const places = listPlaces(layout, node, w, isOutside);
+      const box = places.find((place) => !overlapsAny(place, taken) && !coversNodeOrClients(layout, place) && isNearestNode(place));
+      if (box !== undefined) return { note, wording, box };
+    }
+  return null;
+}
+
+/** No note covers `labels`. A note without room is left out. */
+export function placeNotes(
+  layout: ClusterLayout,
+  notes: readonly (readonly [NodeId, NodeNote])[],
+  labels: readonly CenteredBox[],
+): PlacedNote[] {
+  const placed: PlacedNote[] = [];
+  const taken = [...labels];
+  for (const [node, note] of notes.toSorted(([, a], [, b]) => NOTE_KINDS.indexOf(a.kind) - NOTE_KINDS.indexOf(b.kind))) {
+    const found = placeNote(layout, layout.nodes.get(node)!, note, taken);
+    if (found === null) continue;
+    placed.push(found);
+    taken.push(found.box);
+  }
+  return placed;
+}
+
+export function drawNote(c: ThemeColors, { text, smallText }: ClusterLayout, { note, wording, box }: PlacedNote): ImageShape[] {
+  const { kind, color, dots = { filled: 0, count: 0 } } = note;
+  const baseline = box.y + smallText * 0.35;
+  if (kind === 'waiting')
+    return [
+      boxShape(box, box.h / 2, { fill: c.highlight, stroke: color, width: text * 0.1, dash: [text * 0.3, text * 0.2] }),
+      textShape(box.x, baseline, wording, smallText, c.ink, { weight: 500, anchor: 'middle' }),
+    ];
+  const dotsWidth = dots.count * text * DOT_PITCH;
+  const drawDot = (i: number): ImageShape => {
+    const x = box.x + box.w / 2 - dotsWidth + (i + 0.5) * text * DOT_PITCH;
+    return circleShape({ x, y: box.y }, text * 0.3, { fill: i < dots.filled ? color : c.surface, stroke: color, width: text * 0.1 });
+  };
+  return [
+    textShape(box.x - dotsWidth / 2, baseline, wording, smallText, color, { weight: kind === 'role' ? 700 : 500, anchor: 'middle' }),
+    ...Array.from({ length: dots.count }, (_, i) => drawDot(i)),
+  ];
+}

@@ -1,0 +1,104 @@
+// Draws every step of a failover at each screen size, and checks that the picture can be read.
+import { describe, expect, it } from 'vitest';
+import { notate, withNotation, type Notation } from '../../../base/index.ts';
+import { formatBallot } from '../../../consensus/index.ts';
+import { notationForProtocol } from '../../sim/protocol-catalog.ts';
+import type { CenteredBox, ImageShape } from '../drawing/shapes.ts';
+import { ANCHOR_SHARES, estimateTextWidth } from '../drawing/text-width.ts';
+import { makeLogCell, spellOutCell } from '../labels.ts';
+import type { BoardArea, BoardScene } from './board-scene.ts';
+import { distanceToBox, overlapArea } from './cluster-layout.ts';
+import { openFailover, scenesOfSteps } from './cluster-testing.ts';
+import { drawBoard } from './draw-board.ts';
+import type { Step, StepMessage } from './step.ts';
+
+/** The board's area on each screen. */
+const SCREENS: Readonly<Record<string, BoardArea>> = {
+  '1366×650': { width: 1330, height: 380, text: 14 },
+  '1366×650, beside a lesson': { width: 940, height: 380, text: 14 },
+  '1920×1080': { width: 1872, height: 720, text: 18 },
+  '390×664': { width: 374, height: 380, text: 14 },
+  'a 1280×720 projector': { width: 1232, height: 470, text: 21, minText: 18 },
+};
+/** The second has the longest words, and the longest names that still appear in a ballot. */
+const NOTATIONS: readonly Notation[] = [{}, { words: 'proposal', names: 'Srv1' }];
+const MIN_TEXT_PIXELS = 9;
+
+type DrawnText = CenteredBox & { readonly text: string; readonly size: number };
+
+const listTexts = (shapes: readonly ImageShape[], dx = 0, dy = 0): DrawnText[] =>
+  shapes.flatMap((shape) => {
+    if (shape.kind === 'group') return listTexts(shape.shapes, dx + shape.x, dy + shape.y);
+    if (shape.kind !== 'text') return [];
+    const { text, size, anchor = 'start' } = shape;
+    const w = estimateTextWidth(text, size);
+    return { text, size, x: dx + shape.x + (0.5 - ANCHOR_SHARES[anchor]) * w, y: dy + shape.y - size * 0.35, w, h: size * 0.8 };
+  });
+
+/** Returns the ballots, slots and values of the step's headline. */
+function factsOfStep({ claims: [claim] }: Step): string[] {
+  const entries = 'entries' in claim! ? claim.entries : 'entry' in claim! ? [claim] : [];
+  return [
+    ...('ballot' in claim! && claim.ballot ? [formatBallot(claim.ballot)] : []),
+    ...('slot' in claim! && claim.slot ? [String(claim.slot)] : []),
+    ...entries.flatMap(({ entry }) => (entry ? spellOutCell(makeLogCell('voted', entry, null)) : [])),
+  ];
+}
+
+function factsOfMessage({ name, ballot, detail }: StepMessage): string[] {
+  const carried = detail !== null && 'listed' in detail ? detail.listed.slice(0, 1) : [];
+  return [
+    name,
+    ...(ballot === null ? [] : [ballot.text]),
+    ...(detail !== null && 'slot' in detail ? [String(detail.slot)] : []),
+    ...(detail?.kind === 'command' ? [detail.value] : []),
+    ...carried.flatMap(({ slot, value }) => [String(slot), value]),
+  ];
+}
+
+const hasFact = (texts: readonly DrawnText[], fact: string): boolean =>
+  texts.some(({ text }) => text.split(/[\s:,()–]/).includes(notate(fact)));
+
+function findProblems(scene: BoardScene, area: BoardArea): string[] {
+  const { shapes, cluster } = drawBoard(scene, 'both', area);
+  const { layout, tokens } = cluster!;
+  const texts = listTexts(cluster!.shapes);
+  const labels = tokens.filter(({ label }) => label !== null);
+  const problems: string[] = [];
+  for (const fact of factsOfStep(scene.step!)) if (!hasFact(listTexts(shapes), fact)) problems.push(`${fact} is missing`);
+  const subjects = tokens.filter(({ isSubject }) => isSubject);
+  const isComplete = subjects.some(({ message, box }) => {
+    const inside = texts.filter((text) => distanceToBox(text, box) === 0 && text.w <= box.w);
+    return factsOfMessage(message).every((fact) => hasFact(inside, fact));
+  });
+  const hasMessages = scene.step!.messages?.some(({ from, to, fate }) => from !== to && fate !== 'late') === true;
+  if (hasMessages && !isComplete) problems.push('no message of the step has a complete label');
+  for (const { message, box } of labels) {
+    if ([...layout.nodes.values()].some((node) => distanceToBox(node, box) < layout.radius)) problems.push(`${message.name} covers a node`);
+    if (labels.some((other) => other.box !== box && overlapArea(other.box, box) > 0)) problems.push(`${message.name} covers a label`);
+  }
+  const words = texts.filter(({ text }) => text.length > 1);
+  for (const drawn of words) {
+    const { text, size, x, y, w } = drawn;
+    if (text.includes('…') || x < w / 2 - 1 || x + w / 2 > layout.width + 1 || y < 0 || y > layout.height) problems.push(`${text} is cut`);
+    if (size < (area.minText ?? MIN_TEXT_PIXELS)) problems.push(`${text} is too small`);
+    if (words.some((other) => other !== drawn && overlapArea(other, drawn) > 0)) problems.push(`${text} overlaps other text`);
+    for (const [id, node] of layout.nodes)
+      if (text !== notate(`n${id}`) && distanceToBox(node, drawn) < layout.radius) problems.push(`${text} covers n${id}`);
+  }
+  return problems.map((problem) => `${scene.step!.kind} at ${scene.frame.event}: ${problem}`);
+}
+
+describe.each(['multi-paxos', 'raft'] as const)('a failover in %s', (protocol) => {
+  it.each([3, 5, 9])('is readable on every screen with %i nodes', (nodes) => {
+    const scenes = scenesOfSteps(openFailover(protocol, nodes));
+    const kinds = scenes.map(({ step }) => step!.kind);
+    expect(kinds).toEqual(expect.arrayContaining(['elected', 'checkpoint-installed', ...(protocol === 'raft' ? [] : ['fill'])]));
+    const problems = Object.entries(SCREENS).flatMap(([screen, area]) =>
+      NOTATIONS.flatMap((notation) =>
+        withNotation(notationForProtocol(notation, protocol), () => scenes.flatMap((scene) => findProblems(scene, area))),
+      ).map((problem) => `${screen}, ${problem}`),
+    );
+    expect(problems).toEqual([]);
+  });
+});

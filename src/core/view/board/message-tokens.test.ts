@@ -1,0 +1,102 @@
+import { describe, expect, it } from 'vitest';
+import { withNotation } from '../../../base/index.ts';
+import { openSteppedScenario } from '../../steps/testing.ts';
+import type { MessageViewModel } from '../frame.ts';
+import type { BoardScene, BoardTraffic } from './board-scene.ts';
+import { distanceBetween, distanceToBox, layOutCluster } from './cluster-layout.ts';
+import { openFailover, sceneAtPosition, scenesOfSteps } from './cluster-testing.ts';
+import { drawBoardCluster } from './draw-cluster.ts';
+import { drawCounts, explainMessageCounts } from './draw-flows.ts';
+import type { MessageToken } from './message-tokens.ts';
+
+const AREA = { width: 575, height: 390, text: 14 };
+const tokensOf = (scene: BoardScene): readonly MessageToken[] => drawBoardCluster(scene, AREA).tokens;
+const labelsOf = (scene: BoardScene): string[] => tokensOf(scene).flatMap(({ label }) => label?.lines.join(' / ') ?? []);
+
+describe('the token of a message', () => {
+  const run = openFailover('multi-paxos', 3);
+  const scenes = scenesOfSteps(run);
+  const sceneOf = (kind: string): BoardScene => scenes.find(({ step }) => step!.kind === kind)!;
+
+  it('keeps its label, only moves forward, and stays where it arrives', () => {
+    const [sent, arrived] = [sceneOf('propose'), sceneOf('vote')];
+    const { id, to } = arrived.step!.messages![0]!;
+    const between: BoardScene[] = [];
+    for (let event = sent.frame.event; event < arrived.frame.event; event++) {
+      const scene = sceneAtPosition(run, { event, index: 0 });
+      const end = sceneAtPosition(run, { event: event + 1, index: 0 }).t;
+      for (const share of [0, 0.5, 1]) between.push({ ...scene, step: sent.step, t: scene.t + share * (end - scene.t) });
+    }
+    const tokens = [sent, ...between, arrived].map((scene) => tokensOf(scene).find(({ message }) => message.id === id)!);
+    expect(new Set(tokens.map(({ label }) => label?.lines.join(' / ')))).toEqual(new Set(['Accept 1.n1 / slot 1: x=1']));
+    const distances = tokens.map(({ box }) => distanceBetween(box, layOutCluster(AREA, 3).nodes.get(to)!));
+    expect(distances).toEqual(distances.toSorted((a, b) => b - a));
+    expect(distances[0]! - distances.at(-1)!).toBeGreaterThan(80);
+    expect(drawBoardCluster(arrived, AREA).labels.get(id)).toEqual(tokens.at(-2)!.box);
+  });
+
+  it('does not appear at the receiver if the network has lost it', () => {
+    const { frame, step, ...scene } = sceneOf('propose');
+    const messages = step!.messages!.map((message, i) => (i === 0 ? { ...message, isLostInTransit: true as const } : message));
+    const tokens = tokensOf({ ...scene, frame: { ...frame, flights: [] }, step: { ...step!, messages } });
+    expect(tokens.map(({ message }) => message.id)).toEqual([messages[1]!.id]);
+  });
+
+  it('reports the votes of a Promise in the terms of the course', () => {
+    expect(scenes.flatMap(labelsOf)).toContainEqual(expect.stringMatching(/^Promise 2\.n2 .*slot 3: z=3 \(1\.n1\)/));
+    expect(labelsOf(sceneOf('elected'))).toContain('Promise 1.n1 / no votes');
+    expect(withNotation({ words: 'proposal' }, () => labelsOf(sceneOf('elected')))).toContain('Promise 1.n1 / no accepted values');
+  });
+});
+
+describe('the traffic of nine nodes', () => {
+  const idle = sceneAtPosition(openSteppedScenario('cluster 9 clients=0'), { event: 0, index: 0 });
+  /** Like a message of engine 3, it has no typed content. */
+  const accept = (id: number, change: Partial<MessageViewModel> = {}): MessageViewModel => ({
+    ...{ id, from: 1, to: 6, type: 'Accept', shape: 'phase2', answer: false, ballot: null, label: `Accept ${id}`, slot: id },
+    ...{ sentAt: 0, arrivesAt: 100, duplicate: false, fields: [], command: '' },
+    ...change,
+  });
+  const sceneWith = (flights: readonly MessageViewModel[], t: number, traffic: Partial<BoardTraffic> = {}): BoardScene => ({
+    ...idle,
+    frame: { ...idle.frame, flights },
+    step: null,
+    t,
+    traffic: { showsCounts: false, ...traffic },
+  });
+
+  it('moves with virtual time, or between three positions with reduced motion', () => {
+    const positionsOf = (traffic: Partial<BoardTraffic>): number =>
+      new Set(Array.from({ length: 21 }, (_, i) => tokensOf(sceneWith([accept(1)], i * 5, traffic))[0]!.box.y)).size;
+    expect([positionsOf({}), positionsOf({ isMotionReduced: true })]).toEqual([21, 3]);
+  });
+
+  it('stops and fades where it is lost', () => {
+    const tokens = [0, 50, 90].map((t) => tokensOf(sceneWith([accept(1, { lostAt: 50 })], t))[0]!);
+    expect(tokens.map(({ progress }) => progress)).toEqual([0, 0.5, 0.5]);
+    expect(tokens.map(({ opacity }) => opacity)).toEqual([1, 0, 0]);
+  });
+
+  it('has one label for a broadcast, and a box for every message and heartbeat', () => {
+    const flights = [...[2, 3, 4, 5, 6].map((to) => accept(to, { to, label: 'Accept 1' })), accept(7, { shape: 'heartbeat' })];
+    expect(labelsOf(sceneWith(flights, 50))).toEqual(['Accept 1']);
+    expect([...drawBoardCluster(sceneWith(flights, 50), AREA).labels.keys()].sort((a, b) => a - b)).toEqual([2, 3, 4, 5, 6, 7]);
+  });
+
+  it('keeps the messages of one link apart, and labels the one that the user points at', () => {
+    const flights = [accept(1), accept(2), accept(3)];
+    const boxes = tokensOf(sceneWith(flights, 50)).map(({ box }) => box);
+    for (const box of boxes) expect(boxes.filter((other) => distanceToBox(box, other) === 0)).toEqual([box]);
+    expect(labelsOf(sceneWith(flights, 50, { pointedFlight: 3 }))).toEqual(['Accept 1', 'Accept 3']);
+  });
+
+  it('becomes a count for each direction of a link when it is too fast or too much', () => {
+    expect(explainMessageCounts(idle.frame, true, 0.05)).toBe('');
+    expect(explainMessageCounts(idle.frame, true, 10)).toMatch(/^Too fast to animate/);
+    expect(explainMessageCounts(idle.frame, false, 10)).toBe('');
+    expect(explainMessageCounts({ ...idle.frame, flightCount: 143 }, false, 0.05)).toMatch(/^143 messages in flight/);
+    const scene = sceneWith([accept(1), accept(2), accept(3, { from: 6, to: 1 })], 50, { showsCounts: true });
+    expect(tokensOf(scene)).toEqual([]);
+    expect(drawCounts(scene, layOutCluster(AREA, 9)).tokens.flatMap((s) => (s.kind === 'text' ? s.text : []))).toEqual(['2', '1']);
+  });
+});

@@ -1,0 +1,183 @@
+// Decides where each message is at the scene's time, and whether its token is a full label, a disc with an initial, or a dot.
+import { memoizeByObject } from '../../../base/index.ts';
+import type { CenteredBox } from '../drawing/shapes.ts';
+import { elapsedFraction, messageOpacity, messageProgress, snapMessageProgress } from '../flight-motion.ts';
+import type { MessageViewModel } from '../frame.ts';
+import { isNodeDown, toStepMessage, type BoardScene } from './board-scene.ts';
+import {
+  boxOfAddress,
+  coversNodeOrClients,
+  directionOf,
+  distanceBetween,
+  distanceToBox,
+  findFreeBox,
+  keepInArea,
+  overlapsAny,
+  padBox,
+  type ClusterLayout,
+} from './cluster-layout.ts';
+import { hides } from './conclusions.ts';
+import { buildMessageLabel, type MessageLabel } from './message-label.ts';
+import { boxOnTrack, DISC_SIZE, DOT_SIZE, trackBetween, trackThrough, type Track } from './message-track.ts';
+import type { StepMessage } from './step.ts';
+
+interface VisibleMessage {
+  readonly message: StepMessage;
+  /** Set while the message is in flight. */
+  readonly flight: MessageViewModel | undefined;
+  /** Whether the step is about the message. */
+  readonly isSubject: boolean;
+  /** From 0 at the sender to 1 at the receiver. */
+  readonly progress: number;
+  readonly opacity: number;
+}
+
+export interface MessageToken extends VisibleMessage {
+  readonly track: Track;
+  readonly box: CenteredBox;
+  /** Null for a disc or a dot. */
+  readonly label: MessageLabel | null;
+}
+
+type LabeledToken = MessageToken & { readonly label: MessageLabel };
+
+/** More labels than this would hide the cluster. */
+const MAX_LABELS = 6;
+/** In a larger cluster, messages that say the same share one label. */
+const MAX_NODES_WITH_REPEATED_LABELS = 3;
+const LOST_PROGRESS = 0.5;
+
+export const isDot = ({ flight, isSubject }: VisibleMessage): boolean => flight?.shape === 'heartbeat' && !isSubject;
+
+/** Returns the messages in flight, and those of the step that have ended. */
+function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
+  const { frame, step, t, traffic } = scene;
+  const subjects = new Map(step?.messages?.map((message) => [message.id, message]));
+  const isAtStep = step?.event === frame.event && t === frame.at;
+  // The messages of the last event wait if one of its later steps may be about them, or if they could answer a question.
+  const hidesNewest = isAtStep && (hides(scene, 'decisions') || frame.board?.later[0]?.event === frame.event);
+  const isCut = (m: StepMessage): boolean => m.isDropped === true || frame.cuts.some(([from, to]) => from === m.from && to === m.to);
+  const visible: VisibleMessage[] = [];
+  for (const flight of frame.flights) {
+    const subject = subjects.get(flight.id);
+    subjects.delete(flight.id);
+    const isLeftOutOfPrint = scene.isPrinted === true && (step !== null || flight.shape === 'heartbeat');
+    if (subject === undefined && (isLeftOutOfPrint || (hidesNewest && flight.sentBy === frame.event - 1))) continue;
+    // Paper cannot show the loss when it happens.
+    const isDoomed = scene.isPrinted === true && subject !== undefined && isCut(subject);
+    const progress = scene.isPrinted === true ? 0.5 : messageProgress(flight, t);
+    visible.push({
+      message: isDoomed ? { ...subject, fate: 'lost' } : (subject ?? toStepMessage(flight)),
+      flight,
+      isSubject: subject !== undefined && subject.fate !== 'late',
+      progress: traffic?.isMotionReduced === true ? snapMessageProgress(progress) : progress,
+      opacity: messageOpacity(flight, t),
+    });
+  }
+  const { heartbeatMicros } = frame.config;
+  const opacity = step === null ? 0 : 1 - elapsedFraction(step.at + heartbeatMicros, step.at + 1.5 * heartbeatMicros, t);
+  for (const message of opacity > 0 ? subjects.values() : []) {
+    const isReceiverDown = frame.nodes.some((node) => node.id === message.to && isNodeDown(node));
+    const mayBeMissing = message.isLostInTransit === true || isReceiverDown || isCut(message) || frame.flightCount > frame.flights.length;
+    if (message.fate === 'late' || (message.fate === 'sent' && mayBeMissing)) continue;
+    const progress = message.fate === 'lost' && !isReceiverDown ? LOST_PROGRESS : 1;
+    visible.push({ message, flight: undefined, isSubject: true, progress, opacity });
+  }
+  return visible.filter(({ message, flight }) => message.from !== message.to || traffic !== undefined || flight?.waits !== undefined);
+}
+
+function toLabeledToken(scene: BoardScene, layout: ClusterLayout, visible: VisibleMessage): LabeledToken {
+  const label = buildMessageLabel(scene, layout, visible.message);
+  const track = trackBetween(layout, visible.message.from, visible.message.to, label);
+  return { ...visible, label, track, box: boxOnTrack(layout, track, label, visible.progress) };
+}
+
+/** Whether the message had already ended at its step. Such a token does not move. */
+const isResting = ({ flight, message }: VisibleMessage): boolean => flight === undefined && message.fate !== 'sent';
+
+/**
+ * Sorts the tokens by their claim to a label: those that the step sends, those that rest, and the others. Of a broadcast, the label goes
+ * to a message with room to travel, and then to the first to arrive, which the next step is usually about.
+ */
+function sortByPriority({ frame, traffic }: BoardScene, tokens: readonly LabeledToken[]): LabeledToken[] {
+  const keysOf = memoizeByObject((token: LabeledToken): number[] => {
+    const { flight, message, isSubject, track } = token;
+    const isFutile = flight?.lostAt !== undefined || frame.nodes.some((node) => node.id === message.to && isNodeDown(node));
+    // The reply that has just arrived keeps its place.
+    if (isResting(token)) return [1, -message.arrivesAt, 0, 0, 0];
+    // Without steps, no token rests. The last to arrive then keeps the label for the whole flight.
+    const arrival = message.arrivesAt * (traffic === undefined ? 1 : -1);
+    return [isSubject ? 0 : 2, isSubject ? 0 : (flight?.sentAt ?? 0), Number(isFutile), Number(!track.isDirect), arrival];
+  });
+  const compare = (a: LabeledToken, b: LabeledToken): number => keysOf(a).reduce((order, key, i) => order || key - keysOf(b)[i]!, 0);
+  return tokens.toSorted((a, b) => compare(a, b) || a.message.id - b.message.id);
+}
+
+/** Moves a label that does not travel to a free place: earlier on its track, or else beside it. */
+function moveAside(layout: ClusterLayout, token: LabeledToken, taken: readonly CenteredBox[]): LabeledToken {
+  for (let progress = token.progress; progress >= 0; progress -= 1 / 16) {
+    const box = boxOnTrack(layout, token.track, token.label, progress);
+    if (!overlapsAny(box, taken) && !coversNodeOrClients(layout, box)) return { ...token, progress, box };
+  }
+  const box = findFreeBox(layout, token.box, taken);
+  if (box === null || distanceBetween(box, token.box) > box.w) return token;
+  return { ...token, box, track: trackThrough(boxOfAddress(layout, token.message.from), box, boxOfAddress(layout, token.message.to)) };
+}
+
+function chooseLabels(scene: BoardScene, layout: ClusterLayout, candidates: readonly LabeledToken[]): LabeledToken[] {
+  const chosen: LabeledToken[] = [];
+  const texts = new Set<string>();
+  /** Resting labels make room only for each other, so that passing traffic does not move them. */
+  const resting: CenteredBox[] = [];
+  for (const candidate of sortByPriority(scene, candidates)) {
+    const text = candidate.label.lines.join('\n');
+    const isRepeated = texts.has(text) && layout.nodes.size > MAX_NODES_WITH_REPEATED_LABELS;
+    if (isRepeated || chosen.length === MAX_LABELS) continue;
+    const isStill = isResting(candidate) || scene.isPrinted === true;
+    const token = isStill ? moveAside(layout, candidate, resting) : candidate;
+    if (isStill) resting.push(padBox(token.box, layout.text * 0.3));
+    // A moving label does not pass to another message of its broadcast while something is in its way.
+    else texts.add(text);
+    const taken = chosen.map(({ box }) => box);
+    if (overlapsAny(token.box, taken) || coversNodeOrClients(layout, token.box)) continue;
+    texts.add(text);
+    chosen.push(token);
+  }
+  return chosen;
+}
+
+/** A disc gives way to its right, by as much as it takes to pass the other tokens on its link. */
+function toSmallToken(layout: ClusterLayout, visible: VisibleMessage, others: readonly MessageToken[]): MessageToken {
+  const { from, to } = visible.message;
+  const diameter = layout.text * (isDot(visible) ? DOT_SIZE : DISC_SIZE);
+  const size = { w: diameter, h: diameter };
+  const track = trackBetween(layout, from, to, size);
+  const box = boxOnTrack(layout, track, size, visible.progress);
+  const d = directionOf(track.points[0]!, track.points.at(-1)!);
+  let [pastDiscs, pastLabel] = [0, 0];
+  for (const other of others) {
+    if (other.track === track) pastDiscs += Math.max(0, diameter - distanceBetween(box, boxOnTrack(layout, track, size, other.progress)));
+    if (other.label === null || other.message.from !== from || other.message.to !== to || isDot(visible)) continue;
+    const { w, h } = padBox(other.box, diameter / 2);
+    const reach = Math.min(w / (Math.abs(d.y) + 0.001), h / (Math.abs(d.x) + 0.001)) / 2;
+    pastLabel = Math.max(pastLabel, reach * (1 - distanceToBox(box, other.box) / (diameter / 2)));
+  }
+  const shift = pastLabel + Math.min(2 * diameter, pastDiscs);
+  return { ...visible, label: null, track, box: keepInArea({ ...box, x: box.x - d.y * shift, y: box.y + d.x * shift }, layout) };
+}
+
+/** Returns one token for each visible message, in the order in which to draw them. `isCrowded` keeps only those of the step. */
+export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded: boolean): MessageToken[] {
+  const visible = listVisibleMessages(scene).filter(({ isSubject }) => isSubject || !isCrowded);
+  const candidates = visible.filter((item) => !isDot(item)).map((item) => toLabeledToken(scene, layout, item));
+  const labeled = chooseLabels(scene, layout, candidates);
+  const small: MessageToken[] = [];
+  for (const item of visible)
+    if (!labeled.some(({ message }) => message === item.message)) small.push(toSmallToken(layout, item, [...labeled, ...small]));
+  // Pointing at a disc opens its label in place, and moves no other token.
+  const pointed = small.find(({ message }) => message.id === scene.traffic?.pointedFlight);
+  if (pointed === undefined) return [...small, ...labeled];
+  const label = buildMessageLabel(scene, layout, pointed.message);
+  const opened = { ...pointed, label, box: keepInArea({ ...pointed.box, w: label.w, h: label.h }, layout) };
+  return [...small.filter((token) => token !== pointed), ...labeled, opened];
+}

@@ -1,0 +1,123 @@
+// The way that a token takes from its sender to its receiver. It depends only on the layout and the token's size, so a token moves
+// smoothly, and it is clear of the nodes at both ends.
+import { memoizeByObject, type Address } from '../../../base/index.ts';
+import type { CenteredBox, Point } from '../drawing/shapes.ts';
+import {
+  boxOfAddress,
+  coversNodeOrClients,
+  distanceBetween,
+  distanceToBox,
+  findFreeBox,
+  keepInArea,
+  NOTE_HEIGHT,
+  overlapsAny,
+  pointBetween,
+  type ClusterLayout,
+} from './cluster-layout.ts';
+
+export interface Track {
+  /** Points of a curve from the center of the sender to the center of the receiver. */
+  readonly points: readonly Point[];
+  /** The indexes of the points at which the token starts and ends. */
+  readonly first: number;
+  readonly last: number;
+  /** Whether the token has room to travel along the straight link. */
+  readonly isDirect: boolean;
+}
+
+type TokenSize = Pick<CenteredBox, 'w' | 'h'>;
+
+const SEGMENTS = 48;
+/** How far the middle of a curve moves toward the center of the ring. */
+const BENDS = [0, 0.12, 0.25, 0.4, 0.55, 0.7, 0.85, 1, 1.2];
+/** Sizes in multiples of the text size. */
+export const DISC_SIZE = 1.35;
+export const DOT_SIZE = 0.6;
+const ARROWHEAD_ROOM = 0.9;
+const MIN_CLEARANCE = 0.3;
+const MAX_FAN = 2;
+const MIN_TRAVEL = 1.5;
+
+/** The cost of a track is its bend plus these penalties. */
+const PENALTIES = { lessClearance: 0.45, shortTravel: 0.6, crossesNode: 2 } as const;
+
+const tracksOf = memoizeByObject((_: ClusterLayout) => new Map<string, Track>());
+
+export function trackBetween(layout: ClusterLayout, from: Address, to: Address, { w, h }: TokenSize): Track {
+  const tracks = tracksOf(layout);
+  const key = `${layout.nodes.has(from) ? from : 0} ${layout.nodes.has(to) ? to : 0} ${w} ${h}`;
+  if (!tracks.has(key)) tracks.set(key, findTrack(layout, boxOfAddress(layout, from), boxOfAddress(layout, to), { w, h }));
+  return tracks.get(key)!;
+}
+
+/** Returns a quadratic curve that passes through `via`. */
+function curveThrough(from: Point, via: Point, to: Point): Point[] {
+  const control = pointBetween(pointBetween(from, to, 0.5), via, 2);
+  return Array.from({ length: SEGMENTS + 1 }, (_, i) => {
+    const share = i / SEGMENTS;
+    return pointBetween(pointBetween(from, control, share), pointBetween(control, to, share), share);
+  });
+}
+
+/** Returns the places that a label avoids: the first note of each node, and the middle of a triangle, so that two labels fit side by side. */
+function listReservedBoxes({ nodes, center, radius, text, isCompact }: ClusterLayout, ends: readonly Point[]): CenteredBox[] {
+  const top = nodes.get(1)!;
+  if (nodes.size === 3 && ends.length === 2 && ends.includes(top)) return [{ ...center, w: text * 0.3, h: 2 * (center.y - top.y) }];
+  if (isCompact || nodes.size > 5 || nodes.size <= 3) return [];
+  const [h, upper] = [text * NOTE_HEIGHT, [...nodes.values()].filter(({ y }) => y < center.y)];
+  return upper.map(({ x, y }) => ({ x, y: y - radius - h / 2, w: text * 9, h }));
+}
+
+/** Returns the distances that a token tries to keep from its ends, best first. A label leaves room for its arrowhead and for discs. */
+function listClearances({ nodes, radius, text }: ClusterLayout, isLabel: boolean, hasClient: boolean): number[] {
+  if (hasClient || nodes.size <= 3) return isLabel ? [ARROWHEAD_ROOM, MIN_CLEARANCE] : [0];
+  // At this distance, the discs of a broadcast fit side by side.
+  const fan = Math.max(0, Math.min(MAX_FAN, (DISC_SIZE * nodes.size) / Math.PI - radius / text - DISC_SIZE / 2));
+  return isLabel ? [fan + DISC_SIZE + MIN_CLEARANCE, ARROWHEAD_ROOM, MIN_CLEARANCE] : [fan, 0];
+}
+
+function findTrack(layout: ClusterLayout, from: CenteredBox, to: CenteredBox, size: TokenSize): Track {
+  const { text, radius, center } = layout;
+  // A node's message to itself stays at its edge.
+  if (from === to) return { points: [{ x: from.x + radius, y: from.y - radius * 0.7 }], first: 0, last: 0, isDirect: false };
+  const isLabel = size.w > text * DISC_SIZE;
+  const ends = [from, to].filter((end) => end !== layout.clients);
+  const reserved = isLabel ? listReservedBoxes(layout, ends) : [];
+  const middle = pointBetween(from, to, 0.5);
+  const clearances = size.w < text * DISC_SIZE ? [0] : listClearances(layout, isLabel, ends.length < 2);
+  let best: { readonly track: Track; readonly cost: number } | null = null;
+  for (const [rank, clearance] of clearances.entries())
+    for (const bend of BENDS) {
+      const baseCost = rank * PENALTIES.lessClearance + bend;
+      if (best !== null && best.cost <= baseCost) break;
+      const points = curveThrough(from, pointBetween(middle, center, bend), to);
+      const free = points.map((point) => {
+        const box = keepInArea({ ...point, ...size }, layout);
+        const isNearEnd = ends.some((end) => distanceToBox(end, box) < radius + text * clearance);
+        return !isNearEnd && !coversNodeOrClients(layout, box, text * 0.1) && !overlapsAny(box, reserved);
+      });
+      const [first, last] = [free.indexOf(true), free.lastIndexOf(true)];
+      if (first < 0) continue;
+      const isBlocked = free.slice(first, last).includes(false);
+      const isShort = (isLabel || clearance > 0) && distanceBetween(points[first]!, points[last]!) < text * MIN_TRAVEL;
+      const cost = baseCost + (isBlocked ? PENALTIES.crossesNode : 0) + (isShort ? PENALTIES.shortTravel : 0);
+      if (best === null || cost < best.cost) best = { track: { points, first, last, isDirect: cost === 0 }, cost };
+    }
+  return best?.track ?? trackThrough(from, findFreeBox(layout, { ...middle, ...size }, []) ?? center, to);
+}
+
+/** Returns a track whose token stays at `via`. */
+export const trackThrough = (from: Point, via: Point, to: Point): Track => ({
+  points: curveThrough(from, via, to),
+  first: SEGMENTS / 2,
+  last: SEGMENTS / 2,
+  isDirect: false,
+});
+
+/** Returns the fractional index of the point that a token has reached. `progress` runs from 0 to 1. */
+export const indexOnTrack = ({ first, last }: Track, progress: number): number => first + (last - first) * progress;
+
+export function boxOnTrack(layout: ClusterLayout, track: Track, { w, h }: TokenSize, progress: number): CenteredBox {
+  const index = indexOnTrack(track, progress);
+  return keepInArea({ ...pointBetween(track.points[Math.floor(index)]!, track.points[Math.ceil(index)]!, index % 1), w, h }, layout);
+}

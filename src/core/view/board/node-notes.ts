@@ -1,0 +1,101 @@
+// What the board says beside a node: its role and ballot, what it is doing, and its lasting properties.
+import { formatDuration } from '../../../base/index.ts';
+import { protocolUiTextsOf, termsOf } from '../../sim/protocol-catalog.ts';
+import { isStaleLeader } from '../describe-cluster.ts';
+import { ballotColor } from '../drawing/colors.ts';
+import type { NodeViewModel } from '../frame.ts';
+import { isTermLabel } from '../labels.ts';
+import { isNodeIsolated, nodeRoleLabel } from '../node-card.ts';
+import { isNodeDown, type BoardScene } from './board-scene.ts';
+import { hasTimedOut } from './draw-node.ts';
+
+export interface NodeNote {
+  /** From the most complete to the shortest. The first that fits is drawn. */
+  readonly wordings: readonly string[];
+  readonly color: string;
+  /** `role` is bold, and `waiting` is the tag of a message that waits for fsync. Room is given in the order of `NOTE_KINDS`. */
+  readonly kind: (typeof NOTE_KINDS)[number];
+  /** A candidate's promises. */
+  readonly dots?: { readonly filled: number; readonly count: number };
+}
+
+export const NOTE_KINDS = ['role', 'promise', 'waiting', 'property', 'activity', 'state'] as const;
+
+/** `isAlone` is set if no log is drawn. The notes then include the promise and the state, which the log's rows would show. */
+export function listNodeNotes(scene: BoardScene, node: NodeViewModel, isAlone: boolean): NodeNote[] {
+  return [
+    ...describeRole(scene, node),
+    ...(isAlone ? describeRow(scene, node) : []),
+    ...describeActivity(scene, node),
+    ...describeProperties(scene, node),
+  ];
+}
+
+/** Returns no note if `text` is not a string, so that a condition can precede it. */
+const noteIf = (kind: NodeNote['kind'], color: string, text: string | false | undefined | null, ...shorter: string[]): NodeNote[] =>
+  typeof text === 'string' ? [{ kind, color, wordings: [text, ...shorter] }] : [];
+
+function describeRole({ frame, colors: c, hidesBallots }: BoardScene, node: NodeViewModel): NodeNote[] {
+  const { role, ballot, promises } = node;
+  if (isNodeDown(node)) return noteIf('role', c.bad, nodeRoleLabel(node), 'down');
+  if (role === 'follower') return [];
+  const note = {
+    kind: 'role',
+    color: ballotColor(c, ballot),
+    ...(role === 'candidate' && promises !== null && { dots: { filled: promises.from.length, count: promises.needed } }),
+  } as const;
+  if (ballot === null || hidesBallots === true) return [{ ...note, wordings: [role] }];
+  const named = `${role}, ${termsOf(frame.config).ballot.singular} ${isTermLabel(ballot.text) ? ballot.round : ballot.text}`;
+  return [{ ...note, wordings: [...(role === 'leader' ? [named] : []), `${role} ${ballot.text}`, ballot.text] }];
+}
+
+function describeRow({ frame, colors: c, hidesBallots, traffic }: BoardScene, node: NodeViewModel): NodeNote[] {
+  const { promised, values, disk } = node;
+  const notes: NodeNote[] = [];
+  if (promised !== null && hidesBallots !== true && (node.role === 'follower' || promised.text !== node.ballot?.text)) {
+    const named = `${protocolUiTextsOf(frame.config).promised.label} ${isTermLabel(promised.text) ? promised.round : promised.text}`;
+    notes.push(...noteIf('promise', ballotColor(c, promised), named, promised.text));
+  }
+  notes.push(...noteIf('property', c.bad, disk.full === true && !isNodeDown(node) && 'disk full'));
+  notes.push(...noteIf('property', c.bad, disk.battery === 'failed' && 'battery failed'));
+  if (values !== undefined && values.count > 0 && disk.replay === undefined && traffic === undefined) {
+    const list = (count: number): string =>
+      values.first.slice(0, count).sort().join(' ') + (count < values.count ? ` +${values.count - count}` : '');
+    notes.push({ kind: 'state', color: c.ink, wordings: values.first.map((_, i) => list(values.first.length - i)) });
+  }
+  return notes;
+}
+
+function describeActivity(scene: BoardScene, node: NodeViewModel): NodeNote[] {
+  const { frame, step, colors: c } = scene;
+  if (node.status !== 'up') return noteIf('property', c.ink, node.status === 'paused' && 'paused');
+  if (hasTimedOut(scene, node)) return noteIf('activity', c.ink, 'timer ran out', 'timeout');
+  const held = node.disk.held.filter(({ to }) => to !== node.id);
+  const [first] = held;
+  if (first !== undefined) {
+    const waits = held.every(({ type }) => type === first.type) ? `${first.type} waits` : 'messages wait';
+    return noteIf('waiting', ballotColor(c, first.ballot), `${waits} for fsync`, waits, 'fsync');
+  }
+  // A caption is true only at its own step.
+  const caption = step?.event === frame.event ? step.captions?.[node.id] : undefined;
+  return noteIf('activity', c.ink2, caption ?? (node.disk.replay !== undefined && 'replays its log'));
+}
+
+function describeProperties({ frame, colors: c, t }: BoardScene, node: NodeViewModel): NodeNote[] {
+  const { queued, membership = 'member', configuration } = node;
+  const isUp = !isNodeDown(node);
+  const isChanging = (node.change ?? '') !== '';
+  const standing = node.unaware === true ? 'removed' : membership === 'member' && node.witness === true ? 'witness' : membership;
+  const lease = node.leases?.find(({ what, until }) => (what === 'leader' || what === 'follower') && until > t);
+  const waiting = node.processor?.waiting ?? 0;
+  return [
+    ...noteIf('property', c.ink2, node.region),
+    ...noteIf('property', c.ink, configuration === undefined ? standing !== 'member' && standing : `${configuration} member`),
+    ...noteIf('property', c.bad, isUp && isStaleLeader(node, frame) && 'deposed, unaware', 'deposed'),
+    ...noteIf('property', c.bad, isUp && isNodeIsolated(node, frame.nodes.length) && 'isolated'),
+    ...noteIf('property', c.ok, lease && `lease ${formatDuration(Math.ceil((lease.until - t) / 1000) * 1000)}`, 'lease'),
+    ...noteIf('property', c.warn, isChanging && 'reconfiguring'),
+    ...noteIf('activity', c.warn, isChanging && queued > 0 && `${queued} queued`),
+    ...noteIf('activity', c.ink2, isUp && waiting > 0 && `CPU ${waiting}`),
+  ];
+}
