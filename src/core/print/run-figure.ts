@@ -16,6 +16,7 @@ import { drawFigureNote, FIGURE_WIDTH, MIN_FIGURE_TEXT_SIZE, PRINT_COLORS, type 
 import { drawLogGridFigure, type GridCell, type GridRow } from './grid-figure.ts';
 import { drawSpaceTimeFigure } from './space-time-figure.ts';
 import { withoutAnswers } from '../view/board/without-answers.ts';
+import { buildMessageLabel } from '../view/board/message-label.ts';
 
 interface RunFigureOptions {
   readonly view: BoardView;
@@ -98,12 +99,12 @@ const PREFERRED_TEXT_SIZE = 7.3;
 function drawClusterFigure(scene: BoardScene): FigurePart {
   const { nodes } = scene.frame;
   const height = nodes.length <= 3 ? 175 : nodes.length <= 5 ? 220 : nodes.length <= 9 ? 290 : 380;
-  const { shapes, tokens } = drawBoardCluster(
+  const { shapes, tokens, layout } = drawBoardCluster(
     { ...scene, isPrinted: true, highlight: { nodes: [], slots: [], clients: [] } },
     { width: FIGURE_WIDTH, height, text: PREFERRED_TEXT_SIZE, minText: MIN_FIGURE_TEXT_SIZE },
     true,
   );
-  const unlabeled = tokens.filter(({ label }) => label === null).map(({ message }) => message);
+  const unlabeled = tokens.filter(({ label }) => label === null).map(({ message }) => ({ ...message, name: buildMessageLabel(scene, layout, message).lines.join(', ') }));
   const note = drawFigureNote(listUnlabeledArrows(unlabeled), height, FIGURE_WIDTH);
   return {
     width: FIGURE_WIDTH,
@@ -113,7 +114,7 @@ function drawClusterFigure(scene: BoardScene): FigurePart {
   };
 }
 
-/** Returns a sentence such as `Arrows without a label: Accept (n1→n2, n1→n3).`, or '' if there are no such arrows. */
+/** Returns a sentence such as `Arrows without a label: Prepare 1.n1 (n1→n2, n1→n3).`, or '' if there are no such arrows. */
 function listUnlabeledArrows(messages: readonly StepMessage[]): string {
   const groups = [...new Set(messages.map(({ name }) => name))].map((name) => {
     const links = messages.filter((m) => m.name === name).map(({ from, to }) => `${formatAddress(from)}→${formatAddress(to)}`);
