@@ -6,7 +6,7 @@ import type { Moment } from '../history/moment.ts';
 import type { BoardView } from '../history/run-annotations.ts';
 import { TrendCollector } from '../metrics/trend.ts';
 import {
-  COLUMN_COUNTS,
+  MAX_BOARD_COLUMNS,
   firstBoardSlot,
   slotsToShow,
   type BoardFrame,
@@ -24,8 +24,6 @@ import { SpaceTimeCollector } from '../view/space-time/collect.ts';
 import { initialDiagramRange } from '../view/space-time/layout.ts';
 import type { StepIndex, StepSource } from './step-index.ts';
 
-/** A figure for print shows a log of up to this many slots completely. */
-const MIN_LOG_SLOTS = 12;
 const MAX_NEIGHBORS = 40;
 /** Limits the search for neighboring steps, which is most of the cost of Next in a long, routine run. */
 const NEIGHBOR_SEARCH_EVENTS = 256;
@@ -92,9 +90,7 @@ export function toMarker({ event, index, at, kind, label, headline, episode, cla
 
 /** Returns a part of the log that includes the columns of a board of any width. */
 function viewportOf(columns: ColumnChoice): LogViewport {
-  const bounds = COLUMN_COUNTS.flatMap(({ count }) => [firstBoardSlot(columns, count) - 1, firstBoardSlot(columns, count) + count]);
-  const firstSlot = Math.max(1, Math.min(...bounds, columns.last - MIN_LOG_SLOTS + 1));
-  return { firstSlot, slots: Math.max(MIN_LOG_SLOTS, Math.max(...bounds) - firstSlot) };
+  return { firstSlot: firstBoardSlot(columns, MAX_BOARD_COLUMNS), slots: MAX_BOARD_COLUMNS };
 }
 
 function collectSpaceTime({ event, at, world }: Moment, source: StepSource): NonNullable<BoardFrame['spaceTime']> {

@@ -10,6 +10,7 @@ import type { BoardFrame } from './board/board-frame.ts';
 import type { StandingLoss } from '../sim/standing-loss.ts';
 import type { ProtocolName } from '../sim/protocol-registry.ts';
 import type { MessageContent } from '../sim/messages/content.ts';
+import type { DiskContents } from './disk-contents.ts';
 
 /** A ballot for display. `node` determines the color, and `text` is always shown with the color. */
 export interface BallotViewModel {
@@ -72,6 +73,8 @@ export interface DiskViewModel {
   /** Number of disk records lost in the last crash. Reported until the node has replayed its log. */
   readonly lost: number;
   readonly syncMicros: Micros;
+  /** The extra delay of the next fsync, if the disk is about to stall. */
+  readonly stallMicros?: Micros;
 }
 
 export interface HeldMessageViewModel {
@@ -260,6 +263,8 @@ export interface LogViewModel {
     readonly node: NodeId;
     readonly cells: readonly LogCellViewModel[];
     readonly checkpoint?: CheckpointContents;
+    /** Unlike `cells` and `checkpoint`, this is read from the disk. Absent in frames of engine 3. */
+    readonly disk?: DiskContents;
     /** Set if the node's log has entries, but ends before the first visible slot. */
     readonly endsEarlier?: true;
   }[];

@@ -6,6 +6,7 @@ import type { CheckpointContents, LogCellViewModel, LogViewModel, Frame } from '
 import { frameBuilderOf } from './protocol-view.ts';
 import { findChosenByQuorum } from '../sim/reader.ts';
 import { toBallotViewModel, CHECKPOINTED_CELL, EMPTY_CELL, makeLogCell } from './labels.ts';
+import { projectDiskContents, toCheckpointContents } from './project-disk.ts';
 
 export const MAX_VISIBLE_SLOTS = 200;
 
@@ -22,14 +23,9 @@ const slotsFrom = (first: Slot, count: number): readonly Slot[] => Array.from({ 
 const rowsOf = (world: AnyWorld, slots: readonly Slot[]): LogViewModel['rows'] =>
   world.nodes.map((n) => ({ node: n.id, cells: frameBuilderOf(world).row(n, slots), ...checkpointShown(world, n) }));
 
-const MAX_CHECKPOINT_VALUES = 8;
-
 function checkpointShown(world: AnyWorld, node: AnySimNode): { checkpoint?: CheckpointContents } {
   const found = frameBuilderOf(world).checkpoint?.(node) ?? null;
-  if (found === null) return {};
-  const items = found.state.items.filter(([, value]) => value !== null);
-  const values = items.slice(0, MAX_CHECKPOINT_VALUES).map(([key, value]) => `${key}=${value}`);
-  return { checkpoint: { index: found.index, values, keyCount: items.length, isUnsynced: found.isUnsynced } };
+  return found === null ? {} : { checkpoint: toCheckpointContents(found, found.isUnsynced) };
 }
 
 export function buildLogFrame(
@@ -46,7 +42,11 @@ export function buildLogFrame(
     first,
     count,
     truth: slots.map((slot) => truthCell(world, slot, checks)),
-    rows: rowsOf(world, slots).map((row, i) => (endsEarlier(world, world.nodes[i]!, row.cells) ? { ...row, endsEarlier: true } : row)),
+    rows: rowsOf(world, slots).map((row, i) => ({
+      ...row,
+      ...(frameBuilderOf(world).recordContents && { disk: projectDiskContents(world, world.nodes[i]!, first, row.cells) }),
+      ...(endsEarlier(world, world.nodes[i]!, row.cells) && { endsEarlier: true }),
+    })),
     ...extent,
     windowEnd: commitIndex + world.config.window,
     ...membersShown(world, first, first + count - 1),

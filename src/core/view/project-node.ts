@@ -18,11 +18,11 @@ import {
   regionOfAddress,
   diskReplayMicros,
   diskRowsBetween,
-  hasOnlyDisk,
   type DiskRow,
   type AnyWorld,
   type AnySimNode,
 } from '../sim/index.ts';
+import { recentlyLostRows } from './project-disk.ts';
 
 /** Maximum number of messages awaiting a sync that are listed individually. */
 const MAX_HELD = 12;
@@ -90,7 +90,7 @@ function projectDisk(world: AnyWorld, n: AnySimNode): DiskViewModel {
   const lastRecords = (from: number, to: number): DiskRecordViewModel[] =>
     diskRowsBetween(disk, Math.max(from, to - MAX_RECORDS), to).map(toRecord);
   const isReplaying = n.status === 'up' && n.readyAt > world.now;
-  const lost = hasOnlyDisk(n) || n.readyAt >= world.now ? disk.lost : [];
+  const lost = recentlyLostRows(world, n);
   return {
     records: { synced: lastRecords(0, durable), unsynced: lastRecords(durable, rows.length), lost: lost.slice(-MAX_RECORDS).map(toRecord) },
     ...(isReplaying && { replay: { began: n.readyAt - diskReplayMicros(world.rules, disk, world.config), dueAt: n.readyAt } }),
@@ -100,6 +100,7 @@ function projectDisk(world: AnyWorld, n: AnySimNode): DiskViewModel {
     held,
     heldCount,
     lost: lost.length,
+    ...(disk.stall > 0 && { stallMicros: disk.stall }),
     ...(disk.full ? { full: true } : {}),
     ...(world.config.battery ? { battery: disk.batteryFailed ? ('failed' as const) : ('works' as const) } : {}),
     syncMicros: world.config.nodeSyncMicros[n.id - 1] ?? world.config.syncMicros,

@@ -1,6 +1,6 @@
 // The protocol-specific parts of the view data: node cards, log rows and waits. All protocols share the rest.
 import type { NodeId, Slot } from '../../base/index.ts';
-import type { Configuration } from '../../consensus/index.ts';
+import type { Ballot, Configuration, Entry } from '../../consensus/index.ts';
 import type { StateMachineDump } from '../../consensus/state-machine.ts';
 import type { Wait } from '../claims/wait-claims.ts';
 import type { AnyProtocol, SimNode, AnyWorld, World, Flight } from '../sim/types.ts';
@@ -10,9 +10,30 @@ import { ProtocolRegistry } from '../sim/protocol-registry.ts';
 
 export type ProtocolNodeFields = Omit<NodeViewModel, 'id' | 'status' | 'disk' | 'queued' | 'cutTo' | 'waitsFor'>;
 
+export interface StoredEntry {
+  readonly slot: Slot;
+  readonly entry: Entry;
+  /** Null for a chosen entry that the node has learned without voting. */
+  readonly ballot: Ballot | null;
+}
+
+/** What one disk record stores, in terms that all protocols share. */
+export interface RecordContents {
+  readonly promise?: { readonly ballot: Ballot; readonly votedFor?: NodeId };
+  readonly stored?: StoredEntry;
+  readonly checkpoint?: { readonly index: Slot; readonly state: StateMachineDump };
+  readonly commitIndex?: Slot;
+  /** The record deletes the earlier entries in all slots after this one. */
+  readonly deletesAfter?: Slot;
+}
+
 export interface ProtocolFrameBuilder<P extends AnyProtocol> {
   card(world: World<P>, n: SimNode<P>): ProtocolNodeFields;
   record(record: P['record']): DiskRecordViewModel;
+  /** Without this, the log shows the cells of `row` in place of the disk's contents. */
+  recordContents?(record: P['record']): RecordContents;
+  /** Whether the node's vote records are only its own proposals, which count in no quorum. Its row leaves them out. */
+  storesOnlyProposals?(n: SimNode<P>): boolean;
   /** Returns the member sets in which the node needs a quorum, according to its own log. The oldest comes first. */
   electorates(n: SimNode<P>, phase: 'phase1' | 'phase2'): readonly Electorate[];
   /** Returns the last slot, the commit index and the missing slots. */

@@ -175,9 +175,15 @@ const requestSchema = v.variant('type', [
   }),
   // Describes a slot in sentences. The page needs this for a frozen engine, which cannot answer `why`.
   withFields('slot-detail', { slot }),
-  withFields('stored-rows', { node: nodeIdSchema, from: integer(0, 1_000_000_000), count }),
+  withFields('stored-rows', { node: nodeIdSchema, from: integer(0, 1_000_000_000), count, atPlayhead: v.optional(v.boolean()) }),
   // Describes how the node recovered from its disk at `event`. Returns up to `count` steps, starting at `from`.
-  withFields('recovery', { node: nodeIdSchema, event: eventNumberSchema, from: integer(0, 1_000_000_000), count }),
+  withFields('recovery', {
+    node: nodeIdSchema,
+    event: eventNumberSchema,
+    from: integer(0, 1_000_000_000),
+    count,
+    atPlayhead: v.optional(v.boolean()),
+  }),
   // Returns the current branch's messages, syncs and events between `from` and `to`, for the space-time diagram. If there are too many,
   // returns those around `about`. A newer request cancels a pending one, which replies null.
   withFields('space-time', { from: microsSchema, to: microsSchema, about: microsSchema, heartbeats: v.boolean() }),

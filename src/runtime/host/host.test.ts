@@ -300,6 +300,17 @@ describe('queries', () => {
     expect(rows.filter((r) => r.synced).length).toBe(page.frame.frame.nodes[0]!.disk.synced);
   });
 
+  it('lists the rows of an earlier moment exactly as they were stored then', async () => {
+    const page = await HostTestPage.open();
+    const query = { node: 1, from: 0, count: 50 };
+    await page.request('step', { unit: 'commit', direction: 1 });
+    const [{ event }, earlier] = [page.frame.frame, await page.request('stored-rows', query)];
+    for (let i = 0; i < 5; i++) await page.request('step', { unit: 'commit', direction: 1 });
+    await page.request('seek', { event });
+    expect(await page.request('stored-rows', { ...query, atPlayhead: true })).toEqual(earlier);
+    expect((await page.request('stored-rows', query)).total).toBeGreaterThan(earlier.total);
+  });
+
   it('describes a slot and shows the requested log window', async () => {
     const page = await HostTestPage.open();
     await page.request('step', { unit: 'commit', direction: 1 });

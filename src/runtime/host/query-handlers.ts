@@ -25,7 +25,7 @@ import type { StoredRow } from '../storage/run-database.ts';
 import { describeEventWithViolation } from './describe-checked-event.ts';
 import { queueQuery, type RequestHandlerMap } from './handler-context.ts';
 import type { LiveRun } from './live-run.ts';
-import type { EventFilter, HistoryOperation, NonlinearizableWindow } from './protocol.ts';
+import type { EngineReplies, EventFilter, HistoryOperation, NonlinearizableWindow } from './protocol.ts';
 import { unwrapOrReject, UserFacingError } from './rejected-error.ts';
 import { collectSpaceTimeData } from './space-time-query.ts';
 
@@ -97,10 +97,13 @@ export const queryHandlers = {
       return { events: results, searchedBackTo: back, done: back === 0 };
     }),
 
-  /** Returns the stored rows, followed by rows that are only in the disk's write cache. */
-  'stored-rows': (context, { node, from, count }) =>
+  /** Returns the stored rows, followed by rows that are only in the disk's write cache. They are those of the tip, unless `atPlayhead` is set. */
+  'stored-rows': (context, { node, from, count, atPlayhead = false }) =>
     queueQuery(context, async (run) => {
       const { store } = run.recorder;
+      const { shown, live } = run.timeline;
+      // The store has only the rows of the tip. Replay reproduces those of an earlier moment.
+      if (atPlayhead && shown.event !== live.event) return { kind: store.kind, ...encodeDiskRows(shown.world, node, from, count) };
       const stored = store.counts().rowsOf[node - 1] ?? 0;
       const rows = await store.rows(node, from, count);
       const cached = cachedRows(run, node);
@@ -226,6 +229,17 @@ function cachedRows({ timeline }: LiveRun, node: NodeId): StoredRow[] {
   for (let i = disk.durable; i < disk.rows.length; i++)
     rows.push(encodeStoredRow(node - 1, disk.rows.get(i - 1)?.lsn ?? 0, disk.rows.get(i)!));
   return rows;
+}
+
+function encodeDiskRows(world: AnyWorld, node: NodeId, from: number, count: number): Omit<EngineReplies['stored-rows'], 'kind'> {
+  const disk = world.nodes[node - 1]?.disk;
+  if (disk === undefined) return { total: 0, rows: [] };
+  const rows = [];
+  for (let i = from; i < Math.min(disk.rows.length, from + count); i++) {
+    const { lsn, text, sum } = encodeStoredRow(node - 1, disk.rows.get(i - 1)?.lsn ?? 0, disk.rows.get(i)!);
+    rows.push({ lsn, text, sum, synced: i < disk.durable });
+  }
+  return { total: disk.rows.length, rows };
 }
 
 /** Returns whether every disk's durable rows match the stored rows in text and checksum. */

@@ -45,31 +45,16 @@ export const isViolationAhead = (frame: Pick<Frame, 'event' | 'board'> | null): 
 /** What decides the log's columns: the end of the log and the slots that must be in view, unless an export fixes the columns. */
 export type ColumnChoice = Pick<LogViewModel, 'last' | 'commitIndex'> & { readonly slots: readonly Slot[]; readonly fixed?: LogViewport };
 
-/** For each number of columns, the width that the log needs, in multiples of the text size. */
-export const COLUMN_COUNTS = [
-  { count: 8, width: 60 },
-  { count: 7, width: 46 },
-  { count: 6, width: 32 },
-  { count: 5, width: 28 },
-  { count: 4, width: 0 },
-] as const;
+export const MAX_BOARD_COLUMNS = 12;
 
-/**
- * Returns the first of `count` columns. The log turns in pages that overlap by two slots, so that its columns rarely move. It shows the
- * page with its end, unless the wanted slots, or else the first open slot, are on an earlier page.
- */
+/** Returns the first of `count` columns. They show the end of the log, and shift only as far as the wanted slots or the first open slot need. */
 export function firstBoardSlot({ last, commitIndex, slots }: ColumnChoice, count: number): Slot {
-  const stride = Math.max(1, count - 2);
-  const wanted = slots.length > 0 ? slots : [Math.max(1, Math.min(last, commitIndex + 1))];
-  const [low, high] = [Math.min(...wanted), Math.max(...wanted)];
-  const lastPage = Math.max(0, Math.ceil((Math.max(last, high) - count) / stride));
-  const first = 1 + stride * Math.min(lastPage, Math.floor((low - 1) / stride));
-  return Math.max(first, Math.min(low, high - count + 1));
+  const lowest = slots.length > 0 ? Math.min(...slots) : commitIndex + 1;
+  return Math.max(1, Math.min(lowest, Math.max(last, ...slots) - count + 1));
 }
 
 /** Returns the slots that the board highlights for a step. A summary of many slots has none. */
 export const focusOfStep = (step: Step | null): readonly Slot[] => (step === null || isRoutineStep(step) ? [] : (step.slots ?? []));
 
-/** Returns the slots that a step needs in view. A checkpoint needs three columns for its contents. */
-export const slotsToShow = (step: Step | null): readonly Slot[] =>
-  focusOfStep(step).flatMap((slot) => (step!.kind.startsWith('checkpoint') ? [Math.max(1, slot - 2), slot] : slot));
+/** Returns the slots that a step needs in view. A checkpoint has its own column. */
+export const slotsToShow = (step: Step | null): readonly Slot[] => (step?.kind.startsWith('checkpoint') ? [] : focusOfStep(step));

@@ -35,6 +35,8 @@ export interface BoardScene {
   readonly traffic?: BoardTraffic | undefined;
   /** Set if the user can ask "Why?". The board then says so. */
   readonly canAsk?: boolean;
+  /** The first column of the log if the user has scrolled it, or `end` to follow the log's end. By default, the step decides. */
+  readonly logFirst?: Slot | 'end' | undefined;
   /** Omits ballots from nodes, messages and cells, for beginners. */
   readonly hidesBallots?: boolean;
   /** Set by `withoutAnswers`. A question is open, so the description is as brief as the drawing. */

@@ -7,7 +7,6 @@ import { openSteppedScenario, type SteppedRun } from '../../steps/testing.ts';
 import { CSS_THEME_COLORS, THEME_COLORS } from '../drawing/colors.ts';
 import type { ImageShape, CenteredBox } from '../drawing/shapes.ts';
 import { buildViewFrame } from '../project-frame.ts';
-import { firstBoardSlot } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { describeBoard, drawBoard } from './draw-board.ts';
 import { drawClients } from './draw-clients.ts';
@@ -112,17 +111,10 @@ describe('the board', () => {
     );
   });
 
-  it('turns the log in pages, and leaves a page only for slots that it lacks', () => {
-    const firstAt = (last: number, slots: number[] = [], commitIndex = last): number => firstBoardSlot({ last, commitIndex, slots }, 6);
-    expect([0, 1, 5, 6, 7, 10, 11].map((last) => firstAt(last))).toEqual([1, 1, 1, 1, 5, 5, 9]);
-    expect([[5], [9, 10], [4], [4, 8], [2, 10]].map((slots) => firstAt(10, slots))).toEqual([5, 5, 1, 3, 2]);
-    expect(firstAt(90, [], 70)).toBe(69);
-  });
-
   it.each([LAPTOP, { width: 1242, height: 560, text: 18.4 }])('keeps six columns still through a failover at a width of $width', (area) => {
     for (const step of steps.filter((s) => sceneAt(run, s).frame.log.last <= 6)) {
-      const { cells } = drawBoard(sceneAt(run, step), 'both', area);
-      expect([...new Set(cells!.map(({ slot }) => slot))].slice(0, 6), step.label).toEqual([1, 2, 3, 4, 5, 6]);
+      const { log } = drawBoard(sceneAt(run, step), 'both', area);
+      expect(log!.slots.slice(0, 6), step.label).toEqual([1, 2, 3, 4, 5, 6]);
     }
   });
 });
@@ -138,8 +130,8 @@ describe('the marks of the log', () => {
   const drawnTexts = (scene: BoardScene): string[] => textsOf(drawBoard(scene, 'both', LAPTOP).shapes);
 
   it.each([
-    ['', 'checkpoint up to slot', 'Checkpoint of n3, up to slot 4, before fsync: a=1 b=2 c=3 d=4.'],
-    ['protocol=raft', 'snapshot up to index', 'Snapshot of n3, up to index 4, before fsync: a=1 b=2 c=3.'],
+    ['', 'checkpoint', 'Checkpoint of n3, up to slot 4, before fsync: a=1 b=2 c=3 d=4.'],
+    ['protocol=raft', 'snapshot', 'Snapshot of n3, up to index 4, before fsync: a=1 b=2 c=3.'],
   ])('draws an installed checkpoint as one block with its contents: %s', (setting, title, sentence) => {
     const writes = ['a=1', 'b=2', 'c=3', 'd=4'].map((write) => `command ${write} to n1\nrun 100ms`).join('\n');
     const scenario = `cluster 3 clients=0 checkpoint=4 ${setting}\ntimeout n1\nrun until leader\ncrash n3\n${writes}\nrestart n3`;
@@ -223,6 +215,7 @@ describe('the legend', () => {
     });
   const NETWORK_FAULTS = ['minority', 'one-way', 'slow-follower', 'disjoint-quorums'];
   const NOT_MARKS = [
+    /^(cell|ok) \/ none$/, // A row's background, and the labeled bar of a replay.
     /^(none|surface|sunken) \/ (line|line-strong)$/, // Rules, links, and plain cards and disks.
     /^(ballot|bad) \/ surface$|^(surface|sunken) \/ (ink|warn|bad)$/, // Labels and tags, whose text says what they are.
     /^\w+ (13|60)%, surface\) \/ (none|\w+ \d+%, surface\))$/, // The layers of a group's shading.

@@ -15,15 +15,15 @@ import { summarizeCluster, type BoardArea, type BoardScene } from './board-scene
 import { describeBoardChart, drawBoardChart } from './draw-chart.ts';
 import { drawBoardCluster, type BoardCluster } from './draw-cluster.ts';
 import { describeQuorumOverlap } from './draw-groups.ts';
-import { drawBoardLog, type BoardCell } from './draw-log.ts';
+import { drawBoardLog, type PlacedLog } from './draw-log.ts';
 import { describeTimeout } from './draw-node.ts';
-import { describeBoardLog } from './log-content.ts';
+import { describeBoardLog } from './describe-disks.ts';
 
 export interface BoardDrawing {
   readonly shapes: readonly ImageShape[];
   /** Null if the view has no cluster. The cluster starts at the board's top left corner. */
   readonly cluster: BoardCluster | null;
-  readonly cells?: readonly BoardCell[];
+  readonly log?: PlacedLog;
 }
 
 /** The cluster's share of the width, or of the height on a narrow board. */
@@ -44,12 +44,12 @@ export function drawBoard(scene: BoardScene, view: BoardView, area: BoardArea): 
     const split = height * (scene.frame.nodes.length > 5 ? CLUSTER_SHARE.aboveManyRows : CLUSTER_SHARE.above);
     const cluster = drawBoardCluster(scene, { ...area, height: split - text * 0.3 });
     const log = drawBoardLog(scene, { ...area, height: height - split - text * 0.2 }, 0, split + text * 0.2);
-    return { shapes: [...cluster.shapes, ...log.shapes], cluster, cells: log.cells };
+    return { shapes: [...cluster.shapes, ...log.shapes], cluster, log: log.log };
   }
   const split = width * CLUSTER_SHARE.beside;
   const cluster = drawBoardCluster(scene, { ...area, width: split - text * 0.7 });
   const log = drawBoardLog(scene, { ...area, width: width - split - text }, split + text);
-  return { shapes: [...cluster.shapes, ...log.shapes], cluster, cells: log.cells };
+  return { shapes: [...cluster.shapes, ...log.shapes], cluster, log: log.log };
 }
 
 /** Describes the board in sentences, for screen readers and as the alt text of images. */

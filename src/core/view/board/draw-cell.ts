@@ -1,99 +1,204 @@
-// Draws one cell of the board's log, and the block of a checkpoint. Both start at the origin. The legend uses the same functions.
-import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
-import { rectShape, textShape, type ImageShape } from '../drawing/shapes.ts';
+// Draws what a disk stores: an entry, a promise or a checkpoint. Each starts at the origin. The legend uses the same functions.
+import type { DiskCell, StoredPromise } from '../disk-contents.ts';
+import { ballotColor, type ThemeColors } from '../drawing/colors.ts';
+import { lineShape, makeGroupShape, rectShape, textShape, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
-import type { CheckpointContents, LogCellViewModel } from '../frame.ts';
-import { formatCheckpointValues, isKnownChosen, spellOutCell } from '../labels.ts';
+import type { BallotViewModel, CheckpointContents, LogCellViewModel } from '../frame.ts';
+import { isKnownChosen, spellOutCell } from '../labels.ts';
 
 export interface CellBox {
   readonly w: number;
   readonly h: number;
+  /** The size of a value, and the smallest size to which any text shrinks. */
   readonly text: number;
-  readonly minText?: number;
+  readonly minText: number;
   readonly colors: ThemeColors;
-  /** A faded cell has a pale fill and keeps its text legible. */
-  readonly isFaded?: boolean;
 }
 
-/** A cell of at least this height, in multiples of the text size, has two lines. */
-export const TWO_LINE_HEIGHT = 2.1;
+export interface Label {
+  /** Ordered from long to short. The first wording that fits is drawn. */
+  readonly wordings: readonly string[];
+  readonly color: string;
+  readonly isBold?: boolean;
+}
 
-const cellRadius = ({ text, h }: CellBox): number => Math.min(text * 0.45, h / 4);
-const dashOf = (text: number): { dash: number[] } => ({ dash: [text * 0.4, text * 0.25] });
+/** The horizontal room that a cell keeps free of text, and the space between a value and its ballot, as multiples of the smallest text. */
+const PADDING = 0.5;
+const WORD_SPACE = 0.25;
 
-/** Returns `size`, or less if `content` would be wider than `room`. */
-export const shrinkToFit = (content: string, size: number, room: number): number =>
-  Math.min(size, (size * room) / estimateTextWidth(content, size));
+export const hasTwoLines = ({ h, minText }: Pick<CellBox, 'h' | 'minText'>): boolean => h >= minText * 2.4;
+export const detailSize = ({ text, minText }: Pick<CellBox, 'text' | 'minText'>): number => Math.max(minText, text * 0.8);
+export const cornerRadius = ({ text, h }: CellBox): number => Math.min(text * 0.45, h * 0.28);
 
-/** `emptyText` is shown if the cell has no entry. */
-export function drawCell(box: CellBox, cell: LogCellViewModel, hidesBallot = false, emptyText = ''): ImageShape[] {
-  const { w, h, text, colors: c, isFaded = false } = box;
-  if (cell.text === '') {
-    const isGap = cell.state === 'gap';
-    const size = Math.min(text * 0.92, h * 0.62, w / 4.2);
-    return [
-      rectShape(0, 0, w, h, cellRadius(box), { stroke: isGap ? c.warn : c.lineStrong, dash: [4, 4], opacity: isGap ? 1 : 0.55 }),
-      textShape(w / 2, h / 2 + size * 0.35, isGap ? 'gap' : emptyText, size, isGap ? c.warn : c.ink2, { anchor: 'middle' }),
-    ];
-  }
-  const isFilled = isKnownChosen(cell);
-  const strong = ballotColor(c, cell.ballot);
-  const color = isFaded ? mixColors(strong, isFilled ? 0.24 : 0.45, c.surface) : strong;
-  const [ink, ballotInk] = isFaded ? [c.ink2, c.ink2] : isFilled ? [c.onNode, c.onNode] : [c.ink, strong];
-  const value = cell.text.startsWith('{') ? 'members' : spellOutCell(cell);
-  const ballot = hidesBallot ? '' : (cell.ballot?.text ?? '');
-  const isStacked = ballot !== '' && h >= text * TWO_LINE_HEIGHT;
-  const isInline = ballot !== '' && !isStacked;
-  const pad = text * 0.25;
-  const ballotSize = Math.max(Math.min(box.minText ?? 0, text), Math.min(text * 0.82, h * 0.55));
-  const room = (w - 2 * pad - (isInline ? estimateTextWidth(ballot, ballotSize) : 0)) / BOLD_WIDTH_FACTOR;
-  const largest = Math.min(text * (isStacked ? 1.08 : 1.15), h * 0.7);
-  const size = Math.max(largest * 0.62, shrinkToFit(value, largest, room));
-  const baseline = h / 2 + (isStacked ? -text * 0.04 : size * 0.35);
-  const outline = { fill: c.surface, stroke: color, width: text * 0.13, ...(cell.state === 'written' && dashOf(text)) };
+export const fitsBox = ({ w, minText }: CellBox, content: string): boolean => estimateTextWidth(content, minText) <= w - minText * PADDING;
+
+const boldWidth = (content: string, size: number): number => estimateTextWidth(content, size) * BOLD_WIDTH_FACTOR;
+const drawBox = (box: CellBox, style: ShapeStyle): ImageShape => rectShape(0, 0, box.w, box.h, cornerRadius(box), style);
+
+const outlineStyle = ({ text, colors }: CellBox, stroke: string, isDashed: boolean): ShapeStyle => ({
+  fill: colors.surface,
+  stroke,
+  width: text * 0.115,
+  ...(isDashed && { dash: [text * 0.32, text * 0.22] }),
+});
+
+/** Draws a line of text whose middle is at height `y`. It shrinks to fit the box, and is truncated only as a last resort. */
+export function drawLabel(box: CellBox, y: number, size: number, label: Label, anchor: 'start' | 'middle' = 'middle'): ImageShape[] {
+  const { wordings, color, isBold = false } = label;
+  const room = (box.w - box.minText * PADDING) / (isBold ? BOLD_WIDTH_FACTOR : 1);
+  const content =
+    wordings.find((wording) => estimateTextWidth(wording, box.minText) <= room + 0.01) ??
+    truncateToWidth(wordings.at(-1) ?? '', box.minText, room);
+  if (content === '') return [];
+  const fitted = Math.max(box.minText, Math.min(size, room / estimateTextWidth(content, 1)));
+  return [textShape(anchor === 'start' ? 0 : box.w / 2, y + fitted * 0.36, content, fitted, color, { weight: isBold ? 700 : 500, anchor })];
+}
+
+/** Draws `main` above `detail`, or only `main` if the box has room for one line. */
+export function drawLabels(box: CellBox, main: Label, detail: Label | null, anchor: 'start' | 'middle' = 'middle'): ImageShape[] {
+  const { h, text } = box;
+  if (detail === null || !hasTwoLines(box)) return drawLabel(box, h / 2, text, main, anchor);
+  const offset = Math.min(h * 0.21, text * 0.6);
   return [
-    rectShape(0, 0, w, h, cellRadius(box), isFilled ? { fill: color } : outline),
-    textShape(isInline ? pad : w / 2, baseline, cell.noop ? value : truncateToWidth(value, size, room + 1), size, ink, {
-      weight: 700,
-      anchor: isInline ? 'start' : 'middle',
-    }),
-    textShape(isInline ? w - pad : w / 2, baseline + (isStacked ? text * 0.86 : 0), ballot, ballotSize, ballotInk, {
-      weight: 500,
-      anchor: isInline ? 'end' : 'middle',
-    }),
-    ...(cell.state === 'chosen' && !isFaded ? [rectShape(w - pad * 2, pad * 0.6, pad * 1.3, pad * 1.3, pad * 0.65, { fill: ink })] : []),
+    ...drawLabel(box, h / 2 - offset * 0.95, Math.min(text, h * 0.44), main, anchor),
+    ...drawLabel(box, h / 2 + offset * 1.05, Math.min(detailSize(box), h * 0.36), detail, anchor),
   ];
 }
 
-/** Lists as many of a checkpoint's values as fit `room`, and counts the others. */
-export function fitValues(checkpoint: CheckpointContents, size: number, room: number): string {
-  const lists = checkpoint.values.map((_, i) => formatCheckpointValues(checkpoint, i + 1));
-  return lists.findLast((text) => estimateTextWidth(text, size) <= room) ?? formatCheckpointValues(checkpoint, 0);
+const inlineWidth = (value: string, ballot: string, size: number): number =>
+  boldWidth(value, size) + estimateTextWidth(ballot, size) + size * (PADDING + WORD_SPACE);
+
+/** Returns the width that a cell needs to show a value and its ballot uncut. */
+export function minCellWidth(box: Pick<CellBox, 'h' | 'minText'>, value: string, ballot: string): number {
+  const { minText } = box;
+  if (!hasTwoLines(box)) return inlineWidth(value, ballot, minText);
+  return Math.max(boldWidth(value, minText), estimateTextWidth(ballot, minText)) + minText * PADDING;
 }
 
-/** Draws the frame behind the cells that a checkpoint covers, but that the log still has. */
-export const drawCheckpointFrame = (box: CellBox): ImageShape =>
-  rectShape(0, 0, box.w, box.h, cellRadius(box) + box.text * 0.1, {
-    fill: box.colors.lineStrong,
-    stroke: box.colors.ink2,
-    width: box.text * 0.12,
+export const cellValueOf = (cell: LogCellViewModel): string => (cell.text.startsWith('{') ? 'members' : spellOutCell(cell));
+
+function drawValueAndBallot(box: CellBox, value: string, ballot: string, ink: string, ballotInk: string): ImageShape[] {
+  const { w, h, text, minText } = box;
+  const main = { wordings: [value], color: ink, isBold: true };
+  if (ballot === '' || hasTwoLines(box)) return drawLabels(box, main, ballot === '' ? null : { wordings: [ballot], color: ballotInk });
+  const ballotWidth = estimateTextWidth(ballot, minText) + minText * WORD_SPACE;
+  return [
+    ...drawLabel({ ...box, w: w - ballotWidth }, h / 2, Math.min(text, h * 0.72), main),
+    textShape(w - minText * 0.35, h / 2 + minText * 0.38, ballot, minText, ballotInk, { weight: 500, anchor: 'end' }),
+  ];
+}
+
+export interface CellOptions {
+  readonly hidesBallot?: boolean;
+  /** The ballot that first chose the cell's value. It colors a filled cell, so that a chosen value has one color in every row. */
+  readonly chosenIn?: BallotViewModel | null;
+}
+
+/** An empty cell has no shapes. */
+export function drawCell(box: CellBox, cell: DiskCell, options: CellOptions = {}): ImageShape[] {
+  if (cell.isDamaged === true) return drawUnusableEntry(box, cell, 'damaged');
+  if (cell.replaced !== undefined) return drawReplacement(box, cell, cell.replaced, options);
+  if (cell.text !== '') return drawEntry(box, cell, options);
+  if (cell.lost !== undefined) return drawUnusableEntry(box, cell.lost, 'lost');
+  return cell.state === 'gap' ? drawPlaceholder(box, ['gap']) : [];
+}
+
+/** Marks a slot in which an entry is missing. */
+export function drawPlaceholder(box: CellBox, wordings: readonly string[]): ImageShape[] {
+  const { text, colors: c } = box;
+  return [
+    drawBox(box, { fill: c.surface, stroke: c.warn, width: text * 0.09, dash: [text * 0.1, text * 0.22] }),
+    ...drawLabel(box, box.h / 2, text * 0.88, { wordings, color: c.warn }),
+  ];
+}
+
+function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot = false, chosenIn }: CellOptions): ImageShape[] {
+  const { w, h, text, colors: c } = box;
+  const isUnsynced = cell.isUnsynced === true || cell.state === 'written';
+  const ballot = hidesBallot ? '' : (cell.ballot?.text ?? '');
+  if (!isKnownChosen(cell)) {
+    const color = ballotColor(c, cell.ballot);
+    return [drawBox(box, outlineStyle(box, color, isUnsynced)), ...drawValueAndBallot(box, cellValueOf(cell), ballot, c.ink, color)];
+  }
+  const fill = ballotColor(c, chosenIn ?? cell.ballot);
+  const inset = Math.min(text * 0.15, h * 0.1);
+  return [
+    drawBox(box, { ...outlineStyle(box, fill, isUnsynced), ...(!isUnsynced && { fill }) }),
+    ...(isUnsynced ? [rectShape(inset, inset, w - 2 * inset, h - 2 * inset, cornerRadius(box) - inset, { fill })] : []),
+    ...drawValueAndBallot(box, cellValueOf(cell), ballot, c.onNode, c.onNode),
+  ];
+}
+
+/** Draws an unsynced record above the synced entry that it replaces. In a small cell, one covers all but the edge of the other. */
+function drawReplacement(box: CellBox, cell: DiskCell, replaced: LogCellViewModel, options: CellOptions): ImageShape[] {
+  const { w, h, text, minText, colors: c } = box;
+  if (cell.text === '') {
+    const strike = lineShape(w * 0.08, h * 0.85, w * 0.92, h * 0.15, {
+      stroke: c.bad,
+      width: text * 0.1,
+      dash: [text * 0.32, text * 0.22],
+    });
+    return [...drawEntry(box, replaced, options), strike];
+  }
+  const fitsInline = [cell, replaced].every((entry) => inlineWidth(cellValueOf(entry), entry.ballot?.text ?? '', minText) <= w);
+  if (!hasTwoLines(box) || !fitsInline) {
+    const edge = drawBox(box, outlineStyle(box, ballotColor(c, replaced.ballot), false));
+    return [makeGroupShape(text * 0.18, text * 0.18, [edge]), ...drawEntry(box, cell, options)];
+  }
+  const space = text * 0.15;
+  const lowerHeight = Math.min((h - space) / 2, minText * 1.7);
+  return [
+    ...drawEntry({ ...box, h: h - lowerHeight - space }, cell, options),
+    makeGroupShape(0, h - lowerHeight, drawEntry({ ...box, h: lowerHeight }, replaced, options)),
+  ];
+}
+
+function drawUnusableEntry(box: CellBox, cell: LogCellViewModel, reason: 'lost' | 'damaged'): ImageShape[] {
+  const { bad: color, badSoft } = box.colors;
+  const value = cellValueOf(cell);
+  const wordings = hasTwoLines(box) ? [value] : [`${value} ${reason}`, `${value} ×`];
+  return [drawBox(box, { fill: badSoft }), ...drawLabels(box, { wordings, color, isBold: true }, { wordings: [reason, '×'], color })];
+}
+
+export const formatPromise = ({ ballot, votedFor = 0 }: StoredPromise): string =>
+  votedFor === 0 ? ballot.text : `${ballot.text}, n${votedFor}`;
+
+/** An unsynced promise is dashed. The synced one stays below it if there is room. */
+export function drawPromise(box: CellBox, synced: StoredPromise | null, unsynced: StoredPromise | null): ImageShape[] {
+  const promises = [unsynced, synced].filter((promise) => promise !== null).slice(0, hasTwoLines(box) ? 2 : 1);
+  const space = box.text * 0.15;
+  const pitch = Math.min(box.text * 1.75, (box.h + space) / promises.length);
+  const h = pitch - space;
+  return promises.map((promise, i) => {
+    const color = ballotColor(box.colors, promise.ballot);
+    return makeGroupShape(0, (box.h + space - pitch * promises.length) / 2 + i * pitch, [
+      rectShape(0, 0, box.w, h, h / 2, outlineStyle(box, color, promise === unsynced)),
+      ...drawLabel(box, h / 2, Math.min(box.text * 0.88, h * 0.75), { wordings: [formatPromise(promise)], color, isBold: true }),
+    ]);
+  });
+}
+
+/** Returns ever shorter lists of `values`, each of which counts the keys that it leaves out. */
+export const listValueWordings = (values: readonly string[], keyCount: number): string[] =>
+  values.flatMap((_, omitted) => {
+    const shown = values.slice(0, values.length - omitted);
+    const [list, others] = [shown.join(' '), keyCount - shown.length];
+    return others === 0 ? list : [`${list}, +${others} more`, `${list}, +${others}`];
   });
 
-/** Draws a checkpoint. `titles` are ordered from long to short, and the first one that fits is shown with the contents. */
-export function drawCheckpointBlock(box: CellBox, titles: readonly string[], checkpoint?: CheckpointContents): ImageShape[] {
-  const { w, h, text, colors: c, isFaded = false } = box;
-  const [size, room] = [Math.min(text * 0.95, h * 0.62), w - text * 0.4];
-  const contents = checkpoint === undefined ? '' : fitValues(checkpoint, size * BOLD_WIDTH_FACTOR, room);
-  const line = (content: string, y: number, isTitle: boolean): ImageShape =>
-    textShape(w / 2, h / 2 + y, content, shrinkToFit(content, size * (isTitle ? 0.88 : 1), room), isTitle || isFaded ? c.ink2 : c.ink, {
-      weight: isTitle ? 500 : 700,
-      anchor: 'middle',
-    });
-  const firstFitting = (texts: readonly string[], scale: number): string =>
-    texts.find((candidate) => estimateTextWidth(candidate, size * scale) <= room) ?? texts.at(-1)!;
-  const stroke = { stroke: isFaded ? c.line : c.ink2, width: text * 0.09, ...(checkpoint?.isUnsynced && dashOf(text)) };
-  const block = rectShape(0, 0, w, h, cellRadius(box), { fill: c.cell, ...stroke });
-  if (contents === '') return [block, line(firstFitting(titles, 0.88), size * 0.33, true)];
-  if (h >= text * TWO_LINE_HEIGHT) return [block, line(firstFitting(titles, 0.88), -text * 0.2, true), line(contents, text * 0.78, false)];
-  return [block, line(firstFitting([...titles.map((title) => `${title}: ${contents}`), contents], BOLD_WIDTH_FACTOR), size * 0.35, false)];
+/** `titles` are ordered from long to short. The contents are left out before the title is. */
+export function drawCheckpointBlock(box: CellBox, titles: readonly string[], checkpoint: CheckpointContents | null): ImageShape[] {
+  const { colors: c } = box;
+  const isUnsynced = checkpoint?.isUnsynced === true;
+  const color = isUnsynced ? c.ink : c.surface;
+  const contents = checkpoint === null ? [] : listValueWordings(checkpoint.values, checkpoint.keyCount);
+  const wordings = hasTwoLines(box) ? titles : [...contents.map((values) => `${titles[0]}: ${values}`), ...titles];
+  return [
+    drawBox(box, { ...outlineStyle(box, c.ink2, isUnsynced), ...(!isUnsynced && { fill: c.ink2 }) }),
+    ...drawLabels(
+      { ...box, text: box.text * 0.9 },
+      { wordings, color, isBold: true },
+      contents.length === 0 ? null : { wordings: contents, color },
+    ),
+  ];
 }

@@ -1,11 +1,13 @@
 // What the board's log says, apart from its layout. The drawing, its description and the figure for print share it.
-import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
-import type { CheckpointContents, LogCellViewModel, LogViewModel } from '../frame.ts';
-import { EMPTY_CELL, formatCheckpointValues, isKnownChosen, spellOutCell } from '../labels.ts';
+import { protocolInfoOf, protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import type { LogCellViewModel, LogViewModel, NodeViewModel } from '../frame.ts';
+import { EMPTY_CELL, isKnownChosen, LOG_GAP_CELL, spellOutCell } from '../labels.ts';
 import { isViolationAhead } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import type { Takeover } from './step.ts';
-import { capitalize, formatNodeList, formatWordList, type NodeId, type Slot } from '../../../base/index.ts';
+import { formatNodeList, formatWordList, type NodeId, type Slot } from '../../../base/index.ts';
+import { hides } from './conclusions.ts';
+import type { DiskCell, DiskContents } from '../disk-contents.ts';
 
 export const boardLogOf = ({ frame }: Pick<BoardScene, 'frame'>): LogViewModel => frame.board?.log ?? frame.log;
 
@@ -17,6 +19,40 @@ export function cellAt(log: LogViewModel, node: NodeId | null, slot: Slot, takeo
   return report.votes.find((vote) => vote.slot === slot)?.cell ?? EMPTY_CELL;
 }
 
+/** Frames of engine 3 do not describe the disks' records, so their rows show each node's own view. */
+export function diskContentsOf(log: LogViewModel, { id, promised, checkpoint, disk, logFloor = 0 }: NodeViewModel): DiskContents {
+  const row = log.rows.find(({ node }) => node === id);
+  if (row?.disk !== undefined) return row.disk;
+  const promise = promised && { ballot: promised };
+  const isPromiseHeld = disk.held.some(({ type }) => type === 'Promise');
+  return {
+    syncedPromise: isPromiseHeld ? null : promise,
+    unsyncedPromise: isPromiseHeld ? promise : null,
+    checkpoint: checkpoint?.index ? { index: checkpoint.index, values: [], keyCount: 0, isUnsynced: false } : null,
+    firstSlot: logFloor + 1,
+    hasDamagedRecord: false,
+    cells: row?.cells ?? [],
+  };
+}
+
+/** Returns what a node's row shows in a slot: the entry on its disk, or at a takeover the vote that it reported. */
+export function shownCellAt(scene: Pick<BoardScene, 'step' | 'hidden'>, log: LogViewModel, node: NodeId, slot: Slot): DiskCell {
+  const row = log.rows.find((candidate) => candidate.node === node);
+  const cell: DiskCell = (row?.disk ?? row)?.cells[slot - log.first] ?? EMPTY_CELL;
+  const takeover = scene.step?.takeover;
+  if (takeover === undefined || slot < takeover.firstSlot) return cell;
+  if (takeover.reports.some((report) => report.node === node)) return cellAt(log, node, slot, takeover);
+  // A new leader's unsynced entries are its proposals.
+  return takeover.leader === node && cell.isUnsynced && hides(scene, 'decisions') ? (cell.replaced ?? EMPTY_CELL) : cell;
+}
+
+/** Returns a cell of the global view. A slot without a chosen value is a gap if a later slot has one. */
+export function chosenCellAt({ frame }: Pick<BoardScene, 'frame'>, log: LogViewModel, slot: Slot): LogCellViewModel {
+  const cell = cellAt(log, null, slot);
+  const isGap = cell.state === 'empty' && log.truth.slice(slot - log.first).some(isKnownChosen);
+  return isGap && protocolInfoOf(frame.config).supportsLogGaps ? LOG_GAP_CELL : cell;
+}
+
 export interface SlotMark {
   readonly kind: 'conflict' | 'members';
   readonly slot: Slot;
@@ -24,9 +60,8 @@ export interface SlotMark {
 }
 
 /** Returns the marks of `slots`: first the conflicts and a violation, then the membership changes. All would answer a question. */
-export function findSlotMarks(scene: Pick<BoardScene, 'frame' | 'hidesAnswers'>, slots: readonly Slot[]): SlotMark[] {
-  if (scene.hidesAnswers === true) return [];
-  const log = boardLogOf(scene);
+export function findSlotMarks(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>, slots: readonly Slot[], log: LogViewModel): SlotMark[] {
+  if (hides(scene, 'chosen')) return [];
   const t = protocolUiTextsOf(scene.frame.config);
   const violation = isViolationAhead(scene.frame) ? null : (scene.frame.violation ?? scene.frame.missedViolation);
   const conflicts = slots.flatMap((slot): SlotMark[] => {
@@ -36,45 +71,12 @@ export function findSlotMarks(scene: Pick<BoardScene, 'frame' | 'hidesAnswers'>,
     const text = `Conflict ${t.inSlot} ${slot}: ${formatWordList(values)} are taken as ${t.chosen}.`;
     return values.length > 1 ? [{ kind: 'conflict', slot, text }] : [];
   });
-  const changes = (log.members ?? []).slice(1).map(({ from, members }): SlotMark => {
+  const inView = (log.members ?? []).slice(1).filter(({ from }) => slots.includes(from));
+  // A change can take effect well beyond the end of the log.
+  const announced =
+    scene.step?.claims.flatMap((claim) => (claim.kind === 'takes-effect' && !slots.includes(claim.from) ? claim : [])) ?? [];
+  const changes = [...inView, ...announced].map(({ from, members }): SlotMark => {
     return { kind: 'members', slot: from, text: `From ${t.slot} ${from}, the members are ${formatNodeList(members)}.` };
   });
-  return [...conflicts, ...changes.filter(({ slot }) => slots.includes(slot)).reverse()];
-}
-
-/** Returns a sentence with the contents of a node's checkpoint, or '' if the node has none. */
-export function describeCheckpoint(scene: Pick<BoardScene, 'frame'>, node: NodeId): string {
-  const t = protocolUiTextsOf(scene.frame.config);
-  const checkpoint = boardLogOf(scene).rows.find((row) => row.node === node)?.checkpoint;
-  return checkpoint === undefined
-    ? ''
-    : `${capitalize(t.checkpoint)} of n${node}, up to ${t.slot} ${checkpoint.index}${checkpoint.isUnsynced ? ', before fsync' : ''}: ${formatCheckpointValues(checkpoint)}.`;
-}
-
-/** Returns the checkpoint that a message of the step carries. The step's node has just sent or installed it. */
-export function findCarriedCheckpoint(scene: Pick<BoardScene, 'frame' | 'step'>, messageId: number): CheckpointContents | undefined {
-  const claim = scene.step?.claims.find((c) => c.kind === 'checkpoint-sent' || c.kind === 'checkpoint-installed');
-  if (claim?.messages.some(({ id }) => id === messageId) !== true) return undefined;
-  return boardLogOf(scene).rows.find(({ node, checkpoint }) => node === claim.node && checkpoint?.index === claim.slot)?.checkpoint;
-}
-
-export function describeBoardLog(scene: Pick<BoardScene, 'frame' | 'step' | 'hidesAnswers'>): string[] {
-  const t = protocolUiTextsOf(scene.frame.config);
-  const log = boardLogOf(scene);
-  const slots = log.truth.map((_, i) => log.first + i);
-  const describeCell = ({ slot, cell }: { slot: Slot; cell: LogCellViewModel }): string =>
-    `${t.slot} ${slot}: ${spellOutCell(cell)}${cell.ballot === null ? '' : `, ${t.nameBallot(cell.ballot.text)}`}${isKnownChosen(cell) ? `, ${t.chosen}` : cell.state === 'written' ? ', before fsync' : ''}`;
-  const describeRow = (title: string, cells: readonly { slot: Slot; cell: LogCellViewModel }[]): string =>
-    `${title}: ${cells.flatMap((item) => (item.cell.text === '' ? [] : describeCell(item))).join('; ') || 'nothing'}.`;
-  const cellsOf = (node: NodeId) => slots.map((slot) => ({ slot, cell: cellAt(log, node, slot) }));
-  const takeover = scene.step?.takeover;
-  const rows =
-    takeover === undefined
-      ? log.rows.map(({ node }) => describeRow(`Log of n${node}`, cellsOf(node)))
-      : [
-          ...takeover.reports.map(({ node, votes }) => describeRow(`n${node} reported`, votes)),
-          ...takeover.proposals.map((proposal) => describeRow(`n${takeover.leader} proposes`, [proposal])),
-        ];
-  const checkpoints = log.rows.map(({ node }) => describeCheckpoint(scene, node)).filter(Boolean);
-  return [...rows, ...checkpoints, ...findSlotMarks(scene, slots).map(({ text }) => text)];
+  return [...conflicts, ...changes.reverse()];
 }

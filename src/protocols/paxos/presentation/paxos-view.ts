@@ -103,6 +103,15 @@ export const PAXOS_FRAME_BUILDER: ProtocolFrameBuilder<MultiPaxos> = {
     if (r.type === 'promise') return { kind: 'ballot', label: `promise ${formatBallot(r.ballot)}`, ballot: toBallotViewModel(r.ballot) };
     return toEntryRecord(r.entry, r.type === 'vote' ? toBallotViewModel(r.ballot) : null);
   },
+  recordContents(r) {
+    if (r.type === 'identity') return {};
+    const { commitIndex } = r;
+    if (r.type === 'learned') return { commitIndex, stored: { slot: r.slot, entry: r.entry, ballot: null } };
+    const promise = { ballot: r.ballot };
+    if (r.type === 'vote') return { commitIndex, promise, stored: r };
+    return r.type === 'checkpoint' ? { commitIndex, promise, checkpoint: r.checkpoint } : { commitIndex, promise };
+  },
+  storesOnlyProposals: isSeparateProposer,
   electorates: ({ node }, phase) =>
     activeConfigurations(node)
       .slice(0, phase === 'phase2' ? 1 : undefined)

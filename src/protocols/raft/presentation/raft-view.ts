@@ -138,6 +138,13 @@ export const RAFT_FRAME_BUILDER: ProtocolFrameBuilder<Raft> = {
     if (r.type === 'append') return toEntryRecord(r.entry, termFrame(r.term));
     return { kind: 'ballot', label: r.votedFor === 0 ? `term ${r.term}` : `t${r.term}, vote n${r.votedFor}`, ballot: termFrame(r.term) };
   },
+  recordContents(r) {
+    if (r.type === 'identity') return {};
+    const ballot = raftTermToBallot(r.term);
+    if (r.type === 'append') return { stored: { slot: r.index, entry: r.entry, ballot }, deletesAfter: r.index };
+    const promise = { ballot, votedFor: r.votedFor };
+    return r.type === 'snapshot' ? { promise, checkpoint: r.snapshot, deletesAfter: r.last } : { promise };
+  },
   electorates(n) {
     const { old, members } = serverOf(n).log.configuration();
     return (old === null ? [members] : [old, members]).map((side) => ({ members: side, needed: majorityOf(side.length) }));

@@ -24,7 +24,7 @@ import { useBoardSize } from './use-board-size.ts';
 import './board.css';
 import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
 
-const CellTargets = lazyComponent(async () => (await import('./CellTargets.tsx')).CellTargets);
+const LogTargets = lazyComponent(async () => (await import('./LogTargets.tsx')).LogTargets);
 
 interface BoardProps {
   /** The view to draw, such as the cluster or the log. Defaults to the view of the current frame. */
@@ -68,6 +68,7 @@ function BoardPicture(props: BoardProps & { readonly frame: Frame }) {
   const motion = useStepMotion((s) => (asked === null ? s.motion : null));
   const lessonHighlight = useUiState((c) => c.lessonHighlight);
   const selection = useUiState((c) => c.selection);
+  const logFirst = useUiState((c) => c.logFirst ?? undefined);
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const view = fixedView ?? frame.board?.view ?? 'both';
   const conceal = (scene: BoardScene): BoardScene => (hidden === null ? scene : withoutAnswers(scene, hidden));
@@ -79,6 +80,7 @@ function BoardPicture(props: BoardProps & { readonly frame: Frame }) {
     ...(isAnimated && { motion: { ends: [] } }),
     hidesBallots,
     canAsk,
+    logFirst,
     highlight: highlightOf({ lessonHighlight, selection }),
     colors: CSS_THEME_COLORS,
   };
@@ -95,7 +97,7 @@ function BoardPicture(props: BoardProps & { readonly frame: Frame }) {
         )}
       </svg>
       {drawing.cluster && <BoardTargets frame={frame} cluster={drawing.cluster} canAsk={canAsk} />}
-      <Suspense>{canAsk && drawing.cells && <CellTargets cells={drawing.cells} />}</Suspense>
+      <Suspense>{drawing.log && <LogTargets layout={drawing.log} canAsk={canAsk} />}</Suspense>
       <TextList
         className="unseen"
         aria-label="The board in sentences"

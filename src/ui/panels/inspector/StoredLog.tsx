@@ -1,9 +1,9 @@
-// Paged table of a node's stored log rows, read from storage by the engine. Shows the newest page by default, and refetches when rows are
+// Paged table of a node's stored log rows at the displayed moment. Shows the newest page by default, and refetches when rows are
 // written or synced.
 import { useState } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
 import { engine } from '../../state/engine-client.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useFrozenEngine, useRunState } from '../../state/run-state.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { ToolButton } from '../../kit/Button.tsx';
 import { formatInteger, formatNodeList, pluralize } from '../../../base/index.ts';
@@ -22,16 +22,28 @@ type PageStart = number | 'end';
 export function StoredLog({ node, written, synced }: { readonly node: number; readonly written: number; readonly synced: number }) {
   const [pageStart, setPageStart] = useState<PageStart>('end');
   const isInPast = useRunState(({ frame, run }) => frame !== null && run !== null && frame.event < run.tipEvent);
-  const { reply: page, error } = useLatestReply(`${node} ${pageStart} ${written} ${synced}`, async () => {
-    const from = pageStart === 'end' ? Math.max(0, written - PAGE_SIZE) : pageStart;
-    return { ...(await engine.request('stored-rows', { node, from, count: PAGE_SIZE })), from };
+  // A frozen engine can list only the rows of its latest event.
+  const isFrozen = useFrozenEngine() !== null;
+  // Two moments can have the same number of rows, but different ones.
+  const position = useRunState(({ frame, playing }) => (playing ? null : frame?.event));
+  const { reply: page, error } = useLatestReply(`${node} ${pageStart} ${written} ${synced} ${position}`, async () => {
+    const from = pageStart === 'end' || pageStart >= written ? Math.max(0, written - PAGE_SIZE) : pageStart;
+    return { ...(await engine.request('stored-rows', { node, from, count: PAGE_SIZE, ...(!isFrozen && { atPlayhead: true }) })), from };
   });
   return (
     <Section
       title="Write-ahead log"
-      note={page === null ? undefined : page.kind === 'indexeddb' ? 'as stored in IndexedDB' : 'in memory only'}
+      note={
+        page === null
+          ? undefined
+          : isInPast && !isFrozen
+            ? 'at this moment'
+            : page.kind === 'indexeddb'
+              ? 'as stored in IndexedDB'
+              : 'in memory only'
+      }
     >
-      {isInPast && (
+      {isInPast && isFrozen && (
         <p className="kit-sentence" data-tone="warn">
           You are viewing an earlier moment. These rows show the disk after the run’s latest event.
         </p>

@@ -32,7 +32,7 @@ import {
   describeMembershipAtSlot,
   explainEntryText,
 } from '../../../core/view/describe-log.ts';
-import { describeCheckpoint } from '../../../core/view/board/log-content.ts';
+import { describeCheckpoint } from '../../../core/view/board/describe-disks.ts';
 import { formatCellKey } from '../../../core/view/labels.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { useIsHiddenByQuestion } from '../../state/open-question.ts';
@@ -57,7 +57,7 @@ function describePosition(frame: Frame, place: LogGridPosition): string {
   const node = frame.nodes[row - 2];
   if (cell === undefined) return '';
   const state = node === undefined ? describeGroundTruthCell(cell, slot, t) : describeLogCell(cell, slot, node.id, t);
-  return `${state} ${cell.state === 'folded' && node ? describeCheckpoint({ frame }, node.id) : explainEntryText(cell.text).replace(/^∅/, 'A no-op')}`.trimEnd();
+  return `${state} ${cell.state === 'folded' && node && frame.log.rows[row - 2]?.checkpoint ? describeCheckpoint(node.id, frame.log.rows[row - 2]!.checkpoint!, t) : explainEntryText(cell.text).replace(/^∅/, 'A no-op')}`.trimEnd();
 }
 
 function describeSlot({ log }: Frame, slot: number): string {

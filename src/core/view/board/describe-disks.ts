@@ -1,0 +1,86 @@
+// Describes the board's log in sentences, for screen readers and as the alt text of images.
+import { capitalize, formatDuration, type NodeId, type Slot } from '../../../base/index.ts';
+import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import type { ProtocolUiStrings } from '../../sim/protocol-texts.ts';
+import type { DiskCell, DiskContents, StoredPromise } from '../disk-contents.ts';
+import type { CheckpointContents, LogCellViewModel, LogViewModel, NodeViewModel } from '../frame.ts';
+import { formatCheckpointValues, isKnownChosen, spellOutCell } from '../labels.ts';
+import { isNodeDown, type BoardScene } from './board-scene.ts';
+import { hides } from './conclusions.ts';
+import { listValueWordings } from './draw-cell.ts';
+import { boardLogOf, chosenCellAt, diskContentsOf, findSlotMarks, shownCellAt } from './log-content.ts';
+
+const nameEntry = (cell: LogCellViewModel, t: ProtocolUiStrings): string =>
+  cell.ballot === null ? spellOutCell(cell) : `${spellOutCell(cell)}, ${t.nameBallot(cell.ballot.text)}`;
+
+/** Returns the facts about a cell that its entry and state leave out. */
+export function listCellDetails(cell: DiskCell, t: ProtocolUiStrings): string[] {
+  return [
+    cell.isUnsynced && isKnownChosen(cell) && 'before fsync',
+    cell.isDamaged && 'damaged',
+    cell.replaced && `fsync will ${cell.text === '' ? 'delete' : 'replace'} ${nameEntry(cell.replaced, t)}`,
+    cell.lost && `the crash erased ${nameEntry(cell.lost, t)}`,
+  ].filter((detail) => typeof detail === 'string');
+}
+
+function describeCells(title: string, cells: readonly { readonly slot: Slot; readonly cell: DiskCell }[], t: ProtocolUiStrings): string {
+  const described = cells.flatMap(({ slot, cell }) => {
+    const state = isKnownChosen(cell) ? t.chosen : cell.state === 'written' ? 'before fsync' : cell.state === 'gap' ? 'gap' : '';
+    const facts = [nameEntry(cell, t), state, ...listCellDetails(cell, t)].filter(Boolean);
+    return facts.length === 0 ? [] : `${t.slot} ${slot}: ${facts.join(', ')}`;
+  });
+  return `${title}: ${described.join('; ') || 'nothing'}.`;
+}
+
+export function describeCheckpoint(node: NodeId, checkpoint: CheckpointContents, t: ProtocolUiStrings): string {
+  const contents = checkpoint.keyCount === 0 ? '' : `: ${formatCheckpointValues(checkpoint)}`;
+  return `${capitalize(t.checkpoint)} of n${node}, up to ${t.slot} ${checkpoint.index}${checkpoint.isUnsynced ? ', before fsync' : ''}${contents}.`;
+}
+
+function describeDiskAndMemory(node: NodeViewModel, contents: DiskContents, t: ProtocolUiStrings): string {
+  const { disk, values } = node;
+  const namePromise = ({ ballot, votedFor }: StoredPromise): string =>
+    votedFor === undefined
+      ? `${t.promised.label} ${ballot.text}`
+      : `${t.nameBallot(ballot.text)}${votedFor === 0 ? '' : `, voted for n${votedFor}`}`;
+  const facts = [
+    contents.syncedPromise && namePromise(contents.syncedPromise),
+    contents.unsyncedPromise && `${namePromise(contents.unsyncedPromise)}, before fsync`,
+    disk.sync && `an fsync of ${formatDuration(disk.sync.dueAt - disk.sync.began)} is running`,
+    disk.stallMicros && `the next fsync stalls for ${formatDuration(disk.stallMicros)}`,
+    disk.full && 'full',
+    contents.hasDamagedRecord && 'damaged',
+    disk.replay && 'being replayed',
+  ].filter(Boolean);
+  const state = isNodeDown(node) ? 'lost' : values && (listValueWordings(values.first, values.count)[0] ?? 'empty');
+  return `Disk of n${node.id}: ${facts.join('; ') || t.promised.none}.${state === undefined ? '' : ` State in memory: ${state}.`}`;
+}
+
+export function describeBoardLog(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>, log: LogViewModel = boardLogOf(scene)): string[] {
+  const t = protocolUiTextsOf(scene.frame.config);
+  const slots = log.truth.map((_, i) => log.first + i);
+  const describeRow = (title: string, cellIn: (slot: Slot) => DiskCell): string =>
+    describeCells(
+      title,
+      slots.map((slot) => ({ slot, cell: cellIn(slot) })),
+      t,
+    );
+  const takeover = scene.step?.takeover;
+  const rows = scene.frame.nodes.flatMap((node) => {
+    const contents = diskContentsOf(log, node);
+    const report = takeover?.reports.find((candidate) => candidate.node === node.id);
+    return [
+      describeDiskAndMemory(node, contents, t),
+      ...(contents.checkpoint === null ? [] : [describeCheckpoint(node.id, contents.checkpoint, t)]),
+      report === undefined
+        ? describeRow(`Log of n${node.id}`, (slot) => shownCellAt(scene, log, node.id, slot))
+        : describeCells(`n${node.id} reported`, report.votes, t),
+    ];
+  });
+  return [
+    ...rows,
+    ...(takeover?.proposals.map((proposal) => describeCells(`n${takeover.leader} proposes`, [proposal], t)) ?? []),
+    ...(hides(scene, 'chosen') ? [] : [describeRow('Global view', (slot) => chosenCellAt(scene, log, slot))]),
+    ...findSlotMarks(scene, slots, log).map(({ text }) => text),
+  ];
+}

@@ -1,0 +1,175 @@
+// Draws the rows of the board's log: each node's disk, the global view, and a new leader's proposals. A row's top is at the origin.
+import { capitalize, countNoun, nameRange, type Slot } from '../../../base/index.ts';
+import { termsOf } from '../../sim/protocol-catalog.ts';
+import type { DiskCell } from '../disk-contents.ts';
+import { ballotColor, nodeColor } from '../drawing/colors.ts';
+import { lineShape, makeGroupShape, rectShape, type ImageShape } from '../drawing/shapes.ts';
+import type { NodeViewModel } from '../frame.ts';
+import { focusOfStep } from './board-frame.ts';
+import { isNodeDown, type BoardScene } from './board-scene.ts';
+import { hides } from './conclusions.ts';
+import {
+  cornerRadius,
+  detailSize,
+  drawCell,
+  drawCheckpointBlock,
+  drawLabel,
+  drawLabels,
+  drawPlaceholder,
+  drawPromise,
+  type CellBox,
+} from './draw-cell.ts';
+import { drawFsync, drawMemory } from './draw-disk-status.ts';
+import { cellAt, chosenCellAt, shownCellAt } from './log-content.ts';
+import { slotColumn, type Column, type LogLayout } from './log-layout.ts';
+import { isRoutineStep, type Takeover } from './step.ts';
+
+/** The opacity of the entries that a new leader has not heard of. */
+export const UNREPORTED_OPACITY = 0.6;
+
+export const cellBoxOf = ({ colors }: BoardScene, { text, minText, cellHeight }: LogLayout, w: number): CellBox => ({
+  w,
+  h: cellHeight,
+  text,
+  minText,
+  colors,
+});
+
+/** Places what `draw` returns in a column of the row, unless the layout leaves that column out. */
+function inColumn(scene: BoardScene, layout: LogLayout, column: Column, draw: (box: CellBox) => ImageShape[]): ImageShape[] {
+  const { cellGap, rowHeight, cellHeight } = layout;
+  const shapes = column.width <= 0 ? [] : draw(cellBoxOf(scene, layout, column.width - cellGap));
+  return shapes.length === 0 ? [] : [makeGroupShape(column.left + cellGap / 2, (rowHeight - cellHeight) / 2, shapes)];
+}
+
+/** A checkpoint's block also spans the first columns, if their entries have been truncated. */
+function checkpointSpan({ columns: { checkpoint }, slotWidth }: LogLayout, cells: readonly DiskCell[]): Column {
+  const firstKept = cells.findIndex(({ state, replaced }) => state !== 'folded' || replaced !== undefined);
+  return { left: checkpoint.left, width: checkpoint.width + slotWidth * (firstKept < 0 ? cells.length : firstKept) };
+}
+
+function isRowHighlighted({ highlight, step, frame }: BoardScene, { id }: NodeViewModel): boolean {
+  if (highlight?.part === 'disk' && highlight.nodes.length === 0) return true;
+  if (highlight) return highlight.nodes.includes(id);
+  // Highlighting every row would point at nothing.
+  return step !== null && !isRoutineStep(step) && step.nodes.length < frame.nodes.length && step.nodes.includes(id);
+}
+
+export function drawRowBackground(scene: BoardScene, layout: LogLayout, node: NodeViewModel): ImageShape {
+  const { columns, rowHeight, cellGap } = layout;
+  const left = columns.promise.left - cellGap * 0.3;
+  const width = columns.memory.left - left;
+  const fill = isRowHighlighted(scene, node) ? scene.colors.highlight : scene.colors.cell;
+  return rectShape(left, rowHeight * 0.04, width, rowHeight * 0.92, cornerRadius(cellBoxOf(scene, layout, width)) * 1.3, {
+    fill,
+    opacity: 0.75,
+  });
+}
+
+/** As in the cluster, a leader is filled. The name of a node that is down is struck through. */
+function drawNodeName(scene: BoardScene, layout: LogLayout, node: NodeViewModel): ImageShape[] {
+  const { colors: c } = scene;
+  const box = cellBoxOf(scene, layout, Math.min(layout.columns.name.width, layout.minText * 3.2) - layout.cellGap);
+  const [middle, height] = [layout.rowHeight / 2, Math.min(box.h, box.w)];
+  const name = (color: string): ImageShape[] => drawLabel(box, middle, box.text * 0.92, { wordings: [`n${node.id}`], color, isBold: true });
+  if (isNodeDown(node)) return [...name(c.bad), lineShape(box.w * 0.1, middle + 1, box.w * 0.9, middle + 1, { stroke: c.bad })];
+  if (node.role !== 'leader') return name(c.ink);
+  return [rectShape(0, middle - height / 2, box.w, height, height / 2, { fill: ballotColor(c, node.ballot) }), ...name(c.onNode)];
+}
+
+/** A missing vote matters only up to the last slot that any promise reports. */
+const isInReportedRange = ({ firstSlot, reports }: Takeover, slot: Slot): boolean =>
+  slot >= firstSlot && reports.some(({ votes }) => votes.some((vote) => vote.slot >= slot));
+
+export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): ImageShape[] {
+  const { columns, slots, log, cellGap } = layout;
+  const terms = termsOf(scene.frame.config);
+  const [node, disk] = [scene.frame.nodes[row]!, layout.disks[row]!];
+  const place = (column: Column, draw: (box: CellBox) => ImageShape[]): ImageShape[] => inColumn(scene, layout, column, draw);
+  const takeover = scene.step?.takeover;
+  const hasReported = takeover?.reports.some((report) => report.node === node.id) === true;
+  const cells = slots.map((slot) => shownCellAt(scene, log, node.id, slot));
+
+  const entries = slots.flatMap((slot, i) =>
+    place(slotColumn(layout, slot), (box) => {
+      const [cell, chosen] = [cells[i]!, cellAt(log, null, slot)];
+      if (hasReported && cell.state === 'empty' && isInReportedRange(takeover, slot))
+        return drawPlaceholder(box, [`no ${terms.vote.singular}`, 'none']);
+      const chosenIn = chosen.text === cell.text && !hides(scene, 'chosen') ? chosen.ballot : null;
+      return drawCell(box, cell, { hidesBallot: scene.hidesBallots === true, chosenIn });
+    }),
+  );
+  const endsEarlier = (disk.firstSlot ?? Infinity) < slots[0]! && entries.length === 0 && cells[0]!.state === 'empty';
+  const endLabel = { wordings: ['‹ ends earlier', '‹'], color: scene.colors.ink2 };
+  const index = disk.checkpoint?.index ?? 0;
+  const titles = [`${terms.checkpoint.singular} ${index}`, `up to ${index}`, `≤${index}`];
+  const memory = { left: columns.memory.left + cellGap, width: columns.memory.width };
+  return [
+    ...drawNodeName(scene, layout, node),
+    makeGroupShape(0, 0, entries, takeover !== undefined && !hasReported ? { opacity: UNREPORTED_OPACITY } : {}),
+    ...place(memory, (box) => drawMemory(box, scene, node)),
+    ...place(columns.promise, (box) => drawPromise(box, disk.syncedPromise, disk.unsyncedPromise)),
+    ...(index === 0 ? [] : place(checkpointSpan(layout, cells), (box) => drawCheckpointBlock(box, titles, disk.checkpoint))),
+    ...(endsEarlier ? place(columns.slots, (box) => drawLabel(box, box.h / 2, detailSize(box), endLabel, 'start')) : []),
+  ];
+}
+
+/** Draws the only part of a node's row that changes between two events. */
+export const drawRowFsync = (scene: BoardScene, layout: LogLayout, row: number): ImageShape[] =>
+  inColumn(scene, layout, layout.columns.fsync, (box) => drawFsync(box, scene, scene.frame.nodes[row]!, layout.disks[row]!));
+
+function drawLastRowTitle(scene: BoardScene, layout: LogLayout, wordings: readonly string[], color: string, detail?: string): ImageShape {
+  const box = cellBoxOf(scene, layout, layout.columns.checkpoint.left);
+  const subtitle = detail === undefined ? null : { wordings: [detail, ''], color: scene.colors.ink2 };
+  return makeGroupShape(0, (layout.rowHeight - box.h) / 2, drawLabels(box, { wordings, color, isBold: true }, subtitle, 'start'));
+}
+
+export function drawChosenRow(scene: BoardScene, layout: LogLayout): ImageShape[] {
+  const { colors: c, hidesBallots = false } = scene;
+  const { slots, log, columns, startSlot } = layout;
+  const terms = termsOf(scene.frame.config);
+  const title = [capitalize(terms.choose.participle)];
+  if (hides(scene, 'chosen')) {
+    const mark = inColumn(scene, layout, columns.slots, (box) => drawLabels(box, { wordings: ['?'], color: c.ink3 }, null));
+    return [drawLastRowTitle(scene, layout, title, c.ink3, ''), ...mark];
+  }
+  const cells = slots.map((slot) => chosenCellAt(scene, log, slot));
+  const truncated = Math.max(
+    Math.min(startSlot, slots[0]!) - 1,
+    ...slots.filter((_, i) => cells.slice(0, i + 1).every(({ state }) => state === 'folded')),
+  );
+  const titles = [nameRange(terms.slot, 1, truncated), countNoun(truncated, terms.slot), `≤${truncated}`];
+  return [
+    drawLastRowTitle(scene, layout, title, c.ink, 'global view'),
+    ...slots.flatMap((slot, i) =>
+      inColumn(scene, layout, slotColumn(layout, slot), (box) => drawCell(box, cells[i]!, { hidesBallot: hidesBallots })),
+    ),
+    ...(truncated === 0 ? [] : inColumn(scene, layout, checkpointSpan(layout, cells), (box) => drawCheckpointBlock(box, titles, null))),
+  ];
+}
+
+/** Takes the place of the global view. The reasons for the proposals take the place of the note. */
+export function drawProposalRow(scene: BoardScene, layout: LogLayout, { leader, proposals }: Takeover): ImageShape[] {
+  const { colors: c, progress, hidesBallots = false } = scene;
+  const { rowHeight, noteHeight, slotWidth, cellGap } = layout;
+  const focus = focusOfStep(scene.step);
+  const visible = proposals.filter(({ slot }) => layout.slots.includes(slot));
+  const cells = visible.map(({ slot, cell }) => {
+    const shapes = inColumn(scene, layout, slotColumn(layout, slot), (box) => drawCell(box, cell, { hidesBallot: hidesBallots }));
+    const share = focus.includes(slot) ? progress : 1;
+    return makeGroupShape(0, (share - 1) * rowHeight * 0.6, shapes, { opacity: share });
+  });
+  const drawReason = (slot: Slot, reason: string, width: number): ImageShape[] => {
+    const label = { wordings: [reason, ''], color: focus.includes(slot) ? c.ink : c.ink2 };
+    const shapes = drawLabel(cellBoxOf(scene, layout, width), noteHeight / 2, detailSize(layout), label);
+    return shapes.map((shape) => makeGroupShape(slotColumn(layout, slot).left + (slotWidth - width) / 2, rowHeight, [shape]));
+  };
+  const reasons = visible.flatMap(({ slot, reason }) => drawReason(slot, reason, slotWidth + cellGap / 2));
+  // If the reasons do not fit side by side, only the step's own is shown.
+  const main = reasons.length === visible.length ? undefined : (visible.find(({ slot }) => focus.includes(slot)) ?? visible[0]);
+  return [
+    drawLastRowTitle(scene, layout, [`n${leader} proposes`, 'Proposes'], nodeColor(c, leader)),
+    ...cells,
+    ...(main === undefined ? reasons : drawReason(main.slot, main.reason, slotWidth + 2 * layout.columns.fsync.width)),
+  ];
+}

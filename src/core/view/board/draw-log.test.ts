@@ -1,0 +1,140 @@
+import { describe, expect, it } from 'vitest';
+import { notate, withNotation } from '../../../base/index.ts';
+import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
+import { buildBoardFrame } from '../../steps/project-board.ts';
+import { openSteppedScenario } from '../../steps/testing.ts';
+import { ballotColor, THEME_COLORS } from '../drawing/colors.ts';
+import type { ImageShape } from '../drawing/shapes.ts';
+import type { DiskViewModel } from '../frame.ts';
+import { buildViewFrame } from '../project-frame.ts';
+import { firstBoardSlot, slotsToShow } from './board-frame.ts';
+import type { BoardArea, BoardScene } from './board-scene.ts';
+import { describeBoardLog } from './describe-disks.ts';
+import { cellValueOf } from './draw-cell.ts';
+import { drawBoardLog } from './draw-log.ts';
+import { shownCellAt } from './log-content.ts';
+import { countHiddenSlots } from './log-layout.ts';
+import { explainNewMark } from './log-note.ts';
+import { withoutAnswers } from './without-answers.ts';
+
+const LAPTOP = { width: 740, height: 400, text: 14 };
+const PHONE = { width: 374, height: 205, text: 14 };
+const PROJECTOR = { width: 690, height: 500, text: 18.4, minText: 16 };
+
+function scenesOf(scenario: string): BoardScene[] {
+  const { source, index, start } = openSteppedScenario(scenario);
+  return [...index.between(0, start)].map(({ event, index: stepIndex }) => {
+    const moment = source.momentAt(event);
+    const board = buildBoardFrame(moment, source, index, { view: 'both', stepIndex });
+    const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, ''), board };
+    return { frame, step: board.step, t: frame.at, progress: 1, colors: THEME_COLORS.light };
+  });
+}
+
+const flatten = (shapes: readonly ImageShape[]): ImageShape[] => shapes.flatMap((s) => (s.kind === 'group' ? flatten(s.shapes) : s));
+const textsOf = (scene: BoardScene, area: BoardArea = LAPTOP): string[] =>
+  flatten(drawBoardLog(scene, area).shapes).flatMap((s) => (s.kind === 'text' ? s.text : []));
+
+const writes = (commands: readonly string[]): string => commands.map((command) => `command ${command} to n1\nrun 100ms`).join('\n');
+
+describe.each([3, 5, 9].flatMap((nodes) => [`${nodes}`, `${nodes} protocol=raft`]))('the log of cluster %s', (cluster) => {
+  const commands = ['b=2', 'c=3', 'd=4', 'e=5', 'f=6', 'g=7', 'name=alice'];
+  const scenes = scenesOf(
+    `cluster ${cluster} clients=0 checkpoint=5\ntimeout n1\nrun until leader\n${writes(['a=1'])}\ncrash n3\n${writes(commands)}\nrestart n3\nrun 500ms\ncommand z=9 to n1\nrun until open 1\ncrash n1\nrun 1s`,
+  );
+
+  it.each([LAPTOP, PHONE, PROJECTOR])('shows each step’s slots, values and ballots uncut at a width of $width', (area) => {
+    withNotation(COURSE_NOTATION, () => {
+      for (const scene of scenes) {
+        const { slots, log, height } = drawBoardLog(scene, area).log;
+        const wanted = slotsToShow(scene.step).slice(0, 2);
+        const cells = wanted.flatMap((slot) => log.rows.map(({ node }) => shownCellAt(scene, log, node, slot)));
+        const contents = cells.flatMap((cell) => [cellValueOf(cell), cell.ballot?.text ?? '']).filter(Boolean);
+        expect(slots, scene.step!.headline).toEqual(expect.arrayContaining(wanted));
+        expect(textsOf(scene, area), scene.step!.headline).toEqual(
+          expect.arrayContaining(['fsync', ...contents.map((text) => notate(text))]),
+        );
+        expect(height).toBeLessThanOrEqual(area.height + 0.01);
+      }
+    });
+  });
+
+  it('shows six slots on a laptop, and no empty column while it hides a filled one', () => {
+    for (const scene of scenes) {
+      const layout = drawBoardLog(scene, LAPTOP).log;
+      expect(layout.slots.length, scene.step!.headline).toBeGreaterThanOrEqual(6);
+      if (countHiddenSlots(layout).earlier > 0) expect(layout.slots.at(-1)).toBeLessThanOrEqual(layout.log.last);
+    }
+  });
+
+  it('keeps its rows still through a takeover, and everything during a question', () => {
+    const layouts = scenes.map((scene) => drawBoardLog(scene, LAPTOP).log);
+    expect(new Set(layouts.map(({ y, rowHeight, lastRowTop }) => `${y} ${rowHeight} ${lastRowTop}`)).size).toBe(1);
+    expect(scenes.map((scene) => drawBoardLog(withoutAnswers(scene), LAPTOP).log)).toEqual(layouts);
+  });
+
+  it('scrolls no further than the ends of the log', () => {
+    const scene = scenes.at(-1)!;
+    const [atStart, atEnd] = [1, 99].map((logFirst) => drawBoardLog({ ...scene, logFirst }, PHONE).log);
+    expect([countHiddenSlots(atStart!).earlier, countHiddenSlots(atEnd!).later]).toEqual([0, 0]);
+  });
+});
+
+it('shifts the log by the fewest columns', () => {
+  const firstAt = (last: number, slots: number[] = [], commitIndex = last): number => firstBoardSlot({ last, commitIndex, slots }, 6);
+  expect([0, 6, 7, 8].map((last) => firstAt(last))).toEqual([1, 1, 2, 3]);
+  expect([[5], [9, 10], [4], [2, 10]].map((slots) => firstAt(10, slots))).toEqual([5, 5, 4, 2]);
+  expect(firstAt(90, [], 70)).toBe(71);
+});
+
+describe('a row', () => {
+  const scenes = scenesOf(
+    `cluster 3 exact clients=0 sync=20ms\ntimeout n1\nrun until leader\n${writes(['x=1'])}\ncommand y=2 to n1\nrun until open 1\ncrash n1\nrun 2s`,
+  );
+  const sceneOf = (kind: string): BoardScene => scenes.find(({ step }) => step!.kind === kind)!;
+
+  it('fills its fsync as time passes within one frame', () => {
+    const scene = sceneOf('vote');
+    expect(textsOf(scene)).not.toContain('15 of 20 ms');
+    expect(textsOf({ ...scene, t: scene.t + 15_000 })).toContain('15 of 20 ms');
+  });
+
+  it('loses its memory in a crash', () => {
+    expect(textsOf(sceneOf('crash'))).toContain('lost');
+    expect(describeBoardLog(sceneOf('crash'))).toContain('Disk of n1: promised 1.n1. State in memory: lost.');
+  });
+
+  it('shows a synced vote with the unsynced one that replaces it', () => {
+    const scene = { ...scenes.findLast(({ step }) => step!.kind === 'elected')!, step: null };
+    expect(describeBoardLog(scene).join(' ')).toMatch(/y=2, ballot 2\.n\d, before fsync, fsync will replace y=2, ballot 1\.n1/);
+    expect(textsOf(scene)).toContainEqual(expect.stringContaining('keeps y=2 (1.n1) on disk'));
+  });
+
+  it('fills a chosen value with one color, whatever its ballot', () => {
+    const scene = scenes.at(-1)!;
+    const { shapes, log } = drawBoardLog(scene, LAPTOP);
+    const fills = flatten(shapes).flatMap((s) => (s.kind === 'rect' && s.h === log.cellHeight && s.fill === s.stroke ? s.fill : []));
+    expect(shownCellAt(scene, log.log, 2, 2)).toMatchObject({ state: 'applied', ballot: { round: 2 } });
+    expect(new Set(fills)).toEqual(new Set([ballotColor(scene.colors, { node: 1 })]));
+  });
+
+  it.each<[Partial<DiskViewModel>, string]>([
+    [{ syncMicros: 80_000 }, 'slow: 80 ms'],
+    [{ stallMicros: 2_000_000 }, 'stalls 2 s'],
+    [{ full: true }, 'disk full'],
+    [{ battery: 'failed' }, 'battery failed'],
+    [{ replay: { began: 0, dueAt: 1 } }, 'replaying'],
+  ])('marks a disk with %o', (change, text) => {
+    const scene = scenes.at(-1)!;
+    const nodes = scene.frame.nodes.map((node) => (node.id === 2 ? { ...node, disk: { ...node.disk, ...change } } : node));
+    expect(textsOf({ ...scene, frame: { ...scene.frame, nodes } })).toContain(text);
+  });
+
+  it('explains the common marks during the first write, and not again', () => {
+    const marksOf = (shown: BoardScene[]): string[] =>
+      shown.flatMap((scene) => explainNewMark(scene, drawBoardLog(scene, LAPTOP).log)[0]?.split(':')[0] ?? []);
+    const common = ['Dashed', 'Solid outline', 'Filled'];
+    expect(marksOf(scenes.filter(({ frame }) => frame.log.last <= 1))).toEqual(expect.arrayContaining(common));
+    expect(marksOf(scenes.filter(({ frame }) => frame.log.last > 1)).filter((mark) => common.includes(mark))).toEqual([]);
+  });
+});

@@ -1,0 +1,193 @@
+// Decides which slots the board's log shows, and where its rows and columns are. When room is short, words and the applied state give way
+// before a ballot, slot or value does. The layout depends neither on the time nor on what a question hides.
+import type { Slot } from '../../../base/index.ts';
+import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import type { DiskContents } from '../disk-contents.ts';
+import type { LogViewModel } from '../frame.ts';
+import { firstBoardSlot, MAX_BOARD_COLUMNS, slotsToShow, type ColumnChoice } from './board-frame.ts';
+import type { BoardArea, BoardScene } from './board-scene.ts';
+import { cellValueOf, formatPromise, minCellWidth } from './draw-cell.ts';
+import { boardLogOf, diskContentsOf } from './log-content.ts';
+
+export interface Column {
+  readonly left: number;
+  /** 0 if the column is left out. */
+  readonly width: number;
+}
+
+interface RowLayout {
+  readonly text: number;
+  readonly minText: number;
+  /** The heights of the line that says “On disk”, which may be 0, and of both lines above the rows. */
+  readonly titleHeight: number;
+  readonly headerHeight: number;
+  readonly rowHeight: number;
+  readonly cellHeight: number;
+  /** The space between two cells of a row. */
+  readonly cellGap: number;
+  readonly lastRowTop: number;
+  readonly noteHeight: number;
+  readonly height: number;
+}
+
+type ColumnName = 'name' | 'promise' | 'checkpoint' | 'slots' | 'fsync' | 'memory';
+
+export interface LogLayout extends RowLayout {
+  readonly width: number;
+  readonly log: LogViewModel;
+  /** One for each row of `log`. */
+  readonly disks: readonly DiskContents[];
+  readonly columns: Readonly<Record<ColumnName, Column>>;
+  readonly slots: readonly Slot[];
+  readonly slotWidth: number;
+  /** The first slot that can have a column. Earlier slots exist only in checkpoints. */
+  readonly startSlot: Slot;
+}
+
+/** Widths as multiples of the smallest text. The first layout that has room for `minSlots` and for the step's slots is used. */
+const COLUMN_LAYOUTS = [
+  { name: 3.2, promise: 6, checkpoint: 8.6, fsync: 8.2, memory: 9.2, minSlots: 6 },
+  { name: 2.8, promise: 5.4, checkpoint: 8, fsync: 7.6, memory: 7.6, minSlots: 6 },
+  { name: 2.4, promise: 0, checkpoint: 6.1, fsync: 4.8, memory: 5.6, minSlots: 3 },
+  { name: 2.4, promise: 0, checkpoint: 6.1, fsync: 4.8, memory: 0, minSlots: 3 },
+  { name: 2.4, promise: 0, checkpoint: 3.4, fsync: 4.8, memory: 0, minSlots: 1 },
+] as const;
+
+/** Slots become narrower than this multiple of the smallest text only to show `PREFERRED_SLOTS` of them. */
+const COMFORTABLE_SLOT_WIDTH = 6.2;
+const PREFERRED_SLOTS = 6;
+
+function layOutRows(nodeCount: number, { width, height, text: preferred, minText: limit = 0 }: BoardArea): RowLayout {
+  const rowCount = nodeCount + 1;
+  // The header and the note need about as much height as two crowded rows.
+  const largestFitting = Math.min(height / (rowCount + 2) / 1.5, width / 24);
+  const minText = Math.min(largestFitting, Math.max(limit, Math.min(preferred * 0.78, Math.max(10, width / 66))));
+  const hasTitle = height >= minText * (rowCount * 2.1 + 6);
+  const lineHeight = minText * (height >= minText * (rowCount * 3.4 + 8) ? 2.2 : hasTitle ? 1.7 : 1.35);
+  const titleHeight = hasTitle ? lineHeight : 0;
+  const headerHeight = titleHeight + lineHeight;
+  const ruleSpace = lineHeight * 0.3;
+  const rowHeight = Math.min(minText * 6.4, (height - headerHeight - ruleSpace - lineHeight) / rowCount);
+  const lastRowTop = headerHeight + nodeCount * rowHeight + ruleSpace;
+  return {
+    text: Math.max(minText, Math.min(preferred * 1.2, minText * 1.55, rowHeight * 0.46)),
+    minText,
+    titleHeight,
+    headerHeight,
+    rowHeight,
+    cellHeight: rowHeight * 0.83,
+    cellGap: minText * 0.5,
+    lastRowTop,
+    noteHeight: lineHeight,
+    height: lastRowTop + rowHeight + lineHeight,
+  };
+}
+
+/** The board's own part of the log surrounds the step. The frame's part follows the user's scrolling. */
+function chooseLog(scene: BoardScene): LogViewModel {
+  const { logFirst, frame } = scene;
+  const log = boardLogOf(scene);
+  if (logFirst === undefined) return log;
+  if (logFirst === 'end') return frame.log;
+  return logFirst >= log.first && Math.min(log.last + 1, logFirst + MAX_BOARD_COLUMNS) <= log.first + log.count ? log : frame.log;
+}
+
+function chooseColumns({ frame, step, highlight, logFirst }: BoardScene, { last, commitIndex }: LogViewModel): ColumnChoice {
+  if (logFirst === 'end') return { last, commitIndex: last, slots: [] };
+  return frame.board?.columns ?? { last, commitIndex, slots: highlight?.slots.length ? highlight.slots : slotsToShow(step) };
+}
+
+/** Returns the widths that a promise and a slot need. A slot has room for a no-op in the longest ballot, and for every wanted entry. */
+function measureContents(
+  scene: BoardScene,
+  rows: RowLayout,
+  log: LogViewModel,
+  wanted: readonly Slot[],
+): Record<'promise' | 'slot', number> {
+  const { config, nodes } = scene.frame;
+  const widthOf = (value: string, ballot = ''): number =>
+    rows.cellGap + minCellWidth({ h: rows.cellHeight, minText: rows.minText }, value, scene.hidesBallots === true ? '' : ballot);
+  const ballots = nodes.map(({ promised }) => promised ?? { round: 1, node: 1, text: protocolUiTextsOf(config).exampleBallot });
+  const longest = ballots.reduce((a, b) => (b.text.length > a.text.length ? b : a));
+  const cells = wanted.flatMap((slot) => log.rows.flatMap((row) => (row.disk ?? row).cells[slot - log.first] ?? []));
+  const reported =
+    scene.step?.takeover?.reports.flatMap(({ votes }) => votes.flatMap(({ slot, cell }) => (wanted.includes(slot) ? cell : []))) ?? [];
+  const promise = formatPromise({ ballot: longest, ...(nodes[0]!.votedFor !== undefined && { votedFor: nodes.length }) });
+  return {
+    promise: widthOf(promise) + rows.minText,
+    slot: Math.max(
+      widthOf('no-op', longest.text),
+      widthOf(String(log.last)),
+      ...[...cells, ...reported].map((cell) => widthOf(cellValueOf(cell), cell.ballot?.text)),
+    ),
+  };
+}
+
+export function layOutLog(scene: BoardScene, area: BoardArea): LogLayout {
+  const log = chooseLog(scene);
+  const disks = scene.frame.nodes.map((node) => diskContentsOf(log, node));
+  const rows = layOutRows(disks.length, area);
+  const choice = chooseColumns(scene, log);
+  const { fixed, slots: wanted } = choice;
+  const needed = measureContents(scene, rows, log, wanted);
+  const span = wanted.length === 0 ? 1 : Math.max(...wanted) - Math.min(...wanted) + 1;
+  const required = fixed ? log.count : Math.min(span, MAX_BOARD_COLUMNS);
+  const checkpointed = Math.max(...disks.map(({ checkpoint }) => checkpoint?.index ?? 0));
+
+  const options = COLUMN_LAYOUTS.map((option) => {
+    const sides = {
+      // The title of the last row also takes the room of the promises.
+      name: rows.minText * (scene.hidesBallots === true ? 6.4 : option.name),
+      promise: scene.hidesBallots === true ? 0 : Math.max(needed.promise, rows.minText * option.promise),
+      checkpoint: checkpointed === 0 ? 0 : Math.max(option.checkpoint, String(checkpointed).length * 0.65 + 1.8) * rows.minText,
+      fsync: rows.minText * option.fsync,
+      memory: rows.minText * option.memory,
+    };
+    const slots = area.width - Object.values(sides).reduce((sum, width) => sum + width);
+    return { widths: { ...sides, slots }, capacity: Math.floor(slots / needed.slot), minSlots: option.minSlots };
+  });
+  const { widths, capacity } = options.find((option) => option.capacity >= Math.max(option.minSlots, required)) ?? options.at(-1)!;
+  const comfortable = Math.floor(widths.slots / (rows.minText * COMFORTABLE_SLOT_WIDTH));
+  const count = fixed ? log.count : Math.max(1, Math.min(MAX_BOARD_COLUMNS, capacity, Math.max(comfortable, PREFERRED_SLOTS, required)));
+
+  const startSlot = Math.min(checkpointed + 1, ...disks.map(({ firstSlot }) => firstSlot ?? Infinity), ...wanted);
+  const preferred = typeof scene.logFirst === 'number' ? Math.min(scene.logFirst, log.last - count + 1) : firstBoardSlot(choice, count);
+  // A column that the frame lacks would look empty, which is right only after the end of the log.
+  const lastPossible = log.first + log.count > log.last ? Infinity : log.first + log.count - count;
+  const first = fixed ? log.first : Math.max(log.first, Math.min(lastPossible, Math.max(startSlot, preferred)));
+  return {
+    ...rows,
+    width: area.width,
+    log,
+    disks,
+    columns: placeColumns(widths),
+    slots: Array.from({ length: count }, (_, i) => first + i),
+    slotWidth: widths.slots / count,
+    startSlot,
+  };
+}
+
+function placeColumns(widths: Readonly<Record<ColumnName, number>>): LogLayout['columns'] {
+  const after = (previous: Column, width: number): Column => ({ left: previous.left + previous.width, width });
+  const name = { left: 0, width: widths.name };
+  const promise = after(name, widths.promise);
+  const checkpoint = after(promise, widths.checkpoint);
+  const slots = after(checkpoint, widths.slots);
+  const fsync = after(slots, widths.fsync);
+  return { name, promise, checkpoint, slots, fsync, memory: after(fsync, widths.memory) };
+}
+
+export const slotColumn = ({ columns, slots, slotWidth }: LogLayout, slot: Slot): Column => ({
+  left: columns.slots.left + (slot - slots[0]!) * slotWidth,
+  width: slotWidth,
+});
+
+/** Returns the top of a node's row. The row after the nodes is the global view. */
+export const rowTop = ({ disks, headerHeight, rowHeight, lastRowTop }: LogLayout, row: number): number =>
+  row < disks.length ? headerHeight + row * rowHeight : lastRowTop;
+
+/** Returns how many slots of the log are out of view on each side. */
+export const countHiddenSlots = ({ slots, startSlot, log }: LogLayout): Readonly<Record<'earlier' | 'later', number>> => ({
+  earlier: Math.max(0, slots[0]! - startSlot),
+  later: Math.max(0, log.last - slots.at(-1)!),
+});

@@ -1,0 +1,56 @@
+// The legend's entries for the log.
+import { capitalize } from '../../../base/index.ts';
+import { protocolHelpOf, protocolInfoOf, termsOf } from '../../sim/protocol-catalog.ts';
+import type { DiskCell } from '../disk-contents.ts';
+import { ballotColor } from '../drawing/colors.ts';
+import { makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
+import { EMPTY_CELL, LOG_GAP_CELL, toBallotViewModel } from '../labels.ts';
+import type { BoardArea, BoardScene } from './board-scene.ts';
+import { drawCell, drawCheckpointBlock, drawPromise } from './draw-cell.ts';
+import { drawProgress } from './draw-disk-status.ts';
+import { UNREPORTED_OPACITY } from './draw-log-rows.ts';
+import { drawColumnMark } from './draw-log.ts';
+
+type LogMark = readonly [sample: readonly ImageShape[], meaning: string];
+
+export function listLogMarks({ frame, colors }: BoardScene, { width, height, text }: BoardArea): LogMark[] {
+  const terms = termsOf(frame.config);
+  const chosen = terms.choose.participle;
+  const hasTerms = frame.nodes[0]!.votedFor !== undefined;
+  const [ballot, laterBallot] = [1, 2].map((round) => toBallotViewModel({ round, node: hasTerms ? 0 : round })!);
+  const box = { w: width, h: height, text, minText: text * 0.72, colors };
+  const vote: DiskCell = { ...EMPTY_CELL, state: 'voted', ballot: ballot!, text: 'x=4' };
+  const checkpoint = { index: 2, values: ['x=4', 'y=2'], keyCount: 2, isUnsynced: false };
+  const promise = hasTerms
+    ? 'The server’s term, and its vote in that term'
+    : `The highest ${terms.ballot.singular} that the node has promised`;
+  const protocolMarks: LogMark[] = protocolInfoOf(frame.config).supportsLogGaps
+    ? [
+        [drawCell(box, LOG_GAP_CELL), 'No entry, although the log continues'],
+        [[makeGroupShape(0, 0, drawCell(box, vote), { opacity: UNREPORTED_OPACITY })], 'Not reported to the new leader'],
+      ]
+    : [[drawCell(box, { ...EMPTY_CELL, replaced: vote }), 'Deleted as soon as fsync returns']];
+  return [
+    [drawPromise(box, { ballot: ballot!, ...(hasTerms && { votedFor: 1 }) }, null), promise],
+    [drawCell(box, { ...vote, state: 'written' }), 'Dashed: written, but a crash could still erase it'],
+    [drawCell(box, vote), `Solid outline: synced. ${protocolHelpOf(frame.config).colors}`],
+    [
+      drawCell(box, { ...vote, state: 'chosen' }),
+      `Filled: known to be ${chosen}, perhaps only in memory. It has the color of the last row.`,
+    ],
+    [
+      drawCell(box, { ...vote, state: 'written', ballot: laterBallot!, replaced: vote }),
+      'An unsynced entry, and the synced one that it replaces',
+    ],
+    [drawCell(box, { ...EMPTY_CELL, lost: vote }), 'Erased by a crash, or damaged'],
+    ...protocolMarks,
+    [drawCheckpointBlock(box, ['up to 2'], checkpoint), `${capitalize(terms.checkpoint.withArticle)} with its keys and values`],
+    [
+      drawProgress(box, { wordings: ['6 of 10 ms'], color: colors.ink }, 0.6, ballotColor(colors, ballot!)),
+      'A running fsync. An idle disk shows its latency.',
+    ],
+    [drawColumnMark(box, 'focus'), 'What the step is about'],
+    [[makeGroupShape(width / 2, 0, drawColumnMark(box, 'members'))], 'A membership change takes effect here'],
+    [drawColumnMark(box, 'conflict'), `A violation, or different values that nodes take as ${chosen}`],
+  ];
+}

@@ -1,0 +1,102 @@
+// Builds the contents of a disk for display, by comparing its synced rows with all of its rows.
+import type { Slot } from '../../base/index.ts';
+import { NO_BALLOT, sameBallot, sameEntry } from '../../consensus/index.ts';
+import { hasOnlyDisk, type AnySimNode, type AnyWorld, type DiskRow } from '../sim/index.ts';
+import type { DiskCell, DiskContents, StoredPromise } from './disk-contents.ts';
+import { DiskScan } from './disk-scan.ts';
+import type { CheckpointContents, LogCellViewModel } from './frame.ts';
+import { CHECKPOINTED_CELL, EMPTY_CELL, isKnownChosen, LOG_GAP_CELL, makeLogCell, toBallotViewModel } from './labels.ts';
+import { frameBuilderOf, type RecordContents, type StoredEntry } from './protocol-view.ts';
+
+const MAX_CHECKPOINT_VALUES = 8;
+
+export function toCheckpointContents({ index, state }: NonNullable<RecordContents['checkpoint']>, isUnsynced: boolean): CheckpointContents {
+  const items = state.items.filter(([, value]) => value !== null);
+  const values = items.slice(0, MAX_CHECKPOINT_VALUES).map(([key, value]) => `${key}=${value}`);
+  return { index, values, keyCount: items.length, isUnsynced };
+}
+
+/** Returns the rows that the last crash erased, until the node has replayed its disk. */
+export const recentlyLostRows = (world: AnyWorld, n: AnySimNode): readonly DiskRow[] =>
+  hasOnlyDisk(n) || n.readyAt >= world.now ? n.disk.lost : [];
+
+function toStoredPromise(promise: RecordContents['promise']): StoredPromise | null {
+  const ballot = toBallotViewModel(promise?.ballot ?? NO_BALLOT);
+  return ballot && { ...promise, ballot };
+}
+
+const toCell = (state: LogCellViewModel['state'], { entry, ballot }: StoredEntry): LogCellViewModel =>
+  makeLogCell(state, entry, ballot && toBallotViewModel(ballot));
+
+const isSameStoredEntry = (a: StoredEntry | undefined, b: StoredEntry | undefined): boolean =>
+  a === b ||
+  (a !== undefined && b !== undefined && sameBallot(a.ballot ?? NO_BALLOT, b.ballot ?? NO_BALLOT) && sameEntry(a.entry, b.entry));
+
+/** `known` is the node's own view of the slots from `first`. It adds what a running node knows to be chosen or missing. */
+export function projectDiskContents(world: AnyWorld, n: AnySimNode, first: Slot, known: readonly LogCellViewModel[]): DiskContents {
+  const builder = frameBuilderOf(world);
+  const scan = new DiskScan(n.disk, (record) => builder.recordContents!(record), first, first + known.length - 1);
+  const hidesVotes = builder.storesOnlyProposals?.(n) === true;
+  const readEntries = (): (StoredEntry | undefined)[] =>
+    known.map((_, i) => (hidesVotes ? scan.learned.get(first + i) : scan.entryAt(first + i)));
+
+  scan.advanceTo(n.disk.durable);
+  const synced = { entries: readEntries(), promise: toStoredPromise(scan.promise), checkpoint: scan.checkpoint };
+  scan.advanceTo(n.disk.rows.length);
+  const [entries, promise] = [readEntries(), toStoredPromise(scan.promise)];
+  const lastStored = first + entries.findLastIndex((entry) => entry !== undefined);
+  const lostEntries = recentlyLostRows(world, n).flatMap(({ record }) => builder.recordContents!(record).stored ?? []);
+
+  const cells = entries.map((stored, i): DiskCell => {
+    const [slot, earlier] = [first + i, synced.entries[i]];
+    const isSynced = isSameStoredEntry(stored, earlier);
+    const lost = lostEntries.findLast((entry) => entry.slot === slot);
+    const history = { ...(!isSynced && earlier && { replaced: toCell('voted', earlier) }), ...(lost && { lost: toCell('written', lost) }) };
+    if (stored !== undefined) return { ...projectEntry(n, scan, stored, isSynced, known[i]!), ...history };
+    if (scan.isPartial && earlier === undefined) return { ...known[i]!, ...history };
+    if (slot <= (scan.checkpoint?.index ?? 0)) return { ...CHECKPOINTED_CELL, ...history };
+    const isGap = known[i]!.state === 'gap' || (slot < lastStored && !hidesVotes);
+    return { ...(isGap ? LOG_GAP_CELL : EMPTY_CELL), ...history };
+  });
+  const isPromiseSynced = promise?.ballot.text === synced.promise?.ballot.text && promise?.votedFor === synced.promise?.votedFor;
+  const contents = {
+    syncedPromise: synced.promise,
+    unsyncedPromise: isPromiseSynced ? null : promise,
+    checkpoint: scan.checkpoint ? toCheckpointContents(scan.checkpoint, scan.checkpoint.index !== synced.checkpoint?.index) : null,
+    firstSlot: scan.firstSlot,
+    hasDamagedRecord: scan.hasDamagedRecord,
+    cells,
+  };
+  return scan.isPartial ? withOlderRecords(world, n, contents) : contents;
+}
+
+/** Whatever the newest rows of a long disk do not mention was synced long ago, so the node's own view of it equals the disk. */
+function withOlderRecords(world: AnyWorld, n: AnySimNode, contents: DiskContents): DiskContents {
+  const builder = frameBuilderOf(world);
+  const { promised, votedFor } = builder.card(world, n);
+  const promise = promised && contents.unsyncedPromise === null ? { ballot: promised, ...(votedFor !== undefined && { votedFor }) } : null;
+  const checkpoint = builder.checkpoint?.(n) ?? null;
+  return {
+    ...contents,
+    syncedPromise: contents.syncedPromise ?? promise,
+    checkpoint: contents.checkpoint ?? (checkpoint && toCheckpointContents(checkpoint, false)),
+    firstSlot: n.node.log.floor + 1,
+  };
+}
+
+function projectEntry(n: AnySimNode, scan: DiskScan, stored: StoredEntry, isSynced: boolean, known: LogCellViewModel): DiskCell {
+  const cell: DiskCell = {
+    ...toCell(isSynced ? 'voted' : 'written', stored),
+    ...(!isSynced && { isUnsynced: true }),
+    ...(scan.damagedEntries.has(stored) && { isDamaged: true }),
+  };
+  if (!hasOnlyDisk(n)) {
+    const isChosen = isKnownChosen(known) && known.text === cell.text && known.command === cell.command;
+    return isChosen ? { ...cell, state: known.state } : cell;
+  }
+  // A received checkpoint can cover a vote for an entry that was not chosen, so the commit index proves nothing there.
+  const isCovered = stored.slot <= (scan.checkpoint?.index ?? 0);
+  if (isCovered) return cell;
+  if (scan.learned.has(stored.slot) || stored.slot <= scan.commitIndex) return { ...cell, state: 'chosen' };
+  return stored.slot <= n.node.commitIndex ? { ...cell, wasKnownChosen: true } : cell;
+}
