@@ -38,11 +38,14 @@ export interface ClusterLayout {
 /** Sizes in multiples of the text size. */
 export const NOTE_HEIGHT = 1.5;
 const CLIENTS_SIZE = { full: { w: 8.8, h: 6.5 }, compact: { w: 7.2, h: 4.2 } } as const;
+const MAX_CLIENTS_HEIGHT = 7.7;
 const MIN_FULL_AREA = { width: 33, height: 20 } as const;
 /** The text shrinks in an area that is smaller than this, and grows in one that is larger than `ROOMY_AREA`. */
 const MIN_AREA = { width: 31, height: 15.5 } as const;
 const ROOMY_AREA = { width: 40, height: 27 } as const;
 const MAX_TEXT_GROWTH = 1.25;
+/** The height of a title and three buttons. */
+const CLIENT_BUTTONS_PIXELS = 95;
 /** The most that the ring is stretched, as the ratio of its width to its height. */
 const MAX_RING_ASPECT = 2.4;
 
@@ -68,7 +71,8 @@ function computeLayout(area: BoardArea, count: number): ClusterLayout {
   const minText = area.minText ?? text * 0.75;
   const isCompact = textFor(MIN_FULL_AREA) < text;
   const size = isCompact ? CLIENTS_SIZE.compact : CLIENTS_SIZE.full;
-  const clients = { x: (size.w * text) / 2, y: (size.h * text) / 2, w: size.w * text, h: size.h * text };
+  const h = Math.max(size.h * text, isCompact ? 0 : Math.min(MAX_CLIENTS_HEIGHT * text, CLIENT_BUTTONS_PIXELS));
+  const clients = { x: (size.w * text) / 2, y: h / 2, w: size.w * text, h };
   const radius = Math.min(text * 3, Math.min(width * 0.75, height * (isCompact ? 1.2 : 1)) / (7 + Math.max(3, count)));
 
   // The margins hold the notes. In a low area, the notes move beside their nodes.

@@ -150,7 +150,8 @@ export function drawGroupCaptions(scene: BoardScene, layout: ClusterLayout, occu
   const taken = [...occupied];
   return listGroupCaptions(scene, layout).flatMap(({ lines, color, near, isOptional = false }) => {
     const w = Math.max(...lines.map((line) => estimateTextWidth(line, size))) * BOLD_WIDTH_FACTOR;
-    const box = findFreeBox(layout, { ...near, w, h: lines.length * pitch }, isOptional ? [...taken, interior] : taken);
+    const wanted = { ...near, w, h: lines.length * pitch };
+    const box = findFreeBox(layout, wanted, isOptional ? [...taken, interior] : taken);
     if (box === null) return [];
     taken.push(box);
     return lines.map((line, i) =>

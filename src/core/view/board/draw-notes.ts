@@ -27,6 +27,9 @@ const MAX_WIDTH = { full: 14, compact: 11 } as const;
 /** How far the edge of the area may push a note away from the middle of its node. */
 const MAX_OFFSET = 3.2;
 
+/** A larger ring has only the shortest wordings. */
+const MAX_NODES_WITH_WORDS = { outside: 9, inside: 5 } as const;
+
 /** Returns the places for a note of width `w`, best first. */
 function listPlaces(layout: ClusterLayout, node: Point, w: number, isOutside: boolean): CenteredBox[] {
   const { center, radius, text } = layout;
@@ -47,7 +50,7 @@ function placeNote(layout: ClusterLayout, node: Point, note: NodeNote, taken: re
   const extra = text * ((note.kind === 'waiting' ? 0.9 : 0.2) + DOT_PITCH * (note.dots?.count ?? 0));
   const mayBeInside = nodes.size <= 3 || (note.kind !== 'activity' && (note.kind !== 'state' || nodes.size <= 5));
   for (const isOutside of mayBeInside ? [true, false] : [true])
-    for (const wording of note.wordings) {
+    for (const wording of nodes.size > MAX_NODES_WITH_WORDS[isOutside ? 'outside' : 'inside'] ? note.wordings.slice(-1) : note.wordings) {
       const w = estimateTextWidth(wording, smallText) * (note.kind === 'role' ? BOLD_WIDTH_FACTOR : 1) + extra;
       if (w > text * MAX_WIDTH[layout.isCompact ? 'compact' : 'full'] && wording !== note.wordings.at(-1)) continue;
       const places = listPlaces(layout, node, w, isOutside);

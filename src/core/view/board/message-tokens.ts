@@ -1,5 +1,5 @@
 // Decides where each message is at the scene's time, and whether its token is a full label, a disc with an initial, or a dot.
-import { memoizeByObject } from '../../../base/index.ts';
+import { isClient, memoizeByObject } from '../../../base/index.ts';
 import type { CenteredBox } from '../drawing/shapes.ts';
 import { elapsedFraction, messageOpacity, messageProgress, snapMessageProgress } from '../flight-motion.ts';
 import type { MessageViewModel } from '../frame.ts';
@@ -19,7 +19,8 @@ import {
 import { hides } from './conclusions.ts';
 import { buildMessageLabel, type MessageLabel } from './message-label.ts';
 import { boxOnTrack, DISC_SIZE, DOT_SIZE, trackBetween, trackThrough, type Track } from './message-track.ts';
-import type { StepMessage } from './step.ts';
+import type { Step, StepMessage } from './step.ts';
+import { maxLinkDelay } from '../../sim/regions.ts';
 
 interface VisibleMessage {
   readonly message: StepMessage;
@@ -44,10 +45,22 @@ type LabeledToken = MessageToken & { readonly label: MessageLabel };
 /** More labels than this would hide the cluster. */
 const MAX_LABELS = 6;
 /** In a larger cluster, messages that say the same share one label. */
-const MAX_NODES_WITH_REPEATED_LABELS = 3;
+const MAX_NODES_WITH_REPEATED_LABELS = { promises: 5, others: 3 } as const;
 const LOST_PROGRESS = 0.5;
 
 export const isDot = ({ flight, isSubject }: VisibleMessage): boolean => flight?.shape === 'heartbeat' && !isSubject;
+
+/** Once time passes, a message at a node makes way for that node's next message, or else fades before such a message could arrive. */
+function restingOpacity({ frame, t }: BoardScene, step: Step, { to, fate, arrivesAt }: StepMessage): number {
+  if (t <= step.at) return 1;
+  const since = fate === 'sent' ? Math.max(step.at, arrivesAt) : step.at;
+  const isAnswered = frame.flights.some((flight) => flight.from === to && flight.sentAt >= since && flight.shape !== 'heartbeat');
+  if (isAnswered && fate !== 'lost' && !isClient(to)) return 0;
+  const lifetime = fate === 'lost' || isClient(to) ? frame.config.heartbeatMicros : maxLinkDelay(frame.config) / 2;
+  return 1 - elapsedFraction(since + lifetime / 2, since + lifetime, t);
+}
+
+const hasFaded = ({ flight, opacity }: VisibleMessage): boolean => flight === undefined && opacity === 0;
 
 /** Returns the messages in flight, and those of the step that have ended. */
 function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
@@ -74,14 +87,13 @@ function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
       opacity: messageOpacity(flight, t),
     });
   }
-  const { heartbeatMicros } = frame.config;
-  const opacity = step === null ? 0 : 1 - elapsedFraction(step.at + heartbeatMicros, step.at + 1.5 * heartbeatMicros, t);
-  for (const message of opacity > 0 ? subjects.values() : []) {
+  const isRecent = step !== null && t - step.at < frame.config.heartbeatMicros + 2 * maxLinkDelay(frame.config);
+  for (const message of isRecent ? subjects.values() : []) {
     const isReceiverDown = frame.nodes.some((node) => node.id === message.to && isNodeDown(node));
     const mayBeMissing = message.isLostInTransit === true || isReceiverDown || isCut(message) || frame.flightCount > frame.flights.length;
     if (message.fate === 'late' || (message.fate === 'sent' && mayBeMissing)) continue;
     const progress = message.fate === 'lost' && !isReceiverDown ? LOST_PROGRESS : 1;
-    visible.push({ message, flight: undefined, isSubject: true, progress, opacity });
+    visible.push({ message, flight: undefined, isSubject: true, progress, opacity: restingOpacity(scene, step!, message) });
   }
   return visible.filter(({ message, flight }) => message.from !== message.to || traffic !== undefined || flight?.waits !== undefined);
 }
@@ -131,8 +143,10 @@ function chooseLabels(scene: BoardScene, layout: ClusterLayout, candidates: read
   const resting: CenteredBox[] = [];
   for (const candidate of sortByPriority(scene, candidates)) {
     const text = candidate.label.lines.join('\n');
-    const isRepeated = texts.has(text) && layout.nodes.size > MAX_NODES_WITH_REPEATED_LABELS;
-    if (isRepeated || chosen.length === MAX_LABELS) continue;
+    const limit = MAX_NODES_WITH_REPEATED_LABELS[candidate.message.detail?.kind === 'votes' ? 'promises' : 'others'];
+    const isRepeated = texts.has(text) && layout.nodes.size > limit;
+    if (hasFaded(candidate)) texts.add(text);
+    if (isRepeated || hasFaded(candidate) || chosen.length === MAX_LABELS) continue;
     const isStill = isResting(candidate) || scene.isPrinted === true;
     const token = isStill ? moveAside(layout, candidate, resting) : candidate;
     if (isStill) resting.push(padBox(token.box, layout.text * 0.3));
@@ -173,7 +187,7 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
   const labeled = chooseLabels(scene, layout, candidates);
   const small: MessageToken[] = [];
   for (const item of visible)
-    if (!labeled.some(({ message }) => message === item.message)) small.push(toSmallToken(layout, item, [...labeled, ...small]));
+    if (!hasFaded(item) && !labeled.some(({ message }) => message === item.message)) small.push(toSmallToken(layout, item, [...labeled, ...small]));
   // Pointing at a disc opens its label in place, and moves no other token.
   const pointed = small.find(({ message }) => message.id === scene.traffic?.pointedFlight);
   if (pointed === undefined) return [...small, ...labeled];
