@@ -28,9 +28,9 @@ test('pressing only Next shows Prepare, Promise, the gap, the no-op and Accept',
   await next(lab, 'no running node knows it yet');
   await next(lab, 'times out');
   await next(lab, 'sends Prepare');
-  await expect(boardText(page, 'Prepare')).toBeVisible();
+  await expect(boardText(page, 'Prepare 2.n1')).toBeVisible();
   await next(lab, 'becomes the leader');
-  await expect(boardText(page, 'Promise')).toBeVisible();
+  await expect(boardText(page, 'Promise 2.n1')).toBeVisible();
   await next(lab, 'adopts');
   await next(lab, 'fills that gap');
   await expect(boardText(page, 'no-op')).toBeVisible();
@@ -38,7 +38,7 @@ test('pressing only Next shows Prepare, Promise, the gap, the no-op and Accept',
   await expect(page.locator('.pseudocode [data-taken]').last()).toContainText(/propose a no-op.*slot 4/);
   expect(await findAxeViolations(page, 'body')).toEqual([]);
   await next(lab, 'sends Accept');
-  await expect(boardText(page, 'Accept')).toBeVisible();
+  await expect(boardText(page, 'Accept 2.n1')).toBeVisible();
 });
 
 test('the keyboard moves by steps, a screen reader hears them, and translated text stays current', async ({ lab, page }) => {

@@ -16,18 +16,18 @@ test('Next plays the events in order, a second press finishes them, and Back rev
 
   await page.keyboard.press('ArrowRight');
   await playUntil('Prepare');
-  await playUntil('no earlier votes');
-  await expect(board).not.toContainText('n1 leader');
+  await playUntil('no votes');
+  await expect(board).not.toContainText('leader, ballot 1.n1');
   await expect(note).toBeVisible();
   await expect(headline).toHaveCSS('opacity', '0');
 
   await page.keyboard.press('ArrowRight');
-  await expect(board).toContainText('n1 leader');
+  await expect(board).toContainText('leader, ballot 1.n1');
   await expect(note).toBeHidden();
   await expect(headline).toContainText('n1 becomes the leader');
 
   await page.keyboard.press('ArrowLeft');
-  await playUntil('n1 candidate');
+  await playUntil('candidate 1.n1');
   await playUntil('Prepare');
   await playUntil('nothing promised');
 });

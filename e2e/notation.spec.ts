@@ -94,7 +94,7 @@ test('the notation survives a reload, and reaches a figure and the projector', a
   await expect.poll(async () => (await lab.run()).notation).toBe('names=S1 ballots=2.5 values=plain words=proposal');
   await page.reload();
   await lab.ready();
-  await expect(lab.clusterPicture()).toContainText('S2 leader');
+  await expect(lab.clusterPicture()).toContainText(/S2.*leader\D+\d\.S?2/);
 
   await lab.command('Export a figure for print…');
   await page.getByRole('radio', { name: 'SVG', exact: true }).click();
@@ -108,7 +108,7 @@ test('the notation survives a reload, and reaches a figure and the projector', a
   const popup = page.waitForEvent('popup');
   await lab.command('Present on two screens');
   const projector = await popup;
-  await expect(projector.locator('.hall-board')).toContainText('S2 leader');
+  await expect(projector.locator('.hall-board')).toContainText(/S2.*leader\D+\d\.S?2/);
   await expectConverted(projector, 'the projector');
 });
 

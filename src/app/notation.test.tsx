@@ -133,13 +133,13 @@ it('prefers the run’s notation to the user’s, and the user’s to the course
   await openScenario(SCENARIO);
   expect(mainText()).toMatch(/E leader.*15/s);
   await openScenario(`notation names=S1\n${SCENARIO}`);
-  expect(mainText()).toContain('S5 leader');
+  expect(mainText()).toContain('S4S5');
   act(() => chooseNotation(''));
   await settle();
-  expect(mainText()).toContain('P5 leader');
+  expect(mainText()).toContain('P4P5');
   act(() => setCourseNotation({}));
   act(() => chooseNotation(''));
   await settle();
-  expect(mainText()).toContain('n5 leader');
+  expect(mainText()).toContain('n4n5');
   expect(await savedHeader()).not.toHaveProperty('notation');
 });

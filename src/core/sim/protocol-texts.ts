@@ -110,9 +110,7 @@ export interface ProtocolHelp {
   readonly checkTitles: Readonly<Partial<Record<string, string>>>;
   /** Help text on membership changes, or null if the user selects a `MembershipPolicy` instead. */
   readonly membershipChanges: string | null;
-  /** Legend of the message shapes and colors. */
-  readonly election: string;
-  readonly replication: string;
+  /** Legend of the colors. */
   readonly colors: string;
   /** Help text for the log grid row that shows which entries are actually chosen. Completes a sentence that ends in "shows". */
   readonly inFact: string;

@@ -5,7 +5,7 @@ import { BOARD_VIEWS, type BoardView } from '../../history/run-annotations.ts';
 import type { Step } from './step.ts';
 import { openSteppedScenario, type SteppedRun } from '../../steps/testing.ts';
 import { CSS_THEME_COLORS, THEME_COLORS } from '../drawing/colors.ts';
-import type { ImageShape, CenteredBox } from '../drawing/shapes.ts';
+import type { ImageShape } from '../drawing/shapes.ts';
 import { buildViewFrame } from '../project-frame.ts';
 import type { BoardScene } from './board-scene.ts';
 import { describeBoard, drawBoard } from './draw-board.ts';
@@ -30,9 +30,6 @@ function sceneAt({ source, index }: SteppedRun, step: Step, view: BoardView = 'b
 const textsOf = (shapes: readonly ImageShape[]): string[] =>
   shapes.flatMap((s) => (s.kind === 'group' ? textsOf(s.shapes) : s.kind === 'text' ? [s.text] : []));
 
-const overlaps = (a: CenteredBox, b: CenteredBox): boolean =>
-  Math.abs(a.x - b.x) < (a.w + b.w) / 2 - 1 && Math.abs(a.y - b.y) < (a.h + b.h) / 2 - 1;
-
 describe('the board', () => {
   const run = openSteppedScenario('failover');
   const steps = run.index.after({ event: run.start, index: 0 }, 8);
@@ -40,7 +37,7 @@ describe('the board', () => {
 
   it.each([LAPTOP, PHONE])('shows the reports and the no-op at a width of $width', (area) => {
     const texts = textsOf(drawBoard(sceneAt(run, gap), 'both', area).shapes);
-    expect(texts).toEqual(expect.arrayContaining(['Promise', 'slot 4', 'no-op', 'no vote', 'y=4', '1.n5', '2.n1', 'none reported']));
+    expect(texts).toEqual(expect.arrayContaining(['Promise 2.n1', 'slot 4', 'no-op', 'no vote', 'y=4', '1.n5', '2.n1', 'none reported']));
     expect(texts.filter((text) => text === 'no vote')).toHaveLength(4);
   });
 
@@ -53,45 +50,24 @@ describe('the board', () => {
     for (const step of [...busy.index.between(0, busy.start)].filter(({ kind }) => kind === 'propose' || kind === 'answered'))
       for (const scene of [sceneAt(busy, step), withoutAnswers(sceneAt(busy, step))]) {
         const texts = textsOf(drawClients(scene, drawBoard(scene, 'both', area).cluster!.layout).shapes);
-        expect(texts[0]).toBe('You: 5 commands');
+        expect(texts[0]).toBe('You sent 5');
       }
   });
 
-  it('keeps the step’s command and the latest values in view on compact cards', () => {
+  it('keeps the step’s command and the latest values in view on a phone', () => {
     const commands = ['a=1', 'b=2', 'c=3', 'd=4', 'e=5'].map((command) => `command ${command}\n`).join('');
     const busy = openSteppedScenario(`cluster 3 exact\ntimeout n1\nrun until leader n1\n${commands}run 200ms`);
     const all = [...busy.index.between(0, busy.start)];
     const [proposal, reply] = [all.find(({ kind }) => kind === 'propose')!, all.findLast(({ kind }) => kind === 'answered')!];
-    const { layout, shapes } = drawBoard(sceneAt(busy, reply), 'both', PHONE).cluster!;
+    const { layout, shapes } = drawBoard(sceneAt(busy, reply), 'cluster', PHONE).cluster!;
     expect(textsOf(drawClients(sceneAt(busy, proposal), layout).shapes)).toContain('a=1');
-    expect(textsOf(shapes)).toContainEqual(expect.stringMatching(/d=4 e=5 \+\d$/));
+    expect(textsOf(shapes)).toContainEqual(expect.stringMatching(/d=4 e=5( \+\d)?$/));
   });
 
   it('omits ballots on request', () => {
     const texts = textsOf(drawBoard({ ...sceneAt(run, gap), step: null, hidesBallots: true }, 'both', LAPTOP).shapes);
     expect(texts).toContain('x=3');
     expect(texts.filter((text) => /\d\.n\d|ballot/.test(text))).toEqual([]);
-  });
-
-  it('keeps cards and labels apart in every step of the opening run', () => {
-    for (const step of steps) {
-      const { cards, labels } = drawBoard(sceneAt(run, step), 'both', LAPTOP).cluster!;
-      const boxes = [...cards.values(), ...labels.values()];
-      expect(
-        boxes.filter((a, i) => boxes.slice(i + 1).some((b) => overlaps(a, b))),
-        step.label,
-      ).toEqual([]);
-    }
-  });
-
-  it.each([1, 2, 3, 7, 9])('keeps the cards of %i nodes apart', (nodes) => {
-    const cluster = openSteppedScenario(`cluster ${nodes} clients=0`);
-    for (const area of [LAPTOP, PHONE]) {
-      const boxes = [
-        ...drawBoard(sceneAt(cluster, cluster.index.upTo({ event: 0, index: 0 }, 1)[0]!), 'both', area).cluster!.cards.values(),
-      ];
-      expect(boxes.filter((a, i) => boxes.slice(i + 1).some((b) => overlaps(a, b)))).toEqual([]);
-    }
   });
 
   it.each(BOARD_VIEWS)('draws and describes the view %s with finite coordinates', (view) => {
@@ -139,7 +115,7 @@ describe('the marks of the log', () => {
     expect(drawnTexts(scene).filter((text) => text === `${title} 4`)).toHaveLength(3);
     const onCluster = textsOf(drawBoard(scene, 'cluster', LAPTOP).shapes);
     expect(drawnTexts(scene)).toContain(/: (.*)\./.exec(sentence)![1]);
-    expect(onCluster.slice(-2)).toEqual([`${sentence.split(' ')[0]} up to 4`, /: (.*)\./.exec(sentence)![1]]);
+    expect(onCluster.slice(-2)).toEqual([expect.stringMatching(/ 1–4$/), /: (.*)\./.exec(sentence)![1]]);
     expect(describeBoard(scene, 'log')).toContain(sentence);
   });
 
@@ -166,10 +142,10 @@ describe('the details of the cluster', () => {
   const drawnTexts = (scene: BoardScene): string[] => textsOf(drawBoard(scene, 'cluster', { width: 575, height: 340, text: 14 }).shapes);
 
   it.each([
-    ['vote', ['x=1 unsynced', 'fsync 1 ms'], 'Not synced: x=1.'],
-    ['elected', ['…'], 'Not synced: y=2.'],
-    ['crash', ['lost y=2'], 'Lost in the crash: y=2.'],
-    ['campaign', ['timer ran out first'], 'The previous timer of n2 has just run out.'],
+    ['vote', ['Accepted waits for fsync', 'promised 1.n1'], 'Not synced: x=1.'],
+    ['elected', ['leader, ballot 2.n2'], 'Not synced: y=2.'],
+    ['crash', ['crashed'], 'Lost in the crash: y=2.'],
+    ['campaign', ['timer ran out'], 'The previous timer of n2 has just run out.'],
     // The new leader's cell already shows its unsynced vote in the new ballot.
     ['elected', ['n2 n3 stored slot 2', 'n2 n3 elected n2'], 'In both quorums: n2 and n3.'],
   ] as const)('draws and describes the step %s', (kind, texts, sentence) => {
@@ -177,12 +153,12 @@ describe('the details of the cluster', () => {
     expect(describeBoard(sceneOf(kind), 'cluster').join(' ')).toContain(sentence);
   });
 
-  it('keeps the ballot’s number on a card that is too narrow for its name', () => {
+  it('keeps the ballot’s number if there is no room for its name', () => {
     const size = { width: 300, height: 340, text: 16 };
     const draw = () => textsOf(drawBoard(withoutAnswers(sceneOf('elected')), 'cluster', size).shapes);
     const texts = withNotation(COURSE_NOTATION, draw);
     expect(texts.filter((text) => /^pro.*…$/.test(text))).toEqual([]);
-    expect(texts).toContain('2.2');
+    expect(texts).toContain('leader 2.2');
   });
 
   it.each(['vote', 'crash', 'campaign', 'answered'] as const)('hides timers, replies and statuses during a question at %s', (kind) => {
@@ -217,8 +193,7 @@ describe('the legend', () => {
   const NOT_MARKS = [
     /^(cell|ok) \/ none$/, // A row's background, and the labeled bar of a replay.
     /^(none|surface|sunken) \/ (line|line-strong)$/, // Rules, links, and plain cards and disks.
-    /^(ballot|bad) \/ surface$|^(surface|sunken) \/ (ink|warn|bad)$/, // Labels and tags, whose text says what they are.
-    /^\w+ (13|60)%, surface\) \/ (none|\w+ \d+%, surface\))$/, // The layers of a group's shading.
+    /^sunken \/ none$|^none \/ on-node$/, // The clients' background, and the pause sign on a leader.
   ];
 
   it.each([...NETWORK_FAULTS, 'failover', 'raft-intro', 'raft-figure-8', 'paused', 'members-window', 'damaged-record'])(

@@ -68,7 +68,7 @@ function computeLayout(area: BoardArea, count: number): ClusterLayout {
   const textFor = (size: Pick<BoardArea, 'width' | 'height'>): number => Math.min(width / size.width, height / size.height);
   const preferred = Math.max(area.text, Math.min(area.text * MAX_TEXT_GROWTH, textFor(ROOMY_AREA)));
   const text = Math.max(area.minText ?? 0, Math.min(preferred, textFor(MIN_AREA)));
-  const minText = area.minText ?? text * 0.75;
+  const minText = area.minText ?? text * 0.82;
   const isCompact = textFor(MIN_FULL_AREA) < text;
   const size = isCompact ? CLIENTS_SIZE.compact : CLIENTS_SIZE.full;
   const h = Math.max(size.h * text, isCompact ? 0 : Math.min(MAX_CLIENTS_HEIGHT * text, CLIENT_BUTTONS_PIXELS));

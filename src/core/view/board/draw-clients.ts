@@ -105,11 +105,12 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
   const shown = chooseCommands(scene, commands, Math.max(1, Math.floor((box.h - titleHeight) / pitch)));
   const sent = frame.userCommandCount ?? commands.length;
   const unlisted = [...others].filter((id) => !shown.some((row) => row.client === id)).length;
-  const ownTitle = sent > shown.length ? `You sent ${sent}` : 'You';
-  const title = isUserOnly ? ownTitle : unlisted === 0 ? 'Clients' : `${others.size} clients`;
+  const ownTitles = sent > shown.length ? [`You sent ${sent}`, `${sent} sent`, 'You'] : ['You'];
+  const titles = isUserOnly ? ownTitles : unlisted === 0 ? ['Clients'] : [`${others.size} clients`, 'Clients'];
   const rowBox = (i: number): CenteredBox => ({ x: box.x, y: titleHeight + (i + 0.5) * pitch, w: box.w - text * 0.7, h: pitch });
   const rows = isUserOnly ? [[USER_CLIENT_ID, box] as const] : shown.map(({ client }, i) => [client, rowBox(i)] as const);
   const titleBox = { x: (box.w + titleHeight) / 2, y: titleHeight * 0.58, w: box.w - titleHeight - text * 0.2 };
+  const title = titles.find((wording) => estimateTextWidth(wording, layout.minText) * BOLD_WIDTH_FACTOR <= titleBox.w) ?? titles.at(-1)!;
   const shapes = [
     // The background hides the ends of lines, and a partition, which does not apply to clients.
     boxShape(box, text * 0.5, { fill: c.sunken }),

@@ -26,7 +26,7 @@ export interface MessageDrawing {
   readonly tokens: readonly ImageShape[];
 }
 
-const DIMMED = 0.25;
+const DIMMED = 0.22;
 /** In multiples of the text size. */
 const ARROWHEAD_LENGTH = 0.7;
 
@@ -38,7 +38,9 @@ export function drawMessages(scene: BoardScene, layout: ClusterLayout, tokens: r
       .filter((token) => !isDot(token))
       .map((token) => makeGroupShape(0, 0, drawLine(scene, layout, token), { opacity: opacityOf(token) })),
     // On paper, a message without a label is only an arrow, which the figure's note names.
-    tokens: tokens.filter(({ label }) => label !== null || scene.isPrinted !== true).map((token) => makeGroupShape(token.box.x, token.box.y, drawToken(scene, layout, token), { opacity: opacityOf(token) })),
+    tokens: tokens
+      .filter(({ label }) => label !== null || scene.isPrinted !== true)
+      .map((token) => makeGroupShape(token.box.x, token.box.y, drawToken(scene, layout, token), { opacity: opacityOf(token) })),
   };
 }
 
@@ -78,7 +80,9 @@ function drawLine(scene: BoardScene, layout: ClusterLayout, token: MessageToken)
     receiver === clients ? 1 - distanceToBox(point, clients) : radius - distanceBetween(point, receiver);
   const pastToken = (point: Point): number => Math.max(distanceToBox(point, box) - length * 1.1, pastReceiver(point));
   const hasArrowhead = label !== null || scene.isPrinted === true;
-  const arrowhead = hasArrowhead ? drawArrowhead(ahead, flight === undefined || label === null ? pastReceiver : pastToken, length, color) : [];
+  const arrowhead = hasArrowhead
+    ? drawArrowhead(ahead, flight === undefined || label === null ? pastReceiver : pastToken, length, color)
+    : [];
   if (flight === undefined) return [pathShape(pathOf(track.points), solid), ...arrowhead];
   // The dashes start at the receiver, so that they stay still while the token moves.
   const dashed = pathShape(pathOf(ahead.toReversed()), {

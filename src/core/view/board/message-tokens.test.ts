@@ -38,7 +38,7 @@ describe('the token of a message', () => {
   it('does not appear at the receiver if the network has lost it', () => {
     const { frame, step, ...scene } = sceneOf('propose');
     const messages = step!.messages!.map((message, i) => (i === 0 ? { ...message, isLostInTransit: true as const } : message));
-    const tokens = tokensOf({ ...scene, frame: { ...frame, flights: [] }, step: { ...step!, messages } });
+    const tokens = tokensOf({ ...scene, frame: { ...frame, flights: [], flightCount: 0 }, step: { ...step!, messages } });
     expect(tokens.map(({ message }) => message.id)).toEqual([messages[1]!.id]);
   });
 

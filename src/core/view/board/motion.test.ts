@@ -39,11 +39,11 @@ describe('the motion between two steps', () => {
   const intro = openSteppedScenario('intro');
 
   it.each([
-    { from: 0, to: 8, cause: /Promise no earlier votes/, effect: /n1 leader/ },
-    { from: 23, to: 27, cause: /Accept 1: x=1/, effect: /Accepted waits/ },
-    { from: 34, to: 36, cause: /Reply/, effect: /done/ },
-    { from: 45, to: 52, cause: /timer: \S+ ms left/, effect: /n2 candidate/ },
-    { from: 53, to: 58, cause: /Promise/, effect: /n2 leader/ },
+    { from: 0, to: 8, cause: /Promise 1.n1 no votes/, effect: /leader, ballot 1.n1/ },
+    { from: 23, to: 27, cause: /Accept 1.n1 slot 1: x=1/, effect: /Accepted waits/ },
+    { from: 34, to: 36, cause: /Reply/, effect: /x=1 done/ },
+    { from: 45, to: 52, cause: /crashed/, effect: /candidate 2.n2/ },
+    { from: 53, to: 58, cause: /Promise/, effect: /leader, ballot 2.n2/ },
   ])('shows $cause before $effect, and Back reverses that', ({ from, to, cause, effect }) => {
     const texts = play(intro, at(from), at(to)).map(textOf);
     const before = texts.slice(
@@ -89,14 +89,15 @@ describe('the motion between two steps', () => {
     expect(distances[0]! - distances.at(-1)!).toBeGreaterThan(50);
   });
 
-  it('runs a timer down, and names the heartbeat that resets it', () => {
+  it('runs a timer down, and shows the heartbeat that resets it', () => {
     const scenes = play(intro, at(99), at(120));
     const timeLeft = scenes.map(({ frame, t }) => frame.nodes[2]!.timeout!.dueAt - t);
     const reset = scenes.findIndex(
       ({ frame }, k) => k > 0 && frame.nodes[2]!.timeout!.setAt > scenes[k - 1]!.frame.nodes[2]!.timeout!.setAt,
     );
     expect(timeLeft[reset - 1]).toBeLessThan(timeLeft[0]!);
-    expect(textOf(scenes[reset - 1]!)).toContain('Heartbeat');
+    const { tokens } = drawBoard(scenes[reset - 1]!, 'both', LAPTOP).cluster!;
+    expect(tokens.map(({ message }) => `${message.name} to ${message.to}`)).toContain('Heartbeat to 3');
   });
 
   it('plays only the end of a long way', () => {

@@ -163,8 +163,6 @@ export const PAXOS_HELP: ProtocolHelp = {
   switches: PAXOS_RULE_SWITCHES,
   checkTitles: PAXOS_CHECK_TITLES,
   membershipChanges: null,
-  election: 'Phase 1: leader election',
-  replication: 'Phase 2: voting on a value',
   colors: 'Cells and messages have the color of the node that owns their ballot',
   inFact: 'the entries that are chosen according to the votes on disk',
   marks: {},

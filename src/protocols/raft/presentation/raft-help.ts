@@ -44,8 +44,6 @@ export const RAFT_HELP: ProtocolHelp = {
   switches: RAFT_RULE_SWITCHES,
   checkTitles: RAFT_CHECK_TITLES,
   membershipChanges: 'Raft adds or removes one server directly. Any other change goes through joint consensus.',
-  election: 'Leader election',
-  replication: 'Log replication',
   colors: 'Cells and messages have the color of their term',
   inFact: 'the entries that are committed according to the disks',
   marks: {
