@@ -15,10 +15,10 @@ function requestAt(event: number, ui: Partial<UiState>) {
   } as unknown as RunState);
 }
 
-it('asks for the board only where one is shown', () => {
-  expect(requestAt(0, { view: 'panels' }).view).toBeNull();
-  expect(requestAt(0, { view: 'panels', embed: true }).view).toBe('both');
-  expect(requestAt(0, { view: 'panels', lecture: 'desk' }).view).toBe('both');
+it('asks for steps in every frame only where captions are shown', () => {
+  expect(requestAt(0, { view: 'panels' }).onlyAtSteps).toBe(true);
+  expect(requestAt(0, { view: 'panels', embed: true })).toEqual({ view: 'both', slots: [] });
+  expect(requestAt(0, { view: 'panels', lecture: 'desk' })).toEqual({ view: 'both', slots: [] });
 });
 
 it('shows a bookmark’s view only at its event, also in a lecture', () => {
