@@ -30,6 +30,7 @@ const CORE_ORDER = [
   'history',
   'view',
   'steps',
+  'scripts',
   'table',
   'trace',
   'scenario',

@@ -10,7 +10,7 @@ import { useUiState } from '../ui/state/ui-state.ts';
 
 const UNATTENDED_MINUTES = 3;
 const CHECK_INTERVAL_MS = 10_000;
-const ACTION_REQUESTS: ReadonlySet<EngineRequest['type']> = new Set(['input']);
+const ACTION_REQUESTS: ReadonlySet<EngineRequest['type']> = new Set(['input', 'run-script', 'continue-story']);
 
 export function installAutoPause(): void {
   pauseForMenus();

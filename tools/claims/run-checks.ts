@@ -72,10 +72,14 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
   },
   summary(claim, scene) {
     scene.ensureSupport(claim);
-    ensure(
-      scene.run.journal.every((entry) => entry.event < scene.count),
-      'the run has a later input',
-    );
+    const { journal } = scene.run;
+    const script = journal.findLast((entry) => entry.event < scene.count)?.script;
+    if (claim.endsChapter === true) ensure(script?.isChapter === true && script.stageEnds.at(-1) === scene.count, 'no chapter ends here');
+    else
+      ensure(
+        journal.every((entry) => entry.event < scene.count),
+        'the run has a later input',
+      );
     const leaders = scene.nodes.filter((n) => n.status === 'up' && hasRole(n, 'leader'));
     const highest = leaders.find((n) => leaders.every((other) => !isAbove(other.ballot, n.ballot)));
     ensureEqual(claim.leader, highest === undefined ? null : { node: highest.id, ballot: highest.ballot }, 'leader');

@@ -18,8 +18,8 @@ import { useRunState, type Permissions, type RunState } from '../../ui/state/run
 import { crashAtNextWrite } from '../../ui/state/run-until.ts';
 import { openDrawer, useUiState } from '../../ui/state/ui-state.ts';
 import { VIEW_COMMANDS } from './view-commands.ts';
-import { crashLeaderMidWrite } from '../../ui/state/step-playback.ts';
 import { hasNetworkFault } from '../../core/view/describe-cluster.ts';
+import { runScript } from '../../ui/state/scripts.ts';
 
 const isolateNode = (node: number): Promise<void> => sendSimInput({ kind: 'isolate', node });
 const hasLeader = ({ frame }: RunState): boolean => (frame?.leader ?? null) !== null;
@@ -39,7 +39,7 @@ export const CLUSTER_COMMANDS = {
     menu: { name: 'Experiment', order: 20 },
     isEnabled: hasLeader,
     needs: ['commands', 'messages', 'crashes'],
-    run: crashLeaderMidWrite,
+    run: () => runScript('gap'),
   },
   isolateLeader: {
     label: 'Isolate the leader',

@@ -53,7 +53,12 @@ async function switchProtocol(protocol: ProtocolName): Promise<void> {
   const { findBuiltInScenario } = await import('../../core/scenario/built-in-scenarios.ts');
   // Changing the protocol of an opening story tells the same story.
   const storyOf = (name: ProtocolName): BuiltInScenario => findBuiltInScenario(protocolInfoOf({ protocol: name }).texts.storyId)!;
-  if (state.run?.title === storyOf(state.frame.config.protocol ?? DEFAULT_PROTOCOL).title)
+  const stories = [
+    storyOf(state.frame.config.protocol ?? DEFAULT_PROTOCOL),
+    findBuiltInScenario('intro')!,
+    findBuiltInScenario('raft-intro')!,
+  ];
+  if (stories.some(({ title }) => title === state.run?.title))
     return void (await openAndPlayScenario(storyOf(protocol).title, storyOf(protocol).text));
   // This also drops the broken rules that the other protocol does not have.
   const config = applyDraftToConfig(state.frame.config, { fields: { protocol }, switches: null });

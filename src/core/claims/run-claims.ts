@@ -41,8 +41,8 @@ export interface RunClaims {
   routine: { slots: readonly Slot[]; commands: number; isChosen: boolean };
   /** This much time has passed since the claim's first event. */
   'time-passes': { micros: Micros };
-  /** The run has no later input, and `leader` is the leader with the highest ballot among the nodes that are up. */
-  summary: { leader: { readonly node: NodeId; readonly ballot: Ballot } | null };
+  /** The run has no later input, unless `endsChapter`. `leader` is the leader with the highest ballot among the nodes that are up. */
+  summary: { leader: { readonly node: NodeId; readonly ballot: Ballot } | null; endsChapter?: true };
   /** These nodes are up and have applied exactly the log up to `slot`. `values` are all their keys, or null if they are not shown. */
   agreed: { nodes: readonly NodeId[]; slot: Slot; values: readonly (readonly [string, string])[] | null };
   /** The members in `behind` are up and have applied less than another node that is up. Those in `stopped` are not up. */

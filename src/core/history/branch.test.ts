@@ -50,7 +50,7 @@ describe('branches', () => {
     const { at } = t.shown;
     const next = t.nextAt()!;
     const done = t.act({ kind: 'heal' }, at + 1_000_000_000);
-    expect(done.ok && done.value.entry.at).toBe(next);
+    expect(done.ok && done.value.entries[0]!.at).toBe(next);
     expect(t.forward()!.happening.kind).toBe('input');
   });
 

@@ -5,6 +5,7 @@ import type { Keyframe } from './keyframes.ts';
 import type { Moment } from './moment.ts';
 import type { RunBranch } from './run.ts';
 import type { Timeline } from './timeline.ts';
+import { countAppliedInputs } from './running-script.ts';
 
 /** The digest of a branch after `event` events, used to verify a replay. */
 export interface TraceDigest {
@@ -43,13 +44,17 @@ export interface Branch {
 
 export const uninheritedInputs = (b: Branch): readonly InputJournalEntry[] => b.journal.slice(b.inherited);
 
-/** True if the branch has scripted inputs that its execution has not reached yet. */
-export const hasPendingInputs = (b: Branch): boolean => (b.journal.at(-1)?.event ?? -1) >= b.tipEvent;
+/** Returns the inputs that the branch's execution has not reached yet. */
+export const pendingInputs = ({ journal, tipEvent }: Branch): InputJournalEntry[] => journal.slice(countAppliedInputs(journal, tipEvent));
+
+/** Returns the event at which an action with this first input began. A script can wait before its first input. */
+export const actionStartOf = ({ event, script, joined }: InputJournalEntry): EventNumber =>
+  script === undefined || script.role === 'touch' || joined === true ? event : script.start;
 
 /** Returns the inputs of the last applied user action, or an empty list. A user action can consist of several inputs. */
 export function inputsOfLastUserAction({ journal, tipEvent }: Branch): readonly InputJournalEntry[] {
   let end = journal.length;
-  while (end > 0 && journal[end - 1]!.event >= tipEvent) end--;
+  while (end > 0 && actionStartOf(journal[end - 1]!) >= tipEvent) end--;
   let from = Math.max(0, end - 1);
   while (from > 0 && journal[from]!.joined === true) from--;
   return journal.slice(from, end);
@@ -153,7 +158,7 @@ export const branchInputsFrom = (b: Branch, event: EventNumber): readonly InputJ
 export function findDivergingInput(b: Branch): { readonly entry: InputJournalEntry; readonly without: boolean } | null {
   if (b.parent === null) return null;
   const own = b.journal[b.inherited];
-  if (own?.event === b.forkEvent) return { entry: own, without: false };
+  if (own !== undefined && actionStartOf(own) === b.forkEvent) return { entry: own, without: false };
   const parentEntry = b.parent.journal.find((e) => e.event === b.forkEvent);
   return parentEntry === undefined ? null : { entry: parentEntry, without: true };
 }

@@ -4,6 +4,7 @@ import type { RunAnnotations } from './run-annotations.ts';
 import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
 import type { Timeline } from './timeline.ts';
+import type { EventNumber } from '../../base/units.ts';
 
 /** Notified of each event that extends a branch (also while a run is restored), and of each new branch before its first event. */
 export interface TimelineObserver {
@@ -27,10 +28,12 @@ export interface TimelineOptions {
   readonly first?: { readonly id: number; readonly name: string };
 }
 
-/** The result of recording a user input, which the next `Timeline.forward()` call applies. */
+/** The result of recording a user's action. `Timeline.forward()` applies each input when it is due. */
 export interface JournaledAction {
-  readonly entry: InputJournalEntry;
+  readonly entries: readonly InputJournalEntry[];
   readonly branch: Branch;
   /** True if the input created a new branch, because it was not at the end of the run. */
   readonly forked: boolean;
+  /** The event from which the branch's pending inputs were removed, or null. */
+  readonly replacedFrom: EventNumber | null;
 }

@@ -8,7 +8,8 @@ import { makeRunAnnotations, type Bookmark } from './run-annotations.ts';
 import {
   explainBlockedBranch,
   findInputError,
-  hasPendingInputs,
+  actionStartOf,
+  pendingInputs,
   inputsOfLastUserAction,
   isEmptyBranch,
   recordDigestIfDue,
@@ -197,23 +198,34 @@ export class Timeline {
     return moment;
   }
 
-  /**
-   * Records an input at the displayed event. Time `at` is clamped between the previous and next events. Forks if the branch has later
-   * events or pending scripted inputs. `joined` adds the input to the previous user action.
-   */
+  /** Returns the time closest to `at` at which an input can follow the displayed event. */
+  clampInputTime(at: Micros): Micros {
+    return Math.max(this.shown.at, Math.min(at, this.shown.world.nextAt() ?? at));
+  }
+
+  /** Records one input at the displayed event. */
   act(input: SimulationInput, at: Micros, joined = false): Result<JournaledAction> {
+    return this.record([{ event: this.shown.event, at: this.clampInputTime(at), input }], joined);
+  }
+
+  /**
+   * Records inputs from the displayed event on, as one action or `joined` to the previous one. Forks if the branch has later events or
+   * pending inputs, except that the pending inputs of the user's last script are replaced.
+   */
+  record(inputs: readonly InputJournalEntry[], joined = false): Result<JournaledAction> {
+    const { input } = inputs[0]!;
     const rejection = findInputError(input, this.current, this.atTip ? this.live : null);
     if (rejection !== null) return errorResult(rejection);
-    const { shown } = this;
-    const time = Math.max(shown.at, Math.min(at, shown.world.nextAt() ?? at));
-    const entry: InputJournalEntry = { event: shown.event, at: time, input, ...(joined ? { joined } : {}) };
-    const forked = !this.atTip || hasPendingInputs(this.current);
+    const pending = pendingInputs(this.current);
+    const isReplaceable = pending.length <= this.userInputCountOf(this.current) && pending.every(({ script }) => script !== undefined);
+    const forked = !this.atTip || !isReplaceable;
     if (forked) {
       const forkResult = this.fork(this.past ?? this.live.clone(), this.nameOf(input, false));
       if (!forkResult.ok) return forkResult;
-    }
-    this.current.journal.push(entry);
-    return ok({ entry, branch: this.current, forked });
+    } else this.current.journal.length -= pending.length;
+    const entries = inputs.map((entry, i): InputJournalEntry => (joined || i > 0 ? { ...entry, joined: true } : entry));
+    this.current.journal.push(...entries);
+    return ok({ entries, branch: this.current, forked, replacedFrom: forked ? null : (pending[0]?.event ?? null) });
   }
 
   get userInputCount(): number {
@@ -241,12 +253,13 @@ export class Timeline {
     const [first] = action;
     if (first === undefined) return ok(action);
     const { current } = this;
-    if (current.parent !== null && current.journal[current.inherited] === first && first.event === current.forkEvent) {
+    const start = actionStartOf(first);
+    if (current.parent !== null && current.journal[current.inherited] === first && start === current.forkEvent) {
       this.switchTo(current.parent.id);
-      this.seek(first.event);
+      this.seek(start);
       return ok(action);
     }
-    const forkResult = this.fork(this.momentAt(first.event), this.nameOf(first.input, true));
+    const forkResult = this.fork(this.momentAt(start), this.nameOf(first.input, true));
     return forkResult.ok ? ok(action) : forkResult;
   }
 

@@ -25,6 +25,8 @@ const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
 };
 /** The conditions that must hold, in order, when each scenario continues without inputs. */
 const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
+  story: ['election'],
+  'raft-story': ['election'],
   intro: ['applied 2 on n3'],
   'raft-intro': ['applied 4 on n3'],
   failover: ['election n1', 'no-op 4'],

@@ -7,7 +7,7 @@ export { DEFAULT_SCENARIO, type BuiltInScenario } from './first-visit-scenarios.
 
 /** The IDs in display order, with one array for each group. */
 const ORDER = [
-  ['intro', 'raft-intro', 'failover', 'calm', 'nine-nodes'],
+  ['story', 'raft-story', 'intro', 'raft-intro', 'failover', 'calm', 'nine-nodes'],
   ['leader-dies', 'duelling', 'by-hand', 'paused', 'churn', 'lazy', 'basic'],
   [
     'lost-accept',

@@ -6,6 +6,7 @@ import type { WorldConfig, AnyProtocol } from './types.ts';
 import type { ConfigFieldName } from './config.ts';
 import type { StandingLoss } from './standing-loss.ts';
 import type { AnyRuleSwitch } from './protocol-registry.ts';
+import type { ScriptMark } from './script-mark.ts';
 
 export type SimulationInput =
   /** Changes a configuration field while the simulation runs. */
@@ -86,6 +87,8 @@ export interface InputJournalEntry {
    * files.
    */
   readonly joined?: true;
+  /** Set if a script planned the input, or continues after it. */
+  readonly script?: ScriptMark;
 }
 
 /**

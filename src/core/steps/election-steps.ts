@@ -4,7 +4,7 @@ import { formatBallot, sameBallot, type Ballot } from '../../consensus/index.ts'
 import type { ClaimFields } from '../claims/claim.ts';
 import type { ElectionTrigger, Occasion, VoteRefusal } from '../claims/election-claims.ts';
 import { isQuorum, makeTally, membersOf, type Round } from '../claims/parts.ts';
-import { isConfiguredWitness, isUnsafeConfig } from '../sim/index.ts';
+import { isConfiguredWitness, isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';
 import { claimRetryBehind } from './client-steps.ts';
 import { claimFenced, claimReach, claimUnawareOfRemoval, reachOf, runningLeaders } from './connectivity.ts';
 import {
@@ -18,7 +18,7 @@ import {
   type Claims,
   type StepContext,
 } from './step-context.ts';
-import { claimMissing, electoratesOf, findMissingReplies, findReplies } from './waits.ts';
+import { claimMissing, electoratesOf, findMissingReplies, findReplies, messageTypesOf } from './waits.ts';
 
 function occasionOf({ record: { happening } }: StepContext): Occasion {
   if (happening.kind === 'timer') return 'timeout';
@@ -101,6 +101,17 @@ export function explainElectionRequest(
   if (c.memory.takeExpected(`request ${node} ${formatBallot(ballot)}`) === null || c.protocol.counted(c.world, round) === null) return [];
   const messages = sentMessages(c, (f) => c.protocol.roleIn(round, f.message) === 'request');
   return [claim(c, 'election-request', { node, ballot, messages, ...details })];
+}
+
+/** In the story, the first node that supports another one gets a step. */
+export function explainFirstPromise(c: StepContext): Claims {
+  const { record, world, memory } = c;
+  if (record.written.length === 0 || record.happening.kind !== 'deliver') return [];
+  const { flight } = record.happening;
+  if (flight.from === flight.to || flight.message.type !== messageTypesOf(world, 'election').request) return [];
+  const { notes } = nodeStateReaderOf(world).common(record);
+  const isFirst = notes.some(({ kind }) => kind === 'supported') && memory.takeExpected('first promise') !== null;
+  return isFirst ? [claim(c, 'handled', { message: toMessageRef(flight), outcome: 'promised' })] : [];
 }
 
 /** Only the first refusal that will reach a waiting candidate gets a step. */

@@ -84,7 +84,7 @@ function explainClientLoss(c: StepContext, { invariant, slot }: Violation): Clai
   return isUncertain || REPLY_INVARIANTS.has(invariant) ? [] : [claim(c, 'no-loss-yet', { slot })];
 }
 
-export function summarizeRun(c: StepContext, violation: Violation | null): Claims {
+export function summarizeRun(c: StepContext, violation: Violation | null, endsChapter = false): Claims {
   const { world } = c;
   const [leader] = runningLeaders(world);
   const running = world.nodes.filter((n) => n.status === 'up');
@@ -99,7 +99,10 @@ export function summarizeRun(c: StepContext, violation: Violation | null): Claim
     s.client === USER_CLIENT_ID ? (findPendingCommand(world, { ...s, session: s.id }) ?? []) : [],
   );
   return [
-    claim(c, 'summary', { leader: leader === undefined ? null : { node: leader, ballot: ballotOf(world, leader) } }),
+    claim(c, 'summary', {
+      leader: leader === undefined ? null : { node: leader, ballot: ballotOf(world, leader) },
+      ...(endsChapter && { endsChapter }),
+    }),
     claim(c, 'agreed', { nodes: current.map((n) => n.id), slot, values }),
     ...(violation === null ? [] : [claim(c, 'went-on', { invariant: violation.invariant, slot: violation.slot }, [violation.event])]),
     ...(behind.length + stopped.length === 0 ? [] : [claim(c, 'not-current', { behind, stopped })]),

@@ -32,6 +32,7 @@ import {
   type AnyWorld,
 } from '../sim/index.ts';
 import { ProtocolRegistry, type HasProtocolName } from '../sim/protocol-registry.ts';
+import type { StoryCaptions } from './story/caption.ts';
 
 export type Claims = readonly Claim[];
 
@@ -48,6 +49,8 @@ export interface StepContext<P extends AnyProtocol = AnyProtocol> {
 
 export interface ProtocolSteps<P extends AnyProtocol> {
   readonly words: StepWords;
+  /** Set if the protocol has a story. */
+  readonly captions?: StoryCaptions;
   /** Whether choosing an entry also chooses all entries before it. */
   readonly choosesPrefix: boolean;
   /** Returns the steps for one note of the acting node. Notes come in causal order, and so do their steps. */

@@ -1,9 +1,9 @@
 // Groups a sequence of events into steps. Notable events become steps of their own, and everything between them is summarized as routine.
-import { capitalize, USER_CLIENT_ID, type EventNumber, type Slot } from '../../base/index.ts';
+import { USER_CLIENT_ID, type EventNumber, type Slot } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { protocolStepsOf, claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
 import type { Claim } from '../claims/claim.ts';
-import { slotsOf, type SlotEntry, type SlotVote, type Vocabulary } from '../claims/parts.ts';
+import { slotsOf, type SlotVote, type Vocabulary } from '../claims/parts.ts';
 import type { Moment } from '../history/moment.ts';
 import {
   isUnsafeConfig,
@@ -13,82 +13,23 @@ import {
   type InputJournalEntry,
   type NodeEvent,
   type WorldConfig,
-  type SimulationInput,
 } from '../sim/index.ts';
 import type { Step, StepContent } from '../view/board/step.ts';
 import { findClientSteps } from './client-steps.ts';
 import { explainConnectivity, findNodeWithQuorum } from './connectivity.ts';
-import { explainFollowing } from './election-steps.ts';
+import { explainFirstPromise, explainFollowing } from './election-steps.ts';
 import { claimQueued, explainCrash, explainDropped, explainInput, explainWatchedMessage, watchSentMessage } from './input-steps.ts';
 import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyChosen } from './proposal-steps.ts';
 import { renderStep } from './render-step.ts';
 import { explainStart, explainViolation, summarizeRun } from './run-steps.ts';
 import { StepMemory } from './step-memory.ts';
-
-const NORMAL_OPERATION = 'Normal operation';
-
-const INPUT_EPISODES: Readonly<Partial<Record<SimulationInput['kind'], string>>> = {
-  partition: 'Partition',
-  isolate: 'Partition',
-  cut: 'Link cut',
-  'drop-every': 'Message loss',
-  heal: 'Healing',
-  mend: 'Healing',
-  'stop-dropping': 'Healing',
-  pause: 'Pause',
-  resume: 'Recovery',
-  'free-disk': 'Recovery',
-  'power-failure': 'Power failure',
-  'set-node-sync': 'Disk speed',
-  stall: 'Disk speed',
-  'break-rule': 'Broken rule',
-};
-
-/** The episodes to which an election belongs. */
-const ELECTIONS: ReadonlySet<string> = new Set(['Failover', 'Transfer', 'Power failure']);
-
-const isRead = ({ entry }: SlotEntry): boolean => entry.type === 'commands' && entry.commands.every((c) => c.operation.op === 'get');
-
-function episodeOf(headline: Claim, current: string, t: Vocabulary): string {
-  switch (headline.kind) {
-    case 'start':
-    case 'summary':
-    case 'violation':
-    case 'transfer':
-      return capitalize(headline.kind);
-    case 'input':
-      return INPUT_EPISODES[headline.input.kind] ?? (headline.input.kind === 'set' ? 'New setting' : current);
-    case 'crash':
-      return headline.wasLeader ? 'Failover' : 'Crash';
-    case 'node-added':
-      return 'New members';
-    case 'restart':
-      return 'Recovery';
-    case 'pre-vote':
-    case 'campaign':
-      return ELECTIONS.has(current) ? current : 'Election';
-    case 'two-leaders':
-      return 'Two leaders';
-    case 'request':
-      return headline.commands.every((c) => c.operation.op === 'get') ? 'Read' : 'Write';
-    case 'propose':
-      return current !== 'Election' || headline.isRecovery ? current : headline.entries.every(isRead) ? 'Read' : 'Write';
-    case 'change':
-      return headline.stage === 'handed-over' ? current : 'New members';
-    case 'checkpoint':
-      return capitalize(t.checkpoint);
-    case 'routine':
-    case 'time-passes':
-      return NORMAL_OPERATION;
-    default:
-      return current;
-  }
-}
+import { episodeOf, NORMAL_OPERATION } from './episodes.ts';
+import { listChapterEnds } from './story/progress.ts';
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
 const ROUTINE_INTERVAL_EVENTS = 512;
 /** Each stretch of this many events has a step, unless the run has settled. That bounds the search for the next step. */
-export const CHAPTER_EVENTS = 4 * ROUTINE_INTERVAL_EVENTS;
+export const BLOCK_EVENTS = 4 * ROUTINE_INTERVAL_EVENTS;
 /** Fewer routine commands than this get no summary before a notable step. */
 const MIN_ROUTINE_COMMANDS = 3;
 /** The summary comes an election timeout after the last step, or after this many events if that is sooner. */
@@ -128,7 +69,9 @@ export class StepDetector {
   /** The run's last step, unless another step follows. */
   summary: Step | null = null;
   private readonly moment: Moment;
-  private readonly lastInput: EventNumber;
+  private readonly chapterEnds: readonly EventNumber[];
+  /** The run cannot settle before its last input or the end of its last chapter. */
+  private readonly lastPlannedEvent: EventNumber;
   private readonly base: Omit<StepContext, 'record'>;
   private readonly vocabulary: Vocabulary;
   private config: WorldConfig;
@@ -147,13 +90,15 @@ export class StepDetector {
     const { world, checks } = moment;
     const protocol = protocolStepsOf(world.config);
     this.moment = moment;
-    this.lastInput = journal.at(-1)?.event ?? -1;
+    this.chapterEnds = listChapterEnds(journal);
+    this.lastPlannedEvent = Math.max(journal.at(-1)?.event ?? -1, ...this.chapterEnds);
     this.base = { world, checks, protocol, memory: new StepMemory(world, protocol.configurations(world)) };
     this.vocabulary = { ...protocolUiTextsOf(world.config), ...protocol.words };
     this.config = world.config;
     this.last = this.lastActivity = this.position();
     if (world.events > 0) return;
     this.base.memory.expect('next command');
+    if (journal[0]?.script?.name === 'election') this.base.memory.expect('first promise');
     this.add([explainStart(world, protocol)], this.last);
   }
 
@@ -167,6 +112,7 @@ export class StepDetector {
     const found = this.findSteps(c).filter((claims) => claims.length > 0);
     const { violation } = this.moment;
     if (violation?.event === record.number) found.push(explainViolation(c, violation));
+    else if (this.chapterEnds.includes(world.events)) found.push(summarizeRun(c, violation, true));
     memory.finishEvent(record);
     this.config = world.config;
     if (found.length === 0) return this.observeRoutine(c);
@@ -211,7 +157,8 @@ export class StepDetector {
     steps.push(...findClientSteps(c));
     const first = steps.findIndex((claims) => claims.length > 0);
     if (first >= 0) steps[first] = [...steps[first]!, ...claimQueued(c)];
-    return [explainWatchedMessage(c, first >= 0), ...steps];
+    const watched = explainWatchedMessage(c, first >= 0);
+    return [watched.length > 0 ? watched : explainFirstPromise(c), ...steps];
   }
 
   // Messages that are dropped one after another share one step.
@@ -271,8 +218,8 @@ export class StepDetector {
     if (this.summary !== null) return;
     const { event, at } = this.lastActivity;
     const isQuiet = events - event >= MAX_EVENTS_BEFORE_SUMMARY || now - at >= config.electionTimeoutMicros;
-    if (isQuiet && this.lastInput < events && !awaitsFirstRetry(c)) this.settle(c);
-    else if (events % CHAPTER_EVENTS === 0 && sinceStep >= CHAPTER_EVENTS / 2) {
+    if (isQuiet && this.lastPlannedEvent < events && !awaitsFirstRetry(c)) this.settle(c);
+    else if (events % BLOCK_EVENTS === 0 && sinceStep >= BLOCK_EVENTS / 2) {
       const passes = claim(c, 'time-passes', { micros: now - this.last.at }, [Math.max(0, this.last.event - 1), c.record.number]);
       this.add([[passes, ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : [])]], this.position());
     }
@@ -312,7 +259,7 @@ export class StepDetector {
   private add(found: readonly Claims[], position: Position): void {
     for (const [index, claims] of found.entries()) {
       const step = this.makeStep(claims, position, index);
-      this.episode = step.episode;
+      this.episode = step.kind === 'summary' ? NORMAL_OPERATION : step.episode;
       watchSentMessage(this.base, step);
       this.forgetRoutine(claims);
       this.steps.push(step);

@@ -1,17 +1,19 @@
-// Random access to the steps of a branch. The events are divided into chapters of equal length, and a chapter's steps are a pure function
-// of that chapter and a few events before it. Finding a step therefore takes the same time anywhere in a run of any length.
+// Random access to the steps of a branch. The events are divided into blocks of equal length, and a block's steps are a pure function
+// of that block and a few events before it. Finding a step therefore takes the same time anywhere in a run of any length.
 import type { EventNumber } from '../../base/index.ts';
 import type { Moment } from '../history/moment.ts';
 import type { InputJournalEntry } from '../sim/index.ts';
 import { compareStepPositions, type Step, type StepPosition } from '../view/board/step.ts';
 import { findSkippedRule } from './skipped-rule.ts';
-import { CHAPTER_EVENTS, StepDetector } from './step-detector.ts';
+import { BLOCK_EVENTS, StepDetector } from './step-detector.ts';
 import { TOPIC_INTERVAL_EVENTS } from './step-memory.ts';
-import { applyStory, type Story } from './story.ts';
+import { narrateSteps, type Narration } from './story/narrate.ts';
+import { countAppliedInputs, findRunningScript } from '../history/running-script.ts';
+import { actionStartOf } from '../history/branch.ts';
 
-/** Detection starts this many events before a chapter, to learn which proposals and topics are in progress. */
+/** Detection starts this many events before a block, to learn which proposals and topics are in progress. */
 const WARM_UP_EVENTS = TOPIC_INTERVAL_EVENTS;
-const MAX_CACHED_CHAPTERS = 8;
+const MAX_CACHED_BLOCKS = 24;
 
 export interface StepSource {
   readonly journal: readonly InputJournalEntry[];
@@ -19,35 +21,35 @@ export interface StepSource {
   momentAt(event: EventNumber): Moment;
 }
 
-interface Chapter {
+interface Block {
   readonly steps: readonly Step[];
-  /** True if the run cannot continue beyond this chapter. */
+  /** True if the run cannot continue beyond this block. */
   readonly isLast: boolean;
-  /** True if the run has settled by the end of the chapter. Its last step, here or in an earlier chapter, is then the summary. */
+  /** True if the run has settled by the end of the block. Its last step, here or in an earlier block, is then the summary. */
   readonly isSettled: boolean;
 }
 
-/** Chapter `n` has the steps after more than `n × CHAPTER_EVENTS` events. Chapter 0 also has the start. */
-const chapterOf = (event: EventNumber): number => Math.max(0, Math.ceil(event / CHAPTER_EVENTS) - 1);
+/** Block `n` has the steps after more than `n × BLOCK_EVENTS` events. Block 0 also has the start. */
+const blockOf = (event: EventNumber): number => Math.max(0, Math.ceil(event / BLOCK_EVENTS) - 1);
 
 /** The steps of one journal, including those of events that the run has not executed yet. Create a new index when the journal changes. */
 export class StepIndex {
   private readonly source: StepSource;
-  private readonly story: Story | undefined;
-  private readonly chapters = new Map<number, Chapter>();
+  private readonly narration: Narration | undefined;
+  private readonly blocks = new Map<number, Block>();
 
-  constructor(source: StepSource, story?: Story) {
+  constructor(source: StepSource, narration?: Narration) {
     this.source = source;
-    this.story = story;
+    this.narration = narration;
   }
 
   /** Returns the first `count` steps after the position. Once a step is found, the search ends about `maxEvents` events away. */
   after(position: StepPosition, count: number, maxEvents = Infinity): Step[] {
     const steps: Step[] = [];
-    for (let n = chapterOf(position.event); steps.length < count; n++) {
-      const chapter = this.chapter(n);
-      steps.push(...chapter.steps.filter((step) => compareStepPositions(step, position) > 0));
-      if (chapter.isLast || chapter.isSettled || (steps.length > 0 && n >= chapterOf(position.event + maxEvents))) break;
+    for (let n = blockOf(position.event); steps.length < count; n = this.nextBlock(n)) {
+      const block = this.block(n);
+      steps.push(...block.steps.filter((step) => compareStepPositions(step, position) > 0));
+      if (block.isLast || block.isSettled || (steps.length > 0 && n >= blockOf(position.event + maxEvents))) break;
     }
     return steps.slice(0, count);
   }
@@ -55,47 +57,61 @@ export class StepIndex {
   /** Returns the last `count` steps at or before the position, in order. `maxEvents` limits the search as in `after`. */
   upTo(position: StepPosition, count: number, maxEvents = Infinity): Step[] {
     const steps: Step[] = [];
-    for (let n = chapterOf(position.event); n >= 0 && steps.length < count; n = this.previousChapter(n)) {
-      steps.unshift(...this.chapter(n).steps.filter((step) => compareStepPositions(step, position) <= 0));
-      if (steps.length > 0 && n <= chapterOf(position.event - maxEvents)) break;
+    for (let n = blockOf(position.event); n >= 0 && steps.length < count; n = this.previousBlock(n)) {
+      steps.unshift(...this.block(n).steps.filter((step) => compareStepPositions(step, position) <= 0));
+      if (steps.length > 0 && n <= blockOf(position.event - maxEvents)) break;
     }
     return steps.slice(-count);
   }
 
   /** Yields the steps from event `from` through event `to`. */
   *between(from: EventNumber, to: EventNumber): Generator<Step> {
-    for (let n = chapterOf(from); n <= chapterOf(to); n++) {
-      const chapter = this.chapter(n);
-      yield* chapter.steps.filter((step) => step.event >= from && step.event <= to);
-      if (chapter.isLast) return;
+    for (let n = blockOf(from); n <= blockOf(to); n++) {
+      const block = this.block(n);
+      yield* block.steps.filter((step) => step.event >= from && step.event <= to);
+      if (block.isLast) return;
     }
   }
 
-  // A settled run can idle for any number of chapters, none of which has a step.
-  private previousChapter(n: number): number {
-    const { isSettled, steps } = this.chapter(n);
+  /** Whether the story only waits during the block. It can wait for any number of blocks, until the next input. */
+  private isBetweenChapters(n: number): boolean {
+    if (this.narration !== 'chapters' || this.block(n).steps.length > 0) return false;
+    return findRunningScript(this.source.journal, (n + 1) * BLOCK_EVENTS) === undefined;
+  }
+
+  private nextBlock(n: number): number {
+    if (!this.isBetweenChapters(n)) return n + 1;
+    const { journal } = this.source;
+    const next = journal[countAppliedInputs(journal, (n + 1) * BLOCK_EVENTS)];
+    return next === undefined ? n + 1 : Math.max(n + 1, blockOf(actionStartOf(next)));
+  }
+
+  // A settled run can idle for any number of blocks, none of which has a step.
+  private previousBlock(n: number): number {
+    if (this.isBetweenChapters(n)) {
+      const { journal } = this.source;
+      let last = blockOf(journal[countAppliedInputs(journal, n * BLOCK_EVENTS) - 1]?.event ?? 0);
+      while (last < n - 1 && !this.isBetweenChapters(last + 1)) last++;
+      return Math.min(last, n - 1);
+    }
+    const { isSettled, steps } = this.block(n);
     if (!isSettled || steps.length > 0) return n - 1;
-    let settled = chapterOf(this.source.journal.at(-1)?.event ?? 0);
-    while (settled < n - 1 && !this.chapter(settled).isSettled) settled++;
+    let settled = blockOf(this.source.journal.at(-1)?.event ?? 0);
+    while (settled < n - 1 && !this.block(settled).isSettled) settled++;
     return Math.min(settled, n - 1);
   }
 
-  private chapter(n: number): Chapter {
-    const chapter = this.chapters.get(n) ?? this.detect(n);
-    this.chapters.delete(n);
-    this.chapters.set(n, chapter);
-    if (this.chapters.size > MAX_CACHED_CHAPTERS) this.chapters.delete(this.chapters.keys().next().value!);
-    return chapter;
-  }
-
-  private detect(n: number): Chapter {
-    const chapter = detectChapter(this.source, n);
-    return n === 0 && this.story !== undefined ? { ...chapter, steps: applyStory(this.story, chapter.steps) } : chapter;
+  private block(n: number): Block {
+    const block = this.blocks.get(n) ?? detectBlock(this.source, n, this.narration);
+    this.blocks.delete(n);
+    this.blocks.set(n, block);
+    if (this.blocks.size > MAX_CACHED_BLOCKS) this.blocks.delete(this.blocks.keys().next().value!);
+    return block;
   }
 }
 
-function detectChapter(source: StepSource, n: number): Chapter {
-  const [first, last] = [n * CHAPTER_EVENTS, (n + 1) * CHAPTER_EVENTS];
+function detectBlock(source: StepSource, n: number, narration: Narration | undefined): Block {
+  const [first, last] = [n * BLOCK_EVENTS, (n + 1) * BLOCK_EVENTS];
   const start = Math.max(0, first - WARM_UP_EVENTS);
   const moment = source.momentAt(start);
   while (moment.event < start) if (!tryToAdvance(moment, source.journal)) return { steps: [], isLast: true, isSettled: false };
@@ -111,16 +127,17 @@ function detectChapter(source: StepSource, n: number): Chapter {
   if (summary !== null) advanceWhile(() => detector.summary === summary && moment.event < summary.event + WARM_UP_EVENTS);
   const isSettled = summary !== null && detector.summary === summary;
   if (moment.world.config.switches.length > 0) addSkippedRule(source, detector, moment, n);
-  const steps = [...detector.steps, ...(isSettled ? [summary] : [])];
+  const detected = [...detector.steps, ...(isSettled ? [summary] : [])];
+  const steps = narration === undefined ? detected : narrateSteps(narration, detected, source.journal, moment.world.config);
   return { steps: steps.filter(({ event }) => (event > first || n === 0) && event <= last), isLast, isSettled };
 }
 
-// The moment at which a missing rule mattered is known only from the violation, which can lie in the next chapter.
+// The moment at which a missing rule mattered is known only from the violation, which can lie in the next block.
 function addSkippedRule(source: StepSource, detector: StepDetector, moment: Moment, n: number): void {
   const { journal } = source;
-  while (moment.violation === null && moment.event < (n + 1) * CHAPTER_EVENTS + WARM_UP_EVENTS) if (!tryToAdvance(moment, journal)) break;
+  while (moment.violation === null && moment.event < (n + 1) * BLOCK_EVENTS + WARM_UP_EVENTS) if (!tryToAdvance(moment, journal)) break;
   const violationEvent = moment.violation?.event ?? -1;
-  if (violationEvent < n * CHAPTER_EVENTS) return;
+  if (violationEvent < n * BLOCK_EVENTS) return;
   const skipped = findSkippedRule(source, Math.max(0, violationEvent - WARM_UP_EVENTS), violationEvent);
   if (skipped !== null) detector.insertStep(skipped.claim, skipped);
 }

@@ -6,7 +6,6 @@ import { Moment } from '../history/moment.ts';
 import { failingRunOf, PAXOS_VIOLATION_SEEDS, RAFT_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { DEFAULT_FUZZ_OPTIONS, runFuzzSeed, type FuzzSeedOutcome } from '../search/run-seed.ts';
 import { nodeStateReaderOf } from '../sim/reader.ts';
-import { planCrashMidWrite } from './crash-mid-write.ts';
 import type { ClaimKind } from '../claims/claim.ts';
 import type { Step } from '../view/board/step.ts';
 import { StepIndex } from './step-index.ts';
@@ -123,28 +122,6 @@ describe('the step index', () => {
   it('ends at a violation', () => {
     const { index } = openSteppedScenario('own-value');
     expect(index.after({ event: 0, index: 0 }, 500).at(-1)!.kind).toBe('violation');
-  });
-});
-
-describe('crashing the leader mid-write', () => {
-  it('leaves a gap that the next leader fills, at each of 15 moments', { tags: ['slow'] }, () => {
-    const { source, start } = openSteppedScenario('leader-dies');
-    for (let i = 0; i < 15; i++) {
-      const { world } = source.momentAt(start + 150 + 37 * i);
-      const plan = planCrashMidWrite(world);
-      if (!plan.ok) throw new Error(plan.error);
-      const { index } = makeSteppedRun(world.header, [...source.journal, ...plan.value]);
-      const crash = plan.value.at(-1)!.event;
-      expect(
-        [...index.between(crash, crash + 600)].map((s) => s.kind),
-        `moment ${i}`,
-      ).toContain('fill');
-    }
-  });
-
-  it('needs a leader', () => {
-    const { source, start } = openSteppedScenario('failover');
-    expect(planCrashMidWrite(source.momentAt(start).world)).toMatchObject({ ok: false, error: expect.stringContaining('no leader') });
   });
 });
 

@@ -35,6 +35,7 @@ import {
 } from './value-schemas.ts';
 import { PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
 import { CONCLUSIONS } from '../view/board/conclusions.ts';
+import { SCRIPT_NAMES, SCRIPT_ROLES } from '../sim/script-mark.ts';
 
 const lsn = integer(1, RUN_DATA_LIMITS.lsn);
 
@@ -114,7 +115,18 @@ export const simInputSchema: v.GenericSchema<unknown, SimulationInput> = v.varia
   }),
 ]) as v.GenericSchema<unknown, SimulationInput>;
 
-const entryFields = { event, at: micros, input: simInputSchema };
+const MAX_SCRIPT_STAGES = 32;
+const scriptMarkSchema = v.strictObject({
+  name: v.picklist(SCRIPT_NAMES),
+  isChapter: v.boolean(),
+  role: v.picklist(SCRIPT_ROLES),
+  start: event,
+  stageEnds: v.pipe(v.array(event), v.minLength(2), v.maxLength(MAX_SCRIPT_STAGES)),
+  node: v.union([v.literal(0), node]),
+  slot: integer(0, Number.MAX_SAFE_INTEGER),
+});
+
+const entryFields = { event, at: micros, input: simInputSchema, script: v.exactOptional(scriptMarkSchema) };
 export const journalEntrySchema: v.GenericSchema<unknown, InputJournalEntry> = v.strictObject({
   ...entryFields,
   joined: v.exactOptional(v.literal(true)),

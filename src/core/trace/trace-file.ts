@@ -10,6 +10,7 @@ import { TraceReader } from './trace-reader.ts';
 import { findLaterSyntax } from './upgrade.ts';
 import { TRACE_FILE_VERSION, TRACE_FORMAT, type TraceFile } from './version.ts';
 import type { TraceDigest } from '../history/branch.ts';
+import { hasChapters } from '../history/running-script.ts';
 
 export { TRACE_FILE_VERSION, type TraceFile } from './version.ts';
 export type { TraceDigest };
@@ -31,8 +32,11 @@ export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly Trace
   });
   for (const { id, name, parent, forkEvent, tip } of run.branches) lines.push({ type: 'branch', id, name, parent, forkEvent, tip });
   for (const bookmark of bookmarks) lines.push({ type: 'bookmark', ...pickBookmarkFields(bookmark) });
+  // Only a story needs its script marks, so other runs keep an older file version.
+  const isStory = [...run.journal.values()].some(hasChapters);
   for (const { id } of run.branches) {
-    for (const { event, at, input } of run.journal.get(id) ?? []) lines.push({ type: 'input', branch: id, event, at, input });
+    for (const { event, at, input, script } of run.journal.get(id) ?? [])
+      lines.push({ type: 'input', branch: id, event, at, input, ...(isStory && script && { script }) });
     for (const { event, digest } of digests.get(id) ?? []) lines.push({ type: 'digest', branch: id, event, digest: formatDigest(digest) });
   }
   lines.push({ type: 'end', current: run.current, lines: lines.length });

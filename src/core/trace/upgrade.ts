@@ -24,7 +24,7 @@ const ADDED_SYNTAX: Readonly<Record<number, readonly string[]>> = {
     ...['drop-every', 'stop-dropping', 'break-rule'].map(inputKind),
     ...['adopt-any-vote', 'forget-vote-ballot', 'vote-keeps-promise', 'count-old-promise', 'trust-heartbeat-commit'].map(ruleSwitch),
   ],
-  7: [field('hide'), inputKind('checkpoint')],
+  7: [field('hide'), field('script'), inputKind('checkpoint')],
 };
 
 function listSyntax(line: JsonObject): readonly string[] {

@@ -10,7 +10,7 @@ import { PAXOS_TERMS, PROPOSAL_TERMS } from './terms.ts';
 export const PAXOS_UI_STRINGS: ProtocolUiStrings = {
   title: 'Multi-Paxos',
   family: 'Paxos',
-  storyId: 'intro',
+  storyId: 'story',
   linkedTerms: 'Accept:Accept(?:s|ed)?,ballot,checkpoint,chosen,gap,Prepare,promise:[Pp]romise[sd]?,slot,witness',
   namesMembershipPolicy: true,
 

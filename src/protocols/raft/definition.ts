@@ -10,7 +10,7 @@ import { RAFT_TERMS } from './terms.ts';
 export const RAFT_UI_STRINGS: ProtocolUiStrings = {
   title: 'Raft',
   family: 'Raft',
-  storyId: 'raft-intro',
+  storyId: 'raft-story',
   linkedTerms: 'committed:commits?(?! index)|committed,index,joint consensus:joint (?:consensus|configuration),snapshot,term',
   namesMembershipPolicy: false,
 

@@ -10,18 +10,19 @@ import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { updateRunListEntry } from './open-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import type { RunAnnotations } from '../../core/history/run-annotations.ts';
+import { applyInputs, resumeScript } from './apply-action.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
 
 export const actionHandlers = {
   input: (context, { input: requested, joined = false }) =>
     queueMutation(context, (run) => {
-      const action = unwrapOrReject(run.act(requested, context.playhead.at(), joined));
-      if (!context.playhead.playing) context.playhead.set(action.entry.at);
+      const action = applyInputs(run, [requested], { at: context.playhead.at(), joined });
+      if (!context.playhead.playing) context.playhead.set(action.at);
       const { record, world } = run.timeline.shown;
       const refusal = record && describeNodeRefusal(record, world);
       if (refusal !== null) context.sender.notice({ id: 'refused', tone: 'info', title: 'The node refused the action', text: refusal });
-      return { forked: action.forked ? action.branch.id : null };
+      return { forked: action.forked };
     }),
 
   undo: (context) =>
@@ -31,6 +32,7 @@ export const actionHandlers = {
       const action = unwrapOrReject(run.timeline.undo());
       const [first] = action;
       if (first === undefined) return { undone: null };
+      resumeScript(run);
       context.playhead.set(Math.max(run.timeline.shown.at, Math.min(first.at, run.timeline.nextAt() ?? first.at)));
       await persistBranchChange(run);
       return { undone: action.map((e) => describeInput(e.input, protocolUiTextsOf(run.timeline.header.config))).join('; ') };

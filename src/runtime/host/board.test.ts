@@ -84,7 +84,7 @@ describe('the experiments', () => {
     const page = await openBoard();
     await press(page, 'next', 8);
     const { event } = page.frame.frame;
-    await page.request('crash-mid-write');
+    await page.request('run-script', { script: 'gap' });
     expect(labelOf(page)).toBe('Leader crashes');
     expect(await press(page, 'next', 12)).toContain('Fill the gap');
     await page.request('undo');

@@ -22,6 +22,7 @@ import {
 } from '../../core/trace/schema.ts';
 import type { EventFilterCategory } from '../../core/narration/described-event.ts';
 import { BOARD_VIEWS } from '../../core/history/run-annotations.ts';
+import { SCRIPT_IDS } from '../../core/sim/script-mark.ts';
 
 const REQUEST_LIMITS = { text: 2_000, scenario: 200_000, trace: 100_000_000, count: 2_000, slots: 512, journal: 10_000 } as const;
 
@@ -139,8 +140,10 @@ const requestSchema = v.variant('type', [
   }),
   // Lists the steps from event `from` through event `to`, up to a limit.
   withFields('steps-between', { from: eventNumberSchema, to: eventNumberSchema }),
-  // Crashes the leader with a gap in its log, as one user action.
-  withoutFields('crash-mid-write'),
+  // Plans a script (src/core/scripts) from the displayed state, and records its inputs as one user action.
+  withFields('run-script', { script: v.picklist(SCRIPT_IDS) }),
+  // Starts the story's next chapter.
+  withoutFields('continue-story'),
   // Measures the commit latency of an idle cluster with the run's settings and this fsync latency.
   withFields('commit-latency', { syncMicros: microsSchema }),
   // `at` is the playback position in virtual time, between this event and the next. Defaults to the event's time.

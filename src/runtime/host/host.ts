@@ -17,6 +17,7 @@ import { openHandlers } from './open-handlers.ts';
 import { playbackHandlers } from './playback-handlers.ts';
 import { queryHandlers } from './query-handlers.ts';
 import { Playhead } from './playhead.ts';
+import { scriptHandlers } from './script-handlers.ts';
 
 export const requestHandlers: RequestHandlerMap = {
   ...actionHandlers,
@@ -24,6 +25,7 @@ export const requestHandlers: RequestHandlerMap = {
   ...playbackHandlers,
   ...queryHandlers,
   ...boardHandlers,
+  ...scriptHandlers,
   start: handleEngineStart,
   'choose-engine': () => Promise.reject(new UserFacingError('Only the router can choose an engine.')),
   painted: (context) => context.sender.painted(),

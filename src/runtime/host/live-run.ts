@@ -1,18 +1,21 @@
 // The open run: its timeline, its timeline markers and its persistence. Accessed only from the engine host's task queue.
-import { errorResult, type Result, type EventNumber, type Micros } from '../../base/index.ts';
+import { errorResult, type Result, type EventNumber } from '../../base/index.ts';
 import { findForkParent, type Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { DeletedBranches } from '../../core/history/run.ts';
 import type { Timeline, JournaledAction, TimelineObserver, TimelineOptions } from '../../core/history/timeline.ts';
 import { allowWordOf, describeAllowed, describeAllowWord, isInputAllowed } from '../../core/scenario/allowed-actions.ts';
 import { parseAssignment } from '../../core/scenario/assignment.ts';
-import type { AnyEventRecord, SimulationInput } from '../../core/sim/types.ts';
+import type { AnyEventRecord, InputJournalEntry, SimulationInput } from '../../core/sim/types.ts';
 import type { KeyframeStore } from '../storage/keyframe-store.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
 import type { RunPersister } from './recorder.ts';
 import { UserFacingError } from './rejected-error.ts';
 import { TimelineMarkerCollector } from './time-track.ts';
 import { StepCursor } from './step-cursor.ts';
+import type { Bookmark } from '../../core/history/run-annotations.ts';
+import { hasChapters } from '../../core/history/running-script.ts';
+import { makeRoomForBranch } from './story-branches.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
 
@@ -44,6 +47,9 @@ export const makeTimelineOptions = (runObserver: RunObserver): TimelineOptions =
 export function assertRunWritable({ recorder }: LiveRun): void {
   if (recorder.readOnly) throw new UserFacingError(READ_ONLY_MESSAGE);
 }
+
+const isAtOrAfter = (bookmark: Bookmark, branch: Branch, event: EventNumber): boolean =>
+  bookmark.event <= event && findForkParent(branch, bookmark.event).id === bookmark.branch;
 
 export class LiveRun {
   readonly timeline: Timeline;
@@ -79,18 +85,39 @@ export class LiveRun {
     return this.timeline.atTip && this.recorder.readOnly ? null : this.timeline.forward();
   }
 
-  /** Applies an input at the displayed state. A forbidden or impossible input is rejected and not recorded. */
-  act(input: SimulationInput, at: Micros, joined = false): Result<JournaledAction> {
+  /** Advances to the state after `event` events, or as far as the run can go. */
+  advanceTo(event: EventNumber): void {
+    this.timeline.seek(event);
+    while (this.timeline.shown.event < event) if (this.forward() === null) break;
+  }
+
+  /** Records checked inputs as one action at the displayed state, without executing them. */
+  record(inputs: readonly InputJournalEntry[], joined = false): Result<JournaledAction> {
     if (this.recorder.readOnly) return errorResult(READ_ONLY_MESSAGE);
-    const rejection = this.forbiddenReason([input]) ?? this.rejectionReason(input);
-    if (rejection !== null) return errorResult(rejection);
-    const act = this.timeline.act(input, at, joined);
-    if (!act.ok) return act;
-    this.recorder.recordAction(act.value);
+    if (this.isStory) makeRoomForBranch(this.timeline, this.recorder);
+    const action = this.timeline.record(inputs, joined);
+    if (!action.ok) return action;
+    this.recorder.recordAction(action.value);
     this.steps.select(null);
-    this.forward();
-    const { halt } = this.timeline.current;
-    return halt === null ? act : errorResult(this.timeline.stopped()!);
+    return action;
+  }
+
+  get isStory(): boolean {
+    return hasChapters(this.timeline.branches.first().journal) && !this.isAssignment;
+  }
+
+  get isAssignment(): boolean {
+    return this.assignmentBookmarks().length > 0;
+  }
+
+  /** A branch that forks before an assignment's start cannot be handed in, so no script or replay may create one. */
+  assertNotBeforeAssignment(event: EventNumber): void {
+    if (this.isAssignment && !this.assignmentBookmarks().some((bookmark) => isAtOrAfter(bookmark, this.timeline.current, event)))
+      throw new UserFacingError('This would change the run before the assignment starts. Go to the start of the assignment first.');
+  }
+
+  private assignmentBookmarks(): Bookmark[] {
+    return this.timeline.annotations.bookmarks().filter(({ text }) => parseAssignment(text) !== null);
   }
 
   /** Returns why an assignment forbids one of the inputs after `event`, or null. An assignment applies from its bookmark on. */
@@ -100,7 +127,7 @@ export class LiveRun {
     event: EventNumber = this.timeline.shown.event,
   ): string | null {
     for (const bookmark of this.timeline.annotations.bookmarks()) {
-      if (bookmark.event > event || findForkParent(branch, bookmark.event).id !== bookmark.branch) continue;
+      if (!isAtOrAfter(bookmark, branch, event)) continue;
       const assignment = parseAssignment(bookmark.text);
       if (assignment === null) continue;
       const { allowed } = assignment;
@@ -111,10 +138,11 @@ export class LiveRun {
     return null;
   }
 
-  private rejectionReason(input: SimulationInput): string | null {
+  /** Returns why the simulator would refuse one of the inputs at the displayed state, or null. */
+  rejectionReason(inputs: readonly SimulationInput[]): string | null {
     const world = this.timeline.shown.world.clone();
     try {
-      const refused = world.apply(input, world.now).worldNotes.find((n) => n.kind === 'refused');
+      const refused = inputs.flatMap((input) => world.apply(input, world.now).worldNotes).find((n) => n.kind === 'refused');
       return refused?.kind === 'refused' ? refused.why : null;
     } catch {
       return null; // An exception here is an engine bug. Accept the input so that the actual run halts on the same exception.

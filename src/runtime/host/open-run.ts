@@ -9,7 +9,7 @@ import { Timeline } from '../../core/history/timeline.ts';
 import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
 import type { InputJournalEntry, RunHeader } from '../../core/sim/inputs.ts';
-import { findStory } from '../../core/steps/story.ts';
+import { isIntroTitle, isStoryTitle } from '../../core/steps/story/chapters.ts';
 import { loadCodeForRun, loadProtocols } from '../engines/load-protocols.ts';
 import { loadAlgorithmsOf } from '../engines/load-released.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
@@ -22,6 +22,9 @@ import type { FallbackRun, LastViewedPosition } from './protocol.ts';
 import { unwrapOrReject } from './rejected-error.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 import { replayTraceFile, type ReplayedTrace } from './replay-trace.ts';
+import { applyInputs } from './apply-action.ts';
+import { planScript } from '../../core/scripts/plan-script.ts';
+import { makeAnyWorld } from '../../core/sim/world.ts';
 
 /** A newly created timeline, positioned at the first state to display. */
 export interface TimelineToOpen extends TimelineWithObserver {
@@ -35,8 +38,13 @@ export async function timelineFromScenario(context: HandlerContext, title: strin
   const s = unwrapOrReject(loadAndSetUpScenario(text));
   const runTitle = title || s.title || 'A scenario';
   const about = makeRunAnnotations(runTitle, printNotation(s.notation));
+  if (isStoryTitle(runTitle) && s.journal.length === 0) {
+    const election = planScript('election', { world: makeAnyWorld(s.header), journal: [], at: 0 }, true);
+    if (election.ok)
+      return timelineFromHeader(context, about, { ...s.header, scripted: election.value.length }, election.value, () => true, 0);
+  }
   const created = await timelineFromHeader(context, about, s.header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);
-  if (findStory(runTitle) === undefined) return created;
+  if (!isIntroTitle(runTitle)) return created;
   created.timeline.seek(0);
   return { ...created, at: 0 };
 }
@@ -208,7 +216,9 @@ export function resumeStoredRun(
   // Apply any input that was persisted but not yet executed.
   while (!recorder.readOnly && timeline.live.actsNext(timeline.current.journal)) if (run.forward() === null) break;
   if (shown !== null && shown.session === recorder.session && shown.branch === timeline.current.id) advanceToTime(run, shown.at);
-  if (powerFailure) run.act({ kind: 'power-failure' }, timeline.live.at);
+  const failure = [{ kind: 'power-failure' } as const];
+  const mayFail = !recorder.readOnly && timeline.stopped() === null && run.forbiddenReason(failure) === null;
+  if (powerFailure && mayFail) applyInputs(run, failure, { at: timeline.live.at });
   setActiveRun(context, run, timeline.live.at);
   // Queue the loading of older keyframes now, so that later requests that need them wait.
   void context.queue.run(() => opened.store.past.recall(timeline));

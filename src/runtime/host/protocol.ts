@@ -48,7 +48,8 @@ interface ReplyValues {
   'steps-between': readonly StepMarker[];
   /** `moved` is false if there is no such step. */
   'show-step': { readonly moved: boolean };
-  'crash-mid-write': { readonly forked: number | null };
+  'run-script': ReplyValues['input'];
+  'continue-story': ReplyValues['input'];
   'commit-latency': { readonly micros: Micros | null };
   'run-until': { readonly reached: boolean; readonly event: EventNumber };
   /** `warnings` names the parts of the condition that can never hold in this run. Engine 3 omits it. */

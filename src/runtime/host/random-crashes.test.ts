@@ -18,6 +18,7 @@ import { openRunStore, type StoragePlatform } from '../storage/open-store.ts';
 import { LiveRun, makeTimelineOptions, RunObserver } from './live-run.ts';
 import { RunPersister } from './recorder.ts';
 import { testConfig, FakeBrowserStorage, HostTestPage, PAINT_WAIT_MS } from './testing.ts';
+import { applyInputs } from './apply-action.ts';
 
 beforeEach(() => {
   globalThis.indexedDB = new IDBFactory();
@@ -70,7 +71,8 @@ async function live(
   while (timeline.tipEvent < events) {
     const record = run.forward();
     if (record === null) break;
-    for (const input of chaos.after(record, timeline.live.world)) if (isAllowed(input)) run.act(input, timeline.live.at);
+    for (const input of chaos.after(record, timeline.live.world))
+      if (isAllowed(input) && run.rejectionReason([input]) === null) applyInputs(run, [input], { at: timeline.live.at });
     if (randomBelow(pause, 8) === 0) await recorder.commit(timeline);
   }
   await recorder.commitAtTip(timeline);

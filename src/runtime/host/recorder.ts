@@ -27,6 +27,8 @@ export class RunPersister {
   private cut = NO_CUT;
   /** Simulation inputs not yet written to storage. */
   private inputs: StorageCommit['journal'][number][] = [];
+  /** Pending inputs that the next transaction removes before it adds `inputs`. */
+  private replacedInputs: NonNullable<StorageCommit['dropJournal']>[number][] = [];
   private rowsChanged = false;
   private branchesChanged = false;
   private aboutChanged = false;
@@ -76,8 +78,12 @@ export class RunPersister {
     else if ('node' in input && DISK_REWRITING_INPUTS.includes(input.kind)) this.mirror.invalidate(input.node);
   }
 
-  recordAction({ entry, branch, forked }: JournaledAction): void {
-    this.inputs.push({ branch: branch.id, entry });
+  recordAction({ entries, branch: { id: branch }, forked, replacedFrom }: JournaledAction): void {
+    if (replacedFrom !== null) {
+      this.inputs = this.inputs.filter((input) => input.branch !== branch || input.entry.event < replacedFrom);
+      this.replacedInputs.push({ branch, from: replacedFrom });
+    }
+    for (const entry of entries) this.inputs.push({ branch, entry });
     if (forked) this.markBranchesChanged();
   }
 
@@ -137,6 +143,7 @@ export class RunPersister {
     const commit: StorageCommit = {
       rows: this.mirror.sync(world),
       disks: world.nodes.length,
+      dropJournal: this.replacedInputs,
       journal: this.inputs,
       branches: this.branchesChanged ? branchesOf(t) : [],
       cut: { branch, event, at },
@@ -154,6 +161,7 @@ export class RunPersister {
   private settle(cut: StorageCommitPoint): void {
     this.cut = cut;
     this.inputs = [];
+    this.replacedInputs = [];
     this.rowsChanged = false;
     this.branchesChanged = false;
     this.aboutChanged = false;

@@ -3,7 +3,7 @@ import type { EventNumber } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { StepIndex, type StepSource } from '../../core/steps/step-index.ts';
-import { findStory, type Story } from '../../core/steps/story.ts';
+import { findNarration, type Narration } from '../../core/steps/story/narrate.ts';
 import type { Inquiry } from '../../core/steps/why/inquiry.ts';
 import type { Step, StepPosition } from '../../core/view/board/step.ts';
 import type { BoardFrame, StepMarker } from '../../core/view/board/board-frame.ts';
@@ -12,6 +12,9 @@ import type { Frame } from '../../core/view/frame.ts';
 import { buildViewFrame } from '../../core/view/project-frame.ts';
 import { buildBoardFrame, buildMotion, toMarker, type BoardRequest } from '../../core/steps/project-board.ts';
 import { idleSeconds, planPassage } from '../../core/steps/pace.ts';
+import type { InputJournalEntry } from '../../core/sim/types.ts';
+import { hasChapters } from '../../core/history/running-script.ts';
+import { buildStoryFrame } from '../../core/steps/story/project-story.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly onlyAtSteps: boolean };
 
@@ -20,8 +23,9 @@ const MAX_LISTED_EVENTS = 8_192;
 
 interface BranchSteps {
   readonly branch: Branch;
-  readonly inputs: number;
-  readonly story: Story | undefined;
+  /** A new action changes the last input, even if it replaces pending inputs. */
+  readonly lastInput: InputJournalEntry | undefined;
+  readonly narration: Narration | undefined;
   readonly source: StepSource;
   readonly index: StepIndex;
 }
@@ -92,10 +96,12 @@ export class StepCursor {
   /** Fast playback has no steps, because they would change faster than anyone can read. */
   board(request: BoardOptions, isFast: boolean): BoardFrame {
     const { source, index } = this.steps();
-    return buildBoardFrame(this.timeline.shown, source, isFast ? null : index, {
+    const board = buildBoardFrame(this.timeline.shown, source, isFast ? null : index, {
       ...request,
       stepIndex: this.position.index,
     });
+    const isStory = hasChapters(this.timeline.branches.first().journal);
+    return isStory ? { ...board, story: buildStoryFrame(this.timeline.shown, source.journal, index) } : board;
   }
 
   /** Returns the frame and its board at any event of the current branch, without moving the playhead. */
@@ -107,17 +113,17 @@ export class StepCursor {
   }
 
   inquiry(): Inquiry {
-    const { source, index, story } = this.steps();
+    const { source, index, narration } = this.steps();
     // An answer may need a step that the story leaves out.
-    return { moment: this.timeline.shown, source, steps: story === undefined ? index : new StepIndex(source) };
+    return { moment: this.timeline.shown, source, steps: narration === undefined ? index : new StepIndex(source) };
   }
 
   private steps(): BranchSteps {
     const { timeline } = this;
     const { current: branch } = timeline;
-    if (this.cache?.branch === branch && this.cache.inputs === branch.journal.length) return this.cache;
+    if (this.cache?.branch === branch && this.cache.lastInput === branch.journal.at(-1)) return this.cache;
     const source = { journal: branch.journal, momentAt: (event: EventNumber) => timeline.momentAt(Math.min(event, timeline.tipEvent)) };
-    const story = findStory(timeline.annotations.title);
-    return (this.cache = { branch, inputs: branch.journal.length, story, source, index: new StepIndex(source, story) });
+    const narration = findNarration(timeline.annotations.title, branch.journal);
+    return (this.cache = { branch, lastInput: branch.journal.at(-1), narration, source, index: new StepIndex(source, narration) });
   }
 }

@@ -9,7 +9,7 @@ import { UserFacingError } from '../host/rejected-error.ts';
 import { describeEventWithViolation, describeLatestEvent } from '../host/describe-checked-event.ts';
 import { openTraceOrScenario } from './open-source.ts';
 import { buildBoardFrame, buildMotion } from '../../core/steps/project-board.ts';
-import { findStory } from '../../core/steps/story.ts';
+import { findNarration } from '../../core/steps/story/narrate.ts';
 import { sequentialStepSource, StepIndex, type StepSource } from '../../core/steps/step-index.ts';
 
 const MAX_LOG_SLOTS = 16;
@@ -26,7 +26,7 @@ function makeCursorAt(title: string, course: FlattenedRun, moment: Moment): RunC
   function loadSteps(): NonNullable<typeof stepData> {
     if (stepData !== undefined) return stepData;
     const source = sequentialStepSource(Moment.first(header), journal);
-    return (stepData = { source, index: new StepIndex(source, findStory(title)) });
+    return (stepData = { source, index: new StepIndex(source, findNarration(title, journal)) });
   }
 
   return {

@@ -4,7 +4,7 @@ import type { Bookmark } from '../../core/history/run-annotations.ts';
 import type { Violation } from '../../core/sim/types.ts';
 import { sequenceAround } from '../../core/view/board/sequence.ts';
 import { LAST_STEP_INDEX } from '../../core/view/board/step.ts';
-import { notifyForked, requestOrShowError, seekToEvent, stepPlayhead, switchBranch } from './actions.ts';
+import { requestOrShowError, seekToEvent, stepPlayhead, switchBranch } from './actions.ts';
 import { bookmarksOnBranchPath, isOnCurrentBranchPath } from './bookmark-queries.ts';
 import { engine } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';
@@ -78,9 +78,4 @@ export async function goToBookmark({ branch, event, step }: BookmarkLocation): P
 
 export function goToViolation({ event }: Violation): Promise<boolean> {
   return moveInSequence({ event: event + 1, index: LAST_STEP_INDEX });
-}
-
-export async function crashLeaderMidWrite(): Promise<void> {
-  const reply = await requestOrShowError('Could not crash the leader mid-write', () => engine.request('crash-mid-write'), 'info');
-  if (typeof reply?.forked === 'number') notifyForked();
 }

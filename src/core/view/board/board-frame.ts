@@ -6,6 +6,7 @@ import { isRoutineStep, type Step } from './step.ts';
 import type { BallotViewModel, Frame, LogViewModel } from '../frame.ts';
 import type { LogViewport } from '../project-log.ts';
 import type { SpaceTimeData } from '../space-time/model.ts';
+import type { StoryFrame } from './story-frame.ts';
 
 export type StepMarker = Pick<Step, 'event' | 'index' | 'at' | 'kind' | 'label' | 'headline' | 'episode'> & {
   /** The command that the step is about, such as `x=1`, if there is exactly one. It tells apart steps with the same label. */
@@ -28,6 +29,8 @@ export interface BoardFrame {
   /** The steps before and after the displayed position, in order. Neither list includes `step`. */
   readonly earlier: readonly StepMarker[];
   readonly later: readonly StepMarker[];
+  /** Set if the run tells the story. */
+  readonly story?: StoryFrame;
   readonly log: LogViewModel;
   readonly columns?: ColumnChoice;
   /** Set at the step in which a leader is elected. */

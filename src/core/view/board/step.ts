@@ -57,8 +57,6 @@ export interface Step extends StepContent, StepPosition {
   readonly at: Micros;
   /** The name of the part of the run to which the step belongs, such as `Failover`. */
   readonly episode: string;
-  /** Set on the last step of an opening story, which offers experiments. */
-  readonly endsStory?: true;
 }
 
 /** Whether the step only summarizes a stretch of the run. */

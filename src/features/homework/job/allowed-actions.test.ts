@@ -43,7 +43,7 @@ describe('the engine', () => {
     );
     await expect(page.request('input', { input: { kind: 'campaign', node: 3 } })).rejects.toThrow('to start elections');
     await expect(page.request('input', { input: { kind: 'set-node-sync', node: 1, micros: 5 } })).rejects.toThrow('does not allow');
-    await expect(page.request('crash-mid-write')).rejects.toThrow('to send commands');
+    await expect(page.request('run-script', { script: 'send' })).rejects.toThrow('to send commands');
     const journal = [{ event: before.event, at: 1_000_000, input: LOSS }];
     const branch = { branch: 1, event: before.event, name: 'Found', journal, tip: before.event + 1 };
     await expect(page.request('add-branch', branch)).rejects.toThrow('“Loss”');

@@ -5,7 +5,7 @@ import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { continueToViolation } from '../../../core/search/continue-to-violation.ts';
 import type { FailingRun } from '../../../core/search/shrink.ts';
 import type { InputJournalEntry } from '../../../core/sim/types.ts';
-import { CHAPTER_EVENTS } from '../../../core/steps/step-detector.ts';
+import { BLOCK_EVENTS } from '../../../core/steps/step-detector.ts';
 import { sequentialStepSource, StepIndex } from '../../../core/steps/step-index.ts';
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
@@ -42,7 +42,7 @@ export async function breakLine(request: BreakLineRequest, context: JobContext<n
   const { run } = unwrapOrReject(readTrace(request.trace));
   const { header, journal } = toFlattenedRun(run, request.branch);
   // Steps are detected from an earlier state on, so a copy of that state saves a second replay of a long run.
-  const earlier = await context.drive(advance(Moment.first(header), journal, event - 2 * CHAPTER_EVENTS));
+  const earlier = await context.drive(advance(Moment.first(header), journal, event - 2 * BLOCK_EVENTS));
   const start = await context.drive(advance(earlier.clone(), journal, event));
   const kept = journal.filter((entry) => entry.event < event);
   const prefix = [...kept, { event, at: start.at, input: { kind: 'break-rule', name: ruleSwitch } } as const];

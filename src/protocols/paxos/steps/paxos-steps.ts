@@ -43,6 +43,7 @@ import {
   explainWindow,
 } from './log-steps.ts';
 import { explainLead, explainRecovery } from './takeover-steps.ts';
+import { PAXOS_CAPTIONS } from './story-captions.ts';
 
 type Context = StepContext<MultiPaxos>;
 type Note<K extends PaxosDecision['kind']> = NoteOfKind<MultiPaxos, K>;
@@ -243,6 +244,7 @@ export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
     const proposal = node.leadership?.proposals.get(slot);
     return proposal === undefined ? null : nodesInBitmask(proposal.votes);
   },
+  captions: PAXOS_CAPTIONS,
   choosesPrefix: false,
   queueReason({ leadership, queue, settings }, reported) {
     if (reported === 'membership' && leadership?.resumeSlot === null) return null;

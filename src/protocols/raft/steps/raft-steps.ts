@@ -27,6 +27,7 @@ import type { RaftDecision } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { explainForgottenVote, explainVoteDecision, findElectionRequest } from './election-steps.ts';
 import { explainCommit, explainCopiedEntries, explainMismatch, explainOwnEntries, explainResends } from './log-steps.ts';
+import { RAFT_CAPTIONS } from './story-captions.ts';
 
 type Context = StepContext<Raft>;
 type Note<K extends RaftDecision['kind']> = NoteOfKind<Raft, K>;
@@ -132,6 +133,7 @@ export const RAFT_STEPS: ProtocolSteps<Raft> = {
       ...[...leadership.followers].flatMap(([other, f]) => (f.match >= slot ? [other] : [])),
     ];
   },
+  captions: RAFT_CAPTIONS,
   choosesPrefix: true,
   queueReason: ({ leadership }, reported) => (reported === 'window' && (leadership?.transfer ?? null) !== null ? 'transfer' : reported),
   modes: () => ({ isBasic: false, isThrifty: false, hasWitnesses: false }),

@@ -5,7 +5,7 @@ import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 import type { InstructionPanelSpec } from '../../state/feature-registry.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
 import { useRunState, useFrozenEngine } from '../../state/run-state.ts';
-import { toggleRule, useShownRule, crashLeaderMidWrite } from '../../state/step-playback.ts';
+import { toggleRule, useShownRule } from '../../state/step-playback.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useWhyQuestion } from '../../state/why-question.ts';
 import { Board } from './Board.tsx';
@@ -21,6 +21,7 @@ import { getCommand } from '../../state/commands.ts';
 import { BOARD_VIEW_LABELS } from './board-view-labels.ts';
 import './guided.css';
 import { FsyncControl } from './FsyncControl.tsx';
+import { runScript } from '../../state/scripts.ts';
 
 const Pseudocode = lazyComponent(async () => (await import('./Pseudocode.tsx')).Pseudocode);
 
@@ -102,7 +103,7 @@ function Experiments({ frame, short }: { readonly frame: Frame; readonly short: 
         disabled={leader === null}
         aria-label={isFrozen ? 'Crash the leader' : 'Crash the leader mid-write'}
         tooltip="The leader proposes two commands, the first is lost, and the leader crashes. Click a node for a plain crash."
-        onClick={() => void (isFrozen ? crashNode(leader!.node) : crashLeaderMidWrite())}
+        onClick={() => void (isFrozen ? crashNode(leader!.node) : runScript('gap'))}
       >
         {isFrozen ? 'Crash the leader' : short ? 'Crash mid-write' : 'Crash the leader mid-write'}
       </Button>

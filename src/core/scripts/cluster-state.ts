@@ -1,0 +1,54 @@
+// The questions that scripts ask about a cluster.
+import { USER_CLIENT_ID, type NodeId } from '../../base/index.ts';
+import { compareBallots } from '../../consensus/index.ts';
+import { configuredQuorumSize, isConfiguredWitness, nodeStateReaderOf, type AnyWorld } from '../sim/index.ts';
+import { reaches, runningLeaders } from '../steps/connectivity.ts';
+import { ballotOf } from '../steps/step-context.ts';
+
+/** Returns the members according to the node that knows the most of the log. */
+export function currentMembers(world: AnyWorld): readonly NodeId[] {
+  const newest = world.nodes.reduce((a, b) => (b.node.commitIndex > a.node.commitIndex ? b : a));
+  return nodeStateReaderOf(world).members(newest.node);
+}
+
+/** Returns the number of members that can both elect a leader and complete a write. */
+export function workingQuorumSize(world: AnyWorld): number {
+  const { length } = currentMembers(world);
+  return Math.max(configuredQuorumSize(world.config, 'phase1', length), configuredQuorumSize(world.config, 'phase2', length));
+}
+
+/** Whether the cluster, with all its members running, would survive the loss of one. */
+export const toleratesCrash = (world: AnyWorld): boolean => currentMembers(world).length > workingQuorumSize(world);
+
+/** Returns the running members that could lead and that reach a quorum and `spareNodes` more, longest log first. */
+export function findElectableNodes(world: AnyWorld, spareNodes = 0): NodeId[] {
+  const members = currentMembers(world);
+  const needed = workingQuorumSize(world) + spareNodes;
+  const countReached = (id: NodeId): number => members.filter((m) => reaches(world, id, m) && reaches(world, id, m, 'election')).length;
+  return members
+    .filter((id) => world.node(id).status === 'up' && !isConfiguredWitness(world.config, id) && countReached(id) >= needed)
+    .sort((a, b) => world.node(b).node.log.last() - world.node(a).node.log.last());
+}
+
+/** Returns the leader that can complete a write, if there is one. */
+export function findWorkingLeader(world: AnyWorld): NodeId | undefined {
+  const [leader] = runningLeaders(world);
+  if (leader === undefined) return undefined;
+  const reader = nodeStateReaderOf(world);
+  const members = reader.members(world.node(leader).node);
+  const follows = (id: NodeId): boolean =>
+    reaches(world, leader, id) && compareBallots(reader.promised(world.node(id).node), ballotOf(world, leader)) <= 0;
+  return members.filter(follows).length >= configuredQuorumSize(world.config, 'phase2', members.length) ? leader : undefined;
+}
+
+export const isUserWaiting = (world: AnyWorld): boolean => world.sessions.some((s) => s.client === USER_CLIENT_ID && s.state !== 'idle');
+
+export const hasBrokenLinks = (world: AnyWorld): boolean =>
+  world.network.standingLosses.length > 0 || world.nodes.some((a) => world.nodes.some((b) => world.isCut(a.id, b.id)));
+
+/** Returns a partition that leaves the leader with as many nodes as the other side can spare. */
+export function splitOffLeader(world: AnyWorld, leader: NodeId): NodeId[][] {
+  const followers = currentMembers(world).filter((id) => id !== leader && world.node(id).status === 'up');
+  const minority = [leader, ...followers.slice(0, Math.max(0, followers.length - workingQuorumSize(world)))].sort((a, b) => a - b);
+  return [minority, world.nodes.map(({ id }) => id).filter((id) => !minority.includes(id))];
+}

@@ -1,0 +1,85 @@
+// Brings a cluster into the state that a script needs. Every repair is an ordinary input, and so becomes a visible step.
+import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, DEFAULT_CONFIG, isConfiguredWitness, isHeartbeat } from '../sim/index.ts';
+import type { AnySimNode, AnyWorld, SimulationInput } from '../sim/types.ts';
+import { reaches } from '../steps/connectivity.ts';
+import { currentMembers, findElectableNodes, findWorkingLeader, hasBrokenLinks, isUserWaiting } from './cluster-state.ts';
+import type { Rehearsal } from './rehearsal.ts';
+
+/** An election timer runs for at most two timeouts. A third leaves time for the election itself. */
+const TIMEOUTS_PER_ELECTION = 3;
+
+function listNodeRepairs({ id: node, status, disk }: AnySimNode): SimulationInput[] {
+  const repairs: SimulationInput[] = disk.full ? [{ kind: 'free-disk', node }] : [];
+  if (status === 'paused') repairs.push({ kind: 'resume', node });
+  if (status === 'crashed') repairs.push({ kind: 'restart', node });
+  return repairs;
+}
+
+/** Removes message loss and slow disks. A chapter also returns to the other settings with which the story began. */
+function listSettingRepairs({ config, header }: AnyWorld, isChapter: boolean): SimulationInput[] {
+  const syncMicros = Math.min(config.syncMicros, DEFAULT_CONFIG.syncMicros);
+  const wanted = { ...(isChapter ? header.config : config), byHand: false, lossPpm: 0, syncMicros };
+  const fields = CONFIG_FIELD_NAMES.filter((field) => CONFIG_FIELDS[field].live && config[field] !== wanted[field]);
+  const slowNodes = config.nodeSyncMicros.flatMap((micros, i) => (micros !== null && micros > syncMicros ? [i + 1] : []));
+  return [
+    ...fields.map((field): SimulationInput => ({ kind: 'set', field, value: wanted[field]! })),
+    ...slowNodes.map((node): SimulationInput => ({ kind: 'set-node-sync', node, micros: null })),
+  ];
+}
+
+function repairCluster(rehearsal: Rehearsal, spareNodes: number): void {
+  const { world, options } = rehearsal;
+  const needsRepair = (): boolean => {
+    if (options.repairs !== 'needed') return true;
+    return findElectableNodes(world, spareNodes).length === 0 && (spareNodes > 0 || findWorkingLeader(world) === undefined);
+  };
+  if (world.config.byHand) rehearsal.apply({ kind: 'set', field: 'byHand', value: false });
+  if (options.repairs === 'settings') for (const input of listSettingRepairs(world, options.isChapter)) rehearsal.apply(input);
+  if (hasBrokenLinks(world) && needsRepair()) rehearsal.apply({ kind: 'heal' });
+  for (const id of currentMembers(world)) {
+    if (needsRepair()) for (const input of listNodeRepairs(world.node(id))) rehearsal.apply(input);
+  }
+}
+
+/** Waits for a leader. Starts an election if no timer does, as with lazy elections. */
+export function waitForLeader(rehearsal: Rehearsal): boolean {
+  const { world } = rehearsal;
+  const hasLeader = (): boolean => findWorkingLeader(world) !== undefined;
+  if (hasLeader()) return true;
+  const [node] = findElectableNodes(world);
+  if (node === undefined) return false;
+  if (rehearsal.waitFor(hasLeader, TIMEOUTS_PER_ELECTION * world.config.electionTimeoutMicros + world.config.leaseMicros)) return true;
+  if (world.config.election === 'lazy') rehearsal.apply({ kind: 'campaign', node });
+  return rehearsal.waitFor(hasLeader);
+}
+
+/** Waits until the user has every reply, and the leader's followers have applied its log. Gives up if that takes too long. */
+export function waitForQuiet(rehearsal: Rehearsal): void {
+  const { world } = rehearsal;
+  if (findWorkingLeader(world) === undefined && findElectableNodes(world).length === 0) return;
+  rehearsal.waitFor(() => !isUserWaiting(world) && findWorkingLeader(world) !== undefined);
+  const leader = findWorkingLeader(world);
+  if (leader === undefined) return;
+  const lastSlot = world.node(leader).node.log.last();
+  const replicas = currentMembers(world).filter((id) => reaches(world, leader, id) && !isConfiguredWitness(world.config, id));
+  const isCurrent = ({ node }: AnySimNode): boolean => node.appliedIndex >= lastSlot && node.leader !== 0;
+  rehearsal.waitFor(() => replicas.every((id) => isCurrent(world.node(id))), TIMEOUTS_PER_ELECTION * world.config.electionTimeoutMicros);
+  const isIdle = (): boolean =>
+    replicas.every((id) => world.node(id).disk.sync === null) &&
+    world.flights().every(({ to, message }) => isHeartbeat(message) || !replicas.includes(to));
+  if (world.config.clients === 0) rehearsal.waitFor(isIdle, world.config.electionTimeoutMicros);
+}
+
+/** Makes sure that the cluster has a leader, and `spareNodes` more running nodes than a quorum. */
+export function setUpCluster(rehearsal: Rehearsal, spareNodes: number): boolean {
+  const { world, inputs, options } = rehearsal;
+  // The user sees the effect of a touch before the script reverts it.
+  if (inputs.some(({ role }) => role === 'touch')) rehearsal.wait(world.config.electionTimeoutMicros);
+  repairCluster(rehearsal, spareNodes);
+  if (spareNodes > 0 && findElectableNodes(world, spareNodes).length === 0) return false;
+  if (options.attempt > 0) rehearsal.wait(options.attempt * world.config.heartbeatMicros);
+  const isReady = inputs.length === 0 && findWorkingLeader(world) !== undefined;
+  if (!waitForLeader(rehearsal)) return false;
+  if (!isReady || options.isChapter) waitForQuiet(rehearsal);
+  return waitForLeader(rehearsal);
+}

@@ -1,0 +1,36 @@
+// The form of the story's captions. A caption is chosen by the kind of a step's headline claim. It may state only what the step's claims
+// establish, what the script has verified, and rules of the protocol.
+import type { Terms } from '../../../base/notation/terms.ts';
+import type { Claim, ClaimKind } from '../../claims/claim.ts';
+import type { ScriptMark, ScriptName } from '../../sim/script-mark.ts';
+
+export interface CaptionContext extends Pick<ScriptMark, 'node' | 'slot'> {
+  readonly terms: Terms;
+  readonly claims: readonly Claim[];
+}
+
+export interface CaptionText {
+  /** Replaces the step's headline. */
+  readonly headline?: string;
+  readonly text: string;
+}
+
+/** Returns null if the caption does not suit the step. A script uses each of its captions once. */
+export type Caption = (context: CaptionContext) => CaptionText | null;
+
+export type StoryCaptions = Readonly<Record<Exclude<ScriptName, 'partition'> | 'intro', readonly Caption[]>>;
+
+const isOfKind = <K extends ClaimKind>(claim: Claim, kind: K): claim is Claim & Claim<K> => claim.kind === kind;
+
+export function caption<K extends ClaimKind>(
+  kind: K,
+  write: (claim: Claim<K>, context: CaptionContext) => CaptionText | string | null,
+): Caption {
+  return (context) => {
+    const headline = context.claims[0]!;
+    const written = isOfKind(headline, kind) ? write(headline, context) : null;
+    return typeof written === 'string' ? { text: written } : written;
+  };
+}
+
+export const hasClaim = ({ claims }: CaptionContext, kind: ClaimKind): boolean => claims.some((claim) => claim.kind === kind);

@@ -1,0 +1,118 @@
+// Turns the steps of a run into those of the story: gives captions to the steps that make a script's point, and leaves out its details.
+import type { ClaimKind } from '../../claims/claim.ts';
+import { countAppliedInputs, findScriptAt, hasChapters } from '../../history/running-script.ts';
+import { termsOf } from '../../sim/protocol-catalog.ts';
+import type { ScriptMark } from '../../sim/script-mark.ts';
+import type { InputJournalEntry, SimulationInput, WorldConfig } from '../../sim/types.ts';
+import type { Step } from '../../view/board/step.ts';
+import { protocolStepsOf } from '../step-context.ts';
+import type { Caption } from './caption.ts';
+import { CHAPTER_SCRIPTS, isIntroTitle, isSettingInput, nameChapters } from './chapters.ts';
+import { SETUP_RESTART } from './shared-captions.ts';
+
+export type Narration = 'chapters' | 'intro';
+
+export function findNarration(title: string, journal: readonly InputJournalEntry[]): Narration | undefined {
+  if (hasChapters(journal)) return 'chapters';
+  return isIntroTitle(title) ? 'intro' : undefined;
+}
+
+/** These steps change the cluster too much to be left out. */
+const ESSENTIAL_KINDS: ReadonlySet<ClaimKind> = new Set([
+  'input',
+  'crash',
+  'restart',
+  'elected',
+  'step-down',
+  'split-vote',
+  'election-failed',
+  'violation',
+  'rule-skipped',
+  'summary',
+]);
+
+/** These steps are left out even after the user has interfered. */
+const MINOR_KINDS: ReadonlySet<ClaimKind> = new Set(['chosen-unknown', 'applied', 'stored-reply']);
+
+const INTRO_INPUTS: readonly SimulationInput['kind'][] = ['campaign', 'command', 'command', 'crash'];
+
+class Narrator {
+  private readonly journal: readonly InputJournalEntry[];
+  private readonly config: WorldConfig;
+  /** The captions that have been used, by the event at which an attempt at a script finished its setup. */
+  private readonly usedCaptions = new Map<number, Set<Caption>>();
+
+  constructor(journal: readonly InputJournalEntry[], config: WorldConfig) {
+    this.journal = journal;
+    this.config = config;
+  }
+
+  /** The captions end at the user's first input. */
+  narrateIntroStep(step: Step): Step | null {
+    const inputs = this.journal.slice(0, countAppliedInputs(this.journal, step.event));
+    if (inputs.some(({ input }, i) => input.kind !== INTRO_INPUTS[i])) return step;
+    const captioned = this.addCaption(step, protocolStepsOf(this.config).captions?.intro ?? [], { node: 0, slot: 0, stageEnds: [0] });
+    return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || inputs.at(-1)?.event === step.event - 1 ? step : null);
+  }
+
+  narrateStep(step: Step, previous: Step | undefined): Step | null {
+    const headline = step.claims[0]!;
+    if (headline.kind === 'time-passes') return null;
+    if (headline.kind === 'summary' && headline.endsChapter !== true) return previous?.kind === 'summary' ? null : step;
+    const mark = findScriptAt(this.journal, step.event);
+    if (mark === undefined) return step;
+    if (mark.isChapter) {
+      const episode = nameChapters(this.config)[CHAPTER_SCRIPTS.indexOf(mark.name)]?.title ?? step.episode;
+      return this.narrateScriptStep({ ...step, episode }, mark);
+    }
+    // Out of order, only the two long scripts need to be shortened.
+    return mark.name === 'gap' || mark.name === 'checkpoint' ? this.narrateScriptStep(step, mark) : step;
+  }
+
+  private narrateScriptStep(step: Step, mark: ScriptMark): Step | null {
+    const { journal } = this;
+    const inputs = journal.slice(countAppliedInputs(journal, mark.start), countAppliedInputs(journal, step.event));
+    const touches = inputs.filter(({ script }) => script?.role === 'touch');
+    if (touches.at(-1)?.event === step.event - 1 && step.kind !== 'summary') return step;
+    const isSetup = step.event <= mark.stageEnds[0]! && step.kind !== 'start' && step.kind !== 'summary';
+    const captions = mark.name === 'partition' ? [] : (protocolStepsOf(this.config).captions?.[mark.name] ?? []);
+    const captioned = this.addCaption(step, isSetup ? [SETUP_RESTART] : captions, mark);
+    const isDisturbed = touches.some(({ input }) => !isSettingInput(input));
+    return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || (isDisturbed && !MINOR_KINDS.has(step.kind)) ? step : null);
+  }
+
+  private addCaption(
+    step: Step,
+    captions: readonly Caption[],
+    { node, slot, stageEnds }: Pick<ScriptMark, 'node' | 'slot' | 'stageEnds'>,
+  ): Step | null {
+    const used = this.usedCaptions.get(stageEnds[0]!) ?? new Set();
+    this.usedCaptions.set(stageEnds[0]!, used);
+    const context = { node, slot, claims: step.claims, terms: termsOf(this.config) };
+    for (const caption of captions) {
+      const written = used.has(caption) ? null : caption(context);
+      if (written === null) continue;
+      used.add(caption);
+      return { ...step, headline: written.headline ?? step.headline, sentences: [written.text] };
+    }
+    return null;
+  }
+}
+
+/** `steps` are consecutive steps of the journal's run. */
+export function narrateSteps(
+  narration: Narration,
+  steps: readonly Step[],
+  journal: readonly InputJournalEntry[],
+  config: WorldConfig,
+): Step[] {
+  const narrator = new Narrator(journal, config);
+  const shown: Step[] = [];
+  for (const step of steps) {
+    const previous = shown.at(-1);
+    const narrated = narration === 'intro' ? narrator.narrateIntroStep(step) : narrator.narrateStep(step, previous);
+    // A seek selects index 0, so the first step that remains of an event gets that index.
+    if (narrated !== null) shown.push(previous?.event === step.event ? narrated : { ...narrated, index: 0 });
+  }
+  return shown;
+}

@@ -1,0 +1,100 @@
+// The captions that both protocols use.
+import { nameEntries } from '../../claims/parts.ts';
+import { caption, hasClaim, type Caption } from './caption.ts';
+
+export const START = caption('start', () => 'A node is a server. The nodes must agree on one log, a numbered list of commands.');
+
+export const ELECTION_END = caption('summary', ({ leader }) =>
+  leader === null
+    ? null
+    : {
+        headline: `n${leader.node} leads, and waits for commands.`,
+        text: 'It sends heartbeats, small messages that reset the other nodes’ timers, so that they start no election.',
+      },
+);
+
+export const REQUEST = caption('request', (_claim, context) =>
+  hasClaim(context, 'unanswered') ? null : 'You are the client, the program that uses these nodes. Your command sets a variable.',
+);
+
+export const FSYNC = caption('vote', ({ node, waits }) =>
+  waits ? `fsync makes a write safe on disk. Until it ends, a crash could erase the write, so n${node} does not reply yet.` : null,
+);
+
+export const ANSWER = caption('answered', ({ message, operation }) =>
+  operation.op === 'put' ? `n${message.from} has applied the command: it has set its own ${operation.key} to ${operation.value}.` : null,
+);
+
+export const WRITE_END = caption('summary', () => ({
+  headline: 'Every write waits for the disks of a majority.',
+  text: 'Slower disks delay your reply, but not if the fast ones are still a majority. Try the fsync slider.',
+}));
+
+export const LEADER_CRASH = caption('crash', ({ wasLeader }, context) =>
+  wasLeader && !hasClaim(context, 'no-quorum')
+    ? 'It loses its memory, but keeps its disk. Nobody tells the other nodes, but nothing resets their timers now.'
+    : null,
+);
+
+export const TIMEOUT = caption('campaign', ({ trigger }, { terms }) =>
+  trigger === 'timeout'
+    ? `Each timer has a random length, so one usually runs out first. The node picks a higher ${terms.ballot.singular}.`
+    : null,
+);
+
+export const FAILOVER_END = caption('summary', ({ leader }, { terms }) =>
+  leader === null
+    ? null
+    : {
+        headline: `n${leader.node} has taken over, and nothing ${terms.choose.participle} is lost.`,
+        text: 'The cluster keeps working as long as a majority of its nodes run and can reach each other.',
+      },
+);
+
+export const SETUP_RESTART = caption('restart', ({ node, isDamaged }) =>
+  isDamaged
+    ? null
+    : { headline: `First, n${node} restarts.`, text: 'It recovers from its disk. What comes next needs more running nodes.' },
+);
+
+export const DOOMED_PROPOSAL = caption('propose', ({ entries, isRecovery }, { slot }) =>
+  !isRecovery && entries.some((entry) => entry.slot === slot) ? 'You have sent another command. Watch its messages.' : null,
+);
+
+/** Ends the closing caption of a chapter in which a command was lost. */
+export const RETRY_SENTENCE = ' You got no reply, so you sent the lost command again.';
+
+export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
+  caption('crash', (claim, { node }) => (claim.node === node ? 'While it is down, it misses every new command.' : null)),
+  caption('learned', ({ entries }, { node, slot }) =>
+    node !== 0 && entries.some((entry) => entry.slot === slot)
+      ? `A majority is enough, so ${nameEntries(entries)} does not need n${node}.`
+      : null,
+  ),
+  caption('input', ({ input }, { terms }) =>
+    input.kind === 'checkpoint'
+      ? `A log cannot grow forever. A ${terms.checkpoint.singular} is a copy of the node’s variables on its disk.`
+      : null,
+  ),
+  caption('checkpoint', ({ node, slot, isTruncated }, { terms }) =>
+    isTruncated
+      ? `The ${terms.checkpoint.singular} replaces the log up to ${terms.slot.singular} ${slot}, so n${node} deletes those entries.`
+      : null,
+  ),
+  caption('restart', ({ node }, context) =>
+    hasClaim(context, 'behind')
+      ? { headline: `n${node} restarts, and is behind.`, text: 'Its disk lacks the end of the leader’s log.' }
+      : null,
+  ),
+  caption('checkpoint-sent', ({ node, to }) => `n${to} needs entries that n${node} has deleted, so it gets their result instead.`),
+  caption('checkpoint-installed', () => 'It takes over the variables, and does not have to apply the commands that it missed.'),
+  caption('summary', (_claim, { terms }) => ({
+    headline: 'That is the whole story. Now the cluster is yours.',
+    text: `Nodes crashed and messages were lost, but no ${terms.choose.participle} command ever changed. Click a node or a message to interfere.`,
+  })),
+];
+
+export const INTRO_RETRY_CAPTIONS: readonly Caption[] = [
+  caption('retry', () => 'A client cannot tell whether its command was lost or only the reply. It tries another node.'),
+  caption('answered', ({ timeouts }) => (timeouts > 0 ? 'The nodes recognize a repeated command, and apply it only once.' : null)),
+];

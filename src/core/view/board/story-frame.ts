@@ -1,0 +1,25 @@
+// The story's progress at the displayed position, for the page.
+import type { EventNumber } from '../../../base/units.ts';
+import type { StepPosition } from './step.ts';
+
+export interface StoryChapter {
+  readonly title: string;
+  /** The label of the button that starts the chapter. */
+  readonly action: string;
+  /** The chapter's first step, and the event at which it ends. Null if the branch does not have the chapter yet. */
+  readonly first: StepPosition | null;
+  readonly end: EventNumber | null;
+}
+
+export interface StoryFrame {
+  readonly chapters: readonly StoryChapter[];
+  /** The index of the last chapter that has begun. */
+  readonly current: number;
+  /** `waiting` is the time between two chapters. In a `detour`, the user has ended a chapter early or has started something else. */
+  readonly status: 'playing' | 'waiting' | 'detour' | 'finished';
+  /** The index of the chapter that comes next, or null if none remains. */
+  readonly next: number | null;
+}
+
+/** A smaller cluster cannot replace a crashed leader. */
+export const MIN_STORY_NODES = 3;

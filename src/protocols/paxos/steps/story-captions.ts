@@ -1,0 +1,110 @@
+// The story's captions for Multi-Paxos.
+import { formatBallot } from '../../../consensus/index.ts';
+import { caption, hasClaim, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
+import {
+  ANSWER,
+  CHECKPOINT_CAPTIONS,
+  DOOMED_PROPOSAL,
+  ELECTION_END,
+  FAILOVER_END,
+  FSYNC,
+  INTRO_RETRY_CAPTIONS,
+  LEADER_CRASH,
+  REQUEST,
+  RETRY_SENTENCE,
+  START,
+  TIMEOUT,
+  WRITE_END,
+} from '../../../core/steps/story/shared-captions.ts';
+
+const ELECTION: readonly Caption[] = [
+  START,
+  caption('campaign', ({ node, ballot }, { terms }) => ({
+    headline: `n${node} starts an election in ${terms.ballot.singular} ${formatBallot(ballot)}.`,
+    text: `A node does that when its timer, the ring, runs out. A ${terms.ballot.singular} is one node’s numbered attempt to lead.`,
+  })),
+  caption('election-request', ({ node }, { terms }) => ({
+    headline: `n${node} sends Prepare.`,
+    text: `Prepare asks each node for a promise to reject all lower ${terms.ballot.plural} from now on.`,
+  })),
+  caption('handled', ({ message: { to, ballot }, outcome }, { terms }) =>
+    outcome === 'promised' && ballot !== null
+      ? {
+          headline: `n${to} promises ${terms.ballot.singular} ${formatBallot(ballot)}.`,
+          text: 'It saves the promise on its disk, and then replies with a Promise message.',
+        }
+      : null,
+  ),
+  caption('elected', ({ leader }) => ({
+    headline: `n${leader} has promises from a majority, and becomes the leader.`,
+    text: 'Its own promise counts too. The leader puts all commands in order.',
+  })),
+];
+
+const WRITE: readonly Caption[] = [
+  REQUEST,
+  caption('propose', ({ isRecovery }, { terms }) =>
+    isRecovery
+      ? null
+      : `A ${terms.slot.singular} is one position in the log. Accept asks each node to ${terms.voteFor.base} the command there.`,
+  ),
+  FSYNC,
+  caption('learned', (_claim, { terms }) => `A command is chosen, which means final, once a majority has ${terms.voteFor.participle} it.`),
+  ANSWER,
+];
+
+const FAILOVER: readonly Caption[] = [
+  LEADER_CRASH,
+  TIMEOUT,
+  caption(
+    'election-request',
+    (_claim, { terms }) => `Each Promise will also report that node’s ${terms.vote.plural} in these ${terms.slot.plural}.`,
+  ),
+  caption('elected', ({ leader }) => ({
+    headline: `n${leader} has promises from a majority, and becomes the leader.`,
+    text: 'Any two majorities share a node, so a new leader cannot miss a chosen command.',
+  })),
+];
+
+const GAP: readonly Caption[] = [
+  DOOMED_PROPOSAL,
+  caption('dropped', (_claim, { slot }) => `Without them, the other nodes know nothing about slot ${slot}, and it cannot be chosen.`),
+  caption(
+    'gap',
+    ({ open }) => `The next command got through. But nodes apply the log in order, so slot ${open} is a gap that blocks all later slots.`,
+  ),
+  caption('crash', (claim, { node, slot }) =>
+    claim.node === node ? `It would have sent slot ${slot} again. Now the next leader must close the gap.` : null,
+  ),
+  caption('elected', ({ leader }, { terms }) => ({
+    headline: `n${leader} wins the next election, and reads the promises.`,
+    text: `Where they report ${terms.vote.withArticle}, that command may already be chosen, so n${leader} proposes it again.`,
+  })),
+  caption('fill', () => 'A no-op is a command that does nothing. It is safe here: a chosen command would be in at least one promise.'),
+  caption('learned', ({ entries }, { slot }) =>
+    entries.some((e) => e.slot === slot && e.entry.type === 'noop')
+      ? `Slot ${slot} is no longer a gap, so it no longer blocks the commands after it.`
+      : null,
+  ),
+  caption('summary', (_claim, context) => ({
+    headline: 'The no-op has unblocked the log.',
+    text: `While slot ${context.slot} was empty, no node could apply slot ${context.slot + 1}.${hasClaim(context, 'pending') ? '' : RETRY_SENTENCE}`,
+  })),
+];
+
+export const PAXOS_CAPTIONS: StoryCaptions = {
+  election: [...ELECTION, ELECTION_END],
+  send: [...WRITE, WRITE_END],
+  'crash-leader': [...FAILOVER, FAILOVER_END],
+  gap: GAP,
+  checkpoint: CHECKPOINT_CAPTIONS,
+  intro: [
+    ...ELECTION,
+    ...WRITE,
+    caption('propose', ({ isRecovery }) => (isRecovery ? null : 'The second command starts in the same way.')),
+    ...FAILOVER,
+    caption('adopt', ({ leader }) => `A reported command may already be chosen, so n${leader} proposes it again in the same slot.`),
+    caption('learned', () => 'A majority is enough, so the log can grow while a node is down.'),
+    ...INTRO_RETRY_CAPTIONS,
+  ],
+};

@@ -1,0 +1,111 @@
+// The story's captions for Raft.
+import { formatBallot } from '../../../consensus/index.ts';
+import { nameEntry } from '../../../core/claims/parts.ts';
+import { caption, hasClaim, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
+import {
+  ANSWER,
+  CHECKPOINT_CAPTIONS,
+  DOOMED_PROPOSAL,
+  ELECTION_END,
+  FAILOVER_END,
+  FSYNC,
+  INTRO_RETRY_CAPTIONS,
+  LEADER_CRASH,
+  REQUEST,
+  RETRY_SENTENCE,
+  START,
+  TIMEOUT,
+  WRITE_END,
+} from '../../../core/steps/story/shared-captions.ts';
+
+const ELECTION: readonly Caption[] = [
+  START,
+  caption('campaign', ({ node, ballot }) => ({
+    headline: `n${node} starts an election in term ${formatBallot(ballot)}.`,
+    text: 'A node does that when its timer, the ring, runs out. A term is a numbered period with at most one leader.',
+  })),
+  caption('election-request', ({ node }) => ({
+    headline: `n${node} sends RequestVote.`,
+    text: `RequestVote asks each node to vote for n${node} as the leader of this term.`,
+  })),
+  caption('handled', ({ message: { from, to }, outcome }) =>
+    outcome === 'promised'
+      ? { headline: `n${to} votes for n${from}.`, text: 'A node has one vote per term. It saves the vote on its disk, and then replies.' }
+      : null,
+  ),
+  caption('elected', ({ leader }) => ({
+    headline: `n${leader} has votes from a majority, and becomes the leader.`,
+    text: 'The leader puts all commands in order. It begins its term with a no-op, a log entry that does nothing.',
+  })),
+];
+
+const WRITE: readonly Caption[] = [
+  REQUEST,
+  caption('propose', ({ isRecovery }) =>
+    isRecovery ? null : 'An index is one position in the log. AppendEntries asks each node to store the command there.',
+  ),
+  FSYNC,
+  caption('learned', ({ entries }) =>
+    entries.some(({ entry }) => entry.type === 'commands')
+      ? 'An entry of the leader’s term is committed, which means final, once a majority has stored it.'
+      : null,
+  ),
+  ANSWER,
+];
+
+const FAILOVER: readonly Caption[] = [
+  LEADER_CRASH,
+  TIMEOUT,
+  caption('election-request', ({ node }) => `A node votes for n${node} only if the log of n${node} is at least as up to date as its own.`),
+  caption('elected', ({ leader }) => ({
+    headline: `n${leader} has votes from a majority, and becomes the leader.`,
+    text: 'Any two majorities share a node, so a new leader has every committed entry.',
+  })),
+];
+
+const OVERWRITE: readonly Caption[] = [
+  DOOMED_PROPOSAL,
+  caption('dropped', (_claim, { slot }) => `The entry at index ${slot} cannot be committed while only the leader has it.`),
+  caption('crash', (claim, { node, slot }) =>
+    claim.node === node ? `It would have sent index ${slot} again. The other nodes have never seen that entry.` : null,
+  ),
+  caption('elected', ({ leader }) => ({
+    headline: `n${leader} wins the next election, and appends its no-op.`,
+    text: 'A new leader does not ask for the entries of other nodes. Its own log is the one that counts.',
+  })),
+  caption('restart', ({ node, lastSlot }, context) =>
+    node === context.node && lastSlot >= context.slot
+      ? {
+          headline: `n${node} restarts with its old entry at index ${context.slot}.`,
+          text: 'The new leader has committed a different entry there.',
+        }
+      : null,
+  ),
+  caption('replaced', ({ old }, context) =>
+    hasClaim(context, 'not-chosen')
+      ? `The leader’s log wins. That is safe, because ${nameEntry(old.entry)} was never committed there.`
+      : null,
+  ),
+  caption('summary', (_claim, context) => ({
+    headline: 'Only an uncommitted entry can be overwritten.',
+    text: `That is why a leader replies only after the commit.${hasClaim(context, 'pending') ? '' : RETRY_SENTENCE}`,
+  })),
+];
+
+export const RAFT_CAPTIONS: StoryCaptions = {
+  election: [...ELECTION, ELECTION_END],
+  send: [...WRITE, WRITE_END],
+  'crash-leader': [...FAILOVER, FAILOVER_END],
+  gap: OVERWRITE,
+  checkpoint: CHECKPOINT_CAPTIONS,
+  intro: [
+    ...ELECTION,
+    ...WRITE,
+    caption('propose', ({ isRecovery }) => (isRecovery ? null : 'The second command starts in the same way.')),
+    ...FAILOVER,
+    caption('learned', ({ entries }) =>
+      entries.length > 1 ? 'Committing an entry of the leader’s own term also commits all entries before it.' : null,
+    ),
+    ...INTRO_RETRY_CAPTIONS,
+  ],
+};

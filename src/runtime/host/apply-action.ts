@@ -1,0 +1,59 @@
+// Applies a user's inputs, and keeps the script that they interrupt going.
+import type { EventNumber, Micros } from '../../base/index.ts';
+import { planContinuation } from '../../core/scripts/plan-script.ts';
+import type { ScriptOrigin } from '../../core/scripts/rehearsal.ts';
+import type { SimulationInput } from '../../core/sim/types.ts';
+import { assertRunWritable, type LiveRun } from './live-run.ts';
+import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
+
+interface ActionPlacement {
+  /** The time of the inputs. It is clamped between the previous and the next event. */
+  readonly at: Micros;
+  /** The number of events before the inputs. Defaults to the displayed position. */
+  readonly event?: EventNumber;
+  /** Adds the inputs to the previous action, so that one undo reverts both. */
+  readonly joined?: boolean;
+}
+
+export interface AppliedAction {
+  /** The ID of the new branch, if the action forked. */
+  readonly forked: number | null;
+  readonly at: Micros;
+}
+
+export const scriptOriginOf = ({ timeline }: LiveRun, at: Micros): ScriptOrigin => ({
+  world: timeline.shown.world,
+  journal: timeline.current.journal,
+  at,
+});
+
+/** Records and executes the inputs as one action. If they are rejected, throws and leaves the run as it was. */
+export function applyInputs(run: LiveRun, inputs: readonly SimulationInput[], placement: ActionPlacement): AppliedAction {
+  const { timeline } = run;
+  const shownEvent = timeline.shown.event;
+  const { event = shownEvent, joined = false } = placement;
+  assertRunWritable(run);
+  if (event < shownEvent) run.assertNotBeforeAssignment(event);
+  timeline.seek(event);
+  try {
+    const rejection = run.forbiddenReason(inputs) ?? run.rejectionReason(inputs);
+    if (rejection !== null) throw new UserFacingError(rejection);
+    const at = timeline.clampInputTime(placement.at);
+    const continuation = run.isAssignment ? null : planContinuation(scriptOriginOf(run, at), inputs);
+    const action = unwrapOrReject(run.record(continuation ?? inputs.map((input, i) => ({ event: event + i, at, input })), joined));
+    run.advanceTo(event + inputs.length);
+    if (timeline.current.halt !== null) throw new UserFacingError(timeline.stopped()!);
+    return { forked: action.forked ? action.branch.id : null, at };
+  } catch (error) {
+    timeline.seek(shownEvent);
+    throw error;
+  }
+}
+
+/** Call after an undo. The undone action may have replaced the remaining inputs of a script. */
+export function resumeScript(run: LiveRun): void {
+  const { timeline } = run;
+  if (!timeline.atTip || run.isAssignment || (timeline.current.journal.at(-1)?.event ?? -1) >= timeline.tipEvent) return;
+  const plan = planContinuation(scriptOriginOf(run, timeline.shown.at), []);
+  if (plan !== null && plan.length > 0) unwrapOrReject(run.record(plan, true));
+}

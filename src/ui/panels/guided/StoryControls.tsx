@@ -1,0 +1,42 @@
+// The way on from the caption: the story's next chapter, the way back to the story, or things to try at a summary.
+import { Suspense } from 'react';
+import { MIN_STORY_NODES } from '../../../core/view/board/story-frame.ts';
+import { Button } from '../../kit/Button.tsx';
+import { assignedBookmark } from '../../state/bookmark-queries.ts';
+import { lazyComponent } from '../../state/lazy-component.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { continueStory, restartStory } from '../../state/scripts.ts';
+import { useSequenceGuide } from '../../state/sequence-guide.ts';
+
+const ThingsToTry = lazyComponent(async () => (await import('./ThingsToTry.tsx')).ThingsToTry);
+
+export function StoryControls() {
+  const frame = useRunState((state) => state.frame);
+  const isAssignment = useRunState((state) => assignedBookmark(state.run) !== undefined);
+  const hasGuide = useSequenceGuide((state) => state.guide !== null);
+  if (frame?.board === undefined || isAssignment || hasGuide) return null;
+  const { story, step, recentStep } = frame.board;
+  if (story !== undefined && frame.config.nodes < MIN_STORY_NODES)
+    return <StoryButton label="Back to the story" onClick={() => restartStory(MIN_STORY_NODES)} />;
+  if (story?.status === 'playing') return null;
+  if (story !== undefined && story.next !== null) {
+    const label = story.status === 'detour' ? 'Back to the story' : `Chapter ${story.next + 1}: ${story.chapters[story.next]!.action}`;
+    return <StoryButton label={label} onClick={continueStory} />;
+  }
+  if ((step ?? recentStep)?.kind !== 'summary') return null;
+  return (
+    <Suspense>
+      <ThingsToTry frame={frame} />
+    </Suspense>
+  );
+}
+
+function StoryButton({ label, onClick }: { readonly label: string; readonly onClick: () => Promise<void> }) {
+  return (
+    <div className="story-controls" role="group" aria-label="Story">
+      <Button variant="primary" needs="commands" onClick={() => void onClick()}>
+        {label}
+      </Button>
+    </div>
+  );
+}

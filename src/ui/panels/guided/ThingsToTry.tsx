@@ -1,0 +1,60 @@
+// What a visitor can do at a summary: experiments that suit the cluster's state and, after the story, the other protocol and the lessons.
+import { protocolInfoOf } from '../../../core/sim/protocol-catalog.ts';
+import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
+import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { Button } from '../../kit/Button.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
+import { restartNode, sendSimInput, setNodeSyncLatency } from '../../state/actions.ts';
+import type { Permissions } from '../../state/run-state.ts';
+import { runScript } from '../../state/scripts.ts';
+
+interface Suggestion {
+  readonly label: string;
+  readonly needs: Permissions;
+  readonly run: () => Promise<void>;
+}
+
+const MAX_SUGGESTIONS = 2;
+const SLOW_SYNC_MICROS = 100_000;
+
+async function writeWithSlowDisk(node: number): Promise<void> {
+  await setNodeSyncLatency(node, SLOW_SYNC_MICROS);
+  await runScript('send');
+}
+
+function listSuggestions(frame: Frame): Suggestion[] {
+  const { nodes, config } = frame;
+  const suggestions: Suggestion[] = [];
+  const crashed = nodes.find(({ status }) => status === 'crashed');
+  if (crashed !== undefined) suggestions.push({ label: `Bring n${crashed.id} back`, needs: 'crashes', run: () => restartNode(crashed.id) });
+  if (hasNetworkFault(frame)) suggestions.push({ label: 'Reconnect all', needs: 'partitions', run: () => sendSimInput({ kind: 'heal' }) });
+  else if (nodes.length > 1) suggestions.push({ label: 'Cut off the leader', needs: 'partitions', run: () => runScript('partition') });
+  const fast = nodes.findLast(
+    ({ id, status }) => status === 'up' && (config.nodeSyncMicros[id - 1] ?? config.syncMicros) < SLOW_SYNC_MICROS,
+  );
+  if (fast !== undefined) suggestions.push({ label: 'Slow one disk', needs: 'commands', run: () => writeWithSlowDisk(fast.id) });
+  suggestions.push({ label: 'Cut the power', needs: 'crashes', run: () => sendSimInput({ kind: 'power-failure' }) });
+  return suggestions;
+}
+
+export function ThingsToTry({ frame }: { readonly frame: Frame }) {
+  const isPaxos = (frame.config.protocol ?? DEFAULT_PROTOCOL) === DEFAULT_PROTOCOL;
+  const otherProtocol = protocolInfoOf({ protocol: isPaxos ? 'raft' : DEFAULT_PROTOCOL }).texts.title;
+  const suggestions = listSuggestions(frame).slice(0, MAX_SUGGESTIONS);
+  return (
+    <div className="story-controls" role="group" aria-label="What to try next">
+      {suggestions.map(({ label, needs, run }) => (
+        <Button key={label} needs={needs} onClick={() => void run()}>
+          {label}
+        </Button>
+      ))}
+      {frame.board?.story !== undefined && (
+        <>
+          <CommandButton command={isPaxos ? 'useRaft' : 'usePaxos'} label={`See it in ${otherProtocol}`} />
+          <CommandButton command="continuePath" label="Go on to the lessons" variant="primary" />
+        </>
+      )}
+    </div>
+  );
+}

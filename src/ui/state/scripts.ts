@@ -1,0 +1,65 @@
+// Starts the scripts behind the action buttons, and the chapters of the story.
+import { numberedWrite } from '../../core/scripts/numbered-write.ts';
+import type { ScriptId } from '../../core/sim/script-mark.ts';
+import { notifyForked, requestOrShowError, sendCommand, sendSimInput } from './actions.ts';
+import { engine } from './engine-client.ts';
+import { latestSimFrame } from './frame-source.ts';
+import { showNotice } from './notices.ts';
+import { openAndPlayScenario } from './open-run.ts';
+import { scopeToRun } from './run-scope.ts';
+import { isOnFrozenEngine, useRunState } from './run-state.ts';
+import { afterTransitions } from './transitions.ts';
+import { assignedBookmark } from './bookmark-queries.ts';
+import { protocolInfoOf } from '../../core/sim/protocol-catalog.ts';
+
+export type { ScriptId };
+
+const FAILURE_TITLE = 'That is not possible here';
+
+export function runScript(script: ScriptId): Promise<void> {
+  return afterTransitions(async () => {
+    if (isOnFrozenEngine()) return runOnFrozenEngine(script);
+    const reply = await requestOrShowError(FAILURE_TITLE, () => engine.request('run-script', { script }), 'info');
+    if (typeof reply?.forked === 'number') notifyForked();
+  });
+}
+
+/** The number of the last write that Send has made on engine 3. Fast presses all see the same frame. */
+let lastWriteNumber = 0;
+scopeToRun(() => (lastWriteNumber = 0));
+
+/** Engine 3 cannot plan, so a button applies a single input. */
+async function runOnFrozenEngine(script: ScriptId): Promise<void> {
+  const frame = latestSimFrame();
+  if (frame === null) return;
+  const refuse = (text: string): void => showNotice({ id: 'script', title: FAILURE_TITLE, text });
+  if (frame.event < (assignedBookmark(useRunState.getState().run)?.event ?? 0)) return refuse('Go to the start of the assignment first.');
+  if (script === 'gap' || script === 'checkpoint') return refuse('This run uses engine 3. Move it to the current engine first.');
+  if (script === 'send') {
+    lastWriteNumber = Math.max(lastWriteNumber, frame.log.last) + 1;
+    return sendCommand(numberedWrite(lastWriteNumber));
+  }
+  if (frame.leader === null) return refuse('There is no leader at this moment.');
+  const { node } = frame.leader;
+  if (script === 'crash-leader') return sendSimInput({ kind: 'crash', node, keeps: 0 });
+  const others = frame.nodes.map(({ id }) => id).filter((id) => id !== node);
+  return others.length === 0
+    ? refuse('A partition needs at least two nodes.')
+    : sendSimInput({ kind: 'partition', groups: [[node], others] });
+}
+
+export function continueStory(): Promise<void> {
+  return afterTransitions(async () => {
+    const reply = await requestOrShowError('The story cannot continue here', () => engine.request('continue-story'), 'info');
+    if (typeof reply?.forked === 'number') notifyForked();
+  });
+}
+
+/** Opens the story of the current protocol as a new run with this many nodes. The fsync latency is kept. */
+export async function restartStory(nodes: number): Promise<void> {
+  const { findBuiltInScenario } = await import('../../core/scenario/built-in-scenarios.ts');
+  const frame = latestSimFrame();
+  if (frame === null) return;
+  const { title, text } = findBuiltInScenario(protocolInfoOf(frame.config).texts.storyId)!;
+  await openAndPlayScenario(title, text.replace(/^cluster \d+/m, `cluster ${nodes} sync=${frame.config.syncMicros}us`));
+}
