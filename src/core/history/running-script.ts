@@ -16,7 +16,7 @@ export function findScriptAt(journal: readonly InputJournalEntry[], event: Event
   const last = journal[applied - 1]?.script;
   const next = journal[applied]?.script;
   const mark = next !== undefined && next.start !== last?.start && hasScriptBegun(next, event) ? next : last;
-  return mark !== undefined && event <= scriptEndOf(mark) ? mark : undefined;
+  return mark !== undefined && event <= (mark.nextInput ?? scriptEndOf(mark)) ? mark : undefined;
 }
 
 /** Returns the script that an input after `event` events would interrupt. */

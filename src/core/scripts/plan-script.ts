@@ -59,10 +59,10 @@ function rehearse(
     if (!stage(rehearsal)) return errorResult(isSetup ? describeSetupFailure(rehearsal) : script.failureMessage);
     stageEnds.push(rehearsal.world.events);
   }
-  const { node, slot } = rehearsal;
-  const plan = rehearsal.inputs.map(({ role, ...entry }) => ({
+  const { node, slot, inputs } = rehearsal;
+  const plan = inputs.map(({ role, ...entry }, i) => ({
     ...entry,
-    script: { name, isChapter, role, start, stageEnds, node, slot },
+    script: { name, isChapter, role, start, stageEnds, nextInput: inputs[i + 1]?.event ?? null, node, slot },
   }));
   return ok({ plan, isContested: rehearsal.campaigns > 1 });
 }

@@ -21,6 +21,8 @@ export interface ScriptMark {
   readonly start: EventNumber;
   /** The number of events after each stage. The first stage prepares the cluster, and the last waits until it is quiet. */
   readonly stageEnds: readonly EventNumber[];
+  /** The event of the next planned input, or null. On a branch that lacks that input, the script ends there. */
+  readonly nextInput: EventNumber | null;
   /** The node and the slot that the script is about, or 0. */
   readonly node: NodeId;
   readonly slot: Slot;

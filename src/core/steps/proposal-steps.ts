@@ -201,11 +201,13 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
     slot <= node.log.floor || sameEntry(nodeStateReaderOf(world).chosen(node, slot) ?? ABSENT, entry);
   const advanced = memory.followed.filter((p) => p.leader === leader && !p.isLearned && p.entries.some((e) => slots.includes(e.slot)));
   for (const proposal of advanced) proposal.choices.push(...slots.map((slot) => ({ slot, event: record.number })));
-  const completed = advanced.filter((p) => p.entries.every(isKnown));
-  for (const proposal of completed) proposal.isLearned = true;
-  const isApplied = choices.length > 0 && finishApplied(c);
-  if (completed.length === 0 && !isApplied) return [];
-  const earlier = completed.flatMap((p) =>
+  for (const proposal of advanced) proposal.isLearned = proposal.entries.every(isKnown);
+  // The user's reply can arrive before the rest of the proposal is chosen, and its cause must come first.
+  const repliesToUser = advanced.length > 0 && sentReplies(c).some(({ to }) => to === USER_CLIENT_ID);
+  const reported = advanced.filter((p) => p.isLearned || repliesToUser);
+  const isApplied = choices.length > 0 && (finishApplied(c) || repliesToUser);
+  if (reported.length === 0 && !isApplied) return [];
+  const earlier = reported.flatMap((p) =>
     p.entries.filter((e) => !slots.includes(e.slot) && p.choices.some(({ slot }) => slot === e.slot)),
   );
   const entries = [...earlier, ...choices].sort((a, b) => a.slot - b.slot);
@@ -220,7 +222,7 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
     protocol.choosesPrefix &&
     entries.some(({ slot }) => isFromEarlierBallot(c, slot, ballot) && chosenAt(slot) === chosenAt(slots.at(-1)!));
   const restartedAt = memory.restarts.get(leader)?.event ?? -Infinity;
-  const events = completed.flatMap((p) => p.choices.map(({ event }) => event));
+  const events = reported.flatMap((p) => p.choices.splice(0).map(({ event }) => event));
   const learned = [
     claim(c, 'learned', { leader, entries, isChosen, replies: isMerged ? sentReplies(c) : null }, events),
     ...claimConflict(c, entries),

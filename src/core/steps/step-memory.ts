@@ -40,7 +40,7 @@ export interface FollowedProposal {
   /** Whether the first vote of a follower is still to be shown. */
   showsVote: boolean;
   isLearned: boolean;
-  /** When the leader has counted a quorum for which slot. */
+  /** When the leader has counted a quorum for which slot, as far as no step has reported that. */
   readonly choices: { readonly slot: Slot; readonly event: EventNumber }[];
 }
 

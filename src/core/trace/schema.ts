@@ -121,6 +121,7 @@ const scriptMarkSchema = v.strictObject({
   isChapter: v.boolean(),
   role: v.picklist(SCRIPT_ROLES),
   start: event,
+  nextInput: v.nullable(event),
   stageEnds: v.pipe(v.array(event), v.minLength(2), v.maxLength(MAX_SCRIPT_STAGES)),
   node: v.union([v.literal(0), node]),
   slot: integer(0, Number.MAX_SAFE_INTEGER),

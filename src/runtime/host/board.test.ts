@@ -85,8 +85,7 @@ describe('the experiments', () => {
     await press(page, 'next', 8);
     const { event } = page.frame.frame;
     await page.request('run-script', { script: 'gap' });
-    expect(labelOf(page)).toBe('Leader crashes');
-    expect(await press(page, 'next', 12)).toContain('Fill the gap');
+    expect(await press(page, 'next', 40)).toEqual(expect.arrayContaining(['Lost', 'Leader crashes', 'Fill the gap']));
     await page.request('undo');
     expect(page.frame.frame.event).toBe(event);
   });

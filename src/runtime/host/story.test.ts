@@ -1,82 +1,165 @@
 import { describe, expect, it } from 'vitest';
+import { MAX_BRANCHES } from '../../core/history/branch.ts';
 import { findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
-import { findStory } from '../../core/steps/story.ts';
 import type { Step } from '../../core/view/board/step.ts';
-import { HostTestPage } from './testing.ts';
-
-async function openStory(id: string): Promise<HostTestPage> {
-  const { title, text } = findBuiltInScenario(id)!;
-  const page = await HostTestPage.open(undefined, { fallback: { title, scenario: text } });
-  await page.request('board', { view: 'both' });
-  return page;
-}
-
-const stepOf = (page: HostTestPage): Step => page.frame.frame.board!.step!;
-
-async function readToTheEnd(page: HostTestPage): Promise<Step[]> {
-  const steps = [stepOf(page)];
-  while ((await page.request('show-step', { to: 'next' })).moved) steps.push(stepOf(page));
-  return steps;
-}
+import { openStory, pressNextUntil, stepOf, storyOf } from './story-testing.ts';
+import type { HostTestPage } from './testing.ts';
 
 /** Each term, and the words that define it. */
 const DEFINITIONS = {
   node: 'A node is',
   log: 'one log, a numbered list',
-  leader: /Press Next|The leader puts/,
-  ballot: 'A ballot, such as',
+  ballot: 'A ballot is',
   term: 'A term is',
   client: 'You are the client',
   slot: 'A slot is',
   index: 'An index is',
-  'no-op': 'a no-op, an empty entry',
-  Accept: 'The Accept message asks',
-  AppendEntries: 'The AppendEntries message asks',
-  fsync: 'fsync is',
+  'no-op': 'that does nothing',
+  Accept: 'Accept asks',
+  AppendEntries: 'AppendEntries asks',
+  fsync: 'fsync makes',
   chosen: 'chosen, which means',
   committed: 'committed, which means',
-  quorum: 'a quorum is',
   applied: 'has applied the command: ',
-  heartbeats: 'called heartbeats',
+  heartbeats: 'heartbeats, small messages',
   Prepare: 'Prepare asks',
   RequestVote: 'RequestVote asks',
+  gap: 'is a gap that blocks',
+  checkpoint: 'A checkpoint is',
+  snapshot: 'A snapshot is',
 };
 
-describe.each(['intro', 'raft-intro'])('the opening story %s', (id) => {
-  it('goes from the start to the summary in at most 16 presses, and the engine writes every headline', async () => {
-    const steps = await readToTheEnd(await openStory(id));
-    expect(steps.map((step) => step.headline)).toEqual(findStory(findBuiltInScenario(id)!.title)!.steps.map((step) => step.headline));
-    expect(steps.filter((step) => step.endsStory)).toEqual([steps.at(-1)]);
-    expect(steps.length - 1).toBeLessThanOrEqual(16);
-    expect([...new Set(steps.map((step) => step.episode))]).toEqual(['Start', 'Election', 'Write', 'Failover', 'Summary']);
+const textOf = ({ headline, sentences }: Step): string => [headline, ...sentences].join(' ');
+const readAll = async (page: HostTestPage): Promise<Step[]> => [stepOf(page), ...(await pressNextUntil(page))];
+const goTo = (page: HostTestPage, kind: Step['kind']): Promise<Step[]> => pressNextUntil(page, (step) => step.kind === kind);
+const setSync = (page: HostTestPage, value: number): Promise<unknown> =>
+  page.request('input', { input: { kind: 'set', field: 'syncMicros', value } });
+
+describe.each([
+  ['story', 'fill'],
+  ['raft-story', 'replaced'],
+] as const)('the scenario %s', (id, repairKind) => {
+  it('has five short chapters, which Next alone goes through', async () => {
+    const page = await openStory(id);
+    expect(storyOf(page).chapters.map(({ first }) => first !== null)).toEqual([true, false, false, false, false]);
+    const steps = await readAll(page);
+    const { chapters, status } = storyOf(page);
+    expect([status, page.run.branches.length]).toEqual(['finished', 1]);
+    expect([...new Set(steps.map(({ episode }) => episode))]).toEqual(chapters.map(({ title }) => title));
+    for (const { title, first, end } of chapters) {
+      const own = steps.filter(({ episode }) => episode === title);
+      expect(own.length).toBeLessThanOrEqual(9);
+      expect([own[0], own.at(-1)]).toMatchObject([first, { kind: 'summary', event: end }]);
+    }
+    expect(steps.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['handled', 'dropped', repairKind, 'checkpoint-installed']));
+    for (const step of steps) expect(step.sentences.join(' ').length, textOf(step)).toBeLessThanOrEqual(130);
   });
 
   it('defines each term in the step that first uses it', async () => {
-    const texts = (await readToTheEnd(await openStory(id))).map((step) => [step.headline, ...step.sentences].join(' '));
+    const texts = (await readAll(await openStory(id))).map(textOf);
     for (const [term, definition] of Object.entries(DEFINITIONS)) {
       const firstUse = texts.find((text) => new RegExp(`\\b${term}\\b`).test(text));
       if (firstUse !== undefined) expect(firstUse, term).toMatch(definition);
     }
-    expect(texts.join(' ')).not.toMatch(/Phase|commit index|write cache/);
+    expect(texts.join(' ')).not.toMatch(/Phase|quorum|commit index|write cache/);
   });
 
-  it('ends at the user’s first action, and continues after Undo', async () => {
+  it('neither forks nor repeats after Back, or after a long idle time', async () => {
     const page = await openStory(id);
-    for (let i = 0; i < 3; i++) await page.request('show-step', { to: 'next' });
-    await page.request('input', { input: { kind: 'crash', node: 3 } });
-    const steps = await readToTheEnd(page);
-    expect(steps[0]!.headline).toBe('n3 crashes.');
-    expect(steps.filter((step) => step.endsStory)).toEqual([]);
+    const closing = (await goTo(page, 'summary')).at(-1)!;
+    await page.request('show-step', { to: { event: 20_000, index: 0 } });
+    for (const request of [
+      () => page.request('continue-story'),
+      () => page.request('show-step', { to: 'next' }),
+      () => page.request('continue-story'),
+    ]) {
+      await page.request('show-step', { to: 'previous' });
+      expect([stepOf(page), storyOf(page).status]).toEqual([closing, 'waiting']);
+      await request();
+      expect(stepOf(page)).toMatchObject({ kind: 'request', event: storyOf(page).chapters[1]!.first!.event });
+    }
+    expect([page.run.branches.length, page.run.acts]).toEqual([1, 1]);
+  });
+
+  it('continues a chapter after a setting, a reload, an undo, and saving as a file', async () => {
+    const first = await openStory(id);
+    await goTo(first, 'dropped');
+    expect(await setSync(first, 20_000)).toEqual({ forked: null });
+    expect(stepOf(first).kind).toBe('input');
+    const { text } = await first.request('save');
+    first.kill();
+    const page = await openStory(id, first.device);
+    expect(page.notices).toEqual([]);
+    for (const request of [() => page.request('undo'), () => page.request('open-trace', { name: 'story', text })]) {
+      await request();
+      expect(storyOf(page)).toMatchObject({ current: 3, status: 'playing' });
+      expect((await goTo(page, 'summary')).map(({ kind }) => kind)).toContain(repairKind);
+    }
+  });
+
+  it('undoes a whole chapter at once', async () => {
+    const page = await openStory(id);
+    await goTo(page, repairKind);
     await page.request('undo');
-    expect((await readToTheEnd(page)).at(-1)).toMatchObject({ kind: 'summary', endsStory: true });
+    expect(storyOf(page)).toMatchObject({ current: 2, status: 'waiting', next: 3 });
   });
 
-  it('offers its experiments again after one of them and Back', async () => {
+  it('returns to an unfinished chapter after a detour', async () => {
     const page = await openStory(id);
-    await readToTheEnd(page);
-    await page.request('input', { input: { kind: 'restart', node: 1 } });
-    expect(stepOf(page).endsStory).toBeUndefined();
-    await page.request('show-step', { to: 'previous' });
-    expect(stepOf(page).endsStory).toBe(true);
+    await goTo(page, 'dropped');
+    await page.request('run-script', { script: 'partition' });
+    expect(storyOf(page)).toMatchObject({ status: 'detour', next: 3 });
+    await page.request('continue-story');
+    expect((await goTo(page, 'summary')).map(({ kind }) => kind)).toContain(repairKind);
   });
+
+  it('goes back to an earlier state if the cluster is beyond repair', async () => {
+    const page = await openStory(id);
+    await goTo(page, 'vote');
+    for (const node of [2, 3]) for (const kind of ['crash', 'lose-disk'] as const) await page.request('input', { input: { kind, node } });
+    expect(storyOf(page).status).toBe('detour');
+    expect((await page.request('continue-story')).forked).not.toBeNull();
+    await pressNextUntil(page);
+    expect(storyOf(page).status).toBe('finished');
+  });
+
+  it.each([false, true])('sends four distinct commands for four fast presses before the election (playing: %s)', async (isPlaying) => {
+    const page = await openStory(id);
+    if (isPlaying) await page.request('play', { speed: 0.01 });
+    await Promise.all([1, 2, 3, 4].map(() => page.request('run-script', { script: 'send' })));
+    expect(page.frame.playing).toBe(isPlaying);
+    await goTo(page, 'summary');
+    expect((await page.request('save')).text.match(/(?<="value":")\d/g)).toEqual(['1', '2', '3', '4']);
+  });
+
+  it.each([4, 5, 9])('can be told with %i nodes', async (nodes) => {
+    const page = await openStory(id);
+    const { title, text } = findBuiltInScenario(id)!;
+    await page.request('open-scenario', { title, scenario: text.replace('cluster 3', `cluster ${nodes}`) });
+    expect((await readAll(page)).map(({ kind }) => kind)).toEqual(expect.arrayContaining([repairKind, 'checkpoint-installed']));
+  });
+});
+
+it('stays below the limit on branches, however often a visitor changes the past', { tags: ['slow'] }, async () => {
+  const page = await openStory('story');
+  await goTo(page, 'summary');
+  for (let i = 0; i < MAX_BRANCHES + 10; i++) {
+    const { event } = page.frame.frame;
+    for (const offset of [2, 1]) await page.request('show-step', { to: { event: event + offset, index: 0 } });
+    expect(await setSync(page, 2_000 + i)).not.toEqual({ forked: null });
+  }
+  const before = await page.request('digest');
+  page.kill();
+  const reopened = await openStory('story', page.device);
+  expect([await reopened.request('digest'), reopened.notices]).toEqual([before, []]);
+  await pressNextUntil(reopened);
+  expect(storyOf(reopened).status).toBe('finished');
+});
+
+it.each(['intro', 'raft-intro'])('opens the scenario %s at its start, with captions and without chapters', async (id) => {
+  const page = await openStory(id);
+  const steps = await readAll(page);
+  expect(storyOf(page)).toBeUndefined();
+  expect(steps.length).toBeLessThanOrEqual(20);
+  expect(steps.map(textOf).join(' ')).toMatch(/^3 nodes start.*A node is a server.*fsync makes.*apply it only once.*has settled/);
 });

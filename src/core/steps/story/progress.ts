@@ -19,7 +19,7 @@ export function listScriptSpans(journal: readonly InputJournalEntry[]): ScriptSp
   return journal.flatMap(({ script: mark }, i) => {
     const next = journal[i + 1];
     if (mark === undefined || next?.script?.start === mark.start) return [];
-    return [{ mark, end: Math.min(scriptEndOf(mark), next?.script?.start ?? next?.event ?? Infinity) }];
+    return [{ mark, end: Math.min(mark.nextInput ?? scriptEndOf(mark), next?.script?.start ?? next?.event ?? Infinity) }];
   });
 }
 

@@ -27,7 +27,7 @@ export const ANSWER = caption('answered', ({ message, operation }) =>
 
 export const WRITE_END = caption('summary', () => ({
   headline: 'Every write waits for the disks of a majority.',
-  text: 'Slower disks delay your reply, but not if the fast ones are still a majority. Try the fsync slider.',
+  text: 'If all disks get slower, your reply comes later. A slow minority does not hold it up. Try the fsync slider.',
 }));
 
 export const LEADER_CRASH = caption('crash', ({ wasLeader }, context) =>
@@ -58,7 +58,7 @@ export const SETUP_RESTART = caption('restart', ({ node, isDamaged }) =>
 );
 
 export const DOOMED_PROPOSAL = caption('propose', ({ entries, isRecovery }, { slot }) =>
-  !isRecovery && entries.some((entry) => entry.slot === slot) ? 'You have sent another command. Watch its messages.' : null,
+  !isRecovery && entries.some((entry) => entry.slot === slot) ? 'You have sent a new command. Watch its messages.' : null,
 );
 
 /** Ends the closing caption of a chapter in which a command was lost. */

@@ -35,9 +35,9 @@ const ELECTION: readonly Caption[] = [
         }
       : null,
   ),
-  caption('elected', ({ leader }) => ({
+  caption('elected', ({ leader, tally }) => ({
     headline: `n${leader} has promises from a majority, and becomes the leader.`,
-    text: 'Its own promise counts too. The leader puts all commands in order.',
+    text: `${tally.nodes.includes(leader) ? 'Its own promise counts too. ' : ''}The leader puts all commands in order.`,
   })),
 ];
 

@@ -1,5 +1,4 @@
 // The story's captions for Raft.
-import { formatBallot } from '../../../consensus/index.ts';
 import { nameEntry } from '../../../core/claims/parts.ts';
 import { caption, hasClaim, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
 import {
@@ -21,7 +20,7 @@ import {
 const ELECTION: readonly Caption[] = [
   START,
   caption('campaign', ({ node, ballot }) => ({
-    headline: `n${node} starts an election in term ${formatBallot(ballot)}.`,
+    headline: `n${node} starts an election in term ${ballot.round}.`,
     text: 'A node does that when its timer, the ring, runs out. A term is a numbered period with at most one leader.',
   })),
   caption('election-request', ({ node }) => ({

@@ -12,8 +12,8 @@ import { explainFrame } from './explain-frame.ts';
 import { HIDDEN_EXPLANATION, useCurrentBookmark, useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { useStepPlayback } from '../../state/step-playback.ts';
 import { GlossaryText } from './GlossaryText.tsx';
+import { StoryControls } from './StoryControls.tsx';
 
-const StoryEnding = lazyComponent(async () => (await import('./StoryEnding.tsx')).StoryEnding);
 const WaitingRunHint = lazyComponent(async () => (await import('./WaitingRunHint.tsx')).WaitingRunHint);
 const WhyCard = lazyComponent(async () => (await import('./WhyAnswer.tsx')).WhyCard);
 
@@ -54,7 +54,7 @@ export function Explanation({ showsRule, onToggleRule, children }: ExplanationPr
           <p>
             <GlossaryText text={sentences.join(' ')} />
           </p>
-          <Suspense>{frame?.board?.step?.endsStory && !isHidden && <StoryEnding frame={frame} />}</Suspense>
+          {!isHidden && <StoryControls />}
         </BookmarkSlot>
       </div>
       <Suspense>{isAtEnd && <WaitingRunHint frame={frame} />}</Suspense>
