@@ -4,6 +4,7 @@ import { focusWhenRendered } from '../../ui/kit/focus.ts';
 import {
   crashNode,
   deliverInFlightMessage,
+  requestElection,
   restartNode,
   sendSimInput,
   sendSimInputs,
@@ -19,10 +20,18 @@ import { crashAtNextWrite } from '../../ui/state/run-until.ts';
 import { openDrawer, useUiState } from '../../ui/state/ui-state.ts';
 import { VIEW_COMMANDS } from './view-commands.ts';
 import { hasNetworkFault } from '../../core/view/describe-cluster.ts';
-import { runScript } from '../../ui/state/scripts.ts';
+import { runScript, type ScriptId } from '../../ui/state/scripts.ts';
+import { assignedBookmark } from '../../ui/state/bookmark-queries.ts';
 
 const isolateNode = (node: number): Promise<void> => sendSimInput({ kind: 'isolate', node });
 const hasLeader = ({ frame }: RunState): boolean => (frame?.leader ?? null) !== null;
+
+/** An assignment offers no script, because one could solve it. */
+const runsScript = (script: ScriptId): Pick<AppCommand, 'isEnabled' | 'needs' | 'run'> => ({
+  isEnabled: ({ run }) => assignedBookmark(run) === undefined,
+  needs: 'editing',
+  run: () => runScript(script),
+});
 
 export const CLUSTER_COMMANDS = {
   crashLeader: {
@@ -33,13 +42,30 @@ export const CLUSTER_COMMANDS = {
     needs: 'crashes',
     run: onLeader('crashes', crashNode),
   },
-  crashMidWrite: {
-    label: 'Crash the leader mid-write',
-    tooltip: 'One of its last proposals is lost, which leaves a gap.',
-    menu: { name: 'Experiment', order: 20 },
-    isEnabled: hasLeader,
-    needs: ['commands', 'messages', 'crashes'],
-    run: () => runScript('gap'),
+  sendWrite: {
+    label: 'Send a write',
+    tooltip: 'Follow a new command from your request to its reply.',
+    ...runsScript('send'),
+  },
+  failover: {
+    label: 'Cause a failover',
+    tooltip: 'The leader crashes, and another node takes over.',
+    ...runsScript('crash-leader'),
+  },
+  makeGap: {
+    label: 'Make a gap, or overwrite an entry in Raft',
+    tooltip: 'The leader crashes mid-write, and the next leader repairs the log.',
+    ...runsScript('gap'),
+  },
+  transferCheckpoint: {
+    label: 'Take a checkpoint and transfer it',
+    tooltip: ({ checkpoint }) => `A ${checkpoint} replaces the log, and reaches a node that was down.`,
+    ...runsScript('checkpoint'),
+  },
+  partition: {
+    label: 'Partition the cluster',
+    tooltip: 'Cuts the leader off from the majority.',
+    ...runsScript('partition'),
   },
   isolateLeader: {
     label: 'Isolate the leader',
@@ -51,7 +77,6 @@ export const CLUSTER_COMMANDS = {
   restartAll: {
     label: 'Restart crashed nodes',
     tooltip: 'Each node recovers its state from its disk.',
-    menu: { name: 'Experiment', order: 21 },
     isEnabled: (state) => listCrashedNodes(state).length > 0,
     needs: 'crashes',
     run: () => sendSimInputs(listCrashedNodes(useRunState.getState()).map((node) => ({ kind: 'restart', node }))),
@@ -96,6 +121,24 @@ export const CLUSTER_COMMANDS = {
       return hasNode ? onNode(takeCheckpoint)(target) : onLeader('checkpoints', takeCheckpoint)();
     },
   },
+  election: {
+    label: 'Start an election on the selected node',
+    tooltip: 'Forces an election, without a pre-vote.',
+    needs: 'elections',
+    run: onNode(requestElection),
+  },
+  electionTimer: {
+    label: 'Fire the election timer of the selected node',
+    tooltip: 'The node times out now, with a pre-vote if that is on.',
+    needs: 'elections',
+    run: onNode((node) => sendSimInput({ kind: 'election-timer', node })),
+  },
+  transfer: {
+    label: 'Make the selected node the leader',
+    tooltip: 'The current leader transfers leadership to the node.',
+    needs: 'elections',
+    run: onNode((to) => sendSimInput({ kind: 'transfer', to })),
+  },
   isolate: {
     label: 'Isolate',
     icon: Unlink,
@@ -116,7 +159,6 @@ export const CLUSTER_COMMANDS = {
     label: 'Heal all links',
     icon: Waypoints,
     tooltip: 'Ends every partition, isolation and standing loss.',
-    menu: { name: 'Experiment', order: 22 },
     shortcut: { key: 'E', group: 'Actions' },
     isEnabled: ({ frame }) => frame !== null && hasNetworkFault(frame),
     needs: 'partitions',

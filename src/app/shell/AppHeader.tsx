@@ -1,21 +1,32 @@
 // Page header: the run's title and status, the task menus, the protocol choice, Search, Share and Help.
-import type { ReactNode } from 'react';
-import { ChevronDown, CircleQuestionMark, Search, Share2, OctagonAlert, ShieldCheck, type LucideIcon } from 'lucide-react';
+import {
+  ChevronDown,
+  CircleQuestionMark,
+  Footprints,
+  LayoutDashboard,
+  Search,
+  Share2,
+  OctagonAlert,
+  ShieldCheck,
+  type LucideIcon,
+} from 'lucide-react';
 import { verbatim } from '../../base/index.ts';
 import { Chip } from '../../ui/kit/Chip.tsx';
-import { KeyHint } from '../../ui/kit/KeyHint.tsx';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
-import { toggleDrawer, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
+import { toggleDrawer, toggleGuidedView, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
 import { useRunState, type RunState } from '../../ui/state/run-state.ts';
 import { runCommand } from '../../ui/state/commands.ts';
 import { Button, type ButtonProps } from '../../ui/kit/Button.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { standalonePageData } from '../../ui/state/standalone.ts';
-import { CommandMenu, TaskMenus } from './CommandMenu.tsx';
+import { CommandMenu, PhoneMenu, TaskMenus } from './CommandMenu.tsx';
 import { useIsHiddenByQuestion } from '../../ui/state/open-question.ts';
 import { isViolationAhead } from '../../core/view/board/board-frame.ts';
 import './header.css';
+import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
+import { FeatureSlot } from '../../ui/kit/FeatureSlot.tsx';
+import { NoticeLine } from './PageNotices.tsx';
 
 // Five nodes in a ring, with one sending to the others.
 const RING = [1, 2, 3, 4, 5].map((n) => {
@@ -36,49 +47,65 @@ function Logo() {
   );
 }
 
-interface AppHeaderProps {
-  readonly mode: LayoutMode;
-  /** Additional `HeaderButton`s, placed before Help. */
-  readonly children?: ReactNode;
-}
-
-export function AppHeader({ mode, children }: AppHeaderProps) {
+export function AppHeader({ mode }: { readonly mode: LayoutMode }) {
   const title = useRunState((s) => s.run?.title ?? '');
   // The title of an assignment can name its nodes, like its question.
   const isAssignment = useRunState((s) => s.run?.bookmarks.some((b) => b.title === title && b.text.includes('\ngoal ')));
   const shownTitle = isAssignment === true ? title : verbatim(title);
-  const isHelpOpen = useUiState((c) => c.drawer === 'help');
+  const isGuided = useUiState((c) => c.view === 'guided');
   return (
     <header className="shell-header" data-part="header">
       <Logo />
-      <div className="shell-titles">
-        <h1 translate="no">Synod</h1>
-        <p className="shell-tagline">
-          Multi-Paxos and Raft<span>, step by step</span>
-        </p>
-        <p className="shell-run-title" title={shownTitle}>
-          {shownTitle}
-        </p>
+      <div className="shell-heading">
+        <div className="shell-titles">
+          <h1 translate="no">Synod</h1>
+          <p className="shell-tagline">
+            Multi-Paxos and Raft<span>, step by step</span>
+          </p>
+          <p className="shell-run-title" title={shownTitle}>
+            {shownTitle}
+          </p>
+        </div>
+        <NoticeBoundary>{isGuided && <FeatureSlot slot="BoardHint" />}</NoticeBoundary>
+        {isGuided && <NoticeLine />}
       </div>
       <RunStatus />
-      {(mode === 'desk' || mode === 'wide') && <TaskMenus />}
-      <ProtocolMenu short={mode === 'phone'} />
-      <HeaderButton icon={Search} label="Search" keys="palette" onClick={() => runCommand('palette')} />
-      <CommandMenu name="Share">
-        <HeaderButton icon={Share2} label="Share" />
-      </CommandMenu>
-      {children}
-      <HeaderButton icon={CircleQuestionMark} label="Help" aria-expanded={isHelpOpen} onClick={() => toggleDrawer('help')} />
+      {isGuided && mode === 'phone' ? <PhoneMenu /> : <HeaderMenus mode={mode} isGuided={isGuided} />}
     </header>
   );
 }
 
+function HeaderMenus({ mode, isGuided }: { readonly mode: LayoutMode; readonly isGuided: boolean }) {
+  const isHelpOpen = useUiState((c) => c.drawer === 'help');
+  return (
+    <>
+      {(mode === 'desk' || mode === 'wide') && <TaskMenus />}
+      <ProtocolMenu short={mode === 'phone'} />
+      <HeaderButton
+        icon={Search}
+        label="Search"
+        keys="palette"
+        tooltip="Find any action, setting or lesson."
+        onClick={() => runCommand('palette')}
+      />
+      <CommandMenu name="Share">
+        <HeaderButton icon={Share2} label="Share" />
+      </CommandMenu>
+      <HeaderButton
+        icon={isGuided ? LayoutDashboard : Footprints}
+        label={isGuided ? 'All panels' : 'Guided view'}
+        onClick={toggleGuidedView}
+      />
+      <HeaderButton icon={CircleQuestionMark} label="Help" aria-expanded={isHelpOpen} onClick={() => toggleDrawer('help')} />
+    </>
+  );
+}
+
 /** Shows its label, or on phones its icon. */
-export function HeaderButton({ label, ...rest }: ButtonProps & { readonly label: string; readonly icon: LucideIcon }) {
+function HeaderButton({ label, ...rest }: ButtonProps & { readonly label: string; readonly icon: LucideIcon }) {
   return (
     <Button className="shell-button" aria-label={label} tooltipSide="bottom" {...rest}>
       <span>{label}</span>
-      {rest.keys !== undefined && <KeyHint shortcut={rest.keys} />}
     </Button>
   );
 }
@@ -95,7 +122,7 @@ function ProtocolMenu({ short }: { readonly short: boolean }) {
   );
 }
 
-/** Header status: whether the invariants hold, and where the run is stored. Only a violation is a button. */
+/** Header status: whether the invariants hold, and where the run is stored. While all is well, only an icon is visible. */
 function RunStatus() {
   const invariants = useRunState((s) => s.frame?.checks.length ?? 0);
   const violated = useRunState((s) => (isViolationAhead(s.frame) ? '' : violatedInvariantName(s.frame)));
@@ -114,14 +141,17 @@ function RunStatus() {
         </Chip>
       ) : (
         invariants > 0 && (
-          <p className="shell-invariants" title="Synod checks every invariant after every event. All of them hold.">
+          <p
+            className="shell-invariants"
+            title={`Synod checks ${invariants} invariants after every event. All of them hold. ${storage?.detail ?? ''}`}
+          >
             <ShieldCheck className="kit-icon" aria-hidden />
-            <span className="shell-status-text">{`${invariants} invariants hold`}</span>
+            <span className="unseen">{`${invariants} invariants hold`}</span>
           </p>
         )
       )}
       {storage !== null && (
-        <p className={storage.isWarning ? 'shell-storage-warning' : 'shell-status-text'} title={storage.detail}>
+        <p className={storage.isWarning ? 'shell-storage-warning' : 'unseen'} title={storage.detail}>
           {storage.text}
         </p>
       )}
@@ -137,7 +167,11 @@ interface StorageStatus {
 
 const STORAGE_STATUSES = {
   readOnly: { text: 'Read-only', detail: 'This run is open in another tab.', isWarning: true },
-  standalone: { text: 'Standalone page', detail: 'Changes are lost when this page closes. Save the run as a file to keep them.' },
+  standalone: {
+    text: 'Standalone page',
+    detail: 'Changes are lost when this page closes. Save the run as a file to keep them.',
+    isWarning: true,
+  },
   memory: { text: 'Not saved', detail: 'This run is in memory only, and is lost when the tab closes.', isWarning: true },
   indexeddb: { text: 'Saved on this device', detail: 'This run is stored in the browser and survives a browser crash.' },
 } as const satisfies Record<string, StorageStatus>;

@@ -18,7 +18,7 @@ interface BannerProps {
 }
 
 export function Banner({ tone, icon: Icon, title, shortTitle = title, broken = false, action, children }: BannerProps) {
-  // Only phones collapse the banner text, to leave room for the cluster diagram.
+  // Phones and the guided view collapse the text, to leave room for the board.
   const [expanded, setExpanded] = useState(false);
   return (
     <div className={`band${broken ? ' band-broken' : ''}`} data-tone={tone}>

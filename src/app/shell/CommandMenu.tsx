@@ -17,7 +17,33 @@ export function CommandMenu({ name, children }: { readonly name: MenuName; reado
   return <Menu items={items.slice(1)}>{children}</Menu>;
 }
 
-/** The task menus. They are part of the header, or a bar of their own on phones and portrait tablets. */
+/** In the guided view, a phone has one menu in place of all others, which leaves more room for the board. */
+export function PhoneMenu() {
+  const sections = [...TASK_MENUS, 'Protocol' as const, 'Share' as const].flatMap((name): MenuItem[] => [
+    'line',
+    { heading: name },
+    ...listMenuSections(name)
+      .flat()
+      .map((command) => ({ command, icon: undefined })),
+  ]);
+  const items: MenuItem[] = [
+    { command: 'palette', label: 'Search', icon: undefined },
+    { command: 'guidedView', label: 'All panels' },
+    { command: 'help' },
+    ...sections,
+  ];
+  return (
+    <nav className="task-menus" aria-label="Main">
+      <Menu items={items} align="end">
+        <button type="button" className="task-menu" aria-label="Menu">
+          Menu
+        </button>
+      </Menu>
+    </nav>
+  );
+}
+
+/** The task menus. They are part of the header, or a bar of their own on portrait tablets and in a phone's All panels. */
 export function TaskMenus({ bar = false }: { readonly bar?: boolean }) {
   return (
     <nav className={bar ? 'task-menus task-menus-bar' : 'task-menus'} aria-label="Main" data-part={bar ? 'menus' : undefined}>

@@ -5,7 +5,7 @@ import { ChevronDown, ChevronUp } from 'lucide-react';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Button } from '../../ui/kit/Button.tsx';
 import { useInstructionPanel } from '../../ui/state/feature-registry.ts';
-import { usePhoneLayout, type LayoutMode } from '../../ui/kit/layout-mode.ts';
+import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { GuidedView } from '../../ui/panels/guided/GuidedView.tsx';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
@@ -20,8 +20,9 @@ export function GuidedMain({ mode }: { readonly mode: LayoutMode }) {
   const embed = useUiState((c) => c.embed);
   const panel = useInstructionPanel();
   const guide = embed ? null : panel;
+  // A lesson alternates between broken and correct runs. Its banners take room from its panel, not from the board.
+  const isInLesson = useUiState((c) => c.lesson !== '');
   const isPhone = mode === 'phone';
-  const isLandscapePhone = usePhoneLayout() === 'lying' && isPhone && !embed;
   const hasSheet = useUiState((c) => c.drawer !== null) && isPhone && !embed;
   const isReading = useUiState((c) => c.phoneTab === 'lesson') && isPhone && guide !== null;
   const ref = useRef<HTMLDivElement>(null);
@@ -30,13 +31,9 @@ export function GuidedMain({ mode }: { readonly mode: LayoutMode }) {
   useEffect(() => void ref.current?.scrollTo(0, 0), [session]);
   return (
     <div ref={ref} className="guided-main" data-reading={isReading || undefined}>
-      {isLandscapePhone && (
-        <NoticeBoundary>
-          <StatusBanners guided />
-        </NoticeBoundary>
-      )}
       {guide !== null && (
         <div className="guided-guide" hidden={isPhone && (!isReading || hasSheet)}>
+          <NoticeBoundary>{isInLesson && <StatusBanners guided />}</NoticeBoundary>
           <TeachingPanel guide={guide} />
         </div>
       )}
@@ -49,10 +46,10 @@ export function GuidedMain({ mode }: { readonly mode: LayoutMode }) {
           aria-expanded={isReading}
           onClick={() => selectPhoneTab(isReading ? 'log' : 'lesson')}
         >
-          {isReading ? 'Show the whole board' : `Show the ${guide.tabLabel.toLowerCase()}`}
+          {isReading ? 'Show the caption and actions' : `Show the ${guide.tabLabel.toLowerCase()}`}
         </Button>
       )}
-      {hasSheet ? <Drawer sheet /> : <GuidedView short={isPhone} panel={guide} isReading={isReading} />}
+      {hasSheet ? <Drawer sheet /> : <GuidedView isPhone={isPhone} isReading={isReading} />}
     </div>
   );
 }

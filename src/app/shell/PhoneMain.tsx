@@ -14,6 +14,7 @@ import { firstDrawerInGroup } from './drawer-groups.ts';
 import { useInstructionPanel } from '../../ui/state/feature-registry.ts';
 import { TeachingPanel } from './TeachingPanel.tsx';
 import './phone.css';
+import { ActionBar } from '../../ui/panels/guided/ActionBar.tsx';
 
 const LogGrid = lazyComponent(async () => (await import('../../ui/panels/log/LogGrid.tsx')).LogGrid);
 const SpaceTime = lazyComponent(async () => (await import('../../ui/panels/space-time/SpaceTimePanel.tsx')).SpaceTimePanel);
@@ -64,6 +65,7 @@ function LowerPanel() {
   const tab = useUiState((c) => (c.phoneTab === 'lesson' && guide === null ? 'log' : c.phoneTab));
   return (
     <div className="phone-below">
+      {guide === null && <ActionBar />}
       {guide === null && <ClusterDiagramHints />}
       <Tabs.Root
         className="phone-tabs"

@@ -1,29 +1,27 @@
 // Application shell: header, drawer, main area and timeline.
 import { useEffect, useState } from 'react';
-import { Footprints, LayoutDashboard } from 'lucide-react';
 import { verbatim } from '../../base/index.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { lazyComponent } from '../../ui/state/lazy-component.ts';
 import { useNotation } from '../../ui/state/notation.ts';
-import { dismissNotice } from '../../ui/state/notices.ts';
-import { useOpenDialogs } from '../../ui/state/open-dialogs.ts';
-import { toggleGuidedView, useUiState } from '../../ui/state/ui-state.ts';
+import { useUiState } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { useMenu } from '../../ui/kit/Menu.tsx';
 import { useReplaceRunPrompt } from '../../ui/state/unsaved-changes.ts';
 import { Dialogs } from './Dialogs.tsx';
 import { DropZone } from './DropZone.tsx';
-import { AppHeader, HeaderButton } from './AppHeader.tsx';
+import { AppHeader } from './AppHeader.tsx';
 import { useLayoutMode, usePhoneLayout, type LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { HiddenFileInput } from '../../ui/kit/HiddenFileInput.tsx';
 import { TaskMenus } from './CommandMenu.tsx';
 import '../features.ts';
-import { NoticeList } from '../../ui/kit/Notices.tsx';
 import './shell.css';
 import { StepBar } from '../../ui/panels/guided/StepBar.tsx';
 import { GuidedMain } from './GuidedMain.tsx';
 import { LiveRegion } from './LiveRegion.tsx';
-import { StatusBanners } from './StatusBanners.tsx';
+import { StatusBanners, StatusRow } from './StatusBanners.tsx';
+import { NoticeArea, NoticeLine } from './PageNotices.tsx';
+import { ActionBar } from '../../ui/panels/guided/ActionBar.tsx';
 
 const LazyAudienceView = lazyComponent(async () => (await import('../../features/lecture/ui/AudienceView.tsx')).AudienceView);
 const Drawer = lazyComponent(async () => (await import('./Drawer.tsx')).Drawer);
@@ -44,6 +42,7 @@ export function Shell() {
   const ownWindow = useUiState((c) => c.lecture !== 'projector');
   const isAudienceView = useUiState((c) => c.lecture === 'hall' || c.lecture === 'projector');
   const prefersGuided = useUiState((c) => c.view === 'guided');
+  const isInLesson = useUiState((c) => c.lesson !== '');
   const title = useRunState((s) => s.run?.title ?? '');
   // A new notation renders everything again. The views that memoize text or shapes are also keyed by it.
   const notation = useNotation((s) => s.displayed);
@@ -61,7 +60,7 @@ export function Shell() {
   const phone = mode === 'phone' && !embed;
   const guided = embed || prefersGuided;
   const landscapePhone = phone && shape === 'lying';
-  const hasBottomMenus = !embed && !landscapePhone && (phone || mode === 'tablet');
+  const hasBottomMenus = !embed && !landscapePhone && ((phone && !guided) || mode === 'tablet');
   return (
     <>
       <SkipLinks />
@@ -72,21 +71,13 @@ export function Shell() {
         data-embed={embed || undefined}
         data-guided={guided || undefined}
       >
-        {!embed && (
-          <AppHeader mode={mode}>
-            <HeaderButton
-              icon={prefersGuided ? LayoutDashboard : Footprints}
-              label={prefersGuided ? 'All panels' : 'Guided view'}
-              onClick={toggleGuidedView}
-            />
-          </AppHeader>
-        )}
-        {landscapePhone ? (
+        {!embed && <AppHeader mode={mode} />}
+        {landscapePhone && !guided ? (
           <TaskMenus bar />
         ) : (
-          <NoticeBoundary>
-            <StatusBanners guided={guided} />
-          </NoticeBoundary>
+          <div>
+            <NoticeBoundary>{guided ? (embed || !isInLesson) && <StatusRow /> : <StatusBanners />}</NoticeBoundary>
+          </div>
         )}
         <div className="shell-middle">
           {!phone && !embed && (
@@ -99,11 +90,12 @@ export function Shell() {
             <PanelBoundary key={notation}>
               {guided ? <GuidedMain mode={mode} /> : phone ? <PhoneMain /> : <Workspace mode={mode} />}
             </PanelBoundary>
-            <NoticeArea />
+            {!guided && <NoticeArea />}
             <OpeningWatchdog />
           </main>
         </div>
         <PlaybackFooter key={notation} mode={mode} guided={guided} />
+        {embed && <NoticeLine />}
         {hasBottomMenus && <TaskMenus bar />}
       </div>
       <NoticeBoundary>
@@ -123,6 +115,7 @@ function PlaybackFooter({ mode, guided }: { readonly mode: LayoutMode; readonly 
   const inLesson = useUiState((c) => c.lesson !== '');
   return (
     <footer id="time" className="shell-time" tabIndex={-1} data-part="time">
+      {!guided && mode !== 'phone' && <ActionBar />}
       <NoticeBoundary loading={<div className="shell-track" />}>
         {guided || inLesson ? <StepBar /> : <TransportBar mode={mode} />}
       </NoticeBoundary>
@@ -193,21 +186,4 @@ function focusInstead(event: { preventDefault: () => void }, ...selectors: strin
     .map((selector) => document.querySelector<HTMLElement>(selector))
     .find(Boolean)
     ?.focus();
-}
-
-/**
- * Shows notices until they are dismissed, where they cover no explanation. On phones, all but errors dismiss automatically, and All panels
- * gives them a row of their own.
- */
-function NoticeArea() {
-  const notices = useRunState((s) => s.notices);
-  const phone = useLayoutMode() === 'phone';
-  const isDialogOpen = useOpenDialogs(({ closers }) => closers.length > 0);
-  // A banner already shows that the run is open in another tab.
-  const shown = notices.filter((n) => n.id !== 'storage-read-only' && !(isDialogOpen && n.showsInDialog === true));
-  return (
-    <div className="notice-area">
-      <NoticeList notices={shown} transient={phone} onDismiss={dismissNotice} />
-    </div>
-  );
 }

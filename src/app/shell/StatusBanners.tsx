@@ -1,4 +1,5 @@
 // Full-width banners for disabled protocol rules, a violation and its cause, a halted engine and a read-only run.
+import { useState } from 'react';
 import { Lock, OctagonAlert } from 'lucide-react';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
@@ -28,6 +29,20 @@ export function StatusBanners({ guided = false }: { readonly guided?: boolean })
       <ViolationBanner guided={guided} />
       <EngineFaultBanner />
       <ReadOnlyBanner />
+    </div>
+  );
+}
+
+/** The guided view's banners share one row. A run that has needed the row keeps it, so that the board does not move from step to step. */
+export function StatusRow() {
+  const session = useRunState((s) => s.run?.session);
+  const isNeeded = useRunState(({ frame }) => frame !== null && (isUnsafeConfig(frame.config) || frame.violation !== null));
+  const hasViolation = useRunState(({ run }) => run?.marks.some(({ kind }) => kind === 'violation') === true);
+  const [reservedFor, setReservedFor] = useState<typeof session | null>(null);
+  if (isNeeded && reservedFor !== session) setReservedFor(session);
+  return (
+    <div className="status-row" data-reserved={hasViolation || reservedFor === session || undefined}>
+      <StatusBanners guided />
     </div>
   );
 }

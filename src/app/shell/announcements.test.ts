@@ -26,7 +26,7 @@ const run = (marks: readonly [number, string, string][] = []): RunViewModel =>
     marks: marks.map(([event, kind, text]) => ({ event, kind, text, at: event, actor: 1 })),
   }) as unknown as RunViewModel;
 
-let now: AnnouncedRunState = { frame: null, run: null, playing: false, speed: 1 };
+let now: AnnouncedRunState = { frame: null, run: null, playing: false, speed: 1, tempo: null };
 function updateState(next: Partial<AnnouncedRunState>): void {
   const before = now;
   now = { ...now, ...next };
@@ -36,7 +36,7 @@ const announcements = (): readonly string[] => useAnnouncements.getState().said.
 
 beforeAll(() => void vi.useFakeTimers());
 beforeEach(() => {
-  now = { frame: null, run: run(), playing: false, speed: 1 };
+  now = { frame: null, run: run(), playing: false, speed: 1, tempo: null };
   updateState({ frame: frame(10, 1, 2) });
   vi.advanceTimersByTime(60_000);
   useAnnouncements.setState({ said: [] });

@@ -1,5 +1,5 @@
-// Screen reader announcements for a run. While paused, the last event is announced. Playback is too fast for that, so only chosen slots,
-// inputs and faults are. Leader changes are always announced.
+// Screen reader announcements for a run. Each step is announced once, and between steps a paused run announces its last event. Playback
+// without steps is too fast for that, so only chosen slots, inputs, faults and leader changes are.
 import { findCurrentBookmark, getCurrentBookmark, isHiddenByQuestion } from '../../ui/state/open-question.ts';
 import { useSequenceGuide } from '../../ui/state/sequence-guide.ts';
 import { useUiState, type SelectedItem } from '../../ui/state/ui-state.ts';
@@ -9,20 +9,20 @@ import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { sortByArrival } from '../../core/view/flight-motion.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { describeInFlightMessage, describeNodeFrame } from '../../core/view/describe-cluster.ts';
-import { formatSpeed } from '../../ui/kit/format.ts';
-import { explainFrame } from '../../ui/panels/guided/explain-frame.ts';
+import { captionKeyOf, explainFrame } from '../../ui/panels/guided/explain-frame.ts';
 import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
 import { capitalize } from '../../base/index.ts';
+import { formatSpeedChoice } from '../../ui/state/speed.ts';
 
-export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed'>;
+export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed' | 'tempo'>;
 
 /** Slots are chosen constantly, so announcements that report only chosen slots are throttled to this interval. */
 const CHOSEN_THROTTLE_MS = 8_000;
 /** Maximum timeline markers announced individually. Earlier ones are only counted. */
 const MAX_MARKERS_ANNOUNCED = 3;
 
-/** State last announced to screen readers: run and branch, leader, highest chosen slot, and last timeline marker's event. */
-const announced = { way: '', leader: '', chosen: 0, mark: -1 };
+/** State last announced to screen readers: run and branch, leader, highest chosen slot, last timeline marker's event, and step. */
+const announced = { branch: '', step: '', leader: '', chosen: 0, mark: -1 };
 const latest: { state: AnnouncedRunState | null } = { state: null };
 
 export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunState): void {
@@ -31,12 +31,20 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
   if (frame === null) return;
   const branchKey = `${run?.session ?? ''} ${run?.branches.find((b) => b.current)?.id ?? ''}`;
   const moved = frame.event !== before.frame?.event || frame.board?.step?.index !== before.frame.board?.step?.index;
-  if (branchKey !== announced.way || (moved && !playing && !before.playing))
-    Object.assign(announced, { way: branchKey, mark: frame.event - 1 });
-  if (now.speed !== before.speed && frame === before.frame) queueAnnouncement('act', `Speed ${formatSpeed(now.speed)}.`, { key: 'speed' });
+  if (branchKey !== announced.branch || (moved && !playing && !before.playing))
+    Object.assign(announced, { branch: branchKey, step: '', mark: frame.event - 1 });
+  if (formatSpeedChoice(now) !== formatSpeedChoice(before) && frame === before.frame)
+    queueAnnouncement('act', `Speed ${formatSpeedChoice(now)}.`, { key: 'speed' });
   if (playing !== before.playing && before.frame !== null)
     queueAnnouncement('moment', playing ? 'Playing.' : () => `Paused. ${eventAnnouncement()}`);
   else if (!playing && moved) queueAnnouncement('moment', eventAnnouncement);
+  if (captionKeyOf(frame) !== '') {
+    if (playing && captionKeyOf(frame) !== announced.step)
+      queueAnnouncement('moment', () => (latest.state!.playing ? stepAnnouncement() : ''), { key: 'step' });
+    // The steps already tell of leaders, chosen slots and faults.
+    Object.assign(announced, { leader: describeLeader(frame), chosen: frame.log.commitIndex, mark: frame.event - 1 });
+    return;
+  }
   if (describeLeader(frame) !== announced.leader && !useUiState.getState().hidesBallots) queueAnnouncement('leader', leaderAnnouncement);
   if (frame.log.commitIndex > announced.chosen) {
     if (playing) queueAnnouncement('chosen', chosenAnnouncement, { minGapMs: CHOSEN_THROTTLE_MS });
@@ -77,12 +85,22 @@ function chosenAnnouncement(): string {
     : `${capitalize(t.slot)} ${last} is ${t.chosen}${entryText === '' ? '' : `: ${entryText}`}.`;
 }
 
-function eventAnnouncement(): string {
+/** Returns the caption, unless its step has just been announced. Between steps, a paused run describes its last event instead. */
+function stepAnnouncement(): string {
   const options = { caption: useSequenceGuide.getState().guide?.caption, hidesBallots: useUiState.getState().hidesBallots };
-  const { frame } = latest.state!;
-  const { headline, sentences } = explainFrame(frame!, false, options);
-  // Between steps, the headline names the leader, which has its own announcement.
-  const sentence = isHiddenByQuestion('explanation') ? '' : [...(frame!.board?.step ? [headline] : []), ...sentences].join(' ');
+  const { frame, playing } = latest.state!;
+  if (isHiddenByQuestion('explanation')) return '';
+  const { headline, sentences, lastEvent } = explainFrame(frame!, playing, options);
+  const key = captionKeyOf(frame);
+  // Without steps, the headline names the leader, which has its own announcement.
+  if (key === '') return sentences.join(' ');
+  const isRepeated = key === announced.step;
+  announced.step = key;
+  return lastEvent ?? (isRepeated ? '' : [headline, ...sentences].join(' '));
+}
+
+function eventAnnouncement(): string {
+  const sentence = stepAnnouncement();
   const current = getCurrentBookmark(findCurrentBookmark(latest.state!));
   if (current === null) return sentence;
   const { bookmark, isOpen } = current;

@@ -136,11 +136,28 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
 
 const findUse = <K extends ClaimKind>(claim: Claim<K>, t: Protocol): RuleUse | undefined => RULE_USES[claim.kind]?.(claim, t);
 
+function listUses(claims: readonly Claim[], config: WorldConfig, catalog: RuleCatalog): readonly RuleUse[] {
+  const protocol = { slot: protocolUiTextsOf(config).slot, catalog };
+  return claims.flatMap((claim) => findUse(claim, protocol) ?? []).filter((use) => use.rule in catalog);
+}
+
 /** The first claim that has a rule selects it. Later claims about the same rule at the same node add their lines. */
-export function ruleOfStep(claims: readonly Claim[], config: WorldConfig, catalog: RuleCatalog): StepRule {
-  const uses = claims
-    .flatMap((claim) => findUse(claim, { slot: protocolUiTextsOf(config).slot, catalog }) ?? [])
-    .filter((use) => use.rule in catalog);
+export const ruleOfStep = (claims: readonly Claim[], config: WorldConfig, catalog: RuleCatalog): StepRule =>
+  toStepRule(listUses(claims, config, catalog), config, catalog);
+
+const ELECTION_RULES: readonly RuleName[] = ['pre-vote', 'campaign', 'elect', 'step-down', 'transfer'];
+
+/** If the step's rule has no line to break, returns those lines of the rule that keeps an election or a write safe. Otherwise null. */
+export function relatedRuleOfStep(claims: readonly Claim[], config: WorldConfig, catalog: RuleCatalog): StepRule | null {
+  const uses = listUses(claims, config, catalog);
+  const canBreak = ({ ruleSwitch }: RuleLine): boolean => ruleSwitch !== null;
+  if (toStepRule(uses, config, catalog).lines.some(canBreak)) return null;
+  const name = uses.some(({ rule }) => ELECTION_RULES.includes(rule)) ? 'vote' : 'accept';
+  const related = toStepRule([general(name, 'Lines of another rule that safety depends on')], config, catalog);
+  return { ...related, lines: related.lines.filter(canBreak) };
+}
+
+function toStepRule(uses: readonly RuleUse[], config: WorldConfig, catalog: RuleCatalog): StepRule {
   const { rule, title } = uses[0] ?? fault();
   const executed = new Map(uses.flatMap((use) => (use.rule === rule && use.title === title ? Object.entries(use.executed) : [])));
   const { codes, heading, lines } = catalog[rule]!;

@@ -33,6 +33,5 @@ export const homeworkManifest: Feature<{
     useIsOpen: useIsAssignmentPanelOpen,
     close: () => setAssignmentPanelOpen(false),
     showsBookmarks: true,
-    Tools: lazyComponent(async () => (await import('./ui/AssignmentPanel.tsx')).AssignmentTools),
   },
 };

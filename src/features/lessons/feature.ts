@@ -44,6 +44,7 @@ export const lessonsManifest: Feature<{
   guide: {
     tabLabel: 'Lesson',
     Panel: lazyComponent(async () => (await import('./ui/LessonPlayer.tsx')).LessonPlayer),
+    Caption: lazyComponent(async () => (await import('./ui/LessonCaption.tsx')).LessonCaption),
     useIsOpen: () => useUiState((c) => c.lesson !== ''),
     close: leaveLesson,
   },

@@ -57,6 +57,7 @@ export const PAXOS_UI_STRINGS: ProtocolUiStrings = {
   rules: { lease: 'Q3', staleRead: 'Q5', lostDisk: 'D8', oneChangeAtATime: 'M7' },
 
   colorLegend: 'color: ballot owner',
+  gapAction: 'Make a gap',
   noopsLabel: 'Slots filled with a no-op',
   phaseChanges: 'Prepare is sent, Promise is sent, Accept is sent, or the open slots are chosen',
   electionHint: 'The node asks the others for promises, and must adopt the values that they report.',

@@ -58,6 +58,7 @@ export const RAFT_UI_STRINGS: ProtocolUiStrings = {
   rules: { lease: 'RR2', staleRead: 'RR3', lostDisk: 'RP2', oneChangeAtATime: 'RM4' },
 
   colorLegend: 'color: term',
+  gapAction: 'Overwrite an entry',
   noopsLabel: 'No-ops from new leaders',
   phaseChanges: 'RequestVote is sent, a vote is sent, a leader is elected, or its first entry is committed',
   electionHint: 'The node asks the others for votes, and gets them only if its log is up to date.',

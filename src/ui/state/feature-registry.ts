@@ -1,5 +1,5 @@
 // The manifest type of a feature (features/*/feature.ts), and the registry through which src/ui uses features without importing them.
-import type { ComponentType } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import type { FragmentParams, Micros } from '../../base/index.ts';
 import type { AppCommand } from './commands.ts';
 import type { EngineListener } from './engine-client.ts';
@@ -107,8 +107,8 @@ export interface InstructionPanelSpec {
   readonly close?: () => void;
   /** Set if the panel shows the text of the current bookmark. */
   readonly showsBookmarks?: true;
-  /** Replaces the guided view's experiments below the board. */
-  readonly Tools?: ComponentType;
+  /** Renders the guided view's caption: the step's, which is `children`, or a question in its place. */
+  readonly Caption?: ComponentType<{ readonly children: ReactNode }>;
 }
 
 export interface DroppedFiles {
@@ -136,7 +136,7 @@ export interface FeatureHooks {
   readonly importText?: (name: string, text: string) => Promise<OpenRunResult | null>;
 
   readonly guide?: InstructionPanelSpec;
-  /** Rendered below the cluster diagram. */
+  /** Rendered below the cluster in All panels, and in the header of the guided view. */
   readonly BoardHint?: ComponentType;
   /** If the finished work is on the learning path or in the course, marks it as done. Shows a button for the path's next item. */
   readonly PathItemEnd?: ComponentType<FinishedWork>;

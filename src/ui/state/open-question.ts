@@ -86,3 +86,15 @@ export function revealAnswer(): boolean {
   if (current?.isOpen === true) respondToBookmark(current.bookmark, 'revealed');
   return current?.isOpen === true;
 }
+
+/** A question with more characters than this, including its answers and its explanation, needs a taller caption. */
+const MAX_SHORT_QUESTION_LENGTH = 520;
+
+/** The caption reserves room for the run's longest question, so that the board keeps its size when one appears. */
+export function findQuestionRoom({ run }: RunState): 'short' | 'long' | undefined {
+  const lengths = (run?.bookmarks ?? []).flatMap(({ question }) =>
+    question === undefined ? [] : [question.ask, question.why, ...question.answers.map(({ text }) => text)].join('').length,
+  );
+  if (lengths.length === 0) return undefined;
+  return Math.max(...lengths) > MAX_SHORT_QUESTION_LENGTH ? 'long' : 'short';
+}

@@ -2,7 +2,6 @@
 // grading. The answer and name are saved with the run as they are typed.
 import { useEffect, useLayoutEffect, useRef, useState, type SyntheticEvent } from 'react';
 import { ClipboardList, FileCheck, RotateCcw, X, ChevronLeft, ChevronRight, Table2, Check, Flag, Lightbulb } from 'lucide-react';
-import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import { FeatureSlot } from '../../../ui/kit/FeatureSlot.tsx';
 import { isOnCurrentBranchPath } from '../../../ui/state/bookmark-queries.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
@@ -53,16 +52,6 @@ function SubmissionNavBar() {
       <Button size="sm" icon={Table2} onClick={() => openDialog('grades')}>
         Back to grades
       </Button>
-    </div>
-  );
-}
-
-/** Takes the place of the experiments, whose ready-made faults would solve some assignments. */
-export function AssignmentTools() {
-  return (
-    <div className="experiments" role="group" aria-label="Try it">
-      <CommandButton command="command" label="Send a command…" />
-      <CommandButton command="singleEvent" label="Next event" tooltip="Stops between two steps, and names every message in flight" />
     </div>
   );
 }

@@ -16,75 +16,80 @@ import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts'
 import { AnswerList } from '../../../ui/kit/AnswerList.tsx';
 import { composeSlide, slideTexts, type LectureSlideContent, type SlideTexts } from '../../../core/view/board/draw-slide.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { useCurrentBookmark } from '../../../ui/state/open-question.ts';
+import { findQuestionRoom, useCurrentBookmark } from '../../../ui/state/open-question.ts';
 import { useAudience } from '../state/projector.ts';
 import './lecture.css';
-
-/** Character limits, for a question plus its answers, of the large and medium font sizes. */
-const MAX_LARGE_CHARS = 150;
-const MAX_MEDIUM_CHARS = 420;
-
-/** The answer counts toward the font size while it is hidden too, so that revealing it does not shift the layout. */
-function AudienceQuestion({ question, revealed }: { readonly question: BookmarkQuestion; readonly revealed: boolean }) {
-  const { ask, answers, why } = question;
-  const { length } = [ask, why, ...answers.map((a) => a.text)].join('');
-  return (
-    <section
-      className="asked"
-      aria-label="Question"
-      data-size={length <= MAX_LARGE_CHARS ? 'large' : length <= MAX_MEDIUM_CHARS ? 'medium' : 'small'}
-    >
-      <h2>{ask}</h2>
-      <AnswerList labels="letters" answers={answers.map(({ text, right }) => ({ content: text, isRight: revealed ? right : undefined }))} />
-      {revealed && why !== '' && <p className="asked-why">{why}</p>}
-    </section>
-  );
-}
+import { FittedText } from '../../../ui/kit/FittedText.tsx';
+import { ColoredText } from '../../../ui/panels/guided/ColoredText.tsx';
+import { QuestionCaption } from '../../../ui/panels/guided/QuestionCaption.tsx';
 
 export function AudienceView() {
   const frame = useRunState((s) => s.frame);
-  const playing = useRunState((s) => s.playing);
+  const questionRoom = useRunState(findQuestionRoom);
   const isProjector = useUiState((c) => c.lecture === 'projector');
   const shown = useAudience((s) => s.isBlank) ? null : frame;
   const current = useCurrentBookmark();
-  const step = shown?.board?.step ?? null;
-  const ruleStep = useShownRule((s) => s.isShown) && current?.isOpen !== true ? step : null;
-  const slide = shown === null || current === null ? undefined : composeSlide(step, current.bookmark, !current.isOpen);
+  const showsRule = useShownRule((s) => s.isShown) && current?.isOpen !== true && shown?.board !== undefined;
+  const slide = shown === null || current === null ? null : composeSlide(shown.board?.step ?? null, current.bookmark, !current.isOpen);
   // A bookmark without a step marks the plain state.
   const plain = current !== null && current.bookmark.step === undefined;
-  // The rule takes the place of the log and of an answered question.
-  const question = ruleStep === null ? (slide?.question ?? null) : null;
   return (
-    <main className="hall" data-asks={question !== null || undefined} data-projects={isProjector || undefined}>
-      <Caption {...chooseCaption(shown, slide, playing)} />
-      <div className="hall-board">
-        {shown !== null && <Board plain={plain} {...(ruleStep && { view: 'cluster' })} />}
-        {ruleStep !== null && <Pseudocode claims={ruleStep.claims} config={shown!.config} />}
+    <main className="hall" data-question-room={questionRoom} data-projects={isProjector || undefined}>
+      <div className="hall-caption">
+        {shown === null ? <p className="hall-sentence">The cluster is starting.</p> : <Caption frame={shown} slide={slide} />}
       </div>
-      {question !== null && <AudienceQuestion question={question} revealed={slide!.revealed} />}
+      <div className="hall-board">
+        {shown !== null && <Board plain={plain} />}
+        {showsRule && (
+          <div className="guided-rule">
+            <Pseudocode />
+          </div>
+        )}
+      </div>
       {isProjector ? <FullScreenButton /> : <LectureControls />}
     </main>
   );
 }
 
-function chooseCaption(frame: Frame | null, slide: LectureSlideContent | undefined, playing: boolean): SlideTexts {
-  if (frame === null) return { headline: 'The cluster is starting.', reason: '' };
-  if (slide !== undefined) return slideTexts(slide, frame);
-  const { headline, sentences } = explainFrame(frame, playing);
-  return { headline, reason: sentences.join(' ') };
+function Caption({ frame, slide }: { readonly frame: Frame; readonly slide: LectureSlideContent | null }) {
+  const playing = useRunState((s) => s.playing);
+  const { headline: stepHeadline, sentences, lastEvent, colors } = explainFrame(frame, playing);
+  const stepReason = lastEvent === undefined ? sentences : [...sentences, `Latest event: ${lastEvent}`];
+  const { headline, reason } = slide === null ? { headline: stepHeadline, reason: stepReason.join(' ') } : slideTexts(slide, frame);
+  if (slide?.question) return <AudienceQuestion {...{ headline, reason }} question={slide.question} revealed={slide.revealed} />;
+  return (
+    <FittedText>
+      <p className="hall-sentence">
+        <ColoredText text={headline} colors={colors} />
+      </p>
+      {reason !== '' && (
+        <p className="hall-reason">
+          <ColoredText text={reason} colors={colors} />
+        </p>
+      )}
+    </FittedText>
+  );
 }
 
-/** Number of characters that fit in one line at the large font size. */
-const MAX_SHORT_HEADLINE_LENGTH = 70;
+interface AudienceQuestionProps extends SlideTexts {
+  readonly question: BookmarkQuestion;
+  readonly revealed: boolean;
+}
 
-const Caption = ({ headline, reason }: { readonly headline: string; readonly reason: string }) => (
-  <div className="hall-caption">
-    <p className="hall-sentence" data-long={headline.length > MAX_SHORT_HEADLINE_LENGTH || undefined}>
-      {headline}
-    </p>
-    {reason !== '' && <p className="hall-reason">{reason}</p>}
-  </div>
-);
+function AudienceQuestion({ headline, reason, question: { ask, answers, why }, revealed }: AudienceQuestionProps) {
+  const choices = answers.map(({ text, right }) => ({ content: text, isRight: revealed ? right : undefined }));
+  return (
+    <QuestionCaption
+      label="Question"
+      className="asked"
+      answers={choices.length === 0 ? null : <AnswerList labels="letters" answers={choices} />}
+    >
+      <p className="hall-sentence">{headline}</p>
+      <h2 className="question-ask">{ask}</h2>
+      {revealed && <p className="asked-why">{why === '' ? reason : why}</p>}
+    </QuestionCaption>
+  );
+}
 
 /** Visible only while the pointer is in the projector window. */
 const FullScreenButton = () => (

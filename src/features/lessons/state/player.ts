@@ -305,6 +305,8 @@ export function answerLessonQuestion(lesson: Lesson, option: number): void {
   const { stop } = useLesson.getState();
   saveProgress(lesson, withLessonAnswer(lessonProgressOf(lesson.id), stop, option));
   if (lesson.stops[stop]?.question?.answered === 'as-it-happens') void leaveStop(lesson);
+  // The feedback is in the lesson's panel.
+  else selectPhoneLessonTab();
 }
 
 /** Restarts the lesson from its first stop and clears the student's answers. */

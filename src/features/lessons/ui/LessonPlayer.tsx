@@ -16,7 +16,6 @@ import {
   leaveLesson,
   openDialog,
   openDrawer,
-  selectPhoneLessonTab,
   selectPhoneTab,
   setPanelOpen,
   showAllPanels,
@@ -45,6 +44,7 @@ import { PaxosRolesTable } from './PaxosRolesTable.tsx';
 import { PredictionFeedback, PredictionQuestion } from './PredictionQuestion.tsx';
 import './lesson.css';
 import { invariantNameOf } from '../../../core/view/labels.ts';
+import { useAsksInCaption } from './LessonCaption.tsx';
 
 /** Matches a scenario setting that disables a protocol rule. */
 const BROKEN_RULE_PATTERN = /\bbreak=|\bsync-policy=(early|background)/;
@@ -185,7 +185,8 @@ function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop:
   const heading = useRef<HTMLHeadingElement>(null);
   // Focus the heading at each new stop so that screen readers announce it.
   useEffect(() => focusLessonIfAllowed(heading.current), [stop]);
-  const prediction = question !== null && (
+  const asksInCaption = useAsksInCaption();
+  const questionInPanel = question !== null && (
     <PredictionQuestion
       question={question}
       order={optionDisplayOrder(lesson, stop)}
@@ -195,6 +196,7 @@ function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop:
     />
   );
   const replied = givenAnswer !== null && question?.answered === 'at-once';
+  const prediction = asksInCaption ? replied && <PredictionFeedback {...givenAnswer} showAnswer={false} /> : questionInPanel;
   return (
     <>
       {pendingFeedback !== null && (
@@ -268,7 +270,7 @@ function useLessonGuide(lesson: Lesson): boolean {
     const isLast = state.stop >= lesson.stops.length - 1;
     const move = async (to: StepTarget): Promise<boolean> => {
       if (to !== 'next' || !isAsking) return moveInLesson(lesson, to);
-      scrollToQuestion();
+      focusQuestion();
       return false;
     };
     const guide: SequenceGuide = isOwnRun
@@ -349,7 +351,8 @@ function LessonEnding({ scrollKey, children }: { readonly scrollKey: string; rea
   const ending = useRef<HTMLDivElement>(null);
   const before = useRef(scrollKey);
   useLayoutEffect(() => {
-    if (before.current !== scrollKey) scrollBodyTo(ending.current!.lastElementChild as HTMLElement);
+    const last = ending.current!.lastElementChild;
+    if (before.current !== scrollKey && last instanceof HTMLElement) scrollBodyTo(last);
     before.current = scrollKey;
   }, [scrollKey]);
   return (
@@ -359,13 +362,14 @@ function LessonEnding({ scrollKey, children }: { readonly scrollKey: string; rea
   );
 }
 
-function scrollToQuestion(): void {
-  selectPhoneLessonTab();
-  // A phone may first have to show the lesson again.
+function focusQuestion(): void {
+  const isInCaption = useUiState.getState().view === 'guided';
+  selectPhoneTab(isInCaption ? 'log' : 'lesson');
+  // A phone first has to show the part that has the question.
   requestAnimationFrame(() => {
-    const ending = document.querySelector<HTMLElement>('.lesson-next');
-    if (ending !== null) scrollBodyTo(ending);
-    ending?.querySelector('h3')?.focus({ preventScroll: true });
+    const part = document.querySelector<HTMLElement>(isInCaption ? '.question-caption' : '.lesson-next');
+    if (part !== null && !isInCaption) scrollBodyTo(part);
+    part?.querySelector('h3')?.focus({ preventScroll: true });
   });
 }
 

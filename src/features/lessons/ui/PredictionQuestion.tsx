@@ -16,21 +16,27 @@ interface PredictionQuestionProps {
   readonly onChoose: (option: number) => void;
 }
 
-/** Shows the feedback too, unless the run has yet to reveal the answer. */
-export function PredictionQuestion({ question, order, chosen, disabled = false, onChoose }: PredictionQuestionProps) {
+export function PredictionAnswers({ question, order, chosen, disabled = false, onChoose }: PredictionQuestionProps) {
   const revealed = chosen !== null && question.answered === 'at-once';
   const answers = order.map((index) => {
     const option = question.options[index]!;
     const content = <InlineMarkdown source={option.text} inButton />;
     return { content, isChosen: option === chosen, isRight: revealed ? option.right : undefined };
   });
+  return <AnswerList answers={answers} labels="digits" isLocked={disabled || chosen !== null} onChoose={(i) => onChoose(order[i]!)} />;
+}
+
+/** Shows the feedback too, unless the run has yet to reveal the answer. */
+export function PredictionQuestion(props: PredictionQuestionProps) {
+  const { question, chosen } = props;
+  const revealed = chosen !== null && question.answered === 'at-once';
   return (
     <>
       <section className="lesson-ask" aria-label="Prediction">
         <h3 tabIndex={-1}>
           <InlineMarkdown source={question.ask} />
         </h3>
-        <AnswerList answers={answers} labels="digits" isLocked={disabled || chosen !== null} onChoose={(i) => onChoose(order[i]!)} />
+        <PredictionAnswers {...props} />
       </section>
       {revealed && <PredictionFeedback question={question} option={chosen} showAnswer={false} />}
     </>

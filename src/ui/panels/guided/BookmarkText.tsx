@@ -1,4 +1,4 @@
-// A bookmark's caption, text and question, as the content of the explanation card. Choosing an answer reveals the right one.
+// A bookmark's caption, text and question, in place of the step's caption. Choosing an answer reveals the right one.
 import { Eye, Pencil } from 'lucide-react';
 import { verbatim } from '../../../base/index.ts';
 import { parseAssignment } from '../../../core/scenario/assignment.ts';
@@ -7,11 +7,13 @@ import { AnswerList } from '../../kit/AnswerList.tsx';
 import { Button } from '../../kit/Button.tsx';
 import { CommandIconButton } from '../../kit/CommandButton.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { respondToBookmark, type CurrentBookmark } from '../../state/open-question.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import './bookmark-text.css';
+import { QuestionCaption } from './QuestionCaption.tsx';
+import { ColoredText } from './ColoredText.tsx';
+import { explainFrame } from './explain-frame.ts';
 
 export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
   const frame = useRunState((s) => s.frame)!;
@@ -26,33 +28,34 @@ export function BookmarkText({ bookmark, response, isOpen }: CurrentBookmark) {
     isChosen: i === response,
     isRight: isOpen ? undefined : right,
   }));
+  const choices =
+    answers.length > 0 ? (
+      <AnswerList answers={answers} labels="digits" isLocked={!isOpen} onChoose={(i) => respondToBookmark(bookmark, i)} />
+    ) : (
+      <Button icon={Eye} aria-disabled={!isOpen || undefined} onClick={() => respondToBookmark(bookmark, 'revealed')}>
+        Show the answer
+      </Button>
+    );
   return (
-    <section className="kit-stack-tight bookmark-text" aria-label="Bookmark" tabIndex={0}>
+    <QuestionCaption label="Bookmark" className="bookmark-text" answers={question === undefined ? null : choices}>
       <header className="kit-row">
         <h2>{headline}</h2>
         {!isReadOnly && !embed && (
           <CommandIconButton command="bookmark" icon={Pencil} label="Edit this bookmark" variant="quiet" size="sm" />
         )}
       </header>
-      {text !== '' && <p>{text}</p>}
       {question !== undefined && (
         <>
-          <b>{question.ask}</b>
-          {answers.length > 0 ? (
-            <AnswerList answers={answers} labels="digits" isLocked={!isOpen} onChoose={(i) => respondToBookmark(bookmark, i)} />
-          ) : (
-            <Button size="sm" icon={Eye} aria-disabled={!isOpen || undefined} onClick={() => respondToBookmark(bookmark, 'revealed')}>
-              Show the answer
-            </Button>
-          )}
+          <b className="question-ask">{question.ask}</b>
           <Status>{isOpen ? '' : question.why}</Status>
         </>
       )}
+      {text !== '' && <p>{text}</p>}
       {reason !== '' && (
         <p>
-          <TranslatableText text={reason} />
+          <ColoredText text={reason} colors={explainFrame(frame, false).colors} />
         </p>
       )}
-    </section>
+    </QuestionCaption>
   );
 }

@@ -1,12 +1,13 @@
 // Prose in which a technical term opens its definition. The definitions load on first use.
 import { useEffect, type KeyboardEvent, type MouseEvent } from 'react';
-import { capitalize, notate, verbatim } from '../../../base/index.ts';
+import { capitalize, notate } from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { hideTooltip, showTooltip, useTooltipStore } from '../../kit/Tooltip.tsx';
-import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { queueAnnouncement } from '../../state/announcements.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
+import { findColoredRanges, type NameColors } from '../../../core/view/board/caption-colors.ts';
+import { ColoredSlice } from './ColoredText.tsx';
 
 /** Glossary terms that a step may use. A pattern after the colon matches the term's forms, which by default are singular and plural. */
 const SHARED =
@@ -24,12 +25,17 @@ function findTerms(text: string, protocol: ProtocolName): { readonly term: strin
 }
 
 /** Terms that also occur in `linkedElsewhere` stay plain. */
-export function GlossaryText(props: { readonly text: string; readonly linkedElsewhere?: string }) {
+export function GlossaryText(props: {
+  readonly text: string;
+  readonly linkedElsewhere?: string;
+  readonly colors?: NameColors | undefined;
+}) {
   // A phrase can extend beyond a term, so the whole text is converted first.
-  const [text, linkedElsewhere] = [verbatim(notate(props.text)), notate(props.linkedElsewhere ?? '')];
+  const [text, linkedElsewhere] = [notate(props.text), notate(props.linkedElsewhere ?? '')];
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
   const skipped = findTerms(linkedElsewhere, protocol).map(({ term }) => term);
   const uses = findTerms(text, protocol).filter(({ term }) => !skipped.includes(term));
+  const ranges = findColoredRanges(props.text, props.colors ?? new Map());
   useEffect(() => hideDefinition, [text]);
   // A translator may replace a term's element by a copy, so the parent handles the events.
   const open = (event: MouseEvent | KeyboardEvent): void => {
@@ -41,12 +47,12 @@ export function GlossaryText(props: { readonly text: string; readonly linkedElse
   return (
     <span key={text} role="presentation" onClick={open} onKeyDown={open} onBlur={hideDefinition}>
       {uses.flatMap(({ term, start, end }, i) => [
-        <TranslatableText key={start} text={text.slice(uses[i - 1]?.end ?? 0, start)} />,
+        <ColoredSlice key={start} text={text} ranges={ranges} from={uses[i - 1]?.end ?? 0} to={start} />,
         <span key={term} className="glossary-term" role="button" tabIndex={0} aria-roledescription="glossary term" data-term={term}>
-          <TranslatableText text={text.slice(start, end)} />
+          <ColoredSlice text={text} ranges={ranges} from={start} to={end} />
         </span>,
       ])}
-      <TranslatableText text={text.slice(uses.at(-1)?.end ?? 0)} />
+      <ColoredSlice text={text} ranges={ranges} from={uses.at(-1)?.end ?? 0} />
     </span>
   );
 }

@@ -1,9 +1,7 @@
 // The rule of a step as pseudocode, with the executed lines and their actual values. A line that safety depends on can be broken.
 import { useState } from 'react';
 import { notate } from '../../../base/index.ts';
-import type { Claim } from '../../../core/claims/claim.ts';
-import { ruleOfStep } from '../../../core/rules/rule-of-step.ts';
-import type { WorldConfig } from '../../../core/sim/config.ts';
+import { relatedRuleOfStep, ruleOfStep, type StepRule } from '../../../core/rules/rule-of-step.ts';
 import { Button } from '../../kit/Button.tsx';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
@@ -11,13 +9,41 @@ import { openRulesDialog, useUiState } from '../../state/ui-state.ts';
 import './pseudocode.css';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 import { ruleCatalogOf } from '../../../protocols/rules.ts';
+import { pausePlayback } from '../../state/playback.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { captionKeyOf } from './explain-frame.ts';
+import { observeSize } from '../../kit/observe-size.ts';
 
-export function Pseudocode({ claims, config }: { readonly claims: readonly Claim[]; readonly config: WorldConfig }) {
+/** Shows the rule of the step that the caption describes. */
+export function Pseudocode() {
+  const frame = useRunState((s) => s.frame);
   const isReadOnly = useUiState((c) => c.embed || c.lecture === 'hall' || c.lecture === 'projector');
-  const [broken, setBroken] = useState<AnyRuleSwitch | null>(null);
-  const { title, codes, heading, lines } = ruleOfStep(claims, config, ruleCatalogOf(config));
+  if (frame === null) return null;
+  const { config, board } = frame;
+  const claims = board?.recentStep?.claims ?? [];
+  const related = isReadOnly ? null : relatedRuleOfStep(claims, config, ruleCatalogOf(config));
   return (
-    <div className="pseudocode" role="group" aria-label="Rule">
+    <div key={captionKeyOf(frame)} className="pseudocode" role="group" aria-label="Rule">
+      <RuleLines rule={ruleOfStep(claims, config, ruleCatalogOf(config))} isReadOnly={isReadOnly} />
+      {related !== null && <RuleLines rule={related} isReadOnly={false} />}
+    </div>
+  );
+}
+
+/** The result appears below the lines, which may be beyond the edge of the rule's panel. It grows when the search ends. */
+function keepInView(element: HTMLElement): () => void {
+  return observeSize([element], () => element.scrollIntoView({ block: 'nearest' }));
+}
+
+function RuleLines({ rule: { title, codes, heading, lines }, isReadOnly }: { readonly rule: StepRule; readonly isReadOnly: boolean }) {
+  const [broken, setBroken] = useState<AnyRuleSwitch | null>(null);
+  const toggleLine = async (ruleSwitch: AnyRuleSwitch): Promise<void> => {
+    // The search starts from the playhead, and the next step would close its result.
+    if (useRunState.getState().playing) await pausePlayback();
+    setBroken(ruleSwitch === broken ? null : ruleSwitch);
+  };
+  return (
+    <div>
       <div className="pseudocode-title">
         <TranslatableText text={title} />
       </div>
@@ -30,7 +56,7 @@ export function Pseudocode({ claims, config }: { readonly claims: readonly Claim
             {values !== null && values !== '' && <b translate="no">{values}</b>}
             {isRemoved && <i>removed in this run</i>}
             {ruleSwitch !== null && !isRemoved && !isReadOnly && (
-              <Button size="sm" aria-expanded={ruleSwitch === broken} onClick={() => setBroken(ruleSwitch === broken ? null : ruleSwitch)}>
+              <Button size="sm" aria-expanded={ruleSwitch === broken} onClick={() => void toggleLine(ruleSwitch)}>
                 {ruleSwitch === broken ? 'Cancel' : 'Break this line'}
                 <span className="unseen">: {code}</span>
               </Button>
@@ -38,7 +64,11 @@ export function Pseudocode({ claims, config }: { readonly claims: readonly Claim
           </li>
         ))}
       </ol>
-      {broken !== null && <FeatureSlot slot="BrokenLineResult" key={broken} ruleSwitch={broken} />}
+      {broken !== null && (
+        <div key={broken} ref={keepInView}>
+          <FeatureSlot slot="BrokenLineResult" ruleSwitch={broken} />
+        </div>
+      )}
       {codes.length > 0 && !isReadOnly && (
         <Button size="sm" variant="quiet" onClick={() => openRulesDialog(codes)}>
           Specification: {codes.join(', ')}

@@ -1,4 +1,4 @@
-// The answer to "Why?", in the explanation card and in the inspector.
+// The answer to "Why?", in the caption's place and in the inspector.
 import { useEffect, useRef } from 'react';
 import { X } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
@@ -11,25 +11,32 @@ import { queueAnnouncement } from '../../state/announcements.ts';
 import { askWhy, closeWhy, useWhyQuestion, visitCause } from '../../state/why-question.ts';
 import { GlossaryText } from './GlossaryText.tsx';
 import './why-answer.css';
+import { FittedText } from '../../kit/FittedText.tsx';
+import { ColoredText } from './ColoredText.tsx';
+import { findNameColors } from '../../../core/view/board/caption-colors.ts';
+import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
+import { useRunState } from '../../state/run-state.ts';
 
 export function WhyCard({ answer }: { readonly answer: WhyAnswer }) {
   const ref = useRef<HTMLElement>(null);
+  const frame = useRunState((s) => s.frame)!;
+  const colors = findNameColors(answer.state.claims, frame, CSS_THEME_COLORS);
   useEffect(() => {
     // The log's cells would keep the arrow keys, which should move by steps again.
     ref.current?.focus({ preventScroll: true });
     queueAnnouncement('selection', [answer.state.headline, ...answer.state.sentences].join(' '));
   }, [answer]);
   return (
-    <section ref={ref} tabIndex={-1} className="guided-card explanation why-card" aria-label="Why?" data-part="now">
-      <div className="why-state">
+    <section ref={ref} tabIndex={-1} className="explanation why-card" aria-label="Why?" data-part="now">
+      <FittedText className="why-state">
         <h2>
-          <TranslatableText text={answer.state.headline} />
+          <ColoredText text={answer.state.headline} colors={colors} />
         </h2>
         <p>
-          <GlossaryText text={answer.state.sentences.join(' ')} />
+          <GlossaryText text={answer.state.sentences.join(' ')} colors={colors} />
         </p>
         <CommandChoice answer={answer} />
-      </div>
+      </FittedText>
       <CauseList answer={answer} onVisit={visitCause} />
       <ToolButton className="why-close" icon={X} label="Close the answer" onClick={closeWhy} />
     </section>

@@ -1,5 +1,9 @@
+import { formatBallot } from '../../../consensus/index.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { ballotsOfClaims, findNameColors, type NameColors } from '../../../core/view/board/caption-colors.ts';
 import type { Step } from '../../../core/view/board/step.ts';
 import { describeLeadership } from '../../../core/view/describe-cluster.ts';
+import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { formatSimulationStatus } from '../start/describe-status.ts';
 
@@ -10,15 +14,36 @@ interface ExplanationOptions {
   readonly hidesBallots?: boolean;
 }
 
-/** Returns the text below the board: the step's, or between two steps the leadership and the last event. */
-export function explainFrame(
-  frame: Frame,
-  playing: boolean,
-  { caption, hidesBallots = false }: ExplanationOptions = {},
-): Pick<Step, 'headline' | 'sentences'> {
-  const step = frame.board?.step ?? null;
-  if (step === null && caption !== undefined && (!playing || hidesBallots)) return { headline: '', sentences: [caption] };
-  if (step === null)
-    return { headline: describeLeadership(frame).replace(/\.?$/, '.'), sentences: [formatSimulationStatus(frame, playing)] };
-  return hidesBallots ? { headline: step.headline.replace(/\b(ballot|term) \d+(\.n\d+)?/g, 'a $1'), sentences: [] } : step;
+export interface FrameExplanation extends Pick<Step, 'headline' | 'sentences'> {
+  readonly colors?: NameColors;
+  /** Set while the run is paused after the step that the caption describes. */
+  readonly lastEvent?: string;
+}
+
+/** Identifies the step that the caption describes. Returns '' if there is none. */
+export function captionKeyOf(frame: Frame | null): string {
+  const step = frame?.board?.recentStep;
+  return step ? `${step.event} ${step.index}` : '';
+}
+
+/** Returns the caption: the text of the most recent step, or without steps the leadership and the last event. */
+export function explainFrame(frame: Frame, playing: boolean, { caption, hidesBallots = false }: ExplanationOptions = {}): FrameExplanation {
+  const step = frame.board?.recentStep ?? null;
+  const isAtStep = (frame.board?.step ?? null) !== null;
+  if (!isAtStep && caption !== undefined && (!playing || hidesBallots)) return { headline: '', sentences: [caption] };
+  if (step === null) {
+    const leadership = describeLeadership(frame);
+    return { headline: leadership.endsWith('.') ? leadership : `${leadership}.`, sentences: [formatSimulationStatus(frame, playing)] };
+  }
+  const colors = findNameColors(step.claims, frame, CSS_THEME_COLORS);
+  if (hidesBallots) return { headline: headlineWithoutBallots(step, frame), sentences: [], colors };
+  const { headline, sentences } = step;
+  return { headline, sentences, colors, ...(!playing && frame.event > step.event && { lastEvent: formatSimulationStatus(frame, false) }) };
+}
+
+function headlineWithoutBallots({ headline, claims }: Step, { config }: Frame): string {
+  const texts = protocolUiTextsOf(config);
+  const names = ballotsOfClaims(claims).map((ballot) => texts.nameBallot(formatBallot(ballot)));
+  // The longest name goes first, because “term 1” is the start of “term 12”.
+  return names.sort((a, b) => b.length - a.length).reduce((text, name) => text.replaceAll(name, `a ${texts.ballot}`), headline);
 }

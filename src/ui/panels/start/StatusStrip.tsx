@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { Lightbulb, X } from 'lucide-react';
 import { KeyHint } from '../../kit/KeyHint.tsx';
-import { deliverInFlightMessage, seekToBranchTip, sendSimInput, stepPlayhead } from '../../state/actions.ts';
+import { deliverInFlightMessage, sendSimInput, stepPlayhead } from '../../state/actions.ts';
 import { useUiState, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button, ToolButton } from '../../kit/Button.tsx';
@@ -79,8 +79,6 @@ function SuggestionHint() {
 function perform(action: SuggestedAction): void {
   if ('node' in action) void sendSimInput(action);
   else if (action.kind === 'deliver') void deliverInFlightMessage(action.flight);
-  else if (action.kind === 'heal') void sendSimInput({ kind: 'heal' });
   else if (action.kind === 'hurry') void stepPlayhead('landmark', 1);
-  else if (action.kind === 'tip') void seekToBranchTip();
-  else openDrawer(action.kind === 'command' ? 'clients' : action.kind);
+  else openDrawer(action.kind);
 }

@@ -62,7 +62,7 @@ describe('the status description', () => {
     expect(formatSimulationStatus(frame({ leader: null, nodes, members }), true)).toBe(
       'n1 and n2 are down. A quorum needs 2 of 3 nodes, so nothing can be chosen.',
     );
-    expect(suggestNextAction(frame({ leader: null, nodes, members }), run(), true)?.act).toEqual({ kind: 'restart', node: 1 });
+    expect(suggestNextAction(frame({ leader: null, nodes, members }), run(), true)).toBeNull();
   });
   it('reports the position of a gap in the log', () => {
     expect(formatSimulationStatus(frame({ log: { gaps: [14], last: 15, commitIndex: 13 } as never }), true)).toBe(
@@ -83,18 +83,15 @@ describe('the suggestion', () => {
     });
   });
   const crashed = [node(1, { status: 'crashed' }), node(2), node(3), node(4), node(5)];
-  it('is initially to crash the leader', () => {
-    expect(suggestNextAction(frame(), run(), true)).toMatchObject({ label: 'Crash the leader', act: { kind: 'crash', node: 1 } });
-  });
-  it('is then to watch the election, and to restart the node', () => {
+  it('is to watch the election, and leaves the restart to the action bar', () => {
     expect(suggestNextAction(frame({ leader: null, nodes: crashed }), run(['crash']), true)?.act).toEqual({ kind: 'hurry' });
     const led = frame({ nodes: crashed, leader: { node: 3, ballot: ballot(2, 3) } });
-    expect(suggestNextAction(led, run(['crash', 'election']), true)?.act).toEqual({ kind: 'restart', node: 1 });
+    expect(suggestNextAction(led, run(['crash', 'election']), true)).toBeNull();
   });
   it('moves on to actions that have not been tried', () => {
     expect(suggestNextAction(frame(), run(['crash', 'restart']), true)?.act).toEqual({ kind: 'isolate', node: 1 });
     expect(suggestNextAction(frame(), run(['crash', 'cut', 'healed']), true)?.act).toEqual({ kind: 'disks' });
-    expect(suggestNextAction(frame(), run(['crash', 'cut', 'input']), true)?.act).toEqual({ kind: 'command' });
+    expect(suggestNextAction(frame(), run(['crash', 'cut', 'input']), true)?.act).toEqual({ kind: 'worlds' });
   });
   it('recovers a node according to why it is down', () => {
     const stopped = (overrides: Partial<NodeViewModel>) =>
@@ -102,13 +99,13 @@ describe('the suggestion', () => {
     const full = { status: 'damaged', disk: { full: true } as NodeViewModel['disk'] } as const;
     expect(suggestNextAction(stopped(full), run(), true)).toMatchObject({ label: 'Free n3’s disk', act: { kind: 'free-disk', node: 3 } });
     expect(suggestNextAction(stopped({ status: 'damaged' }), run(), true)).toMatchObject({ label: 'Replace n3', act: { kind: 'cluster' } });
-    expect(suggestNextAction(stopped({ status: 'crashed' }), run(), true)?.act).toEqual({ kind: 'restart', node: 3 });
+    expect(suggestNextAction(stopped({ status: 'crashed' }), run(), true)).toBeNull();
   });
-  it('is to heal cut links first', () => {
-    expect(suggestNextAction(frame({ cuts: [[1, 2]] }), run(['cut']), true)?.act).toEqual({ kind: 'heal' });
+  it('leaves cut links to the action bar', () => {
+    expect(suggestNextAction(frame({ cuts: [[1, 2]] }), run(['cut']), true)).toBeNull();
   });
-  it('offers to branch in the past, and is absent for a read-only run', () => {
-    expect(suggestNextAction(frame(), run(['crash']), false)?.label).toBe('Crash the leader here');
+  it('is absent in the past and for a read-only run', () => {
+    expect(suggestNextAction(frame(), run(['crash']), false)).toBeNull();
     expect(suggestNextAction(frame(), run([], { readOnly: true }), true)).toBeNull();
   });
 });

@@ -1,4 +1,5 @@
 // Suggests the user's next action, based on the cluster's state and the run's history. `StatusStrip` renders it as a button.
+// The actions of the action bar are never suggested.
 import { formatAddress, type NodeId } from '../../../base/index.ts';
 import type { Frame, NodeViewModel } from '../../../core/view/frame.ts';
 import type { RunViewModel } from '../../../runtime/host/protocol.ts';
@@ -8,9 +9,9 @@ import type { CommandId } from '../../state/feature-registry.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 
 export type SuggestedAction =
-  | { readonly kind: 'crash' | 'campaign' | 'restart' | 'free-disk' | 'resume' | 'isolate'; readonly node: NodeId }
+  | { readonly kind: 'campaign' | 'free-disk' | 'resume' | 'isolate'; readonly node: NodeId }
   | { readonly kind: 'deliver'; readonly flight: number }
-  | { readonly kind: 'heal' | 'hurry' | 'command' | 'disks' | 'cluster' | 'checks' | 'worlds' | 'tip' };
+  | { readonly kind: 'hurry' | 'disks' | 'cluster' | 'checks' | 'worlds' };
 
 export interface NextActionSuggestion {
   readonly act: SuggestedAction;
@@ -25,7 +26,8 @@ type RunHistory = Pick<RunViewModel, 'marks' | 'readOnly' | 'canUndo'>;
 export function suggestNextAction(frame: Frame, run: RunHistory, live: boolean): NextActionSuggestion | null {
   if (run.readOnly) return null;
   if (frame.violation !== null) return INSPECT_VIOLATION;
-  return suggestRepair(frame) ?? (live ? suggestUntried(frame, run) : suggestForPast(frame));
+  const isHealthy = !hasNetworkFault(frame) && frame.nodes.every(({ status }) => status === 'up');
+  return suggestRepair(frame) ?? (live && isHealthy ? suggestUntried(frame, run) : null);
 }
 
 const INSPECT_VIOLATION: NextActionSuggestion = {
@@ -63,12 +65,8 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
       reason: 'The first follower to time out starts an election.',
       keys: 'hurry',
     };
-  if (hasNetworkFault(frame)) {
-    const reason = frame.cuts.length > 0 ? 'Watch the isolated nodes catch up.' : 'Messages of every type arrive again.';
-    return { act: { kind: 'heal' }, label: 'Heal the network', reason, keys: 'heal' };
-  }
-  // Check cluster members first, because a removed node does not need to be restarted.
-  const out = [...members, ...frame.nodes].find((n) => n.status === 'crashed' || n.status === 'damaged');
+  // Check cluster members first, because a removed node does not need to be repaired.
+  const out = [...members, ...frame.nodes].find((n) => n.status === 'damaged');
   if (out !== undefined) return suggestRecovery(out);
   const paused = frame.nodes.find((n) => n.status === 'paused');
   if (paused !== undefined)
@@ -86,23 +84,17 @@ const hasHigherBallot = ({ ballot: a }: NodeViewModel, best: NodeViewModel | und
 };
 
 function suggestRecovery(node: NodeViewModel): NextActionSuggestion {
-  const { id, status, disk } = node;
+  const { id, disk } = node;
   if (disk.full === true)
     return {
       act: { kind: 'free-disk', node: id },
       label: `Free n${id}’s disk`,
       reason: 'The node can write again, and recovers from its disk.',
     };
-  if (status === 'damaged')
-    return {
-      act: { kind: 'cluster' },
-      label: `Replace n${id}`,
-      reason: `The node’s disk cannot be trusted (rule ${protocolUiTextsOf(node).rules.lostDisk}). Replace the node under Members.`,
-    };
   return {
-    act: { kind: 'restart', node: id },
-    label: `Restart n${id}`,
-    reason: 'The node recovers its synced records and catches up.',
+    act: { kind: 'cluster' },
+    label: `Replace n${id}`,
+    reason: `The node’s disk cannot be trusted (rule ${protocolUiTextsOf(node).rules.lostDisk}). Replace the node under Members.`,
   };
 }
 
@@ -111,16 +103,6 @@ function suggestUntried(frame: Frame, run: RunHistory): NextActionSuggestion {
   const t = protocolUiTextsOf(frame.config);
   const { leader } = frame;
   const seen = (kind: RunHistory['marks'][number]['kind']): boolean => run.marks.some((m) => m.kind === kind);
-  if (leader !== null && !seen('crash'))
-    return {
-      act: { kind: 'crash', node: leader.node },
-      label: 'Crash the leader',
-      reason:
-        getActiveMembership(frame).members.length > getActiveMembership(frame).quorum
-          ? 'Another node takes over and completes the unfinished entries.'
-          : 'The other nodes are not a quorum, so the cluster stalls until the leader restarts.',
-      keys: 'crashLeader',
-    };
   if (leader !== null && !seen('cut'))
     return {
       act: { kind: 'isolate', node: leader.node },
@@ -133,29 +115,10 @@ function suggestUntried(frame: Frame, run: RunHistory): NextActionSuggestion {
       label: 'Slow down a disk',
       reason: 'Nodes reply only after the fsync. See how that affects the commit latency.',
     };
-  if (frame.clients.every((c) => c.name !== 'you' || c.sequence === 0))
-    return { act: { kind: 'command' }, label: 'Send a command', reason: 'Follow your own command from request to reply.', keys: 'command' };
   return {
     act: { kind: 'worlds' },
     label: 'Open another scenario',
     reason: 'Each scenario starts just before an interesting event.',
     keys: 'worlds',
-  };
-}
-
-function suggestForPast(frame: Frame): NextActionSuggestion {
-  const { leader } = frame;
-  if (leader === null)
-    return {
-      act: { kind: 'tip' },
-      label: 'Return to now',
-      reason: 'You are viewing the past. An action here starts a new branch.',
-      keys: 'tip',
-    };
-  return {
-    act: { kind: 'crash', node: leader.node },
-    label: 'Crash the leader here',
-    reason: 'This starts a new branch and keeps the original history.',
-    keys: 'crashLeader',
   };
 }

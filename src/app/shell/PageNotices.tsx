@@ -1,0 +1,51 @@
+// Where the page shows its notices. They cover neither the board nor its caption.
+import { useState } from 'react';
+import { ChevronDown, ChevronUp } from 'lucide-react';
+import { Button } from '../../ui/kit/Button.tsx';
+import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
+import { NoticeList } from '../../ui/kit/Notices.tsx';
+import { dismissNotice } from '../../ui/state/notices.ts';
+import { useOpenDialogs } from '../../ui/state/open-dialogs.ts';
+import { useRunState, type PageNotice } from '../../ui/state/run-state.ts';
+import './notice-line.css';
+
+function usePageNotices(): readonly PageNotice[] {
+  const notices = useRunState((s) => s.notices);
+  const isDialogOpen = useOpenDialogs(({ closers }) => closers.length > 0);
+  // A banner already shows that the run is open in another tab.
+  return notices.filter((n) => n.id !== 'storage-read-only' && !(isDialogOpen && n.showsInDialog === true));
+}
+
+/** All panels shows notices as cards, until they are dismissed. On phones, all but errors dismiss automatically. */
+export function NoticeArea() {
+  const isPhone = useLayoutMode() === 'phone';
+  return (
+    <div className="notice-area">
+      <NoticeList notices={usePageNotices()} transient={isPhone} onDismiss={dismissNotice} />
+    </div>
+  );
+}
+
+/** The guided view shows the newest notice in place of the run's title. A button opens all notices with their whole text. */
+export function NoticeLine() {
+  const notices = usePageNotices();
+  const [isOpen, setOpen] = useState(false);
+  const newest = notices.at(-1);
+  if (newest === undefined && isOpen) setOpen(false);
+  if (newest === undefined) return null;
+  return (
+    <div className="notice-line" data-open={isOpen || undefined}>
+      <NoticeList notices={notices} transient={!isOpen && (newest.tone ?? 'info') === 'info'} onDismiss={dismissNotice} />
+      <Button
+        variant="quiet"
+        size="sm"
+        icon={isOpen ? ChevronUp : ChevronDown}
+        aria-label={notices.length === 1 ? 'Details of the notice' : `Details of ${notices.length} notices`}
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {notices.length > 1 && notices.length}
+      </Button>
+    </div>
+  );
+}

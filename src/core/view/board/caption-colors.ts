@@ -1,0 +1,107 @@
+// Gives the words of a caption the colors of the things that they name. The things come from the step's claims, and their names from the
+// functions that word those claims, so a caption is only searched for names that are already known.
+import { notate } from '../../../base/index.ts';
+import { formatBallot, formatEntry, formatShortOperation, type Ballot, type Entry, type Operation } from '../../../consensus/index.ts';
+import type { Claim } from '../../claims/claim.ts';
+import { nameEntry, nameOperation, type MessageRef } from '../../claims/parts.ts';
+import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import { ballotColor, type ThemeColors } from '../drawing/colors.ts';
+import type { BallotViewModel, Frame } from '../frame.ts';
+import { toBallotViewModel } from '../labels.ts';
+import { isNodeDown } from './board-scene.ts';
+
+/** Colors by name, in the default notation. */
+export type NameColors = ReadonlyMap<string, string>;
+
+export interface ColoredRange {
+  readonly start: number;
+  readonly end: number;
+  readonly color: string;
+}
+
+/** Something that a claim mentions, with the ballot under which it does so. */
+type Mention =
+  | { readonly kind: 'ballot'; readonly ballot: Ballot }
+  | { readonly kind: 'message'; readonly name: string; readonly ballot: Ballot | null }
+  | { readonly kind: 'value'; readonly name: string; readonly cellText: string; readonly ballot: Ballot | null };
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+const isBallot = (value: unknown): value is Ballot => isObject(value) && 'round' in value && 'node' in value;
+const isMessage = (value: object): value is MessageRef => 'type' in value && 'from' in value && 'ballot' in value;
+const isEntry = (value: object): value is Entry => 'type' in value && (value.type === 'noop' || value.type === 'commands');
+const isOperation = (value: object): value is Operation => 'op' in value;
+
+/** All kinds of claims are built from the same few types. A value belongs to the ballot of the nearest record around it. */
+function listMentions(part: unknown, outerBallot: Ballot | null = null): readonly Mention[] {
+  if (!isObject(part)) return [];
+  if (isBallot(part)) return [{ kind: 'ballot', ballot: part }];
+  if (isMessage(part)) return [{ kind: 'message', name: part.type, ballot: part.ballot }, ...listMentions(part.ballot)];
+  if (isOperation(part)) return [{ kind: 'value', name: nameOperation(part), cellText: formatShortOperation(part), ballot: null }];
+  if (isEntry(part))
+    return [{ kind: 'value', name: part.type === 'noop' ? 'no-op' : nameEntry(part), cellText: formatEntry(part), ballot: outerBallot }];
+  const ballot = 'ballot' in part && isBallot(part.ballot) ? part.ballot : outerBallot;
+  return Object.values(part).flatMap((field) => listMentions(field, ballot));
+}
+
+export const ballotsOfClaims = (claims: readonly Claim[]): readonly Ballot[] =>
+  listMentions(claims).flatMap((mention) => (mention.kind === 'ballot' ? mention.ballot : []));
+
+/** Returns the ballot of a value's cell, preferably in the global view. */
+function findBallotInLog({ board, log }: Frame, cellText: string): BallotViewModel | null {
+  const { truth, rows } = board?.log ?? log;
+  return [...truth, ...rows.flatMap(({ cells }) => cells)].find(({ text, ballot }) => text === cellText && ballot !== null)?.ballot ?? null;
+}
+
+export function findNameColors(claims: readonly Claim[], frame: Frame, colors: ThemeColors): NameColors {
+  const texts = protocolUiTextsOf(frame.config);
+  const names = new Map<string, string>([
+    ['gap', colors.warn],
+    [texts.checkpoint, colors.ink2],
+    ...frame.nodes.filter(isNodeDown).map(({ id }) => [`n${id}`, colors.bad] as const),
+  ]);
+  // The first claim is the headline, so its color wins if a name occurs under several ballots.
+  const add = (name: string, ballot: BallotViewModel | null): void => {
+    if (ballot !== null && !names.has(name)) names.set(name, ballotColor(colors, ballot));
+  };
+  for (const claim of claims) {
+    if (claim.kind === 'fill') add('no-op', toBallotViewModel(claim.ballot));
+    for (const mention of listMentions(claim)) {
+      const ballot = mention.ballot && toBallotViewModel(mention.ballot);
+      if (mention.kind === 'message') add(mention.name, ballot);
+      else if (mention.kind === 'value') add(mention.name, ballot ?? findBallotInLog(frame, mention.cellText));
+      else for (const name of [texts.nameBallot(formatBallot(mention.ballot)), formatBallot(mention.ballot)]) add(name, ballot);
+    }
+  }
+  return names;
+}
+
+const NAME_CHARACTER = /[\p{L}\d_=]/u;
+
+/** Returns the offsets at which `name` is a whole word. The `n1` of `2.n1` is not. */
+function findWord(text: string, name: string): readonly number[] {
+  const offsets: number[] = [];
+  for (let at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
+    const before = text.charAt(at - 1);
+    if (before !== '.' && !NAME_CHARACTER.test(before + text.charAt(at + name.length))) offsets.push(at);
+  }
+  return offsets;
+}
+
+/**
+ * Returns the colored parts of `notate(text)`, in order. Names are located in the default notation, because in another one a node called
+ * “A” or the value “1” would look like an article or a slot's number.
+ */
+export function findColoredRanges(text: string, names: NameColors): readonly ColoredRange[] {
+  const displayed = notate(text);
+  const found = [...names].flatMap(([name, color]) =>
+    findWord(text, name).flatMap((at) => {
+      const end = notate(text.slice(0, at + name.length)).length;
+      const displayedName = notate(name);
+      return displayed.endsWith(displayedName, end) ? { start: end - displayedName.length, end, color } : [];
+    }),
+  );
+  const ranges: ColoredRange[] = [];
+  for (const range of found.sort((a, b) => a.start - b.start || b.end - a.end))
+    if (range.start >= (ranges.at(-1)?.end ?? 0)) ranges.push(range);
+  return ranges;
+}

@@ -1,0 +1,49 @@
+// Shows a stop's question in the caption's place. Its feedback appears in the lesson's panel.
+import type { ReactNode } from 'react';
+import { QuestionCaption } from '../../../ui/panels/guided/QuestionCaption.tsx';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+import { optionDisplayOrder } from '../model/lesson.ts';
+import { answerLessonQuestion, findLessonById, isOnOwnRun, useLesson } from '../state/player.ts';
+import { answerAtLessonStop, EMPTY_LESSON_PROGRESS } from '../state/progress.ts';
+import { useUserLessons } from '../state/user-lessons.ts';
+import { InlineMarkdown } from './LessonProse.tsx';
+import { PredictionAnswers } from './PredictionQuestion.tsx';
+
+/** All panels has no caption, and in a run that the student has changed, the caption explains that run. */
+export function useAsksInCaption(): boolean {
+  const state = useLesson();
+  const isOwnRun = useRunState(() => isOnOwnRun(state));
+  return useUiState((c) => c.view === 'guided') && !isOwnRun;
+}
+
+export function LessonCaption({ children }: { readonly children: ReactNode }) {
+  const id = useUiState((c) => c.lesson);
+  // A user's lesson can be edited while it is shown.
+  useUserLessons((own) => own.lessons.find((l) => l.id === id)?.text);
+  const progress = useUiState((c) => c.lessons[id]) ?? EMPTY_LESSON_PROGRESS;
+  const { stop, phase } = useLesson();
+  const asksInCaption = useAsksInCaption();
+  const lesson = findLessonById(id);
+  const question = lesson?.stops[stop]?.question ?? null;
+  if (phase === 'opening') return null;
+  if (lesson === null || question === null || !asksInCaption || phase === 'running') return children;
+  const answers = (
+    <div className="lesson-answers" lang={lesson.language}>
+      <PredictionAnswers
+        question={question}
+        order={optionDisplayOrder(lesson, stop)}
+        chosen={answerAtLessonStop(lesson, progress, stop)?.option ?? null}
+        disabled={phase !== 'there'}
+        onChoose={(option) => answerLessonQuestion(lesson, option)}
+      />
+    </div>
+  );
+  return (
+    <QuestionCaption key={stop} label="Prediction" answers={answers}>
+      <h3 className="question-ask" tabIndex={-1} lang={lesson.language}>
+        <InlineMarkdown source={question.ask} />
+      </h3>
+    </QuestionCaption>
+  );
+}

@@ -1,0 +1,157 @@
+// The row of actions below the board, in both views. A narrow bar moves the settings into a popover, and then some actions into a menu.
+import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import { capitalize } from '../../../base/index.ts';
+import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
+import { Button } from '../../kit/Button.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
+import { Menu, type MenuItem } from '../../kit/Menu.tsx';
+import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
+import type { CommandId } from '../../state/feature-registry.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { isOnFrozenEngine, useRunState } from '../../state/run-state.ts';
+import { FsyncControl } from './FsyncControl.tsx';
+import { NodeCountControl } from './NodeCountControl.tsx';
+import './action-bar.css';
+import { assignedBookmark } from '../../state/bookmark-queries.ts';
+
+type BarWidth = 'narrow' | 'medium' | 'wide';
+
+const MIN_WIDTH_REM = { medium: 48, wide: 68 } as const;
+const ACTIONS_IN_NARROW_BAR = 2;
+
+interface BarAction {
+  readonly command: CommandId;
+  readonly label: string;
+}
+
+/** `extraItems` are added to the “More” menu. */
+export function ActionBar({ extraItems = [] }: { readonly extraItems?: readonly MenuItem[] }) {
+  const ref = useRef<HTMLDivElement>(null);
+  const width = useBarWidth(ref);
+  const isReady = useRunState((s) => s.frame !== null);
+  const isAssignment = useRunState((s) => assignedBookmark(s.run) !== undefined);
+  return (
+    <div ref={ref} className="action-bar" role="group" aria-label="Try it" data-width={width}>
+      {isAssignment ? <AssignmentActions extraItems={extraItems} /> : isReady && <ClusterActions width={width} extraItems={extraItems} />}
+    </div>
+  );
+}
+
+/** Restart and Heal come last, so that they move no other button when they appear. */
+function ClusterActions({ width, extraItems }: { readonly width: BarWidth; readonly extraItems: readonly MenuItem[] }) {
+  const actions = useActions();
+  const repairs = useRepairs();
+  const [actionCount, repairCount] = width === 'narrow' ? [ACTIONS_IN_NARROW_BAR, 1] : [actions.length, repairs.length];
+  const inMenu = [...actions.slice(actionCount), ...repairs.slice(repairCount)].map((action) => ({ ...action, icon: undefined }));
+  return (
+    <>
+      {[...actions.slice(0, actionCount), ...repairs.slice(0, repairCount)].map((action) => (
+        <CommandButton key={action.command} {...action} icon={undefined} />
+      ))}
+      {width === 'wide' ? <Settings /> : <SettingsPopover />}
+      <MoreMenu items={[...inMenu, ...extraItems]} />
+    </>
+  );
+}
+
+function useActions(): readonly BarAction[] {
+  const texts = useProtocolTexts();
+  const isFrozen = useRunState(isOnFrozenEngine);
+  const actions: readonly BarAction[] = [
+    { command: 'sendWrite', label: 'Send' },
+    { command: 'failover', label: 'Crash the leader' },
+    { command: 'makeGap', label: texts.gapAction },
+    { command: 'transferCheckpoint', label: capitalize(texts.checkpoint) },
+    { command: 'partition', label: 'Partition' },
+  ];
+  // Engine 3 has no scripts, and offers only the actions that are a single input.
+  return isFrozen ? actions.filter(({ command }) => command !== 'makeGap' && command !== 'transferCheckpoint') : actions;
+}
+
+/** A script, or even a crash of the leader, would solve some assignments. The student acts on the nodes and messages instead. */
+function AssignmentActions({ extraItems }: { readonly extraItems: readonly MenuItem[] }) {
+  const canSend = useRunState((s) => s.locks?.commands === undefined);
+  return (
+    <>
+      {canSend && <CommandButton command="command" label="Send a command…" />}
+      <CommandButton command="singleEvent" label="Next event" tooltip="Stops between two steps, and names every message in flight" />
+      <MoreMenu items={extraItems} />
+    </>
+  );
+}
+
+function useRepairs(): readonly BarAction[] {
+  const restartLabel = useRunState(({ frame }) => {
+    const [first, second] = frame?.nodes.filter(({ status }) => status === 'crashed') ?? [];
+    return first && (second === undefined ? `Restart n${first.id}` : 'Restart all');
+  });
+  const canHeal = useRunState(({ frame }) => frame !== null && hasNetworkFault(frame));
+  const repairs: BarAction[] = [];
+  if (restartLabel !== undefined) repairs.push({ command: 'restartAll', label: restartLabel });
+  if (canHeal) repairs.push({ command: 'heal', label: 'Heal' });
+  return repairs;
+}
+
+function MoreMenu({ items }: { readonly items: readonly MenuItem[] }) {
+  if (items.length === 0) return null;
+  return (
+    <Menu items={items} align="end">
+      <Button aria-label="More actions">More</Button>
+    </Menu>
+  );
+}
+
+function Settings() {
+  return (
+    <div className="action-settings">
+      <NodeCountControl />
+      <FsyncControl />
+    </div>
+  );
+}
+
+/** Unlike a menu, it leaves the run playing, so that the slider's effect can be watched. */
+function SettingsPopover() {
+  const [isOpen, setOpen] = useState(false);
+  const ref = useRef<HTMLDivElement>(null);
+  const trigger = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (!isOpen) return undefined;
+    const listeners = new AbortController();
+    const options = { capture: true, signal: listeners.signal };
+    const closeFromOutside = ({ target }: Event): void => setOpen(ref.current!.contains(target as Node));
+    const closeOnEscape = (event: KeyboardEvent): void => {
+      if (event.key !== 'Escape') return;
+      event.stopPropagation();
+      trigger.current!.focus();
+      setOpen(false);
+    };
+    window.addEventListener('pointerdown', closeFromOutside, options);
+    window.addEventListener('keyup', closeFromOutside, options);
+    window.addEventListener('keydown', closeOnEscape, options);
+    return () => listeners.abort();
+  }, [isOpen]);
+  return (
+    <div ref={ref} className="action-popover">
+      <Button ref={trigger} aria-label="fsync and nodes" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        fsync
+      </Button>
+      {isOpen && <Settings />}
+    </div>
+  );
+}
+
+function useBarWidth(ref: RefObject<HTMLElement | null>): BarWidth {
+  const [width, setWidth] = useState<BarWidth>('wide');
+  useLayoutEffect(() => {
+    const bar = ref.current!;
+    const measure = (): void => {
+      const rem = bar.clientWidth / fontSizeOf(document.documentElement);
+      // A hidden bar has no width, and keeps its layout.
+      if (rem > 0) setWidth(rem >= MIN_WIDTH_REM.wide ? 'wide' : rem >= MIN_WIDTH_REM.medium ? 'medium' : 'narrow');
+    };
+    measure();
+    return observeSize([bar], measure);
+  }, [ref]);
+  return width;
+}

@@ -1,0 +1,32 @@
+// Prose in which names have the colors of their things on the board.
+import { notate, verbatim } from '../../../base/index.ts';
+import { findColoredRanges, type ColoredRange, type NameColors } from '../../../core/view/board/caption-colors.ts';
+import { TranslatableText } from '../../kit/TranslatableText.tsx';
+
+export function ColoredText({ text, colors = new Map() }: { readonly text: string; readonly colors?: NameColors | undefined }) {
+  return <ColoredSlice key={text} text={notate(text)} ranges={findColoredRanges(text, colors)} />;
+}
+
+interface ColoredSliceProps {
+  /** The whole text, already converted to the notation. */
+  readonly text: string;
+  readonly ranges: readonly ColoredRange[];
+  readonly from?: number;
+  readonly to?: number;
+}
+
+export function ColoredSlice({ text, ranges, from = 0, to = text.length }: ColoredSliceProps) {
+  const edges = ranges.flatMap(({ start, end }) => [start, end]).filter((at) => from < at && at < to);
+  const starts = [...new Set([from, ...edges])];
+  return starts.map((start, i) => {
+    const color = ranges.find((range) => range.start <= start && start < range.end)?.color;
+    const part = <TranslatableText key={start} text={verbatim(text.slice(start, starts[i + 1] ?? to))} />;
+    return color === undefined ? (
+      part
+    ) : (
+      <b key={start} style={{ color }}>
+        {part}
+      </b>
+    );
+  });
+}
