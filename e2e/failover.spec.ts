@@ -22,7 +22,7 @@ test(
     await expect(lab.leaderStatus()).toHaveText('n5 leads ballot 1.n5');
 
     await test.step('crash', async () => {
-      await page.getByRole('group', { name: 'Something to try' }).getByRole('button', { name: 'Crash the leader' }).click();
+      await page.getByRole('group', { name: 'Try it' }).getByRole('button', { name: 'Crash the leader' }).click();
       await expect(lab.card(5)).toHaveAttribute('data-status', 'crashed');
       await expect(lab.event(/^n5 crashes/).first()).toBeVisible();
       await expect(page.locator('.log-row[data-status="crashed"]')).toContainText('n5');
@@ -63,7 +63,7 @@ test(
     });
 
     await test.step('the crashed node restarts and catches up', async () => {
-      await page.getByRole('group', { name: 'Something to try' }).getByRole('button', { name: 'Restart n5' }).click();
+      await page.getByRole('group', { name: 'Try it' }).getByRole('button', { name: 'Restart n5' }).click();
       await lab.until('applied 9 on n5');
       await expect(lab.cell(5, 8)).toHaveText('no-op');
       await expect(lab.card(5)).toHaveAttribute('data-status', 'up');

@@ -77,7 +77,7 @@ test('the fsync slider changes the commit latency, and a crash mid-write leaves 
     .first()
     .click();
   await expect(lab.headline()).toContainText('in slots 3–5 are chosen');
-  await lab.button('Crash the leader mid-write').click();
+  await lab.button('Make a gap').click();
   await expect(lab.headline()).toHaveText('The leader n1 crashes.');
   await expect(async () => {
     await lab.button('Next').click();
@@ -129,11 +129,11 @@ test.describe('on a phone', () => {
   test('the steps and a lesson fit without scrolling the page', async ({ lab, page }) => {
     await lab.open('#world=failover');
     await next(lab, 'now chosen');
-    for (const part of [lab.headline(), lab.button('Next'), lab.button('Teach'), boardText(page, 'slot 4')])
+    for (const part of [lab.headline(), lab.button('Next'), lab.button('Menu'), boardText(page, 'slot 4')])
       await expect(part).toBeInViewport({ ratio: 1 });
     await page.evaluate(() => (location.hash = '#lesson=one-log'));
     await expect(page.locator('.answer').first()).toBeAttached();
-    for (const part of [page.locator('.board'), lab.button('Question'), lab.button('Teach')])
+    for (const part of [page.locator('.board'), lab.button('Question'), lab.button('Menu')])
       await expect(part).toBeInViewport({ ratio: 1 });
   });
 });

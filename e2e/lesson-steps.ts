@@ -43,7 +43,7 @@ export async function answerLessonStop(player: Locator, lesson: Lesson, i: numbe
   // The start of the step's text must be visible without scrolling.
   await expect(player.locator('.lesson-prose')).toBeInViewport();
   const position = shuffledOptionIndex(lesson, i, chosen);
-  await expect(player.locator('.answer').nth(position)).toBeEnabled();
+  await expect(player.page().locator('.answer').nth(position)).toBeEnabled();
   await player.page().keyboard.press(String(position + 1));
   const reply = player.locator('.lesson-reply').filter({
     hasText: inlineToPlainText(option.feedback)

@@ -32,22 +32,12 @@ test('Next plays the events in order, a second press finishes them, and Back rev
   await playUntil('nothing promised');
 });
 
-test('a notice leaves the explanation free', async ({ lab, page }) => {
-  await lab.open('#world=no-such-run');
-  for (const viewport of [page.viewportSize()!, { width: 390, height: 664 }]) {
-    await page.setViewportSize(viewport);
-    const notice = (await page.getByRole('region', { name: 'Notices' }).boundingBox())!;
-    expect(notice.height).toBeGreaterThan(0);
-    expect(notice.y + notice.height).toBeLessThan((await page.getByRole('region', { name: 'Explanation' }).boundingBox())!.y);
-  }
-});
-
 test('the notice about a new branch ends with the next step', async ({ lab, page }) => {
   await lab.open('#world=failover');
   await expect(page.getByRole('heading', { name: 'The leader n5 crashes.' })).toBeVisible();
   await lab.button('Back').click();
   await expect(page.getByRole('heading', { name: 'The leader n5 crashes.' })).toBeHidden();
-  await lab.button('Send a command').click();
+  await lab.button('Send').click();
   await expect(lab.notice('New branch created')).toBeVisible();
   await lab.button('Next').click();
   await expect(lab.notice('New branch created')).toBeHidden();

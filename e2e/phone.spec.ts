@@ -28,7 +28,7 @@ test('playback, crashes, the log, events, the inspector and drawers work by touc
   });
 
   await test.step('crash the leader with the suggested action', async () => {
-    await page.getByRole('group', { name: 'Something to try' }).getByRole('button', { name: 'Crash the leader' }).tap();
+    await page.getByRole('group', { name: 'Try it' }).getByRole('button', { name: 'Crash the leader' }).tap();
     await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
     await lab.until('leader n2 or leader n3');
   });

@@ -206,11 +206,12 @@ describe('the menus', () => {
     expect(document.activeElement?.className).toContain('drawer-body');
     fireEvent.click(drawer.getByRole('button', { name: 'Crash n2' }));
     await waitFor(() => expect(card(2).dataset['status']).toBe('crashed'));
-    await chooseMenuEntry('Experiment', 'Restart crashed nodes');
+    const bar = within(screen.getByRole('group', { name: 'Try it' }));
+    fireEvent.click(bar.getByRole('button', { name: 'Restart n2' }));
     await waitFor(() => expect(card(2).dataset['status']).toBe('up'));
     act(() => runCommand('isolateLeader'));
     await waitFor(() => expect(currentFrame().cuts).toContainEqual([1, 2]));
-    await chooseMenuEntry('Experiment', 'Heal');
+    fireEvent.click(await bar.findByRole('button', { name: 'Heal' }));
     await waitFor(() => expect(currentFrame().cuts).toEqual([]));
   });
 
@@ -282,10 +283,7 @@ describe('an assignment’s allowed actions', () => {
     await screen.findAllByText('This assignment does not allow you to crash, pause or restart nodes.');
     expect([node(1).status, useRunState.getState().notices.filter(({ tone }) => tone === 'error')]).toEqual(['up', []]);
 
-    fireEvent.click(menuButton('Experiment'));
-    const item = await screen.findByRole('menuitem', { name: /^Crash the leader mid-write.*does not allow you to send commands/ });
-    expect(item.getAttribute('aria-disabled')).toBe('true');
-    press(item, 'Escape');
+    expect(screen.getByRole('group', { name: 'Try it' }).textContent).toBe('Next event');
 
     const reasonFor = (setting: string) => document.querySelector(`[data-setting="${setting}"]`)!.getAttribute('title');
     act(() => runCommand('disks'));

@@ -84,3 +84,13 @@ it('announces a message selected by keyboard, with its position among in-flight 
   vi.advanceTimersByTime(200);
   expect(announcements()).toEqual(['Selected: Accept 3 x=3 from n1 to n3. Message 1 of 2.']);
 });
+
+it('announces a step once, although its caption stays while the run plays on and pauses', () => {
+  const recentStep = { event: 11, index: 0, claims: [], headline: 'n2 leads.', sentences: ['It has a quorum.'] };
+  const frameAt = (event: number): Frame => ({ ...frame(event, 2, 3), config: {}, board: { recentStep, step: null } }) as unknown as Frame;
+  for (const next of [{ playing: true }, { frame: frameAt(11) }, { frame: frameAt(12) }, { playing: false }]) {
+    updateState(next);
+    vi.advanceTimersByTime(10_000);
+  }
+  expect(announcements()).toEqual(['Playing.', 'n2 leads. It has a quorum.', 'Paused. Event 12.']);
+});

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ruleOfStep } from '../rules/rule-of-step.ts';
+import { relatedRuleOfStep, ruleOfStep } from '../rules/rule-of-step.ts';
 import { openSteppedScenario } from './testing.ts';
 import { ruleCatalogOf } from '../../protocols/rules.ts';
 
@@ -24,6 +24,15 @@ describe('the rule of a step', () => {
   it('shows the wait for fsync as removed if the sync policy skips it', () => {
     const { lines } = rulesOf('cluster 3 sync-policy=early\ntimeout n1\nrun until acknowledged 2').find((r) => r.kind === 'vote')!;
     expect(lines.filter((l) => l.isRemoved).map((l) => l.code)).toEqual(['wait for fsync']);
+  });
+
+  it.each(['failover', 'raft-figure-7'])('offers lines to break from exactly one rule, at every step of %s and without a step', (scenario) => {
+    const { index, source, start } = openSteppedScenario(scenario);
+    const { config } = source.momentAt(0).world;
+    for (const { claims } of [{ claims: [] }, ...index.between(0, start + 600)]) {
+      const rules = [ruleOfStep, relatedRuleOfStep].map((find) => find(claims, config, ruleCatalogOf(config)));
+      expect(rules.filter((rule) => rule?.lines.some(({ ruleSwitch }) => ruleSwitch !== null))).toHaveLength(1);
+    }
   });
 
   it('uses no Paxos terms in a Raft run', () => {

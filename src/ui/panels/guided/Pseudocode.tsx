@@ -31,7 +31,8 @@ export function Pseudocode() {
 }
 
 /** The result appears below the lines, which may be beyond the edge of the rule's panel. It grows when the search ends. */
-function keepInView(element: HTMLElement): () => void {
+function keepInView(element: HTMLElement | null): (() => void) | undefined {
+  if (element === null) return undefined;
   return observeSize([element], () => element.scrollIntoView({ block: 'nearest' }));
 }
 

@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest';
+import { notate, withNotation } from '../../../base/index.ts';
+import type { ClaimKind } from '../../../core/claims/claim.ts';
+import { buildBoardFrame } from '../../../core/steps/project-board.ts';
+import { openSteppedScenario } from '../../../core/steps/testing.ts';
+import { findColoredRanges, type NameColors } from '../../../core/view/board/caption-colors.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { buildViewFrame } from '../../../core/view/project-frame.ts';
+import { explainFrame } from './explain-frame.ts';
+
+function framesOf(scenario: string): Frame[] {
+  const { index, source, start } = openSteppedScenario(scenario);
+  return [...index.between(start, start + 300)].map((step) => {
+    const moment = source.momentAt(step.event);
+    return {
+      ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, 'An event.', { violation: null }),
+      board: buildBoardFrame(moment, source, index, { view: 'both', stepIndex: step.index }),
+    };
+  });
+}
+
+const failover = framesOf('failover');
+const frameAt = (kind: ClaimKind): Frame => failover.find(({ board }) => board!.step!.kind === kind)!;
+
+const listColored = (text: string, colors: NameColors): string[] =>
+  findColoredRanges(text, colors).map(({ start, end, color }) => `${notate(text).slice(start, end)}: ${color}`);
+
+it.each([
+  ['crash', 'n5: var(--bad)'],
+  ['campaign', 'ballot 2.n1: var(--n1)'],
+  ['election-request', 'Prepare: var(--n1)'],
+  ['fill', 'gap: var(--warn)'],
+  ['fill', 'no-op: var(--n1)'],
+] as const)('colors a step of the kind %s with “%s”', (kind, expected) => {
+  const { headline, sentences, colors } = explainFrame(frameAt(kind), false);
+  expect(listColored([headline, ...sentences].join(' '), colors!)).toContain(expected);
+});
+
+it('colors only whole names, also where a notation makes them look like other words', () => {
+  const text = 'A vote of n1 for v=1 in slot 1 has ballot 2.n1, unlike v=12 on n12.';
+  const colors = new Map(Object.entries({ n1: 'red', 'v=1': 'blue', '2.n1': 'green', 'ballot 2.n1': 'green' }));
+  expect(listColored(text, colors)).toEqual(['n1: red', 'v=1: blue', 'ballot 2.n1: green']);
+  const notation = { names: 'A', ballots: '2.5', values: 'plain', words: 'proposal' } as const;
+  expect(withNotation(notation, () => listColored(text, colors))).toEqual(['A: red', '1: blue', 'proposal number 2.1: green']);
+});
+
+it('keeps a step’s caption after the step, and adds the last event only while paused', () => {
+  const atStep = frameAt('campaign');
+  const later = { ...atStep, event: atStep.event + 1, board: { ...atStep.board!, step: null } };
+  expect(explainFrame(later, true)).toEqual(explainFrame(atStep, false));
+  expect(explainFrame(later, false)).toEqual({ ...explainFrame(atStep, false), lastEvent: 'An event.' });
+});
+
+it.each(['failover', 'raft-figure-7'])('names no ballot or term for beginners in %s', (scenario) => {
+  const frames = framesOf(scenario);
+  const headlines = (hidesBallots: boolean): string => frames.map((frame) => explainFrame(frame, false, { hidesBallots }).headline).join();
+  expect(headlines(false)).toMatch(/(ballot|term) \d/);
+  expect(headlines(true)).not.toMatch(/(ballot|term) \d/);
+});
