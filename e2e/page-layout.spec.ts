@@ -34,7 +34,10 @@ for (const viewport of [
 
       if (isPhone) await lab.button('More actions').click();
       await page.getByRole(isPhone ? 'menuitem' : 'button', { name: 'Show the rule' }).click();
-      await lab.button(/^Break this line/).first().click();
+      await lab
+        .button(/^Break this line/)
+        .first()
+        .click();
       await expect(lab.button(/^Show (me how|the example)$/)).toBeInViewport();
       expect(await board.boundingBox()).toEqual(box);
       // A trial click fails if the rule covers the cell.

@@ -104,7 +104,9 @@ function drawClusterFigure(scene: BoardScene): FigurePart {
     { width: FIGURE_WIDTH, height, text: PREFERRED_TEXT_SIZE, minText: MIN_FIGURE_TEXT_SIZE },
     true,
   );
-  const unlabeled = tokens.filter(({ label }) => label === null).map(({ message }) => ({ ...message, name: buildMessageLabel(scene, layout, message).lines.join(', ') }));
+  const unlabeled = tokens
+    .filter(({ label }) => label === null)
+    .map(({ message }) => ({ ...message, name: buildMessageLabel(scene, layout, message).lines.join(', ') }));
   const note = drawFigureNote(listUnlabeledArrows(unlabeled), height, FIGURE_WIDTH);
   return {
     width: FIGURE_WIDTH,

@@ -26,14 +26,17 @@ describe('the rule of a step', () => {
     expect(lines.filter((l) => l.isRemoved).map((l) => l.code)).toEqual(['wait for fsync']);
   });
 
-  it.each(['failover', 'raft-figure-7'])('offers lines to break from exactly one rule, at every step of %s and without a step', (scenario) => {
-    const { index, source, start } = openSteppedScenario(scenario);
-    const { config } = source.momentAt(0).world;
-    for (const { claims } of [{ claims: [] }, ...index.between(0, start + 600)]) {
-      const rules = [ruleOfStep, relatedRuleOfStep].map((find) => find(claims, config, ruleCatalogOf(config)));
-      expect(rules.filter((rule) => rule?.lines.some(({ ruleSwitch }) => ruleSwitch !== null))).toHaveLength(1);
-    }
-  });
+  it.each(['failover', 'raft-figure-7'])(
+    'offers lines to break from exactly one rule, at every step of %s and without a step',
+    (scenario) => {
+      const { index, source, start } = openSteppedScenario(scenario);
+      const { config } = source.momentAt(0).world;
+      for (const { claims } of [{ claims: [] }, ...index.between(0, start + 600)]) {
+        const rules = [ruleOfStep, relatedRuleOfStep].map((find) => find(claims, config, ruleCatalogOf(config)));
+        expect(rules.filter((rule) => rule?.lines.some(({ ruleSwitch }) => ruleSwitch !== null))).toHaveLength(1);
+      }
+    },
+  );
 
   it('uses no Paxos terms in a Raft run', () => {
     const text = rulesOf('raft-figure-7').flatMap((r) => [r.title, r.heading, ...r.lines.flatMap((l) => [l.code, l.values])]);

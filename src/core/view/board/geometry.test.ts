@@ -107,6 +107,9 @@ it.each([3, 5, 7, 9])('shows the promise of each of %i nodes if there is no log'
   const scene = scenesOfSteps(openFailover('multi-paxos', nodes)).find(({ step }) => step!.kind === 'answered')!;
   for (const area of [...Object.values(SCREENS), { width: 360, height: 220, text: 7.3, minText: 8 }]) {
     const texts = listTexts(drawBoard(scene, 'cluster', area).shapes);
-    expect(texts.filter(({ text }) => /^(promised |leader.* )?1\.n1$/.test(text)), `width ${area.width}`).toHaveLength(nodes);
+    expect(
+      texts.filter(({ text }) => /^(promised |leader.* )?1\.n1$/.test(text)),
+      `width ${area.width}`,
+    ).toHaveLength(nodes);
   }
 });

@@ -187,7 +187,8 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
   const labeled = chooseLabels(scene, layout, candidates);
   const small: MessageToken[] = [];
   for (const item of visible)
-    if (!hasFaded(item) && !labeled.some(({ message }) => message === item.message)) small.push(toSmallToken(layout, item, [...labeled, ...small]));
+    if (!hasFaded(item) && !labeled.some(({ message }) => message === item.message))
+      small.push(toSmallToken(layout, item, [...labeled, ...small]));
   // Pointing at a disc opens its label in place, and moves no other token.
   const pointed = small.find(({ message }) => message.id === scene.traffic?.pointedFlight);
   if (pointed === undefined) return [...small, ...labeled];
