@@ -298,8 +298,9 @@ export class LabPage {
     return this.page.getByRole('complementary', { name });
   }
 
+  /** In the guided view, a phone has the entries of all menus under “Menu”. */
   menuButton(menu: string): Locator {
-    return this.page.locator('.shell-header, .task-menus').getByRole('button', { name: new RegExp(`^${menu}`) });
+    return this.page.locator('.shell-header, .task-menus').getByRole('button', { name: new RegExp(`^(${menu}|Menu$)`) });
   }
 
   /** Opens a header menu and clicks the entry that starts with `entry`. */

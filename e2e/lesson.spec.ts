@@ -57,12 +57,12 @@ test('on a phone, the question is visible, and the explanation takes its place b
   await page.goto('#lesson=persist-first');
   const player = page.locator('[data-part="lesson"]');
   const explanation = page.getByRole('region', { name: 'Explanation' });
-  const option = player.locator('.answer').first();
+  const option = explanation.locator('.answer').first();
   await lab.button('Guided view').click();
   await lab.button('Question').click();
   await expect(option).toBeInViewport({ ratio: 0.99 });
-  await lab.button('Show the whole board').click();
-  await expect(explanation).toContainText('hidden until the question is answered');
+  await lab.button('Show the lesson').click();
+  await expect(player.locator('.lesson-prose')).toBeInViewport();
   await lab.button('Question').click();
   await option.click();
   await expect(explanation.getByRole('heading')).toBeInViewport();

@@ -1,6 +1,5 @@
 // Screenshot states for the guided view.
 import { expect } from '@playwright/test';
-import { stepUntilVisible } from '../../../e2e/lesson-steps.ts';
 import type { PageDriver, ScreenshotSetups } from '../page-driver.ts';
 
 /** Opens the failover scenario and presses Next once for each headline. */
@@ -25,7 +24,8 @@ export const GUIDED_SCREENSHOTS: ScreenshotSetups = {
   },
   'guided-lesson': async (t) => {
     await t.open('#lesson=leader-dies', { view: 'guided' });
-    await stepUntilVisible(t.page.locator('.answer').first());
+    await t.lab.button('Question').click();
+    await expect(t.page.locator('.answer').first()).toBeVisible();
   },
   'guided-link-copied': async (t) => {
     await t.context.grantPermissions(['clipboard-write']);
