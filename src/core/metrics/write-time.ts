@@ -13,6 +13,12 @@ export interface WriteTimeParts {
   readonly otherMicros: Micros;
 }
 
+export interface WriteTime {
+  /** From the client's first request to the reply. */
+  readonly totalMicros: Micros;
+  readonly parts: WriteTimeParts | null;
+}
+
 type CommandId = Pick<Command, 'session' | 'sequence'>;
 
 const isSameCommand = (a: CommandId, b: CommandId): boolean => a.session === b.session && a.sequence === b.sequence;

@@ -39,6 +39,12 @@ const small = makeTwoBranchRun(
   0,
 );
 const TEXT = writeTrace(SAMPLE_TRACE.run, SAMPLE_TRACE.digests);
+/** A file gets the newest version only if it uses that version's syntax. */
+const NEWEST_TEXT = (() => {
+  const { run, digests } = SAMPLE_TRACE;
+  const checkpoint: InputJournalEntry = { ...run.journal.get(1)![0]!, input: { kind: 'checkpoint', node: 1 } };
+  return writeTrace({ ...run, journal: new Map(run.journal).set(1, [checkpoint]) }, digests);
+})();
 describe('a trace file', () => {
   it.each(SCRIPTED_TEST_RUNS.map((p) => [p.name, p] as const))('round-trips a run that replays identically: %s', (_name, script) => {
     const journal: InputJournalEntry[] = [];
@@ -118,7 +124,7 @@ describe('a trace file', () => {
     'of version %i still opens, and replays identically if the engine matches',
     (version) => {
       const path = new URL(`./testdata/version-${version}.synod`, import.meta.url);
-      if (process.env['REWRITE'] === '1' && version === TRACE_FILE_VERSION && !existsSync(path)) writeFileSync(path, TEXT); // Existing fixtures are never overwritten.
+      if (process.env['REWRITE'] === '1' && version === TRACE_FILE_VERSION && !existsSync(path)) writeFileSync(path, NEWEST_TEXT); // Existing fixtures are never overwritten.
       const text = readFileSync(path, 'utf8');
       expect(JSON.parse(text.slice(0, text.indexOf('\n')))).toMatchObject({ version });
       const { run, digests } = parseOrThrow(text);
@@ -128,6 +134,11 @@ describe('a trace file', () => {
         expect(computeReplayDigests(run.header, run.journal.get(0)!, run.branches[0]!.tip)).toEqual(digests.get(0));
     },
   );
+
+  it('has version 7 only if it needs it, so that the previous release opens the others', () => {
+    expect([TEXT, NEWEST_TEXT].map((text) => /"version":(\d+)/.exec(text)![1])).toEqual(['6', '7']);
+    expect(() => parseOrThrow(NEWEST_TEXT.replace('"version":7', '"version":6'))).toThrow('which version 6 does not have');
+  });
 
   it('of version 1 is read as the same run, with a title as its only annotation', () => {
     const { run, digests } = parseOrThrow(readFileSync(new URL('./testdata/version-1.synod', import.meta.url), 'utf8'));

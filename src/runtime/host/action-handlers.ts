@@ -15,14 +15,21 @@ import { applyInputs, resumeScript } from './apply-action.ts';
 const PROGRESS_INTERVAL_MS = 150;
 
 export const actionHandlers = {
-  input: (context, { input: requested, joined = false }) =>
-    queueMutation(context, (run) => {
-      const action = applyInputs(run, [requested], { at: context.playhead.at(), joined });
-      if (!context.playhead.playing) context.playhead.set(action.at);
+  input: (context, { input, joined = false, rewindFrom }) =>
+    queueMutation(context, async (run) => {
+      const { playhead } = context;
+      if (rewindFrom !== undefined) {
+        const { applyWithRewind } = await import('./rewind-action.ts');
+        const { forked, keptBranch } = applyWithRewind(run, playhead, input, rewindFrom);
+        await run.recorder.commitAtTip(run.timeline);
+        return { forked, keptBranch };
+      }
+      const action = applyInputs(run, [input], { at: playhead.at(), joined });
+      if (!playhead.playing) playhead.set(action.at);
       const { record, world } = run.timeline.shown;
       const refusal = record && describeNodeRefusal(record, world);
       if (refusal !== null) context.sender.notice({ id: 'refused', tone: 'info', title: 'The node refused the action', text: refusal });
-      return { forked: action.forked };
+      return { forked: action.forked, keptBranch: action.keptBranch };
     }),
 
   undo: (context) =>

@@ -2,7 +2,7 @@
 import type { EventNumber, Micros } from '../../base/index.ts';
 import { planContinuation } from '../../core/scripts/plan-script.ts';
 import type { ScriptOrigin } from '../../core/scripts/rehearsal.ts';
-import type { SimulationInput } from '../../core/sim/types.ts';
+import type { InputJournalEntry, SimulationInput } from '../../core/sim/types.ts';
 import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 
@@ -13,11 +13,15 @@ interface ActionPlacement {
   readonly event?: EventNumber;
   /** Adds the inputs to the previous action, so that one undo reverts both. */
   readonly joined?: boolean;
+  /** The entries to record, starting with the inputs. By default, the inputs are followed by the rest of the running script. */
+  readonly plan?: readonly InputJournalEntry[];
 }
 
 export interface AppliedAction {
   /** The ID of the new branch, if the action forked. */
   readonly forked: number | null;
+  /** The name of the branch that the fork has left, unless nothing of interest stays there. */
+  readonly keptBranch?: string | undefined;
   readonly at: Micros;
 }
 
@@ -39,11 +43,11 @@ export function applyInputs(run: LiveRun, inputs: readonly SimulationInput[], pl
     const rejection = run.forbiddenReason(inputs) ?? run.rejectionReason(inputs);
     if (rejection !== null) throw new UserFacingError(rejection);
     const at = timeline.clampInputTime(placement.at);
-    const continuation = run.isAssignment ? null : planContinuation(scriptOriginOf(run, at), inputs);
+    const continuation = placement.plan ?? (run.isAssignment ? null : planContinuation(scriptOriginOf(run, at), inputs));
     const action = unwrapOrReject(run.record(continuation ?? inputs.map((input, i) => ({ event: event + i, at, input })), joined));
     run.advanceTo(event + inputs.length);
     if (timeline.current.halt !== null) throw new UserFacingError(timeline.stopped()!);
-    return { forked: action.forked ? action.branch.id : null, at };
+    return { forked: action.forked ? action.branch.id : null, keptBranch: action.keptBranch, at };
   } catch (error) {
     timeline.seek(shownEvent);
     throw error;

@@ -1,5 +1,4 @@
 // Handlers for the board: its view, and moving by steps.
-import { measureCommitLatency } from '../../core/metrics/commit-latency.ts';
 import { queueQuery, queuePausedMutation, type RequestHandlerMap } from './handler-context.ts';
 import { assertRunWritable } from './live-run.ts';
 import { UserFacingError } from './rejected-error.ts';
@@ -41,6 +40,10 @@ export const boardHandlers = {
       return { moved: true };
     }),
 
-  'commit-latency': (context, { syncMicros }) =>
-    queueQuery(context, ({ timeline }) => ({ micros: measureCommitLatency({ ...timeline.shown.world.config, syncMicros }) })),
+  'write-time': async (context, { preview }) => {
+    const { previewWriteTime, reportWriteTime } = await import('./measure-write.ts');
+    return queueQuery(context, (run) =>
+      preview === null ? reportWriteTime(run) : previewWriteTime(run, preview.syncMicros, preview.event),
+    );
+  },
 } satisfies Partial<RequestHandlerMap>;

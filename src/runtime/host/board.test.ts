@@ -89,13 +89,6 @@ describe('the experiments', () => {
     await page.request('undo');
     expect(page.frame.frame.event).toBe(event);
   });
-
-  it('measures a commit latency that grows with the fsync latency', async () => {
-    const page = await openBoard();
-    const fast = await page.request('commit-latency', { syncMicros: 1_000 });
-    const slow = await page.request('commit-latency', { syncMicros: 41_000 });
-    expect(slow.micros! - fast.micros!).toBeGreaterThan(35_000);
-  });
 });
 
 it('steps by phase through Prepare, Promise, Accept and the end of the repair', async () => {

@@ -144,8 +144,8 @@ const requestSchema = v.variant('type', [
   withFields('run-script', { script: v.picklist(SCRIPT_IDS) }),
   // Starts the story's next chapter.
   withoutFields('continue-story'),
-  // Measures the commit latency of an idle cluster with the run's settings and this fsync latency.
-  withFields('commit-latency', { syncMicros: microsSchema }),
+  // Times the last write. With `preview`, times the write that this fsync latency would change, as `input` with `rewindFrom` does.
+  withFields('write-time', { preview: v.nullable(v.object({ syncMicros: microsSchema, event: eventNumberSchema })) }),
   // `at` is the playback position in virtual time, between this event and the next. Defaults to the event's time.
   withFields('seek', { event: eventNumberSchema, at: v.optional(microsSchema) }),
   // Seeks to just after the last event at or before virtual time `at`, and sets the playback position to `at`.
@@ -158,7 +158,9 @@ const requestSchema = v.variant('type', [
   withFields('holds', { condition: shortText }),
   // Applies a user action at the displayed state. An action in the past forks a branch.
   // `joined` means that the input is part of the same user gesture as the previous input, so one undo reverts both.
-  withFields('input', { input: simInputSchema, joined: v.optional(v.boolean()) }),
+  // With `rewindFrom`, a disk speed applies from the start of the write that was in progress at that event, and an action on a message
+  // that has arrived applies just before the arrival. Engine 3 ignores it.
+  withFields('input', { input: simInputSchema, joined: v.optional(v.boolean()), rewindFrom: v.optional(eventNumberSchema) }),
   // Sets which slots the log grid shows. A null `firstSlot` follows the end of the log.
   withFields('view', { firstSlot: v.nullable(slot), slots: integer(1, REQUEST_LIMITS.slots) }),
   withFields('events', { from: eventNumberSchema, count }),

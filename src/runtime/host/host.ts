@@ -48,7 +48,7 @@ const CANCELING_REQUESTS: readonly EngineRequest['type'][] = [
 ];
 
 /** Request types that the page sends continuously during playback. */
-export const PLAYBACK_REQUESTS: readonly EngineRequest['type'][] = ['painted', 'space-time'];
+export const PLAYBACK_REQUESTS: readonly EngineRequest['type'][] = ['painted', 'space-time', 'write-time'];
 
 export function makeHost(deps: EngineHostDeps): EngineHost {
   const context = makeContext(deps);

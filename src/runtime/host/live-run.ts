@@ -1,5 +1,5 @@
 // The open run: its timeline, its timeline markers and its persistence. Accessed only from the engine host's task queue.
-import { errorResult, type Result, type EventNumber } from '../../base/index.ts';
+import { errorResult, ok, type Micros, type SessionId, type Result, type EventNumber } from '../../base/index.ts';
 import { findForkParent, type Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { DeletedBranches } from '../../core/history/run.ts';
@@ -14,7 +14,7 @@ import { UserFacingError } from './rejected-error.ts';
 import { TimelineMarkerCollector } from './time-track.ts';
 import { StepCursor } from './step-cursor.ts';
 import type { Bookmark } from '../../core/history/run-annotations.ts';
-import { hasChapters } from '../../core/history/running-script.ts';
+import { findRunningScript, hasChapters } from '../../core/history/running-script.ts';
 import { makeRoomForBranch } from './story-branches.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
@@ -51,6 +51,17 @@ export function assertRunWritable({ recorder }: LiveRun): void {
 const isAtOrAfter = (bookmark: Bookmark, branch: Branch, event: EventNumber): boolean =>
   bookmark.event <= event && findForkParent(branch, bookmark.event).id === bookmark.branch;
 
+/** Whether more follows the displayed event than idle time, the story's chapters and the rest of the running script. */
+function hasNotableFuture({ shown, live, current: { journal } }: Timeline): boolean {
+  const later = journal.filter(({ event }) => event >= shown.event);
+  if (later.some(({ script }) => script === undefined || script.role === 'touch' || (!script.isChapter && script.start >= shown.event)))
+    return true;
+  if (later.length > 0 || findRunningScript(journal, shown.event) !== undefined) return false;
+  return (['acknowledged', 'appliedUpTo', 'phase1', 'phase2', 'elections'] as const).some(
+    (name) => live.counters[name] !== shown.counters[name],
+  );
+}
+
 export class LiveRun {
   readonly timeline: Timeline;
   readonly watch: RunObserver;
@@ -58,6 +69,8 @@ export class LiveRun {
   readonly steps: StepCursor;
   /** The most recently removed branches, kept so that they can be restored. */
   pruned: DeletedBranches | null = null;
+  /** The last write that was replayed with another disk speed: the entry that sets the speed, and the write's time without it. */
+  replayedWrite: { readonly entry: InputJournalEntry; readonly session: SessionId; readonly originalMicros: Micros | null } | null = null;
 
   constructor(timeline: Timeline, runObserver: RunObserver, recorder: RunPersister) {
     this.timeline = timeline;
@@ -92,14 +105,15 @@ export class LiveRun {
   }
 
   /** Records checked inputs as one action at the displayed state, without executing them. */
-  record(inputs: readonly InputJournalEntry[], joined = false): Result<JournaledAction> {
+  record(inputs: readonly InputJournalEntry[], joined = false): Result<JournaledAction & { readonly keptBranch: string | undefined }> {
     if (this.recorder.readOnly) return errorResult(READ_ONLY_MESSAGE);
     if (this.isStory) makeRoomForBranch(this.timeline, this.recorder);
+    const keptBranch = hasNotableFuture(this.timeline) ? this.timeline.current.name : undefined;
     const action = this.timeline.record(inputs, joined);
     if (!action.ok) return action;
     this.recorder.recordAction(action.value);
     this.steps.select(null);
-    return action;
+    return ok({ ...action.value, keptBranch: action.value.forked ? keptBranch : undefined });
   }
 
   get isStory(): boolean {
@@ -112,8 +126,12 @@ export class LiveRun {
 
   /** A branch that forks before an assignment's start cannot be handed in, so no script or replay may create one. */
   assertNotBeforeAssignment(event: EventNumber): void {
-    if (this.isAssignment && !this.assignmentBookmarks().some((bookmark) => isAtOrAfter(bookmark, this.timeline.current, event)))
+    if (this.isBeforeAssignment(event))
       throw new UserFacingError('This would change the run before the assignment starts. Go to the start of the assignment first.');
+  }
+
+  isBeforeAssignment(event: EventNumber): boolean {
+    return this.isAssignment && !this.assignmentBookmarks().some((bookmark) => isAtOrAfter(bookmark, this.timeline.current, event));
   }
 
   private assignmentBookmarks(): Bookmark[] {

@@ -17,6 +17,7 @@ import type { NonLinearizableWindow } from '../../core/checks/linearizability/ch
 import type { ClientOperation } from '../../core/checks/linearizability/client-history.ts';
 import type { BookmarkWithTime } from '../../core/history/annotation-store.ts';
 import type { RestoreProgress } from '../../core/history/restore.ts';
+import type { WriteTime } from '../../core/metrics/write-time.ts';
 
 export type { EngineRequest };
 type RequestFields<Type extends EngineRequest['type']> = Omit<Extract<EngineRequest, { type: Type }>, 'type'>;
@@ -50,12 +51,13 @@ interface ReplyValues {
   'show-step': { readonly moved: boolean };
   'run-script': ReplyValues['input'];
   'continue-story': ReplyValues['input'];
-  'commit-latency': { readonly micros: Micros | null };
+  /** Null before the first write, unless a disk speed has changed. */
+  'write-time': WriteTimeReport | null;
   'run-until': { readonly reached: boolean; readonly event: EventNumber };
   /** `warnings` names the parts of the condition that can never hold in this run. Engine 3 omits it. */
   holds: { readonly holds: boolean; readonly warnings?: readonly string[] };
-  /** `forked` is the ID of the new branch, if the action forked. */
-  input: { readonly forked: number | null };
+  /** `forked` is the ID of the new branch, if the action forked. `keptBranch` names the old one, if it is worth a notice. */
+  input: { readonly forked: number | null; readonly keptBranch?: string | undefined };
   events: readonly DescribedEvent[];
   'find-events': { readonly events: readonly DescribedEvent[]; readonly searchedBackTo: EventNumber; readonly done: boolean };
   why: WhyAnswer;
@@ -86,6 +88,14 @@ interface ReplyValues {
   assignment: { readonly name: string; readonly text: string; readonly event: EventNumber };
   goals: { readonly branch: number; readonly goals: readonly GoalProgress[] };
   digest: { readonly digest: string; readonly event: EventNumber; readonly disksMatchStore: boolean };
+}
+
+export interface WriteTimeReport {
+  readonly write: 'last' | 'current' | 'next';
+  /** Null if the write gets no reply soon. */
+  readonly time: WriteTime | null;
+  /** The time of the same write before it was replayed. For the next write, the time of the last one. */
+  readonly previousMicros: Micros | null;
 }
 
 /** Summary of a stored run, available without opening it. The run list stores these fields. */

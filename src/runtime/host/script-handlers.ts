@@ -15,7 +15,7 @@ import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import { MIN_STORY_NODES } from '../../core/view/board/story-frame.ts';
 
-type ScriptReply = Pick<AppliedAction, 'forked'>;
+type ScriptReply = Pick<AppliedAction, 'forked' | 'keptBranch'>;
 
 export const scriptHandlers = {
   'run-script': (context, { script }) => queueMutation(context, (run) => runScript(context, run, script)),
@@ -30,7 +30,7 @@ async function runScript(context: HandlerContext, run: LiveRun, script: ScriptId
   if (needsSingleAction(run, script)) {
     const action = applyInputs(run, [unwrapOrReject(findSingleAction(script, scriptOriginOf(run, at)))], { at });
     context.playhead.set(action.at);
-    return { forked: action.forked };
+    return { forked: action.forked, keptBranch: action.keptBranch };
   }
   const { journal } = timeline.current;
   const isChapter = run.isStory && CHAPTER_SCRIPTS[findStoryProgress(journal, timeline.shown).completed] === script;
@@ -62,9 +62,9 @@ async function startPlan(context: HandlerContext, run: LiveRun, plan: ScriptPlan
   timeline.seek(plan[0]!.script!.start);
   const recorded = run.record(plan);
   if (!recorded.ok) timeline.seek(shownEvent);
-  const { forked, branch } = unwrapOrReject(recorded);
+  const { forked, branch, keptBranch } = unwrapOrReject(recorded);
   await showCause(context, run);
-  return { forked: forked ? branch.id : null };
+  return { forked: forked ? branch.id : null, keptBranch };
 }
 
 /** Enters the script that starts at the displayed event. A paused run moves on to the script's first step. */

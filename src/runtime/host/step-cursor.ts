@@ -79,6 +79,18 @@ export class StepCursor {
     return [...this.steps().index.between(from, Math.min(to, from + MAX_LISTED_EVENTS))].map(toMarker);
   }
 
+  /** Returns the steps from event `from` through the displayed position. */
+  passedSince(from: EventNumber): Step[] {
+    const { position } = this;
+    return [...this.steps().index.between(from, position.event)].filter(
+      (step) => step.event < position.event || step.index <= position.index,
+    );
+  }
+
+  upcoming(count: number): readonly Step[] {
+    return this.steps().index.after(this.position, count);
+  }
+
   nextOfSameEvent(): Step | undefined {
     const next = this.next();
     return next?.event === this.position.event ? next : undefined;

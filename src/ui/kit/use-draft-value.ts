@@ -6,7 +6,6 @@ const BURST_GAP_MS = 600;
 interface DraftValue<T> {
   /** The value to show until it has been applied, or null. */
   readonly draft: T | null;
-  readonly setDraft: (value: T) => void;
   /** Applies the value unless another one follows shortly. */
   readonly commitSoon: (value: T) => void;
   /** Applies the waiting value now, if there is one. */
@@ -31,5 +30,5 @@ export function useDraftValue<T>(apply: (value: T) => Promise<unknown>): DraftVa
   };
   const flushOnUnmount = useEffectEvent(flush);
   useEffect(() => () => flushOnUnmount(), []);
-  return { draft, setDraft, commitSoon, flush };
+  return { draft, commitSoon, flush };
 }

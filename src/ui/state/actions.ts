@@ -5,11 +5,12 @@ import type { MembershipPolicy, Operation, ReadMode } from '../../consensus/inde
 import type { EngineRequest, StepGranularity } from '../../runtime/host/protocol.ts';
 import { assignedBookmark } from './bookmark-queries.ts';
 import { engine, EngineLostError } from './engine-client.ts';
-import { showNotice } from './notices.ts';
-import { useRunState } from './run-state.ts';
+import { dismissNotice, showNotice } from './notices.ts';
+import { isOnFrozenEngine, useRunState } from './run-state.ts';
 import { coalesceCalls } from './throttle.ts';
 import { setPanelOpen, useUiState, type SelectedItem } from './ui-state.ts';
 import { ENGINE_VERSION, findCheckpointEngineError } from '../../core/sim/engines.ts';
+import { latestSimFrame } from './frame-source.ts';
 
 /** Limits pending steps, so that holding down a key does not build a long queue. */
 const MAX_STEPS_WAITING = 2;
@@ -65,27 +66,37 @@ export async function seekToBranchTip(): Promise<void> {
 }
 
 /** Applies an input at the playhead. If the playhead is before the end of the branch, forks a branch and shows a notice. */
-export const sendSimInput = (action: SimulationInput): Promise<void> => sendSimInputs([action]);
+export const sendSimInput = (input: SimulationInput): Promise<void> =>
+  'flight' in input && input.kind !== 'deliver' ? sendRewindingInput(input) : sendSimInputs([input]);
+
+/** Applies a disk speed from the start of the write in progress at `seenEvent`, or acts on a message even if it has just arrived. */
+export async function sendRewindingInput(input: SimulationInput, seenEvent = latestSimFrame()?.event ?? 0): Promise<void> {
+  await requestInput({ input, rewindFrom: seenEvent });
+}
 
 /** Applies several inputs as one action, so that one undo reverts them all. */
 export async function sendSimInputs(batch: readonly SimulationInput[]): Promise<void> {
   let joined = false;
-  for (const action of batch) {
-    const reply = await requestOrShowError('The action was not applied', () =>
-      engine.request('input', { input: action, ...(joined ? { joined } : {}) }),
-    );
-    if (reply === null) continue;
-    joined = true;
-    if (reply.forked !== null) notifyForked();
-  }
+  for (const input of batch) if (await requestInput({ input, ...(joined ? { joined } : {}) })) joined = true;
 }
 
-export function notifyForked(): void {
-  const old = useRunState.getState().run?.branches.find((b) => b.current);
+/** Returns whether the input was applied. */
+async function requestInput(fields: Omit<Extract<EngineRequest, { type: 'input' }>, 'type'>): Promise<boolean> {
+  const branchBefore = useRunState.getState().run?.branches.find((b) => b.current)?.name;
+  const reply = await requestOrShowError('The action was not applied', () => engine.request('input', fields));
+  if (reply === null) return false;
+  // A frozen engine does not name the branch.
+  notifyForked(isOnFrozenEngine() && reply.forked !== null ? branchBefore : reply.keptBranch);
+  return true;
+}
+
+export function notifyForked(keptBranch: string | undefined): void {
+  // The Undo button of an earlier notice would now undo this action.
+  if (keptBranch === undefined) return dismissNotice('forked');
   showNotice({
     id: 'forked',
-    title: 'New branch created',
-    text: `The later events are kept as ${old === undefined ? 'a branch' : `the branch “${old.name}”`}, below the timeline in All panels.`,
+    title: `New branch created; “${keptBranch}” is kept`,
+    text: 'The branches are below the timeline in All panels.',
     action: { label: 'Undo', run: () => void undoLastAction() },
   });
 }

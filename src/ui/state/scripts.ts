@@ -20,7 +20,7 @@ export function runScript(script: ScriptId): Promise<void> {
   return afterTransitions(async () => {
     if (isOnFrozenEngine()) return runOnFrozenEngine(script);
     const reply = await requestOrShowError(FAILURE_TITLE, () => engine.request('run-script', { script }), 'info');
-    if (typeof reply?.forked === 'number') notifyForked();
+    if (reply !== null) notifyForked(reply.keptBranch);
   });
 }
 
@@ -51,15 +51,16 @@ async function runOnFrozenEngine(script: ScriptId): Promise<void> {
 export function continueStory(): Promise<void> {
   return afterTransitions(async () => {
     const reply = await requestOrShowError('The story cannot continue here', () => engine.request('continue-story'), 'info');
-    if (typeof reply?.forked === 'number') notifyForked();
+    if (reply !== null) notifyForked(reply.keptBranch);
   });
 }
 
-/** Opens the story of the current protocol as a new run with this many nodes. The fsync latency is kept. */
-export async function restartStory(nodes: number): Promise<void> {
+/** Opens the story of the current protocol as a new run with this many nodes. The fsync latency is kept. Returns whether the run was opened. */
+export async function restartStory(nodes: number): Promise<boolean> {
   const { findBuiltInScenario } = await import('../../core/scenario/built-in-scenarios.ts');
   const frame = latestSimFrame();
-  if (frame === null) return;
+  if (frame === null) return false;
   const { title, text } = findBuiltInScenario(protocolInfoOf(frame.config).texts.storyId)!;
-  await openAndPlayScenario(title, text.replace(/^cluster \d+/m, `cluster ${nodes} sync=${frame.config.syncMicros}us`));
+  const opened = await openAndPlayScenario(title, text.replace(/^cluster \d+/m, `cluster ${nodes} sync=${frame.config.syncMicros}us`));
+  return opened.ok;
 }

@@ -14,7 +14,6 @@ import {
   getNodeActions,
 } from './cluster-actions.ts';
 import { isOnFrozenEngine } from '../../state/run-state.ts';
-import { formatAddress } from '../../../base/units.ts';
 
 export type ClusterClickTarget =
   | { readonly kind: 'node'; readonly node: number }
@@ -112,20 +111,9 @@ function crashLeaderItem({ leader }: Frame): MenuItem {
 const healItem = (frame: Frame): MenuItem =>
   hasNetworkFault(frame) ? clusterActionForCommand('heal') : disableAction(clusterActionForCommand('heal'), 'No link is cut.');
 
-/** Names a message of the current step that rests at its receiver. Returns null for any other message. */
-export function describeArrivedMessage(id: number, { board }: Frame): string | null {
-  const message = board?.step?.messages?.find((m) => m.id === id);
-  if (message === undefined || message.fate === 'lost') return null;
-  return `${message.name} from ${formatAddress(message.from)} to ${formatAddress(message.to)}, arrived`;
-}
-
 function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);
-  if (f === undefined)
-    return [
-      { heading: describeArrivedMessage(id, frame) ?? 'This message is no longer in flight.' },
-      ...(isOnFrozenEngine() ? [] : getArrivedMessageActions(id)),
-    ];
+  if (f === undefined) return [{ heading: 'This message has arrived.' }, ...(isOnFrozenEngine() ? [] : getArrivedMessageActions(id))];
   const { common, other } = getMessageActions(f, frame);
   return [{ heading: describeInFlightMessage(f) }, ...common, ...(other.length > 1 ? [{ more: other }] : other)];
 }

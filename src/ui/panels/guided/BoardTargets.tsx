@@ -17,7 +17,7 @@ import { pointingHandlers, usePointedNode } from '../../state/pointed-node.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { askWhy } from '../../state/why-question.ts';
-import { buildClusterContextMenu, describeArrivedMessage, type ClusterClickTarget } from '../cluster/cluster-menu.ts';
+import { buildClusterContextMenu, type ClusterClickTarget } from '../cluster/cluster-menu.ts';
 
 const PartitionSurface = lazyComponent(async () => (await import('./PartitionSurface.tsx')).PartitionSurface);
 
@@ -93,10 +93,10 @@ export function BoardTargets({ frame, cluster, canAsk = false, selects = false }
             />
           ),
         )}
-      {[...cluster.labels].map(([id, box]) => {
-        const flight = frame.flights.find((f) => f.id === id);
-        const label = flight === undefined ? describeArrivedMessage(id, frame) : describeInFlightMessage(flight);
-        if (label === null) return null;
+      {cluster.tokens.map(({ message: { id, name, from, to, fate }, flight, box }) => {
+        if (flight === undefined && fate === 'lost') return null;
+        const label =
+          flight === undefined ? `${name} from ${formatAddress(from)} to ${formatAddress(to)}, arrived` : describeInFlightMessage(flight);
         const isSelected = selection?.kind === 'flight' && selection.flight === id;
         return (
           <Target

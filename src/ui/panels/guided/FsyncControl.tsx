@@ -1,43 +1,74 @@
-// The slider for the fsync latency.
-import { useState } from 'react';
+// The slider for the fsync latency, and its effect on a write. Dragging previews the effect, and releasing applies it.
+import { Suspense, useRef, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { formatDuration } from '../../../base/format.ts';
-import type { Micros } from '../../../base/units.ts';
-import type { WorldConfig } from '../../../core/sim/config.ts';
+import type { EventNumber, Micros } from '../../../base/units.ts';
 import { Slider } from '../../kit/Slider.tsx';
-import { setConfigField } from '../../state/actions.ts';
-import { engine } from '../../state/engine-client.ts';
-import { useRunState } from '../../state/run-state.ts';
-import { useLatestReply } from '../../state/use-reply.ts';
+import { useDraftValue } from '../../kit/use-draft-value.ts';
+import { sendRewindingInput } from '../../state/actions.ts';
+import { latestSimFrame } from '../../state/frame-source.ts';
+import { lazyComponent } from '../../state/lazy-component.ts';
+import { useFrozenEngine, useRunState } from '../../state/run-state.ts';
+import './cluster-settings.css';
+
+const WriteTimeBar = lazyComponent(async () => (await import('./WriteTimeBar.tsx')).WriteTimeBar);
 
 const FSYNC_RANGE_MICROS = { min: 100, max: 100_000, step: 100 } as const;
 
-export function FsyncControl() {
-  const config = useRunState((s) => s.frame?.config);
-  return config === undefined ? null : <FsyncSlider config={config} />;
+export interface FsyncDraft {
+  readonly syncMicros: Micros;
+  /** The position at which the gesture began. The write of that moment is replayed, even if it ends during the gesture. */
+  readonly event: EventNumber;
 }
 
-function FsyncSlider({ config }: { readonly config: WorldConfig }) {
-  const [dragged, setDragged] = useState<Micros | null>(null);
-  const syncMicros = dragged ?? config.syncMicros;
-  // Every frame carries a new copy of the configuration. An engine that cannot measure the latency rejects the request.
-  const { reply, error } = useLatestReply(JSON.stringify([config, syncMicros]), () => engine.request('commit-latency', { syncMicros }));
+async function applyDraft({ syncMicros, event }: FsyncDraft): Promise<void> {
+  if (syncMicros !== useRunState.getState().frame?.config.syncMicros)
+    await sendRewindingInput({ kind: 'set', field: 'syncMicros', value: syncMicros }, event);
+}
+
+function formatRange(latencies: readonly Micros[]): string {
+  const [low, high] = [Math.min(...latencies), Math.max(...latencies)];
+  return low === high ? formatDuration(low) : `${low / 1000}–${high / 1000} ms`;
+}
+
+export function FsyncControl() {
+  const syncMicros = useRunState((s) => s.frame?.config.syncMicros);
+  const ownLatencies = useRunState(
+    useShallow(({ frame }) => frame?.nodes.map(({ id }) => frame.config.nodeSyncMicros[id - 1] ?? null) ?? []),
+  );
+  const isFrozen = useFrozenEngine() !== null;
+  const { draft: committed, commitSoon, flush } = useDraftValue(applyDraft);
+  const [dragged, setDragged] = useState<FsyncDraft | null>(null);
+  const isPointerDown = useRef(false);
+  if (syncMicros === undefined) return null;
+  const draft = dragged ?? committed;
+  const toDraft = (micros: Micros): FsyncDraft => ({ syncMicros: micros, event: draft?.event ?? latestSimFrame()?.event ?? 0 });
+  const endDrag = (): void => {
+    isPointerDown.current = false;
+    setDragged(null);
+    flush();
+  };
   return (
-    <div className="fsync">
+    <div
+      className="fsync"
+      onPointerDownCapture={() => (isPointerDown.current = true)}
+      onPointerUp={endDrag}
+      onPointerCancel={endDrag}
+      onBlur={flush}
+    >
       <Slider
         label="fsync"
-        value={config.syncMicros}
+        value={committed?.syncMicros ?? syncMicros}
         {...FSYNC_RANGE_MICROS}
         scale="log"
-        format={formatDuration}
+        format={(micros) => formatRange(ownLatencies.map((own) => own ?? micros))}
         needs="syncMicros"
-        onChange={setDragged}
-        onCommit={(micros) => void setConfigField('syncMicros', micros).then(() => setDragged(null))}
+        onChange={(micros) => isPointerDown.current && setDragged(toDraft(micros))}
+        onCommit={(micros) => commitSoon(toDraft(micros))}
       />
-      {reply !== null && error === '' && (
-        <p className="fsync-effect" title="The median of nine commands in a healthy, idle cluster with these settings">
-          {reply.micros === null ? 'No commit succeeds' : `Commit if healthy: ${formatDuration(reply.micros)}`}
-        </p>
-      )}
+      <div className="fsync-effect">
+        <Suspense>{!isFrozen && <WriteTimeBar draft={draft} />}</Suspense>
+      </div>
     </div>
   );
 }

@@ -13,7 +13,7 @@ const MIN_LINE_PIXELS = 30;
 const HALO_PIXELS = 6;
 
 interface PartitionSurfaceProps {
-  readonly cluster: Pick<BoardCluster, 'cards'>;
+  readonly cluster: BoardCluster;
   /** SVG elements on which a line can also start. */
   readonly children?: ReactNode;
 }
@@ -25,7 +25,7 @@ function pointOf({ currentTarget, clientX, clientY }: PointerEvent): Point {
 
 const isLongEnough = ([from, to]: Segment): boolean => Math.hypot(to.x - from.x, to.y - from.y) >= MIN_LINE_PIXELS;
 
-export function PartitionSurface({ cluster: { cards }, children }: PartitionSurfaceProps) {
+export function PartitionSurface({ cluster: { cards, layout }, children }: PartitionSurfaceProps) {
   const isEnabled = useLockReason('partitions') === undefined && cards.has(2);
   const [line, setLine] = useState<Segment | null>(null);
   const isDrawing = line !== null;
@@ -50,14 +50,12 @@ export function PartitionSurface({ cluster: { cards }, children }: PartitionSurf
     setLine(null);
     if (groups !== null) void sendSimInput({ kind: 'partition', groups });
   };
-  const boxes = [...cards.values()];
-  const size = { width: Math.max(...boxes.map(({ x, w }) => x + w)), height: Math.max(...boxes.map(({ y, h }) => y + h)) };
   const isVisible = line !== null && isLongEnough(line);
   const groups = isVisible ? splitNodesByLine(cards, line) : null;
   return (
     <div
       className="partition-surface"
-      style={size}
+      style={{ width: layout.width, height: layout.height }}
       data-enabled={isEnabled || undefined}
       title={isEnabled ? 'Drag a line between the nodes to partition them.' : undefined}
       aria-hidden

@@ -31,7 +31,7 @@ export function StoryControls() {
   );
 }
 
-function StoryButton({ label, onClick }: { readonly label: string; readonly onClick: () => Promise<void> }) {
+function StoryButton({ label, onClick }: { readonly label: string; readonly onClick: () => Promise<unknown> }) {
   return (
     <div className="story-controls" role="group" aria-label="Story">
       <Button variant="primary" needs="commands" onClick={() => void onClick()}>

@@ -9,6 +9,7 @@ import { showNotice } from '../../state/notices.ts';
 import { openStoredRun, replaceRun } from '../../state/open-run.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { formatRunTitleFromConfig } from '../controls/world-draft.ts';
+import { restartStory } from '../../state/scripts.ts';
 
 /** Settings that are chosen for one cluster size. Quorums that intersect among three nodes may not among five. */
 const SIZE_DEPENDENT_FIELDS = ['quorum1', 'quorum2', 'witnesses', 'preferredLeader'] as const;
@@ -21,21 +22,26 @@ const resizeConfig = (config: WorldConfig, nodes: number): WorldConfig => ({
   engine: newestEngineWith(config.switches),
 });
 
+async function openCluster(config: WorldConfig, shouldPlay: boolean): Promise<boolean> {
+  const title = formatRunTitleFromConfig(config);
+  const opened = await replaceRun('The new cluster', () => engine.request('open-config', { title, config, electsLeader: true }));
+  if (opened.ok && shouldPlay) await startPlayback();
+  return opened.ok;
+}
+
 export async function openResizedCluster(nodes: number): Promise<void> {
   const { frame, run, playing } = useRunState.getState();
   if (frame === null || run === null || nodes === frame.nodes.length) return;
   const config = resizeConfig(frame.config, nodes);
-  const title = formatRunTitleFromConfig(config);
-  const opened = await replaceRun('The new cluster', () => engine.request('open-config', { title, config, electsLeader: true }));
-  if (!opened.ok) return;
+  const isStory = frame.board?.story !== undefined;
+  if (!(await (isStory ? restartStory(nodes) : openCluster(config, playing)))) return;
   const reset = SIZE_DEPENDENT_FIELDS.filter((name) => config[name] !== frame.config[name]).map((name) => `“${CONFIG_FIELDS[name].label}”`);
   const isKept = run.storage.kind === 'indexeddb';
-  const settings = reset.length === 0 ? 'The other settings are unchanged.' : `Reset to the default: ${formatWordList(reset)}.`;
+  const settings = reset.length === 0 ? 'It starts with empty logs.' : `Reset to the default: ${formatWordList(reset)}.`;
   showNotice({
     id: 'resized',
     title: `New cluster of ${pluralize(nodes, 'node')}${reset.length === 0 ? '' : `, with ${pluralize(reset.length, 'setting')} reset`}`,
     text: isKept ? `${settings} The previous run stays in My runs.` : settings,
     action: isKept ? { label: 'Undo', run: () => void openStoredRun(run.id, run.title) } : undefined,
   });
-  if (playing) await startPlayback();
 }
