@@ -84,6 +84,7 @@ export function listMessageMarks(scene: BoardScene, area: BoardArea): Mark[] {
   return [
     [token(request), 'A request, with a dashed line ahead of it. It shows only its initial if its label is repeated or has no room.'],
     [token({ ...request, answer: true }), 'A reply'],
+    [token({ ...request, answer: true }, { opacity: 0.5 }), 'Faded: a message that the step did not wait for'],
     [token({ ...request, shape: 'heartbeat' }), 'A heartbeat, which resets the receiver’s election timer'],
     [token(request, { message: { ...toStepMessage(request), fate: 'lost' } }), 'A lost message'],
     [token({ ...request, waits: 0 }), 'A message that waits for you to deliver it'],

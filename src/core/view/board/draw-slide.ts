@@ -87,6 +87,8 @@ const { width, height } = SLIDE_SIZE;
 const SMALL_TEXT = width / 80;
 const MARGIN = SMALL_TEXT * 1.2;
 const TEXT_WIDTH = width - 2 * MARGIN;
+/** All slides have the same header, so that the board stays still from one to the next. */
+const HEADER_HEIGHT = SMALL_TEXT * 9.6;
 const FOOTER_HEIGHT = SMALL_TEXT * 0.8;
 /** The rest of a slide's height is for the title and footer of the deck. */
 const BOARD_ONLY_HEIGHT = height * 0.8;
@@ -99,8 +101,6 @@ export function drawLectureSlide(
   const c = THEME_COLORS[theme];
   const { question, revealed } = shown;
   const { headline: sentence, reason } = slideTexts(shown, frame);
-  // A question slide keeps the space of its hidden reason, so that nothing moves for the answer.
-  const headerHeight = SMALL_TEXT * ((shown.reason ?? '') === '' ? 5.2 : 7.6);
   const still = { frame, step: frame.board?.step ?? null, t, progress: 1, colors: c };
   const complete = animate?.(still) ?? still;
   const scene = isQuestionSlide(shown) ? withoutAnswers(complete, hiddenByQuestion(question!)) : complete;
@@ -111,19 +111,21 @@ export function drawLectureSlide(
     const shapes = [background(BOARD_ONLY_HEIGHT), makeGroupShape(SMALL_TEXT, SMALL_TEXT, drawBoard(scene, view, area).shapes)];
     return { width, height: BOARD_ONLY_HEIGHT, title: sentence, description: boardText.join(' '), shapes };
   }
-  const bodyHeight = height - headerHeight - (footer === undefined ? 0 : FOOTER_HEIGHT);
-  const panel = question && drawQuestionPanel(question, revealed, bodyHeight, c);
+  const bodyHeight = height - HEADER_HEIGHT - (footer === undefined ? 0 : FOOTER_HEIGHT);
+  const inHeader = question && drawQuestionHeader(sentence, question, revealed, c);
+  const panel = question === null || inHeader !== null ? null : drawQuestionPanel(question, revealed, bodyHeight, c);
   const side = panel?.width ?? 0;
   const board = drawBoard(scene, view, { width: width - side - 2 * MARGIN, height: bodyHeight - 2 * MARGIN, text: SMALL_TEXT * 1.15 });
   const shapes: ImageShape[] = [
     background(height),
-    ...(reason === '' ? drawSentence(sentence, headerHeight, c) : drawExplanation(sentence, reason, c)),
-    lineShape(0, headerHeight, width, headerHeight, { stroke: c.line, width: 1.25 }),
-    makeGroupShape(MARGIN, headerHeight + MARGIN, board.shapes),
+    ...(inHeader ??
+      (reason === '' ? drawSentence(sentence, HEADER_HEIGHT, c) : [makeGroupShape(0, SMALL_TEXT, drawExplanation(sentence, reason, c))])),
+    lineShape(0, HEADER_HEIGHT, width, HEADER_HEIGHT, { stroke: c.line, width: 1.25 }),
+    makeGroupShape(MARGIN, HEADER_HEIGHT + MARGIN, board.shapes),
   ];
   if (panel !== null)
     shapes.push(
-      makeGroupShape(width - side, headerHeight, [rectShape(0, 0, side, height - headerHeight, 0, { fill: c.sunken }), ...panel.shapes]),
+      makeGroupShape(width - side, HEADER_HEIGHT, [rectShape(0, 0, side, height - HEADER_HEIGHT, 0, { fill: c.sunken }), ...panel.shapes]),
     );
   if (footer !== undefined) shapes.push(...drawFooter(footer, c));
   const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerOptionLetter(i)}: ${a.text}`)];
@@ -185,9 +187,64 @@ const LAYOUTS = [
   [0.56, 1],
   [0.56, 0.85],
   [0.56, 0.7],
+  [0.64, 0.7],
 ] as const;
 
-/** The layout always has room for the answer, so that revealing it moves nothing. */
+const QUESTION_LINE_HEIGHT = 1.28;
+
+/** Draws a question in the caption's place, with its options in a row. Returns null if it does not fit there with its explanation. */
+function drawQuestionHeader(title: string, question: BookmarkQuestion, revealed: boolean, c: ThemeColors): ImageShape[] | null {
+  const gap = SMALL_TEXT * 0.4;
+  const pitch = (TEXT_WIDTH + gap) / question.answers.length;
+  for (const size of [1.4, 1.2, 1].map((scale) => SMALL_TEXT * scale)) {
+    const shapes: ImageShape[] = [];
+    let y = gap;
+    const write = (content: string, textSize: number, weight: 400 | 700, isVisible = true): void => {
+      for (const line of wrapToWidth(content, textSize * BOLD_WIDTH_FACTOR, TEXT_WIDTH, Infinity)) {
+        if (isVisible) shapes.push(textShape(MARGIN, y + textSize, line, textSize, c.ink, { weight }));
+        y += textSize * QUESTION_LINE_HEIGHT;
+      }
+    };
+    // The title always has one line, because the question slide may hide it.
+    shapes.push(textShape(MARGIN, y + SMALL_TEXT, truncateToWidth(title, SMALL_TEXT, TEXT_WIDTH), SMALL_TEXT, c.ink2));
+    y += SMALL_TEXT * QUESTION_LINE_HEIGHT;
+    write(question.ask, size * 1.15, 700);
+    const options = question.answers.map((_, i) => drawOption(question, i, revealed, pitch - gap, size, c));
+    for (const [i, option] of options.entries()) shapes.push(makeGroupShape(MARGIN + i * pitch, y + gap, option.shapes));
+    y += Math.max(0, ...options.map((option) => option.height)) + 2 * gap;
+    write(question.why, Math.max(SMALL_TEXT, size * 0.85), 400, revealed);
+    if (y <= HEADER_HEIGHT) return shapes;
+  }
+  return null;
+}
+
+function drawOption(
+  { answers }: BookmarkQuestion,
+  i: number,
+  revealed: boolean,
+  room: number,
+  size: number,
+  c: ThemeColors,
+): ShapesWithHeight {
+  const { text, right } = answers[i]!;
+  const isMarked = revealed && right;
+  const step = size * QUESTION_LINE_HEIGHT;
+  // Every option is wrapped as if it were bold, so that its line breaks do not reveal the answer.
+  const lines = wrapToWidth(text, size * BOLD_WIDTH_FACTOR, room - size * 2.3, Infinity);
+  const boxHeight = lines.length * step + size * 0.75;
+  const ink = revealed && !isMarked ? c.ink3 : c.ink;
+  const baseline = size * 0.37 + step * 0.72;
+  const shapes = [
+    rectShape(0, 0, room, boxHeight, size * 0.4, { fill: c.surface, stroke: isMarked ? c.ok : c.line, width: isMarked ? 3 : 1.5 }),
+    isMarked
+      ? pathShape(checkPath(size * 0.6, baseline - size * 0.72, size * 0.8), { stroke: c.ok, width: size * 0.16, round: true })
+      : textShape(size, baseline, answerOptionLetter(i), size, revealed ? c.ink3 : c.ink2, { weight: 700, anchor: 'middle' }),
+    ...lines.map((line, k) => textShape(size * 2, baseline + k * step, line, size, ink, { weight: isMarked ? 700 : 400 })),
+  ];
+  return { shapes, height: boxHeight };
+}
+
+/** A long question gets a panel beside the board. The layout always has room for the answer, so that revealing it moves nothing. */
 function drawQuestionPanel(
   question: BookmarkQuestion,
   revealed: boolean,
@@ -205,28 +262,17 @@ function drawQuestion(question: BookmarkQuestion, revealed: boolean, panelWidth:
   const shapes: ImageShape[] = [];
   const pad = size * 0.9;
   const room = panelWidth - 2 * pad;
-  const step = size * 1.28;
+  const step = size * QUESTION_LINE_HEIGHT;
   let y = 0;
   for (const line of wrapToWidth(ask, size * 1.15 * BOLD_WIDTH_FACTOR, room, Infinity)) {
     y += step * 1.15;
     shapes.push(textShape(pad, y - size * 0.35, line, size * 1.15, c.ink, { weight: 700 }));
   }
   y += size * 0.7;
-  for (const [i, answer] of answers.entries()) {
-    const isMarked = revealed && answer.right;
-    // Every option is wrapped as if it were bold, so that its line breaks do not reveal the answer.
-    const lines = wrapToWidth(answer.text, size * BOLD_WIDTH_FACTOR, room - size * 2.3, Infinity);
-    const boxHeight = lines.length * step + size * 0.75;
-    const ink = revealed && !isMarked ? c.ink3 : c.ink;
-    const baseline = y + size * 0.37 + step * 0.72;
-    shapes.push(
-      rectShape(pad, y, room, boxHeight, size * 0.4, { fill: c.surface, stroke: isMarked ? c.ok : c.line, width: isMarked ? 3 : 1.5 }),
-      isMarked
-        ? pathShape(checkPath(pad + size * 0.6, baseline - size * 0.72, size * 0.8), { stroke: c.ok, width: size * 0.16, round: true })
-        : textShape(pad + size, baseline, answerOptionLetter(i), size, revealed ? c.ink3 : c.ink2, { weight: 700, anchor: 'middle' }),
-      ...lines.map((line, k) => textShape(pad + size * 2, baseline + k * step, line, size, ink, { weight: isMarked ? 700 : 400 })),
-    );
-    y += boxHeight + size * 0.5;
+  for (const i of answers.keys()) {
+    const option = drawOption(question, i, revealed, room, size, c);
+    shapes.push(makeGroupShape(pad, y, option.shapes));
+    y += option.height + size * 0.5;
   }
   for (const line of wrapToWidth(why, size * 0.95, room, Infinity)) {
     y += step * 0.95;

@@ -5,12 +5,10 @@ import { elapsedFraction, messageOpacity, messageProgress, snapMessageProgress }
 import type { MessageViewModel } from '../frame.ts';
 import { isNodeDown, toStepMessage, type BoardScene } from './board-scene.ts';
 import {
-  boxOfAddress,
   coversNodeOrClients,
   directionOf,
   distanceBetween,
   distanceToBox,
-  findFreeBox,
   keepInArea,
   overlapsAny,
   padBox,
@@ -18,7 +16,7 @@ import {
 } from './cluster-layout.ts';
 import { hides } from './conclusions.ts';
 import { buildMessageLabel, type MessageLabel } from './message-label.ts';
-import { boxOnTrack, DISC_SIZE, DOT_SIZE, trackBetween, trackThrough, type Track } from './message-track.ts';
+import { boxOnTrack, DISC_SIZE, DOT_SIZE, indexOnTrack, trackBetween, type Track } from './message-track.ts';
 import type { Step, StepMessage } from './step.ts';
 import { maxLinkDelay } from '../../sim/regions.ts';
 
@@ -47,6 +45,8 @@ const MAX_LABELS = 6;
 /** In a larger cluster, messages that say the same share one label. */
 const MAX_NODES_WITH_REPEATED_LABELS = { promises: 5, others: 3 } as const;
 const LOST_PROGRESS = 0.5;
+/** For a message that the step's decision did not wait for. */
+const UNCOUNTED_OPACITY = 0.5;
 
 export const isDot = ({ flight, isSubject }: VisibleMessage): boolean => flight?.shape === 'heartbeat' && !isSubject;
 
@@ -76,6 +76,8 @@ function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
     subjects.delete(flight.id);
     const isLeftOutOfPrint = scene.isPrinted === true && (step !== null || flight.shape === 'heartbeat');
     if (subject === undefined && (isLeftOutOfPrint || (hidesNewest && flight.sentBy === frame.event - 1))) continue;
+    const isUncounted =
+      subject === undefined ? step?.takeover !== undefined && flight.content?.detail?.kind === 'votes' : subject.fate === 'late';
     // Paper cannot show the loss when it happens.
     const isDoomed = scene.isPrinted === true && subject !== undefined && isCut(subject);
     const progress = scene.isPrinted === true ? 0.5 : messageProgress(flight, t);
@@ -84,7 +86,7 @@ function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
       flight,
       isSubject: subject !== undefined && subject.fate !== 'late',
       progress: traffic?.isMotionReduced === true ? snapMessageProgress(progress) : progress,
-      opacity: messageOpacity(flight, t),
+      opacity: messageOpacity(flight, t) * (isAtStep && isUncounted ? UNCOUNTED_OPACITY : 1),
     });
   }
   const isRecent = step !== null && t - step.at < frame.config.heartbeatMicros + 2 * maxLinkDelay(frame.config);
@@ -125,39 +127,50 @@ function sortByPriority({ frame, traffic }: BoardScene, tokens: readonly Labeled
   return tokens.toSorted((a, b) => compare(a, b) || a.message.id - b.message.id);
 }
 
-/** Moves a label that does not travel to a free place: earlier on its track, or else beside it. */
-function moveAside(layout: ClusterLayout, token: LabeledToken, taken: readonly CenteredBox[]): LabeledToken {
-  for (let progress = token.progress; progress >= 0; progress -= 1 / 16) {
-    const box = boxOnTrack(layout, token.track, token.label, progress);
-    if (!overlapsAny(box, taken) && !coversNodeOrClients(layout, box)) return { ...token, progress, box };
+/** Finds a free place for a label that does not travel. It stays on its own line, because on another it would seem to have another sender. */
+function findPlaceOnLine(layout: ClusterLayout, token: LabeledToken, taken: readonly CenteredBox[]): LabeledToken {
+  const wanted = indexOnTrack(token.track, token.progress);
+  const indexes = [wanted, ...token.track.points.keys()].sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted));
+  for (const index of indexes) {
+    const track = { ...token.track, first: index, last: index };
+    const box = boxOnTrack(layout, track, token.label, 0);
+    if (!overlapsAny(box, taken) && !coversNodeOrClients(layout, box)) return { ...token, track, box };
   }
-  const box = findFreeBox(layout, token.box, taken);
-  if (box === null || distanceBetween(box, token.box) > box.w) return token;
-  return { ...token, box, track: trackThrough(boxOfAddress(layout, token.message.from), box, boxOfAddress(layout, token.message.to)) };
+  return token;
 }
 
-function chooseLabels(scene: BoardScene, layout: ClusterLayout, candidates: readonly LabeledToken[]): LabeledToken[] {
-  const chosen: LabeledToken[] = [];
+function grantLabels(scene: BoardScene, layout: ClusterLayout, candidates: readonly LabeledToken[]): LabeledToken[] {
+  const granted: LabeledToken[] = [];
   const texts = new Set<string>();
   /** Resting labels make room only for each other, so that passing traffic does not move them. */
   const resting: CenteredBox[] = [];
-  for (const candidate of sortByPriority(scene, candidates)) {
+  for (const candidate of candidates) {
     const text = candidate.label.lines.join('\n');
     const limit = MAX_NODES_WITH_REPEATED_LABELS[candidate.message.detail?.kind === 'votes' ? 'promises' : 'others'];
     const isRepeated = texts.has(text) && layout.nodes.size > limit;
-    if (hasFaded(candidate)) texts.add(text);
-    if (isRepeated || hasFaded(candidate) || chosen.length === MAX_LABELS) continue;
-    const isStill = isResting(candidate) || scene.isPrinted === true;
-    const token = isStill ? moveAside(layout, candidate, resting) : candidate;
-    if (isStill) resting.push(padBox(token.box, layout.text * 0.3));
-    // A moving label does not pass to another message of its broadcast while something is in its way.
-    else texts.add(text);
-    const taken = chosen.map(({ box }) => box);
-    if (overlapsAny(token.box, taken) || coversNodeOrClients(layout, token.box)) continue;
+    // A label that has faded or is blocked does not pass to another message of its broadcast.
     texts.add(text);
-    chosen.push(token);
+    if (isRepeated || hasFaded(candidate) || granted.length === MAX_LABELS) continue;
+    const isStill = isResting(candidate) || scene.isPrinted === true;
+    const token = isStill ? findPlaceOnLine(layout, candidate, resting) : candidate;
+    if (isStill) resting.push(padBox(token.box, layout.text * 0.15));
+    const taken = granted.map(({ box }) => box);
+    if (!overlapsAny(token.box, taken) && !coversNodeOrClients(layout, token.box)) granted.push(token);
   }
-  return chosen;
+  return granted;
+}
+
+/** If the resting labels do not all fit in their order of priority, those with the shortest lines choose first. */
+function chooseLabels(scene: BoardScene, layout: ClusterLayout, candidates: readonly LabeledToken[]): LabeledToken[] {
+  const sorted = sortByPriority(scene, candidates);
+  const preferred = grantLabels(scene, layout, sorted);
+  const countTexts = (tokens: readonly LabeledToken[]): number =>
+    new Set(tokens.filter(isResting).map(({ label }) => label.lines.join())).size;
+  if (countTexts(preferred) === countTexts(sorted)) return preferred;
+  const lengthOf = ({ track }: LabeledToken): number => distanceBetween(track.points[0]!, track.points.at(-1)!);
+  const resting = sorted.filter(isResting).sort((a, b) => lengthOf(a) - lengthOf(b));
+  const alternative = grantLabels(scene, layout, sorted.toSpliced(sorted.findIndex(isResting), resting.length, ...resting));
+  return countTexts(alternative) > countTexts(preferred) ? alternative : preferred;
 }
 
 /** A disc gives way to its right, by as much as it takes to pass the other tokens on its link. */

@@ -66,6 +66,16 @@ describe('a question slide', () => {
     expect(asked).toContain('>not in quorum<');
   });
 
+  it('keeps the nodes where the other slides have them', () => {
+    const frame = openFailover().frame();
+    const positions = [{ question: null }, { question: null, reason: 'A reason.' }, { question }].map((content) => {
+      const { shapes } = drawLectureSlide(frame, { sentence: 'A title', revealed: false, ...content }, { theme: 'light', view: 'both' });
+      const { x, y } = flattenShapes(shapes).find(({ shape }) => shape.kind === 'text' && shape.text === 'n3')!;
+      return `${x} ${y}`;
+    });
+    expect(new Set(positions).size).toBe(1);
+  });
+
   it('hides a title that Synod suggested', async () => {
     const cursor = openFailover();
     cursor.to(noOp.event, () => undefined);
