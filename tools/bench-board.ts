@@ -57,7 +57,7 @@ export async function benchmarkBoard(page: Page, params: BenchParams): Promise<B
 }
 
 function openLongRun(page: Page, events: number): Promise<number> {
-  const scenario = `cluster ${BENCH_CONFIG.nodes} clients=${BENCH_CONFIG.clients} seed=${BENCH_CONFIG.seed}`;
+  const scenario = `cluster ${BENCH_CONFIG.nodes} clients=${BENCH_CONFIG.clients} think=${BENCH_CONFIG.thinkMicros}us loss=${BENCH_CONFIG.lossPpm / 10_000}%`;
   return page.evaluate(
     async (run) => {
       await window.synod.openScenario('A long run', run.scenario);

@@ -99,10 +99,10 @@ function makeStopCondition(
   const stop = requested !== null && compareStepPositions(requested, steps.position) > 0 ? requested : tip;
   if (stop === null) return null;
   const branch = timeline.current;
-  const inputs = branch.journal.length;
+  const lastInput = branch.journal.at(-1);
   return {
     holds: () => {
-      if (timeline.current !== branch || branch.journal.length !== inputs || timeline.shown.event < stop.event) return false;
+      if (timeline.current !== branch || branch.journal.at(-1) !== lastInput || timeline.shown.event < stop.event) return false;
       return playhead.tempo === null || steps.position.index >= stop.index || steps.nextOfSameEvent() === undefined;
     },
     // A fixed speed does not go through the steps of an event.

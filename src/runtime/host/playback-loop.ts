@@ -146,7 +146,7 @@ export class PlaybackLoop {
       const sibling = steps.nextOfSameEvent();
       if (sibling === undefined && run.blockedReason() !== null) break;
       const { event, index } = steps.position;
-      const key = [timeline.current.id, timeline.current.journal.length, event, index].join();
+      const key = [timeline.current.id, event, index].join();
       if (key !== this.glideKey || !playhead.isGliding) {
         this.glideKey = key;
         const { at } = timeline.shown;

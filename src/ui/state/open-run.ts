@@ -11,7 +11,6 @@ import { leaveLesson, useUiState } from './ui-state.ts';
 import { confirmReplaceRun } from './unsaved-changes.ts';
 import { runTransition } from './transitions.ts';
 import { selectedSpeed } from './speed.ts';
-import { isStory } from './saved-run.ts';
 import { assignedBookmark } from './bookmark-queries.ts';
 import { isMotionReduced } from '../kit/reduced-motion.ts';
 
@@ -56,7 +55,7 @@ export const isPresentingToClass = ({ presenter, lecture } = useUiState.getState
 export function startsPaused(ui = useUiState.getState()): boolean {
   const { run, frame } = useRunState.getState();
   if (isPresentingToClass(ui) || ui.embed || isMotionReduced() || assignedBookmark(run) !== undefined) return true;
-  return ui.view === 'guided' && !isStory(frame);
+  return ui.view === 'guided' && frame?.board?.story === undefined;
 }
 
 interface PlayOptions {

@@ -16,10 +16,11 @@ export function setViewedRun(id: string | null): void {
   viewedRun = id;
 }
 
-export const isStory = (frame: { board?: object } | null): boolean => frame?.board !== undefined && 'story' in frame.board;
 /** The runs of stories, lessons and assignments exist to be continued. */
 export function isViewingSavedRun({ run, frame } = useRunState.getState()): boolean {
-  return run?.id === viewedRun && useUiState.getState().lesson === '' && assignedBookmark(run) === undefined && !isStory(frame);
+  return (
+    run?.id === viewedRun && useUiState.getState().lesson === '' && assignedBookmark(run) === undefined && frame?.board?.story === undefined
+  );
 }
 
 /** `keepPlaying` continues beyond the end of the saved run. */

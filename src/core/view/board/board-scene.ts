@@ -47,8 +47,6 @@ export interface BoardScene {
   readonly isPrinted?: boolean;
   /** Virtual time, which positions the messages in flight. */
   readonly t: Micros;
-  /** Set while time passes, so that each message travels. `ends` are the two ends of a motion, whose steps name its messages. */
-  readonly motion?: { readonly ends: readonly Pick<BoardScene, 'frame' | 'step'>[] };
   /** How far the step's new messages and proposals have come into view, from 0 to 1. */
   readonly progress: number;
   readonly colors: ThemeColors;

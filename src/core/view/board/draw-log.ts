@@ -38,7 +38,7 @@ const stillLogs = new WeakMap<BoardScene['frame'], StillLog>();
 
 /** Draws the log in an area whose top left corner is at `x` and `y`. */
 export function drawBoardLog(scene: BoardScene, area: BoardArea, x = 0, y = 0): { readonly shapes: GroupShape[]; readonly log: PlacedLog } {
-  const { frame, step, colors, t: _time, motion: _motion, traffic: _traffic, ...options } = scene;
+  const { frame, step, colors, t: _time, traffic: _traffic, ...options } = scene;
   const inputs = [step, colors, currentNotation(), JSON.stringify([options, area, x, y])];
   let still = stillLogs.get(frame);
   if (still === undefined || still.inputs.some((input, i) => input !== inputs[i])) {

@@ -4,7 +4,7 @@ import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { Frame } from '../frame.ts';
 import { focusOfStep } from './board-frame.ts';
 import type { BoardScene } from './board-scene.ts';
-import { isRoutineStep, type Step } from './step.ts';
+import { isRoutineStep } from './step.ts';
 
 export interface Motion {
   /** The displayed events before and after the move. `to` is the lower one for Back. */
@@ -24,7 +24,7 @@ const SECONDS = { message: 0.8, heartbeat: 0.6, disk: 0.4, timeout: 1.2 } as con
 const MAX_SECONDS = { step: 3.5, routineStep: 1.5, waiting: 2 } as const;
 const REVERSE_SPEED = 2;
 
-/** After the events, the step's new messages leave their senders. */
+/** After the events, a new leader's proposals fade in. */
 export const ENTRY_SECONDS = 0.3;
 
 /** The virtual times at which a flight, an fsync or a replay begins and ends. */
@@ -91,15 +91,8 @@ export function sceneDuringMotion(schedule: MotionSchedule, origin: Frame, desti
   return {
     ...destination,
     ...picture,
-    step: null,
+    // The earlier of the two steps keeps its messages at their receivers.
+    step: destination.step !== null && origin.event < destination.frame.event ? (origin.board?.recentStep ?? null) : destination.step,
     highlight: destination.highlight ?? { nodes: [], slots: focusOfStep(destination.step), clients: [] },
-    motion: { ends: [{ frame: origin, step: origin.board?.step ?? null }, destination] },
   };
-}
-
-/** Returns the step whose caption is shown. Once time has passed, what it says about each node and its arrived messages is out of date. */
-export function stepToDraw({ board, at }: Frame): Step | null {
-  const step = board?.recentStep ?? null;
-  if (step === null || step.at === at) return step;
-  return { ...step, captions: {}, messages: (step.messages ?? []).filter(({ fate }) => fate === 'sent') };
 }

@@ -5,7 +5,7 @@ import type { Micros } from '../../../base/units.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { type BoardHighlight, type BoardScene } from '../../../core/view/board/board-scene.ts';
 import { describeBoard, drawBoard, type BoardDrawing } from '../../../core/view/board/draw-board.ts';
-import { ENTRY_SECONDS, sceneDuringMotion, stepToDraw } from '../../../core/view/board/motion.ts';
+import { ENTRY_SECONDS, sceneDuringMotion } from '../../../core/view/board/motion.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
@@ -60,35 +60,54 @@ function BoardPicture(props: BoardProps & { readonly frame: Frame }) {
   const asked = useWhyQuestion(({ open }) => (canAsk && open?.isAway === false ? open : null));
   const ref = useRef<HTMLDivElement>(null);
   const size = useBoardSize(ref);
-  const playing = useRunState((s) => s.playing);
-  const isTooFast = useRunState((s) => s.playing && s.speed > 1);
-  const { frame, t } = usePlayhead(published, isTooFast ? null : frameSource);
-  const step = plain ? null : stepToDraw(frame);
-  const isAnimated = !isTooFast && (playing || t > frame.at || (step?.event !== frame.board?.step?.event && !plain));
   const motion = useStepMotion((s) => (asked === null ? s.motion : null));
   const lessonHighlight = useUiState((c) => c.lessonHighlight);
   const selection = useUiState((c) => c.selection);
   const logFirst = useUiState((c) => c.logFirst ?? undefined);
   const hidesBallots = useUiState((c) => c.hidesBallots);
-  const view = fixedView ?? frame.board?.view ?? 'both';
+  const view = fixedView ?? published.board?.view ?? 'both';
   const conceal = (scene: BoardScene): BoardScene => (hidden === null ? scene : withoutAnswers(scene, hidden));
-  const plainScene = {
-    frame,
-    step,
-    t,
+  const options = {
     progress: 1,
-    ...(isAnimated && { motion: { ends: [] } }),
     hidesBallots,
     canAsk,
     logFirst,
     highlight: highlightOf({ lessonHighlight, selection }),
     colors: CSS_THEME_COLORS,
   };
-  const scene = asked === null ? plainScene : withAnswer(plainScene, asked);
+  const sceneAt = ({ frame, t }: Playhead): BoardScene => {
+    const scene = { ...options, frame, t, step: plain ? null : (frame.board?.recentStep ?? null) };
+    return asked === null ? scene : withAnswer(scene, asked);
+  };
   const draw = (shown: BoardScene): BoardDrawing => (size === null ? { shapes: [], cluster: null } : drawBoard(conceal(shown), view, size));
-  const drawing = draw(scene);
   return (
     <div ref={ref} className="board" role="group" aria-label="Board" data-view={view} onPointerDown={finishMotion}>
+      <MovingPicture published={published} sceneAt={sceneAt} draw={draw} motion={motion} canAsk={canAsk} />
+      <TextList
+        className="unseen"
+        aria-label="The board in sentences"
+        items={describeBoard(conceal(sceneAt({ frame: published, t: published.at })), view)}
+      />
+    </div>
+  );
+}
+
+interface MovingPictureProps {
+  readonly published: Frame;
+  readonly sceneAt: (playhead: Playhead) => BoardScene;
+  readonly draw: (scene: BoardScene) => BoardDrawing;
+  readonly motion: PlayingMotion | null;
+  readonly canAsk: boolean;
+}
+
+/** The part of the board that follows the playhead on every animation frame. */
+function MovingPicture({ published, sceneAt, draw, motion, canAsk }: MovingPictureProps) {
+  const isTooFast = useRunState((s) => s.playing && s.speed > 1);
+  const scene = sceneAt(usePlayhead(published, isTooFast ? null : frameSource));
+  const { frame } = scene;
+  const drawing = draw(scene);
+  return (
+    <>
       <svg className="board-picture notranslate" aria-hidden>
         {motion === null ? (
           <SvgShapes shapes={drawing.shapes} />
@@ -98,12 +117,7 @@ function BoardPicture(props: BoardProps & { readonly frame: Frame }) {
       </svg>
       {drawing.cluster && <BoardTargets frame={frame} cluster={drawing.cluster} canAsk={canAsk} />}
       <Suspense>{drawing.log && <LogTargets layout={drawing.log} canAsk={canAsk} />}</Suspense>
-      <TextList
-        className="unseen"
-        aria-label="The board in sentences"
-        items={describeBoard(conceal({ ...scene, frame: published }), view)}
-      />
-    </div>
+    </>
   );
 }
 
