@@ -81,7 +81,7 @@ function askWhy(record: RunRecord, { source, index }: SteppedRun, steps: readonl
   });
 }
 
-/** Finds the steps backward from the end, as Back does after a jump, so that no chapter's steps can rely on an earlier search. */
+/** Finds the steps backward from the end, as Back does after a jump, so that no block's steps can rely on an earlier search. */
 export function checkRun({ header, journal, events }: RunToCheck): RunResult {
   const record = new RunRecord(header, journal, events);
   const run = makeSteppedRun(header, journal);

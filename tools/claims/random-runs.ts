@@ -22,7 +22,7 @@ export interface RunToCheck {
   readonly events: EventNumber;
 }
 
-/** Steps are detected in chapters of 2,048 events. Most runs fit into the first. */
+/** Steps are detected in blocks of 2,048 events. Most runs fit into the first. */
 const SHORT_RUN = { inputsUntil: 700, events: 1_300 };
 const LONG_RUN = { inputsUntil: 3_000, events: 4_000 };
 
@@ -165,7 +165,7 @@ function randomUserActions(s: RandomStream, world: AnyWorld): SimulationInput[] 
 
 /**
  * A third of the seeds break a rule from the start, and one in nineteen breaks one later. One in eleven runs on a released engine, and
- * one in seventeen spans two chapters of steps.
+ * one in seventeen spans two blocks of steps.
  */
 export function makeRandomRun(seed: number, protocol: ProtocolName): RunToCheck {
   const s = makeRandomStream(seed, `claims ${protocol}`);

@@ -83,6 +83,7 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
     const leaders = scene.nodes.filter((n) => n.status === 'up' && hasRole(n, 'leader'));
     const highest = leaders.find((n) => leaders.every((other) => !isAbove(other.ballot, n.ballot)));
     ensureEqual(claim.leader, highest === undefined ? null : { node: highest.id, ballot: highest.ballot }, 'leader');
+    if (claim.endsChapter === true) return; // The next chapter may follow at once.
     const change = scene.undisturbedFuture.find(
       ({ before, after, decided }) => decided.length > 0 || after.some((n, i) => hasRole(n, 'leader') !== hasRole(before[i], 'leader')),
     );

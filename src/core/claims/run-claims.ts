@@ -106,9 +106,9 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
     text: `Meanwhile, ${pluralize(commands, 'more command has', 'more commands have')} been ${isChosen ? '' : 'treated as '}${t.chosen}, ${inSlots(slots, t)}.`,
   }),
   'time-passes': ({ micros }) => ({ label: 'Time passes', text: `${formatDuration(micros)} pass.` }),
-  summary: ({ leader }, t) => ({
+  summary: ({ leader, endsChapter }, t) => ({
     label: 'Summary',
-    text: `The run has settled, with ${leader === null ? 'no leader' : `n${leader.node} as the leader in ${nameBallot(leader.ballot, t)}`}.`,
+    text: `${endsChapter === true ? 'The chapter ends' : 'The run has settled'}, with ${leader === null ? 'no leader' : `n${leader.node} as the leader in ${nameBallot(leader.ballot, t)}`}.`,
     nodes: leader === null ? [] : [leader.node],
   }),
   agreed({ nodes, slot, values }, t) {

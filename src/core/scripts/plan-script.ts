@@ -1,12 +1,13 @@
 // Plans a script as ordinary inputs. A plan is returned only if the script has made its point on a copy of the world.
 import { errorResult, ok, type EventNumber, type Result } from '../../base/index.ts';
 import { findRunningScript } from '../history/running-script.ts';
-import { isUnsafeConfig, type InputJournalEntry, type SimulationInput } from '../sim/index.ts';
+import { isUnsafeConfig, type AnyWorld, type InputJournalEntry, type SimulationInput } from '../sim/index.ts';
 import type { ScriptMark, ScriptName } from '../sim/script-mark.ts';
 import { Rehearsal, type RehearsalOptions, type ScriptOrigin } from './rehearsal.ts';
 import { selectScript } from './scripts.ts';
 import { waitForQuiet } from './setup.ts';
 import type { Script, Stage } from './stages.ts';
+import { isStoryTitle } from '../steps/story/chapters.ts';
 
 export type ScriptPlan = readonly InputJournalEntry[];
 
@@ -93,6 +94,12 @@ export function planScript(name: ScriptName, origin: ScriptOrigin, isChapter = f
   if (!script.ok) return script;
   const commandCount = countUnsentCommands(origin) + 1;
   return planFromBeginning({ script: script.value, name, isChapter, start: origin.world.events, origin, touches: [], commandCount });
+}
+
+/** Returns the first chapter for a run that has not begun, or null if the run is no story. */
+export function planStoryOpening(title: string, world: AnyWorld): ScriptPlan | null {
+  const plan = isStoryTitle(title) ? planScript('election', { world, journal: [], at: 0 }, true) : null;
+  return plan?.ok === true ? plan.value : null;
 }
 
 /** With these inputs, the user takes over from a script. */

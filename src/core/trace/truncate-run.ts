@@ -14,7 +14,9 @@ const ROOT_BRANCH_ID = 1;
  * a scenario.
  */
 export function truncateRun(run: Run, branch: number, event: EventNumber, bookmarkText?: Pick<Bookmark, 'title' | 'text'>): Run {
-  const journal = toFlattenedRun(run, branch).journal.filter((e) => e.event < event);
+  const journal = toFlattenedRun(run, branch)
+    .journal.filter((e) => e.event < event)
+    .map(({ script: _script, ...entry }) => entry);
   const { scripted: _, ...header } = run.header;
   return {
     ...makeRunAnnotations(bookmarkText?.title ?? run.title, run.notation),

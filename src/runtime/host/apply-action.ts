@@ -1,10 +1,11 @@
 // Applies a user's inputs, and keeps the script that they interrupt going.
 import type { EventNumber, Micros } from '../../base/index.ts';
-import { planContinuation } from '../../core/scripts/plan-script.ts';
+import { planContinuation, planStoryOpening } from '../../core/scripts/plan-script.ts';
 import type { ScriptOrigin } from '../../core/scripts/rehearsal.ts';
 import type { InputJournalEntry, SimulationInput } from '../../core/sim/types.ts';
 import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
+import { pendingInputs } from '../../core/history/branch.ts';
 
 interface ActionPlacement {
   /** The time of the inputs. It is clamped between the previous and the next event. */
@@ -54,10 +55,16 @@ export function applyInputs(run: LiveRun, inputs: readonly SimulationInput[], pl
   }
 }
 
-/** Call after an undo. The undone action may have replaced the remaining inputs of a script. */
+/** Plans the inputs that the script at the branch's tip still needs. They are missing after an undo, and in a run from a file. */
 export function resumeScript(run: LiveRun): void {
   const { timeline } = run;
-  if (!timeline.atTip || run.isAssignment || (timeline.current.journal.at(-1)?.event ?? -1) >= timeline.tipEvent) return;
-  const plan = planContinuation(scriptOriginOf(run, timeline.shown.at), []);
-  if (plan !== null && plan.length > 0) unwrapOrReject(run.record(plan, true));
+  const { journal } = timeline.current;
+  if (run.isAssignment || pendingInputs(timeline.current).length > 0) return;
+  const origin = { world: timeline.live.world, journal, at: timeline.live.at };
+  const plan = timeline.tipEvent === 0 ? planStoryOpening(timeline.annotations.title, origin.world) : planContinuation(origin, []);
+  if (plan === null || plan.length === 0) return;
+  const shownEvent = timeline.shown.event;
+  timeline.seek(timeline.tipEvent);
+  run.record(plan, true); // A run that is read-only or has stopped stays as it is.
+  timeline.seek(shownEvent);
 }

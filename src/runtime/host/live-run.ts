@@ -14,8 +14,9 @@ import { UserFacingError } from './rejected-error.ts';
 import { TimelineMarkerCollector } from './time-track.ts';
 import { StepCursor } from './step-cursor.ts';
 import type { Bookmark } from '../../core/history/run-annotations.ts';
-import { findRunningScript, hasChapters } from '../../core/history/running-script.ts';
+import { findRunningScript } from '../../core/history/running-script.ts';
 import { makeRoomForBranch } from './story-branches.ts';
+import { tellsStory } from '../../core/steps/story/progress.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
 
@@ -117,7 +118,7 @@ export class LiveRun {
   }
 
   get isStory(): boolean {
-    return hasChapters(this.timeline.branches.first().journal) && !this.isAssignment;
+    return tellsStory(this.timeline) && !this.isAssignment;
   }
 
   get isAssignment(): boolean {

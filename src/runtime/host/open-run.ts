@@ -9,7 +9,7 @@ import { Timeline } from '../../core/history/timeline.ts';
 import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
 import type { InputJournalEntry, RunHeader } from '../../core/sim/inputs.ts';
-import { isIntroTitle, isStoryTitle } from '../../core/steps/story/chapters.ts';
+import { isIntroTitle } from '../../core/steps/story/chapters.ts';
 import { loadCodeForRun, loadProtocols } from '../engines/load-protocols.ts';
 import { loadAlgorithmsOf } from '../engines/load-released.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
@@ -22,8 +22,8 @@ import type { FallbackRun, LastViewedPosition } from './protocol.ts';
 import { unwrapOrReject } from './rejected-error.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 import { replayTraceFile, type ReplayedTrace } from './replay-trace.ts';
-import { applyInputs } from './apply-action.ts';
-import { planScript } from '../../core/scripts/plan-script.ts';
+import { applyInputs, resumeScript } from './apply-action.ts';
+import { planStoryOpening } from '../../core/scripts/plan-script.ts';
 import { makeAnyWorld } from '../../core/sim/world.ts';
 
 /** A newly created timeline, positioned at the first state to display. */
@@ -38,11 +38,8 @@ export async function timelineFromScenario(context: HandlerContext, title: strin
   const s = unwrapOrReject(loadAndSetUpScenario(text));
   const runTitle = title || s.title || 'A scenario';
   const about = makeRunAnnotations(runTitle, printNotation(s.notation));
-  if (isStoryTitle(runTitle) && s.journal.length === 0) {
-    const election = planScript('election', { world: makeAnyWorld(s.header), journal: [], at: 0 }, true);
-    if (election.ok)
-      return timelineFromHeader(context, about, { ...s.header, scripted: election.value.length }, election.value, () => true, 0);
-  }
+  const opening = s.startEvent === 0 ? planStoryOpening(runTitle, makeAnyWorld(s.header)) : null;
+  if (opening !== null) return timelineFromHeader(context, about, { ...s.header, scripted: opening.length }, opening, () => true, 0);
   const created = await timelineFromHeader(context, about, s.header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);
   if (!isIntroTitle(runTitle)) return created;
   created.timeline.seek(0);
@@ -96,7 +93,9 @@ export async function storeAndActivateRun(
   if (before !== null) await updateRunListEntry(context);
   const recorder = new RunPersister(store, (notice) => context.sender.notice(notice), id);
   await recorder.begin(timeline);
-  setActiveRun(context, new LiveRun(timeline, watch, recorder), at);
+  const run = new LiveRun(timeline, watch, recorder);
+  resumeScript(run);
+  setActiveRun(context, run, at);
   void store.past.keepWhole(timeline, (branch) => watch.of(branch));
   await before?.recorder.store.close();
   await updateRunListEntry(context);
@@ -213,8 +212,9 @@ export function resumeStoredRun(
   const recorder = new RunPersister(opened.store, (notice) => context.sender.notice(notice), opened.id);
   const run = new LiveRun(timeline, watch, recorder);
   recorder.resume(timeline, opened.found.kind === 'run' ? opened.found.run.session : '');
-  // Apply any input that was persisted but not yet executed.
-  while (!recorder.readOnly && timeline.live.actsNext(timeline.current.journal)) if (run.forward() === null) break;
+  // Apply any input that was persisted but not yet executed. A script's inputs wait for playback.
+  const isPlanned = timeline.current.journal.at(-1)?.script !== undefined;
+  while (!recorder.readOnly && !isPlanned && timeline.live.actsNext(timeline.current.journal)) if (run.forward() === null) break;
   if (shown !== null && shown.session === recorder.session && shown.branch === timeline.current.id) advanceToTime(run, shown.at);
   const failure = [{ kind: 'power-failure' } as const];
   const mayFail = !recorder.readOnly && timeline.stopped() === null && run.forbiddenReason(failure) === null;

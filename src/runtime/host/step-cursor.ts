@@ -13,8 +13,8 @@ import { buildViewFrame } from '../../core/view/project-frame.ts';
 import { buildBoardFrame, buildMotion, toMarker, type BoardRequest } from '../../core/steps/project-board.ts';
 import { idleSeconds, planPassage } from '../../core/steps/pace.ts';
 import type { InputJournalEntry } from '../../core/sim/types.ts';
-import { hasChapters } from '../../core/history/running-script.ts';
 import { buildStoryFrame } from '../../core/steps/story/project-story.ts';
+import { tellsStory } from '../../core/steps/story/progress.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly onlyAtSteps: boolean };
 
@@ -112,8 +112,7 @@ export class StepCursor {
       ...request,
       stepIndex: this.position.index,
     });
-    const isStory = hasChapters(this.timeline.branches.first().journal);
-    return isStory ? { ...board, story: buildStoryFrame(this.timeline.shown, source.journal, index) } : board;
+    return tellsStory(this.timeline) ? { ...board, story: buildStoryFrame(this.timeline.shown, source.journal, index) } : board;
   }
 
   /** Returns the frame and its board at any event of the current branch, without moving the playhead. */

@@ -132,7 +132,7 @@ describe.each([
     expect((await page.request('save')).text.match(/(?<="value":")\d/g)).toEqual(['1', '2', '3', '4']);
   });
 
-  it.each([4, 5, 9])('can be told with %i nodes', async (nodes) => {
+  it.each([4, 5, 9])('can be told with %i nodes', { tags: ['slow'] }, async (nodes) => {
     const page = await openStory(id);
     const { title, text } = findBuiltInScenario(id)!;
     await page.request('open-scenario', { title, scenario: text.replace('cluster 3', `cluster ${nodes}`) });
@@ -154,6 +154,12 @@ it('stays below the limit on branches, however often a visitor changes the past'
   expect([await reopened.request('digest'), reopened.notices]).toEqual([before, []]);
   await pressNextUntil(reopened);
   expect(storyOf(reopened).status).toBe('finished');
+});
+
+it('begins the story in a file that was saved before the first event', async () => {
+  const page = await openStory('story');
+  await page.request('open-trace', await page.request('save'));
+  expect(storyOf(page)).toMatchObject({ current: 0, status: 'playing' });
 });
 
 it.each(['intro', 'raft-intro'])('opens the scenario %s at its start, with captions and without chapters', async (id) => {

@@ -52,6 +52,17 @@ describe('the engine', () => {
     await page.request('input', { input: { kind: 'set', field: 'byHand', value: true } });
   });
 
+  it('reduces a script to one action, and runs none before the start', async () => {
+    const page = await open('');
+    const { event } = await page.request('digest');
+    await expect(page.request('run-script', { script: 'gap' })).rejects.toThrow('each action yourself');
+    for (const node of [2, 3]) await page.request('input', { input: { kind: 'crash', node } });
+    await page.request('run-script', { script: 'send' });
+    await page.request('seek', { event: event - 1 });
+    await expect(page.request('run-script', { script: 'send' })).rejects.toThrow('before the assignment starts');
+    expect([page.run.acts, page.run.branches.length]).toEqual([3, 1]);
+  });
+
   it('limits every branch that continues from the start, and no branch that forks before it', async () => {
     const page = await open('allow crashes');
     const { event } = await page.request('digest');
