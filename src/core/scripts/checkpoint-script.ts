@@ -1,8 +1,8 @@
 // The leader takes a checkpoint while a node is down, and sends it to that node after its restart.
 import { isConfiguredWitness, nodeStateReaderOf } from '../sim/index.ts';
 import { validateInput } from '../sim/validate-input.ts';
-import { currentMembers, isUserWaiting } from './cluster-state.ts';
-import { setUpCluster } from './setup.ts';
+import { currentMembers } from './cluster-state.ts';
+import { setUpCluster, waitForQuiet } from './setup.ts';
 import { crashNode, isNodeDown, restartNode, withLeader, type Script, type Stage } from './stages.ts';
 
 /** Uses a node that is already down, if there is one. */
@@ -37,7 +37,10 @@ const takeCheckpoint = withLeader((rehearsal, node) => rehearsal.apply({ kind: '
 
 const CHECKPOINT_STAGES: readonly Stage[] = [
   writeIfNeeded,
-  (rehearsal) => rehearsal.waitFor(() => !isUserWaiting(rehearsal.world) && (canTakeCheckpoint(rehearsal) || isTruncated(rehearsal))),
+  (rehearsal) => {
+    waitForQuiet(rehearsal);
+    return rehearsal.waitFor(() => canTakeCheckpoint(rehearsal) || isTruncated(rehearsal));
+  },
   takeCheckpoint,
   (rehearsal) => rehearsal.waitFor(() => isTruncated(rehearsal)),
 ];

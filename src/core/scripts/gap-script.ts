@@ -14,6 +14,16 @@ const setUp: Stage = (rehearsal) => {
   return true;
 };
 
+/** A vote from an earlier ballot would be adopted in place of the no-op, so commands first use up the slots that have one. */
+const writePastOldVotes = withLeader((rehearsal, leader) => {
+  const { world } = rehearsal;
+  const lastSlot = Math.max(...world.nodes.map(({ status, node }) => (status === 'up' ? node.log.last() : 0)));
+  const count = lastSlot - world.node(leader).node.log.last();
+  for (let i = 0; i < count; i++) rehearsal.sendCommand(leader);
+  if (count > 0) waitForQuiet(rehearsal);
+  return true;
+});
+
 const sendFirstCommand = withLeader((rehearsal, leader) => {
   rehearsal.node = leader;
   return rehearsal.sendCommand(leader);
@@ -72,7 +82,7 @@ const waitForNoOp: Stage = (rehearsal) => {
 };
 
 export const GAP_SCRIPT: Script = {
-  setUp,
+  setUp: (rehearsal) => setUp(rehearsal) && writePastOldVotes(rehearsal),
   stages: [
     sendFirstCommand,
     waitForProposal,

@@ -131,3 +131,13 @@ describe.each(['multi-paxos', 'raft'])('scripts in %s', (protocol) => {
     expect(planScript('checkpoint', origin)).toMatchObject({ error: expect.stringMatching(/engine/i) });
   });
 });
+
+it.each([
+  ['votes of a deposed leader', 'minority'],
+  [
+    'a command that is retried only much later',
+    'cluster 3 clients=0 client-timeout=60s election=lazy\ncrash n1\ncommand x=1 to n1\nrun 50ms',
+  ],
+])('plans every script despite %s', (_name, scenario) => {
+  expect(SCRIPT_IDS.filter((script) => !planScript(script, originOf(scenario)).ok)).toEqual([]);
+});

@@ -7,6 +7,8 @@ import type { Rehearsal } from './rehearsal.ts';
 
 /** An election timer runs for at most two timeouts. A third leaves time for the election itself. */
 const TIMEOUTS_PER_ELECTION = 3;
+/** A command whose retry is far away must not use up the events that the script itself needs. */
+const MAX_EVENTS_UNTIL_REPLY = 1_000;
 
 function listNodeRepairs({ id: node, status, disk }: AnySimNode): SimulationInput[] {
   const repairs: SimulationInput[] = disk.full ? [{ kind: 'free-disk', node }] : [];
@@ -57,7 +59,8 @@ export function waitForLeader(rehearsal: Rehearsal): boolean {
 export function waitForQuiet(rehearsal: Rehearsal): void {
   const { world } = rehearsal;
   if (findWorkingLeader(world) === undefined && findElectableNodes(world).length === 0) return;
-  rehearsal.waitFor(() => !isUserWaiting(world) && findWorkingLeader(world) !== undefined);
+  const lastEvent = world.events + MAX_EVENTS_UNTIL_REPLY;
+  rehearsal.waitFor(() => world.events >= lastEvent || (!isUserWaiting(world) && findWorkingLeader(world) !== undefined));
   const leader = findWorkingLeader(world);
   if (leader === undefined) return;
   const lastSlot = world.node(leader).node.log.last();

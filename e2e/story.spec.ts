@@ -1,0 +1,21 @@
+// The story for a visitor who never presses Next.
+import { expect, test } from './new-user.ts';
+
+test('the chapters play from their buttons, and the story survives a detour and a reload', async ({ lab, page }) => {
+  await lab.open();
+  await expect(lab.button('Pause')).toBeVisible();
+  for (const key of [']', ']']) await page.keyboard.press(key);
+  await lab.button('Chapter 2: Send a command').click();
+  await lab.button('Chapter 3: Crash the leader').click();
+  await expect(lab.button('Chapter 4: Make a gap')).toBeVisible();
+  await lab.button('Partition').click();
+  await lab.button('Back to the story').click();
+  await expect(lab.headline()).toHaveText('The no-op has unblocked the log.');
+  await lab.button('Chapter 5: Take a checkpoint').click();
+  await expect(lab.button('See it in Raft')).toBeVisible();
+  expect((await lab.run()).branches).toHaveLength(1);
+
+  await page.reload();
+  await lab.button('See it in Raft').click();
+  await expect.poll(async () => (await lab.run()).title).toBe('Raft in five chapters');
+});
