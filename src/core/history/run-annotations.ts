@@ -1,7 +1,7 @@
 // User-written annotations of a run: title, author, notes, bookmarks and notation. They are stored and exported with the run but never
 // affect the simulation.
 import type { EventNumber } from '../../base/index.ts';
-import type { Conclusion } from '../view/board/conclusions.ts';
+import type { Conclusion } from './question-conclusions.ts';
 
 /** The content of the board: the cluster and the log, one of them, the space-time diagram, or a chart. */
 export const BOARD_VIEWS = ['both', 'cluster', 'log', 'space-time', 'chart'] as const;

@@ -34,8 +34,8 @@ import {
   boundedStringSchema as text,
 } from './value-schemas.ts';
 import { PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
-import { CONCLUSIONS } from '../view/board/conclusions.ts';
 import { SCRIPT_NAMES, SCRIPT_ROLES } from '../sim/script-mark.ts';
+import { CONCLUSIONS } from '../history/question-conclusions.ts';
 
 const lsn = integer(1, RUN_DATA_LIMITS.lsn);
 

@@ -7,7 +7,8 @@ import type { BookmarkViewModel } from '../../runtime/host/protocol.ts';
 import { bookmarksOnBranchPath } from './bookmark-queries.ts';
 import { latestSimFrame } from './frame-source.ts';
 import { useRunState, type RunState } from './run-state.ts';
-import { hiddenByQuestion, type Conclusion } from '../../core/view/board/conclusions.ts';
+import { hiddenByQuestion } from '../../core/view/board/conclusions.ts';
+import type { Conclusion } from '../../core/history/question-conclusions.ts';
 
 /**
  * `explanation` stands for the step's text and rule, "Why?" and the steps ahead. `global-view` stands for the views that cannot hide

@@ -4,8 +4,8 @@ import { summarizeNode } from '../describe-cluster.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
 import type { Frame, MessageViewModel, NodeViewModel } from '../frame.ts';
 import { isNodeIsolated } from '../node-card.ts';
-import type { Conclusion } from './conclusions.ts';
 import type { Step, StepMessage } from './step.ts';
+import type { Conclusion } from '../../history/question-conclusions.ts';
 
 export interface BoardHighlight {
   readonly nodes: readonly NodeId[];

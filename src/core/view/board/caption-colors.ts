@@ -1,7 +1,7 @@
 // Gives the words of a caption the colors of the things that they name. The things come from the step's claims, and their names from the
 // functions that word those claims, so a caption is only searched for names that are already known.
 import { notate } from '../../../base/index.ts';
-import { formatBallot, formatEntry, formatShortOperation, type Ballot, type Entry, type Operation } from '../../../consensus/index.ts';
+import { compareBallots, formatBallot, formatEntry, formatShortOperation, type Ballot, type Entry, type Operation } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { nameEntry, nameOperation, type MessageRef } from '../../claims/parts.ts';
 import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
@@ -46,10 +46,11 @@ function listMentions(part: unknown, outerBallot: Ballot | null = null): readonl
 export const ballotsOfClaims = (claims: readonly Claim[]): readonly Ballot[] =>
   listMentions(claims).flatMap((mention) => (mention.kind === 'ballot' ? mention.ballot : []));
 
-/** Returns the ballot of a value's cell, preferably in the global view. */
+/** Returns the latest ballot among the cells that hold a value. */
 function findBallotInLog({ board, log }: Frame, cellText: string): BallotViewModel | null {
-  const { truth, rows } = board?.log ?? log;
-  return [...truth, ...rows.flatMap(({ cells }) => cells)].find(({ text, ballot }) => text === cellText && ballot !== null)?.ballot ?? null;
+  const cells = (board?.log ?? log).rows.flatMap((row) => row.cells);
+  const ballots = cells.flatMap(({ text, ballot }) => (text === cellText && ballot !== null ? ballot : []));
+  return ballots.sort(compareBallots).at(-1) ?? null;
 }
 
 export function findNameColors(claims: readonly Claim[], frame: Frame, colors: ThemeColors): NameColors {

@@ -2,8 +2,8 @@
 import type { Frame, NodeViewModel } from '../frame.ts';
 import type { DiagramEvent, SpaceTimeData } from '../space-time/model.ts';
 import type { BoardScene } from './board-scene.ts';
-import { CONCLUSIONS, type Conclusion } from './conclusions.ts';
 import type { Step } from './step.ts';
+import { CONCLUSIONS, type Conclusion } from '../../history/question-conclusions.ts';
 
 /** Removes the given conclusions and all later events. Roles, logs and disks always stay, because questions start from them. */
 export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] = CONCLUSIONS): BoardScene {

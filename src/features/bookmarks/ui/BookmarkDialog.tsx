@@ -18,8 +18,9 @@ import { BOARD_VIEW_LABELS } from '../../../ui/panels/guided/board-view-labels.t
 import { answerOptionLetter } from '../../../core/view/labels.ts';
 import './notes.css';
 import { pausePlayback } from '../../../ui/state/playback.ts';
-import { CONCLUSIONS, hiddenByQuestion, type Conclusion } from '../../../core/view/board/conclusions.ts';
+import { hiddenByQuestion } from '../../../core/view/board/conclusions.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
+import { CONCLUSIONS, type Conclusion } from '../../../core/history/question-conclusions.ts';
 
 export function BookmarkDialog() {
   const place = useEditedBookmark((e) => e.location);

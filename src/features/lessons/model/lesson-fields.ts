@@ -3,7 +3,7 @@ import { parseNodeName, USER_CLIENT_ID, type Notation } from '../../../base/inde
 import { readMicros } from '../../../core/syntax/token-reader.ts';
 import { LESSON_PANELS, PANEL_BY_BOARD_VIEW, WORKSHEET_MODES, type LessonHighlight } from './lesson.ts';
 import { truncateForDiagnostic } from './diagnostics.ts';
-import { CONCLUSIONS, type Conclusion } from '../../../core/view/board/conclusions.ts';
+import { CONCLUSIONS, type Conclusion } from '../../../core/history/question-conclusions.ts';
 
 const LESSON_FIELDS = {
   teaches: 'Teaches',

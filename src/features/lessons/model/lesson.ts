@@ -5,7 +5,7 @@ import { makeRandomStream, shuffled, type ClientId, type NodeId, type Slot } fro
 import type { InFlightMessageAction, SimulationInput } from '../../../core/sim/types.ts';
 import { escapeMarkdownBlockStart } from './escape-markdown.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
-import type { Conclusion } from '../../../core/view/board/conclusions.ts';
+import type { Conclusion } from '../../../core/history/question-conclusions.ts';
 
 /** An input that a lesson can apply: any input that does not target a specific in-flight message. */
 export type LessonAction = Exclude<SimulationInput, InFlightMessageAction>;

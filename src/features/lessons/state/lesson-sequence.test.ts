@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { CONCLUSIONS } from '../../../core/view/board/conclusions.ts';
 import { LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { lessonToBookmarks } from '../model/lesson-to-bookmarks.ts';
 import { parseLesson } from '../model/parse-lesson.ts';
 import { describeStopQuestion } from './lesson-sequence.ts';
+import { CONCLUSIONS } from '../../../core/history/question-conclusions.ts';
 
 const SCENARIO = '```scenario\ncluster 3\n```';
 const QUESTION = '### Question: Who leads?\n\n- [x] Nobody\n  > Right. It is early.\n- [ ] n1';

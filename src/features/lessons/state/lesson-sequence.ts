@@ -7,7 +7,8 @@ import type { AnswerSource, OpenQuestion } from '../../../ui/state/open-question
 import type { Lesson, LessonHighlight, LessonStop } from '../model/lesson.ts';
 import type { LessonState } from './player.ts';
 import { isAwaitingAnswer } from './progress.ts';
-import { hiddenByQuestion, type Conclusion } from '../../../core/view/board/conclusions.ts';
+import { hiddenByQuestion } from '../../../core/view/board/conclusions.ts';
+import type { Conclusion } from '../../../core/history/question-conclusions.ts';
 
 /** Lists the stops that the student has reached, and the current steps. Nothing follows an open question. */
 export function buildLessonSequence(
