@@ -300,7 +300,10 @@ export class LabPage {
 
   /** In the guided view, a phone has the entries of all menus under “Menu”. */
   menuButton(menu: string): Locator {
-    return this.page.locator('.shell-header, .task-menus').getByRole('button', { name: new RegExp(`^(${menu}|Menu$)`) });
+    return this.page
+      .locator('.shell-header, .task-menus')
+      .getByRole('button', { name: new RegExp(`^(${menu}|Menu$)`) })
+      .first();
   }
 
   /** Opens a header menu and clicks the entry that starts with `entry`. */

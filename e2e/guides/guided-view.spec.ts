@@ -1,24 +1,21 @@
 import { expect, test } from '../new-user.ts';
 
-const STORY_STEPS = 16;
-
 test('a first visit follows the story, experiments, asks why, switches to Raft, and breaks a line', async ({ lab, page }) => {
   await lab.open();
-  await expect(lab.headline()).toHaveText('3 nodes start without a leader.');
 
-  await test.step('Next leads through the story', async () => {
-    await lab.next();
-    await expect(lab.headline()).toContainText('n1 becomes the leader');
-    await expect(page.getByRole('region', { name: 'Explanation' })).toContainText('The leader puts all commands in order.');
-    for (let step = 1; step < STORY_STEPS; step++) await lab.next();
-    await expect(page.getByRole('group', { name: 'What to try next' })).toBeVisible();
+  await test.step('the first chapter plays by itself, and a button starts the next', async () => {
+    await expect(lab.button('Pause')).toBeVisible();
+    await lab.button(/^Chapter 2/).click();
+    await expect(page.locator('.board-picture')).toContainText('x=1');
+    await lab.pause();
+    await lab.nextUntil('Every write waits');
   });
 
   await test.step('an experiment changes the run, and can be undone', async () => {
-    await lab.button('Restart n1: does it catch up?').click();
-    await expect(lab.headline()).toContainText('n1 restarts');
+    await lab.button('Partition').click();
+    await expect(lab.button('Heal')).toBeVisible();
     await page.keyboard.press('Control+z');
-    await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
+    await expect(lab.button('Heal')).toBeHidden();
   });
 
   await test.step('a cell explains why it is chosen', async () => {
@@ -31,9 +28,8 @@ test('a first visit follows the story, experiments, asks why, switches to Raft, 
   });
 
   await test.step('the same story opens in Raft', async () => {
-    await lab.button('See the same story in Raft').click();
-    await lab.button('Next').click();
-    await expect(lab.headline()).toContainText('voted for n1 in term 1');
+    await lab.choose('Protocol', 'Raft');
+    await expect(lab.button('Overwrite an entry')).toBeVisible();
   });
 
   await test.step('a broken line leads to a violation, and the original run is kept', async () => {

@@ -17,7 +17,7 @@ export function CommandMenu({ name, children }: { readonly name: MenuName; reado
   return <Menu items={items.slice(1)}>{children}</Menu>;
 }
 
-/** In the guided view, a phone has one menu in place of all others, which leaves more room for the board. */
+/** In the guided view, a phone has only Learn and one menu with everything, which leaves more room for the board. */
 export function PhoneMenu() {
   const sections = [...TASK_MENUS, 'Protocol' as const, 'Share' as const].flatMap((name): MenuItem[] => [
     'line',
@@ -34,6 +34,11 @@ export function PhoneMenu() {
   ];
   return (
     <nav className="task-menus" aria-label="Main">
+      <CommandMenu name="Learn">
+        <button type="button" className="task-menu task-menu-shortcut" aria-label="Learn">
+          Learn
+        </button>
+      </CommandMenu>
       <Menu items={items} align="end">
         <button type="button" className="task-menu" aria-label="Menu">
           Menu

@@ -75,14 +75,14 @@ export const drawPerson = (x: number, y: number, size: number, fill: string): Im
 
 /** If the row is too narrow, the status shrinks to a sign before the command is truncated. */
 function drawCommand(scene: BoardScene, layout: ClusterLayout, box: CenteredBox, name: string, row: CommandRow): ImageShape[] {
-  const { colors: c, highlight } = scene;
+  const { colors: c } = scene;
   const size = Math.max(layout.minText, layout.text * 0.88);
   const gap = size * 0.3;
   const nameWidth = Math.min(box.w - size - gap, estimateTextWidth(name, size) * BOLD_WIDTH_FACTOR + 1);
   const room = box.w - nameWidth - gap;
   const sign = { ok: 'ok', bad: '!', ink2: '···' }[row.tone];
   // The author of a question may point at a client's status.
-  const isHidden = hides(scene, 'outcomes') && highlight?.clients.includes(row.client) !== true;
+  const isHidden = hides(scene, 'outcomes');
   const status = isHidden ? '?' : (row.status.find((wording) => estimateTextWidth(wording, size) <= room) ?? sign);
   const left = box.x - box.w / 2;
   return [

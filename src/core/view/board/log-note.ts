@@ -18,7 +18,7 @@ const SHORT_LOG_SLOTS = 12;
 /** Returns no wordings if no mark is new. A note could answer a question, so a question has none. */
 export function explainNewMark(scene: BoardScene, layout: LogLayout): Note {
   const { frame, step } = scene;
-  if (scene.hidesAnswers === true) return [];
+  if (scene.hidden !== undefined) return [];
   if (step?.takeover !== undefined) return [`The rows show what each promise reported to n${step.takeover.leader}.`];
   if (layout.log.last > SHORT_LOG_SLOTS && (step === null || isRoutineStep(step))) return [];
   const rows = frame.nodes.map(({ id }) => layout.slots.map((slot) => shownCellAt(scene, layout.log, id, slot)));

@@ -14,7 +14,9 @@ export function GettingStartedHint() {
   // A standalone page or an assignment provides its own instructions.
   const guided = useInstructionPanel() !== null || standalonePageData !== null;
   const loaded = useUserLessons((own) => own.loaded);
-  if (!loaded || !isNewUser || guided) return null;
+  // In the guided view, the story is the place to start, and its ending leads to the lessons.
+  const leavesItToStory = useUiState((c) => c.view === 'guided') && announcedCourse === null;
+  if (!loaded || !isNewUser || guided || leavesItToStory) return null;
   return (
     <div className="kit-row first-step" role="group" aria-label="Where to start">
       <GraduationCap className="kit-icon" aria-hidden />

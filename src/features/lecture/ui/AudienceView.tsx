@@ -39,7 +39,7 @@ export function AudienceView() {
         {shown === null ? <p className="hall-sentence">The cluster is starting.</p> : <Caption frame={shown} slide={slide} />}
       </div>
       <div className="hall-board">
-        {shown !== null && <Board plain={plain} />}
+        {shown !== null && <Board plain={plain} {...(showsRule && { view: 'both' })} />}
         {showsRule && (
           <div className="guided-rule">
             <Pseudocode />

@@ -11,7 +11,7 @@ import { Panel } from '../../kit/Panel.tsx';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { selectItem, setHoveredCommand } from '../../state/actions.ts';
 import { frameSource, latestSimFrame } from '../../state/frame-source.ts';
-import { useIsHiddenByQuestion } from '../../state/open-question.ts';
+import { useHiddenConclusions } from '../../state/open-question.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { BoardPlaceholder } from '../guided/Board.tsx';
@@ -19,11 +19,12 @@ import { BoardTargets } from '../guided/BoardTargets.tsx';
 import { buildClusterContextMenu, findClusterClickTarget } from './cluster-menu.ts';
 import { TrafficBoard } from './TrafficBoard.tsx';
 import './cluster-panel.css';
+import type { Conclusion } from '../../../core/history/question-conclusions.ts';
 
 export function ClusterPanel() {
   const frame = useRunState((s) => s.frame);
   const reason = useRunState((s) => (s.frame === null ? '' : explainMessageCounts(s.frame, s.playing, s.speed)));
-  const hidesAnswers = useIsHiddenByQuestion('global-view');
+  const hidden = useHiddenConclusions();
   const actions = (
     <>
       <p className="cluster-counts-note" title={reason}>
@@ -35,17 +36,17 @@ export function ClusterPanel() {
   return (
     <Panel
       title="Cluster"
-      note={frame === null || hidesAnswers ? undefined : <TranslatableText text={describeLeadership(frame)} />}
+      note={frame === null || hidden?.includes('quorums') ? undefined : <TranslatableText text={describeLeadership(frame)} />}
       actions={actions}
       flush
       className="cluster-panel"
     >
-      {frame === null ? <BoardPlaceholder /> : <ClusterBody frame={frame} hidesAnswers={hidesAnswers} />}
+      {frame === null ? <BoardPlaceholder /> : <ClusterBody frame={frame} hidden={hidden} />}
     </Panel>
   );
 }
 
-function ClusterBody({ frame, hidesAnswers }: { readonly frame: Frame; readonly hidesAnswers: boolean }) {
+function ClusterBody({ frame, hidden }: { readonly frame: Frame; readonly hidden: readonly Conclusion[] | null }) {
   const playing = useRunState((s) => s.playing);
   const speed = useRunState((s) => s.speed);
   const lessonHighlight = useUiState((c) => (c.lessonHighlight?.panel === 'stage' ? c.lessonHighlight : null));
@@ -71,7 +72,7 @@ function ClusterBody({ frame, hidesAnswers }: { readonly frame: Frame; readonly 
         onPointerLeave={() => setHoveredCommand('')}
       >
         <TrafficBoard
-          {...{ frame, playing, speed, highlight, command, hidesAnswers }}
+          {...{ frame, playing, speed, highlight, command, hidden }}
           source={frameSource}
           pointedFlight={pointed?.id ?? null}
           targets={(shown, cluster) => <BoardTargets frame={shown} cluster={cluster} selects />}

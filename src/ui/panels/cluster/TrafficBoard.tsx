@@ -14,6 +14,7 @@ import { usePlayhead } from '../guided/Board.tsx';
 import { TextList } from '../../kit/Lists.tsx';
 import '../guided/board.css';
 import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
+import type { Conclusion } from '../../../core/history/question-conclusions.ts';
 
 interface TrafficBoardProps extends Pick<BoardTraffic, 'pointedFlight' | 'command'> {
   readonly frame: Frame;
@@ -23,14 +24,16 @@ interface TrafficBoardProps extends Pick<BoardTraffic, 'pointedFlight' | 'comman
   readonly view?: 'cluster' | 'log';
   readonly highlight?: BoardHighlight | null;
   /** Leaves out the parts that would answer an open question. */
-  readonly hidesAnswers?: boolean;
+  /** What an open question hides. */
+  readonly hidden?: readonly Conclusion[] | null;
   /** Renders the buttons over the cluster. */
   readonly targets?: (frame: Frame, cluster: BoardCluster) => ReactNode;
 }
 
 export function TrafficBoard(props: TrafficBoardProps) {
   const { frame: published, source, playing, speed, view = 'cluster', highlight = null } = props;
-  const { pointedFlight = null, command = '', hidesAnswers = false } = props;
+  const { pointedFlight = null, command = '', hidden = null } = props;
+  const hidesAnswers = hidden !== null && hidden.length > 0;
   const ref = useRef<HTMLDivElement>(null);
   const size = useBoardSize(ref);
   const showsCounts = explainMessageCounts(published, playing, speed) !== '';
@@ -38,7 +41,7 @@ export function TrafficBoard(props: TrafficBoardProps) {
   const { frame, t } = usePlayhead(published, playing && (showsCounts || view === 'log') ? null : source);
   const traffic = { showsCounts, pointedFlight, command, isMotionReduced: useReducedMotion() };
   const scene = { frame, t, step: null, progress: 1, highlight, traffic, colors: CSS_THEME_COLORS };
-  const drawing = size && drawBoard(hidesAnswers ? withoutAnswers(scene) : scene, view, size);
+  const drawing = size && drawBoard(hidden === null ? scene : withoutAnswers(scene, hidden), view, size);
   const sentences = useMemo(() => describeBoard({ frame: published, step: null, hidesAnswers }, view), [published, hidesAnswers, view]);
   return (
     <div ref={ref} className="board board-traffic">

@@ -47,7 +47,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   return (
     <div className="guided" data-short={isPhone || undefined} data-question-room={isInLesson ? 'short' : questionRoom}>
       <section className="guided-board" aria-label="Cluster and log" data-part="board">
-        <Board canAsk={!hidesBallots && !isReading} plain={isAtLessonStop} />
+        <Board canAsk={!hidesBallots && !isReading} plain={isAtLessonStop} {...(showsRule && { view: 'both' })} />
         {showsRule && (
           <div className="guided-rule">
             <ToolButton icon={X} label="Close the rule" onClick={toggleRule} />
