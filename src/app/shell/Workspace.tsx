@@ -75,12 +75,12 @@ const hasSidePanels = (open: OpenPanels): boolean => open.log || open.events || 
 function SideBySide({ guide, open }: PanelsProps) {
   const showSide = hasSidePanels(open);
   const lesson = guide !== null;
-  const stageSize = !showSide ? (lesson ? '56%' : '100%') : lesson ? '36%' : '57%';
+  const stageSize = !showSide ? (lesson ? '56%' : '100%') : lesson ? '33%' : '45%';
   const side = <SidePanels open={open} orientation="vertical" />;
   const panels = [
-    lesson && { id: 'lesson', minSize: '20%', defaultSize: showSide ? '33%' : '44%', children: <TeachingPanel guide={guide} /> },
+    lesson && { id: 'lesson', minSize: '20%', defaultSize: showSide ? '29%' : '44%', children: <TeachingPanel guide={guide} /> },
     { id: 'stage', handle: 'Lesson and cluster', minSize: '28%', defaultSize: stageSize, children: <ClusterColumn /> },
-    showSide && { id: 'side', handle: 'Cluster and panels', minSize: '22%', defaultSize: lesson ? '31%' : '43%', children: side },
+    showSide && { id: 'side', handle: 'Cluster and panels', minSize: '22%', defaultSize: lesson ? '38%' : '55%', children: side },
   ];
   return <PanelGroup name="main" panels={panels} orientation="horizontal" />;
 }
@@ -136,7 +136,7 @@ interface SidePanelsProps {
   readonly logSize?: string;
 }
 
-function SidePanels({ open, orientation, logSize = '45%' }: SidePanelsProps) {
+function SidePanels({ open, orientation, logSize = '55%' }: SidePanelsProps) {
   const hasLower = open.events || open.inspector;
   const lowerPanels = [
     open.events && { ...closable('events'), minSize: '30%' },

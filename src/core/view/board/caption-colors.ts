@@ -1,7 +1,15 @@
 // Gives the words of a caption the colors of the things that they name. The things come from the step's claims, and their names from the
 // functions that word those claims, so a caption is only searched for names that are already known.
 import { notate } from '../../../base/index.ts';
-import { compareBallots, formatBallot, formatEntry, formatShortOperation, type Ballot, type Entry, type Operation } from '../../../consensus/index.ts';
+import {
+  compareBallots,
+  formatBallot,
+  formatEntry,
+  formatShortOperation,
+  type Ballot,
+  type Entry,
+  type Operation,
+} from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { nameEntry, nameOperation, type MessageRef } from '../../claims/parts.ts';
 import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
@@ -9,6 +17,7 @@ import { ballotColor, type ThemeColors } from '../drawing/colors.ts';
 import type { BallotViewModel, Frame } from '../frame.ts';
 import { toBallotViewModel } from '../labels.ts';
 import { isNodeDown } from './board-scene.ts';
+import { chosenCellAt } from './log-content.ts';
 
 /** Colors by name, in the default notation. */
 export type NameColors = ReadonlyMap<string, string>;
@@ -40,15 +49,20 @@ function listMentions(part: unknown, outerBallot: Ballot | null = null): readonl
   if (isEntry(part))
     return [{ kind: 'value', name: part.type === 'noop' ? 'no-op' : nameEntry(part), cellText: formatEntry(part), ballot: outerBallot }];
   const ballot = 'ballot' in part && isBallot(part.ballot) ? part.ballot : outerBallot;
-  return Object.values(part).flatMap((field) => listMentions(field, ballot));
+  // The term of a Raft entry is a plain number.
+  const terms = 'term' in part && typeof part.term === 'number' ? [{ round: part.term, node: 0 }] : [];
+  return [...Object.values<unknown>({ ...part }), ...terms].flatMap((field) => listMentions(field, ballot));
 }
 
 export const ballotsOfClaims = (claims: readonly Claim[]): readonly Ballot[] =>
   listMentions(claims).flatMap((mention) => (mention.kind === 'ballot' ? mention.ballot : []));
 
-/** Returns the latest ballot among the cells that hold a value. */
-function findBallotInLog({ board, log }: Frame, cellText: string): BallotViewModel | null {
-  const cells = (board?.log ?? log).rows.flatMap((row) => row.cells);
+/** Returns the ballot that chose a value, or else the latest in which a node has voted for it. */
+function findBallotInLog(frame: Frame, cellText: string): BallotViewModel | null {
+  const log = frame.board?.log ?? frame.log;
+  const chosenAt = log.truth.findIndex(({ text }) => text === cellText);
+  if (chosenAt >= 0) return chosenCellAt({ frame }, log, log.first + chosenAt).ballot;
+  const cells = log.rows.flatMap((row) => row.cells);
   const ballots = cells.flatMap(({ text, ballot }) => (text === cellText && ballot !== null ? ballot : []));
   return ballots.sort(compareBallots).at(-1) ?? null;
 }
