@@ -266,9 +266,9 @@ export class LabPage {
     return this.page.locator(`[data-card="${node}"]`);
   }
 
-  /** A cell of the log grid. Node 0 selects the ground-truth row, labeled "In fact". */
+  /** A cell of the log grid. Node 0 selects the global view. */
   cell(node: number, slot: number): Locator {
-    return this.page.locator(`.log-cell[data-row="${node === 0 ? 1 : node + 1}"][data-slot="${slot}"]`);
+    return this.page.locator(`.log-cell[data-row="${node}"][data-slot="${slot}"]`);
   }
 
   /** Pages back through the log grid until `cell` is visible, and then follows the end of the log again. */

@@ -20,7 +20,7 @@ function inspectLayout(): string[] {
   // The lesson panel must fit six lines of text.
   const MIN_LESSON_HEIGHT_PX = 132;
   // Visualizations are exempt from the size checks, because lists and buttons offer the same actions.
-  const EXEMPT_SELECTOR = '.board, .board-traffic, .timeline, .log-grid, .events-rows, .space-time, .step-markers, .unseen, .shell-skips';
+  const EXEMPT_SELECTOR = '.board, .board-traffic, .timeline, .log-box, .events-rows, .space-time, .step-markers, .unseen, .shell-skips';
   // These elements scroll horizontally by design.
   const SCROLLS_HORIZONTALLY = '.events-topics, .grades-table';
   const problems = new Set<string>();

@@ -15,7 +15,7 @@ test('a Raft cluster starts, loses its leader, and is unchanged after a reload',
   await expect(lab.card(first.node)).toHaveAttribute('data-status', 'crashed');
   await lab.until('leader');
   expect((await lab.frame()).sentence).toMatch(/^n\d becomes the leader of term \d+, with votes from a majority/);
-  await expect(page.locator('.log-legend')).toContainText('committed');
+  await expect(page.locator('.log-picture')).toContainText('Committed');
 
   const help = await lab.openDrawer('Help');
   const paxosTerms = /ballot|slot|promise|chosen|adopted|a gap/i;
@@ -23,7 +23,7 @@ test('a Raft cluster starts, loses its leader, and is unchanged after a reload',
   await expect(help).not.toContainText(paxosTerms);
   await help.getByRole('button', { name: 'Legend' }).click();
   const legend = page.getByRole('dialog', { name: 'Legend' });
-  await expect(legend).toContainText('Known to be committed');
+  await expect(legend).toContainText('known to be committed');
   await expect(legend).not.toContainText(paxosTerms);
   await page.keyboard.press('Escape');
   await lab.button('Close Help').click();

@@ -75,7 +75,7 @@ test('batching, checkpoint and processor settings can be changed during a run', 
     await lab.until('truncation');
     await expect(lab.clusterPicture()).toContainText('n1');
     await expect.poll(async () => (await lab.frame()).nodes.some((n) => (n.logFloor ?? 0) > 0)).toBe(true);
-    await lab.findEarlierCell(lab.page.locator('.log-cell[data-state="folded"]'));
+    await expect(lab.page.locator('.log-picture')).toContainText('checkpoint');
   });
 
   await test.step('messages waiting for the processor are counted', async () => {

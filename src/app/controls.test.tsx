@@ -169,8 +169,8 @@ describe('the command form', () => {
     await runUntil(`applied ${slot} everywhere`);
     await settle();
     for (const id of [1, 2, 3])
-      expect(cell(id + 1, slot).getAttribute('aria-label')).toBe(`n${id}, slot ${slot}: has applied key=42, chosen in ballot 1.n1.`);
-    expect(cell(1, slot).dataset['state']).toBe('applied');
+      expect(cell(id, slot).getAttribute('aria-label')).toBe(`n${id}, slot ${slot}: has applied key=42, chosen in ballot 1.n1.`);
+    expect(cell(0, slot).dataset['state']).toBe('applied');
     expect([...document.querySelectorAll('.event-text')].map((event) => event.textContent).join()).toContain('key=42');
   });
 
@@ -229,6 +229,32 @@ describe('the menus', () => {
     await waitFor(() => expect(currentFrame().config).toEqual({ ...config, protocol: 'raft' }));
     await pause();
     expect(menuButton('Protocol').textContent).toBe('Raft');
+  });
+});
+
+describe('a row of the log', () => {
+  const writes = Array.from({ length: 30 }, (_, i) => `command k=${i} to n1\nrun 100ms`).join('\n');
+  const scenario = `cluster 3 clients=0\ntimeout n1\nrun until leader n1\n${writes}`;
+  const diskButton = () => screen.findByRole('button', { name: 'Stored rows of n2' });
+
+  it('highlights its node and the reverse, and opens its disk', async () => {
+    await openScenario(scenario);
+    fireEvent.pointerOver(await diskButton());
+    expect(document.querySelector<HTMLElement>('[data-card][data-pointed]')?.dataset['card']).toBe('2');
+    fireEvent.pointerEnter(document.querySelector('[data-card="3"]')!);
+    expect(document.querySelector<HTMLElement>('[data-row][data-pointed]')?.dataset['row']).toBe('3');
+    fireEvent.click(await diskButton());
+    press(await screen.findByRole('dialog', { name: 'Disk of n2' }), 'Escape');
+  });
+
+  it('scrolls to slots that the frame lacks, and follows the end again', async () => {
+    await openScenario(scenario);
+    await waitFor(() => expect(cell(2, 30).textContent).toBe('k=29'));
+    press(await diskButton(), 'Home');
+    await waitFor(() => expect(cell(2, 1).textContent).toBe('k=0'));
+    press(await diskButton(), 'End');
+    await waitFor(() => expect(cell(2, 30).textContent).toBe('k=29'));
+    expect(useUiState.getState().logFirst).toBeNull();
   });
 });
 

@@ -52,9 +52,7 @@ function stubLayout(): void {
   window.innerHeight = 1080;
   vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(900);
   vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(600);
-  vi.spyOn(Element.prototype, 'getBoundingClientRect').mockImplementation(function (this: Element) {
-    return this.matches('.log-probe') ? new DOMRect(0, 0, 40, 20) : new DOMRect(0, 0, 900, 600);
-  });
+  vi.spyOn(Element.prototype, 'getBoundingClientRect').mockReturnValue(new DOMRect(0, 0, 900, 600));
   vi.stubGlobal(
     'ResizeObserver',
     class {

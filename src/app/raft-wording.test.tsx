@@ -178,7 +178,7 @@ it('shows the term of each log entry, and the leader’s votedFor, nextIndex and
   await show({ selection: { kind: 'node', node: leader.id } });
   const entries = [...document.querySelectorAll('.log-cell[data-state="applied"]')];
   expect(entries.length).toBeGreaterThan(0);
-  for (const cell of entries) expect(cell.querySelector<HTMLElement>('.log-entry')!.dataset['ballot']).toMatch(/^t\d/);
+  for (const cell of entries) expect(cell.getAttribute('aria-label')).toMatch(/term \d/);
   expect(screen.getByText('votedFor').closest('div')!.textContent).toBe(`votedForn${leader.id}`);
   const rows = within(screen.getByRole('table', { name: 'Replication state of each follower' })).getAllByRole('row');
   expect(rows.map((row) => [...row.children].map((cell) => cell.textContent).join(' '))).toEqual([

@@ -66,7 +66,7 @@ function findTextProblems(minFontPx: number): string[] {
       const box = visibleRectOf(element, rect);
       if (box === null || box.width < 2 || box.height < 2) continue;
       const layer = element.closest(
-        '[role=dialog], [role=menu], [role=listbox], .notice-area, .notice-line, .guided-rule, [data-sheet], [role=tooltip], .log-grid, .drawer, .controls-new, .two-tracks, .recovery-head, .drop-zone',
+        '[role=dialog], [role=menu], [role=listbox], .notice-area, .notice-line, .guided-rule, [data-sheet], [role=tooltip], .log-targets, .drawer, .controls-new, .two-tracks, .recovery-head, .drop-zone',
       );
       texts.push({ element, words: words.slice(0, 40), layer, box });
       if (box.left < -1 || box.top < -1 || box.right > width + 1 || box.bottom > height + 1)
@@ -79,7 +79,7 @@ function findTextProblems(minFontPx: number): string[] {
 
   for (const e of document.querySelectorAll('body *')) {
     // Legends intentionally show only as much as fits.
-    if (e.closest('.unseen, svg, .log-legend, .space-time-legend') !== null || !e.checkVisibility()) continue;
+    if (e.closest('.unseen, svg, .log-readout, .space-time-legend') !== null || !e.checkVisibility()) continue;
     const style = getComputedStyle(e);
     const cutX = ['hidden', 'clip'].includes(style.overflowX) && e.scrollWidth > e.clientWidth + 1;
     const cutY = ['hidden', 'clip'].includes(style.overflowY) && e.scrollHeight > e.clientHeight + 2;
@@ -91,7 +91,7 @@ function findTextProblems(minFontPx: number): string[] {
 
   const overlaps = (a: DOMRect, b: DOMRect): boolean =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 3 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 4;
-  const mustNotOverlap = (e: Element): boolean => e.closest('.log-grid, .board-traffic') === null;
+  const mustNotOverlap = (e: Element): boolean => e.closest('.log-targets, .board-traffic') === null;
   for (const [i, a] of texts.entries())
     for (const b of texts.slice(i + 1))
       if (

@@ -236,6 +236,8 @@ export interface LogCellViewModel {
   /** Entry text, such as `x=4` or `∅`, or ''. */
   readonly text: string;
   readonly noop: boolean;
+  /** The number of commands, if the entry has several. */
+  readonly batchSize?: number;
   /** Related command, in the same format as `MessageViewModel.command`. */
   readonly command: string;
 }

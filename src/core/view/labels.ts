@@ -1,7 +1,6 @@
 // Short labels for ballots, commands, log cells and answer options, and the constructors of log cells that all protocols share.
 import { pluralize } from '../../base/index.ts';
 import { formatBallot, formatCommandId, formatEntry, type Ballot, type Entry } from '../../consensus/index.ts';
-import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 import type { BallotViewModel, CheckpointContents, DiskRecordViewModel, Frame, LogCellViewModel } from './frame.ts';
 import { PROTOCOL_DEFINITIONS } from '../sim/protocol-catalog.ts';
 
@@ -55,6 +54,7 @@ export const makeLogCell = (state: LogCellViewModel['state'], entry: Entry, ball
   ballot,
   text: formatEntry(entry),
   noop: entry.type === 'noop',
+  ...(entry.type === 'commands' && entry.commands.length > 1 && { batchSize: entry.commands.length }),
   command: entryCommandName(entry),
 });
 
@@ -62,10 +62,6 @@ export const makeLogCell = (state: LogCellViewModel['state'], entry: Entry, ball
 export const spellOutCell = ({ noop, text }: LogCellViewModel): string => (noop ? 'no-op' : text.replace(/^(\S+)\?$/, 'read $1'));
 
 export const isKnownChosen = ({ state }: LogCellViewModel): boolean => state === 'chosen' || state === 'applied';
-
-/** Returns the line below a log that explains its cells. */
-export const formatCellKey = (t: ProtocolUiStrings, hidesBallots = false): string =>
-  `Dashed: before fsync. Outlined: ${t.voted}. Filled: known to be ${t.chosen}.${hidesBallots ? '' : ` Color: ${t.ballot}.`}`;
 
 /** Lists the first `count` values of a checkpoint, and counts the others: `x=1 y=2 +3 more`. */
 export const formatCheckpointValues = ({ values, keyCount }: CheckpointContents, count = values.length): string =>

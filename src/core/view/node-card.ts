@@ -1,6 +1,4 @@
 // Facts about a node that its card and its menu share.
-import type { Micros } from '../../base/index.ts';
-import { elapsedFraction } from './flight-motion.ts';
 import type { NodeViewModel } from './frame.ts';
 
 /** Returns the role or status label shown next to the node's name. */
@@ -17,6 +15,3 @@ export const canStartElection = ({ membership = 'member', witness }: Pick<NodeVi
   membership === 'member' && witness !== true;
 
 export const isNodeIsolated = (n: NodeViewModel, nodes: number): boolean => nodes > 1 && n.cutTo.length === nodes - 1;
-
-export const syncProgress = ({ disk: { sync } }: NodeViewModel, t: Micros): number =>
-  sync === null ? 0 : elapsedFraction(sync.began, sync.dueAt, t);

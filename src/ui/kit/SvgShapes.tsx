@@ -1,9 +1,12 @@
 // Renders shapes as SVG elements.
-import { type SVGAttributes, type ReactNode } from 'react';
+import { memo, type SVGAttributes, type ReactNode } from 'react';
 import { verbatim } from '../../base/index.ts';
 import type { ImageShape, ShapeStyle } from '../../core/view/drawing/shapes.ts';
 
-export const SvgShapes = ({ shapes }: { readonly shapes: readonly ImageShape[] }): ReactNode => renderShapes(shapes);
+/** A group whose shapes are the same array as before is not rendered again. */
+export const SvgShapes = memo(function SvgShapes({ shapes }: { readonly shapes: readonly ImageShape[] }) {
+  return renderShapes(shapes);
+});
 
 /** Shapes have no IDs. Each is keyed by its position among those of its kind, so that one more shape does not replace all later elements. */
 function renderShapes(shapes: readonly ImageShape[]): ReactNode {
@@ -34,7 +37,7 @@ function renderShape(s: ImageShape, key: string): ReactNode {
       );
     case 'group': {
       const { clip } = s;
-      const children = renderShapes(s.shapes);
+      const children = <SvgShapes shapes={s.shapes} />;
       const transform = `translate(${s.x} ${s.y})${s.scale === undefined ? '' : ` scale(${s.scale})`}`;
       return (
         <g key={key} transform={transform} opacity={s.opacity}>

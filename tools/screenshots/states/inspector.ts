@@ -107,7 +107,7 @@ export const INSPECTOR_SCREENSHOTS: ScreenshotSetups = {
   'inspector-slot': async (t) => {
     await t.world('lost-accept');
     await t.tab('Log');
-    await t.page.locator('.log-cell[data-row="1"][data-slot="8"]').click();
+    await t.page.locator('.log-cell[data-row="0"][data-slot="8"]').click();
     await t.tab('Selected');
     await expect(t.inspector()).toContainText('At each node');
   },

@@ -3,7 +3,6 @@ import { formatAddress, type ClientId, type Micros, type NodeId, type Slot } fro
 import { summarizeNode } from '../describe-cluster.ts';
 import type { ThemeColors } from '../drawing/colors.ts';
 import type { Frame, MessageViewModel, NodeViewModel } from '../frame.ts';
-import { isNodeIsolated } from '../node-card.ts';
 import type { Step, StepMessage } from './step.ts';
 import type { Conclusion } from '../../history/question-conclusions.ts';
 
@@ -79,10 +78,3 @@ export const summarizeCluster = (scene: Pick<BoardScene, 'frame' | 'step'>): str
 ];
 
 export const isNodeDown = ({ status }: NodeViewModel): boolean => status === 'crashed' || status === 'damaged';
-
-/** Returns the node's part in the step, or a status that overrides it, or '' if there is neither. */
-export function stepCaptionOf({ frame, step }: Pick<BoardScene, 'frame' | 'step'>, node: NodeViewModel): string {
-  if (node.status === 'crashed' || node.status === 'paused') return node.status;
-  if (node.status === 'damaged') return node.disk.full === true ? 'disk full' : 'disk damaged';
-  return step?.captions?.[node.id] ?? (isNodeIsolated(node, frame.nodes.length) ? 'isolated' : '');
-}

@@ -77,10 +77,14 @@ export function minCellWidth(box: Pick<CellBox, 'h' | 'minText'>, value: string,
 
 export const cellValueOf = (cell: LogCellViewModel): string => (cell.text.startsWith('{') ? 'members' : spellOutCell(cell));
 
-function drawValueAndBallot(box: CellBox, value: string, ballot: string, ink: string, ballotInk: string): ImageShape[] {
-  const { w, h, text, minText } = box;
-  const main = { wordings: [value], color: ink, isBold: true };
-  if (ballot === '' || hasTwoLines(box)) return drawLabels(box, main, ballot === '' ? null : { wordings: [ballot], color: ballotInk });
+function drawValueAndBallot(box: CellBox, cell: LogCellViewModel, ballot: string, ink: string, ballotInk: string): ImageShape[] {
+  const { w, h, minText } = box;
+  // Short values in narrow cells all get the same size.
+  const text = Math.min(box.text, w / 3.9);
+  const counts = cell.batchSize === undefined ? [] : [`batch of ${cell.batchSize}`, `×${cell.batchSize}`];
+  const main = { wordings: [cellValueOf(cell), ...counts], color: ink, isBold: true };
+  if (ballot === '' || hasTwoLines(box))
+    return drawLabels({ ...box, text }, main, ballot === '' ? null : { wordings: [ballot], color: ballotInk });
   const ballotWidth = estimateTextWidth(ballot, minText) + minText * WORD_SPACE;
   return [
     ...drawLabel({ ...box, w: w - ballotWidth }, h / 2, Math.min(text, h * 0.72), main),
@@ -118,14 +122,14 @@ function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot = false, chosenIn
   const ballot = hidesBallot ? '' : (cell.ballot?.text ?? '');
   if (!isKnownChosen(cell)) {
     const color = ballotColor(c, cell.ballot);
-    return [drawBox(box, outlineStyle(box, color, isUnsynced)), ...drawValueAndBallot(box, cellValueOf(cell), ballot, c.ink, color)];
+    return [drawBox(box, outlineStyle(box, color, isUnsynced)), ...drawValueAndBallot(box, cell, ballot, c.ink, color)];
   }
   const fill = ballotColor(c, chosenIn ?? cell.ballot);
   const inset = Math.min(text * 0.15, h * 0.1);
   return [
     drawBox(box, { ...outlineStyle(box, fill, isUnsynced), ...(!isUnsynced && { fill }) }),
     ...(isUnsynced ? [rectShape(inset, inset, w - 2 * inset, h - 2 * inset, cornerRadius(box) - inset, { fill })] : []),
-    ...drawValueAndBallot(box, cellValueOf(cell), ballot, c.onNode, c.onNode),
+    ...drawValueAndBallot(box, cell, ballot, c.onNode, c.onNode),
   ];
 }
 

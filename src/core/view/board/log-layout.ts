@@ -46,11 +46,11 @@ export interface LogLayout extends RowLayout {
 
 /** Widths as multiples of the smallest text. The first layout that has room for `minSlots` and for the step's slots is used. */
 const COLUMN_LAYOUTS = [
-  { name: 3.2, promise: 6, checkpoint: 8.6, fsync: 8.2, memory: 9.2, minSlots: 6 },
+  { name: 3.2, promise: 6, checkpoint: 8.6, fsync: 8.2, memory: 9.2, minSlots: 8 },
   { name: 2.8, promise: 5.4, checkpoint: 8, fsync: 7.6, memory: 7.6, minSlots: 6 },
   { name: 2.4, promise: 0, checkpoint: 6.1, fsync: 4.8, memory: 5.6, minSlots: 3 },
   { name: 2.4, promise: 0, checkpoint: 6.1, fsync: 4.8, memory: 0, minSlots: 3 },
-  { name: 2.4, promise: 0, checkpoint: 3.4, fsync: 4.8, memory: 0, minSlots: 1 },
+  { name: 2.4, promise: 0, checkpoint: 3.2, fsync: 4.6, memory: 0, minSlots: 1 },
 ] as const;
 
 /** Slots become narrower than this multiple of the smallest text only to show `PREFERRED_SLOTS` of them. */
@@ -93,7 +93,7 @@ function chooseLog(scene: BoardScene): LogViewModel {
 }
 
 function chooseColumns({ frame, step, highlight, logFirst }: BoardScene, { last, commitIndex }: LogViewModel): ColumnChoice {
-  if (logFirst === 'end') return { last, commitIndex: last, slots: [] };
+  if (logFirst === 'end' || (logFirst !== undefined && frame.board === undefined)) return { last, commitIndex: last, slots: [] };
   return frame.board?.columns ?? { last, commitIndex, slots: highlight?.slots.length ? highlight.slots : slotsToShow(step) };
 }
 
@@ -114,7 +114,7 @@ function measureContents(
     scene.step?.takeover?.reports.flatMap(({ votes }) => votes.flatMap(({ slot, cell }) => (wanted.includes(slot) ? cell : []))) ?? [];
   const promise = formatPromise({ ballot: longest, ...(nodes[0]!.votedFor !== undefined && { votedFor: nodes.length }) });
   return {
-    promise: widthOf(promise) + rows.minText,
+    promise: widthOf(promise) + rows.cellHeight * 0.2,
     slot: Math.max(
       widthOf('no-op', longest.text),
       widthOf(String(log.last)),

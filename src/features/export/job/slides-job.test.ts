@@ -63,7 +63,7 @@ describe('a question slide', () => {
 
   it('says why the row of a running node is faded', async () => {
     const [asked] = await exportSlides([{ ...AT_ELECTION, view: 'log' }]);
-    expect(asked).toContain('>not in quorum<');
+    expect(asked).toContain('faded: not reported');
   });
 
   it('keeps the nodes where the other slides have them', () => {
@@ -132,11 +132,12 @@ describe('edited slides', () => {
     [2, 3],
     [1, 12],
   ])('show the slots from %i in %i columns at every step', async (firstSlot, slots) => {
-    const expected = Array.from({ length: slots }, (_, i) => `slot ${firstSlot + i}`);
-    for (const svg of await exportEdited({ slots: { firstSlot, slots } }))
-      expect(
-        [...new Set(visibleTexts(svg.slice(0, svg.indexOf('>Log<'))).filter((text) => /^slot \d+$/.test(text)))].slice(-slots),
-      ).toEqual(expected);
+    const expected = Array.from({ length: slots }, (_, i) => firstSlot + i);
+    for (const svg of await exportEdited({ slots: { firstSlot, slots } })) {
+      const texts = visibleTexts(svg);
+      const headings = texts.slice(0, texts.lastIndexOf('fsync'));
+      expect(headings.slice(headings.lastIndexOf('promised') + 1).map((text) => Number(text.replace(/\D/g, '')))).toEqual(expected);
+    }
   });
 
   it('can be the board alone, which still hides the answer of a question', async () => {

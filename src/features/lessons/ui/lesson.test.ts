@@ -96,11 +96,10 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, courseIt
 });
 
 describe('highlight styles', () => {
-  it('target the panel, or the named elements in it', () => {
+  it('target the panel, unless the board draws the highlight', () => {
     expect(buildHighlightCss({ panel: 'log', nodes: [], slots: [], clients: [] })).toMatch(/^:is\(\[data-part='log'\]/);
     const css = buildHighlightCss({ panel: 'log', nodes: [3], slots: [14], clients: [] });
-    expect(css).toContain("[data-part='log'] .log-label[data-node='3'] {");
-    expect(css).toContain("[data-part='log'] [data-row='0'][data-slot='14'] {");
+    expect(css).toBe('');
     expect(buildHighlightCss({ panel: 'stage', nodes: [3], slots: [], clients: [2] })).toBe('');
     expect(buildHighlightCss({ panel: 'numbers', nodes: [], slots: [], clients: [] })).toMatch(/^\[aria-label='Numbers'\] \{/);
   });

@@ -128,7 +128,7 @@ function withAnswer(scene: BoardScene, { question, answer: { state } }: OpenQues
   return { ...scene, step: state, highlight };
 }
 
-function highlightOf({ lessonHighlight, selection }: Pick<UiState, 'lessonHighlight' | 'selection'>): BoardHighlight | null {
+export function highlightOf({ lessonHighlight, selection }: Pick<UiState, 'lessonHighlight' | 'selection'>): BoardHighlight | null {
   if (selection?.kind === 'node') return { nodes: [selection.node], slots: [], clients: [] };
   return selection?.kind === 'slot' ? { nodes: [], slots: [selection.slot], clients: [] } : lessonHighlight;
 }

@@ -1,256 +1,176 @@
-// Grid of slots by nodes, with delegated event handlers and memoized cells. Arrow keys move a roving tab stop and scroll the visible slots
-// at the edges.
-import { useRef, useEffect, useEffectEvent, useState, memo, type KeyboardEvent } from 'react';
-import { shallow } from 'zustand/shallow';
-import { setHoveredCommand, selectItem } from '../../state/actions.ts';
-import { useUiState } from '../../state/ui-state.ts';
-import type { LogCellViewModel, Frame } from '../../../core/view/frame.ts';
+// An invisible grid over the drawn log. It selects cells for the inspector, and describes them to screen readers and below the rows.
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { capitalize, type NodeId, type Slot } from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
-import { firstSlotToReveal, moveGridFocus, nodeOfLogRow, visibleSlotRange, nearestVisibleCell, type LogGridPosition } from './columns.ts';
-import { CheckpointLabel, LogGridBackground, SlotNumberRow, GroundTruthLabel } from './GridParts.tsx';
+import { describeCheckpoint, listCellDetails } from '../../../core/view/board/describe-disks.ts';
+import { cellAt, shownCellAt } from '../../../core/view/board/log-content.ts';
+import { slotColumn, type LogLayout } from '../../../core/view/board/log-layout.ts';
+import { describeGroundTruthCell, describeLogCell, describeMembershipAtSlot, explainEntryText } from '../../../core/view/describe-log.ts';
+import type { DiskCell } from '../../../core/view/disk-contents.ts';
+import type { Frame, LogViewModel } from '../../../core/view/frame.ts';
+import { spellOutCell } from '../../../core/view/labels.ts';
+import { nodeRoleLabel } from '../../../core/view/node-card.ts';
+import { selectItem, setHoveredCommand } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { GridSize } from './use-grid-size.ts';
-import { scrollLogTo } from './use-log-scroll.ts';
-import { notate, type Slot } from '../../../base/index.ts';
-import { describeGroundTruthCell, describeLogCell, logCellLabel, logRowRoleLabel } from '../../../core/view/describe-log.ts';
-import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
+import { useUiState } from '../../state/ui-state.ts';
+import { logWindowOf, type CellPosition } from './log-navigation.ts';
+import { scrollLogTo } from './log-scrolling.ts';
+import { cellBounds, useCellFocus } from './use-cell-focus.ts';
 
-// A memoized cell of the log grid. The grid handles clicks and keys by event delegation.
-interface LogCellProps {
-  readonly cell: LogCellViewModel;
-  readonly slot: Slot;
-  readonly row: number;
-  /** Node ID of the row, or null for the ground-truth row. */
-  readonly node: number | null;
-  /** Whether the cell holds the hovered command. */
-  readonly highlighted: boolean;
-  readonly selected: boolean;
-  readonly isTabStop: boolean;
-  readonly texts: ProtocolUiStrings;
+interface SlotGridProps {
+  readonly frame: Frame;
+  readonly layout: LogLayout;
 }
 
-/** Cell text with more characters than this is set more tightly. */
-const MAX_FULL_SIZE_CHARS = 4;
+/** A `node` of null is the global view. */
+const gridCellAt = (log: LogViewModel, node: NodeId | null, slot: Slot): DiskCell =>
+  node === null ? cellAt(log, null, slot) : shownCellAt({ step: null }, log, node, slot);
 
-const LogCell = memo(function LogCell(props: LogCellProps) {
-  const { cell, slot, row, node, highlighted, selected, isTabStop, texts: t } = props;
-  const text = logCellLabel(cell);
-  return (
-    <div
-      role="gridcell"
-      aria-colindex={slot + 1}
-      className="log-cell"
-      translate="no"
-      data-state={cell.state}
-      data-node={cell.ballot?.node}
-      data-long={text.length > MAX_FULL_SIZE_CHARS || undefined}
-      data-highlighted={highlighted || undefined}
-      data-slot={slot}
-      data-row={row}
-      aria-selected={selected}
-      aria-label={node === null ? describeGroundTruthCell(cell, slot, t) : describeLogCell(cell, slot, node, t)}
-      tabIndex={isTabStop ? 0 : -1}
-    >
-      <span className="log-entry" data-ballot={cell.ballot ? notate(cell.ballot.text) : undefined}>
-        {text}
-      </span>
-    </div>
-  );
-}, arePropsEqual);
-
-function arePropsEqual({ cell: a, ...restA }: LogCellProps, { cell: b, ...restB }: LogCellProps): boolean {
-  return areCellsEqual(a, b) && shallow(restA, restB);
+function describeCell({ config }: Frame, cell: DiskCell, node: NodeId | null, slot: Slot): string {
+  const t = protocolUiTextsOf(config);
+  if (node === null) return describeGroundTruthCell(cell, slot, t);
+  const details = listCellDetails(cell, t);
+  return describeLogCell(cell, slot, node, t) + (details.length === 0 ? '' : ` (${details.join('; ')})`);
 }
 
-/** Compares cells by value, because every view update from the worker contains new objects. */
-export function areCellsEqual(a: LogCellViewModel, b: LogCellViewModel): boolean {
-  return a.state === b.state && a.text === b.text && a.noop === b.noop && a.command === b.command && a.ballot?.text === b.ballot?.text;
-}
-
-interface GridFocus {
-  readonly place: LogGridPosition;
-  moveTo(next: LogGridPosition): void;
-  handleFocus(cell: Element): void;
-  handleBlur(): void;
-}
-
-/**
- * Roving tab stop of the log grid, keyed by slot and row so that it stays with its slot during scrolling. If the slot scrolls out of view,
- * focus moves to the nearest visible cell. Never takes focus back after the user has left the grid.
- */
-function useGridFocus(grid: { readonly current: HTMLElement | null }, rows: number, first: number, columns: number): GridFocus {
-  const [target, setTarget] = useState<LogGridPosition>({ row: 1, slot: 1 });
-  const [reading, setReading] = useState(false);
-  const movePending = useRef(false);
-  const hasFocus = useRef(false);
-  const place = nearestVisibleCell(target, rows, first, columns);
-  usePauseFollowing(reading, first);
-  useEffect(() => {
-    const root = grid.current;
-    if (root === null || !hasFocus.current) return;
-    // Refocus only if the focused cell was removed or a focus move is pending.
-    if (!movePending.current && document.activeElement !== document.body) return;
-    const cell = root.querySelector<HTMLElement>(`[data-row="${place.row}"][data-slot="${place.slot}"]`);
-    if (cell !== document.activeElement) cell?.focus({ preventScroll: true });
-    // The focus move stays pending until the target slot has scrolled into view.
-    if (place.slot === target.slot) movePending.current = false;
-  });
-  return {
-    place,
-    moveTo(next: LogGridPosition): void {
-      hasFocus.current = true;
-      movePending.current = true;
-      setTarget(next);
-    },
-    handleFocus(cell: Element): void {
-      hasFocus.current = true;
-      if (cell.matches(':focus-visible')) setReading(true);
-    },
-    handleBlur(): void {
-      hasFocus.current = false;
-      movePending.current = false;
-      setReading(false);
-    },
-  };
-}
-
-/** Stops the grid from following the end of the log during playback while the user navigates it by keyboard. */
-function usePauseFollowing(reading: boolean, first: number): void {
-  const holds = useRunState((s) => s.playing) && reading;
+/** Stops the log from following its end while the user reads it with the keyboard during playback. */
+function usePausedFollowing(isReading: boolean, first: Slot): void {
+  const isPaused = useRunState((s) => s.playing) && isReading;
   const currentFirst = useEffectEvent(() => first);
   useEffect(() => {
-    if (!holds || useUiState.getState().logFirst !== null) return undefined;
+    if (!isPaused || useUiState.getState().logFirst !== null) return undefined;
     const held = currentFirst();
     scrollLogTo(held);
     return () => {
       if (useUiState.getState().logFirst === held) scrollLogTo(null);
     };
-  }, [holds]);
+  }, [isPaused]);
 }
 
-interface SlotGridProps {
-  readonly frame: Frame;
-  readonly size: GridSize;
-  /** Reports the hovered or focused cell, which the footer describes. */
-  readonly onActiveCellChange: (place: LogGridPosition | null) => void;
-}
-
-/** Rows are spaced more tightly above this node count. */
-const MANY_NODES = 6;
-
-export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridProps) {
-  const selection = useUiState((c) => c.selection);
+export function SlotGrid({ frame, layout }: SlotGridProps) {
+  const { log, slots } = layout;
+  const t = protocolUiTextsOf(frame.config);
+  const selection = useUiState((c) => (c.selection?.kind === 'slot' ? c.selection : null));
   const hoveredCommand = useUiState((c) => c.hoverCommand);
-  const follows = useUiState((c) => c.logFirst === null);
-  const { log, nodes } = frame;
-  const part = visibleSlotRange(log.count, size.columns, follows);
-  const first = log.first + part.offset;
-  const slots = Array.from({ length: part.count }, (_, i) => first + i);
-  const grid = useRef<HTMLDivElement>(null);
-  const focus = useGridFocus(grid, nodes.length + 2, first, part.count);
-  const selectedSlot = selection?.kind === 'slot' ? selection.slot : null;
-  const selectedNode = selection?.kind === 'slot' ? selection.node : null;
-  const rowOf = (cells: readonly LogCellViewModel[], row: number, node: number | null) =>
-    slots.map((slot, i) => (
-      <LogCell
-        key={slot}
-        texts={protocolUiTextsOf(frame.config)}
-        cell={cells[i + part.offset]!}
-        slot={slot}
-        row={row}
-        node={node}
-        highlighted={hoveredCommand !== '' && cells[i + part.offset]!.command === hoveredCommand}
-        selected={selectedSlot === slot && selectedNode === node}
-        isTabStop={focus.place.row === row && focus.place.slot === slot}
-      />
-    ));
-  const nodeIds = nodes.map((n) => n.id);
-  const selectCell = ({ row, slot }: LogGridPosition): void => selectItem({ kind: 'slot', slot, node: nodeOfLogRow(row, nodeIds) });
-  const onKeyDown = (e: KeyboardEvent): void => {
-    if (e.metaKey || e.altKey) return;
-    if (!e.ctrlKey && (e.key === 'Enter' || e.key === ' ')) selectCell(focus.place);
-    else {
-      const shown = { rows: nodes.length + 2, first, columns: part.count, last: log.last };
-      const next = moveGridFocus(focus.place, e.key, shown, e.ctrlKey);
-      if (next === null) return;
-      const from = firstSlotToReveal(next.slot, first, part.count);
-      const step = Math.abs(next.slot - focus.place.slot) === 1 ? Math.sign(from - first) : from - first;
-      if (from !== first) scrollLogTo(Math.max(1, first + step));
-      focus.moveTo(next);
-    }
-    e.preventDefault();
+  const ref = useRef<HTMLDivElement>(null);
+  const rows = [...frame.nodes, null];
+  const focus = useCellFocus(ref, logWindowOf(layout), rows.length);
+  const [hovered, setHovered] = useState<{ readonly row: number; readonly column: number } | null>(null);
+  const [isReading, setReading] = useState(false);
+  usePausedFollowing(isReading, slots[0]!);
+  const select = ({ row, slot }: CellPosition): void => {
+    focus.moveTo({ row, slot });
+    selectItem({ kind: 'slot', slot, node: rows[row]?.id ?? null });
   };
-  return (
-    <div
-      ref={grid}
-      role="grid"
-      aria-label={`Log: ${protocolUiTextsOf(frame.config).entries} by nodes`}
-      aria-colcount={Math.max(log.last, first + part.count - 1) + 1}
-      aria-rowcount={nodes.length + 2}
-      className="log-grid"
-      data-many={nodes.length > MANY_NODES || undefined}
-      style={{ '--log-label': `${size.label}px`, '--log-columns': part.count, '--log-rows': nodes.length + 2 }}
-      onClick={(e) => {
-        const at = gridPositionOf(e.target);
-        if (at === null) return;
-        selectCell(at);
-        focus.moveTo(at);
-      }}
-      onKeyDown={onKeyDown}
-      onFocus={(e) => {
-        onPlace(gridPositionOf(e.target));
-        focus.handleFocus(e.target);
-      }}
-      onBlur={(e) => {
-        onPlace(null);
-        if (!e.currentTarget.contains(e.relatedTarget)) focus.handleBlur();
-      }}
-      onPointerOver={(e) => {
-        const at = gridPositionOf(e.target);
-        onPlace(at);
-        setHoveredCommand(at === null ? '' : (logCellAt(frame, at)?.command ?? ''));
-      }}
-      onPointerLeave={() => {
-        onPlace(null);
-        setHoveredCommand('');
-      }}
-    >
-      <LogGridBackground frame={frame} first={first} count={part.count} selected={selectedSlot} />
-      <SlotNumberRow frame={frame} slots={slots} selected={selectedSlot} tabStopSlot={focus.place.row === 0 ? focus.place.slot : null} />
-      <div role="row" className="log-row" data-truth="" aria-rowindex={2} style={{ gridRow: 2 }}>
-        <div role="rowheader" aria-colindex={1} className="log-label">
-          <GroundTruthLabel short={size.narrow} />
-        </div>
-        {rowOf(log.truth, 1, null)}
+  const renderCell = (node: NodeId | null, row: number, slot: Slot, column: number) => {
+    const cell = gridCellAt(log, node, slot);
+    return (
+      <div
+        key={column}
+        role="gridcell"
+        className="log-cell"
+        translate="no"
+        aria-colindex={slot + 1}
+        aria-selected={selection?.slot === slot && selection.node === node}
+        aria-label={describeCell(frame, cell, node, slot)}
+        data-row={node ?? 0}
+        data-slot={slot}
+        data-state={cell.state}
+        data-highlighted={(hoveredCommand !== '' && cell.command === hoveredCommand) || undefined}
+        tabIndex={focus.position.row === row && focus.position.slot === slot ? 0 : -1}
+        style={cellBounds(layout, { row, slot })}
+        onClick={() => select({ row, slot })}
+        onPointerEnter={() => {
+          setHovered({ row, column });
+          setHoveredCommand(cell.command);
+        }}
+        onPointerLeave={() => {
+          setHovered(null);
+          setHoveredCommand('');
+        }}
+      >
+        <span hidden>{cell.state === 'gap' ? 'gap' : spellOutCell(cell)}</span>
       </div>
-      {nodes.map((n, r) => (
-        <div key={n.id} role="row" className="log-row" data-status={n.status} aria-rowindex={r + 3} style={{ gridRow: r + 3 }}>
-          <div role="rowheader" aria-colindex={1} className="log-label" data-node={n.id}>
-            <b>n{n.id}</b> <span>{logRowRoleLabel(n, size.narrow)}</span>
+    );
+  };
+  const described = hovered === null ? isReading && focus.position : { row: hovered.row, slot: slots[0]! + hovered.column };
+  return (
+    <>
+      <div
+        ref={ref}
+        role="grid"
+        className="log-grid"
+        aria-label={`Log: ${t.entries} by nodes`}
+        aria-colcount={Math.max(log.last, slots.at(-1)!) + 1}
+        onFocus={({ target }) => setReading(target.matches(':focus-visible'))}
+        onBlur={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget) || setReading(false)}
+        onKeyDown={(event) => {
+          if (event.ctrlKey || event.metaKey || (event.key !== 'Enter' && event.key !== ' ')) return focus.onKeyDown(event);
+          event.preventDefault();
+          select(focus.position);
+        }}
+      >
+        <SlotHeaders frame={frame} layout={layout} />
+        {rows.map((node, row) => (
+          <div key={row} role="row" className="log-row" data-status={node?.status}>
+            <div role="rowheader" aria-colindex={1} className="unseen">
+              {node === null ? `${capitalize(t.chosen)} (global view)` : `n${node.id} ${nodeRoleLabel(node)}`}
+            </div>
+            {slots.map((slot, column) => renderCell(node?.id ?? null, row, slot, column))}
           </div>
-          {rowOf(log.rows[r]?.cells ?? [], r + 2, n.id)}
-          <CheckpointLabel row={log.rows[r]} offset={part.offset} count={part.count} />
-          {log.rows[r]?.endsEarlier === true && <EndsEarlierNote />}
-        </div>
-      ))}
+        ))}
+      </div>
+      {described && <CellReadout frame={frame} layout={layout} position={described} />}
+    </>
+  );
+}
+
+const REGION_DESCRIPTIONS = {
+  committed: 'At or below the commit index.',
+  window: 'Inside the window, so the leader may propose here.',
+  later: 'Beyond the window. The leader cannot propose here until the commit index advances.',
+} as const;
+
+/** The line under each heading tells whether the slot is committed, or inside the leader's window. */
+function SlotHeaders({ frame, layout }: SlotGridProps) {
+  const { log, slots, titleHeight, headerHeight } = layout;
+  const t = protocolUiTextsOf(frame.config);
+  return (
+    <div role="row">
+      <div role="columnheader" aria-colindex={1} className="unseen">
+        Node
+      </div>
+      {slots.map((slot, column) => {
+        const region = slot <= log.commitIndex ? 'committed' : slot <= log.windowEnd ? 'window' : 'later';
+        return (
+          <div
+            key={column}
+            role="columnheader"
+            className="log-number"
+            aria-colindex={slot + 1}
+            title={REGION_DESCRIPTIONS[region] + describeMembershipAtSlot(log, slot, t)}
+            data-region={region}
+            style={{ ...slotColumn(layout, slot), top: titleHeight, height: headerHeight - titleHeight }}
+            onClick={() => selectItem({ kind: 'slot', slot, node: null })}
+          >
+            <span className="unseen">{slot}</span>
+          </div>
+        );
+      })}
     </div>
   );
 }
 
-function EndsEarlierNote() {
+/** Covers the note below the rows with the description of a cell. */
+function CellReadout({ frame, layout, position: { row, slot } }: SlotGridProps & { readonly position: CellPosition }) {
+  const node = frame.nodes[row]?.id ?? null;
+  const cell = gridCellAt(layout.log, node, slot);
+  const checkpoint = cell.state === 'folded' && layout.disks[row]?.checkpoint;
   return (
-    <span className="log-ends-earlier" aria-hidden>
-      ← This log ends further left
-    </span>
+    <p className="log-readout" style={{ lineHeight: `${layout.noteHeight}px` }}>
+      {checkpoint && node !== null
+        ? describeCheckpoint(node, checkpoint, protocolUiTextsOf(frame.config))
+        : `${describeCell(frame, cell, node, slot)} ${cell.noop ? 'A no-op changes nothing.' : explainEntryText(cell.text)}`}
+    </p>
   );
-}
-
-function gridPositionOf(target: EventTarget): LogGridPosition | null {
-  const cell = (target as Element).closest<HTMLElement>('[data-slot]');
-  return cell === null ? null : { row: Number(cell.dataset['row']), slot: Number(cell.dataset['slot']) };
-}
-
-/** The cell at a grid position. Undefined for the header row and for slots that the view data does not include. */
-export function logCellAt({ log }: Frame, { row, slot }: LogGridPosition): LogCellViewModel | undefined {
-  return row === 1 ? log.truth[slot - log.first] : log.rows[row - 2]?.cells[slot - log.first];
 }

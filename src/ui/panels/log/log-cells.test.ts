@@ -3,16 +3,11 @@ import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import type { LogCellViewModel } from '../../../core/view/frame.ts';
-import { areCellsEqual } from './SlotGrid.tsx';
 import {
-  configurationStartSlots,
-  logRowRoleLabel,
   describeLogCell,
   describeMembershipAtSlot,
-  describeLogRow,
   describeGroundTruthCell,
   formatProposalWindow,
-  abbreviateEntry,
 } from '../../../core/view/describe-log.ts';
 import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/definition.ts';
 
@@ -38,9 +33,7 @@ describe('a cell', () => {
     );
   });
 
-  test('abbreviates a configuration to its member count, and lists the members in the description', () => {
-    expect(abbreviateEntry('{n1 n2 n3 n4 n6}')).toBe('{5 n}');
-    expect(abbreviateEntry('{n1 n2 n3 n4 n5 n6 n7}')).toBe('{7 n}');
+  test('lists the members of a configuration', () => {
     expect(describeLogCell(cell({ text: '{n1 n2 n4}' }), 13, 2, PAXOS_UI_STRINGS)).toContain(
       'voted for the configuration {n1 n2 n4} in ballot',
     );
@@ -54,25 +47,6 @@ describe('a cell', () => {
     expect(describeMembershipAtSlot({ members }, 8, PAXOS_UI_STRINGS)).toBe(' Members: n1, n2 and n3.');
     expect(describeMembershipAtSlot({ members }, 9, PAXOS_UI_STRINGS)).toBe(' Members: n1, n2 and n4 (since slot 9).');
     expect(describeMembershipAtSlot({}, 9, PAXOS_UI_STRINGS)).toBe('');
-    expect(configurationStartSlots({ members, first: 4, count: 8 })).toEqual([9]);
-    expect(configurationStartSlots({ members, first: 10, count: 8 })).toEqual([]);
-  });
-
-  test('truncates long text', () => {
-    expect(abbreviateEntry('x=82')).toBe('x=82');
-    expect(abbreviateEntry('x=27 if v0')).toBe('x=27…');
-  });
-
-  test('keeps the command count of a batch when truncated', () => {
-    expect(abbreviateEntry('x=97 +11')).toBe('x +11');
-    expect(abbreviateEntry('x=1 +2')).toBe('x +2');
-    expect(abbreviateEntry('y=5 if v3 +3')).toBe('y +3');
-  });
-
-  test('is compared by value', () => {
-    expect(areCellsEqual(cell({}), cell({}))).toBe(true);
-    expect(areCellsEqual(cell({}), cell({ state: 'chosen' }))).toBe(false);
-    expect(areCellsEqual(cell({}), cell({ ballot: null }))).toBe(false);
   });
 });
 
@@ -81,16 +55,7 @@ describe('a frame of a simulated world', () => {
   for (let i = 0; i < 1500; i++) world.step();
   const frame = buildViewFrame(world, { firstSlot: null, slots: 12 }, null, '');
 
-  test('describes the applied index of each row', () => {
-    for (const n of frame.nodes) expect(describeLogRow(n, frame.log)).toContain(`n${n.id} has applied up to slot ${n.appliedIndex}`);
-  });
-
   test('the window follows the commit index', () => {
     expect(formatProposalWindow(frame.log)).toBe(`window ${frame.log.commitIndex + 1}–${frame.log.windowEnd}`);
-  });
-
-  test('labels the leader', () => {
-    expect(frame.nodes.map((n) => logRowRoleLabel(n, false)).filter((w) => w === 'leader')).toHaveLength(1);
-    expect(logRowRoleLabel({ ...frame.nodes[0]!, status: 'crashed' }, false)).toBe('crashed');
   });
 });
