@@ -29,11 +29,21 @@ function drawInput(stream: RandomStream, { nodes, flights }: Frame): SimulationI
   return pickRandom(stream, inputs);
 }
 
+/** Drops a message that has just arrived, or moves the fsync slider. */
+async function touchWithRewind(page: HostTestPage, stream: RandomStream): Promise<void> {
+  const { event, board } = page.frame.frame;
+  const arrived = board?.step?.messages?.find(({ fate }) => fate === 'arrived');
+  const inputs: SimulationInput[] = [{ kind: 'set', field: 'syncMicros', value: pickRandom(stream, [100, 20_000, 100_000]) }];
+  if (arrived !== undefined) inputs.push({ kind: 'drop', flight: arrived.id });
+  await page.request('input', { input: pickRandom(stream, inputs), rewindFrom: event });
+}
+
 async function touch(page: HostTestPage, stream: RandomStream): Promise<void> {
-  const choice = randomBelow(stream, 10);
+  const choice = randomBelow(stream, 12);
   if (choice === 0) await page.request('undo');
   else if (choice === 1) await page.request('show-step', { to: 'previous' });
   else if (choice < 4) await page.request('run-script', { script: pickRandom(stream, SCRIPT_IDS) });
+  else if (choice < 6) await touchWithRewind(page, stream);
   else {
     const input = drawInput(stream, page.frame.frame);
     await page.request('input', { input }).then(

@@ -32,7 +32,7 @@ export const WRITE_END = caption('summary', () => ({
 
 export const LEADER_CRASH = caption('crash', ({ wasLeader }, context) =>
   wasLeader && !hasClaim(context, 'no-quorum')
-    ? 'It loses its memory, but keeps its disk. Nobody tells the other nodes, but nothing resets their timers now.'
+    ? 'It loses its memory, but keeps its disk. Nobody tells the other nodes, but it sends no more heartbeats.'
     : null,
 );
 

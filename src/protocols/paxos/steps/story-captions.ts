@@ -16,6 +16,7 @@ import {
   TIMEOUT,
   WRITE_END,
 } from '../../../core/steps/story/shared-captions.ts';
+import { nameOperation } from '../../../core/claims/parts.ts';
 
 const ELECTION: readonly Caption[] = [
   START,
@@ -69,9 +70,10 @@ const FAILOVER: readonly Caption[] = [
 const GAP: readonly Caption[] = [
   DOOMED_PROPOSAL,
   caption('dropped', (_claim, { slot }) => `Without them, the other nodes know nothing about slot ${slot}, and it cannot be chosen.`),
-  caption(
-    'gap',
-    ({ open }) => `The next command got through. But nodes apply the log in order, so slot ${open} is a gap that blocks all later slots.`,
+  caption('gap', ({ open }, { lastCommand }) =>
+    lastCommand === undefined
+      ? null
+      : `You have also sent ${nameOperation(lastCommand)}. Nodes apply the log in order, so slot ${open} is a gap that blocks all later slots.`,
   ),
   caption('crash', (claim, { node, slot }) =>
     claim.node === node ? `It would have sent slot ${slot} again. Now the next leader must close the gap.` : null,
