@@ -58,6 +58,7 @@ function hasNotableFuture({ shown, live, current: { journal } }: Timeline): bool
   if (later.some(({ script }) => script === undefined || script.role === 'touch' || (!script.isChapter && script.start >= shown.event)))
     return true;
   if (later.length > 0 || findRunningScript(journal, shown.event) !== undefined) return false;
+  if (shown.world.config.clients > 0) return true;
   return (['acknowledged', 'appliedUpTo', 'phase1', 'phase2', 'elections'] as const).some(
     (name) => live.counters[name] !== shown.counters[name],
   );

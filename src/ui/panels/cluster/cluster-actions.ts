@@ -1,19 +1,6 @@
 // Actions on a node, its disk or a message, for the inspector's buttons and the cluster diagram's context menu. An action that does not
 // apply is omitted, or disabled with a reason.
-import {
-  BatteryWarning,
-  Crown,
-  DatabaseZap,
-  Eraser,
-  FunnelX,
-  Gauge,
-  HardDriveDownload,
-  Play,
-  Scissors,
-  Snail,
-  Timer,
-  Vote,
-} from 'lucide-react';
+import { BatteryWarning, DatabaseZap, Eraser, FunnelX, Gauge, HardDriveDownload, Play, Scissors, Snail, Vote } from 'lucide-react';
 import type { MenuAction } from '../../kit/Menu.tsx';
 import { requestElection, sendRewindingInput, sendSimInput } from '../../state/actions.ts';
 import { canStartElection } from '../../../core/view/node-card.ts';
@@ -83,8 +70,6 @@ export function getNodeActions(node: NodeViewModel, frame: Frame): ActionGroups 
       ...(frame.nodes.length > 1 ? [changeSide(node, frame)] : []),
       clusterActionForCommand('isolate', id),
       ...(status === 'up' ? [sleep, clusterActionForCommand('crashWrite', id, 'danger')] : []),
-      electionTimer(node),
-      ...(canTakeOver(node, frame) ? [transfer(id)] : []),
     ],
   };
 }
@@ -126,36 +111,14 @@ function changeSide({ id }: NodeViewModel, { cuts, nodes }: Frame): MenuAction {
   };
 }
 
-const canTakeOver = (node: NodeViewModel, { leader }: Frame): boolean =>
-  leader !== null && leader.node !== node.id && node.status === 'up' && canStartElection(node);
-
-const transfer = (to: number): MenuAction => ({
-  label: 'Make it the leader',
-  icon: Crown,
-  sentence: 'The current leader transfers leadership to this node.',
-  needs: 'elections',
-  run: () => sendSimInput({ kind: 'transfer', to }),
-});
-
-const election = (node: NodeViewModel): MenuAction =>
-  disableUnlessElectable(node, {
+function election(node: NodeViewModel): MenuAction {
+  const action: MenuAction = {
     label: 'Start an election',
     icon: Vote,
     sentence: 'Forces an election, without a pre-vote.',
     needs: 'elections',
     run: () => requestElection(node.id),
-  });
-
-const electionTimer = (node: NodeViewModel): MenuAction =>
-  disableUnlessElectable(node, {
-    label: 'Fire its election timer',
-    icon: Timer,
-    sentence: 'The node times out now, with a pre-vote if that is on.',
-    needs: 'elections',
-    run: () => sendSimInput({ kind: 'election-timer', node: node.id }),
-  });
-
-function disableUnlessElectable(node: NodeViewModel, action: MenuAction): MenuAction {
+  };
   const { id, status, role } = node;
   if (status !== 'up') return disableAction(action, `n${id} is ${STATUS_LABELS[status]}.`);
   if (role === 'leader') return disableAction(action, `n${id} is already the leader.`);
