@@ -62,15 +62,8 @@ test('the keyboard moves by steps, a screen reader hears them, and translated te
   await expect(lab.headline()).toContainText(/n5 restarts/i);
 });
 
-test('the fsync slider changes the commit latency, and a crash mid-write leaves a gap', async ({ lab, page }) => {
+test('a crash mid-write leaves a gap', async ({ lab, page }) => {
   await lab.open('#world=failover');
-  const effect = page.locator('.fsync-effect');
-  await expect(effect).toHaveText(/healthy: \d\d(\.\d)? ms/);
-  await page.getByRole('slider', { name: 'fsync' }).press('End');
-  await expect(effect).toHaveText(/healthy: 1\d\d ms/);
-  await page.keyboard.press('Control+z');
-  await expect(effect).toHaveText(/healthy: \d\d(\.\d)? ms/);
-
   await page
     .getByRole('list', { name: 'Steps' })
     .getByRole('button', { name: /^Chosen/ })

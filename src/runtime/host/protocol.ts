@@ -255,6 +255,8 @@ export interface RunViewModel {
   /** True if another tab owns the run. */
   readonly readOnly: boolean;
   readonly canUndo: boolean;
+  /** Whether the run is an opening story. Engine 3 omits it. */
+  readonly isStory?: boolean;
   /** Number of user actions on all branches, excluding scripted inputs. */
   readonly acts: number;
   /** The error message, if the engine halted on an internal bug. */

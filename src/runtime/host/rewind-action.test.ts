@@ -4,6 +4,7 @@ import type { SimulationInput } from '../../core/sim/types.ts';
 import type { Step } from '../../core/view/board/step.ts';
 import type { EngineReplies, WriteTimeReport } from './protocol.ts';
 import { HostTestPage } from './testing.ts';
+import { openStory, pressNextUntil, storyOf } from './story-testing.ts';
 
 async function open(scenario: string, title = 'A write'): Promise<HostTestPage> {
   const page = await HostTestPage.open(undefined, { fallback: { title, scenario } });
@@ -132,4 +133,19 @@ it.each([1, 4, 9])('elects n1 at the first attempt in a new cluster of %i', asyn
   await page.request('open-config', { title: 'Resized', config: { ...page.frame.frame.config, nodes }, electsLeader: true });
   await runUntil(page, 'leader');
   expect(page.frame.frame.leader?.ballot.text).toBe('1.n1');
+});
+
+it.each(['story', 'raft-story'])('can finish %s after a replay at any step', { tags: ['slow'] }, async (id) => {
+  const stepCount = (await pressNextUntil(await openStory(id))).length;
+  for (let presses = 0; presses < stepCount; presses++) {
+    const page = await openStory(id);
+    for (let i = 0; i < presses; i++) await page.request('show-step', { to: 'next' });
+    const arrived = stepOf(page)?.messages?.find(({ fate, from, to }) => fate === 'arrived' && from !== to);
+    if (arrived !== undefined) await act(page, { kind: 'drop', flight: arrived.id });
+    const previewed = await preview(page, 100_000);
+    await act(page, setFsync(100_000));
+    if (previewed!.write === 'current') expect((await report(page)).time, `step ${presses}`).toEqual(previewed!.time);
+    await pressNextUntil(page);
+    expect([presses, storyOf(page).status, page.frame.frame.config.syncMicros]).toEqual([presses, 'finished', 100_000]);
+  }
 });

@@ -218,7 +218,7 @@ export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
 
 const clampToFrame = (frame: Frame, at: Micros): Micros => Math.max(frame.at, Math.min(at, frame.nextAt ?? at));
 
-function runFrame({ timeline: t, watch, recorder }: LiveRun): RunViewModel {
+function runFrame({ timeline: t, watch, recorder, isStory }: LiveRun): RunViewModel {
   return {
     id: recorder.id,
     token: recorder.store.token,
@@ -236,6 +236,7 @@ function runFrame({ timeline: t, watch, recorder }: LiveRun): RunViewModel {
     storage: recorder.state(),
     readOnly: recorder.readOnly,
     canUndo: t.lastAction().length > 0,
+    isStory,
     acts: t.userInputCount,
     halted: t.current.halt === null ? null : t.stopped(),
   };

@@ -33,7 +33,7 @@ export async function openResizedCluster(nodes: number): Promise<void> {
   const { frame, run, playing } = useRunState.getState();
   if (frame === null || run === null || nodes === frame.nodes.length) return;
   const config = resizeConfig(frame.config, nodes);
-  const isStory = frame.board?.story !== undefined;
+  const isStory = run.isStory === true;
   if (!(await (isStory ? restartStory(nodes) : openCluster(config, playing)))) return;
   const reset = SIZE_DEPENDENT_FIELDS.filter((name) => config[name] !== frame.config[name]).map((name) => `“${CONFIG_FIELDS[name].label}”`);
   const isKept = run.storage.kind === 'indexeddb';
