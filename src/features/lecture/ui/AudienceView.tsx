@@ -22,6 +22,7 @@ import './lecture.css';
 import { FittedText } from '../../../ui/kit/FittedText.tsx';
 import { ColoredText } from '../../../ui/panels/guided/ColoredText.tsx';
 import { QuestionCaption } from '../../../ui/panels/guided/QuestionCaption.tsx';
+import { SpeedControl } from '../../../ui/panels/transport/SpeedControls.tsx';
 
 export function AudienceView() {
   const frame = useRunState((s) => s.frame);
@@ -118,6 +119,7 @@ function LectureControls() {
       {hasBookmarks && (
         <IconButton icon={SkipForward} label="Skip to the next bookmark" variant="quiet" onClick={() => void skipToNextBookmark()} />
       )}
+      <SpeedControl isCompact />
       <span className="kit-spacer" />
       <IconButton icon={Code} label={showsRule ? 'Hide the rule' : 'Show the rule'} variant="quiet" onClick={toggleRule} />
       <IconButton icon={Expand} label="Full screen" keys="present" variant="quiet" onClick={() => void toggleFullScreen()} />
