@@ -1,6 +1,7 @@
 // Compares the displayed disks with what each protocol's own recovery reads from the simulated disks.
 import { describe, expect, it } from 'vitest';
 import type { Slot } from '../../base/index.ts';
+import { propertySeeds, USES_DEFAULT_SEEDS } from '../../base/seed-testing.ts';
 import { formatBallot, formatEntry, sameEntry } from '../../consensus/index.ts';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 import { beginDiskReplay, replayRecord } from '../../protocols/paxos/algorithm/recovery.ts';
@@ -78,6 +79,8 @@ function expectTrueDisks({ world, checks, event }: Moment, firstSlot: Slot | nul
       synced: cells.map(({ slot }) => synced.entryAt(slot)),
       chosen: isCrashed && cells.map(({ slot }) => synced.isChosen(slot)),
     });
+    const covered = disk.cells.filter((_, i) => log.first + i <= written.checkpoint);
+    expect(covered.filter(({ state, isDamaged }) => state === 'voted' && !isDamaged)).toEqual([]);
     return disk.cells;
   });
 }
@@ -85,14 +88,14 @@ function expectTrueDisks({ world, checks, event }: Moment, firstSlot: Slot | nul
 describe.each(['multi-paxos', 'raft'] as const)('the displayed disks of %s', (protocol) => {
   it('match the simulated disks under random faults', { tags: ['slow'] }, () => {
     const seen = new Set<string>();
-    for (let seed = 1; seed <= 20; seed++) {
+    for (const seed of propertySeeds(20)) {
       const { header, journal, events } = runFuzzSeed(seed, { protocol, switches: [], maxEvents: 1500 });
       for (const moment = Moment.first(header); moment.event < Math.min(events, 1500); moment.step(journal)) {
         if (moment.event % 5 !== 0) continue;
         for (const cell of expectTrueDisks(moment, null)) for (const mark of [cell.state, ...Object.keys(cell)]) seen.add(mark);
       }
     }
-    expect([...seen]).toEqual(expect.arrayContaining(['written', 'folded', 'replaced', 'lost', 'wasKnownChosen']));
+    if (USES_DEFAULT_SEEDS) expect([...seen]).toEqual(expect.arrayContaining(['written', 'folded', 'replaced', 'lost', 'wasKnownChosen']));
   });
 
   it('match in every part of a long log', () => {

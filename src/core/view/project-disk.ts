@@ -59,15 +59,28 @@ export function projectDiskContents(world: AnyWorld, n: AnySimNode, first: Slot,
     return { ...(isGap ? LOG_GAP_CELL : EMPTY_CELL), ...history };
   });
   const isPromiseSynced = promise?.ballot.text === synced.promise?.ballot.text && promise?.votedFor === synced.promise?.votedFor;
+  const checkpoint = scan.checkpoint ? toCheckpointContents(scan.checkpoint, scan.checkpoint.index !== synced.checkpoint?.index) : null;
   const contents = {
     syncedPromise: synced.promise,
     unsyncedPromise: isPromiseSynced ? null : promise,
-    checkpoint: scan.checkpoint ? toCheckpointContents(scan.checkpoint, scan.checkpoint.index !== synced.checkpoint?.index) : null,
+    checkpoint,
     firstSlot: scan.firstSlot,
     hasDamagedRecord: scan.hasDamagedRecord,
-    cells,
+    cells: checkpoint === null ? cells : withoutSupersededVotes(cells, checkpoint.index - first, checkpoint.isUnsynced),
   };
   return scan.isPartial ? withOlderRecords(world, n, contents) : contents;
+}
+
+/**
+ * A checkpoint supersedes the votes that it covers, even before they are truncated. Unless they are known to be chosen, they may differ from
+ * it. So they are shown as replaced while the checkpoint is unsynced, and as part of it afterwards.
+ */
+function withoutSupersededVotes(cells: readonly DiskCell[], lastCoveredColumn: number, isUnsynced: boolean): DiskCell[] {
+  const isSuperseded = (cell: DiskCell, column: number): boolean =>
+    column <= lastCoveredColumn && cell.state === 'voted' && !cell.isDamaged;
+  if (isUnsynced) return cells.map((cell, column) => (isSuperseded(cell, column) ? { ...CHECKPOINTED_CELL, replaced: cell } : cell));
+  const last = cells.findLastIndex(isSuperseded);
+  return cells.map((cell, column) => (column <= last ? CHECKPOINTED_CELL : cell));
 }
 
 /** Whatever the newest rows of a long disk do not mention was synced long ago, so the node's own view of it equals the disk. */

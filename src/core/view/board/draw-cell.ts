@@ -92,7 +92,7 @@ function drawValueAndBallot(box: CellBox, cell: LogCellViewModel, ballot: string
   ];
 }
 
-export interface CellOptions {
+interface CellOptions {
   readonly hidesBallot?: boolean;
   /** The ballot that first chose the cell's value. It colors a filled cell, so that a chosen value has one color in every row. */
   readonly chosenIn?: BallotViewModel | null;

@@ -55,7 +55,7 @@ function findDiskCondition({ step, colors: c }: BoardScene, { id, disk, status }
 
 export function drawFsync(box: CellBox, scene: BoardScene, node: NodeViewModel, contents: DiskContents): ImageShape[] {
   const { frame, colors: c, t } = scene;
-  const { sync, replay, syncMicros, battery, records, written, synced } = node.disk;
+  const { sync, replay, syncMicros, battery, records } = node.disk;
   if (replay !== undefined) {
     const label = { wordings: ['replaying', 'replay'], color: c.ok, isBold: true };
     return drawProgress(box, label, elapsedFraction(replay.began, replay.dueAt, t), c.ok);
@@ -72,7 +72,8 @@ export function drawFsync(box: CellBox, scene: BoardScene, node: NodeViewModel, 
   const plain = { wordings: [latency], color: c.ink2 };
   const condition = findDiskCondition(scene, node, contents);
   if (condition !== null) return drawLabels(small, condition, plain);
-  const waiting = written > synced ? { wordings: [`${written - synced} unsynced`, ''], color: c.ink2 } : null;
+  const hasDashedRecord = contents.unsyncedPromise !== null || contents.cells.some((cell) => cell.isUnsynced);
+  const waiting = hasDashedRecord ? { wordings: ['syncs later', ''], color: c.ink2 } : null;
   const slow = { wordings: [`slow: ${latency}`, latency], color: c.warn, isBold: true };
   return drawLabels(small, syncMicros >= slowMicros ? slow : plain, waiting);
 }

@@ -24,7 +24,7 @@ import { cellAt, chosenCellAt, shownCellAt } from './log-content.ts';
 import { slotColumn, type Column, type LogLayout } from './log-layout.ts';
 import { isRoutineStep, type Takeover } from './step.ts';
 
-/** The opacity of the entries that a new leader has not heard of. */
+/** The opacity of the entries that no promise reported to a new leader. */
 export const UNREPORTED_OPACITY = 0.6;
 
 export const cellBoxOf = ({ colors }: BoardScene, { text, minText, cellHeight }: LogLayout, w: number): CellBox => ({
@@ -96,7 +96,9 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
       if (hasReported && cell.state === 'empty' && isInReportedRange(takeover, slot))
         return drawPlaceholder(box, [`no ${terms.vote.singular}`, 'none']);
       const chosenIn = chosen.text === cell.text && !hides(scene, 'chosen') ? chosen.ballot : null;
-      return drawCell(box, cell, { hidesBallot: scene.hidesBallots === true, chosenIn });
+      const shapes = drawCell(box, cell, { hidesBallot: scene.hidesBallots === true, chosenIn });
+      const isUnreported = takeover !== undefined && (!hasReported || slot < takeover.firstSlot);
+      return isUnreported && shapes.length > 0 ? [makeGroupShape(0, 0, shapes, { opacity: UNREPORTED_OPACITY })] : shapes;
     }),
   );
   const endsEarlier = (disk.firstSlot ?? Infinity) < slots[0]! && entries.length === 0 && cells[0]!.state === 'empty';
@@ -106,7 +108,7 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
   const memory = { left: columns.memory.left + cellGap, width: columns.memory.width };
   return [
     ...drawNodeName(scene, layout, node),
-    makeGroupShape(0, 0, entries, takeover !== undefined && !hasReported ? { opacity: UNREPORTED_OPACITY } : {}),
+    makeGroupShape(0, 0, entries),
     ...place(memory, (box) => drawMemory(box, scene, node)),
     ...place(columns.promise, (box) => drawPromise(box, disk.syncedPromise, disk.unsyncedPromise)),
     ...(index === 0 ? [] : place(checkpointSpan(layout, cells), (box) => drawCheckpointBlock(box, titles, disk.checkpoint))),

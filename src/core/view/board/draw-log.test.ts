@@ -130,6 +130,10 @@ describe('a row', () => {
     expect(textsOf({ ...scene, frame: { ...scene.frame, nodes } })).toContain(text);
   });
 
+  it.each([/could return n\d to 1\.n1/, /y=2 was first chosen in 1\.n1/])('explains a mark of a failover with %s', (note) => {
+    expect(scenes.flatMap((scene) => textsOf(scene))).toContainEqual(expect.stringMatching(note));
+  });
+
   it('explains the common marks during the first write, and not again', () => {
     const marksOf = (shown: BoardScene[]): string[] =>
       shown.flatMap((scene) => explainNewMark(scene, drawBoardLog(scene, LAPTOP).log)[0]?.split(':')[0] ?? []);

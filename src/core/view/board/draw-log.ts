@@ -91,9 +91,10 @@ function wordTitle({ frame, step }: BoardScene): string[] {
   if (step?.takeover === undefined) return ['On disk'];
   const { leader, firstSlot, reports } = step.takeover;
   const terms = termsOf(frame.config);
-  const reported = `${capitalize(terms.vote.plural)} reported to n${leader}`;
+  const hasVotes = reports.some(({ votes }) => votes.length > 0);
+  const reported = `${hasVotes ? capitalize(terms.vote.plural) : `No ${terms.vote.plural}`} reported to n${leader}`;
   const range = `from ${nameRange(terms.slot, firstSlot)}`;
-  const faded = reports.length < frame.nodes.length ? ' (faded: not reported)' : '';
+  const faded = reports.length < frame.nodes.length || firstSlot > 1 ? ' (faded: not reported)' : '';
   return [`${reported}, ${range}${faded}`, `${reported}, ${range}`, `Reported to n${leader}, ${range}`, `Reported to n${leader}`];
 }
 

@@ -29,7 +29,7 @@ export function listLogMarks({ frame, colors }: BoardScene, { width, height, tex
         [drawCell(box, LOG_GAP_CELL), 'No entry, although the log continues'],
         [[makeGroupShape(0, 0, drawCell(box, vote), { opacity: UNREPORTED_OPACITY })], 'Not reported to the new leader'],
       ]
-    : [[drawCell(box, { ...EMPTY_CELL, replaced: vote }), 'Deleted as soon as fsync returns']];
+    : [];
   return [
     [drawPromise(box, { ballot: ballot!, ...(hasTerms && { votedFor: 1 }) }, null), promise],
     [drawCell(box, { ...vote, state: 'written' }), 'Dashed: written, but a crash could still erase it'],
@@ -43,6 +43,7 @@ export function listLogMarks({ frame, colors }: BoardScene, { width, height, tex
       'An unsynced entry, and the synced one that it replaces',
     ],
     [drawCell(box, { ...EMPTY_CELL, lost: vote }), 'Erased by a crash, or damaged'],
+    [drawCell(box, { ...EMPTY_CELL, replaced: vote }), 'Superseded as soon as fsync returns'],
     ...protocolMarks,
     [drawCheckpointBlock(box, ['up to 2'], checkpoint), `${capitalize(terms.checkpoint.withArticle)} with its keys and values`],
     [

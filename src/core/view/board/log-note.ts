@@ -5,9 +5,10 @@ import type { DiskCell } from '../disk-contents.ts';
 import { isKnownChosen } from '../labels.ts';
 import type { BoardScene } from './board-scene.ts';
 import { cellValueOf, listValueWordings } from './draw-cell.ts';
-import { shownCellAt } from './log-content.ts';
+import { cellAt, shownCellAt } from './log-content.ts';
 import type { LogLayout } from './log-layout.ts';
 import { isRoutineStep } from './step.ts';
+import { focusOfStep } from './board-frame.ts';
 
 /** The wordings of one note, from long to short. */
 type Note = readonly string[];
@@ -25,7 +26,12 @@ export function explainNewMark(scene: BoardScene, layout: LogLayout): Note {
   const askHint = scene.canAsk === true ? ['Select any cell, node or client to ask why.'] : [];
   const [crash, repair] = [explainCrash(scene, rows), explainRepair(scene, layout, rows)];
   // The marks of a crash last until the restart, so they come first only in a step about that node.
-  return (step === null ? (repair ?? crash) : (crash ?? repair)) ?? explainFirstWrite(scene, layout, rows.flat()) ?? askHint;
+  return (
+    (step === null ? (repair ?? crash) : (crash ?? repair)) ??
+    explainFirstWrite(scene, layout, rows.flat()) ??
+    explainNewBallot(scene, layout) ??
+    askHint
+  );
 }
 
 function explainCrash({ frame, step, hidesBallots }: BoardScene, rows: readonly DiskCell[][]): Note | null {
@@ -70,6 +76,24 @@ function explainRepair({ frame, step, hidesBallots }: BoardScene, { disks, log }
   return hasLearned
     ? [`${label}: the node learned this value from another node. It can sync it later.`, `${label}: learned from another node.`]
     : null;
+}
+
+/** Explains the marks that appear when a second ballot meets the records of an earlier one. */
+function explainNewBallot(scene: BoardScene, { disks, log }: LogLayout): Note | null {
+  const { frame, step } = scene;
+  if (scene.hidesBallots === true) return null;
+  const terms = termsOf(frame.config);
+  for (const [row, { id }] of frame.nodes.entries()) {
+    const [synced, unsynced] = [disks[row]!.syncedPromise?.ballot.text, disks[row]!.unsyncedPromise?.ballot.text];
+    if (synced && unsynced && synced !== unsynced) return [`Until ${unsynced} is synced, a crash could return n${id} to ${synced}.`];
+    for (const slot of focusOfStep(step)) {
+      const [cell, { text, ballot }] = [shownCellAt(scene, log, id, slot), cellAt(log, null, slot)];
+      if (!isKnownChosen(cell) || cell.text !== text || !ballot || !cell.ballot || cell.ballot.node === ballot.node) continue;
+      const origin = `first ${terms.choose.participle} in ${ballot.text}`;
+      return [`${cellValueOf(cell)} was ${origin}, so its filled cells keep that color.`, `Color: ${origin}.`];
+    }
+  }
+  return null;
 }
 
 /** The common marks appear one after another, from the first election to the first command. */
