@@ -289,10 +289,13 @@ export const CLIENT_CHECKS: Checks<keyof ClientClaims> = {
     const { node, by } = claim;
     const now = scene.eventOf({ events: claim.events.slice(-1) }, node);
     const confirmations = ['HeartbeatAck', 'AppendReply', 'LeaseGrant'];
-    now.ensureSupport(
-      claim,
-      ({ handled: m }) => m?.to === node && (isAbout(m.message, 'Request', claim) || confirmations.includes(m.message.type)),
-    );
+    now.ensureSupport(claim, ({ handled: m, before, after }) => {
+      if (m?.to !== node) return false;
+      // When a leader applies a membership change, it confirms its waiting reads again (rule Q2).
+      const hasChange = scene.run.choices.all().some(({ entry }) => entry.type === 'configuration');
+      const mayApplyChange = hasChange && after[node - 1]!.appliedIndex > before[node - 1]!.appliedIndex;
+      return isAbout(m.message, 'Request', claim) || confirmations.includes(m.message.type) || mayApplyChange;
+    });
     const { message } = now.ensureSent([claim.message], (m) => isAbout(m.message, 'Reply', claim))[0]!;
     ensure(message.type === 'Reply' && message.mode !== 'log', 'the read went through the log');
     ensureEqual(claim.isStale, message.mode === 'stale', 'stale');

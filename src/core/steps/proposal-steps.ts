@@ -274,6 +274,13 @@ function explainFalseQuorum(c: StepContext, round: Round): Claims {
   return nodes.length === 0 ? [] : [claim(c, 'not-on-disk', { ...round, nodes }, events)];
 }
 
+/** Whether a membership change is chosen in the round's slot, or in any slot that its leader has not applied. */
+function isChangeChosen({ world, checks }: StepContext, round: Round): boolean {
+  const first = Math.min(round.slot!, world.node(round.node).node.appliedIndex + 1);
+  for (let slot = first; slot <= checks.lastChosen(); slot++) if (checks.chosen(slot)?.entry.type === 'configuration') return true;
+  return false;
+}
+
 function explainQuorum(c: StepContext, round: Round): Claims {
   const { world, memory } = c;
   const { tally, replies, events } = findReplies(c, round);
@@ -283,12 +290,11 @@ function explainQuorum(c: StepContext, round: Round): Claims {
   );
   const news = obstructed.filter(({ missing: { node, reason } }) => reason === 'fsync' || memory.takeTopic(`absent ${node} ${reason}`));
   const absent = news.length > 0 ? obstructed : [];
-  const isChange = c.checks.chosen(round.slot!)?.entry.type === 'configuration';
   const isStable = !isUnsafeConfig(world.config) && memory.configurations.every((k) => k.slot === 0) && tally.electorates.length === 1;
   const acknowledged = claim(c, 'acknowledged', { ...round, tally, replies }, events);
   // The board shows who acknowledged. The sentence comes again only when the members have changed.
   const isNew = memory.takeIdea(`quorum of ${JSON.stringify(tally.electorates)}`) || memory.takeExpected(`catch-up ${round.node}`) !== null;
-  const overlap = idea(c, 'overlap', isNew && isStable && world.nodes.length > 1 && !isChange);
+  const overlap = idea(c, 'overlap', isNew && isStable && world.nodes.length > 1 && !isChangeChosen(c, round));
   return [
     isNew || absent.some(({ missing }) => missing.node === round.node) ? acknowledged : { ...acknowledged, isImplied: true },
     ...(overlap.length > 0 ? overlap : claimMissing(c, 'not-awaited', round, absent)),
