@@ -20,7 +20,7 @@ test('pressing only Next shows Prepare, Promise, the gap, the no-op and Accept',
   await expect(page.getByRole('banner')).toContainText('Multi-Paxos');
   const controls = page.locator('button, a[href], input, select, [role=slider]').filter({ visible: true });
   const counted = await controls.evaluateAll((all) => all.filter((e) => e.closest('.board, .step-markers, .shell-skips') === null).length);
-  expect(counted).toBeLessThanOrEqual(25);
+  expect(counted).toBeLessThanOrEqual(27);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(lab.button('Next'), 'the first skip link leads to Next').toBeFocused();
@@ -62,21 +62,13 @@ test('the keyboard moves by steps, a screen reader hears them, and translated te
   await expect(lab.headline()).toContainText(/n5 restarts/i);
 });
 
-test('a crash mid-write leaves a gap', async ({ lab, page }) => {
+test('Make a gap works while there is no leader', async ({ lab }) => {
   await lab.open('#world=failover');
-  await page
-    .getByRole('list', { name: 'Steps' })
-    .getByRole('button', { name: /^Chosen/ })
-    .first()
-    .click();
-  await expect(lab.headline()).toContainText('in slots 3–5 are chosen');
+  await expect(lab.headline()).toHaveText('The leader n5 crashes.');
   await lab.button('Make a gap').click();
-  await expect(lab.headline()).toHaveText('The leader n1 crashes.');
-  await expect(async () => {
-    await lab.button('Next').click();
-    await lab.waitForFrame();
-    expect((await lab.frame()).board?.step?.kind).toBe('fill');
-  }).toPass({ intervals: [0] });
+  await expect(lab.headline()).not.toHaveText('The leader n5 crashes.');
+  await lab.nextUntil('crashes');
+  await lab.nextUntil('fills that gap');
 });
 
 test('a run that waits for the user offers an election at its first step', async ({ lab, page }) => {

@@ -27,7 +27,7 @@ test('playback, crashes, the log, events, the inspector and drawers work by touc
     await expect.poll(async () => (await lab.digest()).event).toBeGreaterThan(afterFirstStep);
   });
 
-  await test.step('crash the leader with the suggested action', async () => {
+  await test.step('crash the leader from the action bar', async () => {
     await page.getByRole('group', { name: 'Try it' }).getByRole('button', { name: 'Crash the leader' }).tap();
     await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
     await lab.until('leader n2 or leader n3');

@@ -49,7 +49,7 @@ test('a lecture is prepared and saved, and then presented in two windows with a 
   });
 
   await test.step('after an experiment, the lecture returns to the prepared run', async () => {
-    await lecturer.button('Restart').click();
+    await lecturer.button(/^Restart n/).click();
     await expect(caption).toContainText('n5 restarts');
     await notes.getByRole('button', { name: 'Skip to the next bookmark' }).click();
     await expect(caption).toHaveText(TIMEOUT.title);
