@@ -26,7 +26,7 @@ export function NodeCountControl() {
         disabled={count <= 1}
         onClick={() => commitSoon(Math.min(count - 1, MAX_INITIAL_NODES))}
       />
-      <b aria-live="polite">{count}</b>
+      <b>{count}</b>
       <ToolButton {...common} icon={Plus} label="More nodes" disabled={count >= MAX_INITIAL_NODES} onClick={() => commitSoon(count + 1)} />
     </div>
   );

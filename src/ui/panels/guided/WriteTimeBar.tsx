@@ -8,6 +8,7 @@ import { useIsHiddenByQuestion } from '../../state/open-question.ts';
 import { currentBranchKey, useRunState, type RunState } from '../../state/run-state.ts';
 import { coalesceCalls } from '../../state/throttle.ts';
 import type { FsyncDraft } from './FsyncControl.tsx';
+import { Status } from '../../kit/Status.tsx';
 
 /** A busy cluster completes writes faster than anyone can read their times. */
 const PLAYBACK_REFRESH_MS = 700;
@@ -77,12 +78,14 @@ export function WriteTimeBar({ draft }: { readonly draft: FsyncDraft | null }) {
   const { write, time, previousMicros } = report;
   const { label, previous, description } = WRITE_TEXTS[write];
   const parts = time?.parts ? roundParts(time.totalMicros, time.parts).filter(([name, micros]) => name !== 'other' || micros > 0) : [];
+  // Screen readers hear the effect of a change, but not every write of a busy cluster.
+  const Summary = write === 'last' ? 'p' : Status;
   return (
     <>
-      <p title={description} aria-live={draft === null ? 'off' : 'polite'} aria-atomic>
+      <Summary title={description}>
         {label} <b>{time === null ? 'keeps waiting' : `${write === 'next' ? 'about ' : ''}${roundLike(time.totalMicros) / 1000} ms`}</b>
         {previousMicros !== null && ` (${previous} ${roundLike(previousMicros) / 1000} ms)`}
-      </p>
+      </Summary>
       <p className="write-parts">
         {parts.map(([name, micros]) => (
           <span key={name} data-time={name} style={{ flexGrow: micros }} title={PART_DESCRIPTIONS[name]}>
