@@ -1,4 +1,4 @@
-// Facts about a node that its card and its menu share.
+// Facts about a node that the board and its menu share.
 import type { NodeViewModel } from './frame.ts';
 
 /** Returns the role or status label shown next to the node's name. */

@@ -66,7 +66,7 @@ export function toStepMessage({ id, from, to, label, ballot, answer, arrivesAt, 
 }
 
 /** Returns the messages that matter: the step's, or else all in flight except heartbeats. */
-export function namedMessages({ frame, step }: Pick<BoardScene, 'frame' | 'step'>): readonly StepMessage[] {
+function namedMessages({ frame, step }: Pick<BoardScene, 'frame' | 'step'>): readonly StepMessage[] {
   const all = step === null ? frame.flights.filter(({ shape }) => shape !== 'heartbeat').map(toStepMessage) : (step.messages ?? []);
   return all.filter(({ from, to }) => from !== to);
 }

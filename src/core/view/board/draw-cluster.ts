@@ -2,13 +2,13 @@
 import type { Address } from '../../../base/index.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
-import { layOutCluster, overlapsAny, type ClusterLayout } from './cluster-layout.ts';
+import { layOutCluster, type ClusterLayout } from './cluster-layout.ts';
 import { drawClients } from './draw-clients.ts';
 import { drawCounts, drawCuts, drawLinks, MAX_TOKENS } from './draw-flows.ts';
 import { drawGroupCaptions, drawPartition, drawQuorums, listGroupNotes } from './draw-groups.ts';
 import { drawMessages } from './draw-messages.ts';
 import { drawHalos, drawNode } from './draw-node.ts';
-import { drawNote, placeNotes } from './draw-notes.ts';
+import { drawNote, placeNotes, uncoverNotes } from './draw-notes.ts';
 import { placeTokens, type MessageToken } from './message-tokens.ts';
 import { listNodeNotes } from './node-notes.ts';
 
@@ -31,10 +31,11 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
   const tokens = placeTokens(scene, layout, showsCounts);
   const messages = drawMessages(scene, layout, tokens);
   const notes = frame.nodes.flatMap((node) => listNodeNotes(scene, node, isAlone).map((note) => [node.id, note] as const));
-  // Notes make room only for tokens that stay still. A note under a passing label is left out, so that no part of it shows.
+  // Notes make room only for tokens that stay still.
   const still = tokens.filter(({ flight }) => flight === undefined || scene.isPrinted === true).map(({ box }) => box);
   const placed = placeNotes(layout, [...notes, ...listGroupNotes(scene)], still);
   const labelBoxes = tokens.filter(({ label }) => label !== null).map(({ box }) => box);
+  const visibleNotes = uncoverNotes(layout, placed, labelBoxes);
   const clients = drawClients(scene, layout);
   const layers = [
     [...drawPartition(scene, layout), ...drawHalos(scene, layout), ...drawQuorums(scene, layout)],
@@ -42,8 +43,8 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
     [...counts.lines, ...messages.lines],
     frame.nodes.map((node) => drawNode(scene, layout, node)),
     clients.shapes,
-    placed.filter(({ box }) => !overlapsAny({ ...box, h: box.h / 2 }, labelBoxes)).flatMap((note) => drawNote(scene.colors, layout, note)),
-    drawGroupCaptions(scene, layout, [...still, ...placed.map(({ box }) => box)]),
+    visibleNotes.flatMap((note) => drawNote(scene.colors, layout, note)),
+    drawGroupCaptions(scene, layout, [...still, ...[...placed, ...visibleNotes].map(({ box }) => box)]),
     [...counts.tokens, ...messages.tokens],
   ];
   return {

@@ -16,6 +16,7 @@ import {
 import { NOTE_KINDS, type NodeNote } from './node-notes.ts';
 
 export interface PlacedNote {
+  readonly node: Point;
   readonly note: NodeNote;
   readonly wording: string;
   readonly box: CenteredBox;
@@ -55,7 +56,7 @@ function placeNote(layout: ClusterLayout, node: Point, note: NodeNote, taken: re
       if (w > text * MAX_WIDTH[layout.isCompact ? 'compact' : 'full'] && wording !== note.wordings.at(-1)) continue;
       const places = listPlaces(layout, node, w, isOutside);
       const box = places.find((place) => !overlapsAny(place, taken) && !coversNodeOrClients(layout, place) && isNearestNode(place));
-      if (box !== undefined) return { note, wording, box };
+      if (box !== undefined) return { node, note, wording, box };
     }
   return null;
 }
@@ -75,6 +76,19 @@ export function placeNotes(
     taken.push(found.box);
   }
   return placed;
+}
+
+/** Takes the notes out from under passing labels. A role or a promise finds another place meanwhile, and any other note is left out. */
+export function uncoverNotes(layout: ClusterLayout, placed: readonly PlacedNote[], labels: readonly CenteredBox[]): PlacedNote[] {
+  const isCovered = ({ box }: PlacedNote): boolean => overlapsAny({ ...box, h: box.h / 2 }, labels);
+  const isEssential = ({ note }: PlacedNote): boolean => note.kind === 'role' || note.kind === 'promise';
+  const boxesOf = (notes: readonly PlacedNote[]): CenteredBox[] => notes.map(({ box }) => box);
+  const essential = placed.filter((item) => isEssential(item) && !isCovered(item));
+  for (const { node, note } of placed.filter((item) => isEssential(item) && isCovered(item))) {
+    const moved = placeNote(layout, node, note, [...labels, ...boxesOf(essential)]);
+    if (moved !== null) essential.push(moved);
+  }
+  return [...essential, ...placed.filter((item) => !isEssential(item) && !isCovered(item) && !overlapsAny(item.box, boxesOf(essential)))];
 }
 
 export function drawNote(c: ThemeColors, { text, smallText }: ClusterLayout, { note, wording, box }: PlacedNote): ImageShape[] {

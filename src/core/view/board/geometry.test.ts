@@ -66,6 +66,10 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
   const labels = tokens.filter(({ label }) => label !== null);
   const problems: string[] = [];
   for (const fact of factsOfStep(scene.step!)) if (!hasFact(listTexts(shapes), fact)) problems.push(`${fact} is missing`);
+  const notes = texts.filter((text) => labels.every(({ box }) => distanceToBox(text, box) > 0));
+  for (const { id, role, ballot } of scene.frame.nodes)
+    if (role !== 'follower' && !hasFact(notes, ballot!.text) && !notes.some(({ text }) => text.endsWith(`term ${ballot!.round}`)))
+      problems.push(`the ballot of n${id} is missing`);
   const subjects = tokens.filter(({ isSubject }) => isSubject);
   const isComplete = subjects.some(({ message, box }) => {
     const inside = texts.filter((text) => distanceToBox(text, box) === 0 && text.w <= box.w);

@@ -39,7 +39,7 @@ const MAX_FAN = 2;
 const MIN_TRAVEL = 1.5;
 
 /** The cost of a track is its bend plus these penalties. */
-const PENALTIES = { lessClearance: 0.45, shortTravel: 0.6, crossesNode: 2 } as const;
+const PENALTIES = { lessClearance: 0.12, shortTravel: 0.25, crossesNode: 2 } as const;
 
 const tracksOf = memoizeByObject((_: ClusterLayout) => new Map<string, Track>());
 
