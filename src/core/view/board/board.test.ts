@@ -146,11 +146,24 @@ describe('the details of the cluster', () => {
     ['elected', ['leader, ballot 2.n2'], 'Not synced: y=2.'],
     ['crash', ['crashed'], 'Lost in the crash: y=2.'],
     ['campaign', ['timer ran out'], 'The previous timer of n2 has just run out.'],
-    // The new leader's cell already shows its unsynced vote in the new ballot.
-    ['elected', ['n2 n3 stored slot 2', 'n2 n3 elected n2'], 'In both quorums: n2 and n3.'],
   ] as const)('draws and describes the step %s', (kind, texts, sentence) => {
     expect(drawnTexts(sceneOf(kind))).toEqual(expect.arrayContaining([...texts]));
     expect(describeBoard(sceneOf(kind), 'cluster').join(' ')).toContain(sentence);
+  });
+
+  it('shows the overlap of the quorums only if a voter lacks the chosen value', () => {
+    const electedAfter = (fault: string): BoardScene => {
+      const write = `timeout n1\nrun until leader n1\n${fault}\ncommand x=1 to n1\nrun until acknowledged 1\ncrash n1`;
+      const failover = openSteppedScenario(`cluster 3 clients=0 pre-vote=no\n${write}\ntimeout n2\nrun until leader n2`);
+      return sceneAt(
+        failover,
+        failover.index.upTo({ event: failover.start, index: 9 }, 9).findLast(({ kind }) => kind === 'elected')!,
+      );
+    };
+    const scene = electedAfter('cut n1 -> n3');
+    expect(drawnTexts(scene)).toEqual(expect.arrayContaining(['n1 n2 stored slot 1', 'n2 n3 elected n2', 'in both quorums']));
+    expect(describeBoard(scene, 'cluster')).toContain('In both quorums: n2.');
+    expect(drawnTexts(electedAfter('')).join()).not.toMatch(/stored|both/);
   });
 
   it('keeps the ballot’s number if there is no room for its name', () => {

@@ -35,9 +35,10 @@ function findQuorumOverlap(scene: Pick<BoardScene, 'frame' | 'step' | 'hidden'>)
   const earlier = frame.board?.earlierQuorum;
   if (!elected || !leader || !earlier || elected.tally.nodes.length === 0 || hides(scene, 'quorums')) return null;
   const voters = elected.tally.nodes;
-  const holders = earlier.nodes.length === frame.nodes.length ? 'All nodes' : listNodes(earlier.nodes);
+  // The overlap explains nothing if every voter has stored the value.
+  if (voters.every((node) => earlier.nodes.includes(node))) return null;
   const quorums = [
-    { ...earlier, text: `${holders} stored ${protocolUiTextsOf(frame.config).slot} ${earlier.slot}` },
+    { ...earlier, text: `${listNodes(earlier.nodes)} stored ${protocolUiTextsOf(frame.config).slot} ${earlier.slot}` },
     { nodes: voters, ballot: leader.ballot, text: `${listNodes(voters)} elected n${leader.id}` },
   ];
   return { quorums, both: voters.filter((node) => earlier.nodes.includes(node)) };

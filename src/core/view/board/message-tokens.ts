@@ -90,9 +90,12 @@ function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
     });
   }
   const isRecent = step !== null && t - step.at < frame.config.heartbeatMicros + 2 * maxLinkDelay(frame.config);
+  // Once a new leader's proposals are on their way, they take the place of the promises, which the log still lists.
+  const hasProposed = (step?.takeover?.proposals.length ?? 0) > 0 && !hidesNewest && scene.isPrinted !== true;
   for (const message of isRecent ? subjects.values() : []) {
     const isReceiverDown = frame.nodes.some((node) => node.id === message.to && isNodeDown(node));
     const mayBeMissing = message.isLostInTransit === true || isReceiverDown || isCut(message) || frame.flightCount > frame.flights.length;
+    if (message.fate === 'arrived' && hasProposed) continue;
     if (message.fate === 'late' || (message.fate === 'sent' && mayBeMissing)) continue;
     const progress = message.fate === 'lost' && !isReceiverDown ? LOST_PROGRESS : 1;
     visible.push({ message, flight: undefined, isSubject: true, progress, opacity: restingOpacity(scene, step!, message) });
@@ -110,10 +113,10 @@ function toLabeledToken(scene: BoardScene, layout: ClusterLayout, visible: Visib
 const isResting = ({ flight, message }: VisibleMessage): boolean => flight === undefined && message.fate !== 'sent';
 
 /**
- * Sorts the tokens by their claim to a label: those that the step sends, those that rest, and the others. Of a broadcast, the label goes
- * to a message with room to travel, and then to the first to arrive, which the next step is usually about.
+ * Sorts the tokens by their claim to a label: those that the step sends, those that rest, those about its slots, and the others. Of a
+ * broadcast, the label goes to a message with room to travel, and then to the first to arrive, which the next step is usually about.
  */
-function sortByPriority({ frame, traffic }: BoardScene, tokens: readonly LabeledToken[]): LabeledToken[] {
+function sortByPriority({ frame, step, traffic }: BoardScene, tokens: readonly LabeledToken[]): LabeledToken[] {
   const keysOf = memoizeByObject((token: LabeledToken): number[] => {
     const { flight, message, isSubject, track } = token;
     const isFutile = flight?.lostAt !== undefined || frame.nodes.some((node) => node.id === message.to && isNodeDown(node));
@@ -121,7 +124,8 @@ function sortByPriority({ frame, traffic }: BoardScene, tokens: readonly Labeled
     if (isResting(token)) return [1, -message.arrivesAt, 0, 0, 0];
     // Without steps, no token rests. The last to arrive then keeps the label for the whole flight.
     const arrival = message.arrivesAt * (traffic === undefined ? 1 : -1);
-    return [isSubject ? 0 : 2, isSubject ? 0 : (flight?.sentAt ?? 0), Number(isFutile), Number(!track.isDirect), arrival];
+    const isInFocus = flight !== undefined && step?.slots?.includes(flight.slot) === true;
+    return [isSubject ? 0 : isInFocus ? 2 : 3, isSubject ? 0 : (flight?.sentAt ?? 0), Number(isFutile), Number(!track.isDirect), arrival];
   });
   const compare = (a: LabeledToken, b: LabeledToken): number => keysOf(a).reduce((order, key, i) => order || key - keysOf(b)[i]!, 0);
   return tokens.toSorted((a, b) => compare(a, b) || a.message.id - b.message.id);

@@ -32,9 +32,10 @@ const SEGMENTS = 48;
 const BENDS = [0, 0.12, 0.25, 0.4, 0.55, 0.7, 0.85, 1, 1.2];
 /** Sizes in multiples of the text size. */
 export const DISC_SIZE = 1.35;
-export const DOT_SIZE = 0.6;
+export const DOT_SIZE = 0.75;
 const ARROWHEAD_ROOM = 0.9;
 const MIN_CLEARANCE = 0.3;
+const MIN_HEIGHT_FOR_NOTES = 20;
 const MAX_FAN = 2;
 const MIN_TRAVEL = 1.5;
 
@@ -60,10 +61,10 @@ function curveThrough(from: Point, via: Point, to: Point): Point[] {
 }
 
 /** Returns the places that a label avoids: the first note of each node, and the middle of a triangle, so that two labels fit side by side. */
-function listReservedBoxes({ nodes, center, radius, text, isCompact }: ClusterLayout, ends: readonly Point[]): CenteredBox[] {
+function listReservedBoxes({ nodes, center, radius, text, height }: ClusterLayout, ends: readonly Point[]): CenteredBox[] {
   const top = nodes.get(1)!;
   if (nodes.size === 3 && ends.length === 2 && ends.includes(top)) return [{ ...center, w: text * 0.3, h: 2 * (center.y - top.y) }];
-  if (isCompact || nodes.size > 5 || nodes.size <= 3) return [];
+  if (height < text * MIN_HEIGHT_FOR_NOTES || nodes.size > 5 || nodes.size <= 3) return [];
   const [h, upper] = [text * NOTE_HEIGHT, [...nodes.values()].filter(({ y }) => y < center.y)];
   return upper.map(({ x, y }) => ({ x, y: y - radius - h / 2, w: text * 9, h }));
 }
