@@ -58,7 +58,9 @@ function placeNote(layout: ClusterLayout, node: Point, note: NodeNote, taken: re
       const box = places.find((place) => !overlapsAny(place, taken) && !coversNodeOrClients(layout, place) && isNearestNode(place));
       if (box !== undefined) return { node, note, wording, box };
     }
-  return null;
+  // A candidate's dots go before its ballot.
+  const { dots, ...withoutDots } = note;
+  return dots === undefined ? null : placeNote(layout, node, withoutDots, taken);
 }
 
 /** No note covers `labels`. A note without room is left out. */

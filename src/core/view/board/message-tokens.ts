@@ -74,8 +74,9 @@ function listVisibleMessages(scene: BoardScene): VisibleMessage[] {
   for (const flight of frame.flights) {
     const subject = subjects.get(flight.id);
     subjects.delete(flight.id);
+    const isWithheld = flight.sentBy === frame.event - 1 && (hidesNewest || (isAtStep && flight.shape === 'heartbeat'));
     const isLeftOutOfPrint = scene.isPrinted === true && (step !== null || flight.shape === 'heartbeat');
-    if (subject === undefined && (isLeftOutOfPrint || (hidesNewest && flight.sentBy === frame.event - 1))) continue;
+    if (subject === undefined && (isLeftOutOfPrint || isWithheld)) continue;
     const isUncounted =
       subject === undefined ? step?.takeover !== undefined && flight.content?.detail?.kind === 'votes' : subject.fate === 'late';
     // Paper cannot show the loss when it happens.
