@@ -12,6 +12,8 @@ import { hasRole, knownEntryOf, summarize, viewNode, type NodeSummary } from './
 
 export interface Message extends Pick<AnyInFlightMessage, 'id' | 'from' | 'to' | 'message' | 'fate' | 'copyOf'> {
   readonly sentIn: EventNumber;
+  /** The first schedule, and one for each input that has changed it. */
+  readonly schedules: Pick<AnyInFlightMessage, 'arrivesAt' | 'fate'>[];
   /** The event in which its receiver handles it, which can be later than its arrival. */
   handledIn: EventNumber | null;
   loss: { readonly event: EventNumber; readonly why: 'loss' | 'cut' | 'standing-loss' | 'down' | 'hand' } | null;
@@ -104,6 +106,7 @@ export class RunRecord {
     if (happening.kind === 'lose') this.messages.get(happening.flight.id)!.loss = { event: number, why: happening.why };
     if (input?.kind === 'drop') this.messages.get(input.flight)!.loss = { event: number, why: 'hand' };
     const messages = record.sent.filter((flight) => !this.messages.has(flight.id)).map((flight) => this.addMessage(flight, number));
+    for (const { id, arrivesAt, fate } of record.sent) this.messages.get(id)!.schedules.push({ arrivesAt, fate });
     const after = world.nodes.map((n, i) => (n.id === actor || input !== null ? summarize(n) : before[i]!));
     const isNode = actor >= 1 && actor <= world.nodes.length;
     if (isNode) this.choices.observe(actor, record.written, number);
@@ -124,7 +127,18 @@ export class RunRecord {
   }
 
   private addMessage({ id, from, to, message, fate, copyOf }: AnyInFlightMessage, sentIn: EventNumber): Message {
-    const added: Message = { id, from, to, message, fate, ...(copyOf !== undefined && { copyOf }), sentIn, handledIn: null, loss: null };
+    const added: Message = {
+      id,
+      from,
+      to,
+      message,
+      fate,
+      ...(copyOf !== undefined && { copyOf }),
+      sentIn,
+      schedules: [],
+      handledIn: null,
+      loss: null,
+    };
     this.messages.set(id, added);
     const link = this.links.get(`${from} ${to}`) ?? [];
     link.push(added);

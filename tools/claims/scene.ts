@@ -4,6 +4,7 @@ import type { Claim, ClaimKind } from '../../src/core/claims/claim.ts';
 import type { ClientCommand, Electorate, MessageRef, SlotEntry, SlotVote, Tally } from '../../src/core/claims/parts.ts';
 import type { WorldConfig } from '../../src/core/sim/config.ts';
 import type { AnyMessage } from '../../src/core/sim/events.ts';
+import { messageContentOf } from '../../src/core/sim/messages/table.ts';
 import type { AnyWorld } from '../../src/core/sim/world.ts';
 import type { Ballot } from '../../src/consensus/ballot.ts';
 import { voteInRecord, type Proposal } from './choices.ts';
@@ -142,6 +143,11 @@ export class Scene {
     const { from, to, message, fate, loss } = found;
     const actual = [from, to, typeOf(message), ballotOf(message), slotOf(message)];
     ensureEqual([ref.from, ref.to, ref.type, ref.ballot, ref.slot], actual, `message ${ref.id}`);
+    ensureEqual(ref.content, messageContentOf(message), `the label of message ${ref.id}`);
+    const isScheduled = found.schedules.some(
+      (s) => s.arrivesAt === ref.arrivesAt && (s.fate !== 'arrive') === (ref.isLostInTransit === true),
+    );
+    ensure(isScheduled, `message ${ref.id} has another schedule`);
     if (ref.isDropped === true) ensure(fate === 'standing-loss' || loss?.why === 'standing-loss', 'no standing loss drops the message');
     else ensure(fate !== 'standing-loss' || this.actionsOn(found).length > 0, 'a standing loss drops the message');
     return found;

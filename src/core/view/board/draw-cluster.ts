@@ -9,7 +9,7 @@ import { drawGroupCaptions, drawPartition, drawQuorums, listGroupNotes } from '.
 import { drawMessages } from './draw-messages.ts';
 import { drawHalos, drawNode } from './draw-node.ts';
 import { drawNote, placeNotes, uncoverNotes } from './draw-notes.ts';
-import { placeTokens, type MessageToken } from './message-tokens.ts';
+import { placeTokens, placeTooltip, type MessageToken } from './message-tokens.ts';
 import { listNodeNotes } from './node-notes.ts';
 
 export interface BoardCluster {
@@ -46,6 +46,7 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
     visibleNotes.flatMap((note) => drawNote(scene.colors, layout, note)),
     drawGroupCaptions(scene, layout, [...still, ...[...placed, ...visibleNotes].map(({ box }) => box)]),
     [...counts.tokens, ...messages.tokens],
+    drawMessages(scene, layout, placeTooltip(scene, layout, tokens)).tokens,
   ];
   return {
     shapes: layers.map((shapes) => makeGroupShape(0, 0, shapes)),

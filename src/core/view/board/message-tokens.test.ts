@@ -7,7 +7,7 @@ import { distanceBetween, distanceToBox, layOutCluster } from './cluster-layout.
 import { openFailover, sceneAtPosition, scenesOfSteps } from './cluster-testing.ts';
 import { drawBoardCluster } from './draw-cluster.ts';
 import { drawCounts, explainMessageCounts } from './draw-flows.ts';
-import type { MessageToken } from './message-tokens.ts';
+import { placeTooltip, type MessageToken } from './message-tokens.ts';
 
 const AREA = { width: 575, height: 390, text: 14 };
 const tokensOf = (scene: BoardScene): readonly MessageToken[] => drawBoardCluster(scene, AREA).tokens;
@@ -87,7 +87,9 @@ describe('the traffic of nine nodes', () => {
     const flights = [accept(1), accept(2), accept(3)];
     const boxes = tokensOf(sceneWith(flights, 50)).map(({ box }) => box);
     for (const box of boxes) expect(boxes.filter((other) => distanceToBox(box, other) === 0)).toEqual([box]);
-    expect(labelsOf(sceneWith(flights, 50, { pointedFlight: 3 }))).toEqual(['Accept 1', 'Accept 3']);
+    const pointing = sceneWith(flights, 50, { pointedFlight: 3 });
+    expect(tokensOf(pointing).map(({ box }) => box)).toEqual(boxes);
+    expect(placeTooltip(pointing, layOutCluster(AREA, 9), tokensOf(pointing))).toMatchObject([{ label: { lines: ['Accept 3'] } }]);
   });
 
   it('becomes a count for each direction of a link when it is too fast or too much', () => {

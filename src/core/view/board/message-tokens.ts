@@ -207,10 +207,15 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
   for (const item of visible)
     if (!hasFaded(item) && !labeled.some(({ message }) => message === item.message))
       small.push(toSmallToken(layout, item, [...labeled, ...small]));
-  // Pointing at a disc opens its label in place, and moves no other token.
-  const pointed = small.find(({ message }) => message.id === scene.traffic?.pointedFlight);
-  if (pointed === undefined) return [...small, ...labeled];
+  return [...small, ...labeled];
+}
+
+/** Returns a label beside the disc or dot that the user points at. It moves no token. */
+export function placeTooltip(scene: BoardScene, layout: ClusterLayout, tokens: readonly MessageToken[]): MessageToken[] {
+  const pointed = tokens.find(({ message, label }) => message.id === scene.traffic?.pointedFlight && label === null);
+  if (pointed === undefined) return [];
   const label = buildMessageLabel(scene, layout, pointed.message);
-  const opened = { ...pointed, label, box: keepInArea({ ...pointed.box, w: label.w, h: label.h }, layout) };
-  return [...small.filter((token) => token !== pointed), ...labeled, opened];
+  const { x, y, h } = padBox(pointed.box, layout.text * 0.2);
+  const offset = ((y < layout.center.y ? 1 : -1) * (h + label.h)) / 2;
+  return [{ ...pointed, label, box: keepInArea({ x, y: y + offset, w: label.w, h: label.h }, layout) }];
 }
