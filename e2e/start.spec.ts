@@ -10,12 +10,12 @@ test('the cluster plays automatically on load', { tag: '@soak' }, async ({ lab }
   await expect.poll(async () => (await lab.frame()).at).toBeGreaterThan(first.at);
 });
 
-test('the first screen shows a playing cluster, one suggestion, and no modal dialog', { tag: '@smoke' }, async ({ lab, page }) => {
+test('the first screen shows a playing cluster, the action bar, and no modal dialog', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.open();
   await expect(lab.button('Pause')).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.locator('.kit-scrim')).toHaveCount(0);
-  await expect(page.getByRole('group', { name: 'Something to try' }).getByRole('button').first()).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Try it' }).getByRole('button').first()).toBeVisible();
   await expect(page.locator('.now-sentence')).toHaveText(/\.$/);
   await expect(findPageText(page, 'invariants hold')).toBeVisible();
   await expect(findPageText(page, 'Saved on this device')).toBeVisible();

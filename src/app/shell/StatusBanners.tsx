@@ -1,5 +1,4 @@
 // Full-width banners for disabled protocol rules, a violation and its cause, a halted engine and a read-only run.
-import { useState } from 'react';
 import { Lock, OctagonAlert } from 'lucide-react';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
@@ -33,15 +32,12 @@ export function StatusBanners({ guided = false }: { readonly guided?: boolean })
   );
 }
 
-/** The guided view's banners share one row. A run that has needed the row keeps it, so that the board does not move from step to step. */
+/** The guided view's banners share one row. A run that needs the row at some step always has it, so that the board does not move. */
 export function StatusRow() {
-  const session = useRunState((s) => s.run?.session);
-  const isNeeded = useRunState(({ frame }) => frame !== null && (isUnsafeConfig(frame.config) || frame.violation !== null));
+  const hasBrokenLine = useRunState(({ run, original }) => run !== null && original?.of === run.id);
   const hasViolation = useRunState(({ run }) => run?.marks.some(({ kind }) => kind === 'violation') === true);
-  const [reservedFor, setReservedFor] = useState<typeof session | null>(null);
-  if (isNeeded && reservedFor !== session) setReservedFor(session);
   return (
-    <div className="status-row" data-reserved={hasViolation || reservedFor === session || undefined}>
+    <div className="status-row" data-reserved={hasViolation || hasBrokenLine || undefined}>
       <StatusBanners guided />
     </div>
   );
