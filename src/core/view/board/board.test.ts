@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { USER_CLIENT_ID, withNotation } from '../../../base/index.ts';
+import { withNotation } from '../../../base/index.ts';
 import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
 import { BOARD_VIEWS, type BoardView } from '../../history/run-annotations.ts';
 import type { Step } from './step.ts';
@@ -181,9 +181,8 @@ describe('the details of the cluster', () => {
     expect([...drawnTexts(hidden), ...describeBoard(hidden, 'cluster')].join(' ')).not.toMatch(answer);
   });
 
-  it('shows the status of a command during a question if the author points at its client', () => {
-    const highlight = { nodes: [], slots: [], clients: [USER_CLIENT_ID] };
-    expect(drawnTexts(withoutAnswers({ ...sceneOf('answered'), highlight })).join(' ')).toContain('done');
+  it('shows the status of a command during a question that hides something else', () => {
+    expect(drawnTexts(withoutAnswers(sceneOf('answered'), ['chosen'])).join(' ')).toContain('done');
   });
 
   it('does not tell a screen reader what a new leader proposes during a question', () => {

@@ -81,7 +81,6 @@ function drawCommand(scene: BoardScene, layout: ClusterLayout, box: CenteredBox,
   const nameWidth = Math.min(box.w - size - gap, estimateTextWidth(name, size) * BOLD_WIDTH_FACTOR + 1);
   const room = box.w - nameWidth - gap;
   const sign = { ok: 'ok', bad: '!', ink2: '···' }[row.tone];
-  // The author of a question may point at a client's status.
   const isHidden = hides(scene, 'outcomes');
   const status = isHidden ? '?' : (row.status.find((wording) => estimateTextWidth(wording, size) <= room) ?? sign);
   const left = box.x - box.w / 2;

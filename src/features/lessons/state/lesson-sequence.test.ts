@@ -16,6 +16,7 @@ it.each([
   ['', '', CONCLUSIONS],
   ['', 'See the “Chosen” row.', []],
   ['', '- Look at disks n1: its disk', CONCLUSIONS.filter((conclusion) => conclusion !== 'waiting')],
+  ['', '- Look at clients you: your command', CONCLUSIONS.filter((conclusion) => conclusion !== 'outcomes')],
   ['- Hide: nothing', '', []],
   ['- Hide: state', '- Hide: timers, chosen', ['chosen', 'timers']],
   ['', '- Hide: the state of n1', CONCLUSIONS],
