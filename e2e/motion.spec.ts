@@ -1,11 +1,11 @@
 // The motion between steps.
 import { expect, test } from './new-user.ts';
 
-test('Next plays the events in order, a second press finishes them, and Back reverses them', async ({ lab, page }) => {
-  const [board, note] = [page.locator('.board-picture'), page.locator('.motion-note')];
-  const headline = page.getByRole('region', { name: 'Explanation' }).getByRole('heading');
-  await lab.open();
-  await expect(headline).toHaveText('3 nodes start without a leader.');
+test('Next shows its caption at once and plays the events in order, and Back reverses them', async ({ lab, page }) => {
+  const board = page.locator('.board-picture');
+  await lab.open('#world=story&event=0');
+  await lab.nextUntil('promises ballot 1.n1');
+  await expect(board).not.toHaveAttribute('data-moving');
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
   const playUntil = (text: string): Promise<void> =>
@@ -15,21 +15,33 @@ test('Next plays the events in order, a second press finishes them, and Back rev
     }).toPass({ intervals: [0] });
 
   await page.keyboard.press('ArrowRight');
-  await playUntil('Prepare');
+  await expect(lab.headline()).toContainText('becomes the leader');
   await playUntil('no votes');
   await expect(board).not.toContainText('leader, ballot 1.n1');
-  await expect(note).toBeVisible();
-  await expect(headline).toHaveCSS('opacity', '0');
-
-  await page.keyboard.press('ArrowRight');
-  await expect(board).toContainText('leader, ballot 1.n1');
-  await expect(note).toBeHidden();
-  await expect(headline).toContainText('n1 becomes the leader');
+  await playUntil('leader, ballot 1.n1');
 
   await page.keyboard.press('ArrowLeft');
   await playUntil('candidate 1.n1');
   await playUntil('Prepare');
-  await playUntil('nothing promised');
+});
+
+test('dragging the bar of episodes pauses the clock and moves through time', async ({ lab, page }) => {
+  await lab.open();
+  await lab.nextUntil('waits for commands');
+  await lab.playButton().click();
+  const cells = page.getByRole('list', { name: 'Steps' }).getByRole('button');
+  const { x, y, width } = (await cells.nth(2).boundingBox())!;
+  await cells.last().hover();
+  await page.mouse.down();
+  await page.mouse.move(x + 1, y, { steps: 5 });
+  await expect(lab.headline()).toContainText('sends Prepare');
+  await expect.poll(async () => (await lab.frame()).board!.step).not.toBeNull();
+  const { at } = await lab.frame();
+  await page.mouse.move(x + 0.6 * width, y);
+  await page.mouse.up();
+  await expect.poll(() => page.evaluate(() => window.synod.time())).toBeGreaterThan(at);
+  await expect(lab.headline()).toContainText('sends Prepare');
+  await lab.waitUntilPaused();
 });
 
 test('the notice about a new branch ends with the next step', async ({ lab, page }) => {

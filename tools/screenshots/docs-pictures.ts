@@ -62,17 +62,16 @@ async function takePicture(driver: PageDriver, state: string): Promise<Buffer> {
   return driver.page.locator(subject).screenshot({ animations: 'disabled', caret: 'hide' });
 }
 
-const FAILOVER_STEPS = 7;
+const FAILOVER_STEPS = 6;
 const FRAME_MS = 80;
-/** After the explanation has changed, the step's messages still leave their senders. */
-const ENTRY_FRAMES = 9;
 const READING_SECONDS = 2.2;
 
 /** The page's clock advances by one frame per screenshot, so the speed of the machine does not matter. */
 async function recordFailover(driver: PageDriver): Promise<Uint8Array> {
   const { page, lab } = driver;
   await page.clock.install();
-  await driver.open('#world=failover', { view: 'guided' });
+  await driver.open('#world=story', { view: 'guided' });
+  await lab.nextUntil('proposes y=2');
   await waitForStablePage(page);
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000));
   // Node.js can load the encoder's library only as CommonJS.
@@ -89,8 +88,8 @@ async function recordFailover(driver: PageDriver): Promise<Uint8Array> {
     await lab.button('Next').click();
     await expect.poll(async () => (await page.clock.runFor(20), headline())).not.toBe(previous);
     do await addFrame(FRAME_MS / 1000);
-    while (await page.getByText('Press Next to skip').isVisible());
-    for (let frame = 1; frame <= ENTRY_FRAMES; frame++) await addFrame(frame < ENTRY_FRAMES ? FRAME_MS / 1000 : READING_SECONDS);
+    while (await page.locator('.board-picture[data-moving]').isVisible());
+    await addFrame(READING_SECONDS);
   }
   return gif.end();
 }

@@ -108,7 +108,7 @@ function MovingPicture({ published, sceneAt, draw, motion, canAsk }: MovingPictu
   const drawing = draw(scene);
   return (
     <>
-      <svg className="board-picture notranslate" aria-hidden>
+      <svg className="board-picture notranslate" data-moving={motion !== null || undefined} aria-hidden>
         {motion === null ? (
           <SvgShapes shapes={drawing.shapes} />
         ) : (
