@@ -82,7 +82,7 @@ const DRAWERS_BY_MENU: Readonly<Record<string, readonly string[]>> = {
   Teach: ['Notes and bookmarks', 'Write a lesson'],
 };
 
-const MAX_NEXT_PRESSES = 30;
+const MAX_NEXT_PRESSES = 50;
 
 export interface DownloadedFile {
   readonly name: string;

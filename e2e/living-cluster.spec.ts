@@ -83,7 +83,7 @@ const THINGS_TO_TRY: Record<string, (lab: LabPage) => Promise<void>> = {
     await lab.page.mouse.move(1360, 400, { steps: 4 });
     await lab.page.mouse.up();
     await expect.poll(async () => (await lab.frame()).config.syncMicros).toBe(100_000);
-    await watchUntil(lab, 'reply', event);
+    await watchUntil(lab, 'answered', event);
     await expect(lab.page.locator('.fsync-effect')).toContainText(/network \d+.*fsync \d{2,}/);
   },
   'Remove a rule': async (lab) => {

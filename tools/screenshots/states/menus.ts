@@ -2,11 +2,6 @@
 import { expect, type Locator } from '@playwright/test';
 import type { ScreenshotSetup, ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
-async function openMenu(t: PageDriver, name: string | RegExp): Promise<void> {
-  await t.page.getByRole('button', { name }).first().click();
-  await expect(t.page.getByRole('menu')).toBeVisible();
-}
-
 /** Right-clicks the center of an element to open its context menu. */
 async function rightClickCenter(t: PageDriver, target: Locator): Promise<void> {
   const { x, y, width, height } = (await target.boundingBox())!;
