@@ -33,6 +33,8 @@ export function NoticeLine() {
   const newest = notices.at(-1);
   if (newest === undefined && isOpen) setOpen(false);
   if (newest === undefined) return null;
+  const older = notices.slice(0, -1);
+  const label = older.length > 0 ? `${older.length} more` : newest.otherActions === undefined ? '' : 'Options';
   return (
     <div className="notice-line" data-open={isOpen || undefined}>
       <NoticeList notices={notices} transient={!isOpen && (newest.tone ?? 'info') === 'info'} onDismiss={dismissNotice} />
@@ -40,11 +42,12 @@ export function NoticeLine() {
         variant="quiet"
         size="sm"
         icon={isOpen ? ChevronUp : ChevronDown}
-        aria-label={notices.length === 1 ? 'Details of the notice' : `Details of ${notices.length} notices`}
+        aria-label={label === '' ? 'Notice details' : `Notice details: ${label}`}
+        data-warns={older.some(({ tone = 'info' }) => tone !== 'info') || undefined}
         aria-expanded={isOpen}
         onClick={() => setOpen(!isOpen)}
       >
-        {notices.length > 1 && notices.length}
+        {label}
       </Button>
     </div>
   );
