@@ -52,7 +52,7 @@ function needsSingleAction(run: LiveRun, script: ScriptId): boolean {
 function findScriptStart({ timeline, steps }: LiveRun): EventNumber {
   const { shown, current, tipEvent } = timeline;
   if (timeline.atTip || countAppliedInputs(current.journal, shown.event) < current.journal.length) return shown.event;
-  const isIdle = steps.between(shown.event + 1, tipEvent).every(({ kind }) => kind === 'summary');
+  const isIdle = shown.world.config.clients === 0 && steps.isIdleUntil(tipEvent);
   return isIdle && timeline.stopped() === null ? tipEvent : shown.event;
 }
 

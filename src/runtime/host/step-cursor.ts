@@ -5,7 +5,7 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import { StepIndex, type StepSource } from '../../core/steps/step-index.ts';
 import { findNarration, type Narration } from '../../core/steps/story/narrate.ts';
 import type { Inquiry } from '../../core/steps/why/inquiry.ts';
-import type { Step, StepPosition } from '../../core/view/board/step.ts';
+import { LAST_STEP_INDEX, type Step, type StepPosition } from '../../core/view/board/step.ts';
 import type { BoardFrame, StepMarker } from '../../core/view/board/board-frame.ts';
 import type { Motion } from '../../core/view/board/motion.ts';
 import type { Frame } from '../../core/view/frame.ts';
@@ -89,6 +89,12 @@ export class StepCursor {
 
   upcoming(count: number): readonly Step[] {
     return this.steps().index.after(this.position, count);
+  }
+
+  /** Whether no step other than a summary follows the displayed event, up to `end`. */
+  isIdleUntil(end: EventNumber): boolean {
+    const later = this.steps().index.after({ event: this.position.event, index: LAST_STEP_INDEX }, 3);
+    return later.every(({ kind, event }) => kind === 'summary' || event > end);
   }
 
   nextOfSameEvent(): Step | undefined {
