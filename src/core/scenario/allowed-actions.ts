@@ -11,7 +11,7 @@ export const ACTION_GROUPS = {
   partitions: 'cut or heal links',
   messages: 'drop, delay, duplicate or deliver messages',
   disks: 'stall, fill, corrupt or wipe disks',
-  checkpoints: 'take checkpoints',
+  checkpoints: 'compact logs',
   membership: 'add nodes or change the members',
   rules: 'turn off protocol rules',
 } as const;

@@ -12,7 +12,7 @@ export function currentMembers(world: AnyWorld): readonly NodeId[] {
 }
 
 /** Returns the number of members that can both elect a leader and complete a write. */
-export function workingQuorumSize(world: AnyWorld): number {
+function workingQuorumSize(world: AnyWorld): number {
   const { length } = currentMembers(world);
   return Math.max(configuredQuorumSize(world.config, 'phase1', length), configuredQuorumSize(world.config, 'phase2', length));
 }

@@ -20,7 +20,7 @@ const ALL_CHOICES = [...[0.5, 1, 2, 4].map((tempo): SpeedChoice => ({ ...AUTOMAT
 /** The positions of the slider and of the [ and ] keys. Engine 3 has no steps, and so no automatic speed. */
 export const listSpeedChoices = (state: RunState): readonly SpeedChoice[] => (isOnFrozenEngine(state) ? FIXED_CHOICES : ALL_CHOICES);
 
-export function nearestSpeedIndex(speed: number): number {
+function nearestSpeedIndex(speed: number): number {
   const distance = (i: number): number => Math.abs(Math.log(PLAYBACK_SPEEDS[i]! / speed));
   return PLAYBACK_SPEEDS.reduce((best, _, i) => (distance(i) < distance(best) ? i : best), 0);
 }

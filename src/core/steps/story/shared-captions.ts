@@ -54,7 +54,10 @@ export const FAILOVER_END = caption('summary', ({ leader }, { terms }) =>
 export const SETUP_RESTART = caption('restart', ({ node, isDamaged }) =>
   isDamaged
     ? null
-    : { headline: `First, n${node} restarts.`, text: 'It recovers from its disk. What comes next needs more running nodes.' },
+    : {
+        headline: `First, n${node} restarts.`,
+        text: 'It recovers from its disk. Without it, too few nodes would be running for the next steps.',
+      },
 );
 
 export const DOOMED_PROPOSAL = caption('propose', ({ entries, isRecovery }, { slot }) =>
@@ -87,7 +90,7 @@ export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
       : null,
   ),
   caption('checkpoint-sent', ({ node, to }) => `n${to} needs entries that n${node} has deleted, so it gets their result instead.`),
-  caption('checkpoint-installed', () => 'It takes over the variables, and does not have to apply the commands that it missed.'),
+  caption('checkpoint-installed', () => 'It copies the variables, so it needs neither its old entries nor the commands that it missed.'),
   caption('summary', (_claim, { terms }) => ({
     headline: 'That is the whole story. Now the cluster is yours.',
     text: `Nodes crashed and messages were lost, but no ${terms.choose.participle} command ever changed. Click a node or a message to interfere.`,

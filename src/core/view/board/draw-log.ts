@@ -92,6 +92,7 @@ function wordTitle({ frame, step }: BoardScene): string[] {
   const { leader, firstSlot, reports } = step.takeover;
   const terms = termsOf(frame.config);
   const hasVotes = reports.some(({ votes }) => votes.length > 0);
+  if (!hasVotes && frame.log.last === 0) return ['On disk'];
   const reported = `${hasVotes ? capitalize(terms.vote.plural) : `No ${terms.vote.plural}`} reported to n${leader}`;
   const range = `from ${nameRange(terms.slot, firstSlot)}`;
   const faded = reports.length < frame.nodes.length || firstSlot > 1 ? ' (faded: not reported)' : '';

@@ -20,7 +20,7 @@ const SHORT_LOG_SLOTS = 12;
 export function explainNewMark(scene: BoardScene, layout: LogLayout): Note {
   const { frame, step } = scene;
   if (scene.hidden !== undefined) return [];
-  if (step?.takeover !== undefined) return [`The rows show what each promise reported to n${step.takeover.leader}.`];
+  if (step?.takeover !== undefined && layout.log.last > 0) return [`Faded: not reported to n${step.takeover.leader} in a promise.`];
   if (layout.log.last > SHORT_LOG_SLOTS && (step === null || isRoutineStep(step))) return [];
   const rows = frame.nodes.map(({ id }) => layout.slots.map((slot) => shownCellAt(scene, layout.log, id, slot)));
   const askHint = scene.canAsk === true ? ['Select any cell, node or client to ask why.'] : [];

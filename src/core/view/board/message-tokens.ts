@@ -56,7 +56,7 @@ function restingOpacity({ frame, t }: BoardScene, step: Step, { to, fate, arrive
   const since = fate === 'sent' ? Math.max(step.at, arrivesAt) : step.at;
   const isAnswered = frame.flights.some((flight) => flight.from === to && flight.sentAt >= since && flight.shape !== 'heartbeat');
   if (isAnswered && fate !== 'lost' && !isClient(to)) return 0;
-  const lifetime = fate === 'lost' || isClient(to) ? frame.config.heartbeatMicros : maxLinkDelay(frame.config) / 2;
+  const lifetime = isClient(to) ? frame.config.heartbeatMicros : maxLinkDelay(frame.config) * (fate === 'lost' ? 1 : 0.5);
   return 1 - elapsedFraction(since + lifetime / 2, since + lifetime, t);
 }
 

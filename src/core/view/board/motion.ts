@@ -21,7 +21,7 @@ type MotionPicture = Pick<BoardScene, 'frame' | 't'>;
 /** The screen time of a whole flight, fsync or replay, and of an election timeout, if the motion has room for it. */
 const SECONDS = { message: 0.8, heartbeat: 0.6, disk: 0.4, timeout: 1.2 } as const;
 /** `waiting` limits the part of a motion in which only timers and heartbeats move. */
-const MAX_SECONDS = { step: 3.5, routineStep: 1.5, waiting: 2 } as const;
+const MAX_SECONDS = { step: 2, routineStep: 1.5, waiting: 1 } as const;
 const REVERSE_SPEED = 2;
 
 /** After the events, a new leader's proposals fade in. */

@@ -22,7 +22,7 @@ const ELECTION: readonly Caption[] = [
   START,
   caption('campaign', ({ node, ballot }, { terms }) => ({
     headline: `n${node} starts an election in ${terms.ballot.singular} ${formatBallot(ballot)}.`,
-    text: `A node does that when its timer, the ring, runs out. A ${terms.ballot.singular} is one node’s numbered attempt to lead.`,
+    text: `When a node’s timer, the ring, runs out, it refills, and the node tries to lead. A ${terms.ballot.singular} is one numbered attempt.`,
   })),
   caption('election-request', ({ node }, { terms }) => ({
     headline: `n${node} sends Prepare.`,
@@ -36,9 +36,9 @@ const ELECTION: readonly Caption[] = [
         }
       : null,
   ),
-  caption('elected', ({ leader, tally }) => ({
+  caption('elected', ({ leader, tally }, { terms }) => ({
     headline: `n${leader} has promises from a majority, and becomes the leader.`,
-    text: `${tally.nodes.includes(leader) ? 'Its own promise counts too. ' : ''}The leader puts all commands in order.`,
+    text: `${tally.nodes.includes(leader) ? 'Its own promise counts too. ' : ''}The leader puts all commands in order. A Promise also lists ${terms.vote.plural}, the commands that its node has stored.`,
   })),
 ];
 
@@ -59,11 +59,12 @@ const FAILOVER: readonly Caption[] = [
   TIMEOUT,
   caption(
     'election-request',
-    (_claim, { terms }) => `Each Promise will also report that node’s ${terms.vote.plural} in these ${terms.slot.plural}.`,
+    (_claim, { terms }) =>
+      `It skips the ${terms.slot.plural} that it knows to be chosen. Each Promise will report that node’s ${terms.vote.plural} in the others.`,
   ),
   caption('elected', ({ leader }) => ({
     headline: `n${leader} has promises from a majority, and becomes the leader.`,
-    text: 'Any two majorities share a node, so a new leader cannot miss a chosen command.',
+    text: `Any two majorities share a node. So if a command was chosen and n${leader} does not know it, a Promise reports it.`,
   })),
 ];
 

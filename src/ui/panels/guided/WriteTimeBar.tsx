@@ -86,10 +86,15 @@ export function WriteTimeBar({ draft }: { readonly draft: FsyncDraft | null }) {
         {label} <b>{time === null ? 'keeps waiting' : `${write === 'next' ? 'about ' : ''}${roundLike(time.totalMicros) / 1000} ms`}</b>
         {previousMicros !== null && ` (${previous} ${roundLike(previousMicros) / 1000} ms)`}
       </Summary>
+      <div className="write-bar" aria-hidden>
+        {parts.map(([name, micros]) => (
+          <span key={name} data-time={name} style={{ flexGrow: micros }} />
+        ))}
+      </div>
       <p className="write-parts">
         {parts.map(([name, micros]) => (
-          <span key={name} data-time={name} style={{ flexGrow: micros }} title={PART_DESCRIPTIONS[name]}>
-            {`${name} ${micros / 1000}`}
+          <span key={name} data-time={name} title={PART_DESCRIPTIONS[name]}>
+            {`${name === 'other' ? 'waiting' : name} ${micros / 1000}`}
           </span>
         ))}
       </p>
