@@ -130,7 +130,7 @@ test(
     }
     await user.choose(drawer.getByRole('radiogroup', { name: 'Device' }), /^Spinning/);
     await expect.poll(async () => (await lab.frame()).config).toMatchObject({ syncMicros: 8000, battery: false });
-    await user.slide(drawer.getByRole('slider', { name: 'fsync latency, all nodes' }), 'PageUp', 10);
+    await user.slide(drawer.getByRole('slider', { name: 'Default fsync latency' }), 'PageUp', 10);
     await user.select(drawer.getByRole('combobox', { name: 'fsync policy' }), /^Background/);
     await expect(drawer.getByRole('note')).toContainText('This is not Paxos');
     await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();

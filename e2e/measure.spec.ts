@@ -47,7 +47,7 @@ test('a custom sweep gives the same figures as Node, and a row opens its run', {
   );
   await user.press(dialog.getByRole('button', { name: 'Open the run with 40 ms' }));
   await expect(dialog).toHaveCount(0);
-  await expect.poll(async () => (await lab.run()).title).toBe('fsync latency, all nodes 40 ms');
+  await expect.poll(async () => (await lab.run()).title).toBe('Default fsync latency 40 ms');
   const frame = await lab.frame();
   expect(frame.config).toEqual({ ...base, syncMicros: 40_000 });
   expect(await page.evaluate(() => window.synod.time())).toBeGreaterThanOrEqual(2_000_000);

@@ -29,7 +29,7 @@ test('dragging the bar of episodes pauses the clock and moves through time', asy
   await lab.open();
   await lab.nextUntil('waits for commands');
   await lab.playButton().click();
-  const cells = page.getByRole('list', { name: 'Steps' }).getByRole('button');
+  const cells = page.locator('.step-cell');
   const { x, y, width } = (await cells.nth(2).boundingBox())!;
   await cells.last().hover();
   await page.mouse.down();

@@ -156,7 +156,7 @@ describe('input labels', () => {
     [{ kind: 'duplicate', flight: 7 }, 'Duplicate message 7'],
     [makePutCommandInput('x', '4'), 'Send x=4'],
     [makePutCommandInput('x', '4', 2), 'Send x=4 to n2'],
-    [{ kind: 'set', field: 'syncMicros', value: 850 }, 'Set fsync latency, all nodes to 850 µs'],
+    [{ kind: 'set', field: 'syncMicros', value: 850 }, 'Set default fsync latency to 850 µs'],
     [{ kind: 'set', field: 'lossPpm', value: 15_000 }, 'Set loss to 1.5 %'],
     [{ kind: 'set', field: 'electionTimeoutMicros', value: 10_000_000 }, 'Set election timeout to 10 s'],
     [{ kind: 'set-node-sync', node: 2, micros: 8_000 }, 'Set n2’s fsync latency to 8 ms'],

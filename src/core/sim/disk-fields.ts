@@ -13,7 +13,7 @@ export const DISK_FIELDS = fieldGroup('disks', {
   syncMicros: {
     ...microsFieldSpec(1, 5_000_000, 1_000),
     option: 'sync',
-    label: 'fsync latency, all nodes',
+    label: 'Default fsync latency',
     description:
       'The time to flush writes to disk, excluding transfer time. Typical: 0.1 ms for NVMe with power-loss protection, 1 ms or more for other SSDs, 5–10 ms for a spinning disk.',
   },

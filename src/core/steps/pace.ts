@@ -16,8 +16,8 @@ const MAX_SECONDS: ScreenTime = { busy: 4, waiting: 2.5 };
 const MIN_BUSY_SCALE = 0.25;
 /** A slide needs time to look at its picture. A moving picture is watched while the caption is read. */
 const READING_SHARE = 0.8;
-/** Spare reading time goes mostly to the states just after the step, which the caption describes best. */
-const EARLY_WEIGHT = 2;
+/** At least this share of the reading time goes to the states just after the step, which the caption describes best. */
+const EARLY_SHARE = 0.5;
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
@@ -58,10 +58,12 @@ export function planPassage(source: StepSource, step: Step, next: Step): number[
     const near = Math.min(1, early[i]! + late[i]!);
     return near * unhurried(need) + (1 - near) * Math.max(need.busy * busyScale, need.waiting * waitingScale);
   });
-  const spare = Math.max(0, reading - sum(seconds));
-  const weights = seconds.map((value, i) => value * (1 + EARLY_WEIGHT * early[i]!));
-  const totalWeight = sum(weights);
-  return totalWeight === 0 ? [reading] : seconds.map((value, i) => value + (spare * weights[i]!) / totalWeight);
+  if (sum(seconds) === 0) return [reading];
+  const earlySeconds = needs.map((need, i) => unhurried(need) * early[i]!);
+  const earlyStretch = Math.max(1, (EARLY_SHARE * reading) / sum(earlySeconds));
+  const slowed = seconds.map((value, i) => value + (earlyStretch - 1) * earlySeconds[i]!);
+  const stretch = Math.max(1, reading / sum(slowed));
+  return slowed.map((value) => value * stretch);
 }
 
 /** Returns the share of each state that lies within `NEAR_STEP_SECONDS` of the first. */

@@ -169,3 +169,14 @@ it.each(['intro', 'raft-intro'])('opens the scenario %s at its start, with capti
   expect(steps.length).toBeLessThanOrEqual(20);
   expect(steps.map(textOf).join(' ')).toMatch(/^3 nodes start.*A node is a server.*fsync makes.*apply it only once.*has settled/);
 });
+
+it('explains a command that a slow disk puts into the log twice, and a restart before a partition', async () => {
+  const page = await openStory('story');
+  await pressNextUntil(page, ({ episode, kind }) => episode === 'The leader crashes' && kind === 'summary');
+  await page.request('input', { input: { kind: 'set', field: 'syncMicros', value: 100_000 } });
+  const steps = await pressNextUntil(page, ({ headline }) => headline === 'The no-op has unblocked the log.');
+  expect(page.frame.frame.log.truth.filter((cell) => cell?.text === 'z=3')).toHaveLength(2);
+  expect(steps.flatMap(({ claims }) => claims.map(({ kind }) => kind))).toContain('duplicate-skipped');
+  await page.request('run-script', { script: 'partition' });
+  expect(stepOf(page).headline).toMatch(/^First, n\d restarts/);
+});

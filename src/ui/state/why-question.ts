@@ -7,7 +7,7 @@ import { engine } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';
 import { currentBranchKey, useRunState, type RunState } from './run-state.ts';
 import { moveInSequence } from './step-playback.ts';
-import { pausePlayback } from './playback.ts';
+import { pausePlayback, togglePlay } from './playback.ts';
 
 export interface OpenQuestion {
   readonly question: WhyQuestion;
@@ -15,6 +15,8 @@ export interface OpenQuestion {
   readonly position: StepPosition;
   /** True while the user looks at a cause, from which a button leads back. */
   readonly isAway: boolean;
+  /** The clock starts again when the user closes the answer. */
+  readonly hasPausedClock: boolean;
   /** The element that gets the focus back. */
   readonly opener: HTMLElement | null;
 }
@@ -22,17 +24,21 @@ export interface OpenQuestion {
 export const useWhyQuestion = create<{ readonly open: OpenQuestion | null }>()(() => ({ open: null }));
 
 export async function askWhy(question: WhyQuestion, opener: HTMLElement | null): Promise<void> {
-  if (useRunState.getState().playing) await pausePlayback();
+  const { playing } = useRunState.getState();
+  const hasPausedClock = playing || useWhyQuestion.getState().open?.hasPausedClock === true;
+  if (playing) await pausePlayback();
   const answer = await requestOrShowError('Could not answer that', () => engine.request('why', { question }), 'info');
   const frame = latestSimFrame();
   if (answer === null || frame?.event !== answer.state.event) return;
   const position = { event: frame.event, index: frame.board?.step?.index ?? 0 };
-  useWhyQuestion.setState({ open: { question, answer, position, isAway: false, opener } });
+  useWhyQuestion.setState({ open: { question, answer, position, isAway: false, opener, hasPausedClock } });
 }
 
 export function closeWhy(): void {
-  useWhyQuestion.getState().open?.opener?.focus();
+  const { open } = useWhyQuestion.getState();
+  open?.opener?.focus();
   useWhyQuestion.setState({ open: null });
+  if (open?.hasPausedClock === true && !open.isAway) void togglePlay();
 }
 
 const setAway = (isAway: boolean): void => useWhyQuestion.setState(({ open }) => ({ open: open && { ...open, isAway } }));

@@ -66,7 +66,8 @@ class Narrator {
       return this.narrateScriptStep({ ...step, episode }, mark);
     }
     // Out of order, only the two long scripts need to be shortened.
-    return mark.name === 'gap' || mark.name === 'checkpoint' ? this.narrateScriptStep(step, mark) : step;
+    const isSetupRestart = step.kind === 'restart' && step.event <= mark.stageEnds[0]!;
+    return mark.name === 'gap' || mark.name === 'checkpoint' || isSetupRestart ? this.narrateScriptStep(step, mark) : step;
   }
 
   private narrateScriptStep(step: Step, mark: ScriptMark): Step | null {
@@ -78,7 +79,9 @@ class Narrator {
     const captions = mark.name === 'partition' ? [] : (protocolStepsOf(this.config).captions?.[mark.name] ?? []);
     const captioned = this.addCaption(step, isSetup ? [SETUP_RESTART] : captions, mark);
     const isDisturbed = touches.some(({ input }) => !isSettingInput(input));
-    return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || (isDisturbed && !MINOR_KINDS.has(step.kind)) ? step : null);
+    // A command that is in the log twice would look as if it had run twice.
+    const explainsDuplicate = step.claims.some(({ kind }) => kind === 'proposed-again' || kind === 'duplicate-skipped');
+    return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || explainsDuplicate || (isDisturbed && !MINOR_KINDS.has(step.kind)) ? step : null);
   }
 
   private addCaption(

@@ -12,11 +12,12 @@ const chaptersByIndex = new WeakMap<StepIndex, readonly StoryChapter[]>();
 function listChapters(journal: readonly InputJournalEntry[], steps: StepIndex, config: WorldConfig): StoryChapter[] {
   const spans = listScriptSpans(journal);
   return nameChapters(config).map((names, i) => {
-    const span = spans.findLast(({ mark }) => mark.isChapter && mark.name === CHAPTER_SCRIPTS[i]);
-    if (span === undefined) return { ...names, first: null, end: null };
+    const script = CHAPTER_SCRIPTS[i]!;
+    const span = spans.findLast(({ mark }) => mark.isChapter && mark.name === script);
+    if (span === undefined) return { ...names, script, first: null, end: null };
     const start: StepPosition = { event: span.mark.start, index: i === 0 ? 0 : LAST_STEP_INDEX };
     const { event, index } = i === 0 ? start : (steps.after(start, 1)[0] ?? start);
-    return { ...names, first: { event, index }, end: span.end };
+    return { ...names, script, first: { event, index }, end: span.end };
   });
 }
 

@@ -50,7 +50,7 @@ describe('the board', () => {
     for (const step of [...busy.index.between(0, busy.start)].filter(({ kind }) => kind === 'propose' || kind === 'answered'))
       for (const scene of [sceneAt(busy, step), withoutAnswers(sceneAt(busy, step))]) {
         const texts = textsOf(drawClients(scene, drawBoard(scene, 'both', area).cluster!.layout).shapes);
-        expect(texts[0]).toBe('You sent 5');
+        expect(texts[0]).toBe('You: 5 sent');
       }
   });
 

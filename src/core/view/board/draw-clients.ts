@@ -104,7 +104,7 @@ export function drawClients(scene: BoardScene, layout: ClusterLayout): ClientsDr
   const shown = chooseCommands(scene, commands, Math.max(1, Math.floor((box.h - titleHeight) / pitch)));
   const sent = frame.userCommandCount ?? commands.length;
   const unlisted = [...others].filter((id) => !shown.some((row) => row.client === id)).length;
-  const ownTitles = sent > shown.length ? [`You sent ${sent}`, `${sent} sent`, 'You'] : ['You'];
+  const ownTitles = sent > shown.length ? [`You: ${sent} sent`, `${sent} sent`, 'You'] : ['You'];
   const titles = isUserOnly ? ownTitles : unlisted === 0 ? ['Clients'] : [`${others.size} clients`, 'Clients'];
   const rowBox = (i: number): CenteredBox => ({ x: box.x, y: titleHeight + (i + 0.5) * pitch, w: box.w - text * 0.7, h: pitch });
   const rows = isUserOnly ? [[USER_CLIENT_ID, box] as const] : shown.map(({ client }, i) => [client, rowBox(i)] as const);

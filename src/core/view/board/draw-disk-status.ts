@@ -11,7 +11,7 @@ import { isNodeDown, type BoardScene } from './board-scene.ts';
 import { hides } from './conclusions.ts';
 import { detailSize, drawLabel, drawLabels, fitsBox, hasTwoLines, listValueWordings, type CellBox, type Label } from './draw-cell.ts';
 
-/** A disk is slow if its latency is at least this multiple of the median. */
+/** A disk is slow if its latency is at least this multiple of the fastest disk's. */
 const SLOW_FACTOR = 2;
 
 /** Draws a bar that is filled to `share`, below its label. */
@@ -60,8 +60,8 @@ export function drawFsync(box: CellBox, scene: BoardScene, node: NodeViewModel, 
     const label = { wordings: ['replaying', 'replay'], color: c.ok, isBold: true };
     return drawProgress(box, label, elapsedFraction(replay.began, replay.dueAt, t), c.ok);
   }
-  const latencies = frame.nodes.map(({ disk }) => disk.syncMicros).sort((a, b) => a - b);
-  const slowMicros = SLOW_FACTOR * latencies[Math.floor((latencies.length - 1) / 2)]!;
+  const latencies = frame.nodes.map(({ disk }) => disk.syncMicros);
+  const slowMicros = SLOW_FACTOR * Math.min(...latencies);
   if (sync !== null) {
     const [share, duration] = [elapsedFraction(sync.began, sync.dueAt, t), sync.dueAt - sync.began];
     const label = { wordings: wordSyncProgress(share, duration), color: duration >= slowMicros ? c.warn : c.ink, isBold: true };

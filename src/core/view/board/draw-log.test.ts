@@ -142,3 +142,10 @@ describe('a row', () => {
     expect(marksOf(scenes.filter(({ frame }) => frame.log.last > 1)).filter((mark) => common.includes(mark))).toEqual([]);
   });
 });
+
+it('returns from the table of promises to the disks once the new leader’s messages can arrive', () => {
+  const scenes = scenesOf('cluster 3 clients=0\ntimeout n1\nrun until leader\ncommand a=1 to n1\nrun until open 1\ncrash n1\nrun 2s');
+  const at = scenes.findLastIndex(({ step }) => step!.takeover !== undefined);
+  expect(textsOf(scenes[at]!)).not.toContain('On disk');
+  expect(textsOf({ ...scenes.at(-1)!, step: scenes[at]!.step })).toContain('On disk');
+});

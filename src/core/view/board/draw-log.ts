@@ -36,9 +36,18 @@ interface StillLog {
 /** While the clock runs, one frame is drawn many times, and only its fsyncs move. */
 const stillLogs = new WeakMap<BoardScene['frame'], StillLog>();
 
+/** The table of promises stays while the new leader's first messages travel. After that, it would hide what the nodes write. */
+function withoutOutdatedTakeover(scene: BoardScene): BoardScene {
+  if (scene.step?.takeover === undefined || scene.frame.at <= scene.step.at) return scene;
+  const { takeover: _, ...step } = scene.step;
+  const { at, config } = scene.frame;
+  return at < step.at + config.delayMicros - config.jitterMicros ? scene : { ...scene, step };
+}
+
 /** Draws the log in an area whose top left corner is at `x` and `y`. */
-export function drawBoardLog(scene: BoardScene, area: BoardArea, x = 0, y = 0): { readonly shapes: GroupShape[]; readonly log: PlacedLog } {
-  const { frame, step, colors, t: _time, traffic: _traffic, ...options } = scene;
+export function drawBoardLog(given: BoardScene, area: BoardArea, x = 0, y = 0): { readonly shapes: GroupShape[]; readonly log: PlacedLog } {
+  const { frame, step, colors, t: _time, traffic: _traffic, ...options } = given;
+  const scene = withoutOutdatedTakeover(given);
   const inputs = [step, colors, currentNotation(), JSON.stringify([options, area, x, y])];
   let still = stillLogs.get(frame);
   if (still === undefined || still.inputs.some((input, i) => input !== inputs[i])) {

@@ -1,11 +1,13 @@
 // The story's progress at the displayed position, for the page.
 import type { EventNumber } from '../../../base/units.ts';
 import type { StepPosition } from './step.ts';
+import type { ScriptMark } from '../../sim/script-mark.ts';
 
 export interface StoryChapter {
   readonly title: string;
   /** The label of the button that starts the chapter. */
   readonly action: string;
+  readonly script: ScriptMark['name'];
   /** The chapter's first step, and the event at which it ends. Null if the branch does not have the chapter yet. */
   readonly first: StepPosition | null;
   readonly end: EventNumber | null;

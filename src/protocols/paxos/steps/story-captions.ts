@@ -38,7 +38,7 @@ const ELECTION: readonly Caption[] = [
   ),
   caption('elected', ({ leader, tally }, { terms }) => ({
     headline: `n${leader} has promises from a majority, and becomes the leader.`,
-    text: `${tally.nodes.includes(leader) ? 'Its own promise counts too. ' : ''}The leader puts all commands in order. A Promise also lists ${terms.vote.plural}, the commands that its node has stored.`,
+    text: `${tally.nodes.includes(leader) ? 'Its own promise counts too. ' : ''}The leader puts all commands in order. A Promise also lists ${terms.vote.plural}: commands that its node stores.`,
   })),
 ];
 

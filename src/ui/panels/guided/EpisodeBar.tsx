@@ -10,6 +10,8 @@ import { finishMotion } from '../../state/step-motion.ts';
 import { showStep } from '../../state/step-playback.ts';
 import { coalesceCalls } from '../../state/throttle.ts';
 import { episodeWidthOf, fitEpisodes, groupByEpisode, itemKeyOf, type Episode } from './episode-layout.ts';
+import type { StoryChapter } from '../../../core/view/board/story-frame.ts';
+import { runScript } from '../../state/scripts.ts';
 
 const DRAG_THRESHOLD_PX = 4;
 /** A drag stays at the step in this first part of its cell. */
@@ -17,8 +19,8 @@ const SNAP_SHARE = 0.2;
 
 interface EpisodeBarProps {
   readonly sequence: NearbySequence;
-  /** The titles of the chapters that have not begun. */
-  readonly upcoming: readonly string[];
+  /** The chapters that have not begun. A click runs the chapter's script, even out of order. */
+  readonly upcoming: readonly StoryChapter[];
   /** False in a lesson, whose stops belong to several runs. */
   readonly isTimed: boolean;
 }
@@ -36,7 +38,7 @@ export function EpisodeBar({ sequence, upcoming, isTimed }: EpisodeBarProps): Re
   const lastTarget = useRef<SequenceItem | Micros | null>(null);
   const passed = [...sequence.earlier, ...(sequence.current === null ? [] : [sequence.current])];
   const current = passed.at(-1);
-  const episodes = [...groupByEpisode([...passed, ...sequence.later]), ...upcoming.map((title) => ({ title, items: [] }))];
+  const episodes = [...groupByEpisode([...passed, ...sequence.later]), ...upcoming.map(({ title }) => ({ title, items: [] }))];
   const shown = dragged ?? fitEpisodes(episodes, current, width / rem, firstKey);
   const items = shown.flatMap((episode) => episode.items);
   if (width > 0 && items.length > 0 && itemKeyOf(items[0]!) !== firstKey) setFirstKey(itemKeyOf(items[0]!));
@@ -71,10 +73,12 @@ export function EpisodeBar({ sequence, upcoming, isTimed }: EpisodeBarProps): Re
           data-current={episode.items.includes(items[at]!) || undefined}
         >
           <span className="step-episode">{episode.title}</span>
+          {episode.items.length === 0 && <ChapterButton chapter={upcoming.find(({ title }) => title === episode.title)} />}
           {episode.items.map((item) => (
             <button
               key={itemKeyOf(item)}
               type="button"
+              className="step-cell"
               // The arrow keys reach the other steps.
               tabIndex={item === items[at] || item.stop !== null ? 0 : -1}
               aria-label={labelOf(item)}
@@ -93,9 +97,16 @@ export function EpisodeBar({ sequence, upcoming, isTimed }: EpisodeBarProps): Re
   );
 }
 
+/** The action bar has the same actions for the keyboard. */
+function ChapterButton({ chapter }: { readonly chapter: StoryChapter | undefined }): ReactNode {
+  if (chapter === undefined || chapter.script === 'election') return null;
+  const { title, action, script } = chapter;
+  return <button type="button" tabIndex={-1} aria-label={`Skip to: ${title}`} title={action} onClick={() => void runScript(script)} />;
+}
+
 /** Returns the step under the pointer, or a time between two steps. */
 function findDragTarget(event: PointerEvent<HTMLElement>, items: readonly SequenceItem[], isTimed: boolean): SequenceItem | Micros {
-  const cells = [...event.currentTarget.querySelectorAll('button')].map((cell) => cell.getBoundingClientRect());
+  const cells = [...event.currentTarget.querySelectorAll('.step-cell')].map((cell) => cell.getBoundingClientRect());
   const index = Math.max(
     0,
     cells.findLastIndex(({ left }) => left <= event.clientX),
