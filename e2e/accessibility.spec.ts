@@ -30,7 +30,7 @@ async function violations(lab: LabPage, part: string, runOnly: readonly string[]
   return violations.map(
     (v) =>
       `${v.id}, ${theme}: ${v.nodes
-        .map((n) => `${n.target.join(' ')} (${n.any[0]?.message ?? n.all[0]?.message ?? n.none[0]?.message})`)
+        .map((n) => `${n.target.join(' ')} ${n.html.slice(0, 80)} (${n.any[0]?.message ?? n.all[0]?.message ?? n.none[0]?.message})`)
         .slice(0, 4)
         .join(' | ')}`,
   );

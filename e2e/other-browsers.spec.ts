@@ -40,7 +40,6 @@ test('Next steps through the failover in the guided view', async ({ visit }) => 
   for (const headline of ['now chosen', 'times out', 'sends Prepare', 'becomes the leader', 'adopts', 'fills that gap']) {
     await visit.click('.step-buttons [data-look="primary"]');
     await pollIgnoringErrors(() => visit.text('[aria-label="Explanation"]')).toContain(headline);
-    // During the motion, Next would only finish it.
   }
   await pollIgnoringErrors(() => visit.text('.board-picture')).toContain('no-op');
 });

@@ -18,6 +18,7 @@ test('reloading resumes the run at the same event', async ({ lab, page }) => {
 });
 
 test('a playing run keeps playing after a reload', async ({ lab, page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await lab.open();
   await expect(lab.button('Pause')).toBeVisible();
   const { session } = await lab.run();

@@ -40,7 +40,7 @@ export default defineConfig({
     actionTimeout: STEP_TIMEOUT_MS,
     // SYNOD_PAUSE adds a delay after each action, to expose tests that depend on timing.
     launchOptions: { ...CHROMIUM_OPTIONS, slowMo: Number(process.env['SYNOD_PAUSE'] ?? 0) },
-    // During the motion between two steps, Next would only finish it. new-user.ts enables the motion.
+    // Runs start paused, and each step appears at once. new-user.ts enables the motion.
     contextOptions: { reducedMotion: 'reduce' },
     screenshot: 'only-on-failure',
     // Most tests are about the full set of panels. new-user.ts starts from an empty profile instead.

@@ -4,6 +4,9 @@ import { fileURLToPath } from 'node:url';
 import { FIRST_STEP_BUDGET, loadFirstStep, sumBytes } from '../tools/first-step.ts';
 import { expect, test, findPageText } from './lab.ts';
 
+// With reduced motion, nothing plays by itself.
+test.use({ contextOptions: {} });
+
 test('the cluster plays automatically on load', { tag: '@soak' }, async ({ lab }) => {
   await lab.open();
   const first = await lab.frame();

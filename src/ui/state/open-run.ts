@@ -52,20 +52,26 @@ export async function replaceRun(
 export const isPresentingToClass = ({ presenter, lecture } = useUiState.getState()): boolean => presenter || lecture !== 'off';
 
 /** In the guided view, only a story plays by itself. Any other run waits for Next or Play. */
-export function startsPaused(ui = useUiState.getState()): boolean {
+function waitsForUser(): boolean {
+  const ui = useUiState.getState();
   const { run, frame } = useRunState.getState();
-  if (isPresentingToClass(ui) || ui.embed || isMotionReduced() || assignedBookmark(run) !== undefined) return true;
+  if (isPresentingToClass(ui) || ui.embed || assignedBookmark(run) !== undefined) return true;
   return ui.view === 'guided' && frame?.board?.story === undefined;
 }
 
+/** With reduced motion, a run plays only if the user asked to play it. */
+export const startsPaused = (): boolean => waitsForUser() || isMotionReduced();
+
 interface PlayOptions {
+  /** Set by a button that has the Play icon. The run then plays even with reduced motion. */
+  readonly isRequested?: boolean;
   readonly paused?: boolean;
   /** Null plays at the fixed speed. */
   readonly tempo?: null;
 }
 
 // Plays the newly opened run, unless it starts paused. A finished run stays at its end.
-const playOrPause = ({ paused = startsPaused(), ...speed }: PlayOptions = {}): Promise<null> =>
+const playOrPause = ({ isRequested, paused = isRequested ? waitsForUser() : startsPaused(), ...speed }: PlayOptions = {}): Promise<null> =>
   paused ? engine.request('pause') : engine.request('play', { ...selectedSpeed(), ...speed, mayStand: true });
 
 const openScenario = (
@@ -80,9 +86,9 @@ const openScenario = (
 export const openAndPlayScenario = (title: string, text: string, options?: PlayOptions): Promise<OpenRunResult> =>
   openScenario(title, text, () => playOrPause(options));
 
-/** Opens a scenario, seeks back to virtual time `at` and plays toward its end. */
+/** For Play buttons: opens a scenario, seeks back to virtual time `at` and plays toward its end. */
 export const openScenarioAtTime = (title: string, text: string, at: Micros): Promise<OpenRunResult> =>
-  openScenario(title, text, () => engine.request('seek-time', { at }).then(() => playOrPause()));
+  openScenario(title, text, () => engine.request('seek-time', { at }).then(() => playOrPause({ isRequested: true })));
 
 /** Opens a built-in scenario, or a lesson's run up to a lesson stop, and leaves it paused. */
 export const openScenarioPaused = (title: string, text: string, options?: OpenRunOptions): Promise<OpenRunResult> =>
@@ -92,16 +98,21 @@ export const openScenarioPaused = (title: string, text: string, options?: OpenRu
 export const openStoredRun = (run: string, title: string, options?: OpenRunOptions): Promise<OpenRunResult> =>
   replaceRun(`“${verbatim(title)}”`, () => engine.request('open-run', { run }), options);
 
-/** Opens a new cluster at virtual time `at` and plays it. `version` replaces the engine of the run that `config` was taken from. */
+interface NewClusterOptions extends PlayOptions {
+  readonly at?: Micros;
+  /** Replaces the engine of the run that the configuration was taken from. */
+  readonly version?: WorldConfig['engine'];
+}
+
+/** Opens a new cluster at virtual time `at` and plays it. */
 export async function openNewCluster(
   title: string,
   config: WorldConfig,
-  at: Micros = 0,
-  version = newestEngineWith(config.switches),
+  { at = 0, version = newestEngineWith(config.switches), ...playOptions }: NewClusterOptions = {},
 ): Promise<OpenRunResult> {
   return replaceRun('The new run', async () => {
     await engine.request('open-config', { title, config: { ...config, engine: version }, at });
-    await playOrPause();
+    await playOrPause(playOptions);
   });
 }
 

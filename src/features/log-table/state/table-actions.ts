@@ -31,7 +31,7 @@ function finishOpening(result: OpenRunResult): void {
 }
 
 export const startRunFromTable = async (table: LogTable, notation: Notation): Promise<void> =>
-  finishOpening(await openAndPlayScenario(RUN_TITLE, withNotationLine(tableScenarioText(table), notation)));
+  finishOpening(await openAndPlayScenario(RUN_TITLE, withNotationLine(tableScenarioText(table), notation), { isRequested: true }));
 
 /** `table` is null for rows of messages, whose findings include their scenarios. */
 export async function playFinding(table: LogTable | null, finding: TableFinding, notation: Notation): Promise<void> {

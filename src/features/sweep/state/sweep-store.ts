@@ -128,7 +128,8 @@ export function openSweepValue(value: SettingValue): void {
   const { base, field } = sweep;
   const { warmUpMicros } = points.find((p) => p.value === value)!;
   const title = `${configFieldLabel(field, protocolUiTextsOf(base))} ${formatSweepValue(field, value)}`;
-  void runScope.keepDuring(() => openNewCluster(title, configWithSetting(base, field, value), warmUpMicros, base.engine));
+  const options = { at: warmUpMicros, version: base.engine, isRequested: true };
+  void runScope.keepDuring(() => openNewCluster(title, configWithSetting(base, field, value), options));
 }
 
 export const clearPreviousSweep = (): void => useSweepStore.setState({ before: null });

@@ -181,7 +181,7 @@ function NewWorldBar() {
   const broken = isUnsafeConfig(config);
   const begin = async (): Promise<void> => {
     setConfirming(false);
-    const opened = await openNewCluster(formatRunTitleFromConfig(config), config);
+    const opened = await openNewCluster(formatRunTitleFromConfig(config), config, { isRequested: true });
     setError(opened.ok ? '' : opened.error);
     if (opened.ok) clearConfigDraft();
   };

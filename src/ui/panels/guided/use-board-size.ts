@@ -4,13 +4,17 @@ import type { BoardArea } from '../../../core/view/board/board-scene.ts';
 import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
 
 const MIN_TOUCH_TEXT_PIXELS = 12;
+/** Equals `--text-2xs` in presenter mode. */
+const MIN_PRESENTER_TEXT_REM = 0.9;
 
 function findTextLimit(element: HTMLElement): Pick<BoardArea, 'minText'> {
   // In the audience view, the root font size is the smallest that the class can read.
   const root = document.documentElement;
   if (root.hasAttribute('data-hall')) return { minText: fontSizeOf(root) };
   // The guided view has no limit, because it must fit the cluster, the log and the explanation on a phone's screen.
-  return matchMedia('(pointer: coarse)').matches && element.closest('.guided') === null ? { minText: MIN_TOUCH_TEXT_PIXELS } : {};
+  if (element.closest('.guided') !== null) return {};
+  if (root.hasAttribute('data-presenter')) return { minText: fontSizeOf(root) * MIN_PRESENTER_TEXT_REM };
+  return matchMedia('(pointer: coarse)').matches ? { minText: MIN_TOUCH_TEXT_PIXELS } : {};
 }
 
 /** Returns null while the element has no area. */
