@@ -187,6 +187,7 @@ test('on a phone', async ({ lab, page }) => {
   await lab.openPaused();
   await expectNoViolations(lab);
   await page.getByRole('tab', { name: 'Events' }).click();
+  await expect(lab.event(/^n5 crashes/)).toBeVisible();
   await expectNoViolations(lab);
 });
 

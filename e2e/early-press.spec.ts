@@ -95,5 +95,5 @@ test('every click counts while a lesson opens its next stop, but none passes a q
   await expect(page.locator('.lesson[data-phase="there"]')).toBeVisible();
   await clickNextAtOnce(page, 3);
   await expect(lab.lessonHeading('7 nodes')).toBeVisible();
-  await expect(lab.lessonHeading('How many?')).toBeFocused();
+  await expect(page.getByRole('region', { name: 'Explanation' }).getByRole('heading', { name: 'How many?' })).toBeFocused();
 });

@@ -122,8 +122,13 @@ function EmptyEventList({ range, feed }: EventFeedProps) {
       />
     );
   if (!started || range.key === '' || range.loading === 'first')
-    return <EmptyState icon={History} title={started ? 'Searching' : 'No events yet'} text="Events appear when the run starts." />;
-  if (empty) return <EmptyState icon={History} title="Nothing has happened yet" text="Play or step through the run to see its events." />;
+    return (
+      <EmptyState isFocusable icon={History} title={started ? 'Searching' : 'No events yet'} text="Events appear when the run starts." />
+    );
+  if (empty)
+    return (
+      <EmptyState isFocusable icon={History} title="Nothing has happened yet" text="Play or step through the run to see its events." />
+    );
   return (
     <EmptyState
       icon={ListX}
