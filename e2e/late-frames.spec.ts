@@ -2,6 +2,9 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './lab.ts';
 
+// With reduced motion, every run would start paused.
+test.use({ contextOptions: {} });
+
 const waitForApp = (page: Page) => expect.poll(() => page.evaluate(() => window.synod?.ready())).toBe(true);
 
 test('without animation frames, each action is reflected on completion, and a pause survives a reload', async ({ lab, page }) => {

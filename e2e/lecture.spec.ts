@@ -277,15 +277,21 @@ test('a lesson with several runs can be presented as a lecture', { tag: '@soak' 
   });
 
   await test.step('the audience sees nothing of the next run before its bookmark', async () => {
-    const read = await page.locator('.hall-sentence').evaluateHandle((element) => {
+    const read = await page.locator('.hall-caption').evaluateHandle((element) => {
       const texts = new Set<string>();
-      new MutationObserver(() => texts.add(element.textContent)).observe(element, { subtree: true, childList: true, characterData: true });
+      const record = (): unknown => texts.add(element.querySelector('.hall-sentence')!.textContent);
+      record();
+      new MutationObserver(record).observe(element, { subtree: true, childList: true, characterData: true });
       return texts;
     });
     await page.keyboard.press('PageDown');
     await page.keyboard.press('PageDown');
     await expect(page.locator('.hall-sentence')).toHaveText('Two sides, two prices');
-    expect(await read.evaluate((texts) => [...texts])).toEqual(['The cluster is starting.', 'Two sides, two prices']);
+    expect(await read.evaluate((texts) => [...texts])).toEqual([
+      'One node cannot decide alone',
+      'The cluster is starting.',
+      'Two sides, two prices',
+    ]);
   });
 });
 

@@ -2,6 +2,7 @@
 import { HEALTHY_SCENARIO, expect, test, findPageText } from './lab.ts';
 
 test('reloading resumes the run at the same event', async ({ lab, page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await lab.openWorld(HEALTHY_SCENARIO);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');

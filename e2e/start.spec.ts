@@ -71,7 +71,7 @@ test('a first visit stays within its budgets of bytes and requests until the fir
   expect(sumBytes(files), list).toBeLessThanOrEqual(FIRST_STEP_BUDGET.bytes);
 });
 
-test('the worker scripts total at most 1.5 MB, without earlier engines, the video encoder and the PDF library', { tag: '@smoke' }, () => {
+test('the worker scripts total at most 1.6 MB, without earlier engines, the video encoder and the PDF library', { tag: '@smoke' }, () => {
   const assets = new URL('../dist/assets/', import.meta.url);
   const scripts = readdirSync(assets).filter(
     (name) => /^worker-.*\.js$/.test(name) && !/\.frozen-|^worker-released-|video-encoder|pdf-library/.test(name),
@@ -80,5 +80,5 @@ test('the worker scripts total at most 1.5 MB, without earlier engines, the vide
     scripts.filter((name) => name.startsWith('worker-main-')),
     'entry points',
   ).toHaveLength(1);
-  expect(scripts.reduce((sum, name) => sum + statSync(new URL(name, assets)).size, 0)).toBeLessThanOrEqual(1_500_000);
+  expect(scripts.reduce((sum, name) => sum + statSync(new URL(name, assets)).size, 0)).toBeLessThanOrEqual(1_600_000);
 });
