@@ -1,4 +1,5 @@
 // Benchmarks of the guided view: the frame rate of normal play, and the time from a click until its result is painted.
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { quantile } from 'd3-array';
 import type {} from '../src/app/console.ts';
@@ -25,7 +26,7 @@ export async function benchmarkBoard(page: Page, params: BenchParams): Promise<B
     const durations: number[] = [];
     for (let i = 0; i < limitSamples(count, params); i++) {
       await prepare?.(i);
-      await page.waitForTimeout(PAUSE_MS);
+      await sleep(PAUSE_MS);
       durations.push(
         await page
           .getByRole('button')

@@ -98,7 +98,8 @@ describe('World API', () => {
   });
 
   it('opens every built-in scenario', () => {
-    for (const { id } of BUILT_IN_SCENARIOS) expect([id, makeWorld(`world:${id}`).events > 0]).toEqual([id, true]);
+    const withoutEvents = BUILT_IN_SCENARIOS.map(({ id }) => id).filter((id) => makeWorld(`world:${id}`).events === 0);
+    expect(withoutEvents, 'only the page plays a story’s chapters').toEqual(['story', 'raft-story']);
   });
 
   it('throws descriptive errors for invalid or impossible input', () => {

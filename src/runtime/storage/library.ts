@@ -9,6 +9,10 @@ import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { tryOrWarn } from './failure.ts';
+import { planStoryOpening } from '../../core/scripts/plan-script.ts';
+import { makeAnyWorld } from '../../core/sim/world.ts';
+import type { Run } from '../../core/history/run.ts';
+import type { InputJournalEntry, RunHeader } from '../../core/sim/inputs.ts';
 
 export type StoredRunEntry = StoredRunSummary;
 
@@ -205,7 +209,12 @@ const scenarioSetups = new Map<string, unknown>();
 function setupOfScenario(text: string): unknown {
   if (!scenarioSetups.has(text)) {
     const opened = loadAndSetUpScenario(text);
-    scenarioSetups.set(text, opened.ok ? setupOf(new Timeline(opened.value.header, opened.value.journal).run()) : null);
+    scenarioSetups.set(text, opened.ok ? setupOf(startRun(opened.value)) : null);
   }
   return scenarioSetups.get(text);
+}
+
+function startRun({ title, header, journal }: { title: string; header: RunHeader; journal: readonly InputJournalEntry[] }): Run {
+  const opening = planStoryOpening(title, makeAnyWorld(header));
+  return (opening === null ? new Timeline(header, journal) : new Timeline({ ...header, scripted: opening.length }, opening)).run();
 }
