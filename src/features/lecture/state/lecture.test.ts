@@ -4,10 +4,8 @@ import { showStep } from '../../../ui/state/step-playback.ts';
 import { startLecture } from './lecture.ts';
 
 // A lecture starts by pausing the run, so this mock makes its first move fail.
-vi.mock('../../../ui/state/actions.ts', () => ({
-  pausePlayback: () => Promise.reject(new Error('The step failed')),
-  requestOrShowError: () => Promise.resolve(null),
-}));
+vi.mock('../../../ui/state/playback.ts', () => ({ pausePlayback: () => Promise.reject(new Error('The step failed')) }));
+vi.mock('../../../ui/state/actions.ts', () => ({ requestOrShowError: () => Promise.resolve(null) }));
 
 it('reports a failed step and still runs the next one', async () => {
   vi.spyOn(console, 'error').mockImplementation(() => undefined);
