@@ -15,6 +15,7 @@ import { currentPlaybackPosition } from './page-lifecycle.ts';
 import { makeBrowserPaintDeps, makePaintScheduler } from './paint-scheduler.ts';
 import { PlaybackSpeedMeter } from './playback-speed-meter.ts';
 import { isOnFrozenEngine, useRunState } from './run-state.ts';
+import { reconcileSpeed } from './speed.ts';
 import { updateMotion } from './step-motion.ts';
 import { getEngineStartOptions, rememberOpenRun } from './tab-state.ts';
 import { useUiState } from './ui-state.ts';
@@ -26,14 +27,8 @@ export function startRenderLoop(painted: () => void): void {
     now: () => performance.now(),
     publish: ({ frame, motion, playing, speed, automatic, live }) => {
       updateMotion(playing ? null : useRunState.getState().frame, frame, motion, useRunState.getState().playing);
-      // During playback, use the speed that the engine reports. While paused, keep the speed selected in the UI.
-      useRunState.setState({
-        frame,
-        playing,
-        live,
-        ...(playing && { speed }),
-        ...(playing && !isOnFrozenEngine() && { tempo: automatic?.tempo ?? null }),
-      });
+      const tempo = isOnFrozenEngine() ? useRunState.getState().tempo : (automatic?.tempo ?? null);
+      useRunState.setState({ frame, playing, live, ...reconcileSpeed(playing ? { speed, tempo } : null) });
     },
     painted,
     onPaintError: reportDisplayError,

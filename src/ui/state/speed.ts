@@ -35,7 +35,21 @@ export const formatSpeedChoice = ({ speed, tempo }: SpeedChoice): string =>
 
 const sendSpeed = coalesceCalls((choice: SpeedChoice) => engine.request('speed', choice));
 
+/** The user's latest choice, until the engine reports it. Frames that were already on their way still have the old speed. */
+let unconfirmedChoice: SpeedChoice | null = null;
+engine.requestListeners.add((type) => {
+  if (type === 'play') unconfirmedChoice = null;
+});
+
+/** Takes the speed that a frame reports, or null while paused, and returns the speed to show. */
+export function reconcileSpeed(reported: SpeedChoice | null): SpeedChoice {
+  if (reported === null || (reported.speed === unconfirmedChoice?.speed && reported.tempo === unconfirmedChoice.tempo))
+    unconfirmedChoice = null;
+  return unconfirmedChoice ?? reported ?? selectedSpeed();
+}
+
 export async function chooseSpeed(choice: SpeedChoice): Promise<void> {
+  if (useRunState.getState().playing) unconfirmedChoice = choice;
   useRunState.setState(choice);
   await requestOrShowError('Could not change the speed', () => sendSpeed(choice));
 }

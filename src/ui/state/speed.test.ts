@@ -1,0 +1,18 @@
+// @vitest-environment happy-dom
+import { expect, test, vi } from 'vitest';
+import { engine } from './engine-client.ts';
+import { useRunState } from './run-state.ts';
+import { changeSpeed, reconcileSpeed, selectedSpeed } from './speed.ts';
+
+test('a late frame does not undo a change of speed', async () => {
+  vi.spyOn(engine, 'request').mockResolvedValue(null);
+  useRunState.setState({ playing: true, tempo: 1 });
+  const initial = selectedSpeed();
+  for (const tempo of [2, 4]) {
+    await changeSpeed(1);
+    useRunState.setState(reconcileSpeed(initial));
+    expect(selectedSpeed().tempo).toBe(tempo);
+  }
+  reconcileSpeed(selectedSpeed());
+  expect(reconcileSpeed(initial), 'after the confirmation, the engine decides again').toEqual(initial);
+});
