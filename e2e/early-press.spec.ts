@@ -47,6 +47,8 @@ test('a key that is pressed before the engine starts applies to the linked run',
 });
 
 test('a click while another run opens applies to that run', async ({ lab, page }) => {
+  // The story would otherwise reach the expected step by itself.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open();
   await lab.menuButton('.*Multi-Paxos').click();
   const raft = page.getByRole('menu').getByText('Raft', { exact: true });

@@ -26,7 +26,7 @@ test('Next shows its caption at once and plays the events in order, and Back rev
 });
 
 test('dragging the bar of episodes pauses the clock and moves through time', async ({ lab, page }) => {
-  await lab.open();
+  await lab.open('#world=story&event=0');
   await lab.nextUntil('waits for commands');
   await lab.playButton().click();
   const cells = page.locator('.step-cell');

@@ -45,7 +45,7 @@ test('Next steps through the failover in the guided view', async ({ visit }) => 
 });
 
 test('the cluster runs, with the same digest as in Node', async ({ visit }) => {
-  await visit.openPanels();
+  await visit.openPanels('#world=story&event=0');
   await visit.click('.step-play');
   const time = (): Promise<number> => visit.evaluate(() => window.synod.time());
   const first = await time();
