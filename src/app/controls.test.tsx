@@ -36,11 +36,11 @@ function press(element: Element, key: string, times = 1): void {
   }
 }
 
-/** These tests ask for reduced motion, so a new run does not play. */
-async function expectNewRunPaused(): Promise<void> {
-  await waitFor(() => expect(useRunState.getState().pendingOpens).toBe(0));
+/** Pauses a new run, which the page plays as soon as it has opened. */
+async function pause(): Promise<void> {
+  await waitFor(() => expect(useRunState.getState().playing).toBe(true));
+  await act(() => engine.request('pause'));
   await waitForFrame();
-  expect(useRunState.getState().playing).toBe(false);
 }
 
 beforeAll(() => renderPage(HEALTHY));
@@ -119,7 +119,7 @@ describe('the other drawers', () => {
     fireEvent.click(within(offer).getByRole('button', { name: 'Start the new run' }));
     await waitFor(() => expect(currentFrame().nodes).toHaveLength(7));
     await waitFor(() => expect(document.querySelectorAll('[data-card]')).toHaveLength(7));
-    await expectNewRunPaused();
+    await pause();
   });
 
   it('ask before a rule is disabled, and then show a warning', async () => {
@@ -128,7 +128,7 @@ describe('the other drawers', () => {
     fireEvent.click(drawer.getByRole('button', { name: 'Start the unsafe run' }));
     fireEvent.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Start anyway' }));
     await screen.findByText(NOT_PAXOS);
-    await expectNewRunPaused();
+    await pause();
   });
 
   it('list every invariant, and a broken run stops at the one that fails', async () => {
@@ -227,7 +227,8 @@ describe('the menus', () => {
     const { config } = currentFrame();
     await chooseMenuEntry('Protocol', 'Raft');
     await waitFor(() => expect(currentFrame().config).toEqual({ ...config, protocol: 'raft' }));
-    await expectNewRunPaused();
+    await waitFor(() => expect(useRunState.getState().pendingOpens).toBe(0));
+    expect(useRunState.getState().playing, 'reduced motion starts paused').toBe(false);
     expect(menuButton('Protocol').textContent).toBe('Raft');
   });
 });
