@@ -25,7 +25,7 @@ import { initialDiagramRange } from '../view/space-time/layout.ts';
 import type { StepIndex, StepSource } from './step-index.ts';
 
 const MAX_NEIGHBORS = 40;
-/** Limits the search for neighboring steps, which is most of the cost of Next in a long, routine run. */
+/** Limits the search for neighboring steps, which is most of the cost of a frame. Under load, it ends with the first step found. */
 const NEIGHBOR_SEARCH_EVENTS = 256;
 /** How far back the space-time diagram and the chart reach at most. */
 const DIAGRAM_EVENTS = 1024;
@@ -55,10 +55,11 @@ export function buildBoardFrame(
 ): BoardFrame {
   const { world, checks, event } = moment;
   const position = { event, index: stepIndex };
-  const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1, NEIGHBOR_SEARCH_EVENTS) ?? [];
+  const searchEvents = world.config.clients > 0 ? 0 : NEIGHBOR_SEARCH_EVENTS;
+  const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1, searchEvents) ?? [];
   const recentStep = earlier.at(-1) ?? null;
   const step = recentStep?.event === event ? earlier.pop()! : null;
-  const later = steps?.after(position, MAX_NEIGHBORS, NEIGHBOR_SEARCH_EVENTS) ?? [];
+  const later = steps?.after(position, MAX_NEIGHBORS, searchEvents) ?? [];
   const { last, commitIndex } = frameBuilderOf(world).extent(world);
   const columns = keptColumns ?? {
     last,

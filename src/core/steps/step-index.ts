@@ -59,7 +59,7 @@ export class StepIndex {
     const steps: Step[] = [];
     for (let n = blockOf(position.event); n >= 0 && steps.length < count; n = this.previousBlock(n)) {
       steps.unshift(...this.block(n).steps.filter((step) => compareStepPositions(step, position) <= 0));
-      if (steps.length > 0 && n <= blockOf(position.event - maxEvents)) break;
+      if (steps.some(({ event }) => event < position.event) && n <= blockOf(position.event - maxEvents)) break;
     }
     return steps.slice(-count);
   }
