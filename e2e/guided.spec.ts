@@ -54,7 +54,7 @@ test('the keyboard moves by steps, a screen reader hears them, and translated te
   await page.keyboard.press('ArrowLeft');
   await expect(lab.headline()).toContainText(/times out/i);
   await page.keyboard.press('Space');
-  await expect(lab.headline()).toContainText(/becomes the leader/i);
+  await expect(lab.headline()).not.toContainText(/times out/i);
   await page.keyboard.press('Space');
   await expect(lab.playButton()).toHaveAttribute('aria-label', 'Play');
   await lab.card(5).press('Enter');

@@ -62,7 +62,7 @@ async function takePicture(driver: PageDriver, state: string): Promise<Buffer> {
   return driver.page.locator(subject).screenshot({ animations: 'disabled', caret: 'hide' });
 }
 
-const FAILOVER_STEPS = 6;
+const FAILOVER_STEPS = 7;
 const FRAME_MS = 80;
 const READING_SECONDS = 2.2;
 

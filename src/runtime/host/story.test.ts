@@ -48,7 +48,7 @@ describe.each([
     expect([...new Set(steps.map(({ episode }) => episode))]).toEqual(chapters.map(({ title }) => title));
     for (const { title, first, end } of chapters) {
       const own = steps.filter(({ episode }) => episode === title);
-      expect(own.length).toBeLessThanOrEqual(9);
+      expect(own.length).toBeLessThanOrEqual(10);
       expect([own[0], own.at(-1)]).toMatchObject([first, { kind: 'summary', event: end }]);
     }
     expect(steps.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['handled', 'dropped', repairKind, 'checkpoint-installed']));

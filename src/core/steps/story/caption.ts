@@ -3,11 +3,8 @@
 import type { Terms } from '../../../base/notation/terms.ts';
 import type { Claim, ClaimKind } from '../../claims/claim.ts';
 import type { ScriptMark, ScriptName } from '../../sim/script-mark.ts';
-import type { Operation } from '../../../consensus/index.ts';
 
 export interface CaptionContext extends Pick<ScriptMark, 'node' | 'slot'> {
-  /** The last command that a script has sent before the step. */
-  readonly lastCommand: Operation | undefined;
   readonly terms: Terms;
   readonly claims: readonly Claim[];
 }

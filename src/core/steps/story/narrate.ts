@@ -91,11 +91,7 @@ class Narrator {
   ): Step | null {
     const used = this.usedCaptions.get(stageEnds[0]!) ?? new Set();
     this.usedCaptions.set(stageEnds[0]!, used);
-    const sent = this.journal.findLast(
-      ({ event, input, script }) => event < step.event && input.kind === 'command' && script?.role === 'main',
-    );
-    const lastCommand = sent?.input.kind === 'command' ? sent.input.operation : undefined;
-    const context = { node, slot, lastCommand, claims: step.claims, terms: termsOf(this.config) };
+    const context = { node, slot, claims: step.claims, terms: termsOf(this.config) };
     for (const caption of captions) {
       const written = used.has(caption) ? null : caption(context);
       if (written === null) continue;

@@ -16,13 +16,12 @@ import {
   TIMEOUT,
   WRITE_END,
 } from '../../../core/steps/story/shared-captions.ts';
-import { nameOperation } from '../../../core/claims/parts.ts';
 
 const ELECTION: readonly Caption[] = [
   START,
   caption('campaign', ({ node, ballot }, { terms }) => ({
     headline: `n${node} starts an election in ${terms.ballot.singular} ${formatBallot(ballot)}.`,
-    text: `When a node’s timer, the ring, runs out, it refills, and the node tries to lead. A ${terms.ballot.singular} is one numbered attempt.`,
+    text: `A node tries to lead when its timer, the ring, runs out. The timer then restarts. A ${terms.ballot.singular} is one numbered attempt.`,
   })),
   caption('election-request', ({ node }, { terms }) => ({
     headline: `n${node} sends Prepare.`,
@@ -71,11 +70,12 @@ const FAILOVER: readonly Caption[] = [
 const GAP: readonly Caption[] = [
   DOOMED_PROPOSAL,
   caption('dropped', (_claim, { slot }) => `Without them, the other nodes know nothing about slot ${slot}, and it cannot be chosen.`),
-  caption('gap', ({ open }, { lastCommand }) =>
-    lastCommand === undefined
-      ? null
-      : `You have also sent ${nameOperation(lastCommand)}. Nodes apply the log in order, so slot ${open} is a gap that blocks all later slots.`,
+  caption('propose', ({ entries, isRecovery }, { slot }) =>
+    !isRecovery && entries.some((entry) => entry.slot === slot + 1)
+      ? `You have sent another command. A leader works on several slots at once, so it does not wait for slot ${slot}.`
+      : null,
   ),
+  caption('gap', ({ open }) => `Nodes apply the log in order, so slot ${open} is a gap that blocks all later slots.`),
   caption('crash', (claim, { node, slot }) =>
     claim.node === node ? `It would have sent slot ${slot} again. Now the next leader must close the gap.` : null,
   ),
