@@ -45,8 +45,8 @@ test.describe('benchmarks', () => {
   testJob('bench', 'measures Node, the worker, a long run and the page', async (script) => {
     type Section = { readonly figures: BenchMetric[] };
     const output = await script.run(...SMALL, '--long', '150000', '--json');
-    const result = JSON.parse(output) as Section & Record<'browser' | 'firstStep' | 'page', Section>;
-    const figures = [result, result.browser, result.firstStep, result.page].flatMap((section) => section.figures);
+    const result = JSON.parse(output) as Section & Record<'browser' | 'firstStep' | 'board' | 'page', Section>;
+    const figures = [result, result.browser, result.firstStep, result.board, result.page].flatMap((section) => section.figures);
     expect(figures.filter(({ value }) => !Number.isFinite(value))).toEqual([]);
     expect(figures.filter(({ value }) => value > 0).map(({ name }) => name)).toEqual(
       expect.arrayContaining([
@@ -54,6 +54,8 @@ test.describe('benchmarks', () => {
         'engine’s worker with IndexedDB',
         'a run of 0.2 million events opened again',
         'time to the first step',
+        'frames in which the picture moves',
+        'an action in the story, p95',
         'animation frames',
       ]),
     );
@@ -66,7 +68,7 @@ test.describe('benchmarks', () => {
   });
 
   testJob('bench', '--page --baseline', async (script) => {
-    const output = await script.run(...words('--page --baseline dist --rounds 1'));
+    const output = await script.run(...words('--page --baseline dist'), ...SMALL);
     expect(output).toMatch(/^time : time of the baseline +\d/m);
     expect(output).toMatch(/^baseline: animation frames +\d/m);
     expect(output).not.toMatch(/NaN|bare loop/);
@@ -82,11 +84,12 @@ test.describe('benchmarks', () => {
 test.describe('serving and building', () => {
   for (const name of ['start', 'dev', 'preview'])
     testJob(name, 'serves a page on which Next works', async (script, page) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' }); // Otherwise the story moves on by itself.
       await page.goto(await script.serve());
       const step = page.locator('[aria-current=step]');
-      const firstStep = await step.textContent();
+      const firstStep = await step.getAttribute('title');
       await page.getByRole('button', { name: 'Next', exact: true }).click();
-      await expect(step).not.toHaveText(firstStep!);
+      await expect(step).not.toHaveAttribute('title', firstStep!);
     });
 
   testJob('build', 'builds the files that the tests have used', async (script) => {
