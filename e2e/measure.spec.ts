@@ -21,7 +21,7 @@ test('a custom sweep gives the same figures as Node, and a row opens its run', {
   const dialog = await openMeasure(lab);
   const user = new KeyboardPageDriver(lab);
   const base = (await lab.frame()).config;
-  await user.select(dialog.getByRole('combobox', { name: 'Setting to vary' }), /^fsync latency/);
+  await user.select(dialog.getByRole('combobox', { name: 'Setting to vary' }), /^Default fsync latency/);
   const values = dialog.getByRole('textbox', { name: 'Values, ms' });
   await user.tabTo(values);
   await values.fill('1, forty');

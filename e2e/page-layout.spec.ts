@@ -41,7 +41,10 @@ for (const viewport of [
       await expect(lab.button(/^Show (me how|the example)$/)).toBeInViewport();
       expect(await board.boundingBox()).toEqual(box);
       // A trial click fails if the rule covers the cell.
-      await lab.button(/^Why\? slot \d+, n1/).first().click({ trial: true });
+      await lab
+        .button(/^Why\? slot \d+, n1/)
+        .first()
+        .click({ trial: true });
     });
 
     test('a lesson’s question takes the caption’s place, and moves nothing', async ({ lab, page }) => {

@@ -22,7 +22,10 @@ test('one drag of the slider replays the write, and a message that has arrived c
   expect(await readStepKind()).toBe('vote');
   expect((await lab.run()).branches).toHaveLength(2);
 
-  await lab.button(/^Accept .*arrived/).first().tap();
+  await lab
+    .button(/^Accept .*arrived/)
+    .first()
+    .tap();
   await choose(page, /^Drop it instead/);
   await expect(lab.headline()).toContainText('the Accept from n1');
   await lab.until('acknowledged 1');

@@ -22,7 +22,7 @@ test('each of the three tools gives a result, and a link repeats a measurement',
   await test.step('Measure gives a reader of the link the same figures', async () => {
     await openTool(/^Measure/);
     await dialog.getByRole('combobox', { name: 'Setting to vary' }).click();
-    await page.getByRole('option', { name: /^fsync latency/ }).click();
+    await page.getByRole('option', { name: /^Default fsync latency/ }).click();
     await dialog.getByRole('textbox', { name: 'Values, ms' }).fill('10, 40');
     await dialog.getByRole('button', { name: 'Measure', exact: true }).click();
     await expect(dialog.getByRole('status')).toHaveText('All 2 values are measured.');
