@@ -43,7 +43,7 @@ const SEND_SCRIPT: Script = {
 
 const setUpFailover = (rehearsal: Rehearsal): boolean => setUpCluster(rehearsal, toleratesCrash(rehearsal.world) ? 1 : 0);
 
-/** A cluster that needs all its nodes stops, and the steps say why. */
+/** If a quorum needs every node, the cluster makes no more progress, and the steps explain why. */
 const waitForSuccessor: Stage = (rehearsal) => !toleratesCrash(rehearsal.world) || waitForLeader(rehearsal);
 
 const crashLeader = withLeader((rehearsal, leader) => {

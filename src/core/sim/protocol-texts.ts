@@ -75,7 +75,7 @@ export interface ProtocolUiStrings {
   /** Legend entry for the color of messages and log cells. */
   readonly colorLegend: string;
   readonly noopsLabel: string;
-  /** The button that loses a proposal and crashes the leader. */
+  /** The label of the button that drops a proposal's messages and then crashes the leader. */
   readonly gapAction: string;
   /** Help text that lists example events at which the "step one phase" playback control stops. */
   readonly phaseChanges: string;

@@ -16,7 +16,7 @@ import { StepCursor } from './step-cursor.ts';
 import type { Bookmark } from '../../core/history/run-annotations.ts';
 import { findRunningScript } from '../../core/history/running-script.ts';
 import { makeRoomForBranch } from './story-branches.ts';
-import { tellsStory } from '../../core/steps/story/progress.ts';
+import { isStoryRun } from '../../core/steps/story/progress.ts';
 
 const READ_ONLY_MESSAGE = 'The run is open in another tab, so it is read-only in this tab.';
 
@@ -119,7 +119,7 @@ export class LiveRun {
   }
 
   get isStory(): boolean {
-    return tellsStory(this.timeline) && !this.isAssignment;
+    return isStoryRun(this.timeline) && !this.isAssignment;
   }
 
   get isAssignment(): boolean {

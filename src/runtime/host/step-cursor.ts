@@ -14,7 +14,7 @@ import { buildBoardFrame, buildMotion, toMarker, type BoardRequest } from '../..
 import { idleSeconds, planPassage } from '../../core/steps/pace.ts';
 import type { InputJournalEntry } from '../../core/sim/types.ts';
 import { buildStoryFrame } from '../../core/steps/story/project-story.ts';
-import { tellsStory } from '../../core/steps/story/progress.ts';
+import { isStoryRun } from '../../core/steps/story/progress.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly onlyAtSteps: boolean };
 
@@ -118,7 +118,7 @@ export class StepCursor {
       ...request,
       stepIndex: this.position.index,
     });
-    return tellsStory(this.timeline) ? { ...board, story: buildStoryFrame(this.timeline.shown, source.journal, index) } : board;
+    return isStoryRun(this.timeline) ? { ...board, story: buildStoryFrame(this.timeline.shown, source.journal, index) } : board;
   }
 
   /** Returns the frame and its board at any event of the current branch, without moving the playhead. */

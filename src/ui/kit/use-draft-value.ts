@@ -8,7 +8,7 @@ interface DraftValue<T> {
   readonly draft: T | null;
   /** Applies the value unless another one follows shortly. */
   readonly commitSoon: (value: T) => void;
-  /** Applies the waiting value now, if there is one. */
+  /** Commits the pending draft immediately, if there is one. */
   readonly flush: () => void;
 }
 

@@ -9,7 +9,7 @@ import { CHAPTER_SCRIPTS } from './chapters.ts';
 import type { Timeline } from '../../history/timeline.ts';
 
 /** A branch can lack the first chapter, if the user prevented it. */
-export const tellsStory = ({ current, branches }: Timeline): boolean =>
+export const isStoryRun = ({ current, branches }: Timeline): boolean =>
   hasChapters(current.journal) || hasChapters(branches.first().journal);
 
 /** One execution of a script on a branch. */
