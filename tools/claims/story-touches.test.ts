@@ -7,7 +7,7 @@ import { SCRIPT_IDS } from '../../src/core/sim/script-mark.ts';
 import type { SimulationInput } from '../../src/core/sim/types.ts';
 import { readTrace } from '../../src/core/trace/trace-file.ts';
 import type { Frame } from '../../src/core/view/frame.ts';
-import { openStory, pressNextUntil, stepOf, storyOf } from '../../src/runtime/host/story-testing.ts';
+import { finishStory, openStory, pressNextUntil, stepOf, storyOf } from '../../src/runtime/host/story-testing.ts';
 import type { HostTestPage } from '../../src/runtime/host/testing.ts';
 import { checkRun } from './check-run.ts';
 
@@ -29,10 +29,10 @@ function drawInput(stream: RandomStream, { nodes, flights }: Frame): SimulationI
   return pickRandom(stream, inputs);
 }
 
-/** Drops a message that has just arrived, or moves the fsync slider. */
+/** Drops a message that has just arrived from another node, or moves the fsync slider. */
 async function touchWithRewind(page: HostTestPage, stream: RandomStream): Promise<void> {
   const { event, board } = page.frame.frame;
-  const arrived = board?.step?.messages?.find(({ fate }) => fate === 'arrived');
+  const arrived = board?.step?.messages?.find(({ fate, from, to }) => fate === 'arrived' && from !== to);
   const inputs: SimulationInput[] = [{ kind: 'set', field: 'syncMicros', value: pickRandom(stream, [100, 20_000, 100_000]) }];
   if (arrived !== undefined) inputs.push({ kind: 'drop', flight: arrived.id });
   await page.request('input', { input: pickRandom(stream, inputs), rewindFrom: event });
@@ -73,7 +73,7 @@ describe.each(['story', 'raft-story'])('random touches in %s', (id) => {
           await touch(page, stream);
           for (let presses = randomBelow(stream, 3); presses > 0; presses--) await page.request('show-step', { to: 'next' });
         }
-        await pressNextUntil(page);
+        await finishStory(page);
         expect([storyOf(page).status, await listRejectedClaims(page)], `touched at step ${position}`).toEqual(['finished', []]);
       }
     });

@@ -43,8 +43,10 @@ export function findWorkingLeader(world: AnyWorld): NodeId | undefined {
 
 export const isUserWaiting = (world: AnyWorld): boolean => world.sessions.some((s) => s.client === USER_CLIENT_ID && s.state !== 'idle');
 
-export const hasBrokenLinks = (world: AnyWorld): boolean =>
-  world.network.standingLosses.length > 0 || world.nodes.some((a) => world.nodes.some((b) => world.isCut(a.id, b.id)));
+export function isLeaderCutOffFromUser(world: AnyWorld): boolean {
+  const leader = findWorkingLeader(world);
+  return leader !== undefined && (world.isCut(USER_CLIENT_ID, leader) || world.isCut(leader, USER_CLIENT_ID));
+}
 
 /** Returns a partition that leaves the leader with as many nodes as the other side can spare. */
 export function splitOffLeader(world: AnyWorld, leader: NodeId): NodeId[][] {

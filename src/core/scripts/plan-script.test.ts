@@ -77,6 +77,8 @@ describe.each(['multi-paxos', 'raft'])('scripts in %s', (protocol) => {
           expect.soft(plan.ok || plan.error, `${script} with seed ${seed}`).toBe(true);
           if (!plan.ok) continue;
           const { node, slot } = plan.value[0]!.script!;
+          // A user who fills a disk and then presses Send wants to see that node stop.
+          if (script === 'send' && origin.world.nodes.some(({ disk }) => disk.full)) continue;
           const point = {
             send: { kind: 'apply' },
             'crash-leader': { kind: 'elected' },
@@ -107,6 +109,18 @@ describe.each(['multi-paxos', 'raft'])('scripts in %s', (protocol) => {
     expect(inputKinds('crash-leader', cluster(3, `${LED}pause n3`))).toEqual(['resume', 'crash']);
     expect(inputKinds('crash-leader', cluster(5, `${LED}crash n3`))).toEqual(['crash']);
     expect(inputKinds('partition', cluster(3, `${LED}isolate n1`))).toEqual(['heal', 'partition']);
+  });
+
+  it('reconnect the user to a leader that only the nodes can reach', () => {
+    const origin = cluster(3, `${LED}isolate n1`);
+    origin.world.apply({ kind: 'partition', groups: [[1, 2, 3]] }, origin.world.now);
+    for (const script of ['send', 'gap', 'checkpoint'] as const) expect(inputKinds(script, origin)[0], script).toBe('heal');
+  });
+
+  it('let a write meet the disks that the user has filled', () => {
+    const origin = cluster(3, LED);
+    for (const node of [2, 3]) origin.world.apply({ kind: 'fill-disk', node }, origin.world.now);
+    expect(inputKinds('send', origin)).toEqual(['command']);
   });
 
   it('show the lost proposal as a step, and let no unsynced record survive', () => {

@@ -8,6 +8,8 @@ import { selectScript } from './scripts.ts';
 import { waitForQuiet } from './setup.ts';
 import type { Script, Stage } from './stages.ts';
 import { isStoryTitle } from '../steps/story/chapters.ts';
+import { makeAnyWorld } from '../sim/world.ts';
+import type { RunHeader } from '../sim/inputs.ts';
 
 export type ScriptPlan = readonly InputJournalEntry[];
 
@@ -100,6 +102,12 @@ export function planScript(name: ScriptName, origin: ScriptOrigin, isChapter = f
 export function planStoryOpening(title: string, world: AnyWorld): ScriptPlan | null {
   const plan = isStoryTitle(title) ? planScript('election', { world, journal: [], at: 0 }, true) : null;
   return plan?.ok === true ? plan.value : null;
+}
+
+/** Returns the header and the inputs with which a story starts, or null if the run is no story. */
+export function setUpStory(title: string, header: RunHeader): { readonly header: RunHeader; readonly journal: ScriptPlan } | null {
+  const journal = planStoryOpening(title, makeAnyWorld(header));
+  return journal === null ? null : { header: { ...header, scripted: journal.length }, journal };
 }
 
 /** With these inputs, the user takes over from a script. */

@@ -4,7 +4,7 @@ import { findCheckpointEngineError, type AnyWorld } from '../sim/index.ts';
 import type { ScriptName } from '../sim/script-mark.ts';
 import { protocolStepsOf } from '../steps/step-context.ts';
 import { CHECKPOINT_SCRIPT, LOCAL_CHECKPOINT_SCRIPT } from './checkpoint-script.ts';
-import { hasBrokenLinks, isUserWaiting, splitOffLeader, toleratesCrash } from './cluster-state.ts';
+import { isLeaderCutOffFromUser, isUserWaiting, splitOffLeader, toleratesCrash } from './cluster-state.ts';
 import { GAP_SCRIPT, OVERWRITE_SCRIPT } from './gap-script.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { setUpCluster, waitForLeader } from './setup.ts';
@@ -32,8 +32,9 @@ const sendCommands = withLeader((rehearsal, leader) => {
   return true;
 });
 
-/** Outside the story, a write that takes very long is a result too. */
-const waitForReplies: Stage = (rehearsal) => rehearsal.waitFor(() => !isUserWaiting(rehearsal.world)) || !rehearsal.options.isChapter;
+/** Outside the story, a write that takes very long or stops a node with a full disk is a result too. */
+const waitForReplies: Stage = (rehearsal) =>
+  rehearsal.waitFor(() => !isUserWaiting(rehearsal.world)) || (!rehearsal.options.isChapter && !isLeaderCutOffFromUser(rehearsal.world));
 
 const SEND_SCRIPT: Script = {
   setUp: (rehearsal) => setUpCluster(rehearsal, 0),
@@ -59,7 +60,7 @@ const partitionLeader = withLeader((rehearsal, leader) =>
 
 const PARTITION_SCRIPT: Script = {
   setUp(rehearsal) {
-    if (hasBrokenLinks(rehearsal.world)) rehearsal.apply({ kind: 'heal' });
+    if (rehearsal.world.network.hasFaults) rehearsal.apply({ kind: 'heal' });
     return setUpFailover(rehearsal);
   },
   stages: [partitionLeader, waitForSuccessor],

@@ -2,7 +2,7 @@
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, DEFAULT_CONFIG, isConfiguredWitness, isHeartbeat } from '../sim/index.ts';
 import type { AnySimNode, AnyWorld, SimulationInput } from '../sim/types.ts';
 import { reaches } from '../steps/connectivity.ts';
-import { currentMembers, findElectableNodes, findWorkingLeader, hasBrokenLinks, isUserWaiting } from './cluster-state.ts';
+import { currentMembers, findElectableNodes, findWorkingLeader, isUserWaiting } from './cluster-state.ts';
 import type { Rehearsal } from './rehearsal.ts';
 
 /** An election timer runs for at most two timeouts. A third leaves time for the election itself. */
@@ -37,7 +37,7 @@ function repairCluster(rehearsal: Rehearsal, spareNodes: number): void {
   };
   if (world.config.byHand) rehearsal.apply({ kind: 'set', field: 'byHand', value: false });
   if (options.repairs === 'settings') for (const input of listSettingRepairs(world, options.isChapter)) rehearsal.apply(input);
-  if (hasBrokenLinks(world) && needsRepair()) rehearsal.apply({ kind: 'heal' });
+  if (world.network.hasFaults && needsRepair()) rehearsal.apply({ kind: 'heal' });
   for (const id of currentMembers(world)) {
     if (needsRepair()) for (const input of listNodeRepairs(world.node(id))) rehearsal.apply(input);
   }

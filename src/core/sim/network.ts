@@ -87,6 +87,11 @@ export class Network<P extends AnyProtocol> {
     for (const node of this.isolated) this.setBoth(node, address);
   }
 
+  /** Whether `heal` would change anything. An isolated node stays cut off from clients when a partition reconnects it to the nodes. */
+  get hasFaults(): boolean {
+    return this.cut.size > 0 || this.isolated.size > 0 || this.standingLosses.length > 0;
+  }
+
   heal(): void {
     this.cut.clear();
     this.isolated.clear();

@@ -128,7 +128,7 @@ function detectBlock(source: StepSource, n: number, narration: Narration | undef
   const isSettled = summary !== null && detector.summary === summary;
   if (moment.world.config.switches.length > 0) addSkippedRule(source, detector, moment, n);
   const detected = [...detector.steps, ...(isSettled ? [summary] : [])];
-  const steps = narration === undefined ? detected : narrateSteps(narration, detected, source.journal, moment.world.config);
+  const steps = narration === undefined ? detected : narrateSteps(narration, detected, source, moment.world.config);
   return { steps: steps.filter(({ event }) => (event > first || n === 0) && event <= last), isLast, isSettled };
 }
 

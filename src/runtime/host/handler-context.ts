@@ -12,6 +12,7 @@ import type { TrendCollector } from '../../core/metrics/trend.ts';
 import type { GoalTracker } from '../../core/scenario/goal-tracker.ts';
 import type { EngineRequest } from './check-request.ts';
 import type { Playhead } from './playhead.ts';
+import { BRANCH_LIMIT_NOTICE, isNearBranchLimit } from './story-branches.ts';
 
 export interface EngineHostDeps extends Omit<EngineDeps, 'post'> {
   readonly post: (message: EngineWorkerMessage) => void;
@@ -56,6 +57,10 @@ export function queueMutation<T>(context: HandlerContext, task: (run: LiveRun) =
     try {
       return await task(run);
     } finally {
+      if (!run.hasWarnedOfBranchLimit && isNearBranchLimit(run.timeline) && run.isStory) {
+        run.hasWarnedOfBranchLimit = true;
+        context.sender.notice(BRANCH_LIMIT_NOTICE);
+      }
       context.sender.changed(true);
       context.playbackLoop.nudge();
     }

@@ -73,6 +73,7 @@ export class LiveRun {
   pruned: DeletedBranches | null = null;
   /** The last write that was replayed with another disk speed: the entry that sets the speed, and the write's time without it. */
   replayedWrite: { readonly entry: InputJournalEntry; readonly session: SessionId; readonly originalMicros: Micros | null } | null = null;
+  hasWarnedOfBranchLimit = false;
 
   constructor(timeline: Timeline, runObserver: RunObserver, recorder: RunPersister) {
     this.timeline = timeline;

@@ -23,8 +23,7 @@ import { unwrapOrReject } from './rejected-error.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 import { replayTraceFile, type ReplayedTrace } from './replay-trace.ts';
 import { applyInputs, resumeScript } from './apply-action.ts';
-import { planStoryOpening } from '../../core/scripts/plan-script.ts';
-import { makeAnyWorld } from '../../core/sim/world.ts';
+import { setUpStory } from '../../core/scripts/plan-script.ts';
 
 /** A newly created timeline, positioned at the first state to display. */
 export interface TimelineToOpen extends TimelineWithObserver {
@@ -38,8 +37,8 @@ export async function timelineFromScenario(context: HandlerContext, title: strin
   const s = unwrapOrReject(loadAndSetUpScenario(text));
   const runTitle = title || s.title || 'A scenario';
   const about = makeRunAnnotations(runTitle, printNotation(s.notation));
-  const opening = s.startEvent === 0 ? planStoryOpening(runTitle, makeAnyWorld(s.header)) : null;
-  if (opening !== null) return timelineFromHeader(context, about, { ...s.header, scripted: opening.length }, opening, () => true, 0);
+  const story = s.startEvent === 0 ? setUpStory(runTitle, s.header) : null;
+  if (story !== null) return timelineFromHeader(context, about, story.header, story.journal, () => true, 0);
   const created = await timelineFromHeader(context, about, s.header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);
   if (!isIntroTitle(runTitle)) return created;
   created.timeline.seek(0);

@@ -8,6 +8,16 @@ import type { RunPersister } from './recorder.ts';
 /** Leaves room for the next action, its undo, and a copy of the current branch. */
 const MAX_STORY_BRANCHES = MAX_BRANCHES - 3;
 
+/** The warning comes several actions before the first removal. */
+export const isNearBranchLimit = ({ branches }: Timeline): boolean => branches.size >= MAX_STORY_BRANCHES - 10;
+
+export const BRANCH_LIMIT_NOTICE = {
+  id: 'branch-limit',
+  tone: 'info',
+  title: 'The story will remove its oldest branches',
+  text: `A run has at most ${MAX_BRANCHES} branches. To keep a branch, add a bookmark to it, or save the run as a file.`,
+} as const;
+
 const hasBookmark = (timeline: Timeline, { id }: Branch): boolean => timeline.annotations.bookmarks().some(({ branch }) => branch === id);
 
 function findOldestUnusedBranch(timeline: Timeline): Branch | undefined {

@@ -4,6 +4,7 @@ import type { StoryFrame } from '../../core/view/board/story-frame.ts';
 import { HostTestPage, type FakeBrowserStorage } from './testing.ts';
 
 const MAX_PRESSES = 1000;
+const MAX_PRESSES_BETWEEN_CHAPTERS = 100;
 
 /** Opens a built-in scenario with the board, or the run that `device` has stored. */
 export async function openStory(id: string, device?: FakeBrowserStorage): Promise<HostTestPage> {
@@ -24,4 +25,15 @@ export async function pressNextUntil(page: HostTestPage, matches: (step: Step) =
     if (matches(stepOf(page))) break;
   }
   return steps;
+}
+
+/** Presses Next. If the cluster does not settle between two chapters, as with endless elections, presses the story's button. */
+export async function finishStory(page: HostTestPage): Promise<void> {
+  const isFinished = (): boolean => storyOf(page).status === 'finished';
+  for (let attempts = storyOf(page).chapters.length; attempts > 0 && !isFinished(); attempts--) {
+    let presses = 0;
+    await pressNextUntil(page, () => storyOf(page).status !== 'playing' && ++presses === MAX_PRESSES_BETWEEN_CHAPTERS);
+    if (presses < MAX_PRESSES_BETWEEN_CHAPTERS || isFinished()) return;
+    await page.request('continue-story');
+  }
 }

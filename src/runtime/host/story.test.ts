@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { MAX_BRANCHES } from '../../core/history/branch.ts';
 import { findBuiltInScenario } from '../../core/scenario/built-in-scenarios.ts';
 import type { Step } from '../../core/view/board/step.ts';
-import { openStory, pressNextUntil, stepOf, storyOf } from './story-testing.ts';
+import { finishStory, openStory, pressNextUntil, stepOf, storyOf } from './story-testing.ts';
 import type { HostTestPage } from './testing.ts';
+import { formatDuration } from '../../base/format.ts';
 
 /** Each term, and the words that define it. */
 const DEFINITIONS = {
@@ -113,6 +114,31 @@ describe.each([
     expect((await goTo(page, 'summary')).map(({ kind }) => kind)).toContain(repairKind);
   });
 
+  it('can be finished when a slow disk makes every election fail', { tags: ['slow'] }, async () => {
+    const page = await openStory(id);
+    await goTo(page, 'summary');
+    await page.request('input', { input: { kind: 'power-failure' } });
+    await setSync(page, 500_000);
+    await finishStory(page);
+    expect(storyOf(page).status).toBe('finished');
+  });
+
+  it('says how long the first write takes with slow disks, as the slider then shows', async () => {
+    const page = await openStory(id);
+    const { event } = (await goTo(page, 'vote')).at(-1)!;
+    const { time, previousMicros } = (await page.request('write-time', { preview: { syncMicros: 100_000, event } }))!;
+    await goTo(page, 'summary');
+    expect(time!.totalMicros).toBeGreaterThan(previousMicros! + 50_000);
+    expect(textOf(stepOf(page))).toMatch(new RegExp(`took ${formatDuration(previousMicros!)}.*takes ${formatDuration(time!.totalMicros)}`));
+  });
+
+  it('names the lost command that the client sent again', async () => {
+    const page = await openStory(id);
+    await goTo(page, repairKind);
+    await goTo(page, 'summary');
+    expect(textOf(stepOf(page))).toContain('no reply to y=2');
+  });
+
   it('goes back to an earlier state if the cluster is beyond repair', async () => {
     const page = await openStory(id);
     await goTo(page, 'vote');
@@ -148,6 +174,7 @@ it('stays below the limit on branches, however often a visitor changes the past'
     for (const offset of [2, 1]) await page.request('show-step', { to: { event: event + offset, index: 0 } });
     expect(await setSync(page, 2_000 + i)).not.toEqual({ forked: null });
   }
+  expect(page.notices).toEqual([expect.stringMatching(/branch/)]);
   const before = await page.request('digest');
   page.kill();
   const reopened = await openStory('story', page.device);

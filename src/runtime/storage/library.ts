@@ -9,8 +9,7 @@ import { loadAndSetUpScenario } from '../../core/scenario/open-scenario.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { tryOrWarn } from './failure.ts';
-import { planStoryOpening } from '../../core/scripts/plan-script.ts';
-import { makeAnyWorld } from '../../core/sim/world.ts';
+import { setUpStory } from '../../core/scripts/plan-script.ts';
 import type { Run } from '../../core/history/run.ts';
 import type { InputJournalEntry, RunHeader } from '../../core/sim/inputs.ts';
 
@@ -215,6 +214,6 @@ function setupOfScenario(text: string): unknown {
 }
 
 function startRun({ title, header, journal }: { title: string; header: RunHeader; journal: readonly InputJournalEntry[] }): Run {
-  const opening = planStoryOpening(title, makeAnyWorld(header));
-  return (opening === null ? new Timeline(header, journal) : new Timeline({ ...header, scripted: opening.length }, opening)).run();
+  const setup = setUpStory(title, header) ?? { header, journal };
+  return new Timeline(setup.header, setup.journal).run();
 }

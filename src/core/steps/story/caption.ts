@@ -3,10 +3,16 @@
 import type { Terms } from '../../../base/notation/terms.ts';
 import type { Claim, ClaimKind } from '../../claims/claim.ts';
 import type { ScriptMark, ScriptName } from '../../sim/script-mark.ts';
+import type { Operation } from '../../../consensus/index.ts';
+import type { WriteComparison } from './slow-write.ts';
 
 export interface CaptionContext extends Pick<ScriptMark, 'node' | 'slot'> {
   readonly terms: Terms;
   readonly claims: readonly Claim[];
+  /** The first command that the script has sent after its setup. */
+  readonly command?: Operation | undefined;
+  /** Times that command with slow disks. It is absent if another input has followed the command. */
+  readonly compareWrite?: (() => WriteComparison | null) | undefined;
 }
 
 export interface CaptionText {

@@ -6,9 +6,11 @@ import type { ScriptMark } from '../../sim/script-mark.ts';
 import type { InputJournalEntry, SimulationInput, WorldConfig } from '../../sim/types.ts';
 import type { Step } from '../../view/board/step.ts';
 import { protocolStepsOf } from '../step-context.ts';
-import type { Caption } from './caption.ts';
+import type { Caption, CaptionContext } from './caption.ts';
 import { CHAPTER_SCRIPTS, isIntroTitle, isSettingInput, nameChapters } from './chapters.ts';
 import { SETUP_RESTART } from './shared-captions.ts';
+import type { StepSource } from '../step-index.ts';
+import { compareWithSlowDisks, type WriteComparison } from './slow-write.ts';
 
 export type Narration = 'chapters' | 'intro';
 
@@ -36,14 +38,18 @@ const MINOR_KINDS: ReadonlySet<ClaimKind> = new Set(['chosen-unknown', 'applied'
 
 const INTRO_INPUTS: readonly SimulationInput['kind'][] = ['campaign', 'command', 'command', 'crash'];
 
+type CommandContext = Pick<CaptionContext, 'command' | 'compareWrite'>;
+
 class Narrator {
+  private readonly source: StepSource;
   private readonly journal: readonly InputJournalEntry[];
   private readonly config: WorldConfig;
   /** The captions that have been used, by the event at which an attempt at a script finished its setup. */
   private readonly usedCaptions = new Map<number, Set<Caption>>();
 
-  constructor(journal: readonly InputJournalEntry[], config: WorldConfig) {
-    this.journal = journal;
+  constructor(source: StepSource, config: WorldConfig) {
+    this.source = source;
+    this.journal = source.journal;
     this.config = config;
   }
 
@@ -77,21 +83,34 @@ class Narrator {
     if (touches.at(-1)?.event === step.event - 1 && step.kind !== 'summary') return step;
     const isSetup = step.event <= mark.stageEnds[0]! && step.kind !== 'start' && step.kind !== 'summary';
     const captions = mark.name === 'partition' ? [] : (protocolStepsOf(this.config).captions?.[mark.name] ?? []);
-    const captioned = this.addCaption(step, isSetup ? [SETUP_RESTART] : captions, mark);
+    const captioned = this.addCaption(step, isSetup ? [SETUP_RESTART] : captions, mark, this.describeCommand(inputs, mark));
     const isDisturbed = touches.some(({ input }) => !isSettingInput(input));
     // A command that is in the log twice would look as if it had run twice.
     const explainsDuplicate = step.claims.some(({ kind }) => kind === 'proposed-again' || kind === 'duplicate-skipped');
     return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || explainsDuplicate || (isDisturbed && !MINOR_KINDS.has(step.kind)) ? step : null);
   }
 
+  private describeCommand(inputs: readonly InputJournalEntry[], { stageEnds }: ScriptMark): CommandContext {
+    const entry = inputs.find(({ event, script }) => event >= stageEnds[0]! && script?.role === 'main');
+    if (entry?.input.kind !== 'command') return {};
+    const compareWrite = (): WriteComparison | null => {
+      // The command can lie beyond the branch's last executed event.
+      const start = this.source.momentAt(entry.event);
+      while (start.event <= entry.event) start.step(this.journal);
+      return compareWithSlowDisks(start, this.journal);
+    };
+    return { command: entry.input.operation, compareWrite: entry === inputs.at(-1) ? compareWrite : undefined };
+  }
+
   private addCaption(
     step: Step,
     captions: readonly Caption[],
     { node, slot, stageEnds }: Pick<ScriptMark, 'node' | 'slot' | 'stageEnds'>,
+    command: CommandContext = {},
   ): Step | null {
     const used = this.usedCaptions.get(stageEnds[0]!) ?? new Set();
     this.usedCaptions.set(stageEnds[0]!, used);
-    const context = { node, slot, claims: step.claims, terms: termsOf(this.config) };
+    const context = { ...command, node, slot, claims: step.claims, terms: termsOf(this.config) };
     for (const caption of captions) {
       const written = used.has(caption) ? null : caption(context);
       if (written === null) continue;
@@ -102,14 +121,9 @@ class Narrator {
   }
 }
 
-/** `steps` are consecutive steps of the journal's run. */
-export function narrateSteps(
-  narration: Narration,
-  steps: readonly Step[],
-  journal: readonly InputJournalEntry[],
-  config: WorldConfig,
-): Step[] {
-  const narrator = new Narrator(journal, config);
+/** `steps` are consecutive steps of the source's run. */
+export function narrateSteps(narration: Narration, steps: readonly Step[], source: StepSource, config: WorldConfig): Step[] {
+  const narrator = new Narrator(source, config);
   const shown: Step[] = [];
   for (const step of steps) {
     const previous = shown.at(-1);

@@ -1,6 +1,8 @@
 // The captions that both protocols use.
-import { nameEntries } from '../../claims/parts.ts';
-import { caption, hasClaim, type Caption } from './caption.ts';
+import { nameEntries, nameOperation } from '../../claims/parts.ts';
+import { caption, hasClaim, type Caption, type CaptionContext } from './caption.ts';
+import { formatDuration } from '../../../base/format.ts';
+import type { WriteComparison } from './slow-write.ts';
 
 export const START = caption('start', () => 'A node is a server. The nodes must agree on one log, a numbered list of commands.');
 
@@ -25,9 +27,16 @@ export const ANSWER = caption('answered', ({ message, operation }) =>
   operation.op === 'put' ? `n${message.from} has applied the command: it has set its own ${operation.key} to ${operation.value}.` : null,
 );
 
-export const WRITE_END = caption('summary', () => ({
+function describeSlowDisks(comparison: WriteComparison | null): string {
+  if (comparison === null) return 'If all disks get slower, your reply comes later. A slow minority does not hold it up.';
+  const { actual, slow } = comparison;
+  const change = `an fsync of ${formatDuration(slow.syncMicros)} instead of ${formatDuration(actual.syncMicros)}`;
+  return `Your write took ${formatDuration(actual.totalMicros)}. Replayed with ${change}, it takes ${formatDuration(slow.totalMicros)}.`;
+}
+
+export const WRITE_END = caption('summary', (_claim, { compareWrite }) => ({
   headline: 'Every write waits for the disks of a majority.',
-  text: 'If all disks get slower, your reply comes later. A slow minority does not hold it up. Try the fsync slider.',
+  text: `${describeSlowDisks(compareWrite?.() ?? null)} Try the fsync slider.`,
 }));
 
 export const LEADER_CRASH = caption('crash', ({ wasLeader }, context) =>
@@ -65,7 +74,10 @@ export const DOOMED_PROPOSAL = caption('propose', ({ entries, isRecovery }, { sl
 );
 
 /** Ends the closing caption of a chapter in which a command was lost. */
-export const RETRY_SENTENCE = ' You got no reply, so you sent the lost command again.';
+export const describeRetry = (context: CaptionContext): string =>
+  context.command === undefined || hasClaim(context, 'pending')
+    ? ''
+    : ` You got no reply to ${nameOperation(context.command)}, so you sent it again.`;
 
 export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
   caption('crash', (claim, { node }) => (claim.node === node ? 'While it is down, it misses every new command.' : null)),

@@ -1,9 +1,10 @@
 // The story's captions for Multi-Paxos.
 import { formatBallot } from '../../../consensus/index.ts';
-import { caption, hasClaim, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
+import { caption, type Caption, type StoryCaptions } from '../../../core/steps/story/caption.ts';
 import {
   ANSWER,
   CHECKPOINT_CAPTIONS,
+  describeRetry,
   DOOMED_PROPOSAL,
   ELECTION_END,
   FAILOVER_END,
@@ -11,7 +12,6 @@ import {
   INTRO_RETRY_CAPTIONS,
   LEADER_CRASH,
   REQUEST,
-  RETRY_SENTENCE,
   START,
   TIMEOUT,
   WRITE_END,
@@ -91,7 +91,7 @@ const GAP: readonly Caption[] = [
   ),
   caption('summary', (_claim, context) => ({
     headline: 'The no-op has unblocked the log.',
-    text: `While slot ${context.slot} was empty, no node could apply slot ${context.slot + 1}.${hasClaim(context, 'pending') ? '' : RETRY_SENTENCE}`,
+    text: `While slot ${context.slot} was empty, no node could apply slot ${context.slot + 1}.${describeRetry(context)}`,
   })),
 ];
 

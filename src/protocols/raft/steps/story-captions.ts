@@ -4,6 +4,7 @@ import { caption, hasClaim, type Caption, type StoryCaptions } from '../../../co
 import {
   ANSWER,
   CHECKPOINT_CAPTIONS,
+  describeRetry,
   DOOMED_PROPOSAL,
   ELECTION_END,
   FAILOVER_END,
@@ -11,7 +12,6 @@ import {
   INTRO_RETRY_CAPTIONS,
   LEADER_CRASH,
   REQUEST,
-  RETRY_SENTENCE,
   START,
   TIMEOUT,
   WRITE_END,
@@ -87,7 +87,7 @@ const OVERWRITE: readonly Caption[] = [
   ),
   caption('summary', (_claim, context) => ({
     headline: 'Only an uncommitted entry can be overwritten.',
-    text: `That is why a leader replies only after the commit.${hasClaim(context, 'pending') ? '' : RETRY_SENTENCE}`,
+    text: `That is why a leader replies only after the commit.${describeRetry(context)}`,
   })),
 ];
 
