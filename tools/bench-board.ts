@@ -19,7 +19,7 @@ export async function benchmarkBoard(page: Page, params: BenchParams): Promise<B
   await page.evaluate(() => window.synod.seek(0));
   const measure = async (
     name: string,
-    buttons: readonly string[],
+    timeResponse: (i: number) => Promise<number>,
     count: number,
     prepare?: (i: number) => Promise<void>,
   ): Promise<BenchMetric> => {
@@ -27,15 +27,24 @@ export async function benchmarkBoard(page: Page, params: BenchParams): Promise<B
     for (let i = 0; i < limitSamples(count, params); i++) {
       await prepare?.(i);
       await sleep(PAUSE_MS);
-      durations.push(
-        await page
-          .getByRole('button')
-          .filter({ hasText: new RegExp(`^${buttons[i % buttons.length]}$`) })
-          .first()
-          .evaluate(timeClick),
-      );
+      durations.push(await timeResponse(i));
     }
     return metricWithUpperLimit(RESPONSE_TARGET_MS, `${name}, p95`, quantile(durations, 0.95)!, 'ms');
+  };
+  const click =
+    (buttons: readonly string[]) =>
+    (i: number): Promise<number> =>
+      page
+        .getByRole('button')
+        .filter({ hasText: new RegExp(`^${buttons[i % buttons.length]}$`) })
+        .first()
+        .evaluate(timeClick);
+  const moveSlider = async (): Promise<number> => {
+    const slider = page.getByRole('slider', { name: 'fsync' });
+    await slider.focus();
+    const duration = await slider.evaluate(timeSlider);
+    await slider.blur();
+    return duration;
   };
   const seekWithin = async (): Promise<(i: number) => Promise<void>> => {
     const tip = await page.evaluate(() => window.synod.run()!.tipEvent);
@@ -43,8 +52,8 @@ export async function benchmarkBoard(page: Page, params: BenchParams): Promise<B
     return (i) => page.evaluate((event) => window.synod.seek(event), Math.floor(tip * 0.99 ** (i + 1)));
   };
   const inStory = [
-    await measure('Next in the story', ['Next'], STORY_PRESSES),
-    await measure('an action in the story', ACTIONS, 40, await seekWithin()),
+    await measure('Next in the story', click(['Next']), STORY_PRESSES),
+    await measure('an action in the story', click(ACTIONS), 40, await seekWithin()),
   ];
   const length = `${((await openLongRun(page, 10 * params.events)) / 1e6).toFixed(1)} million events`;
   const seek = await seekWithin();
@@ -52,8 +61,9 @@ export async function benchmarkBoard(page: Page, params: BenchParams): Promise<B
     { name: 'animation frames during normal play', value: frames, unit: 'a second', aim: 'at least 55', holds: frames >= 55 },
     { name: 'frames in which the picture moves', value: changed, unit: 'a second' },
     ...inStory,
-    await measure(`Next in ${length}`, ['Next'], 60, seek),
-    await measure(`an action in ${length}`, ACTIONS, 40, seek),
+    await measure(`Next in ${length}`, click(['Next']), 60, seek),
+    await measure(`an action in ${length}`, click(ACTIONS), 40, seek),
+    await measure(`the fsync slider in ${length}`, moveSlider, 20, seek),
   ];
 }
 
@@ -93,6 +103,17 @@ async function timeClick(button: HTMLElement): Promise<number> {
     if (texts.add(shown.join()).size > 1) break;
     await new Promise(requestAnimationFrame);
   }
+  await new Promise((painted) => setTimeout(painted));
+  return performance.now() - startedAt;
+}
+
+/** Runs in the browser. Returns the time until the write's time at the next latency has been painted. */
+async function timeSlider(slider: HTMLElement): Promise<number> {
+  const effect = document.querySelector('.fsync-effect')!;
+  const before = effect.textContent;
+  const startedAt = performance.now();
+  for (const type of ['keydown', 'keyup']) slider.dispatchEvent(new KeyboardEvent(type, { key: 'ArrowRight', bubbles: true }));
+  while (effect.textContent === before && performance.now() - startedAt < 10_000) await new Promise(requestAnimationFrame);
   await new Promise((painted) => setTimeout(painted));
   return performance.now() - startedAt;
 }

@@ -3,7 +3,7 @@ import type { Micros, EventNumber } from '../base/index.ts';
 import type { SimulationInput } from '../core/sim/types.ts';
 import type { Frame } from '../core/view/frame.ts';
 import type { EngineReplies, RunViewModel, StepGranularity } from '../runtime/host/protocol.ts';
-import { seekTime, seekToBranchTip, seekToEvent, sendSimInput, stepPlayhead, undoLastAction } from '../ui/state/actions.ts';
+import { seekTime, seekToBranchTip, seekToEvent, sendExactInput, stepPlayhead, undoLastAction } from '../ui/state/actions.ts';
 import { engine } from '../ui/state/engine-client.ts';
 import { latestSimFrame, virtualNow } from '../ui/state/frame-source.ts';
 import { openAndPlayScenario, isPresentingToClass, type OpenRunResult } from '../ui/state/open-run.ts';
@@ -73,7 +73,7 @@ const CONSOLE_API: BrowserConsoleApi = {
   seek: seekToEvent,
   seekTime,
   toTip: seekToBranchTip,
-  input: sendSimInput,
+  input: sendExactInput,
   undo: undoLastAction,
   openScenario(title: string, text: string): Promise<OpenRunResult> {
     return openAndPlayScenario(title, text, { paused: isPresentingToClass(), tempo: null });

@@ -71,13 +71,33 @@ export const sendSimInput = (input: SimulationInput): Promise<void> =>
 
 /** Applies a disk speed from the start of the write in progress at `seenEvent`, or acts on a message even if it has just arrived. */
 export async function sendRewindingInput(input: SimulationInput, seenEvent = latestSimFrame()?.event ?? 0): Promise<void> {
-  await requestInput({ input, rewindFrom: seenEvent });
+  if (!refuseBeforeAssignment()) await requestInput({ input, rewindFrom: seenEvent });
 }
 
 /** Applies several inputs as one action, so that one undo reverts them all. */
 export async function sendSimInputs(batch: readonly SimulationInput[]): Promise<void> {
+  if (refuseBeforeAssignment()) return;
   let joined = false;
   for (const input of batch) if (await requestInput({ input, ...(joined ? { joined } : {}) })) joined = true;
+}
+
+/** Applies an input exactly at the playhead, even before an assignment's start. The console object offers this. */
+export async function sendExactInput(input: SimulationInput): Promise<void> {
+  await requestInput({ input });
+}
+
+/** Shows a notice and returns true if an action would fork before the assignment's start. Such a branch could not be handed in. */
+export function refuseBeforeAssignment(): boolean {
+  const { run, frame } = useRunState.getState();
+  const start = assignedBookmark(run);
+  if (start === undefined || frame === null || frame.event >= start.event) return false;
+  showNotice({
+    id: 'before-assignment',
+    title: 'The assignment starts later',
+    text: 'These events set it up, so you cannot change them.',
+    action: { label: 'Go to its start', run: () => void showBranchEvent(start.branch, start.event) },
+  });
+  return true;
 }
 
 /** Returns whether the input was applied. */

@@ -1,15 +1,14 @@
 // Starts the scripts behind the action buttons, and the chapters of the story.
 import { numberedWrite } from '../../core/scripts/numbered-write.ts';
 import type { ScriptId } from '../../core/sim/script-mark.ts';
-import { notifyForked, requestOrShowError, sendCommand, sendSimInput } from './actions.ts';
+import { notifyForked, refuseBeforeAssignment, requestOrShowError, sendCommand, sendSimInput } from './actions.ts';
 import { engine } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';
 import { showNotice } from './notices.ts';
 import { openAndPlayScenario } from './open-run.ts';
 import { scopeToRun } from './run-scope.ts';
-import { isOnFrozenEngine, useRunState } from './run-state.ts';
+import { isOnFrozenEngine } from './run-state.ts';
 import { afterTransitions } from './transitions.ts';
-import { assignedBookmark } from './bookmark-queries.ts';
 import { protocolInfoOf } from '../../core/sim/protocol-catalog.ts';
 
 export type { ScriptId };
@@ -18,6 +17,7 @@ const FAILURE_TITLE = 'That is not possible here';
 
 export function runScript(script: ScriptId): Promise<void> {
   return afterTransitions(async () => {
+    if (refuseBeforeAssignment()) return;
     if (isOnFrozenEngine()) return runOnFrozenEngine(script);
     const reply = await requestOrShowError(FAILURE_TITLE, () => engine.request('run-script', { script }), 'info');
     if (reply !== null) notifyForked(reply.keptBranch);
@@ -33,7 +33,6 @@ async function runOnFrozenEngine(script: ScriptId): Promise<void> {
   const frame = latestSimFrame();
   if (frame === null) return;
   const refuse = (text: string): void => showNotice({ id: 'script', title: FAILURE_TITLE, text });
-  if (frame.event < (assignedBookmark(useRunState.getState().run)?.event ?? 0)) return refuse('Go to the start of the assignment first.');
   if (script === 'gap' || script === 'checkpoint') return refuse('This run uses engine 3. Move it to the current engine first.');
   if (script === 'send') {
     lastWriteNumber = Math.max(lastWriteNumber, frame.log.last) + 1;
