@@ -29,6 +29,7 @@ for (const viewport of [
         await lab.next();
         expect(await board.boundingBox()).toEqual(box);
         await expect.poll(() => listClippedTexts(page)).toEqual([]);
+        await expect(page.locator(isPhone ? '.step-markers li' : '.step-episode')).toHaveCount(5);
       }
       await expect(page.locator('.story-controls')).toBeInViewport({ ratio: 1 });
 
@@ -45,6 +46,25 @@ for (const viewport of [
         .button(/^Why\? slot \d+, n1/)
         .first()
         .click({ trial: true });
+    });
+
+    test('the fsync slider and a new banner neither move nor cover the board and the caption', async ({ lab, page }) => {
+      await lab.open('#world=story&event=0');
+      const board = page.locator('.board');
+      const box = (await board.boundingBox())!;
+      if (isPhone) await lab.button('fsync and nodes').tap();
+      const caption = (await page.locator('.explanation').boundingBox())!;
+      for (const part of await page.locator('.action-settings, .fsync-effect').all()) {
+        const { y, height } = (await part.boundingBox())!;
+        expect(y).toBeGreaterThanOrEqual(box.y + box.height);
+        expect(y + height).toBeLessThanOrEqual(caption.y);
+      }
+      await page.evaluate(() => window.synod.input({ kind: 'set', field: 'syncPolicy', value: 'early' }));
+      const banners = page.getByRole('region', { name: 'Run status' });
+      await expect(banners).toContainText('Broken on purpose');
+      const banner = (await banners.boundingBox())!;
+      expect(banner.y + banner.height).toBeLessThanOrEqual(box.y);
+      expect(await board.boundingBox()).toEqual(box);
     });
 
     test('a lesson’s question takes the caption’s place, and moves nothing', async ({ lab, page }) => {

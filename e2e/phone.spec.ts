@@ -66,6 +66,16 @@ test('playback, crashes, the log, events, the inspector and drawers work by touc
   });
 });
 
+test('a short phone shows the log rows of up to five nodes without scrolling', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await lab.openPaused();
+  for (const nodes of [3, 5]) {
+    await lab.world(HEALTHY_SCENARIO.replace('cluster 3', `cluster ${nodes}`));
+    for (const node of [1, nodes]) await expect(lab.button(`Stored rows of n${node}`)).toBeInViewport({ ratio: 0.99 });
+    await expect(page.getByRole('slider', { name: 'Playhead' })).toBeInViewport();
+  }
+});
+
 test('text typed right after a shortcut reaches a field that is still loading', async ({ lab, page }) => {
   await lab.openWorld(HEALTHY_SCENARIO);
   const { event } = await lab.digest();

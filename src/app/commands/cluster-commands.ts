@@ -123,13 +123,13 @@ export const CLUSTER_COMMANDS = {
   },
   election: {
     label: 'Start an election on the selected node',
-    tooltip: 'Forces an election, without a pre-vote.',
+    tooltip: 'The node tries to become the leader now, even if there is one.',
     needs: 'elections',
     run: onNode(requestElection),
   },
   electionTimer: {
     label: 'Fire the election timer of the selected node',
-    tooltip: 'The node times out now, with a pre-vote if that is on.',
+    tooltip: 'The node acts as if its election timer had run out.',
     needs: 'elections',
     run: onNode((node) => sendSimInput({ kind: 'election-timer', node })),
   },
@@ -158,7 +158,7 @@ export const CLUSTER_COMMANDS = {
   heal: {
     label: 'Heal all links',
     icon: Waypoints,
-    tooltip: 'Ends every partition, isolation and standing loss.',
+    tooltip: 'Reconnects all nodes, and ends every “Drop every…” rule.',
     shortcut: { key: 'E', group: 'Actions' },
     isEnabled: ({ frame }) => frame !== null && hasNetworkFault(frame),
     needs: 'partitions',

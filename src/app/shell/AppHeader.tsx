@@ -27,6 +27,7 @@ import './header.css';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
 import { FeatureSlot } from '../../ui/kit/FeatureSlot.tsx';
 import { NoticeLine } from './PageNotices.tsx';
+import { StatusRow } from './StatusBanners.tsx';
 
 // Five nodes in a ring, with one sending to the others.
 const RING = [1, 2, 3, 4, 5].map((n) => {
@@ -67,6 +68,7 @@ export function AppHeader({ mode }: { readonly mode: LayoutMode }) {
           </p>
         </div>
         <NoticeBoundary>{isGuided && <FeatureSlot slot="BoardHint" />}</NoticeBoundary>
+        <NoticeBoundary>{isGuided && <StatusRow place="header" />}</NoticeBoundary>
         {isGuided && <NoticeLine />}
       </div>
       <RunStatus />

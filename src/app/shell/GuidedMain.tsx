@@ -13,6 +13,7 @@ import { selectPhoneTab, useUiState } from '../../ui/state/ui-state.ts';
 import { StatusBanners } from './StatusBanners.tsx';
 import { TeachingPanel } from './TeachingPanel.tsx';
 import './guided-main.css';
+import { useBannerPlace } from './banner-place.ts';
 
 const Drawer = lazyComponent(async () => (await import('./Drawer.tsx')).Drawer);
 
@@ -21,7 +22,7 @@ export function GuidedMain({ mode }: { readonly mode: LayoutMode }) {
   const panel = useInstructionPanel();
   const guide = embed ? null : panel;
   // A lesson alternates between broken and correct runs. Its banners take room from its panel, not from the board.
-  const isInLesson = useUiState((c) => c.lesson !== '');
+  const hasBanners = useBannerPlace() === 'lesson';
   const isPhone = mode === 'phone';
   const hasSheet = useUiState((c) => c.drawer !== null) && isPhone && !embed;
   const isReading = useUiState((c) => c.phoneTab === 'lesson') && isPhone && guide !== null;
@@ -33,7 +34,7 @@ export function GuidedMain({ mode }: { readonly mode: LayoutMode }) {
     <div ref={ref} className="guided-main" data-reading={isReading || undefined}>
       {guide !== null && (
         <div className="guided-guide" hidden={isPhone && (!isReading || hasSheet)}>
-          <NoticeBoundary>{isInLesson && <StatusBanners guided />}</NoticeBoundary>
+          <NoticeBoundary>{hasBanners && <StatusBanners guided />}</NoticeBoundary>
           <TeachingPanel guide={guide} />
         </div>
       )}

@@ -29,6 +29,8 @@ const PANELS: Readonly<Record<PanelName, { readonly label: string; readonly Cont
   inspector: { label: 'Selected', Content: Inspector },
 };
 const TABS = ['log', 'space-time', 'events', 'inspector'] as const;
+/** A short phone has room for this many rows of the log below the description of the current state. */
+const SHORT_LOG_NODES = 3;
 
 export function PhoneMain() {
   const drawer = useUiState((c) => c.drawer);
@@ -37,7 +39,12 @@ export function PhoneMain() {
   // The Experiment menu's drawers leave the cluster diagram visible to show their effect; other drawers cover it. In landscape, both fit.
   const covered = !landscape && drawer !== null && firstDrawerInGroup(drawer) !== 'cluster';
   return (
-    <div className="phone" data-covered={covered || undefined} data-nodes={clusterSizeCategory(nodes)}>
+    <div
+      className="phone"
+      data-covered={covered || undefined}
+      data-nodes={clusterSizeCategory(nodes)}
+      data-tall-log={nodes > SHORT_LOG_NODES || undefined}
+    >
       {landscape && <StatusBanners />}
       <div className="phone-above" inert={covered}>
         <PhonePanel name="stage" />
@@ -65,7 +72,7 @@ function LowerPanel() {
   const tab = useUiState((c) => (c.phoneTab === 'lesson' && guide === null ? 'log' : c.phoneTab));
   return (
     <div className="phone-below">
-      {guide === null && <ActionBar />}
+      {guide === null && <ActionBar extraItems={[{ command: 'legend', icon: undefined }]} />}
       {guide === null && <ClusterDiagramHints />}
       <Tabs.Root
         className="phone-tabs"

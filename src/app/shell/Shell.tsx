@@ -42,7 +42,6 @@ export function Shell() {
   const ownWindow = useUiState((c) => c.lecture !== 'projector');
   const isAudienceView = useUiState((c) => c.lecture === 'hall' || c.lecture === 'projector');
   const prefersGuided = useUiState((c) => c.view === 'guided');
-  const isInLesson = useUiState((c) => c.lesson !== '');
   const title = useRunState((s) => s.run?.title ?? '');
   // A new notation renders everything again. The views that memoize text or shapes are also keyed by it.
   const notation = useNotation((s) => s.displayed);
@@ -76,7 +75,7 @@ export function Shell() {
           <TaskMenus bar />
         ) : (
           <div>
-            <NoticeBoundary>{guided ? (embed || !isInLesson) && <StatusRow /> : <StatusBanners />}</NoticeBoundary>
+            <NoticeBoundary>{guided ? <StatusRow place="row" /> : <StatusBanners />}</NoticeBoundary>
           </div>
         )}
         <div className="shell-middle">

@@ -15,6 +15,7 @@ import { Banner } from './Banner.tsx';
 import { useIsHiddenByQuestion } from '../../ui/state/open-question.ts';
 import { isViolationAhead } from '../../core/view/board/board-frame.ts';
 import { goToViolation } from '../../ui/state/step-playback.ts';
+import { useBannerPlace, useReservesBannerRow } from './banner-place.ts';
 
 // This banner needs the settings table and the help texts, which the first step does not.
 const BrokenWorldBanner = lazyComponent(async () => (await import('./BrokenWorldBanner.tsx')).BrokenWorldBanner);
@@ -32,12 +33,12 @@ export function StatusBanners({ guided = false }: { readonly guided?: boolean })
   );
 }
 
-/** The guided view's banners share one row. A run that needs the row at some step always has it, so that the board does not move. */
-export function StatusRow() {
-  const hasBrokenLine = useRunState(({ run, original }) => run !== null && original?.of === run.id);
-  const hasViolation = useRunState(({ run }) => run?.marks.some(({ kind }) => kind === 'violation') === true);
+/** The guided view's banners, side by side. Renders nothing unless they belong in `place`. */
+export function StatusRow({ place }: { readonly place: 'row' | 'header' }) {
+  const isReserved = useReservesBannerRow();
+  if (useBannerPlace() !== place) return null;
   return (
-    <div className="status-row" data-reserved={hasViolation || hasBrokenLine || undefined}>
+    <div className="status-row" data-reserved={isReserved || undefined}>
       <StatusBanners guided />
     </div>
   );

@@ -115,7 +115,7 @@ function election(node: NodeViewModel): MenuAction {
   const action: MenuAction = {
     label: 'Start an election',
     icon: Vote,
-    sentence: 'Forces an election, without a pre-vote.',
+    sentence: 'The node tries to become the leader now, even if there is one.',
     needs: 'elections',
     run: () => requestElection(node.id),
   };

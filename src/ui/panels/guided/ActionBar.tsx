@@ -1,5 +1,6 @@
-// The row of actions below the board, in both views. A narrow bar moves the settings into a popover, and then some actions into a menu.
+// The row of actions below the board, in both views. A narrow bar collapses the settings, and then moves some actions into a menu.
 import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import { X } from 'lucide-react';
 import { capitalize } from '../../../base/index.ts';
 import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -48,7 +49,7 @@ function ClusterActions({ width, extraItems }: { readonly width: BarWidth; reado
       {[...actions.slice(0, actionCount), ...repairs.slice(0, repairCount)].map((action) => (
         <CommandButton key={action.command} {...action} icon={undefined} />
       ))}
-      {width === 'wide' ? <Settings /> : <SettingsPopover />}
+      {width === 'wide' ? <Settings /> : <CollapsedSettings />}
       <MoreMenu items={[...inMenu, ...extraItems]} />
     </>
   );
@@ -110,8 +111,8 @@ function Settings() {
   );
 }
 
-/** Unlike a menu, it leaves the run playing, so that the slider's effect can be watched. */
-function SettingsPopover() {
+/** The settings open in place of the actions. They cover nothing and leave the run playing, so that the slider's effect can be watched. */
+function CollapsedSettings() {
   const [isOpen, setOpen] = useState(false);
   const ref = useRef<HTMLDivElement>(null);
   const trigger = useRef<HTMLButtonElement>(null);
@@ -126,15 +127,16 @@ function SettingsPopover() {
       trigger.current!.focus();
       setOpen(false);
     };
-    window.addEventListener('pointerdown', closeFromOutside, options);
+    // Closing can move the caption, so it waits until the press has ended.
+    window.addEventListener('click', closeFromOutside, options);
     window.addEventListener('keyup', closeFromOutside, options);
     window.addEventListener('keydown', closeOnEscape, options);
     return () => listeners.abort();
   }, [isOpen]);
   return (
-    <div ref={ref} className="action-popover">
+    <div ref={ref} className="collapsed-settings" data-open={isOpen || undefined}>
       <Button ref={trigger} aria-label="fsync and nodes" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        fsync
+        {isOpen ? <X className="kit-icon" aria-hidden /> : 'fsync'}
       </Button>
       {isOpen && <Settings />}
     </div>

@@ -1,5 +1,5 @@
 // The bar of episodes. Each step has a cell that lasts until the next step. A click goes to the step, and a drag moves through time.
-import { useLayoutEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react';
+import { useLayoutEffect, useRef, useState, type MouseEvent, type PointerEvent, type ReactNode } from 'react';
 import { verbatim, type Micros } from '../../../base/index.ts';
 import type { NearbySequence, SequenceItem } from '../../../core/view/board/sequence.ts';
 import { useElementMetrics } from '../../kit/observe-size.ts';
@@ -9,7 +9,15 @@ import { useRunState } from '../../state/run-state.ts';
 import { finishMotion } from '../../state/step-motion.ts';
 import { showStep } from '../../state/step-playback.ts';
 import { coalesceCalls } from '../../state/throttle.ts';
-import { episodeWidthOf, fitEpisodes, groupByEpisode, itemKeyOf, type Episode } from './episode-layout.ts';
+import {
+  episodeStartOf,
+  fitEpisodes,
+  groupByEpisode,
+  itemKeyOf,
+  withChapters,
+  type Episode,
+  type PlacedEpisode,
+} from './episode-layout.ts';
 import type { StoryChapter } from '../../../core/view/board/story-frame.ts';
 import { runScript } from '../../state/scripts.ts';
 
@@ -19,8 +27,7 @@ const SNAP_SHARE = 0.2;
 
 interface EpisodeBarProps {
   readonly sequence: NearbySequence;
-  /** The chapters that have not begun. A click runs the chapter's script, even out of order. */
-  readonly upcoming: readonly StoryChapter[];
+  readonly chapters: readonly StoryChapter[];
   /** False in a lesson, whose stops belong to several runs. */
   readonly isTimed: boolean;
 }
@@ -28,20 +35,18 @@ interface EpisodeBarProps {
 const labelOf = ({ step, stop }: SequenceItem): string =>
   stop !== null ? verbatim(stop.title) : [step!.label, step!.command].filter(Boolean).join(' ');
 
-export function EpisodeBar({ sequence, upcoming, isTimed }: EpisodeBarProps): ReactNode {
+export function EpisodeBar({ sequence, chapters, isTimed }: EpisodeBarProps): ReactNode {
   const ref = useRef<HTMLOListElement>(null);
   const { width, rem } = useElementMetrics(ref);
-  const [firstKey, setFirstKey] = useState('');
   // The cells stay under the pointer during a drag.
-  const [dragged, setDragged] = useState<readonly Episode[] | null>(null);
+  const [dragged, setDragged] = useState<readonly PlacedEpisode[] | null>(null);
   const pressedAt = useRef<number | null>(null);
   const lastTarget = useRef<SequenceItem | Micros | null>(null);
   const passed = [...sequence.earlier, ...(sequence.current === null ? [] : [sequence.current])];
   const current = passed.at(-1);
-  const episodes = [...groupByEpisode([...passed, ...sequence.later]), ...upcoming.map(({ title }) => ({ title, items: [] }))];
-  const shown = dragged ?? fitEpisodes(episodes, current, width / rem, firstKey);
+  const episodes = withChapters(groupByEpisode([...passed, ...sequence.later]), chapters);
+  const shown = dragged ?? fitEpisodes(episodes, current, width / rem);
   const items = shown.flatMap((episode) => episode.items);
-  if (width > 0 && items.length > 0 && itemKeyOf(items[0]!) !== firstKey) setFirstKey(itemKeyOf(items[0]!));
   const at = items.findIndex((item) => current !== undefined && itemKeyOf(item) === itemKeyOf(current));
   const drag = (event: PointerEvent<HTMLElement>): void => {
     if (pressedAt.current === null || event.buttons !== 1 || items.length === 0) return;
@@ -56,6 +61,11 @@ export function EpisodeBar({ sequence, upcoming, isTimed }: EpisodeBarProps): Re
     pressedAt.current = lastTarget.current = null;
     setDragged(null);
   };
+  const renderCell = (item: SequenceItem, isButton: boolean): ReactNode => (
+    <StepCell key={itemKeyOf(item)} item={item} isButton={isButton} offset={items.indexOf(item) - at}>
+      {item === items[at] && <Needle from={item.step?.at} to={sequence.later[0]?.step?.at} />}
+    </StepCell>
+  );
   return (
     <ol
       ref={ref}
@@ -69,38 +79,65 @@ export function EpisodeBar({ sequence, upcoming, isTimed }: EpisodeBarProps): Re
       {shown.map((episode) => (
         <li
           key={episode.items.length === 0 ? episode.title : itemKeyOf(episode.items[0]!)}
-          style={{ flexGrow: episodeWidthOf(episode) }}
+          style={{ flexGrow: episode.width }}
+          title={episode.title}
+          data-form={episode.form}
+          data-upcoming={episode.chapter?.first === null || undefined}
           data-current={episode.items.includes(items[at]!) || undefined}
         >
-          <span className="step-episode">{episode.title}</span>
-          {episode.items.length === 0 && <ChapterButton chapter={upcoming.find(({ title }) => title === episode.title)} />}
-          {episode.items.map((item) => (
-            <button
-              key={itemKeyOf(item)}
-              type="button"
-              className="step-cell"
-              // The arrow keys reach the other steps.
-              tabIndex={item === items[at] || item.stop !== null ? 0 : -1}
-              aria-label={labelOf(item)}
-              title={item.stop === null ? item.step!.headline : labelOf(item)}
-              aria-current={item === items[at] ? 'step' : undefined}
-              data-later={items.indexOf(item) > at || undefined}
-              data-stop={item.stop !== null || undefined}
-              onClick={() => void showStep({ event: item.event, index: item.index })}
-            >
-              {item === items[at] && <Needle from={item.step?.at} to={sequence.later[0]?.step?.at} />}
-            </button>
-          ))}
+          <span className={episode.form === 'sliver' ? 'unseen' : 'step-episode'}>{episode.title}</span>
+          {episode.items.map((item) => renderCell(item, episode.form === 'full'))}
+          {episode.form === 'compact' && <EpisodeButton episode={episode} isCurrent={episode.items.includes(items[at]!)} />}
         </li>
       ))}
     </ol>
   );
 }
 
-/** The action bar has the same actions for the keyboard. */
-function ChapterButton({ chapter }: { readonly chapter: StoryChapter | undefined }): ReactNode {
-  if (chapter === undefined || chapter.script === 'election') return null;
-  const { title, action, script } = chapter;
+interface StepCellProps {
+  readonly item: SequenceItem;
+  /** False if the cell is too narrow to be a target. */
+  readonly isButton: boolean;
+  /** The number of cells from the current one to this one. */
+  readonly offset: number;
+  readonly children: ReactNode;
+}
+
+function StepCell({ item, isButton, offset, children }: StepCellProps): ReactNode {
+  const common = { className: 'step-cell', 'data-passed': offset < 0 || undefined, 'data-stop': item.stop !== null || undefined };
+  if (!isButton) return <span {...common}>{children}</span>;
+  return (
+    <button
+      {...common}
+      type="button"
+      // The arrow keys reach the other steps.
+      tabIndex={offset === 0 || item.stop !== null ? 0 : -1}
+      aria-label={labelOf(item)}
+      title={item.stop === null ? item.step!.headline : labelOf(item)}
+      aria-current={offset === 0 ? 'step' : undefined}
+      onClick={() => void showStep({ event: item.event, index: item.index })}
+    >
+      {children}
+    </button>
+  );
+}
+
+/** Goes to the start of the episode or, within the current episode, to the step under the pointer. */
+function EpisodeButton({ episode, isCurrent }: { readonly episode: Episode; readonly isCurrent: boolean }): ReactNode {
+  const start = episodeStartOf(episode);
+  if (start === undefined) return <UpcomingChapterButton chapter={episode.chapter!} />;
+  const go = ({ clientX, currentTarget }: MouseEvent): void => {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    const pointed = isCurrent ? episode.items[Math.floor(((clientX - left) / width) * episode.items.length)] : undefined;
+    const { event, index } = pointed ?? start;
+    void showStep({ event, index });
+  };
+  return <button type="button" aria-label={episode.title} aria-current={isCurrent ? 'step' : undefined} onClick={go} />;
+}
+
+/** Runs the chapter's script, even out of order. The action bar has the same actions for the keyboard. */
+function UpcomingChapterButton({ chapter: { title, action, script } }: { readonly chapter: StoryChapter }): ReactNode {
+  if (script === 'election') return null;
   return <button type="button" tabIndex={-1} aria-label={`Skip to: ${title}`} title={action} onClick={() => void runScript(script)} />;
 }
 

@@ -47,7 +47,7 @@ export function StepBar(): ReactNode {
       )}
       <EpisodeBar
         sequence={hidesStepsAhead ? { ...sequence, later: [] } : sequence}
-        upcoming={frame?.board?.story?.chapters.filter(({ first }) => first === null) ?? []}
+        chapters={frame?.board?.story?.chapters ?? []}
         isTimed={guide?.sequence === undefined}
       />
       {embed && <IconButton icon={Maximize2} label="Open the full page" variant="quiet" onClick={() => setEmbedMode(false)} />}

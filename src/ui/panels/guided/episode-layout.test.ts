@@ -1,33 +1,57 @@
 import { expect, it } from 'vitest';
 import { attachStops } from '../../../core/view/board/sequence.ts';
-import { episodeWidthOf, fitEpisodes, groupByEpisode, itemKeyOf } from './episode-layout.ts';
+import type { StoryChapter } from '../../../core/view/board/story-frame.ts';
+import { fitEpisodes, groupByEpisode, withChapters } from './episode-layout.ts';
 
 const STEPS = Array.from({ length: 30 }, (_, event) => {
   const episode = event < 4 ? 'Election' : event < 22 ? 'Failover' : 'Recovery';
   return { event, index: 0, at: event, kind: 'start' as const, label: '', headline: '', episode };
 });
 const ITEMS = attachStops(STEPS, [{ event: 25, title: 'Why?' }]);
-const EPISODES = [...groupByEpisode(ITEMS), { title: 'A checkpoint', items: [] }];
+
+function makeChapter(title: string, event: number | null, end: number | null): StoryChapter {
+  return { title, action: '', script: 'send', first: event === null ? null : { event, index: 0 }, end };
+}
+
+const CHAPTERS = [
+  makeChapter('Election', 0, 3),
+  makeChapter('Failover', 4, 21),
+  makeChapter('Recovery', 22, 29),
+  makeChapter('A checkpoint', null, null),
+];
+const EPISODES = withChapters(groupByEpisode(ITEMS), CHAPTERS);
 
 it('begins an episode at each new name and at each stop', () => {
   expect(groupByEpisode(ITEMS).map(({ items }) => items[0]!.event)).toEqual([0, 4, 22, 25]);
 });
 
-it('shows all episodes and the chapters to come if they fit', () => {
-  expect(fitEpisodes(EPISODES, ITEMS[28], 60, '22 0')).toEqual(EPISODES);
+it('adds the chapters that are far from the playhead, in order', () => {
+  const episodes = withChapters(groupByEpisode(ITEMS.slice(8, 12)), CHAPTERS);
+  expect(episodes.map(({ chapter }) => chapter)).toEqual(CHAPTERS);
+  expect(episodes.map(({ items }) => items.length)).toEqual([0, 4, 0, 0]);
 });
 
-it('keeps the bar in place until the next step would be out of view', () => {
-  const firstAt = (at: number) => fitEpisodes(EPISODES, ITEMS[at], 20, '0 0')[0]!.items[0]!.event;
-  expect([0, 5, 11, 12].map(firstAt)).toEqual([0, 0, 0, 4]);
+it.each([
+  [60, 'full full full full compact'],
+  [30, 'compact compact full sliver compact'],
+  [9, 'sliver compact sliver sliver sliver'],
+])('gives up the buttons of steps before the titles of chapters in %i rem', (room, forms) => {
+  expect(fitEpisodes(EPISODES, ITEMS[10], room).map(({ form }) => form)).toEqual(forms.split(' '));
 });
 
-it.each([7, 12, 30])('always shows the current step within %i rem, and settles', (room) => {
-  for (const current of ITEMS)
-    for (const first of ITEMS) {
-      const shown = fitEpisodes(EPISODES, current, room, itemKeyOf(first));
-      expect(shown.flatMap(({ items }) => items)).toContain(current);
-      expect(shown.reduce((sum, episode) => sum + episodeWidthOf(episode), 0)).toBeLessThanOrEqual(room);
-      expect(fitEpisodes(EPISODES, current, room, itemKeyOf(shown[0]!.items[0]!))).toEqual(shown);
-    }
+it.each([7, 12, 30])('always shows every chapter and the current step within %i rem', (room) => {
+  for (const current of ITEMS) {
+    const shown = fitEpisodes(EPISODES, current, room);
+    expect(shown.flatMap(({ chapter }) => chapter ?? [])).toEqual(CHAPTERS);
+    expect(shown.flatMap(({ items, form }) => (form === 'sliver' ? [] : items))).toContain(current);
+    expect(shown.reduce((sum, { width }) => sum + width, 0)).toBeLessThan(room + 0.001);
+  }
+});
+
+it('ends with a sliver on each side that has more episodes', () => {
+  const episodes = ITEMS.map((item) => ({ title: 'A write', items: [item] }));
+  const endsAt = (index: number) => [0, -1].map((end) => fitEpisodes(episodes, ITEMS[index], 30).at(end)!.form);
+  expect(endsAt(0)).toEqual(['full', 'sliver']);
+  expect(endsAt(15)).toEqual(['sliver', 'sliver']);
+  expect(endsAt(29)).toEqual(['sliver', 'full']);
 });

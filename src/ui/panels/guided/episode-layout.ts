@@ -1,24 +1,39 @@
-// Chooses the part of the sequence that the bar of episodes has room for. Widths are in rem.
+// Divides the width of the bar of episodes. Widths are in rem, and include the gap after an episode.
 import { verbatim } from '../../../base/index.ts';
 import type { SequenceItem } from '../../../core/view/board/sequence.ts';
+import { compareStepPositions, type StepPosition } from '../../../core/view/board/step.ts';
+import type { StoryChapter } from '../../../core/view/board/story-frame.ts';
 import { estimateTextWidth } from '../../../core/view/drawing/text-width.ts';
 
 /** The smallest target for a pointer. */
 const ITEM_WIDTH = 1.5;
 const TITLE_SIZE = 0.8125;
 const MAX_TITLE_WIDTH = 16;
-const GAP = 0.25;
+const GAP = 0.125;
+const SLIVER_WIDTH = 0.3125 + GAP;
+/** Enough for the five chapters, and for one more episode on each side. */
+const MAX_SLIVERS = 7;
 
 export interface Episode {
   readonly title: string;
-  /** Empty for a chapter that has not begun. */
+  /** Empty for a chapter that has not begun, or that is far from the playhead. */
   readonly items: readonly SequenceItem[];
+  readonly chapter?: StoryChapter;
 }
 
-export const itemKeyOf = ({ event, index }: SequenceItem): string => `${event} ${index}`;
+export interface PlacedEpisode extends Episode {
+  readonly width: number;
+  /** `full` has a button for each step, and `compact` has one button. A `sliver` only shows that the episode exists. */
+  readonly form: 'full' | 'compact' | 'sliver';
+}
 
-export const episodeWidthOf = ({ title, items }: Episode): number =>
-  GAP + Math.max(items.length * ITEM_WIDTH, Math.min(MAX_TITLE_WIDTH, estimateTextWidth(title, TITLE_SIZE) + 1));
+export const itemKeyOf = ({ event, index }: StepPosition): string => `${event} ${index}`;
+
+/** Returns undefined for a chapter that has not begun. */
+export const episodeStartOf = ({ chapter, items }: Episode): StepPosition | undefined => chapter?.first ?? items[0];
+
+const titleWidthOf = ({ title }: Episode): number => GAP + Math.min(MAX_TITLE_WIDTH, estimateTextWidth(title, TITLE_SIZE) + ITEM_WIDTH);
+const itemsWidthOf = ({ items }: Episode): number => GAP + items.length * ITEM_WIDTH;
 
 /** A stop begins an episode with its own title. */
 export function groupByEpisode(items: readonly SequenceItem[]): Episode[] {
@@ -33,46 +48,83 @@ export function groupByEpisode(items: readonly SequenceItem[]): Episode[] {
   return episodes;
 }
 
-/** Returns the episodes from `first` on that fit in `room`. The last one may be cut short. */
-function fill(episodes: readonly Episode[], first: SequenceItem | undefined, room: number): Episode[] {
-  const shown: Episode[] = [];
-  let left = room;
-  for (const { title, items } of episodes.slice(
-    Math.max(
-      0,
-      episodes.findIndex((episode) => episode.items.includes(first!)),
-    ),
-  )) {
-    const rest = items.slice(Math.max(0, items.indexOf(first!)));
-    const part = { title, items: rest.slice(0, Math.max(1, Math.floor((left - GAP) / ITEM_WIDTH))) };
-    left -= episodeWidthOf(part);
-    if (left < 0 && shown.length > 0) break;
-    shown.push(part);
-    if (part.items.length < rest.length) break;
+/** Marks the episodes that are chapters of the story, and adds the chapters that have no nearby steps. */
+export function withChapters(nearby: readonly Episode[], chapters: readonly StoryChapter[]): Episode[] {
+  const episodes = [...nearby];
+  const upcoming: Episode[] = [];
+  for (const chapter of chapters) {
+    const { title, first, end } = chapter;
+    if (first === null) {
+      upcoming.push({ title, items: [], chapter });
+      continue;
+    }
+    const isInChapter = (item: SequenceItem): boolean => item.step?.episode === title && item.event >= first.event && item.event <= end!;
+    const index = episodes.findIndex(({ items }) => items.some(isInChapter));
+    if (index < 0) episodes.push({ title, items: [], chapter });
+    else episodes[index] = { ...episodes[index]!, chapter };
   }
-  return shown;
+  return [...episodes.sort((a, b) => compareStepPositions(episodeStartOf(a)!, episodeStartOf(b)!)), ...upcoming];
 }
 
 /**
- * Shows everything if it fits. Otherwise the bar keeps its first item, `firstKey`, while the current item and its successor are in view, and
- * then turns to the current episode.
+ * Gives room to the current episode's title, the chapters' titles, the current episode's steps, the other titles and the other steps, in
+ * this order. Nearer episodes come first. The first episodes without room for a title become slivers, and the rest are left out.
  */
-export function fitEpisodes(episodes: readonly Episode[], current: SequenceItem | undefined, room: number, firstKey: string): Episode[] {
-  const all = episodes.flatMap(({ items }) => items);
-  if (current === undefined || episodes.reduce((sum, episode) => sum + episodeWidthOf(episode), 0) <= room)
-    return fill(episodes, all[0], room);
-  const at = all.indexOf(current);
-  const own = episodes.findIndex(({ items }) => items.includes(current));
-  const starts = [
-    all.find((item) => itemKeyOf(item) === firstKey),
-    ...[2, 1, 0].map((back) => episodes[own - back]?.items[0]),
-    all[at - 1],
-  ];
-  const choices = starts.flatMap((first) => (first === undefined ? [] : [fill(episodes, first, room)]));
-  const shows = (choice: readonly Episode[], item = current): boolean => choice.some(({ items }) => items.includes(item));
-  return (
-    choices.find((choice) => shows(choice) && shows(choice, all[at + 1])) ??
-    choices.find((choice) => shows(choice)) ??
-    fill(episodes, current, room)
+export function fitEpisodes(episodes: readonly Episode[], current: SequenceItem | undefined, room: number): PlacedEpisode[] {
+  const own = episodes.find(({ items }) => current !== undefined && items.includes(current)) ?? episodes[0];
+  if (own === undefined) return [];
+  const distanceOf = (episode: Episode): number => Math.abs(episodes.indexOf(episode) - episodes.indexOf(own));
+  const nearestFirst = episodes.filter((episode) => episode !== own).sort((a, b) => distanceOf(a) - distanceOf(b));
+  const chapters = nearestFirst.filter(({ chapter }) => chapter !== undefined);
+  const others = nearestFirst.filter(({ chapter }) => chapter === undefined);
+
+  const budget = new WidthBudget(room, [own, ...chapters, ...others]);
+  budget.growUpTo(own, titleWidthOf(own));
+  budget.growWhileFitting(chapters, titleWidthOf);
+  budget.growUpTo(own, itemsWidthOf(own));
+  budget.growWhileFitting(others, titleWidthOf);
+  budget.growWhileFitting(
+    nearestFirst.filter((episode) => budget.widths.has(episode)),
+    itemsWidthOf,
   );
+
+  const slivers = budget.listSlivers();
+  return episodes.flatMap((episode): PlacedEpisode[] => {
+    const width = budget.widths.get(episode);
+    if (width === undefined) return slivers.includes(episode) ? [{ ...episode, width: SLIVER_WIDTH, form: 'sliver' }] : [];
+    return [{ ...episode, width, form: episode.items.length > 0 && width >= itemsWidthOf(episode) ? 'full' : 'compact' }];
+  });
+}
+
+/** Hands out the bar's width, and always keeps enough for the slivers. */
+class WidthBudget {
+  /** The episodes that show their title. */
+  readonly widths = new Map<Episode, number>();
+  private readonly room: number;
+  private readonly byPriority: readonly Episode[];
+
+  constructor(room: number, byPriority: readonly Episode[]) {
+    this.room = room;
+    this.byPriority = byPriority;
+  }
+
+  growUpTo(episode: Episode, width: number): void {
+    this.widths.set(episode, Math.max(this.widths.get(episode) ?? ITEM_WIDTH, Math.min(width, this.roomFor(episode))));
+  }
+
+  growWhileFitting(episodes: readonly Episode[], widthOf: (episode: Episode) => number): void {
+    for (const episode of episodes) {
+      if (widthOf(episode) > this.roomFor(episode)) return;
+      this.growUpTo(episode, widthOf(episode));
+    }
+  }
+
+  listSlivers(except?: Episode): Episode[] {
+    return this.byPriority.filter((episode) => episode !== except && !this.widths.has(episode)).slice(0, MAX_SLIVERS);
+  }
+
+  private roomFor(episode: Episode): number {
+    const taken = [...this.widths].reduce((sum, [other, width]) => (other === episode ? sum : sum + width), 0);
+    return this.room - taken - this.listSlivers(episode).length * SLIVER_WIDTH;
+  }
 }
