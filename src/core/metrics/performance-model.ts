@@ -1,10 +1,11 @@
 // A back-of-the-envelope performance model, shown next to measurements. Latency comes from round trips and syncs, and throughput from the
 // first resource to saturate. The model makes no prediction where it would have to guess.
 import type { Micros } from '../../base/index.ts';
-import { repliesBeforeSync, BATTERY_CACHE_SYNC_MICROS, type WorldConfig } from '../sim/config.ts';
+import { repliesBeforeSync, type WorldConfig } from '../sim/config.ts';
 import { transferMicros, acceptMessageBytes } from '../sim/sizes.ts';
 import { hasRegions } from '../sim/regions.ts';
 import { protocolInfoOf, protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { BATTERY_CACHE_SYNC_MICROS } from '../sim/disk-fields.ts';
 
 interface CapacityPrediction {
   /** Time from proposal to commit on an idle cluster. Includes Phase 1 in Basic mode. */

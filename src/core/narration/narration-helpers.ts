@@ -10,22 +10,11 @@ import {
   type Slot,
 } from '../../base/index.ts';
 import { formatCommandId, formatShortEntry, type Entry, type ReadMode } from '../../consensus/index.ts';
-import {
-  logEntryInMessage,
-  messageKindOf,
-  messageSlotOf,
-  messageSpecOf,
-  type AnyMessage,
-  type AnyMessageType,
-  type AnyProtocol,
-  type EventRecord,
-  type EventTrigger,
-  type Flight,
-  type MessageKind,
-  type World,
-} from '../sim/index.ts';
 import type { DescribedEvent, EventFilterCategory } from './described-event.ts';
 import { ProtocolRegistry, type HasProtocolName } from '../sim/protocol-registry.ts';
+import type { MessageKind } from '../sim/messages/spec.ts';
+import { logEntryInMessage, messageKindOf, messageSlotOf, messageSpecOf, type AnyMessageType } from '../sim/messages/table.ts';
+import type { AnyMessage, AnyProtocol, EventRecord, EventTrigger, Flight, World } from '../sim/types.ts';
 
 export interface NarrationContext<P extends AnyProtocol> {
   readonly record: EventRecord<P>;

@@ -45,9 +45,6 @@ export const defaultConfigOf = (engine: number): WorldConfig => ({
   engine,
 });
 
-/** Time for a battery-backed cache to make a record durable, without waiting for the disk behind it. */
-export const BATTERY_CACHE_SYNC_MICROS: Micros = 50;
-
 /** Returns the members of a new cluster: IDs 1 to `nodes`. */
 export const initialMembers = (nodes: number): readonly NodeId[] => Array.from({ length: nodes }, (_, i) => i + 1);
 

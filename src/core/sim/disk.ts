@@ -12,11 +12,12 @@ import {
   type Slot,
 } from '../../base/index.ts';
 import { sessionIndexOf, type Vote } from '../../consensus/index.ts';
-import { BATTERY_CACHE_SYNC_MICROS, type WorldConfig } from './config.ts';
+import type { WorldConfig } from './config.ts';
 import type { DiskRow, AnyProtocol, OutgoingMessage, Protocol, NodeStateReader } from './types.ts';
 import { transferMicros } from './sizes.ts';
 import { PROTOCOL_DEFINITIONS } from './protocol-catalog.ts';
 import type { RunHeader } from './inputs.ts';
+import { BATTERY_CACHE_SYNC_MICROS } from './disk-fields.ts';
 
 /** A disk sync (fsync) in progress. */
 export interface DiskSync {

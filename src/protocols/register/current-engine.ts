@@ -1,14 +1,18 @@
-// Registers what any run of the current engine needs. It adds Raft, and the table solvers for scenarios with `holds` lines.
+// Registers what any run of the current engine needs. It adds the rest of the Multi-Paxos presentation, Raft, and the table solvers for
+// scenarios with `holds` lines.
 import './default-protocol.ts';
 import { PROTOCOL_SIMULATIONS } from '../../core/sim/protocol.ts';
 import { PROTOCOL_STEPS } from '../../core/steps/step-context.ts';
 import { registerPresentation } from '../../core/trace/protocol-presentation.ts';
+import { PAXOS_PRESENTATION } from '../paxos/presentation.ts';
 import { RAFT_PRESENTATION } from '../raft/presentation.ts';
 import { RAFT_SIMULATION } from '../raft/simulation.ts';
 import { RAFT_STEPS } from '../raft/steps/raft-steps.ts';
 import { TABLE_SOLVERS } from '../../core/table/table-solver.ts';
 import { PAXOS_TABLE_SOLVER } from '../paxos/table/paxos-table-solver.ts';
 import { RAFT_TABLE_SOLVER } from '../raft/table/raft-table-solver.ts';
+
+registerPresentation('multi-paxos', PAXOS_PRESENTATION);
 
 PROTOCOL_SIMULATIONS.register('raft', RAFT_SIMULATION);
 registerPresentation('raft', RAFT_PRESENTATION);

@@ -4,7 +4,7 @@ import { UserFacingError } from '../host/rejected-error.ts';
 import { loadAlgorithmsOf } from './load-released.ts';
 import { DEFAULT_PROTOCOL } from '../../core/sim/protocol-registry.ts';
 
-function throwLoadError(cause: unknown): never {
+export function throwLoadError(cause: unknown): never {
   throw new UserFacingError('A part of the simulator could not be loaded. Check the network connection, and reload the page.', { cause });
 }
 

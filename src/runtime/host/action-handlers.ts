@@ -4,13 +4,13 @@ import { restoreDeletedBranches } from '../../core/history/restore.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
 import { describeNodeRefusal } from '../../core/narration/describe.ts';
 import { protocolUiTextsOf } from '../../core/sim/protocol-catalog.ts';
-import { beginBranchComparison } from './compare-branches.ts';
 import { queueMutation, queueQuery, queuePausedMutation, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
 import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { updateRunListEntry } from './open-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import type { RunAnnotations } from '../../core/history/run-annotations.ts';
 import { applyInputs, resumeScript } from './apply-action.ts';
+import { loadDeferredCode } from './load-deferred-code.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
 
@@ -118,7 +118,8 @@ export const actionHandlers = {
   /** Compares copies of the branches outside the task queue, so the run can continue during the comparison. */
   'compare-branches': async (context, { branches: [first, second] }) => {
     const generation = ++context.compareGeneration;
-    const work = await queueQuery(context, ({ timeline }) => {
+    const work = await queueQuery(context, async ({ timeline }) => {
+      const { beginBranchComparison } = await loadDeferredCode();
       const [a, b] = [timeline.branches.get(first), timeline.branches.get(second)];
       if (a === undefined || b === undefined) throw new UserFacingError(`There is no branch ${a === undefined ? first : second}.`);
       if (a === b) throw new UserFacingError(`“${a.name}” cannot be compared with itself. Choose two different branches.`);

@@ -4,9 +4,8 @@ import { notationOf, printNotation, titleToFileName } from '../../base/index.ts'
 import { ANNOTATION_LIMITS, makeRunAnnotations, pickAnnotations } from '../../core/history/run-annotations.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
-import { isChallengeFileText, parseChallenge } from '../../core/scenario/challenge.ts';
 import { isScenarioFile } from '../../core/syntax/detect-format.ts';
-import { writeTrace } from '../../core/trace/trace-file.ts';
+import { writeTrace } from '../../core/trace/trace-writer.ts';
 import type { RunLibrary } from '../storage/library.ts';
 import type { OpenedStore } from '../storage/open-store.ts';
 import type { StoredRun } from '../storage/run-database.ts';
@@ -22,9 +21,9 @@ import {
   timelineFromTrace,
   type TimelineToOpen,
 } from './open-run.ts';
-import { loadChallengeStart } from './plan-opening.ts';
 import { unwrapOrReject, UserFacingError } from './rejected-error.ts';
 import { prepareTraceExport } from './replay-trace.ts';
+import { loadDeferredCode } from './load-deferred-code.ts';
 
 /** Maximum state digests per branch in a share link, because digests do not compress. */
 const MAX_LINK_DIGESTS = 8;
@@ -45,6 +44,7 @@ export const openHandlers = {
   'open-trace': async (context, { name, text }) => {
     let note: string | null = null;
     await replaceRun(context, async () => {
+      const { isChallengeFileText } = await loadDeferredCode();
       if (isChallengeFileText(text)) return timelineFromChallenge(context, name, text);
       if (isScenarioFile(text)) return timelineFromScenario(context, '', text);
       const opened = unwrapOrReject(await timelineFromTrace(context, name, text));
@@ -130,6 +130,7 @@ function timelineToTraceFile(timeline: Timeline): { readonly name: string; reado
 
 /** Opens a homework challenge at its start, with its question and goals in a bookmark. Errors name the invalid line. */
 async function timelineFromChallenge(context: HandlerContext, name: string, text: string): Promise<TimelineToOpen> {
+  const { loadChallengeStart, parseChallenge } = await loadDeferredCode();
   const { title, from, notation, ...assignment } = unwrapOrReject(parseChallenge(text, name));
   if (from.kind === 'file')
     throw new UserFacingError(

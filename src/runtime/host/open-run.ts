@@ -20,10 +20,10 @@ import type { HandlerContext, RequestHandler } from './handler-context.ts';
 import { LiveRun, makeTimelineOptions, RunObserver, type TimelineWithObserver } from './live-run.ts';
 import type { FallbackRun, LastViewedPosition } from './protocol.ts';
 import { unwrapOrReject } from './rejected-error.ts';
-import { readTrace } from '../../core/trace/trace-file.ts';
 import { replayTraceFile, type ReplayedTrace } from './replay-trace.ts';
 import { applyInputs, resumeScript } from './apply-action.ts';
 import { setUpStory } from '../../core/scripts/plan-script.ts';
+import { loadDeferredCode } from './load-deferred-code.ts';
 
 /** A newly created timeline, positioned at the first state to display. */
 export interface TimelineToOpen extends TimelineWithObserver {
@@ -51,7 +51,7 @@ export async function timelineFromTrace(
   name: string,
   text: string,
 ): Promise<Result<TimelineToOpen & ReplayedTrace>> {
-  await loadProtocols();
+  const [{ readTrace }] = await Promise.all([loadDeferredCode(), loadProtocols()]);
   const file = readTrace(text);
   if (!file.ok) return file;
   await loadAlgorithmsOf(file.value.run.header.config.engine);

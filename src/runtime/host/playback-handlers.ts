@@ -9,9 +9,9 @@ import type { LiveRun } from './live-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import type { EngineReplies, EngineRequest, StepGranularity } from './protocol.ts';
 import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
-import { findConditionWarnings } from '../../core/scenario/warnings.ts';
 import { compareStepPositions, LAST_STEP_INDEX } from '../../core/view/board/step.ts';
 import type { PlaybackStopCondition } from './playback-loop.ts';
+import { loadDeferredCode } from './load-deferred-code.ts';
 
 /** Maximum number of events that one `step` request scans for its target event. */
 const MAX_STEP_EVENTS = 20_000;
@@ -57,7 +57,8 @@ export const playbackHandlers = {
   'seek-time': (context, { at }) => seekBy(context, (run) => run.timeline.seekTime(at), at),
 
   holds: (context, { condition: text }) =>
-    queueQuery(context, (run) => {
+    queueQuery(context, async (run) => {
+      const { findConditionWarnings } = await loadDeferredCode();
       const condition = parseRunCondition(run, text);
       const { header, current } = run.timeline;
       return { holds: holdsNow(condition, run), warnings: findConditionWarnings(condition, { header, journal: current.journal }) };

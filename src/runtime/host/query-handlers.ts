@@ -12,13 +12,13 @@ import { diskRowsAtRecovery, recoveredNodes } from '../../core/narration/recover
 import { parseCondition } from '../../core/scenario/condition.ts';
 import { GoalTracker, type TrackedGoal } from '../../core/scenario/goal-tracker.ts';
 import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../../core/sim/index.ts';
-import { answerWhy } from '../../core/steps/why/answer-why.ts';
-import { writeTrace } from '../../core/trace/trace-file.ts';
+import { writeTrace } from '../../core/trace/trace-writer.ts';
 import { digestAfterReplay, truncatedRunDigests, truncateRun } from '../../core/trace/truncate-run.ts';
 import { toMessageFrame } from '../../core/view/project-flight.ts';
 import { notationForProtocol } from '../../core/sim/protocol-catalog.ts';
 import { clientOfSession, formatCommandId, formatOperation } from '../../consensus/entry.ts';
 import { protocolPresentationOf } from '../../core/trace/protocol-presentation.ts';
+import { loadProtocols } from '../engines/load-protocols.ts';
 import type { RunStore } from '../storage/persistent-store.ts';
 import { encodeStoredRow } from '../storage/row-codec.ts';
 import type { StoredRow } from '../storage/run-database.ts';
@@ -28,6 +28,7 @@ import type { LiveRun } from './live-run.ts';
 import type { EngineReplies, EventFilter, HistoryOperation, NonlinearizableWindow } from './protocol.ts';
 import { unwrapOrReject, UserFacingError } from './rejected-error.ts';
 import { collectSpaceTimeData } from './space-time-query.ts';
+import { loadDeferredCode } from './load-deferred-code.ts';
 
 /** Real-time budget for one search request, after which it returns partial results. */
 const SEARCH_BUDGET_MS = 120;
@@ -45,14 +46,16 @@ export const queryHandlers = {
   },
 
   why: (context, { question }) =>
-    queueQuery(context, ({ timeline, steps }) => {
+    queueQuery(context, async ({ timeline, steps }) => {
       if (question.kind !== 'client' && (question.node ?? 1) > timeline.shown.world.nodes.length)
         throw new UserFacingError('There is no such node in this cluster.');
+      const { answerWhy } = await loadDeferredCode();
       return answerWhy(steps.inquiry(), question);
     }),
 
   'slot-detail': (context, { slot }) =>
-    queueQuery(context, ({ steps }) => {
+    queueQuery(context, async ({ steps }) => {
+      const { answerWhy } = await loadDeferredCode();
       const { headline, sentences } = answerWhy(steps.inquiry(), { kind: 'slot', slot, node: null }).state;
       return { lines: [headline, ...sentences] };
     }),
@@ -132,7 +135,8 @@ export const queryHandlers = {
 
   /** Describes how a node recovered from its disk by replaying the event on a copy of the state. Read-only. */
   recovery: (context, { node, event, from, count }) =>
-    queueQuery(context, ({ timeline }) => {
+    queueQuery(context, async ({ timeline }) => {
+      await loadProtocols();
       if (event >= timeline.tipEvent)
         throw new UserFacingError(`There is no event ${event} in this branch; expected one below ${timeline.tipEvent}.`);
       const moment = timeline.momentAt(event);

@@ -17,7 +17,8 @@ import type { MigrationResult } from '../traces/migrate.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../../core/sim/engines.ts';
 import type { EngineHostDeps } from './handler-context.ts';
 import { SerialQueue } from './serial-queue.ts';
-import { chooseEngineForPage, chooseEngineForOpenRequest, type OpenRunPlan } from './plan-opening.ts';
+import type { OpenRunPlan } from './plan-opening.ts';
+import { loadDeferredCode } from './load-deferred-code.ts';
 
 /** Delays each reply until the latest UI update has been sent. Engine 3 replies first, but the page needs the update first. */
 function withDeferredReplies(engine: Pick<SimulatorEngine, 'makeHost'>, deps: EngineDeps): EngineHost {
@@ -157,14 +158,14 @@ class EngineRouter {
 
   private async choose(message: Extract<Message, { type: 'choose-engine' }>): Promise<void> {
     unwrapOrReject(validateEngineRequest(message));
-    await loadProtocols();
+    const [{ chooseEngineForPage }] = await Promise.all([loadDeferredCode(), loadProtocols()]);
     this.deps.post({ type: 'reply', id: message.id, ok: true, value: await chooseEngineForPage(message.scenarios) });
   }
 
   private async plan(request: Message): Promise<OpenRunPlan> {
     if (request.type === 'open-trace' || request.type === 'open-scenario') {
       unwrapOrReject(validateEngineRequest(request));
-      await loadProtocols();
+      const [{ chooseEngineForOpenRequest }] = await Promise.all([loadDeferredCode(), loadProtocols()]);
       return chooseEngineForOpenRequest(request);
     }
     const runEngine = 'run' in request ? await this.storedRunEngine(request.run) : null;

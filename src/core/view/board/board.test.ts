@@ -13,6 +13,7 @@ import { drawClients } from './draw-clients.ts';
 import { buildLegend } from './legend.ts';
 import { buildBoardFrame } from '../../steps/project-board.ts';
 import { withoutAnswers } from './without-answers.ts';
+import { describeBoardView, drawBoardView } from './draw-view.ts';
 
 const LAPTOP = { width: 1318, height: 360, text: 14 };
 const PHONE = { width: 364, height: 340, text: 14 };
@@ -73,11 +74,11 @@ describe('the board', () => {
   it.each(BOARD_VIEWS)('draws and describes the view %s with finite coordinates', (view) => {
     for (const step of [run.index.upTo({ event: 0, index: 0 }, 1)[0]!, ...steps]) {
       const scene = sceneAt(run, step, view);
-      const json = JSON.stringify(drawBoard(scene, view, LAPTOP).shapes, (_, value: unknown) =>
+      const json = JSON.stringify(drawBoardView(scene, view, LAPTOP).shapes, (_, value: unknown) =>
         typeof value === 'number' && !Number.isFinite(value) ? 'NaN' : value,
       );
       expect(json).not.toMatch(/NaN|undefined/);
-      expect(describeBoard(scene, view)).not.toEqual([]);
+      expect(describeBoardView(scene, view)).not.toEqual([]);
     }
   });
 

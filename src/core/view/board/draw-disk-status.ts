@@ -1,6 +1,6 @@
 // Draws the two columns at the end of a row: what the disk is doing, and the state in the node's memory.
 import { formatDuration, type Micros } from '../../../base/index.ts';
-import { BATTERY_CACHE_SYNC_MICROS } from '../../sim/config.ts';
+import { BATTERY_CACHE_SYNC_MICROS } from '../../sim/disk-fields.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { DiskContents } from '../disk-contents.ts';
 import { ballotColor } from '../drawing/colors.ts';

@@ -19,7 +19,7 @@ import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth, wrapToWidth } fr
 import type { Frame } from '../frame.ts';
 import { answerOptionLetter } from '../labels.ts';
 import { type BoardScene } from './board-scene.ts';
-import { describeBoard, drawBoard } from './draw-board.ts';
+import { describeBoardView, drawBoardView } from './draw-view.ts';
 import type { Step } from './step.ts';
 import { withoutAnswers } from './without-answers.ts';
 import { hiddenByQuestion } from './conclusions.ts';
@@ -104,18 +104,18 @@ export function drawLectureSlide(
   const still = { frame, step: frame.board?.step ?? null, t, progress: 1, colors: c };
   const complete = animate?.(still) ?? still;
   const scene = isQuestionSlide(shown) ? withoutAnswers(complete, hiddenByQuestion(question!)) : complete;
-  const boardText = describeBoard({ ...scene, frame: { ...scene.frame, at: t } }, view);
+  const boardText = describeBoardView({ ...scene, frame: { ...scene.frame, at: t } }, view);
   const background = (h: number): ImageShape => rectShape(0, 0, width, h, 0, { fill: c.surface });
   if (isBoardOnly) {
     const area = { width: width - 2 * SMALL_TEXT, height: BOARD_ONLY_HEIGHT - 2 * SMALL_TEXT, text: SMALL_TEXT * 1.25 };
-    const shapes = [background(BOARD_ONLY_HEIGHT), makeGroupShape(SMALL_TEXT, SMALL_TEXT, drawBoard(scene, view, area).shapes)];
+    const shapes = [background(BOARD_ONLY_HEIGHT), makeGroupShape(SMALL_TEXT, SMALL_TEXT, drawBoardView(scene, view, area).shapes)];
     return { width, height: BOARD_ONLY_HEIGHT, title: sentence, description: boardText.join(' '), shapes };
   }
   const bodyHeight = height - HEADER_HEIGHT - (footer === undefined ? 0 : FOOTER_HEIGHT);
   const inHeader = question && drawQuestionHeader(sentence, question, revealed, c);
   const panel = question === null || inHeader !== null ? null : drawQuestionPanel(question, revealed, bodyHeight, c);
   const side = panel?.width ?? 0;
-  const board = drawBoard(scene, view, { width: width - side - 2 * MARGIN, height: bodyHeight - 2 * MARGIN, text: SMALL_TEXT * 1.15 });
+  const board = drawBoardView(scene, view, { width: width - side - 2 * MARGIN, height: bodyHeight - 2 * MARGIN, text: SMALL_TEXT * 1.15 });
   const shapes: ImageShape[] = [
     background(height),
     ...(inHeader ??

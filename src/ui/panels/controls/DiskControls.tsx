@@ -1,13 +1,7 @@
 // Disk controls: sync latency (shared or per node), device presets, sync policy and faults.
 import { Hammer } from 'lucide-react';
 import { useRef, useState } from 'react';
-import {
-  BATTERY_CACHE_SYNC_MICROS,
-  DEFAULT_CONFIG,
-  repliesBeforeSync,
-  type ConfigFieldName,
-  type WorldConfig,
-} from '../../../core/sim/config.ts';
+import { DEFAULT_CONFIG, repliesBeforeSync, type ConfigFieldName, type WorldConfig } from '../../../core/sim/config.ts';
 import { DISK_PRESET_FIELDS, DISK_PRESETS, findDiskPresetId, type DiskPreset } from '../../../core/sim/disk-presets.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
@@ -19,6 +13,7 @@ import { DiskFaults } from './DiskFaults.tsx';
 import { formatFieldNumber, nodeSyncLatencies, sliderRangeFor, unsectionedFields, type NodeSyncLatency } from './field-values.ts';
 import { LiveConfigField, useOptimisticValue } from './FieldControl.tsx';
 import { APPLIES_IMMEDIATELY_HINT, FieldSections, LiveFields } from './FieldSections.tsx';
+import { BATTERY_CACHE_SYNC_MICROS } from '../../../core/sim/disk-fields.ts';
 
 const SYNC_POLICY_FIELDS: readonly ConfigFieldName[] = ['syncPolicy', 'groupSize', 'groupMicros'];
 

@@ -4,7 +4,7 @@ import { Suspense, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Micros } from '../../../base/units.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { type BoardHighlight, type BoardScene } from '../../../core/view/board/board-scene.ts';
-import { describeBoard, drawBoard, type BoardDrawing } from '../../../core/view/board/draw-board.ts';
+import type { BoardDrawing } from '../../../core/view/board/draw-board.ts';
 import { ENTRY_SECONDS, sceneDuringMotion } from '../../../core/view/board/motion.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -20,6 +20,7 @@ import { useUiState, type UiState } from '../../state/ui-state.ts';
 import { useWhyQuestion, type OpenQuestion } from '../../state/why-question.ts';
 import { describeOpeningProgress } from '../start/describe-status.ts';
 import { BoardTargets } from './BoardTargets.tsx';
+import { useBoardRenderer } from './use-board-renderer.ts';
 import { useBoardSize } from './use-board-size.ts';
 import './board.css';
 import { withoutAnswers } from '../../../core/view/board/without-answers.ts';
@@ -66,6 +67,7 @@ function BoardPicture(props: BoardProps & { readonly frame: Frame }) {
   const logFirst = useUiState((c) => c.logFirst ?? undefined);
   const hidesBallots = useUiState((c) => c.hidesBallots);
   const view = fixedView ?? published.board?.view ?? 'both';
+  const renderer = useBoardRenderer(view);
   const conceal = (scene: BoardScene): BoardScene => (hidden === null ? scene : withoutAnswers(scene, hidden));
   const options = {
     progress: 1,
@@ -79,14 +81,15 @@ function BoardPicture(props: BoardProps & { readonly frame: Frame }) {
     const scene = { ...options, frame, t, step: plain ? null : (frame.board?.recentStep ?? null) };
     return asked === null ? scene : withAnswer(scene, asked);
   };
-  const draw = (shown: BoardScene): BoardDrawing => (size === null ? { shapes: [], cluster: null } : drawBoard(conceal(shown), view, size));
+  const draw = (shown: BoardScene): BoardDrawing =>
+    size === null ? { shapes: [], cluster: null } : renderer.draw(conceal(shown), view, size);
   return (
     <div ref={ref} className="board" role="group" aria-label="Board" data-view={view} onPointerDown={finishMotion}>
       <MovingPicture published={published} sceneAt={sceneAt} draw={draw} motion={motion} canAsk={canAsk} />
       <TextList
         className="unseen"
         aria-label="The board in sentences"
-        items={describeBoard(conceal(sceneAt({ frame: published, t: published.at })), view)}
+        items={renderer.describe(conceal(sceneAt({ frame: published, t: published.at })), view)}
       />
     </div>
   );

@@ -1,0 +1,62 @@
+// Writes trace files. The engine worker starts with the writer but without the reader, so that saving a run needs no network.
+import { formatDigest } from '../../base/index.ts';
+import type { TraceDigest } from '../history/branch.ts';
+import { pickBookmarkFields, pickAnnotations } from '../history/run-annotations.ts';
+import type { Run } from '../history/run.ts';
+import { hasChapters } from '../history/running-script.ts';
+import { FILE_VERSION_BY_ENGINE, settingsAddedAfter, toStoredConfig } from '../sim/index.ts';
+import type { JsonObject } from './read-lines.ts';
+import { findLaterSyntax } from './upgrade.ts';
+import { TRACE_FILE_VERSION, TRACE_FORMAT } from './version.ts';
+
+/**
+ * Serializes a run. The end line holds the line count, so that readers detect missing lines. Pass `engine` for a run of a frozen engine,
+ * whose configuration does not name it.
+ */
+export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly TraceDigest[]>, engine = run.header.config.engine): string {
+  const { disks, student } = run.header;
+  const { seed, ...config } = toStoredConfig(run.header.config);
+  const { bookmarks, ...about } = pickAnnotations(run);
+  const scripted = scriptedInputCount(run);
+  const annotations = { ...about, ...(scripted === 0 ? {} : { scripted }), ...(student !== undefined && { student }) };
+  const lines: JsonObject[] = [{ format: TRACE_FORMAT, version: TRACE_FILE_VERSION, engine, ...annotations, seed, config }];
+  disks?.forEach((rows, i) => {
+    lines.push({ type: 'disk', node: i + 1 });
+    for (const row of rows) lines.push({ type: 'row', ...row });
+  });
+  for (const { id, name, parent, forkEvent, tip } of run.branches) lines.push({ type: 'branch', id, name, parent, forkEvent, tip });
+  for (const bookmark of bookmarks) lines.push({ type: 'bookmark', ...pickBookmarkFields(bookmark) });
+  // Only a story needs its script marks, so other runs keep an older file version.
+  const isStory = [...run.journal.values()].some(hasChapters);
+  for (const { id } of run.branches) {
+    for (const { event, at, input, script } of run.journal.get(id) ?? [])
+      lines.push({ type: 'input', branch: id, event, at, input, ...(isStory && script && { script }) });
+    for (const { event, digest } of digests.get(id) ?? []) lines.push({ type: 'digest', branch: id, event, digest: formatDigest(digest) });
+  }
+  lines.push({ type: 'end', current: run.current, lines: lines.length });
+  lines[0] = toReleasedHeader(engine, config, lines);
+  return lines.map((l) => `${escapeReplacementChar(JSON.stringify(l))}\n`).join('');
+}
+
+/** A run gets the oldest file version that has its engine and its syntax, so that earlier releases can still read it. */
+function toReleasedHeader(engine: number, config: JsonObject, [header, ...body]: readonly JsonObject[]): JsonObject {
+  for (let version = FILE_VERSION_BY_ENGINE[engine] ?? TRACE_FILE_VERSION; version < TRACE_FILE_VERSION; version++) {
+    const implied: JsonObject = settingsAddedAfter(version);
+    const released = {
+      ...header,
+      version,
+      config: Object.fromEntries(Object.entries(config).filter(([name, value]) => value !== implied[name])),
+    };
+    if ([released, ...body].every((line) => findLaterSyntax(version, line) === null)) return released;
+  }
+  return header!;
+}
+
+/** Returns the number of inputs that came from a scenario script, capped at the root branch's input count. */
+function scriptedInputCount({ header, branches, journal }: Run): number {
+  const first = branches.find((b) => b.parent === null);
+  return Math.min(header.scripted ?? 0, first === undefined ? 0 : (journal.get(first.id)?.length ?? 0));
+}
+
+// Escapes U+FFFD, because the reader treats a raw one as evidence of invalid UTF-8.
+const escapeReplacementChar = (json: string): string => json.replaceAll('\ufffd', '\\ufffd');

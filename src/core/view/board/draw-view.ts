@@ -1,0 +1,60 @@
+// Draws the board in any view. It adds the space-time diagram and the chart to `draw-board.ts`, and is not part of the page's first load.
+import type { BoardView } from '../../history/run-annotations.ts';
+import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import type { ThemeColors } from '../drawing/colors.ts';
+import { NO_HIGHLIGHT, NO_SELECTION } from '../space-time/causes.ts';
+import { describeDiagramRange } from '../space-time/describe-diagram.ts';
+import { drawSpaceTimeDiagram } from '../space-time/draw.ts';
+import { placeDiagramLabels } from '../space-time/labels.ts';
+import { layoutDiagram } from '../space-time/layout.ts';
+import type { SpaceTimeData } from '../space-time/model.ts';
+import type { DiagramScene } from '../space-time/scene.ts';
+import { describeBoardChart, drawBoardChart } from './draw-chart.ts';
+import { makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
+import type { BoardArea, BoardScene } from './board-scene.ts';
+import { describeBoard, drawBoard, type BoardDrawing } from './draw-board.ts';
+
+/** A run of a frozen engine has no data for a diagram or chart, and shows the cluster and the log instead. */
+export function drawBoardView(scene: BoardScene, view: BoardView, area: BoardArea): BoardDrawing {
+  const { spaceTime, trend } = scene.frame.board ?? {};
+  if (view === 'chart' && trend !== undefined) return { shapes: drawBoardChart(scene, trend, area), cluster: null };
+  if (view === 'space-time' && spaceTime !== undefined) return { shapes: [drawDiagram(spaceTime, area, scene.colors)], cluster: null };
+  return drawBoard(scene, view, area);
+}
+
+export function describeBoardView(scene: BoardScene, view: BoardView): string[] {
+  const { frame } = scene;
+  const t = protocolUiTextsOf(frame.config);
+  const { spaceTime, trend } = frame.board ?? {};
+  if (view === 'chart' && trend !== undefined) return describeBoardChart(trend);
+  if (view === 'space-time' && spaceTime !== undefined) {
+    const { summary, happenings } = describeDiagramRange(spaceTime, spaceTime.from, spaceTime.to, false, t);
+    return [summary, ...happenings];
+  }
+  return describeBoard(scene, view);
+}
+
+/** Draws the whole range of `data`, with the playhead at its end. The diagram shrinks if its lanes need more than `height`. */
+function drawDiagram(data: SpaceTimeData, { width, height, text }: BoardArea, colors: ThemeColors): ImageShape {
+  const layout = layoutDiagram(data, { width, height, unit: text, unfolded: false });
+  const duration = data.to - data.from;
+  // The margin keeps the icons of a run's first events whole.
+  const margin = data.from === 0 ? text * 0.8 : 0;
+  const scale = ((width - layout.gutter - margin) / (duration + Math.max(100, duration * 0.06))) * 1000;
+  const start = (data.from / 1000) * scale - margin;
+  const limits = { left: start, playhead: (data.to / 1000) * scale, right: start + width - layout.gutter };
+  const scene: DiagramScene = {
+    data,
+    layout,
+    view: { scale, x: -start },
+    highlight: NO_HIGHLIGHT,
+    selection: NO_SELECTION,
+    labels: placeDiagramLabels(data, layout, scale, new Set(), limits),
+    colors,
+    now: data.to,
+    scrolled: 0,
+    heartbeats: data.heartbeats,
+    isImage: true,
+  };
+  return makeGroupShape(0, 0, drawSpaceTimeDiagram(scene), { scale: Math.min(1, height / layout.height) });
+}

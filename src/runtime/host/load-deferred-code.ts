@@ -1,0 +1,6 @@
+import { throwLoadError } from '../engines/load-protocols.ts';
+import type { DeferredCode } from './deferred-code.ts';
+
+/** Rejects with a message for the user if the file cannot be loaded. A handler awaits it inside its queued task, to keep requests in order. */
+export const loadDeferredCode = (): Promise<DeferredCode> =>
+  import('./deferred-code.ts').then(({ DEFERRED_CODE }) => DEFERRED_CODE, throwLoadError);
