@@ -1,6 +1,15 @@
 // Draws shapes on a canvas for raster exports and the space-time panel, matching the SVG output. Fonts must be loaded first.
-import type { GroupShape, ImageShape, PathShape, RectShape, TextShape, VectorImage } from '../core/view/drawing/shapes.ts';
+import {
+  splitByColor,
+  type GroupShape,
+  type ImageShape,
+  type PathShape,
+  type RectShape,
+  type TextShape,
+  type VectorImage,
+} from '../core/view/drawing/shapes.ts';
 import { IMAGE_FONT_FAMILY, shapePathData } from '../core/view/drawing/to-svg.ts';
+import { ANCHOR_SHARES } from '../core/view/drawing/text-width.ts';
 
 /** What the contexts of a page's canvas and of an offscreen canvas have in common. */
 type Context = Omit<OffscreenCanvasRenderingContext2D, 'canvas'>;
@@ -70,6 +79,17 @@ function paintText(context: Context, t: TextShape): void {
     context.setLineDash([]);
     context.strokeText(t.text, t.x, t.y);
   }
+  if (t.coloredRanges !== undefined) return paintColoredText(context, t);
   context.fillStyle = t.fill;
   context.fillText(t.text, t.x, t.y);
+}
+
+function paintColoredText(context: Context, t: TextShape): void {
+  context.textAlign = 'left';
+  let left = t.x - context.measureText(t.text).width * ANCHOR_SHARES[t.anchor ?? 'start'];
+  for (const { text, fill } of splitByColor(t)) {
+    context.fillStyle = fill;
+    context.fillText(text, left, t.y);
+    left += context.measureText(text).width;
+  }
 }

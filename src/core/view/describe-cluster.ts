@@ -13,7 +13,16 @@ import {
 } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
-import type { ClientViewModel, DiskRecordViewModel, MessageViewModel, Frame, HeldMessageViewModel, NodeViewModel } from './frame.ts';
+import type {
+  ClientViewModel,
+  DiskRecordViewModel,
+  MessageViewModel,
+  Frame,
+  HeldMessageViewModel,
+  NodeViewModel,
+  QuorumStatus,
+  SideViewModel,
+} from './frame.ts';
 import { formatStandingLoss } from '../sim/standing-loss.ts';
 
 /** Maximum number of messages listed individually. */
@@ -50,7 +59,9 @@ export function describeClusterDiagram(frame: Frame): string[] {
   return [
     `${describeLeadership(frame)}.`,
     ...frame.nodes.map((n) => describeNodeFrame(n, frame.at)),
-    ...(frame.sides ?? []).map(({ nodes, size, verdict }) => `The side of ${formatNodeList(nodes)} (${size}) has ${verdict}.`),
+    ...(frame.sides ?? []).map(
+      (side) => `The side of ${formatNodeList(side.nodes)} has ${[side.size, ...describeSideQuorums(side)].join(', ')}.`,
+    ),
     ...describeCuts(frame),
     flightsSentence(frame),
     ...frame.clients.map((c) => describeClientFrame(c, frame.at)),
@@ -204,4 +215,18 @@ export function describeClientFrame(c: ClientViewModel, t: Micros | null): strin
   if (c.state === 'waiting')
     return `${clientName} ${isUser ? 'are' : 'is'} waiting for a reply to ${request}, sent to n${c.to}${since === '' ? '' : ` ${since} ago`}.`;
   return `${clientName}: ${request} has no reply${since === '' ? '' : ` after ${since}`}, so its outcome is unknown. The client resent it to n${c.to} with the same request number (attempt ${c.attempt}).`;
+}
+
+const QUORUM_WORDS: Readonly<Record<QuorumStatus, string>> = {
+  reached: 'enough',
+  'too-few-nodes': 'too few',
+  'too-few-links': 'too few links',
+};
+
+/** Says what a side of a partition has the nodes for. It mentions elections only if flexible quorums make their answer differ. */
+export function describeSideQuorums({ quorums }: SideViewModel): string[] {
+  if (quorums === null) return [];
+  const { election, write } = quorums;
+  const forWrites = `${QUORUM_WORDS[write]} for writes`;
+  return (election === 'reached') === (write === 'reached') ? [forWrites] : [forWrites, `${QUORUM_WORDS[election]} for elections`];
 }

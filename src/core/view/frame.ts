@@ -211,13 +211,14 @@ export interface AnswerViewModel {
 /** One side of a partition. */
 export interface SideViewModel {
   readonly nodes: readonly NodeId[];
-  /** Its running members, such as `2 of 5`. */
+  /** Its running members, such as `2 of 5 nodes`. */
   readonly size: string;
-  /** Such as `no majority`. */
-  readonly verdict: string;
-  /** Whether it has the quorums for both an election and a write. */
-  readonly hasQuorum: boolean;
+  /** Null while a question hides them. */
+  readonly quorums: Readonly<Record<'election' | 'write', QuorumStatus>> | null;
 }
+
+/** Whether some running node of a side can exchange messages with a quorum, or else what is missing. */
+export type QuorumStatus = 'reached' | 'too-few-nodes' | 'too-few-links';
 
 /**
  * State of one slot on one node.

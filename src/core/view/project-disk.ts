@@ -1,7 +1,7 @@
 // Builds the contents of a disk for display, by comparing its synced rows with all of its rows.
 import type { Slot } from '../../base/index.ts';
 import { NO_BALLOT, sameBallot, sameEntry } from '../../consensus/index.ts';
-import { hasOnlyDisk, type AnySimNode, type AnyWorld, type DiskRow } from '../sim/index.ts';
+import { hasOnlyDisk, nodeStateReaderOf, type AnySimNode, type AnyWorld, type DiskRow } from '../sim/index.ts';
 import type { DiskCell, DiskContents, StoredPromise } from './disk-contents.ts';
 import { DiskScan } from './disk-scan.ts';
 import type { CheckpointContents, LogCellViewModel } from './frame.ts';
@@ -52,7 +52,7 @@ export function projectDiskContents(world: AnyWorld, n: AnySimNode, first: Slot,
     const isSynced = isSameStoredEntry(stored, earlier);
     const lost = lostEntries.findLast((entry) => entry.slot === slot);
     const history = { ...(!isSynced && earlier && { replaced: toCell('voted', earlier) }), ...(lost && { lost: toCell('written', lost) }) };
-    if (stored !== undefined) return { ...projectEntry(n, scan, stored, isSynced, known[i]!), ...history };
+    if (stored !== undefined) return { ...projectEntry(world, n, scan, stored, isSynced, known[i]!), ...history };
     if (scan.isPartial && earlier === undefined) return { ...known[i]!, ...history };
     if (slot <= (scan.checkpoint?.index ?? 0)) return { ...CHECKPOINTED_CELL, ...history };
     const isGap = known[i]!.state === 'gap' || (slot < lastStored && !hidesVotes);
@@ -97,7 +97,14 @@ function withOlderRecords(world: AnyWorld, n: AnySimNode, contents: DiskContents
   };
 }
 
-function projectEntry(n: AnySimNode, scan: DiskScan, stored: StoredEntry, isSynced: boolean, known: LogCellViewModel): DiskCell {
+function projectEntry(
+  world: AnyWorld,
+  n: AnySimNode,
+  scan: DiskScan,
+  stored: StoredEntry,
+  isSynced: boolean,
+  known: LogCellViewModel,
+): DiskCell {
   const cell: DiskCell = {
     ...toCell(isSynced ? 'voted' : 'written', stored),
     ...(!isSynced && { isUnsynced: true }),
@@ -111,5 +118,6 @@ function projectEntry(n: AnySimNode, scan: DiskScan, stored: StoredEntry, isSync
   const isCovered = stored.slot <= (scan.checkpoint?.index ?? 0);
   if (isCovered) return cell;
   if (scan.learned.has(stored.slot) || stored.slot <= scan.commitIndex) return { ...cell, state: 'chosen' };
-  return stored.slot <= n.node.commitIndex ? { ...cell, wasKnownChosen: true } : cell;
+  const inMemory = nodeStateReaderOf(world).chosen(n.node, stored.slot);
+  return inMemory !== undefined && sameEntry(inMemory, stored.entry) ? { ...cell, wasKnownChosen: true } : cell;
 }

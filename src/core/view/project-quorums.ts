@@ -1,5 +1,5 @@
 // Who counts toward a quorum: the sides of a partition, old and new members, and the voters before a takeover. No node knows this.
-import { majorityOf, type NodeId } from '../../base/index.ts';
+import type { NodeId } from '../../base/index.ts';
 import { compareBallots, sameEntry, type Vote } from '../../consensus/index.ts';
 import { isQuorum, makeTally, type Electorate } from '../claims/parts.ts';
 import {
@@ -11,7 +11,7 @@ import {
   type ChosenValueLookup,
 } from '../sim/index.ts';
 import type { EarlierQuorum } from './board/board-frame.ts';
-import type { LogViewModel, NodeViewModel, SideViewModel } from './frame.ts';
+import type { LogViewModel, NodeViewModel, QuorumStatus, SideViewModel } from './frame.ts';
 import { toBallotViewModel } from './labels.ts';
 import { frameBuilderOf } from './protocol-view.ts';
 
@@ -82,20 +82,17 @@ function judgeSide(world: AnyWorld, side: readonly AnySimNode[]): SideViewModel 
   const election = frameBuilderOf(world).electorates(reference, 'phase1');
   const write = frameBuilderOf(world).electorates(reference, 'phase2');
   const isLinked = (a: NodeId, b: NodeId): boolean => a === b || (running.includes(b) && !world.isCut(a, b) && !world.isCut(b, a));
-  const isReached = (electorates: readonly Electorate[]): boolean =>
-    running.some((node) => isQuorum(makeTally(electorates, (member) => isLinked(node, member))));
-  const [canElect, canWrite] = [isReached(election), isReached(write)];
+  const statusOf = (electorates: readonly Electorate[]): QuorumStatus => {
+    if (running.some((node) => isQuorum(makeTally(electorates, (member) => isLinked(node, member))))) return 'reached';
+    return isQuorum(makeTally(electorates, (member) => running.includes(member))) ? 'too-few-links' : 'too-few-nodes';
+  };
   const isJoint = election.length > 1;
-  const isPlain = !isJoint && [...election, ...write].every((e) => e.needed === majorityOf(e.members.length));
-  const noun = isPlain ? 'majority' : 'quorum';
-  const hasEnough = isQuorum(makeTally(write, (member) => running.includes(member)));
+  const noun = election[0]!.members.length === world.nodes.length && !isJoint ? 'nodes' : 'members';
   const count = ({ members }: Electorate, i: number): string =>
     `${members.filter((member) => running.includes(member)).length} of ${members.length}${isJoint ? (i === 0 ? ' old' : ' new') : ''}`;
   return {
     nodes: side.map((n) => n.id),
-    size: `${election.map(count).join(', ')}${running.length < side.length ? ' running' : ''}`,
-    verdict:
-      canElect === canWrite ? `${canWrite ? 'a' : hasEnough ? 'no connected' : 'no'} ${noun}` : `only a Phase ${canWrite ? 2 : 1} quorum`,
-    hasQuorum: canElect && canWrite,
+    size: `${election.map(count).join(', ')} ${running.length < side.length ? 'running' : noun}`,
+    quorums: { election: statusOf(election), write: statusOf(write) },
   };
 }

@@ -1,6 +1,6 @@
 // A PDF file with vector graphics and searchable text, written with PDFKit.
 import { flattenShapes } from '../../core/print/flatten-shapes.ts';
-import type { PathShape, RectShape, TextShape, VectorImage } from '../../core/view/drawing/shapes.ts';
+import { splitByColor, type PathShape, type RectShape, type TextShape, type VectorImage } from '../../core/view/drawing/shapes.ts';
 import { ANCHOR_SHARES } from '../../core/view/drawing/text-width.ts';
 import { shapePathData } from '../../core/view/drawing/to-svg.ts';
 import { expandPngIfNeeded, type PngDecoder } from './expand-png.ts';
@@ -85,14 +85,19 @@ export class PdfFile {
     });
   }
 
-  #drawText({ text, x, y, size, fill, weight = 400, anchor = 'start', halo }: TextShape, opacity: number): void {
-    const spans = [{ text, bold: weight >= 600 }];
-    const width = this.text.measure(spans, size);
-    const left = x - width * ANCHOR_SHARES[anchor];
+  #drawText(shape: TextShape, opacity: number): void {
+    const { text, x, y, size, weight = 400, anchor = 'start', halo } = shape;
+    const bold = weight >= 600;
+    const width = this.text.measure([{ text, bold }], size);
+    let left = x - width * ANCHOR_SHARES[anchor];
     if (opacity < 1) this.#pdf.fillOpacity(opacity);
     // The halo is a rectangle, because outlined text would appear twice in searches.
     if (halo !== undefined) this.#pdf.rect(left - size * 0.1, y - size * 0.8, width + size * 0.2, size).fill(halo);
-    this.text.draw(spans, left, y, size, fill);
+    for (const part of splitByColor(shape)) {
+      const spans = [{ text: part.text, bold }];
+      this.text.draw(spans, left, y, size, part.fill);
+      left += this.text.measure(spans, size);
+    }
   }
 
   #drawPath(shape: PathShape | RectShape, opacity: number): void {

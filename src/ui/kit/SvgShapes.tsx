@@ -1,7 +1,7 @@
 // Renders shapes as SVG elements.
 import { memo, type SVGAttributes, type ReactNode } from 'react';
 import { verbatim } from '../../base/index.ts';
-import type { ImageShape, ShapeStyle } from '../../core/view/drawing/shapes.ts';
+import { splitByColor, type ImageShape, type ShapeStyle } from '../../core/view/drawing/shapes.ts';
 
 /** A group whose shapes are the same array as before is not rendered again. */
 export const SvgShapes = memo(function SvgShapes({ shapes }: { readonly shapes: readonly ImageShape[] }) {
@@ -32,7 +32,13 @@ function renderShape(s: ImageShape, key: string): ReactNode {
           fill={s.fill}
           {...(s.halo !== undefined && { stroke: s.halo, strokeWidth: s.size * 0.36, strokeLinejoin: 'round', paintOrder: 'stroke' })}
         >
-          {verbatim(s.text)}
+          {s.coloredRanges === undefined
+            ? verbatim(s.text)
+            : splitByColor(s).map(({ text, fill }, i) => (
+                <tspan key={i} fill={fill}>
+                  {verbatim(text)}
+                </tspan>
+              ))}
         </text>
       );
     case 'group': {

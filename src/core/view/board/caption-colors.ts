@@ -1,15 +1,7 @@
 // Gives the words of a caption the colors of the things that they name. The things come from the step's claims, and their names from the
 // functions that word those claims, so a caption is only searched for names that are already known.
 import { notate } from '../../../base/index.ts';
-import {
-  compareBallots,
-  formatBallot,
-  formatEntry,
-  formatShortOperation,
-  type Ballot,
-  type Entry,
-  type Operation,
-} from '../../../consensus/index.ts';
+import { compareBallots, formatEntry, formatShortOperation, type Ballot, type Entry, type Operation } from '../../../consensus/index.ts';
 import type { Claim } from '../../claims/claim.ts';
 import { nameEntry, nameOperation, type MessageRef } from '../../claims/parts.ts';
 import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
@@ -18,15 +10,10 @@ import type { BallotViewModel, Frame } from '../frame.ts';
 import { toBallotViewModel } from '../labels.ts';
 import { isNodeDown } from './board-scene.ts';
 import { chosenCellAt } from './log-content.ts';
+import type { ColoredRange } from '../drawing/shapes.ts';
 
 /** Colors by name, in the default notation. */
 export type NameColors = ReadonlyMap<string, string>;
-
-export interface ColoredRange {
-  readonly start: number;
-  readonly end: number;
-  readonly color: string;
-}
 
 /** Something that a claim mentions, with the ballot under which it does so. */
 type Mention =
@@ -78,15 +65,20 @@ export function findNameColors(claims: readonly Claim[], frame: Frame, colors: T
   const add = (name: string, ballot: BallotViewModel | null): void => {
     if (ballot !== null && !names.has(name)) names.set(name, ballotColor(colors, ballot));
   };
+  const addBallot = (ballot: BallotViewModel | null): void => {
+    if (ballot !== null) for (const name of [texts.nameBallot(ballot.text), ballot.text]) add(name, ballot);
+  };
   for (const claim of claims) {
     if (claim.kind === 'fill') add('no-op', toBallotViewModel(claim.ballot));
     for (const mention of listMentions(claim)) {
       const ballot = mention.ballot && toBallotViewModel(mention.ballot);
       if (mention.kind === 'message') add(mention.name, ballot);
       else if (mention.kind === 'value') add(mention.name, ballot ?? findBallotInLog(frame, mention.cellText));
-      else for (const name of [texts.nameBallot(formatBallot(mention.ballot)), formatBallot(mention.ballot)]) add(name, ballot);
+      else addBallot(ballot);
     }
   }
+  // The description of a single event has no claims.
+  for (const node of frame.nodes) addBallot(node.ballot);
   return names;
 }
 

@@ -116,11 +116,18 @@ export function coversNodeOrClients({ nodes, radius, clients }: ClusterLayout, b
   return overlapArea(box, clients) > 0;
 }
 
+export const boxesOf = (items: readonly { readonly box: CenteredBox }[]): CenteredBox[] => items.map(({ box }) => box);
+
 export const overlapsAny = (box: CenteredBox, others: readonly CenteredBox[]): boolean =>
   others.some((other) => overlapArea(box, other) > 0);
 
 /** Returns the place nearest to `wanted` at which a box of its size covers nothing, or null if there is none. */
-export function findFreeBox(layout: ClusterLayout, wanted: CenteredBox, taken: readonly CenteredBox[]): CenteredBox | null {
+export function findFreeBox(
+  layout: ClusterLayout,
+  wanted: CenteredBox,
+  taken: readonly CenteredBox[],
+  isAllowed: (box: CenteredBox) => boolean = () => true,
+): CenteredBox | null {
   const { w, h } = wanted;
   const [pitch, gap] = [layout.text * 0.6, layout.text * 0.3];
   let best: CenteredBox | null = null;
@@ -129,7 +136,7 @@ export function findFreeBox(layout: ClusterLayout, wanted: CenteredBox, taken: r
     for (let x = w / 2; x <= layout.width - w / 2; x += pitch) {
       const box = { x, y, w, h };
       const distance = distanceBetween(box, wanted);
-      if (distance >= bestDistance || coversNodeOrClients(layout, box, gap) || overlapsAny(box, taken)) continue;
+      if (distance >= bestDistance || coversNodeOrClients(layout, box, gap) || overlapsAny(box, taken) || !isAllowed(box)) continue;
       best = box;
       bestDistance = distance;
     }

@@ -40,7 +40,11 @@ export function listNodeMarks(scene: BoardScene, area: BoardArea): Mark[] {
   const color = ballotColor(c, SAMPLE_BALLOT);
   const note = (wording: string, fields: Pick<NodeNote, 'kind' | 'dots'>): ImageShape[] =>
     drawNote(c, layout, { node: box, note: { color, wordings: [], ...fields }, wording, box });
-  const sides = [1, 2].map((id) => ({ nodes: [id], size: '', verdict: 'known', hasQuorum: id === 1 }));
+  const sides = (['reached', 'too-few-nodes'] as const).map((status, i) => ({
+    nodes: [i + 1],
+    size: '',
+    quorums: { election: status, write: status },
+  }));
   const timeout = { setAt: 0, dueAt: 1.4 * frame.config.electionTimeoutMicros };
   const timed = { ...scene, frame: { ...frame, nodes: [] } };
   return [

@@ -15,10 +15,11 @@ const nameEntry = (cell: LogCellViewModel, t: ProtocolUiStrings): string =>
 
 /** Returns the facts about a cell that its entry and state leave out. */
 export function listCellDetails(cell: DiskCell, t: ProtocolUiStrings): string[] {
+  const change = cell.state === 'folded' ? `the ${t.checkpoint} will replace` : `fsync will ${cell.text === '' ? 'delete' : 'replace'}`;
   return [
     cell.isUnsynced && isKnownChosen(cell) && 'before fsync',
     cell.isDamaged && 'damaged',
-    cell.replaced && `fsync will ${cell.text === '' ? 'delete' : 'replace'} ${nameEntry(cell.replaced, t)}`,
+    cell.replaced && `${change} ${nameEntry(cell.replaced, t)}`,
     cell.lost && `the crash erased ${nameEntry(cell.lost, t)}`,
   ].filter((detail) => typeof detail === 'string');
 }

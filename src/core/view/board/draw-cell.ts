@@ -136,6 +136,8 @@ function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot = false, chosenIn
 /** Draws an unsynced record above the synced entry that it replaces. In a small cell, one covers all but the edge of the other. */
 function drawReplacement(box: CellBox, cell: DiskCell, replaced: LogCellViewModel, options: CellOptions): ImageShape[] {
   const { w, h, text, minText, colors: c } = box;
+  // A checkpoint loses nothing, so only an entry that is deleted outright is struck through.
+  if (cell.state === 'folded') return drawEntry(box, replaced, options);
   if (cell.text === '') {
     const strike = lineShape(w * 0.08, h * 0.85, w * 0.92, h * 0.15, {
       stroke: c.bad,

@@ -2,14 +2,14 @@
 import type { Address } from '../../../base/index.ts';
 import { makeGroupShape, type CenteredBox, type ImageShape } from '../drawing/shapes.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
-import { layOutCluster, type ClusterLayout } from './cluster-layout.ts';
+import { boxesOf, layOutCluster, type ClusterLayout } from './cluster-layout.ts';
 import { drawClients } from './draw-clients.ts';
 import { drawCounts, drawCuts, drawLinks, MAX_TOKENS } from './draw-flows.ts';
-import { drawGroupCaptions, drawPartition, drawQuorums, listGroupNotes } from './draw-groups.ts';
+import { drawGroupCaption, drawPartition, drawQuorums, listGroupNotes, placeGroupCaptions } from './draw-groups.ts';
 import { drawMessages } from './draw-messages.ts';
 import { drawHalos, drawNode } from './draw-node.ts';
 import { drawNote, placeNotes, uncoverNotes } from './draw-notes.ts';
-import { placeTokens, placeTooltip, type MessageToken } from './message-tokens.ts';
+import { fadeDotsNear, isDot, placeTokens, placeTooltip, type MessageToken } from './message-tokens.ts';
 import { listNodeNotes } from './node-notes.ts';
 
 export interface BoardCluster {
@@ -17,8 +17,6 @@ export interface BoardCluster {
   /** The box of each node, and of each listed client. */
   readonly cards: ReadonlyMap<Address, CenteredBox>;
   readonly layout: ClusterLayout;
-  /** The box of each token, by message ID. */
-  readonly labels: ReadonlyMap<number, CenteredBox>;
   readonly tokens: readonly MessageToken[];
 }
 
@@ -29,13 +27,15 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
   const showsCounts = scene.traffic?.showsCounts ?? (frame.flightCount > MAX_TOKENS && scene.isPrinted !== true);
   const counts = showsCounts ? drawCounts(scene, layout) : { lines: [], tokens: [] };
   const tokens = placeTokens(scene, layout, showsCounts);
-  const messages = drawMessages(scene, layout, tokens);
   const notes = frame.nodes.flatMap((node) => listNodeNotes(scene, node, isAlone).map((note) => [node.id, note] as const));
-  // Notes make room only for tokens that stay still.
-  const still = tokens.filter(({ flight }) => flight === undefined || scene.isPrinted === true).map(({ box }) => box);
+  // Texts are placed around the tokens that stay still, and move only while another token would cover them.
+  const still = boxesOf(tokens.filter(({ flight }) => flight === undefined || scene.isPrinted === true));
   const placed = placeNotes(layout, [...notes, ...listGroupNotes(scene)], still);
-  const labelBoxes = tokens.filter(({ label }) => label !== null).map(({ box }) => box);
-  const visibleNotes = uncoverNotes(layout, placed, labelBoxes);
+  const passing = boxesOf(tokens.filter((token) => !isDot(token)));
+  const visibleNotes = uncoverNotes(layout, placed, passing);
+  const captions = placeGroupCaptions(scene, layout, [...still, ...boxesOf([...placed, ...visibleNotes])], passing);
+  const visibleTokens = fadeDotsNear(layout, tokens, boxesOf([...visibleNotes, ...captions]));
+  const messages = drawMessages(scene, layout, visibleTokens);
   const clients = drawClients(scene, layout);
   const layers = [
     [...drawPartition(scene, layout), ...drawHalos(scene, layout), ...drawQuorums(scene, layout)],
@@ -44,7 +44,7 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
     frame.nodes.map((node) => drawNode(scene, layout, node)),
     clients.shapes,
     visibleNotes.flatMap((note) => drawNote(scene.colors, layout, note)),
-    drawGroupCaptions(scene, layout, [...still, ...[...placed, ...visibleNotes].map(({ box }) => box)]),
+    captions.flatMap((caption) => drawGroupCaption(layout, caption)),
     [...counts.tokens, ...messages.tokens],
     drawMessages(scene, layout, placeTooltip(scene, layout, tokens)).tokens,
   ];
@@ -52,7 +52,6 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
     shapes: layers.map((shapes) => makeGroupShape(0, 0, shapes)),
     cards: new Map([...layout.nodes, ...clients.rows]),
     layout,
-    labels: new Map(tokens.map(({ message, box }) => [message.id, box])),
-    tokens,
+    tokens: visibleTokens,
   };
 }

@@ -92,7 +92,7 @@ export function drawMemory(box: CellBox, scene: BoardScene, node: NodeViewModel)
   // Frames of engine 3 have no values.
   if (values === undefined) return draw(c.ink2, appliedIndex === 0 ? ['empty'] : applied);
   const taking = node.checkpoint?.taking && {
-    wordings: [`taking ${checkpoint.withArticle}`, `to ${checkpoint.singular}`, 'saving'],
+    wordings: [`taking ${checkpoint.withArticle}`, 'being saved', 'saving'],
     color: c.warn,
   };
   if (taking && !hasTwoLines(box)) return draw(taking.color, taking.wordings);

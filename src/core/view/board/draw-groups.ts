@@ -1,14 +1,14 @@
 // Draws and names groups of nodes: the sides of a partition, and the two quorums that overlap at a takeover.
-import { formatNodeList, type NodeId } from '../../../base/index.ts';
+import { formatNodeList, memoizeByObject, type NodeId } from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
-import { describeStandingLosses } from '../describe-cluster.ts';
+import { describeSideQuorums, describeStandingLosses } from '../describe-cluster.ts';
 import { ballotColor, mixColors } from '../drawing/colors.ts';
 import { pathShape, textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, wrapToWidth } from '../drawing/text-width.ts';
 import type { BallotViewModel, Frame, SideViewModel } from '../frame.ts';
 import { answerOptionLetter } from '../labels.ts';
 import type { BoardScene } from './board-scene.ts';
-import { circleShape, directionOf, findFreeBox, pointBetween, toPath, type ClusterLayout } from './cluster-layout.ts';
+import { circleShape, directionOf, findFreeBox, overlapsAny, padBox, pointBetween, toPath, type ClusterLayout } from './cluster-layout.ts';
 import { hides } from './conclusions.ts';
 import type { NodeNote } from './node-notes.ts';
 
@@ -17,6 +17,7 @@ const MAX_NAMED_SIDES = 3;
 
 /** A larger overlap has no notes, which would crowd the board. */
 const MAX_NOTED_OVERLAP = 2;
+const CAPTION_LINE_HEIGHT = 1.25;
 export const QUORUM_TINT = 0.2;
 
 const listNodes = (nodes: readonly NodeId[]): string => nodes.map((id) => `n${id}`).join(' ');
@@ -78,24 +79,42 @@ function projectToEdge({ center, width, height }: ClusterLayout, through: Point)
   return { x: center.x + d.x * length, y: center.y + d.y * length };
 }
 
-/** Each node has a sector of the area. A dashed line separates the sectors of different sides, and those without a quorum are shaded. */
-export function drawPartition({ frame, colors: c }: BoardScene, layout: ClusterLayout): ImageShape[] {
-  if (frame.sides === undefined) return [];
-  const { center, nodes, width, height, text } = layout;
+/** Each node has a sector of the area, between two points on the area's edge. */
+const sectorsOf = memoizeByObject((layout: ClusterLayout) => {
+  const { center, nodes, height } = layout;
   const borderAfter = (id: NodeId): Point =>
     nodes.size === 2
       ? { x: center.x, y: id === 1 ? 0 : height }
       : projectToEdge(layout, pointBetween(nodes.get(id)!, nodes.get((id % nodes.size) + 1)!, 0.5));
-  /** Positive if `b` is clockwise from `a`. */
-  const turn = (a: Point, b: Point): number => (a.x - center.x) * (b.y - center.y) - (a.y - center.y) * (b.x - center.x);
-  const corners = [0, width].flatMap((x) => [0, height].map((y) => ({ x, y })));
+  return new Map([...nodes.keys()].map((id) => [id, { from: borderAfter(id === 1 ? nodes.size : id - 1), to: borderAfter(id) }]));
+});
+
+/** Positive if `b` is clockwise from `a`. */
+const turnAround = (center: Point, a: Point, b: Point): number => (a.x - center.x) * (b.y - center.y) - (a.y - center.y) * (b.x - center.x);
+
+function isInSector(layout: ClusterLayout, node: NodeId, point: Point): boolean {
+  const { from, to } = sectorsOf(layout).get(node)!;
+  return turnAround(layout.center, from, point) >= 0 && turnAround(layout.center, point, to) > 0;
+}
+
+const listCorners = ({ x, y, w, h }: CenteredBox): Point[] =>
+  [-w / 2, w / 2].flatMap((dx) => [-h / 2, h / 2].map((dy) => ({ x: x + dx, y: y + dy })));
+
+const lacksQuorum = ({ quorums }: SideViewModel): boolean =>
+  quorums !== null && (quorums.election !== 'reached' || quorums.write !== 'reached');
+
+/** A dashed line separates the sectors of different sides, and those without a quorum are shaded. */
+export function drawPartition({ frame, colors: c }: BoardScene, layout: ClusterLayout): ImageShape[] {
+  if (frame.sides === undefined) return [];
+  const { center, width, height, text } = layout;
+  const corners = listCorners({ x: width / 2, y: height / 2, w: width, h: height });
   const sectorOf = (id: NodeId): string => {
-    const [from, to] = [borderAfter(id === 1 ? nodes.size : id - 1), borderAfter(id)];
-    const inside = corners.filter((corner) => turn(from, corner) > 0 && turn(corner, to) > 0).sort((a, b) => turn(b, a));
+    const { from, to } = sectorsOf(layout).get(id)!;
+    const inside = corners.filter((corner) => isInSector(layout, id, corner)).sort((a, b) => turnAround(center, b, a));
     return `${toPath(center, from, ...inside, to)}Z`;
   };
-  const shaded = frame.sides.filter(({ hasQuorum, verdict }) => !hasQuorum && verdict !== '').flatMap((side) => side.nodes);
-  const borders = listBorderNodes(frame).map((id) => toPath(center, borderAfter(id)));
+  const shaded = frame.sides.filter(lacksQuorum).flatMap((side) => side.nodes);
+  const borders = listBorderNodes(frame).map((id) => toPath(center, sectorsOf(layout).get(id)!.to));
   return [
     ...(shaded.length === 0 ? [] : [pathShape(shaded.map(sectorOf).join(''), { fill: c.badSoft, opacity: 0.65 })]),
     pathShape(borders.join(''), { stroke: c.bad, width: text * 0.15, dash: [text * 0.55, text * 0.4] }),
@@ -120,19 +139,25 @@ interface GroupCaption {
   readonly near: Point;
   /** Set if the caption is left out unless it fits outside the ring. */
   readonly isOptional?: boolean;
+  /** The caption stays within this side, because across the line it would seem to describe another. */
+  readonly side?: SideViewModel;
+}
+
+interface PlacedCaption extends GroupCaption {
+  readonly box: CenteredBox;
 }
 
 function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCaption[] {
   const { frame, colors: c } = scene;
   const { width, smallText, center, nodes } = layout;
   const { sides = [] } = frame;
-  const wrap = (content: string): string[] => wrapToWidth(content, smallText, width * (layout.isCompact ? 0.28 : 0.3), 5);
+  const wrap = (content: string): string[] => wrapToWidth(content, smallText, width * (layout.isCompact ? 0.22 : 0.3), 5);
   const corner = { x: width, y: 0 };
   const ofSides = sides.flatMap((side, i): GroupCaption[] => {
-    if (sides.length > MAX_NAMED_SIDES && !side.hasQuorum) return [];
-    const lines = [[nameSide(frame, i), side.size].filter(Boolean).join(': '), side.verdict];
-    const color = side.verdict === '' ? c.ink2 : side.hasQuorum ? c.ok : c.bad;
-    return [{ lines, color, near: pointBetween(center, nodes.get(side.nodes[Math.floor(side.nodes.length / 2)]!)!, 1.2) }];
+    if (sides.length > MAX_NAMED_SIDES && (side.quorums === null || lacksQuorum(side))) return [];
+    const lines = [[nameSide(frame, i), side.size].filter(Boolean).join(': '), ...describeSideQuorums(side).flatMap(wrap)];
+    const color = side.quorums === null ? c.ink2 : lacksQuorum(side) ? c.bad : c.ok;
+    return [{ lines, color, side, near: pointBetween(center, nodes.get(side.nodes[Math.floor(side.nodes.length / 2)]!)!, 1.2) }];
   });
   const quorums = findQuorumOverlap(scene)?.quorums ?? [];
   const losses = describeStandingLosses(frame);
@@ -143,20 +168,35 @@ function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCapti
   ];
 }
 
-/** Draws the captions of the groups and of the standing losses in places that `occupied` leaves free. */
-export function drawGroupCaptions(scene: BoardScene, layout: ClusterLayout, occupied: readonly CenteredBox[]): ImageShape[] {
+/** Places the captions of the groups and of the standing losses clear of `occupied`, and outside the ring if possible. */
+export function placeGroupCaptions(
+  scene: BoardScene,
+  layout: ClusterLayout,
+  occupied: readonly CenteredBox[],
+  tokens: readonly CenteredBox[],
+): PlacedCaption[] {
   const size = layout.smallText;
-  const pitch = size * 1.25;
   const interior = { ...layout.center, w: layout.width * 0.4, h: layout.height * 0.4 };
   const taken = [...occupied];
-  return listGroupCaptions(scene, layout).flatMap(({ lines, color, near, isOptional = false }) => {
+  return listGroupCaptions(scene, layout).flatMap((caption) => {
+    const { lines, near, side, isOptional = false } = caption;
     const w = Math.max(...lines.map((line) => estimateTextWidth(line, size))) * BOLD_WIDTH_FACTOR;
-    const wanted = { ...near, w, h: lines.length * pitch };
-    const box = findFreeBox(layout, wanted, isOptional ? [...taken, interior] : taken);
+    const wanted = { ...near, w, h: lines.length * size * CAPTION_LINE_HEIGHT };
+    const isOnItsSide = (box: CenteredBox): boolean =>
+      side === undefined ||
+      listCorners(padBox(box, -size * 0.3)).every((corner) => side.nodes.some((id) => isInSector(layout, id, corner)));
+    const findPlace = (obstacles: readonly CenteredBox[]): CenteredBox | null =>
+      findFreeBox(layout, wanted, [...obstacles, interior], isOnItsSide) ??
+      (isOptional ? null : findFreeBox(layout, wanted, obstacles, isOnItsSide));
+    const usual = findPlace(taken);
+    const box = usual !== null && overlapsAny(usual, tokens) ? findPlace([...taken, ...tokens]) : usual;
     if (box === null) return [];
     taken.push(box);
-    return lines.map((line, i) =>
-      textShape(box.x, box.y - box.h / 2 + i * pitch + size, line, size, color, { weight: 600, anchor: 'middle' }),
-    );
+    return { ...caption, box };
   });
 }
+
+export const drawGroupCaption = ({ smallText: size }: ClusterLayout, { lines, color, box }: PlacedCaption): ImageShape[] =>
+  lines.map((line, i) =>
+    textShape(box.x, box.y - box.h / 2 + size * (1 + i * CAPTION_LINE_HEIGHT), line, size, color, { weight: 600, anchor: 'middle' }),
+  );

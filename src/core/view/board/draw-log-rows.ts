@@ -48,6 +48,14 @@ function checkpointSpan({ columns: { checkpoint }, slotWidth }: LogLayout, cells
   return { left: checkpoint.left, width: checkpoint.width + slotWidth * (firstKept < 0 ? cells.length : firstKept) };
 }
 
+/** Draws a band from an unsynced checkpoint to the last slot that it covers, behind the entries that are still on disk. */
+function drawCheckpointBand(scene: BoardScene, layout: LogLayout, index: Slot): ImageShape {
+  const { columns, slots, slotWidth, rowHeight } = layout;
+  const width = columns.checkpoint.width + slotWidth * slots.filter((slot) => slot <= index).length;
+  const radius = cornerRadius(cellBoxOf(scene, layout, width)) * 1.3;
+  return rectShape(columns.checkpoint.left, 0, width, rowHeight, radius, { fill: scene.colors.ink2, opacity: 0.3 });
+}
+
 function isRowHighlighted({ highlight, step, frame }: BoardScene, { id }: NodeViewModel): boolean {
   if (highlight?.part === 'disk' && highlight.nodes.length === 0) return true;
   if (highlight) return highlight.nodes.includes(id);
@@ -108,6 +116,7 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
   const memory = { left: columns.memory.left + cellGap, width: columns.memory.width };
   return [
     ...drawNodeName(scene, layout, node),
+    ...(disk.checkpoint?.isUnsynced === true ? [drawCheckpointBand(scene, layout, index)] : []),
     makeGroupShape(0, 0, entries),
     ...place(memory, (box) => drawMemory(box, scene, node)),
     ...place(columns.promise, (box) => drawPromise(box, disk.syncedPromise, disk.unsyncedPromise)),

@@ -1,14 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { notate, withNotation } from '../../../base/index.ts';
 import { COURSE_NOTATION } from '../../../base/notation/testing.ts';
-import { buildBoardFrame } from '../../steps/project-board.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
-import { ballotColor, THEME_COLORS } from '../drawing/colors.ts';
+import { ballotColor } from '../drawing/colors.ts';
 import type { ImageShape } from '../drawing/shapes.ts';
 import type { DiskViewModel } from '../frame.ts';
-import { buildViewFrame } from '../project-frame.ts';
 import { firstBoardSlot, slotsToShow } from './board-frame.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
+import { openFailover, scenesOfSteps } from './cluster-testing.ts';
 import { describeBoardLog } from './describe-disks.ts';
 import { cellValueOf } from './draw-cell.ts';
 import { drawBoardLog } from './draw-log.ts';
@@ -21,15 +20,7 @@ const LAPTOP = { width: 740, height: 400, text: 14 };
 const PHONE = { width: 374, height: 205, text: 14 };
 const PROJECTOR = { width: 690, height: 500, text: 18.4, minText: 16 };
 
-function scenesOf(scenario: string): BoardScene[] {
-  const { source, index, start } = openSteppedScenario(scenario);
-  return [...index.between(0, start)].map(({ event, index: stepIndex }) => {
-    const moment = source.momentAt(event);
-    const board = buildBoardFrame(moment, source, index, { view: 'both', stepIndex });
-    const frame = { ...buildViewFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, ''), board };
-    return { frame, step: board.step, t: frame.at, progress: 1, colors: THEME_COLORS.light };
-  });
-}
+const scenesOf = (scenario: string): BoardScene[] => scenesOfSteps(openSteppedScenario(scenario));
 
 const flatten = (shapes: readonly ImageShape[]): ImageShape[] => shapes.flatMap((s) => (s.kind === 'group' ? flatten(s.shapes) : s));
 const textsOf = (scene: BoardScene, area: BoardArea = LAPTOP): string[] =>
@@ -148,4 +139,23 @@ it('returns from the table of promises to the disks once the new leader’s mess
   const at = scenes.findLastIndex(({ step }) => step!.takeover !== undefined);
   expect(textsOf(scenes[at]!)).not.toContain('On disk');
   expect(textsOf({ ...scenes.at(-1)!, step: scenes[at]!.step })).toContain('On disk');
+});
+
+it.each(['multi-paxos', 'raft'] as const)('strikes out no entry that a checkpoint replaces in %s', (protocol) => {
+  const scene = scenesOfSteps(openFailover(protocol, 3)).find(({ step }) => step!.kind === 'checkpoint-installed')!;
+  expect(describeBoardLog(scene).join(' ')).toMatch(/the (checkpoint|snapshot) will replace z=3/);
+  expect(flatten(drawBoardLog(scene, LAPTOP).shapes).filter((s) => s.kind === 'path' && s.stroke === scene.colors.bad)).toEqual([]);
+  expect(textsOf(scene)).toContainEqual(expect.stringMatching(/^Gray: the (checkpoint|snapshot) holds the result of/));
+});
+
+it.each([
+  ['', /^No longer filled: n1 knew only in memory that x=1 is chosen/],
+  ['command y=2 to n1\nrun until in flight 2 Accept 2\nrun 3ms', /^Still filled: n1 had saved on disk that x=1 is chosen\.$/],
+  [
+    'command y=2 to n1\nrun until in flight 2 Accept 2\ndrop all Accept 2\ncommand z=3 to n1\nrun 35ms',
+    /saved on disk that x=1 is chosen\. For z=3, it knew this only in memory/,
+  ],
+])('explains which cells stay filled in a crash, case %#', (more, note) => {
+  const scenes = scenesOf(`cluster 3 exact clients=0\ntimeout n1\nrun until leader\n${writes(['x=1'])}\n${more}\ncrash n1\nrun 10ms`);
+  expect(textsOf(scenes.find(({ step }) => step!.kind === 'crash')!)).toContainEqual(expect.stringMatching(note));
 });

@@ -4,6 +4,7 @@ import type { ThemeColors } from '../drawing/colors.ts';
 import { textShape, type CenteredBox, type ImageShape, type Point } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth } from '../drawing/text-width.ts';
 import {
+  boxesOf,
   boxShape,
   circleShape,
   coversNodeOrClients,
@@ -41,7 +42,7 @@ function listPlaces(layout: ClusterLayout, node: Point, w: number, isOutside: bo
   const stacked = (row: number, x = 0): CenteredBox => at(x, sign * dy * (radius + text * 0.25 + (row + 0.5) * pitch));
   const beside = (row: number): CenteredBox => at(sign * dx * (radius + text * 0.4 + w / 2), dy * row * pitch);
   const centered = (box: CenteredBox): CenteredBox[] => (Math.abs(box.x - node.x) <= text * MAX_OFFSET ? [box] : []);
-  return [...centered(stacked(0)), ...centered(stacked(1)), beside(0.5), beside(-0.5), ...centered(stacked(0, dx * text * 2))];
+  return [...centered(stacked(0)), ...centered(stacked(1)), beside(0.5), beside(-0.5), ...centered(stacked(0, dx * text * 2)), beside(1)];
 }
 
 function placeNote(layout: ClusterLayout, node: Point, note: NodeNote, taken: readonly CenteredBox[]): PlacedNote | null {
@@ -63,14 +64,14 @@ function placeNote(layout: ClusterLayout, node: Point, note: NodeNote, taken: re
   return dots === undefined ? null : placeNote(layout, node, withoutDots, taken);
 }
 
-/** No note covers `labels`. A note without room is left out. */
+/** No note covers `tokens`. A note without room is left out. */
 export function placeNotes(
   layout: ClusterLayout,
   notes: readonly (readonly [NodeId, NodeNote])[],
-  labels: readonly CenteredBox[],
+  tokens: readonly CenteredBox[],
 ): PlacedNote[] {
   const placed: PlacedNote[] = [];
-  const taken = [...labels];
+  const taken = [...tokens];
   for (const [node, note] of notes.toSorted(([, a], [, b]) => NOTE_KINDS.indexOf(a.kind) - NOTE_KINDS.indexOf(b.kind))) {
     const found = placeNote(layout, layout.nodes.get(node)!, note, taken);
     if (found === null) continue;
@@ -80,14 +81,13 @@ export function placeNotes(
   return placed;
 }
 
-/** Takes the notes out from under passing labels. A role or a promise finds another place meanwhile, and any other note is left out. */
-export function uncoverNotes(layout: ClusterLayout, placed: readonly PlacedNote[], labels: readonly CenteredBox[]): PlacedNote[] {
-  const isCovered = ({ box }: PlacedNote): boolean => overlapsAny({ ...box, h: box.h / 2 }, labels);
+/** Takes the notes out from under passing tokens. A role or a promise finds another place meanwhile, and any other note is left out. */
+export function uncoverNotes(layout: ClusterLayout, placed: readonly PlacedNote[], tokens: readonly CenteredBox[]): PlacedNote[] {
+  const isCovered = ({ box }: PlacedNote): boolean => overlapsAny({ ...box, h: layout.smallText }, tokens);
   const isEssential = ({ note }: PlacedNote): boolean => note.kind === 'role' || note.kind === 'promise';
-  const boxesOf = (notes: readonly PlacedNote[]): CenteredBox[] => notes.map(({ box }) => box);
   const essential = placed.filter((item) => isEssential(item) && !isCovered(item));
   for (const { node, note } of placed.filter((item) => isEssential(item) && isCovered(item))) {
-    const moved = placeNote(layout, node, note, [...labels, ...boxesOf(essential)]);
+    const moved = placeNote(layout, node, note, [...tokens, ...boxesOf(essential)]);
     if (moved !== null) essential.push(moved);
   }
   return [...essential, ...placed.filter((item) => !isEssential(item) && !isCovered(item) && !overlapsAny(item.box, boxesOf(essential)))];

@@ -12,6 +12,7 @@ import {
   textShape,
   type ImageShape,
   type ShapesWithHeight,
+  type TextShape,
   type VectorImage,
   type GroupShape,
 } from '../drawing/shapes.ts';
@@ -20,6 +21,7 @@ import type { Frame } from '../frame.ts';
 import { answerOptionLetter } from '../labels.ts';
 import { type BoardScene } from './board-scene.ts';
 import { describeBoardView, drawBoardView } from './draw-view.ts';
+import { findColoredRanges, findNameColors, type NameColors } from './caption-colors.ts';
 import type { Step } from './step.ts';
 import { withoutAnswers } from './without-answers.ts';
 import { hiddenByQuestion } from './conclusions.ts';
@@ -93,6 +95,8 @@ const FOOTER_HEIGHT = SMALL_TEXT * 0.8;
 /** The rest of a slide's height is for the title and footer of the deck. */
 const BOARD_ONLY_HEIGHT = height * 0.8;
 
+const RIGHT_TO_LEFT = /[\u0590-\u08ff]/;
+
 export function drawLectureSlide(
   frame: Frame,
   shown: LectureSlideContent,
@@ -114,12 +118,13 @@ export function drawLectureSlide(
   const bodyHeight = height - HEADER_HEIGHT - (footer === undefined ? 0 : FOOTER_HEIGHT);
   const inHeader = question && drawQuestionHeader(sentence, question, revealed, c);
   const panel = question === null || inHeader !== null ? null : drawQuestionPanel(question, revealed, bodyHeight, c);
+  // A color could give away the answer to an open question.
+  const nameColors: NameColors = isQuestionSlide(shown) ? new Map() : findNameColors(still.step?.claims ?? [], frame, c);
   const side = panel?.width ?? 0;
   const board = drawBoardView(scene, view, { width: width - side - 2 * MARGIN, height: bodyHeight - 2 * MARGIN, text: SMALL_TEXT * 1.15 });
   const shapes: ImageShape[] = [
     background(height),
-    ...(inHeader ??
-      (reason === '' ? drawSentence(sentence, HEADER_HEIGHT, c) : [makeGroupShape(0, SMALL_TEXT, drawExplanation(sentence, reason, c))])),
+    ...(inHeader ?? drawCaption({ headline: sentence, reason }, nameColors, c)),
     lineShape(0, HEADER_HEIGHT, width, HEADER_HEIGHT, { stroke: c.line, width: 1.25 }),
     makeGroupShape(MARGIN, HEADER_HEIGHT + MARGIN, board.shapes),
   ];
@@ -150,27 +155,52 @@ const drawFooter = ({ title, page }: NonNullable<LectureSlideOptions['footer']>,
   textShape(width - MARGIN, height - FOOTER_HEIGHT, page, SMALL_TEXT, c.ink3, { anchor: 'end' }),
 ];
 
-function drawSentence(sentence: string, headerHeight: number, c: ThemeColors): ImageShape[] {
+function drawCaption({ headline, reason }: SlideTexts, names: NameColors, c: ThemeColors): TextShape[] {
+  if (reason === '') return colorLines(drawSentence(headline, c), headline, names);
+  return [...colorLines([drawHeadline(headline, c)], headline, names), ...colorLines(drawReason(reason, c), reason, names)];
+}
+
+/** Colors the names in the lines into which `text` has been wrapped. A name can continue on the next line. */
+function colorLines(lines: readonly TextShape[], text: string, names: NameColors): TextShape[] {
+  // Parts of a line are drawn from left to right, which would reorder the words of a right-to-left script.
+  const ranges = RIGHT_TO_LEFT.test(text) ? [] : findColoredRanges(text, names);
+  const displayed = notate(text);
+  let lineEnd = 0;
+  return lines.map((line) => {
+    const content = line.text.replace(/…$/, '');
+    const lineStart = displayed.indexOf(content, lineEnd);
+    if (lineStart < 0) return line;
+    lineEnd = lineStart + content.length;
+    const coloredRanges = ranges
+      .filter(({ start, end }) => start < lineEnd && end > lineStart)
+      .map(({ start, end, color }) => ({ start: Math.max(start, lineStart) - lineStart, end: Math.min(end, lineEnd) - lineStart, color }));
+    return coloredRanges.length === 0 ? line : { ...line, coloredRanges };
+  });
+}
+
+function drawSentence(sentence: string, c: ThemeColors): TextShape[] {
   // The largest font size at which the text fits is used. More lines need a smaller size.
   const sizes = [1.9, 1.6, 1.2].map((scale) => SMALL_TEXT * scale);
   const layouts = sizes.map((size, i) => [size, wrapToWidth(sentence, size * BOLD_WIDTH_FACTOR, TEXT_WIDTH, i + 1)] as const);
   const [size, lines] = layouts.find(([, wrapped]) => wrapped.at(-1)?.endsWith('…') !== true) ?? layouts.at(-1)!;
   const step = size * 1.25;
-  const top = (headerHeight - lines.length * step) / 2 + size * 0.95;
+  const top = (HEADER_HEIGHT - lines.length * step) / 2 + size * 0.95;
   return lines.map((line, i) => textShape(MARGIN, top + i * step, line, size, c.ink, { weight: 600 }));
 }
 
+function drawHeadline(headline: string, c: ThemeColors): TextShape {
+  const size = Math.max(SMALL_TEXT * 1.1, Math.min(SMALL_TEXT * 2.1, TEXT_WIDTH / estimateTextWidth(headline, BOLD_WIDTH_FACTOR)));
+  return textShape(MARGIN, SMALL_TEXT * 3.9, truncateToWidth(headline, size * BOLD_WIDTH_FACTOR, TEXT_WIDTH + 1), size, c.ink, {
+    weight: 700,
+  });
+}
+
 /** The reason below the headline has two lines, or up to three lines of smaller text if it is longer. */
-function drawExplanation(headline: string, reason: string, c: ThemeColors): ImageShape[] {
-  const large = Math.max(SMALL_TEXT * 1.1, Math.min(SMALL_TEXT * 2.1, TEXT_WIDTH / estimateTextWidth(headline, BOLD_WIDTH_FACTOR)));
-  const title = truncateToWidth(headline, large * BOLD_WIDTH_FACTOR, TEXT_WIDTH + 1);
+function drawReason(reason: string, c: ThemeColors): TextShape[] {
   const fitsTwoLines = wrapToWidth(reason, SMALL_TEXT * 1.25, TEXT_WIDTH, Infinity).length <= 2;
-  const [scale, top, step] = fitsTwoLines ? [1.25, 5, 1.6] : [1, 4.5, 1.25];
+  const [scale, top, step] = fitsTwoLines ? [1.25, 6, 1.6] : [1, 5.5, 1.25];
   const lines = wrapToWidth(reason, SMALL_TEXT * scale, TEXT_WIDTH, 3);
-  return [
-    textShape(MARGIN, SMALL_TEXT * 2.9, title, large, c.ink, { weight: 700 }),
-    ...lines.map((line, i) => textShape(MARGIN, SMALL_TEXT * (top + i * step), line, SMALL_TEXT * scale, c.ink2)),
-  ];
+  return lines.map((line, i) => textShape(MARGIN, SMALL_TEXT * (top + i * step), line, SMALL_TEXT * scale, c.ink2));
 }
 
 /**

@@ -3,11 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { notate, withNotation, type Notation } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
 import { notationForProtocol } from '../../sim/protocol-catalog.ts';
+import { openSteppedScenario } from '../../steps/testing.ts';
 import type { CenteredBox, ImageShape } from '../drawing/shapes.ts';
 import { ANCHOR_SHARES, estimateTextWidth } from '../drawing/text-width.ts';
 import { makeLogCell, spellOutCell } from '../labels.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
-import { distanceToBox, overlapArea } from './cluster-layout.ts';
+import { coversNodeOrClients, distanceToBox, overlapArea } from './cluster-layout.ts';
 import { openFailover, scenesOfSteps } from './cluster-testing.ts';
 import { drawBoard } from './draw-board.ts';
 import type { Step, StepMessage } from './step.ts';
@@ -65,7 +66,8 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
   const texts = listTexts(cluster!.shapes);
   const labels = tokens.filter(({ label }) => label !== null);
   const problems: string[] = [];
-  for (const fact of factsOfStep(scene.step!)) if (!hasFact(listTexts(shapes), fact)) problems.push(`${fact} is missing`);
+  const boardTexts = listTexts(shapes);
+  for (const fact of factsOfStep(scene.step!)) if (!hasFact(boardTexts, fact)) problems.push(`${fact} is missing`);
   const notes = texts.filter((text) => labels.every(({ box }) => distanceToBox(text, box) > 0));
   for (const { id, role, ballot } of scene.frame.nodes)
     if (role !== 'follower' && !hasFact(notes, ballot!.text) && !notes.some(({ text }) => text.endsWith(`term ${ballot!.round}`)))
@@ -78,8 +80,12 @@ function findProblems(scene: BoardScene, area: BoardArea): string[] {
   const hasMessages = scene.step!.messages?.some(({ from, to, fate }) => from !== to && fate !== 'late') === true;
   if (hasMessages && !isComplete) problems.push('no message of the step has a complete label');
   for (const { message, box } of labels) {
-    if ([...layout.nodes.values()].some((node) => distanceToBox(node, box) < layout.radius)) problems.push(`${message.name} covers a node`);
     if (labels.some((other) => other.box !== box && overlapArea(other.box, box) > 0)) problems.push(`${message.name} covers a label`);
+  }
+  for (const { message, box, label } of tokens.filter(({ opacity }) => opacity > 0)) {
+    if (coversNodeOrClients(layout, box)) problems.push(`${message.name} covers a node or the clients`);
+    const isCovered = (note: DrawnText): boolean => (label === null ? distanceToBox(box, note) < box.w / 2 : overlapArea(box, note) > 0);
+    for (const note of notes) if (note.text.length > 1 && isCovered(note)) problems.push(`${message.name} covers ${note.text}`);
   }
   const words = texts.filter(({ text }) => text.length > 1);
   for (const drawn of words) {
@@ -105,6 +111,21 @@ describe.each(['multi-paxos', 'raft'] as const)('a failover in %s', (protocol) =
     );
     expect(problems).toEqual([]);
   });
+});
+
+it.each([3, 5, 9])('keeps a partition of %i nodes readable', (nodes) => {
+  const run = openSteppedScenario(
+    `cluster ${nodes} clients=0 pre-vote=no\ntimeout n1\nrun 100ms\nisolate n1\ntimeout n2\nrun until leader n2\ncommand x=1 to n2\nrun 50ms`,
+  );
+  const scenes = scenesOfSteps(run).filter(({ frame }) => frame.sides !== undefined);
+  for (const [screen, area] of Object.entries(SCREENS)) {
+    expect(
+      scenes.flatMap((scene) => findProblems(scene, area)),
+      screen,
+    ).toEqual([]);
+    const texts = listTexts(drawBoard(scenes[0]!, 'both', area).shapes).map(({ text }) => text);
+    expect(texts.join(' '), screen).toContain('enough for writes');
+  }
 });
 
 it.each([3, 5, 7, 9])('shows the promise of each of %i nodes if there is no log', (nodes) => {

@@ -43,7 +43,7 @@ export function listLogMarks({ frame, colors }: BoardScene, { width, height, tex
       'An unsynced entry, and the synced one that it replaces',
     ],
     [drawCell(box, { ...EMPTY_CELL, lost: vote }), 'Erased by a crash, or damaged'],
-    [drawCell(box, { ...EMPTY_CELL, replaced: vote }), 'Superseded as soon as fsync returns'],
+    [drawCell(box, { ...EMPTY_CELL, replaced: vote }), 'Deleted as soon as fsync returns'],
     ...protocolMarks,
     [drawCheckpointBlock(box, ['up to 2'], checkpoint), `${capitalize(terms.checkpoint.withArticle)} with its keys and values`],
     [

@@ -1,5 +1,5 @@
 // The line below the log, which explains the newest mark. It depends only on the position in the run, so Back and slides agree with Next.
-import { capitalize, formatWordList } from '../../../base/index.ts';
+import { capitalize, formatWordList, nameRange } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { DiskCell } from '../disk-contents.ts';
 import { isKnownChosen } from '../labels.ts';
@@ -36,14 +36,21 @@ export function explainNewMark(scene: BoardScene, layout: LogLayout): Note {
 
 function explainCrash({ frame, step, hidesBallots }: BoardScene, rows: readonly DiskCell[][]): Note | null {
   const chosen = termsOf(frame.config).choose.participle;
-  for (const [row, { id, disk }] of frame.nodes.entries()) {
+  for (const [row, { id, disk, status }] of frame.nodes.entries()) {
     if (step !== null && !step.nodes.includes(id)) continue;
     const lost = formatWordList((disk.records?.lost ?? []).flatMap(({ kind, label }) => (kind === 'ballot' && hidesBallots ? [] : label)));
     const forgotten = rows[row]!.findLast((cell) => cell.wasKnownChosen);
     const memory = forgotten && `n${id} knew only in memory that ${cellValueOf(forgotten)} is ${chosen}.`;
     const erased = `Lost: n${id} had not synced ${lost}.`;
     if (lost !== '') return [...(memory ? [`${erased} ${memory}`] : []), erased, `Lost: records that n${id} had not synced.`];
+    const kept = status === 'crashed' ? rows[row]!.findLast(isKnownChosen) : undefined;
+    const saved = kept && `n${id} had saved on disk that ${cellValueOf(kept)} is ${chosen}.`;
+    if (kept && forgotten) {
+      const both = `${saved} For ${cellValueOf(forgotten)}, it knew this only in memory.`;
+      return [`Still filled: ${both}`, both, saved!];
+    }
     if (memory) return [`No longer filled: ${memory}`, memory];
+    if (saved) return [`Still filled: ${saved}`, saved];
   }
   return null;
 }
@@ -53,7 +60,11 @@ function explainRepair({ frame, step, hidesBallots }: BoardScene, { disks, log }
   const nodes = frame.nodes.map(({ id }, row) => ({ id, cells: rows[row]!, checkpoint: disks[row]!.checkpoint }));
   const isInStep = ({ id }: { readonly id: number }): number => Number(step?.nodes.includes(id) === true);
   nodes.sort((a, b) => isInStep(b) - isInStep(a));
-  for (const { id, cells } of nodes) {
+  for (const { id, cells, checkpoint } of nodes) {
+    if (checkpoint?.isUnsynced === true) {
+      const band = `Gray: the ${terms.checkpoint.singular} holds the result of ${nameRange(terms.slot, 1, checkpoint.index)}.`;
+      return [`${band} n${id} has yet to sync it.`, band];
+    }
     const replaced = cells.find((cell) => cell.replaced)?.replaced;
     if (replaced === undefined) continue;
     const entry = cellValueOf(replaced) + (replaced.ballot === null || hidesBallots ? '' : ` (${replaced.ballot.text})`);

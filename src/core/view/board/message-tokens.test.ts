@@ -32,7 +32,7 @@ describe('the token of a message', () => {
     const distances = tokens.map(({ box }) => distanceBetween(box, layOutCluster(AREA, 3).nodes.get(to)!));
     expect(distances).toEqual(distances.toSorted((a, b) => b - a));
     expect(distances[0]! - distances.at(-1)!).toBeGreaterThan(80);
-    expect(drawBoardCluster(arrived, AREA).labels.get(id)).toEqual(tokens.at(-2)!.box);
+    expect(tokens.at(-1)!.box).toEqual(tokens.at(-2)!.box);
   });
 
   it('does not appear at the receiver if the network has lost it', () => {
@@ -80,7 +80,11 @@ describe('the traffic of nine nodes', () => {
   it('has one label for a broadcast, and a box for every message and heartbeat', () => {
     const flights = [...[2, 3, 4, 5, 6].map((to) => accept(to, { to, label: 'Accept 1' })), accept(7, { shape: 'heartbeat' })];
     expect(labelsOf(sceneWith(flights, 50))).toEqual(['Accept 1']);
-    expect([...drawBoardCluster(sceneWith(flights, 50), AREA).labels.keys()].sort((a, b) => a - b)).toEqual([2, 3, 4, 5, 6, 7]);
+    expect(
+      tokensOf(sceneWith(flights, 50))
+        .map(({ message }) => message.id)
+        .sort((a, b) => a - b),
+    ).toEqual([2, 3, 4, 5, 6, 7]);
   });
 
   it('keeps the messages of one link apart, and labels the one that the user points at', () => {

@@ -1,6 +1,6 @@
 // Decides where each message is at the scene's time, and whether its token is a full label, a disc with an initial, or a dot.
 import { isClient, memoizeByObject } from '../../../base/index.ts';
-import type { CenteredBox } from '../drawing/shapes.ts';
+import type { CenteredBox, Point } from '../drawing/shapes.ts';
 import { elapsedFraction, messageOpacity, messageProgress, snapMessageProgress } from '../flight-motion.ts';
 import type { MessageViewModel } from '../frame.ts';
 import { isNodeDown, toStepMessage, type BoardScene } from './board-scene.ts';
@@ -12,6 +12,7 @@ import {
   keepInArea,
   overlapsAny,
   padBox,
+  pointBetween,
   type ClusterLayout,
 } from './cluster-layout.ts';
 import { hides } from './conclusions.ts';
@@ -44,6 +45,8 @@ type LabeledToken = MessageToken & { readonly label: MessageLabel };
 const MAX_LABELS = 6;
 /** In a larger cluster, messages that say the same share one label. */
 const MAX_NODES_WITH_REPEATED_LABELS = { promises: 5, others: 3 } as const;
+/** In multiples of the text size. */
+const TOKEN_GAP = 0.2;
 const LOST_PROGRESS = 0.5;
 /** For a message that the step's decision did not wait for. */
 const UNCOUNTED_OPACITY = 0.5;
@@ -178,24 +181,54 @@ function chooseLabels(scene: BoardScene, layout: ClusterLayout, candidates: read
   return countTexts(alternative) > countTexts(preferred) ? alternative : preferred;
 }
 
-/** A disc gives way to its right, by as much as it takes to pass the other tokens on its link. */
+/** Returns the unit vector across a link that points out of the ring, where there is less traffic. */
+function outwardDirection({ center }: ClusterLayout, { points }: Track): Point {
+  const [from, to] = [points[0]!, points.at(-1)!];
+  const { x, y } = directionOf(from, to);
+  const isCenterOnRight = x * (center.y - from.y) > y * (center.x - from.x);
+  return isCenterOnRight ? { x: y, y: -x } : { x: -y, y: x };
+}
+
+/** A disc follows the track of the label on its link, if there is one. It moves aside by as much as it takes to pass the other tokens there. */
 function toSmallToken(layout: ClusterLayout, visible: VisibleMessage, others: readonly MessageToken[]): MessageToken {
   const { from, to } = visible.message;
   const diameter = layout.text * (isDot(visible) ? DOT_SIZE : DISC_SIZE);
   const size = { w: diameter, h: diameter };
-  const track = trackBetween(layout, from, to, size);
+  const labels = isDot(visible) ? [] : others.filter(({ label, message }) => label !== null && message.from === from && message.to === to);
+  const track = trackBetween(layout, from, to, labels[0]?.label ?? size);
   const box = boxOnTrack(layout, track, size, visible.progress);
-  const d = directionOf(track.points[0]!, track.points.at(-1)!);
+  const aside = outwardDirection(layout, track);
   let [pastDiscs, pastLabel] = [0, 0];
-  for (const other of others) {
-    if (other.track === track) pastDiscs += Math.max(0, diameter - distanceBetween(box, boxOnTrack(layout, track, size, other.progress)));
-    if (other.label === null || other.message.from !== from || other.message.to !== to || isDot(visible)) continue;
-    const { w, h } = padBox(other.box, diameter / 2);
-    const reach = Math.min(w / (Math.abs(d.y) + 0.001), h / (Math.abs(d.x) + 0.001)) / 2;
-    pastLabel = Math.max(pastLabel, reach * (1 - distanceToBox(box, other.box) / (diameter / 2)));
+  for (const disc of others.filter((other) => other.label === null && other.track === track))
+    pastDiscs += Math.max(0, diameter - distanceBetween(box, boxOnTrack(layout, track, size, disc.progress)));
+  for (const label of labels) {
+    const { w, h } = padBox(label.box, diameter / 2 + layout.text * TOKEN_GAP);
+    const reach = Math.min(w / (Math.abs(aside.x) + 0.001), h / (Math.abs(aside.y) + 0.001)) / 2;
+    pastLabel = Math.max(pastLabel, reach * Math.min(1, 2 - distanceToBox(box, label.box) / (diameter / 2)));
   }
   const shift = pastLabel + Math.min(2 * diameter, pastDiscs);
-  return { ...visible, label: null, track, box: keepInArea({ ...box, x: box.x - d.y * shift, y: box.y + d.x * shift }, layout) };
+  const shifted = { ...box, x: box.x + aside.x * shift, y: box.y + aside.y * shift };
+  return { ...visible, label: null, track, box: moveOffNodes(layout, shifted) };
+}
+
+/** Moves a box toward the center of the ring until it covers neither a node nor the clients. */
+function moveOffNodes(layout: ClusterLayout, wanted: CenteredBox): CenteredBox {
+  const start = keepInArea(wanted, layout);
+  const distance = distanceBetween(start, layout.center);
+  for (let moved = 0; moved < distance; moved++) {
+    const box = { ...start, ...pointBetween(start, layout.center, moved / distance) };
+    if (!coversNodeOrClients(layout, box)) return box;
+  }
+  return start;
+}
+
+/** A heartbeat fades while it passes a text. If the text made way instead, it would flicker with every beat. */
+export function fadeDotsNear({ text }: ClusterLayout, tokens: readonly MessageToken[], texts: readonly CenteredBox[]): MessageToken[] {
+  return tokens.map((token) => {
+    if (!isDot(token)) return token;
+    const gap = Math.min(...texts.map((box) => distanceToBox(token.box, box))) - token.box.w / 2;
+    return { ...token, opacity: token.opacity * Math.max(0, Math.min(1, gap / (text * TOKEN_GAP))) };
+  });
 }
 
 /** Returns one token for each visible message, in the order in which to draw them. `isCrowded` keeps only those of the step. */

@@ -82,8 +82,8 @@ describe('the motion between two steps', () => {
   it('moves a label toward its receiver', () => {
     const distances = play(intro, at(34), at(36)).flatMap((scene) => {
       const reply = scene.frame.flights.find(({ shape }) => shape === 'client');
-      const { labels, cards } = drawBoard(scene, 'both', LAPTOP).cluster!;
-      return reply === undefined ? [] : [Math.abs(labels.get(reply.id)!.x - cards.get(reply.to)!.x)];
+      const { tokens, cards } = drawBoard(scene, 'both', LAPTOP).cluster!;
+      return reply === undefined ? [] : [Math.abs(tokens.find(({ message }) => message.id === reply.id)!.box.x - cards.get(reply.to)!.x)];
     });
     expect(isAscending(distances.toReversed())).toBe(true);
     expect(distances[0]! - distances.at(-1)!).toBeGreaterThan(50);
@@ -108,11 +108,13 @@ describe('the motion between two steps', () => {
   });
 });
 
-it('labels every message of a broadcast after one is dropped', () => {
+it('draws every message of a broadcast after one is dropped', () => {
   const run = openSteppedScenario(
     'cluster 5 clients=0\ntimeout n1\nrun until in flight 4 Prepare from n1 to any\ndrop Prepare from n1 to n3',
   );
   const scene = sceneAt(run, at(run.start));
-  const { labels } = drawBoard(scene, 'both', LAPTOP).cluster!;
-  expect(scene.frame.flights.filter(({ id }) => labels.has(id)).map(({ to }) => to)).toEqual(expect.arrayContaining([2, 4, 5]));
+  const { tokens } = drawBoard(scene, 'both', LAPTOP).cluster!;
+  expect(scene.frame.flights.filter(({ id }) => tokens.some(({ message }) => message.id === id)).map(({ to }) => to)).toEqual(
+    expect.arrayContaining([2, 4, 5]),
+  );
 });

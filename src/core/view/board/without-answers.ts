@@ -18,7 +18,7 @@ export function withoutAnswers(scene: BoardScene, hidden: readonly Conclusion[] 
       ...frame,
       leader: hidesQuorums ? null : frame.leader,
       nodes: frame.nodes.map((node) => nodeWithoutAnswers(node, hidden)),
-      ...(hidesQuorums && sides && { sides: sides.map((side) => ({ ...side, verdict: '', hasQuorum: false })) }),
+      ...(hidesQuorums && sides && { sides: sides.map((side) => ({ ...side, quorums: null })) }),
       ...(board?.spaceTime && { board: { ...board, spaceTime: diagramWithoutAnswers(board.spaceTime, frame) } }),
     },
     step: step !== null && hidden.includes('decisions') ? stepWithoutDecisions(step) : step,

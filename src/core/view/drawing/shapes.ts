@@ -37,6 +37,13 @@ export interface RectShape extends ShapeStyle, Point {
   readonly r: number;
 }
 
+/** A part of a text, from the offset `start` up to `end`. */
+export interface ColoredRange {
+  readonly start: number;
+  readonly end: number;
+  readonly color: string;
+}
+
 export interface TextShape {
   readonly kind: 'text';
   readonly x: number;
@@ -49,6 +56,8 @@ export interface TextShape {
   readonly anchor?: 'start' | 'middle' | 'end';
   /** Color of an outline around the glyphs, usually the background color, which separates the text from lines behind it. */
   readonly halo?: string;
+  /** The parts that have another color than `fill`, in order. TikZ figures are black and white, and ignore them. */
+  readonly coloredRanges?: readonly ColoredRange[];
 }
 
 export interface GroupShape extends Point {
@@ -87,6 +96,15 @@ export function makeGroupShape(x: number, y: number, shapes: readonly ImageShape
 /** Converts the text to the current notation. */
 export function textShape(x: number, y: number, text: string, size: number, fill: string, more: Partial<TextShape> = {}): TextShape {
   return { ...more, kind: 'text', x, y, text: notate(text), size, fill };
+}
+
+/** Splits a text into consecutive parts of one color. */
+export function splitByColor({ text, fill, coloredRanges = [] }: TextShape): Pick<TextShape, 'text' | 'fill'>[] {
+  const starts = [...new Set([0, ...coloredRanges.flatMap(({ start, end }) => [start, end])])].filter((start) => start < text.length);
+  return starts.map((start, i) => ({
+    text: text.slice(start, starts[i + 1]),
+    fill: coloredRanges.find((range) => range.start === start)?.color ?? fill,
+  }));
 }
 
 const segmentPath = (segment: readonly number[]): string => {

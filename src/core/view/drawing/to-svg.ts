@@ -2,6 +2,7 @@
 // so that drawing and presentation programs render the file as browsers do.
 import {
   roundCoordinate,
+  splitByColor,
   type GroupShape,
   type ImageShape,
   type PathShape,
@@ -79,7 +80,10 @@ function printText(t: TextShape): string {
     t.halo === undefined
       ? ''
       : `${open} fill="none" stroke="${t.halo}" stroke-width="${roundCoordinate(t.size * 0.36)}" stroke-linejoin="round" aria-hidden="true">${escapeXml(t.text)}</text>\n`;
-  return `${halo}${open} fill="${t.fill}">${escapeXml(t.text)}</text>`;
+  const parts = splitByColor(t).map(({ text, fill }) =>
+    fill === t.fill ? escapeXml(text) : `<tspan fill="${fill}">${escapeXml(text)}</tspan>`,
+  );
+  return `${halo}${open} fill="${t.fill}">${parts.join('')}</text>`;
 }
 
 /** Escapes text for an XML element or attribute and removes characters that XML forbids. */

@@ -1,6 +1,7 @@
 // Prose in which names have the colors of their things on the board.
 import { notate, verbatim } from '../../../base/index.ts';
-import { findColoredRanges, type ColoredRange, type NameColors } from '../../../core/view/board/caption-colors.ts';
+import { findColoredRanges, type NameColors } from '../../../core/view/board/caption-colors.ts';
+import type { ColoredRange } from '../../../core/view/drawing/shapes.ts';
 import { TranslatableText } from '../../kit/TranslatableText.tsx';
 
 export function ColoredText({ text, colors = new Map() }: { readonly text: string; readonly colors?: NameColors | undefined }) {

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { openSteppedScenario } from '../../steps/testing.ts';
+import type { BoardScene } from './board-scene.ts';
+import { layOutCluster } from './cluster-layout.ts';
+import { sceneAtPosition } from './cluster-testing.ts';
+import { placeGroupCaptions } from './draw-groups.ts';
+import { withoutAnswers } from './without-answers.ts';
+
+function sceneOf(scenario: string): BoardScene {
+  const run = openSteppedScenario(scenario);
+  return sceneAtPosition(run, { event: run.start, index: 0 });
+}
+
+function captionsOf(scene: BoardScene): string[] {
+  const layout = layOutCluster({ width: 575, height: 390, text: 14 }, scene.frame.nodes.length);
+  return placeGroupCaptions(scene, layout, [], []).map(({ lines }) => lines.join(' / '));
+}
+
+it.each([
+  ['cluster 3\nisolate n1', '2 of 3 nodes / enough for writes'],
+  ['cluster 3 protocol=raft\nisolate n1', '2 of 3 nodes / enough for writes'],
+  ['cluster 3\nisolate n1\ncrash n2', '1 of 3 running / too few for writes'],
+  ['cluster 3\nisolate n1\ncut n2 -> n3', '2 of 3 nodes / too few links for writes'],
+  ['cluster 3 quorum1=3 quorum2=2\nisolate n1', '2 of 3 nodes / enough for writes / too few for elections'],
+  ['cluster 3 quorum1=2 quorum2=3\nisolate n1', '2 of 3 nodes / too few for writes / enough for elections'],
+])('says what each side of %j can do', (scenario, caption) => {
+  expect(captionsOf(sceneOf(scenario))).toEqual(['1 of 3 nodes / too few for writes', caption]);
+});
+
+it('only counts the nodes of each side during a question', () => {
+  expect(captionsOf(withoutAnswers(sceneOf('cluster 3\nisolate n1')))).toEqual(['1 of 3 nodes', '2 of 3 nodes']);
+});

@@ -1,0 +1,39 @@
+import { describe, expect, it } from 'vitest';
+import { withNotation } from '../../../base/index.ts';
+import { ballotColor } from '../drawing/colors.ts';
+import { splitByColor, type VectorImage } from '../drawing/shapes.ts';
+import { toSvg } from '../drawing/to-svg.ts';
+import { openFailover, scenesOfSteps } from './cluster-testing.ts';
+import { composeSlide, drawLectureSlide, slideTexts, type LectureSlideContent } from './draw-slide.ts';
+
+describe('the caption of a slide', () => {
+  const { frame, step, colors } = scenesOfSteps(openFailover('multi-paxos', 3)).find((scene) => scene.step!.kind === 'propose')!;
+  const color = ballotColor(colors, { node: 1 });
+  const question = { ask: 'What happens next? '.repeat(40), answers: [], why: '' };
+  const draw = (change: Partial<LectureSlideContent> = {}): VectorImage =>
+    drawLectureSlide(frame, { ...composeSlide(step, null, false), ...change }, { theme: 'light', view: 'both' });
+  const coloredWords = ({ shapes }: VectorImage): string[] =>
+    shapes.flatMap((shape) => (shape.kind === 'text' ? splitByColor(shape) : [])).flatMap(({ text, fill }) => (fill === color ? text : []));
+
+  it('gives names the colors of their things', () => {
+    expect(coloredWords(draw())).toEqual(expect.arrayContaining(['x=1', 'Accept']));
+    expect(toSvg(draw())).toContain(`proposes <tspan fill="${color}">x=1</tspan> in`);
+  });
+
+  it('colors names across line breaks, in the notation of the course', () => {
+    const slide = withNotation({ words: 'proposal' }, () => draw({ sentence: 'A title', reason: 'in ballot 1.n1, '.repeat(12) }));
+    expect(coloredWords(slide).join(' ')).toBe('proposal number 1.n1 '.repeat(12).trim());
+  });
+
+  it('has no colors while a question is open', () => {
+    expect([false, true].map((revealed) => coloredWords(draw({ sentence: 'About x=1', reason: '', question, revealed })))).toEqual([
+      [],
+      ['x=1'],
+    ]);
+  });
+
+  it('hides a suggested title during a question, and keeps the teacher’s own', () => {
+    const headlineOf = (title: string): string => slideTexts(composeSlide(step, { title, question }, false), frame).headline;
+    expect([step!.headline, frame.sentence, 'The first write'].map(headlineOf)).toEqual(['Question', 'Question', 'The first write']);
+  });
+});
