@@ -9,7 +9,7 @@ import { ballotColor, type ThemeColors } from '../drawing/colors.ts';
 import type { BallotViewModel, Frame } from '../frame.ts';
 import { toBallotViewModel } from '../labels.ts';
 import { isNodeDown } from './board-scene.ts';
-import { chosenCellAt } from './log-content.ts';
+import { boardLogOf, cellAt } from './log-content.ts';
 import type { ColoredRange } from '../drawing/shapes.ts';
 
 /** Colors by name, in the default notation. */
@@ -44,14 +44,21 @@ function listMentions(part: unknown, outerBallot: Ballot | null = null): readonl
 export const ballotsOfClaims = (claims: readonly Claim[]): readonly Ballot[] =>
   listMentions(claims).flatMap((mention) => (mention.kind === 'ballot' ? mention.ballot : []));
 
-/** Returns the ballot that chose a value, or else the latest in which a node has voted for it. */
+/**
+ * Returns the ballot that chose a value, or else the latest in which a node has voted for it. A value such as a no-op can be in several
+ * slots. The step's own slots count first, and then the last one.
+ */
 function findBallotInLog(frame: Frame, cellText: string): BallotViewModel | null {
-  const log = frame.board?.log ?? frame.log;
-  const chosenAt = log.truth.findIndex(({ text }) => text === cellText);
-  if (chosenAt >= 0) return chosenCellAt({ frame }, log, log.first + chosenAt).ballot;
-  const cells = log.rows.flatMap((row) => row.cells);
-  const ballots = cells.flatMap(({ text, ballot }) => (text === cellText && ballot !== null ? ballot : []));
-  return ballots.sort(compareBallots).at(-1) ?? null;
+  const log = boardLogOf({ frame });
+  const allSlots = log.truth.map((_, i) => log.first + i).reverse();
+  for (const slot of [...(frame.board?.recentStep?.slots ?? []), ...allSlots]) {
+    const chosen = cellAt(log, null, slot);
+    if (chosen.text === cellText) return chosen.ballot;
+    const cells = log.rows.map(({ node }) => cellAt(log, node, slot));
+    const ballots = cells.flatMap(({ text, ballot }) => (text === cellText && ballot !== null ? ballot : []));
+    if (ballots.length > 0) return ballots.sort(compareBallots).at(-1)!;
+  }
+  return null;
 }
 
 export function findNameColors(claims: readonly Claim[], frame: Frame, colors: ThemeColors): NameColors {

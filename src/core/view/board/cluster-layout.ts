@@ -88,7 +88,7 @@ function computeLayout(area: BoardArea, count: number): ClusterLayout {
   let left = side;
   while (left < width / 2 && placeFrom(left).some((node) => overlapArea(padBox(node, text * 0.3), clients) > 0)) left += width / 100;
   const boxes = placeFrom(left);
-  const center = boxes.reduce<Point>((mean, box, i) => pointBetween(mean, box, 1 / (i + 1)), clients);
+  const center = meanPoint(boxes);
   const nodes = new Map(boxes.map((box, i) => [i + 1, box]));
   return { width, height, text, smallText: Math.max(minText, text * 0.94), minText, isCompact, center, radius, nodes, clients };
 }
@@ -167,6 +167,9 @@ export function fittedText(
 }
 
 export const pointBetween = (a: Point, b: Point, share: number): Point => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
+
+export const meanPoint = (points: readonly Point[]): Point =>
+  points.reduce((mean, point, i) => pointBetween(mean, point, 1 / (i + 1)), { x: 0, y: 0 });
 
 export const toPath = (...points: readonly Point[]): string =>
   points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${roundCoordinate(x)} ${roundCoordinate(y)}`).join('');

@@ -8,7 +8,16 @@ import { BOLD_WIDTH_FACTOR, estimateTextWidth, wrapToWidth } from '../drawing/te
 import type { BallotViewModel, Frame, SideViewModel } from '../frame.ts';
 import { answerOptionLetter } from '../labels.ts';
 import type { BoardScene } from './board-scene.ts';
-import { circleShape, directionOf, findFreeBox, overlapsAny, padBox, pointBetween, toPath, type ClusterLayout } from './cluster-layout.ts';
+import {
+  circleShape,
+  directionOf,
+  findFreeBox,
+  meanPoint,
+  overlapsAny,
+  pointBetween,
+  toPath,
+  type ClusterLayout,
+} from './cluster-layout.ts';
 import { hides } from './conclusions.ts';
 import type { NodeNote } from './node-notes.ts';
 
@@ -149,7 +158,7 @@ interface PlacedCaption extends GroupCaption {
 
 function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCaption[] {
   const { frame, colors: c } = scene;
-  const { width, smallText, center, nodes } = layout;
+  const { width, smallText, nodes } = layout;
   const { sides = [] } = frame;
   const wrap = (content: string): string[] => wrapToWidth(content, smallText, width * (layout.isCompact ? 0.22 : 0.3), 5);
   const corner = { x: width, y: 0 };
@@ -157,7 +166,9 @@ function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCapti
     if (sides.length > MAX_NAMED_SIDES && (side.quorums === null || lacksQuorum(side))) return [];
     const lines = [[nameSide(frame, i), side.size].filter(Boolean).join(': '), ...describeSideQuorums(side).flatMap(wrap)];
     const color = side.quorums === null ? c.ink2 : lacksQuorum(side) ? c.bad : c.ok;
-    return [{ lines, color, side, near: pointBetween(center, nodes.get(side.nodes[Math.floor(side.nodes.length / 2)]!)!, 1.2) }];
+    // Next to one node, the caption would seem to describe that node.
+    const middle = meanPoint(side.nodes.map((id) => nodes.get(id)!));
+    return [{ lines, color, side, near: projectToEdge(layout, middle) }];
   });
   const quorums = findQuorumOverlap(scene)?.quorums ?? [];
   const losses = describeStandingLosses(frame);
@@ -183,8 +194,7 @@ export function placeGroupCaptions(
     const w = Math.max(...lines.map((line) => estimateTextWidth(line, size))) * BOLD_WIDTH_FACTOR;
     const wanted = { ...near, w, h: lines.length * size * CAPTION_LINE_HEIGHT };
     const isOnItsSide = (box: CenteredBox): boolean =>
-      side === undefined ||
-      listCorners(padBox(box, -size * 0.3)).every((corner) => side.nodes.some((id) => isInSector(layout, id, corner)));
+      side === undefined || listCorners(box).every((corner) => side.nodes.some((id) => isInSector(layout, id, corner)));
     const findPlace = (obstacles: readonly CenteredBox[]): CenteredBox | null =>
       findFreeBox(layout, wanted, [...obstacles, interior], isOnItsSide) ??
       (isOptional ? null : findFreeBox(layout, wanted, obstacles, isOnItsSide));

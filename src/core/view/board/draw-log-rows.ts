@@ -2,7 +2,7 @@
 import { capitalize, countNoun, nameRange, type Slot } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { DiskCell } from '../disk-contents.ts';
-import { ballotColor, nodeColor } from '../drawing/colors.ts';
+import { ballotColor, mixColors, nodeColor } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, rectShape, type ImageShape } from '../drawing/shapes.ts';
 import type { NodeViewModel } from '../frame.ts';
 import { focusOfStep } from './board-frame.ts';
@@ -53,7 +53,9 @@ function drawCheckpointBand(scene: BoardScene, layout: LogLayout, index: Slot): 
   const { columns, slots, slotWidth, rowHeight } = layout;
   const width = columns.checkpoint.width + slotWidth * slots.filter((slot) => slot <= index).length;
   const radius = cornerRadius(cellBoxOf(scene, layout, width)) * 1.3;
-  return rectShape(columns.checkpoint.left, 0, width, rowHeight, radius, { fill: scene.colors.ink2, opacity: 0.3 });
+  return rectShape(columns.checkpoint.left, 0, width, rowHeight, radius, {
+    fill: mixColors(scene.colors.ink2, 0.35, scene.colors.surface),
+  });
 }
 
 function isRowHighlighted({ highlight, step, frame }: BoardScene, { id }: NodeViewModel): boolean {

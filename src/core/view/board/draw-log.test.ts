@@ -145,7 +145,7 @@ it.each(['multi-paxos', 'raft'] as const)('strikes out no entry that a checkpoin
   const scene = scenesOfSteps(openFailover(protocol, 3)).find(({ step }) => step!.kind === 'checkpoint-installed')!;
   expect(describeBoardLog(scene).join(' ')).toMatch(/the (checkpoint|snapshot) will replace z=3/);
   expect(flatten(drawBoardLog(scene, LAPTOP).shapes).filter((s) => s.kind === 'path' && s.stroke === scene.colors.bad)).toEqual([]);
-  expect(textsOf(scene)).toContainEqual(expect.stringMatching(/^Gray: the (checkpoint|snapshot) holds the result of/));
+  expect(textsOf(scene)).toContainEqual(expect.stringMatching(/^The dashed (checkpoint|snapshot) holds the result of/));
 });
 
 it.each([

@@ -9,6 +9,7 @@ import {
   circleShape,
   coversNodeOrClients,
   distanceToBox,
+  findFreeBox,
   keepInArea,
   NOTE_HEIGHT,
   overlapsAny,
@@ -50,10 +51,12 @@ function placeNote(layout: ClusterLayout, node: Point, note: NodeNote, taken: re
   const isNearestNode = (box: CenteredBox): boolean =>
     [...nodes.values()].every((other) => distanceToBox(other, box) >= distanceToBox(node, box));
   const extra = text * ((note.kind === 'waiting' ? 0.9 : 0.2) + DOT_PITCH * (note.dots?.count ?? 0));
+  const widthOf = (wording: string): number =>
+    estimateTextWidth(wording, smallText) * (note.kind === 'role' ? BOLD_WIDTH_FACTOR : 1) + extra;
   const mayBeInside = nodes.size <= 3 || (note.kind !== 'activity' && (note.kind !== 'state' || nodes.size <= 5));
   for (const isOutside of mayBeInside ? [true, false] : [true])
     for (const wording of nodes.size > MAX_NODES_WITH_WORDS[isOutside ? 'outside' : 'inside'] ? note.wordings.slice(-1) : note.wordings) {
-      const w = estimateTextWidth(wording, smallText) * (note.kind === 'role' ? BOLD_WIDTH_FACTOR : 1) + extra;
+      const w = widthOf(wording);
       if (w > text * MAX_WIDTH[layout.isCompact ? 'compact' : 'full'] && wording !== note.wordings.at(-1)) continue;
       const places = listPlaces(layout, node, w, isOutside);
       const box = places.find((place) => !overlapsAny(place, taken) && !coversNodeOrClients(layout, place) && isNearestNode(place));
@@ -61,7 +64,12 @@ function placeNote(layout: ClusterLayout, node: Point, note: NodeNote, taken: re
     }
   // A candidate's dots go before its ballot.
   const { dots, ...withoutDots } = note;
-  return dots === undefined ? null : placeNote(layout, node, withoutDots, taken);
+  if (dots !== undefined) return placeNote(layout, node, withoutDots, taken);
+  if (note.kind !== 'role') return null;
+  // A role has the ballot, so it takes any free place that is nearer to its node than to another.
+  const wording = note.wordings.at(-1)!;
+  const box = findFreeBox(layout, { ...node, w: widthOf(wording), h: smallText }, taken, isNearestNode);
+  return box && { node, note, wording, box };
 }
 
 /** No note covers `tokens`. A note without room is left out. */

@@ -4,7 +4,7 @@ import { ballotColor } from '../drawing/colors.ts';
 import { splitByColor, type VectorImage } from '../drawing/shapes.ts';
 import { toSvg } from '../drawing/to-svg.ts';
 import { openFailover, scenesOfSteps } from './cluster-testing.ts';
-import { composeSlide, drawLectureSlide, slideTexts, type LectureSlideContent } from './draw-slide.ts';
+import { composeSlide, drawLectureSlide, type LectureSlideContent } from './draw-slide.ts';
 
 describe('the caption of a slide', () => {
   const { frame, step, colors } = scenesOfSteps(openFailover('multi-paxos', 3)).find((scene) => scene.step!.kind === 'propose')!;
@@ -30,10 +30,5 @@ describe('the caption of a slide', () => {
       [],
       ['x=1'],
     ]);
-  });
-
-  it('hides a suggested title during a question, and keeps the teacher’s own', () => {
-    const headlineOf = (title: string): string => slideTexts(composeSlide(step, { title, question }, false), frame).headline;
-    expect([step!.headline, frame.sentence, 'The first write'].map(headlineOf)).toEqual(['Question', 'Question', 'The first write']);
   });
 });

@@ -142,7 +142,10 @@ export function drawLectureSlide(
 /** A title shorter than this is not taken for the start of a caption. */
 const MIN_CAPTION_PREFIX = 20;
 
-/** A new bookmark's title is the caption of its step or event, or the start of that caption, which often states the answer. */
+/**
+ * A new bookmark's title is the caption of its step or event, or the start of that caption, which often states the answer. Stored bookmarks
+ * do not record who wrote their titles, so only the text can tell.
+ */
 function isGeneratedCaption(title: string, { board, sentence }: Frame): boolean {
   const start = title.replace(/…$/, '');
   return [board?.step?.headline ?? sentence, sentence]

@@ -47,7 +47,7 @@ function explainCrash({ frame, step, hidesBallots }: BoardScene, rows: readonly 
     const saved = kept && `n${id} had saved on disk that ${cellValueOf(kept)} is ${chosen}.`;
     if (kept && forgotten) {
       const both = `${saved} For ${cellValueOf(forgotten)}, it knew this only in memory.`;
-      return [`Still filled: ${both}`, both, saved!];
+      return [`Still filled: ${both}`, both, `Still filled: ${saved}`];
     }
     if (memory) return [`No longer filled: ${memory}`, memory];
     if (saved) return [`Still filled: ${saved}`, saved];
@@ -62,8 +62,8 @@ function explainRepair({ frame, step, hidesBallots }: BoardScene, { disks, log }
   nodes.sort((a, b) => isInStep(b) - isInStep(a));
   for (const { id, cells, checkpoint } of nodes) {
     if (checkpoint?.isUnsynced === true) {
-      const band = `Gray: the ${terms.checkpoint.singular} holds the result of ${nameRange(terms.slot, 1, checkpoint.index)}.`;
-      return [`${band} n${id} has yet to sync it.`, band];
+      const meaning = `The dashed ${terms.checkpoint.singular} holds the result of ${nameRange(terms.slot, 1, checkpoint.index)}.`;
+      return [`${meaning} n${id} has yet to sync it.`, meaning];
     }
     const replaced = cells.find((cell) => cell.replaced)?.replaced;
     if (replaced === undefined) continue;

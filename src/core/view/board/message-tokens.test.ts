@@ -106,3 +106,10 @@ describe('the traffic of nine nodes', () => {
     expect(drawCounts(scene, layOutCluster(AREA, 9)).tokens.flatMap((s) => (s.kind === 'text' ? s.text : []))).toEqual(['2', '1']);
   });
 });
+
+it.each(['multi-paxos', 'raft'] as const)('hides no reply that elects a leader of five nodes in %s', (protocol) => {
+  const tokens = tokensOf(scenesOfSteps(openFailover(protocol, 5)).find(({ step }) => step!.kind === 'elected')!);
+  const replies = tokens.filter(({ message }) => message.fate === 'arrived');
+  const labels = tokens.filter(({ label }) => label !== null);
+  expect(replies.map((reply) => labels.filter((other) => other !== reply && distanceToBox(reply.box, other.box) === 0))).toEqual([[], []]);
+});

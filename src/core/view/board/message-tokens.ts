@@ -5,6 +5,7 @@ import { elapsedFraction, messageOpacity, messageProgress, snapMessageProgress }
 import type { MessageViewModel } from '../frame.ts';
 import { isNodeDown, toStepMessage, type BoardScene } from './board-scene.ts';
 import {
+  boxesOf,
   coversNodeOrClients,
   directionOf,
   distanceBetween,
@@ -135,13 +136,13 @@ function sortByPriority({ frame, step, traffic }: BoardScene, tokens: readonly L
   return tokens.toSorted((a, b) => compare(a, b) || a.message.id - b.message.id);
 }
 
-/** Finds a free place for a label that does not travel. It stays on its own line, because on another it would seem to have another sender. */
-function findPlaceOnLine(layout: ClusterLayout, token: LabeledToken, taken: readonly CenteredBox[]): LabeledToken {
+/** Finds a free place for a token that does not travel. It stays on its own line, because on another it would seem to have another sender. */
+function findPlaceOnLine<T extends MessageToken>(layout: ClusterLayout, token: T, taken: readonly CenteredBox[]): T {
   const wanted = indexOnTrack(token.track, token.progress);
   const indexes = [wanted, ...token.track.points.keys()].sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted));
   for (const index of indexes) {
     const track = { ...token.track, first: index, last: index };
-    const box = boxOnTrack(layout, track, token.label, 0);
+    const box = boxOnTrack(layout, track, token.box, 0);
     if (!overlapsAny(box, taken) && !coversNodeOrClients(layout, box)) return { ...token, track, box };
   }
   return token;
@@ -152,6 +153,8 @@ function grantLabels(scene: BoardScene, layout: ClusterLayout, candidates: reado
   const texts = new Set<string>();
   /** Resting labels make room only for each other, so that passing traffic does not move them. */
   const resting: CenteredBox[] = [];
+  /** Other traffic has no label here, because the cross of a lost message would seem to belong to it. */
+  const losses = boxesOf(candidates.filter((token) => token.message.fate === 'lost' && !hasFaded(token)));
   for (const candidate of candidates) {
     const text = candidate.label.lines.join('\n');
     const limit = MAX_NODES_WITH_REPEATED_LABELS[candidate.message.detail?.kind === 'votes' ? 'promises' : 'others'];
@@ -162,7 +165,7 @@ function grantLabels(scene: BoardScene, layout: ClusterLayout, candidates: reado
     const isStill = isResting(candidate) || scene.isPrinted === true;
     const token = isStill ? findPlaceOnLine(layout, candidate, resting) : candidate;
     if (isStill) resting.push(padBox(token.box, layout.text * 0.15));
-    const taken = granted.map(({ box }) => box);
+    const taken = [...boxesOf(granted), ...(token.isSubject ? [] : losses)];
     if (!overlapsAny(token.box, taken) && !coversNodeOrClients(layout, token.box)) granted.push(token);
   }
   return granted;
@@ -236,11 +239,23 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
   const visible = listVisibleMessages(scene).filter(({ isSubject }) => isSubject || !isCrowded);
   const candidates = visible.filter((item) => !isDot(item)).map((item) => toLabeledToken(scene, layout, item));
   const labeled = chooseLabels(scene, layout, candidates);
+  const unlabeled = visible.filter((item) => !hasFaded(item) && !labeled.some(({ message }) => message === item.message));
   const small: MessageToken[] = [];
-  for (const item of visible)
-    if (!hasFaded(item) && !labeled.some(({ message }) => message === item.message))
-      small.push(toSmallToken(layout, item, [...labeled, ...small]));
+  for (const item of unlabeled) if (!isResting(item)) small.push(toSmallToken(layout, item, [...labeled, ...small]));
+  // A resting disc avoids the places that the other tokens had at the step, so that passing traffic does not move it.
+  const taken = [...labeled, ...small].flatMap((token) => boxAtStep(scene, layout, token) ?? []);
+  for (const item of unlabeled.filter(isResting)) {
+    const token = findPlaceOnLine(layout, toSmallToken(layout, item, []), taken);
+    small.push(token);
+    taken.push(token.box);
+  }
   return [...small, ...labeled];
+}
+
+/** Returns where a resting token is, or where a message that was sent at the step started. Returns null for any other token. */
+function boxAtStep({ step }: BoardScene, layout: ClusterLayout, token: MessageToken): CenteredBox | null {
+  if (isResting(token)) return token.box;
+  return step !== null && token.flight?.sentAt === step.at && !isDot(token) ? boxOnTrack(layout, token.track, token.box, 0) : null;
 }
 
 /** Returns a label beside the disc or dot that the user points at. It moves no token. */
