@@ -1,6 +1,7 @@
 // The first-visit experience and the initial load size.
 import { readdirSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { BOARD_VIEW_LABELS } from '../src/ui/panels/guided/board-view-labels.ts';
 import { FIRST_STEP_BUDGET, loadFirstStep, sumBytes } from '../tools/first-step.ts';
 import { expect, test, findPageText } from './lab.ts';
 
@@ -69,6 +70,20 @@ test('a first visit stays within its budgets of bytes and requests until the fir
   expect(list, 'the worker’s requests are counted').toContain('worker-engine-');
   expect(files.length, list).toBeLessThanOrEqual(FIRST_STEP_BUDGET.requests);
   expect(sumBytes(files), list).toBeLessThanOrEqual(FIRST_STEP_BUDGET.bytes);
+  const blockingFiles = files.filter(({ name }) => /^index\.html$|^assets\/(page|shared|worker-main|worker-engine)-/.test(name));
+  expect(sumBytes(blockingFiles), list).toBeLessThanOrEqual(475_000);
+});
+
+test.describe('in the guided view', () => {
+  test.use({ storageState: { cookies: [], origins: [] } });
+
+  test('the board loads the chart on first use', async ({ page }) => {
+    await page.goto('.');
+    await page.getByRole('button', { name: 'Next', exact: true }).click();
+    await page.getByRole('button', { name: 'Legend and views' }).click();
+    await page.getByRole('menu').getByText(BOARD_VIEW_LABELS.chart).click();
+    await expect(page.locator('.board-picture')).toContainText(/latency/i);
+  });
 });
 
 test('the worker scripts total at most 1.6 MB, without earlier engines, the video encoder and the PDF library', { tag: '@smoke' }, () => {

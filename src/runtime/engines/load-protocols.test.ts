@@ -53,6 +53,13 @@ it.each(SCENARIOS)('loads the protocols for the scenario, the stored run and the
   }
 });
 
+it('loads the description of a recovery', async () => {
+  const page = await openPage();
+  await page.request('input', { input: { kind: 'power-failure' } });
+  const { total } = await page.request('recovery', { node: 1, event: page.frame.frame.event - 1, from: 0, count: 10 });
+  expect(total).toBeGreaterThan(0);
+});
+
 it('loads Raft for a new cluster', async () => {
   const page = await openPage();
   await page.request('open-config', { title: 'New', config: { ...DEFAULT_CONFIG, protocol: 'raft' } });
