@@ -82,7 +82,7 @@ test.describe('in the guided view', () => {
     await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByRole('button', { name: 'Legend and views' }).click();
     await page.getByRole('menu').getByText(BOARD_VIEW_LABELS.chart).click();
-    await expect(page.locator('.board-picture')).toContainText(/latency/i);
+    await expect(page.locator('.board-picture')).toHaveText('No client has had a reply yet.');
   });
 });
 
