@@ -8,7 +8,8 @@ import { isPlayingForProgram, pausePlayback, startPlayback, togglePlay } from '.
 import { DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 
-const UNATTENDED_MINUTES = 3;
+/** How long the clock runs without input. A busy cluster has a limit too, because one without a quorum can produce steps forever. */
+const UNATTENDED_MINUTES = { idle: 3, busy: 9 } as const;
 const CHECK_INTERVAL_MS = 10_000;
 const ACTION_REQUESTS: ReadonlySet<EngineRequest['type']> = new Set(['input', 'run-script', 'continue-story']);
 
@@ -40,7 +41,7 @@ function pauseForMenus(): void {
 }
 
 /** A workload at a high speed is a deliberate long run, and so is one that the console started. Both continue unattended. */
-function needsViewer(): boolean {
+function pausesWhenUnattended(): boolean {
   const { playing, speed, frame } = useRunState.getState();
   return playing && !isPlayingForProgram() && (speed <= DEFAULT_PLAYBACK_SPEED || frame?.config.clients === 0);
 }
@@ -50,7 +51,7 @@ function pauseWhileHidden(): void {
   const update = (): void => {
     // The lecturer's window may be hidden behind the projector window.
     const isHidden = document.visibilityState === 'hidden' && useUiState.getState().lecture !== 'desk';
-    if (isHidden && needsViewer() && useRunState.getState().engine === 'ready') {
+    if (isHidden && pausesWhenUnattended() && useRunState.getState().engine === 'ready') {
       isInterrupted = true;
       // A closing page is hidden too, and its engine has already stopped.
       engine.request('pause').catch(() => undefined);
@@ -66,15 +67,14 @@ function pauseWhileHidden(): void {
 
 function pauseWithoutInput(): void {
   let lastInput = Date.now();
-  const noteInput = (): void => void (lastInput = Date.now());
+  const recordInput = (): void => void (lastInput = Date.now());
   for (const type of ['pointerdown', 'pointermove', 'keydown', 'wheel'])
-    window.addEventListener(type, noteInput, { capture: true, passive: true });
+    window.addEventListener(type, recordInput, { capture: true, passive: true });
   const check = (): void => {
     const { live, frame } = useRunState.getState();
     const isIdle = frame?.config.clients !== 0 || frame.board?.later.every(isRoutineStep) !== false;
-    // A cluster without a quorum can produce steps forever.
-    const minutes = isIdle ? UNATTENDED_MINUTES : 3 * UNATTENDED_MINUTES;
-    if (!live || !needsViewer() || Date.now() - lastInput < minutes * 60_000) return;
+    const minutes = isIdle ? UNATTENDED_MINUTES.idle : UNATTENDED_MINUTES.busy;
+    if (!live || !pausesWhenUnattended() || Date.now() - lastInput < minutes * 60_000) return;
     void pausePlayback();
     showNotice({
       id: 'unattended',
@@ -88,7 +88,7 @@ function pauseWithoutInput(): void {
     if (playing === before.playing) return;
     clearInterval(timer);
     if (!playing) return;
-    noteInput();
+    recordInput();
     dismissNotice('unattended');
     timer = setInterval(check, CHECK_INTERVAL_MS);
   });

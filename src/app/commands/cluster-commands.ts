@@ -114,7 +114,7 @@ export const CLUSTER_COMMANDS = {
   checkpoint: {
     label: 'Take a checkpoint on a node',
     icon: Save,
-    tooltip: 'The node saves its state, and discards the log up to there.',
+    tooltip: 'The node saves its state, and discards the entries that it has applied.',
     needs: 'checkpoints',
     run: (target) => {
       const hasNode = target !== undefined || useUiState.getState().selection?.kind === 'node';

@@ -115,8 +115,8 @@ export const PLAYBACK_COMMANDS = {
     shortcut: { key: 'End', group: 'Time', description: 'Go to the latest event' },
     run: seekToBranchTip,
   },
-  slower: { label: 'Halve the speed', shortcut: { key: '[', group: 'Time', repeats: true }, run: () => changeSpeed(-1) },
-  faster: { label: 'Double the speed', shortcut: { key: ']', group: 'Time', repeats: true }, run: () => changeSpeed(1) },
+  slower: { label: 'Decrease the speed', shortcut: { key: '[', group: 'Time', repeats: true }, run: () => changeSpeed(-1) },
+  faster: { label: 'Increase the speed', shortcut: { key: ']', group: 'Time', repeats: true }, run: () => changeSpeed(1) },
   undo: {
     label: 'Undo the last action',
     icon: Undo2,

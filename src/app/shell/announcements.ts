@@ -41,7 +41,7 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
   if (captionKeyOf(frame) !== '') {
     if (playing && captionKeyOf(frame) !== announced.step)
       queueAnnouncement('moment', () => (latest.state!.playing ? stepAnnouncement() : ''), { key: 'step' });
-    // The steps already tell of leaders, chosen slots and faults.
+    // The captions already announce leaders, chosen slots and faults.
     Object.assign(announced, { leader: describeLeader(frame), chosen: frame.log.commitIndex, mark: frame.event - 1 });
     return;
   }

@@ -37,7 +37,7 @@ export interface MessageRef {
   readonly slot: Slot;
   /** Set if a standing loss drops the message. */
   readonly isDropped?: true;
-  /** The remaining fields are for drawing the message. No sentence depends on them. */
+  /** This field and the next two are only for drawing the message. No sentence depends on them. */
   readonly content: MessageContent;
   /** The scheduled arrival, even if the message is lost. */
   readonly arrivesAt: Micros;

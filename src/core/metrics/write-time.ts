@@ -39,22 +39,22 @@ export function splitWriteTime(records: readonly AnyEventRecord[], reader: NodeS
   const reply = deliveredFlight(records.at(-1));
   if (write === undefined || reply === undefined) return null;
 
-  const decides = (record: AnyEventRecord): boolean =>
+  const choosesWrite = (record: AnyEventRecord): boolean =>
     reader.common(record).notes.some((note) => note.kind === 'chosen' && note.how === 'quorum' && hasCommand(note.entry, write));
-  const lastVote = deliveredFlight(records.find((record) => record.number <= reply.sentBy && decides(record)));
+  const lastVote = deliveredFlight(records.find((record) => record.number <= reply.sentBy && choosesWrite(record)));
   if (lastVote === undefined) return null;
 
   const voterEvents = records.filter(({ actor, number }) => actor === lastVote.from && number <= lastVote.sentBy);
-  const stored = voterEvents.findLast((record) => findLsn(record, write) !== undefined);
-  if (stored === undefined) return null;
+  const diskWrite = voterEvents.findLast((record) => findLsn(record, write) !== undefined);
+  if (diskWrite === undefined) return null;
 
-  const proposal = lastVote.from === lastVote.to ? undefined : deliveredFlight(stored);
+  const proposal = lastVote.from === lastVote.to ? undefined : deliveredFlight(diskWrite);
   const request = records
-    .filter(({ number }) => number <= (proposal?.sentBy ?? stored.number))
+    .filter(({ number }) => number <= (proposal?.sentBy ?? diskWrite.number))
     .map(deliveredFlight)
     .findLast((flight) => flight?.message.type === 'Request' && isSameCommand(flight.message, write));
   const networkMicros = [request, proposal, lastVote, reply].reduce((sum, flight) => sum + transitMicros(flight), 0);
-  const fsyncMicros = measureFsync(voterEvents, stored, findLsn(stored, write)!);
+  const fsyncMicros = measureFsync(voterEvents, diskWrite, findLsn(diskWrite, write)!);
   return { networkMicros, fsyncMicros, otherMicros: write.afterMicros - networkMicros - fsyncMicros };
 }
 
@@ -62,10 +62,10 @@ const findLsn = ({ written }: AnyEventRecord, id: CommandId): number | undefined
   written.find(({ record }) => 'entry' in record && hasCommand(record.entry, id))?.lsn;
 
 /** Returns 0 if the node replied or crashed before the row was synced. */
-function measureFsync(nodeEvents: readonly AnyEventRecord[], stored: AnyEventRecord, lsn: number): Micros {
-  for (const { happening, worldNotes, at } of nodeEvents.slice(nodeEvents.indexOf(stored))) {
+function measureFsync(nodeEvents: readonly AnyEventRecord[], diskWrite: AnyEventRecord, lsn: number): Micros {
+  for (const { happening, worldNotes, at } of nodeEvents.slice(nodeEvents.indexOf(diskWrite))) {
     if (worldNotes.some((note) => note.kind === 'crashed')) return 0;
-    if (happening.kind === 'sync' && happening.upTo >= lsn) return at - stored.at;
+    if (happening.kind === 'sync' && happening.upTo >= lsn) return at - diskWrite.at;
   }
   return 0;
 }

@@ -147,7 +147,7 @@ export const ruleOfStep = (claims: readonly Claim[], config: WorldConfig, catalo
 
 const ELECTION_RULES: readonly RuleName[] = ['pre-vote', 'campaign', 'elect', 'step-down', 'transfer'];
 
-/** If the step's rule has no line to break, returns those lines of the rule that keeps an election or a write safe. Otherwise null. */
+/** Returns the breakable lines of `vote` for an election step, or else of `accept`. Returns null if the step's own rule has such a line. */
 export function relatedRuleOfStep(claims: readonly Claim[], config: WorldConfig, catalog: RuleCatalog): StepRule | null {
   const uses = listUses(claims, config, catalog);
   const canBreak = ({ ruleSwitch }: RuleLine): boolean => ruleSwitch !== null;

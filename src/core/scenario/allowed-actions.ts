@@ -24,7 +24,7 @@ export const LIVE_SETTINGS: ReadonlyMap<string, ConfigFieldName> = new Map(
 
 export const ALLOW_WORDS: readonly string[] = [...Object.keys(ACTION_GROUPS), ...LIVE_SETTINGS.keys()];
 
-/** What an assignment without an `allow` line allows. It may predate checkpoints on request, which must not make it easier. */
+/** The default without an `allow` line. It excludes `checkpoints`, so that the assignments of earlier releases do not become easier. */
 export const IMPLICITLY_ALLOWED: readonly string[] = ALLOW_WORDS.filter((word) => word !== 'checkpoints');
 
 /** What a new assignment allows until the teacher changes it. */

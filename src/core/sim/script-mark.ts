@@ -23,12 +23,12 @@ export interface ScriptMark {
   readonly stageEnds: readonly EventNumber[];
   /** The event of the next planned input, or null. On a branch that lacks that input, the script ends there. */
   readonly nextInput: EventNumber | null;
-  /** The node and the slot that the script is about, or 0. */
+  /** The node and the slot that the script targets, or 0. */
   readonly node: NodeId;
   readonly slot: Slot;
 }
 
 export const scriptEndOf = ({ stageEnds }: ScriptMark): EventNumber => stageEnds.at(-1)!;
 
-/** Returns the event count at which the script has made its point. */
+/** Returns the event count at which the script reaches its goal, before the last stage waits for the cluster to become idle. */
 export const scriptGoalOf = ({ stageEnds }: ScriptMark): EventNumber => stageEnds.at(-2)!;

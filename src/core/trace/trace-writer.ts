@@ -27,10 +27,10 @@ export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly Trace
   for (const { id, name, parent, forkEvent, tip } of run.branches) lines.push({ type: 'branch', id, name, parent, forkEvent, tip });
   for (const bookmark of bookmarks) lines.push({ type: 'bookmark', ...pickBookmarkFields(bookmark) });
   // Only a story needs its script marks, so other runs keep an older file version.
-  const isStory = [...run.journal.values()].some(hasChapters);
+  const keepsScriptMarks = [...run.journal.values()].some(hasChapters);
   for (const { id } of run.branches) {
     for (const { event, at, input, script } of run.journal.get(id) ?? [])
-      lines.push({ type: 'input', branch: id, event, at, input, ...(isStory && script && { script }) });
+      lines.push({ type: 'input', branch: id, event, at, input, ...(keepsScriptMarks && script && { script }) });
     for (const { event, digest } of digests.get(id) ?? []) lines.push({ type: 'digest', branch: id, event, digest: formatDigest(digest) });
   }
   lines.push({ type: 'end', current: run.current, lines: lines.length });

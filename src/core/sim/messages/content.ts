@@ -1,4 +1,4 @@
-// What a message says, as typed fields. The board builds a message's label from these, whether it is in flight or part of a step.
+// A message's content, as typed fields. The board builds a message's label from these, whether it is in flight or part of a step.
 import type { NodeId, Slot } from '../../../base/index.ts';
 import { formatShortEntry, formatShortOperation, type Ballot, type Entry, type Operation, type Vote } from '../../../consensus/index.ts';
 import type { StateMachineDump } from '../../../consensus/state-machine.ts';
