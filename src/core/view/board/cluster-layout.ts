@@ -37,9 +37,11 @@ export interface ClusterLayout {
 
 /** Sizes in multiples of the text size. */
 export const NOTE_HEIGHT = 1.5;
-const CLIENTS_SIZE = { full: { w: 8.8, h: 6.5 }, compact: { w: 7.2, h: 4.2 } } as const;
+const CLIENTS_SIZE = { full: { w: 8.8, h: 6.5 }, narrow: { w: 7.2, h: 6.8 }, compact: { w: 7.2, h: 4.2 } } as const;
 const MAX_CLIENTS_HEIGHT = 7.7;
 const MIN_FULL_AREA = { width: 33, height: 20 } as const;
+/** From this height, there is room for a second line of notes and for more commands. */
+const MIN_TALL_HEIGHT = 25;
 /** The text shrinks in an area that is smaller than this, and grows in one that is larger than `ROOMY_AREA`. */
 const MIN_AREA = { width: 31, height: 15.5 } as const;
 const ROOMY_AREA = { width: 40, height: 27 } as const;
@@ -70,15 +72,16 @@ function computeLayout(area: BoardArea, count: number): ClusterLayout {
   const text = Math.max(area.minText ?? 0, Math.min(preferred, textFor(MIN_AREA)));
   const minText = area.minText ?? text * 0.82;
   const isCompact = textFor(MIN_FULL_AREA) < text;
-  const size = isCompact ? CLIENTS_SIZE.compact : CLIENTS_SIZE.full;
+  const lines = height / text;
+  const hasFreeCorner = count <= 5 && lines >= MIN_TALL_HEIGHT;
+  const size = CLIENTS_SIZE[!isCompact ? 'full' : hasFreeCorner ? 'narrow' : 'compact'];
   const h = Math.max(size.h * text, isCompact ? 0 : Math.min(MAX_CLIENTS_HEIGHT * text, CLIENT_BUTTONS_PIXELS));
   const clients = { x: (size.w * text) / 2, y: h / 2, w: size.w * text, h };
   const radius = Math.min(text * 3, Math.min(width * 0.75, height * (isCompact ? 1.2 : 1)) / (7 + Math.max(3, count)));
 
   // The margins hold the notes. In a low area, the notes move beside their nodes.
-  const lines = height / text;
   const top = radius + text * (lines >= MIN_FULL_AREA.height ? NOTE_HEIGHT + 0.3 : 0.4);
-  const bottom = radius + text * (0.4 + NOTE_HEIGHT * (lines >= 25 ? 2 : lines >= MIN_FULL_AREA.height || count <= 4 ? 1 : 0));
+  const bottom = radius + text * (0.4 + NOTE_HEIGHT * (lines >= MIN_TALL_HEIGHT ? 2 : lines >= MIN_FULL_AREA.height || count <= 4 ? 1 : 0));
   const ringHeight = Math.max(1, Math.min(height - top - bottom, width * 0.8));
   const side = Math.max(radius + text * (isCompact ? 0.8 : count > 5 ? 2.8 : 1.6), (width - ringHeight * MAX_RING_ASPECT) / 2);
   const ringTop = top + (height - top - bottom - ringHeight) / 2;

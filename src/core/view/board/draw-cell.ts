@@ -1,6 +1,7 @@
 // Draws what a disk stores: an entry, a promise or a checkpoint. Each starts at the origin. The legend uses the same functions.
+import { pluralize } from '../../../base/index.ts';
 import type { DiskCell, StoredPromise } from '../disk-contents.ts';
-import { ballotColor, type ThemeColors } from '../drawing/colors.ts';
+import { ballotColor, mixColors, type ThemeColors } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, rectShape, textShape, type ImageShape, type ShapeStyle } from '../drawing/shapes.ts';
 import { BOLD_WIDTH_FACTOR, estimateTextWidth, truncateToWidth } from '../drawing/text-width.ts';
 import type { BallotViewModel, CheckpointContents, LogCellViewModel } from '../frame.ts';
@@ -75,14 +76,16 @@ export function minCellWidth(box: Pick<CellBox, 'h' | 'minText'>, value: string,
   return Math.max(boldWidth(value, minText), estimateTextWidth(ballot, minText)) + minText * PADDING;
 }
 
-export const cellValueOf = (cell: LogCellViewModel): string => (cell.text.startsWith('{') ? 'members' : spellOutCell(cell));
+const isMembershipEntry = (cell: LogCellViewModel): boolean => cell.text.startsWith('{');
+
+export const cellValueOf = (cell: LogCellViewModel): string => (isMembershipEntry(cell) ? 'members' : spellOutCell(cell));
 
 function drawValueAndBallot(box: CellBox, cell: LogCellViewModel, ballot: string, ink: string, ballotInk: string): ImageShape[] {
   const { w, h, minText } = box;
   // Short values in narrow cells all get the same size.
   const text = Math.min(box.text, w / 3.9);
   const counts = cell.batchSize === undefined ? [] : [`batch of ${cell.batchSize}`, `×${cell.batchSize}`];
-  const main = { wordings: [cellValueOf(cell), ...counts], color: ink, isBold: true };
+  const main = { wordings: [cellValueOf(cell), ...(isMembershipEntry(cell) ? ['nodes'] : counts)], color: ink, isBold: true };
   if (ballot === '' || hasTwoLines(box))
     return drawLabels({ ...box, text }, main, ballot === '' ? null : { wordings: [ballot], color: ballotInk });
   const ballotWidth = estimateTextWidth(ballot, minText) + minText * WORD_SPACE;
@@ -133,6 +136,9 @@ function drawEntry(box: CellBox, cell: DiskCell, { hidesBallot = false, chosenIn
   ];
 }
 
+/** The height that two entries need, in multiples of the smallest text. */
+const MIN_STACKED_HEIGHT = 3;
+
 /** Draws an unsynced record above the synced entry that it replaces. In a small cell, one covers all but the edge of the other. */
 function drawReplacement(box: CellBox, cell: DiskCell, replaced: LogCellViewModel, options: CellOptions): ImageShape[] {
   const { w, h, text, minText, colors: c } = box;
@@ -147,7 +153,7 @@ function drawReplacement(box: CellBox, cell: DiskCell, replaced: LogCellViewMode
     return [...drawEntry(box, replaced, options), strike];
   }
   const fitsInline = [cell, replaced].every((entry) => inlineWidth(cellValueOf(entry), entry.ballot?.text ?? '', minText) <= w);
-  if (!hasTwoLines(box) || !fitsInline) {
+  if (h < minText * MIN_STACKED_HEIGHT || !fitsInline) {
     const edge = drawBox(box, outlineStyle(box, ballotColor(c, replaced.ballot), false));
     return [makeGroupShape(text * 0.18, text * 0.18, [edge]), ...drawEntry(box, cell, options)];
   }
@@ -192,19 +198,24 @@ export const listValueWordings = (values: readonly string[], keyCount: number): 
     return others === 0 ? list : [`${list}, +${others} more`, `${list}, +${others}`];
   });
 
+/** Marks the slots that an unsynced checkpoint covers. */
+export const drawCheckpointBand = (box: CellBox): ImageShape =>
+  drawBox(box, { fill: mixColors(box.colors.ink2, 0.35, box.colors.surface) });
+
 /** `titles` are ordered from long to short. The contents are left out before the title is. */
 export function drawCheckpointBlock(box: CellBox, titles: readonly string[], checkpoint: CheckpointContents | null): ImageShape[] {
   const { colors: c } = box;
   const isUnsynced = checkpoint?.isUnsynced === true;
   const color = isUnsynced ? c.ink : c.surface;
   const contents = checkpoint === null ? [] : listValueWordings(checkpoint.values, checkpoint.keyCount);
+  const details = contents.length === 0 ? [] : [...contents, pluralize(checkpoint!.keyCount, 'key')];
   const wordings = hasTwoLines(box) ? titles : [...contents.map((values) => `${titles[0]}: ${values}`), ...titles];
   return [
     drawBox(box, { ...outlineStyle(box, c.ink2, isUnsynced), ...(!isUnsynced && { fill: c.ink2 }) }),
     ...drawLabels(
       { ...box, text: box.text * 0.9 },
       { wordings, color, isBold: true },
-      contents.length === 0 ? null : { wordings: contents, color },
+      details.some((detail) => fitsBox(box, detail)) ? { wordings: details, color } : null,
     ),
   ];
 }

@@ -43,7 +43,7 @@ export function drawBoardCluster(scene: BoardScene, area: BoardArea, isAlone = f
     [...counts.lines, ...messages.lines],
     frame.nodes.map((node) => drawNode(scene, layout, node)),
     clients.shapes,
-    visibleNotes.flatMap((note) => drawNote(scene.colors, layout, note)),
+    visibleNotes.flatMap((note) => drawNote(scene.colors, layout, note, frame.sides !== undefined)),
     captions.flatMap((caption) => drawGroupCaption(layout, caption)),
     [...counts.tokens, ...messages.tokens],
     drawMessages(scene, layout, placeTooltip(scene, layout, tokens)).tokens,

@@ -13,6 +13,8 @@ import { detailSize, drawLabel, drawLabels, fitsBox, hasTwoLines, listValueWordi
 
 /** A disk is slow if its latency is at least this multiple of the fastest disk's. */
 const SLOW_FACTOR = 2;
+/** A disk with at least this many unsynced records shows their number. */
+const MIN_BACKLOG = 3;
 
 /** Draws a bar that is filled to `share`, below its label. */
 export function drawProgress(box: CellBox, label: Label, share: number, fill: string): ImageShape[] {
@@ -65,7 +67,12 @@ export function drawFsync(box: CellBox, scene: BoardScene, node: NodeViewModel, 
   if (sync !== null) {
     const [share, duration] = [elapsedFraction(sync.began, sync.dueAt, t), sync.dueAt - sync.began];
     const label = { wordings: wordSyncProgress(share, duration), color: duration >= slowMicros ? c.warn : c.ink, isBold: true };
-    return drawProgress(box, label, share, ballotColor(c, records?.unsynced[0]?.ballot ?? null));
+    const fill = ballotColor(c, records?.unsynced[0]?.ballot ?? null);
+    const backlog = node.disk.written - node.disk.synced;
+    const upper = { ...box, h: box.h - box.minText * 1.3 };
+    if (backlog < MIN_BACKLOG || !hasTwoLines(upper)) return drawProgress(box, label, share, fill);
+    const count = { wordings: [`${backlog} unsynced`, `${backlog} left`, String(backlog)], color: c.warn };
+    return [...drawProgress(upper, label, share, fill), ...drawLabel(box, (upper.h + box.h) / 2, box.minText, count)];
   }
   const small = { ...box, text: detailSize(box) };
   const latency = formatDuration(battery === undefined ? syncMicros : BATTERY_CACHE_SYNC_MICROS);

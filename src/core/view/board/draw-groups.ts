@@ -160,11 +160,12 @@ function listGroupCaptions(scene: BoardScene, layout: ClusterLayout): GroupCapti
   const { frame, colors: c } = scene;
   const { width, smallText, nodes } = layout;
   const { sides = [] } = frame;
-  const wrap = (content: string): string[] => wrapToWidth(content, smallText, width * (layout.isCompact ? 0.22 : 0.3), 5);
+  const wrap = (content: string): string[] => wrapToWidth(content, smallText, width * (layout.isCompact ? 0.28 : 0.3), 5);
+  const wrapInSector = (content: string): string[] => (layout.isCompact ? wrapToWidth(content, smallText, smallText * 7, 3) : [content]);
   const corner = { x: width, y: 0 };
   const ofSides = sides.flatMap((side, i): GroupCaption[] => {
     if (sides.length > MAX_NAMED_SIDES && (side.quorums === null || lacksQuorum(side))) return [];
-    const lines = [[nameSide(frame, i), side.size].filter(Boolean).join(': '), ...describeSideQuorums(side).flatMap(wrap)];
+    const lines = [[nameSide(frame, i), side.size].filter(Boolean).join(': '), ...describeSideQuorums(side).flatMap(wrapInSector)];
     const color = side.quorums === null ? c.ink2 : lacksQuorum(side) ? c.bad : c.ok;
     // Next to one node, the caption would seem to describe that node.
     const middle = meanPoint(side.nodes.map((id) => nodes.get(id)!));

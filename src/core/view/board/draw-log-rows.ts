@@ -2,7 +2,7 @@
 import { capitalize, countNoun, nameRange, type Slot } from '../../../base/index.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
 import type { DiskCell } from '../disk-contents.ts';
-import { ballotColor, mixColors, nodeColor } from '../drawing/colors.ts';
+import { ballotColor, nodeColor } from '../drawing/colors.ts';
 import { lineShape, makeGroupShape, rectShape, type ImageShape } from '../drawing/shapes.ts';
 import type { NodeViewModel } from '../frame.ts';
 import { focusOfStep } from './board-frame.ts';
@@ -12,6 +12,7 @@ import {
   cornerRadius,
   detailSize,
   drawCell,
+  drawCheckpointBand,
   drawCheckpointBlock,
   drawLabel,
   drawLabels,
@@ -49,13 +50,10 @@ function checkpointSpan({ columns: { checkpoint }, slotWidth }: LogLayout, cells
 }
 
 /** Draws a band from an unsynced checkpoint to the last slot that it covers, behind the entries that are still on disk. */
-function drawCheckpointBand(scene: BoardScene, layout: LogLayout, index: Slot): ImageShape {
+function drawCoveredSlots(scene: BoardScene, layout: LogLayout, index: Slot): ImageShape {
   const { columns, slots, slotWidth, rowHeight } = layout;
   const width = columns.checkpoint.width + slotWidth * slots.filter((slot) => slot <= index).length;
-  const radius = cornerRadius(cellBoxOf(scene, layout, width)) * 1.3;
-  return rectShape(columns.checkpoint.left, 0, width, rowHeight, radius, {
-    fill: mixColors(scene.colors.ink2, 0.35, scene.colors.surface),
-  });
+  return makeGroupShape(columns.checkpoint.left, 0, [drawCheckpointBand({ ...cellBoxOf(scene, layout, width), h: rowHeight })]);
 }
 
 function isRowHighlighted({ highlight, step, frame }: BoardScene, { id }: NodeViewModel): boolean {
@@ -118,7 +116,7 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
   const memory = { left: columns.memory.left + cellGap, width: columns.memory.width };
   return [
     ...drawNodeName(scene, layout, node),
-    ...(disk.checkpoint?.isUnsynced === true ? [drawCheckpointBand(scene, layout, index)] : []),
+    ...(disk.checkpoint?.isUnsynced === true ? [drawCoveredSlots(scene, layout, index)] : []),
     makeGroupShape(0, 0, entries),
     ...place(memory, (box) => drawMemory(box, scene, node)),
     ...place(columns.promise, (box) => drawPromise(box, disk.syncedPromise, disk.unsyncedPromise)),

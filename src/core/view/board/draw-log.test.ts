@@ -112,6 +112,7 @@ describe('a row', () => {
   it.each<[Partial<DiskViewModel>, string]>([
     [{ syncMicros: 80_000 }, 'slow: 80 ms'],
     [{ stallMicros: 2_000_000 }, 'stalls 2 s'],
+    [{ synced: 2, written: 55, sync: { covers: 3, began: 0, dueAt: 1 } }, '53 unsynced'],
     [{ full: true }, 'disk full'],
     [{ battery: 'failed' }, 'battery failed'],
     [{ replay: { began: 0, dueAt: 1 } }, 'replaying'],

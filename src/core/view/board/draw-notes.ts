@@ -101,7 +101,13 @@ export function uncoverNotes(layout: ClusterLayout, placed: readonly PlacedNote[
   return [...essential, ...placed.filter((item) => !isEssential(item) && !isCovered(item) && !overlapsAny(item.box, boxesOf(essential)))];
 }
 
-export function drawNote(c: ThemeColors, { text, smallText }: ClusterLayout, { note, wording, box }: PlacedNote): ImageShape[] {
+/** A halo keeps the text readable where the line of a partition crosses it. */
+export function drawNote(
+  c: ThemeColors,
+  { text, smallText }: ClusterLayout,
+  { note, wording, box }: PlacedNote,
+  hasHalo = false,
+): ImageShape[] {
   const { kind, color, dots = { filled: 0, count: 0 } } = note;
   const baseline = box.y + smallText * 0.35;
   if (kind === 'waiting')
@@ -115,7 +121,11 @@ export function drawNote(c: ThemeColors, { text, smallText }: ClusterLayout, { n
     return circleShape({ x, y: box.y }, text * 0.3, { fill: i < dots.filled ? color : c.surface, stroke: color, width: text * 0.1 });
   };
   return [
-    textShape(box.x - dotsWidth / 2, baseline, wording, smallText, color, { weight: kind === 'role' ? 700 : 500, anchor: 'middle' }),
+    textShape(box.x - dotsWidth / 2, baseline, wording, smallText, color, {
+      weight: kind === 'role' ? 700 : 500,
+      anchor: 'middle',
+      ...(hasHalo && { halo: c.surface }),
+    }),
     ...Array.from({ length: dots.count }, (_, i) => drawDot(i)),
   ];
 }

@@ -7,7 +7,8 @@ import { openFailover, scenesOfSteps } from './cluster-testing.ts';
 import { composeSlide, drawLectureSlide, type LectureSlideContent } from './draw-slide.ts';
 
 describe('the caption of a slide', () => {
-  const { frame, step, colors } = scenesOfSteps(openFailover('multi-paxos', 3)).find((scene) => scene.step!.kind === 'propose')!;
+  const scenes = scenesOfSteps(openFailover('multi-paxos', 3));
+  const { frame, step, colors } = scenes.find((scene) => scene.step!.kind === 'propose')!;
   const color = ballotColor(colors, { node: 1 });
   const question = { ask: 'What happens next? '.repeat(40), answers: [], why: '' };
   const draw = (change: Partial<LectureSlideContent> = {}): VectorImage =>
@@ -23,6 +24,15 @@ describe('the caption of a slide', () => {
   it('colors names across line breaks, in the notation of the course', () => {
     const slide = withNotation({ words: 'proposal' }, () => draw({ sentence: 'A title', reason: 'in ballot 1.n1, '.repeat(12) }));
     expect(coloredWords(slide).join(' ')).toBe('proposal number 1.n1 '.repeat(12).trim());
+  });
+
+  it('keeps its colors while a video moves on to the next step', () => {
+    const moving = drawLectureSlide(scenes.at(-1)!.frame, composeSlide(step, null, false), {
+      theme: 'light',
+      view: 'both',
+      captionFrame: frame,
+    });
+    expect(coloredWords(moving)).toEqual(coloredWords(draw()));
   });
 
   it('has no colors while a question is open', () => {

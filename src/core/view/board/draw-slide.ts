@@ -41,6 +41,8 @@ export interface LectureSlideOptions {
   readonly view: BoardView;
   /** Returns the scene to draw instead of the step's, during the motion that leads to it. */
   readonly animate?: (destination: BoardScene) => BoardScene;
+  /** The frame that the caption describes, if it is an earlier one. The caption keeps its colors. */
+  readonly captionFrame?: Frame;
   /** The run's title and the slide's number, for a slide in a deck. */
   readonly footer?: { readonly title: string; readonly page: string };
   /** Leaves out all text around the board, for a deck that has its own titles. The image is then shorter than a slide. */
@@ -100,7 +102,7 @@ const RIGHT_TO_LEFT = /[\u0590-\u08ff]/;
 export function drawLectureSlide(
   frame: Frame,
   shown: LectureSlideContent,
-  { theme, view, t = frame.at, animate, footer, isBoardOnly = false }: LectureSlideOptions,
+  { theme, view, t = frame.at, animate, captionFrame = frame, footer, isBoardOnly = false }: LectureSlideOptions,
 ): VectorImage {
   const c = THEME_COLORS[theme];
   const { question, revealed } = shown;
@@ -110,8 +112,10 @@ export function drawLectureSlide(
   const scene = isQuestionSlide(shown) ? withoutAnswers(complete, hiddenByQuestion(question!)) : complete;
   const boardText = describeBoardView({ ...scene, frame: { ...scene.frame, at: t } }, view);
   const background = (h: number): ImageShape => rectShape(0, 0, width, h, 0, { fill: c.surface });
+  // The log shows fewer slots instead of tiny text, unless the teacher has chosen the slots.
+  const textLimit = frame.board?.columns?.fixed ? {} : { minText: SMALL_TEXT };
   if (isBoardOnly) {
-    const area = { width: width - 2 * SMALL_TEXT, height: BOARD_ONLY_HEIGHT - 2 * SMALL_TEXT, text: SMALL_TEXT * 1.25 };
+    const area = { width: width - 2 * SMALL_TEXT, height: BOARD_ONLY_HEIGHT - 2 * SMALL_TEXT, text: SMALL_TEXT * 1.25, ...textLimit };
     const shapes = [background(BOARD_ONLY_HEIGHT), makeGroupShape(SMALL_TEXT, SMALL_TEXT, drawBoardView(scene, view, area).shapes)];
     return { width, height: BOARD_ONLY_HEIGHT, title: sentence, description: boardText.join(' '), shapes };
   }
@@ -119,9 +123,16 @@ export function drawLectureSlide(
   const inHeader = question && drawQuestionHeader(sentence, question, revealed, c);
   const panel = question === null || inHeader !== null ? null : drawQuestionPanel(question, revealed, bodyHeight, c);
   // A color could give away the answer to an open question.
-  const nameColors: NameColors = isQuestionSlide(shown) ? new Map() : findNameColors(still.step?.claims ?? [], frame, c);
+  const nameColors: NameColors = isQuestionSlide(shown)
+    ? new Map()
+    : findNameColors(captionFrame.board?.step?.claims ?? [], captionFrame, c);
   const side = panel?.width ?? 0;
-  const board = drawBoardView(scene, view, { width: width - side - 2 * MARGIN, height: bodyHeight - 2 * MARGIN, text: SMALL_TEXT * 1.15 });
+  const board = drawBoardView(scene, view, {
+    width: width - side - 2 * MARGIN,
+    height: bodyHeight - 2 * MARGIN,
+    text: SMALL_TEXT * 1.15,
+    ...(panel === null && textLimit),
+  });
   const shapes: ImageShape[] = [
     background(height),
     ...(inHeader ?? drawCaption({ headline: sentence, reason }, nameColors, c)),

@@ -19,6 +19,7 @@ const SCREENS: Readonly<Record<string, BoardArea>> = {
   '1366×650, beside a lesson': { width: 940, height: 380, text: 14 },
   '1920×1080': { width: 1872, height: 720, text: 18 },
   '390×664': { width: 374, height: 380, text: 14 },
+  'a slide': { width: 1242, height: 515, text: 18.4, minText: 16 },
   'a 1280×720 projector': { width: 1232, height: 470, text: 21, minText: 18 },
 };
 /** The second has the longest words, and the longest names that still appear in a ballot. */

@@ -6,7 +6,7 @@ import { ballotColor } from '../drawing/colors.ts';
 import { makeGroupShape, type ImageShape } from '../drawing/shapes.ts';
 import { EMPTY_CELL, LOG_GAP_CELL, toBallotViewModel } from '../labels.ts';
 import type { BoardArea, BoardScene } from './board-scene.ts';
-import { drawCell, drawCheckpointBlock, drawPromise } from './draw-cell.ts';
+import { drawCell, drawCheckpointBand, drawCheckpointBlock, drawPromise } from './draw-cell.ts';
 import { drawProgress } from './draw-disk-status.ts';
 import { UNREPORTED_OPACITY } from './draw-log-rows.ts';
 import { drawColumnMark } from './draw-log.ts';
@@ -46,6 +46,7 @@ export function listLogMarks({ frame, colors }: BoardScene, { width, height, tex
     [drawCell(box, { ...EMPTY_CELL, replaced: vote }), 'Deleted as soon as fsync returns'],
     ...protocolMarks,
     [drawCheckpointBlock(box, ['up to 2'], checkpoint), `${capitalize(terms.checkpoint.withArticle)} with its keys and values`],
+    [[drawCheckpointBand(box)], `The ${terms.slot.plural} that an unsynced ${terms.checkpoint.singular} covers`],
     [
       drawProgress(box, { wordings: ['6 of 10 ms'], color: colors.ink }, 0.6, ballotColor(colors, ballot!)),
       'A running fsync. An idle disk shows its latency.',

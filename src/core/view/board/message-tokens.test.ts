@@ -87,6 +87,12 @@ describe('the traffic of nine nodes', () => {
     ).toEqual([2, 3, 4, 5, 6, 7]);
   });
 
+  it.each([3, 6])('gives the label of a broadcast to the message for the highlighted node %i', (node) => {
+    const flights = [2, 3, 4, 5, 6].map((to) => accept(to, { to, label: 'Accept 1' }));
+    const tokens = tokensOf({ ...sceneWith(flights, 50), highlight: { nodes: [node], slots: [], clients: [] } });
+    expect(tokens.filter(({ label }) => label !== null)).toMatchObject([{ message: { to: node } }]);
+  });
+
   it('keeps the messages of one link apart, and labels the one that the user points at', () => {
     const flights = [accept(1), accept(2), accept(3)];
     const boxes = tokensOf(sceneWith(flights, 50)).map(({ box }) => box);

@@ -119,18 +119,27 @@ const isResting = ({ flight, message }: VisibleMessage): boolean => flight === u
 
 /**
  * Sorts the tokens by their claim to a label: those that the step sends, those that rest, those about its slots, and the others. Of a
- * broadcast, the label goes to a message with room to travel, and then to the first to arrive, which the next step is usually about.
+ * broadcast, the label goes to the message of a highlighted node, then to one with room to travel, and then to the first to arrive, which
+ * the next step is usually about.
  */
-function sortByPriority({ frame, step, traffic }: BoardScene, tokens: readonly LabeledToken[]): LabeledToken[] {
+function sortByPriority({ frame, step, traffic, highlight }: BoardScene, tokens: readonly LabeledToken[]): LabeledToken[] {
   const keysOf = memoizeByObject((token: LabeledToken): number[] => {
     const { flight, message, isSubject, track } = token;
     const isFutile = flight?.lostAt !== undefined || frame.nodes.some((node) => node.id === message.to && isNodeDown(node));
     // The reply that has just arrived keeps its place.
-    if (isResting(token)) return [1, -message.arrivesAt, 0, 0, 0];
+    if (isResting(token)) return [1, -message.arrivesAt, 0, 0, 0, 0];
     // Without steps, no token rests. The last to arrive then keeps the label for the whole flight.
     const arrival = message.arrivesAt * (traffic === undefined ? 1 : -1);
     const isInFocus = flight !== undefined && step?.slots?.includes(flight.slot) === true;
-    return [isSubject ? 0 : isInFocus ? 2 : 3, isSubject ? 0 : (flight?.sentAt ?? 0), Number(isFutile), Number(!track.isDirect), arrival];
+    const highlightedEnds = highlight?.nodes.filter((node) => node === message.from || node === message.to).length ?? 0;
+    return [
+      isSubject ? 0 : isInFocus ? 2 : 3,
+      -highlightedEnds,
+      isSubject ? 0 : (flight?.sentAt ?? 0),
+      Number(isFutile),
+      Number(!track.isDirect),
+      arrival,
+    ];
   });
   const compare = (a: LabeledToken, b: LabeledToken): number => keysOf(a).reduce((order, key, i) => order || key - keysOf(b)[i]!, 0);
   return tokens.toSorted((a, b) => compare(a, b) || a.message.id - b.message.id);
@@ -192,13 +201,16 @@ function outwardDirection({ center }: ClusterLayout, { points }: Track): Point {
   return isCenterOnRight ? { x: y, y: -x } : { x: -y, y: x };
 }
 
-/** A disc follows the track of the label on its link, if there is one. It moves aside by as much as it takes to pass the other tokens there. */
+/** A disc follows the track of a label that goes its way. It moves aside by as much as it takes to pass the other tokens on its link. */
 function toSmallToken(layout: ClusterLayout, visible: VisibleMessage, others: readonly MessageToken[]): MessageToken {
   const { from, to } = visible.message;
   const diameter = layout.text * (isDot(visible) ? DOT_SIZE : DISC_SIZE);
   const size = { w: diameter, h: diameter };
-  const labels = isDot(visible) ? [] : others.filter(({ label, message }) => label !== null && message.from === from && message.to === to);
-  const track = trackBetween(layout, from, to, labels[0]?.label ?? size);
+  // In a larger ring, a disc that evaded an oncoming label would land on the link of another node.
+  const isOnLink = ({ message }: MessageToken): boolean =>
+    (message.from === from && message.to === to) || (layout.nodes.size <= 3 && message.from === to && message.to === from);
+  const labels = isDot(visible) ? [] : others.filter((other) => other.label !== null && isOnLink(other));
+  const track = trackBetween(layout, from, to, labels.find(({ message }) => message.from === from)?.label ?? size);
   const box = boxOnTrack(layout, track, size, visible.progress);
   const aside = outwardDirection(layout, track);
   let [pastDiscs, pastLabel] = [0, 0];
@@ -249,7 +261,7 @@ export function placeTokens(scene: BoardScene, layout: ClusterLayout, isCrowded:
     small.push(token);
     taken.push(token.box);
   }
-  return [...small, ...labeled];
+  return [...small.filter(isDot), ...small.filter((token) => !isDot(token)), ...labeled];
 }
 
 /** Returns where a resting token is, or where a message that was sent at the step started. Returns null for any other token. */

@@ -54,7 +54,7 @@ describe('picture', () => {
     for (const { id } of BUILT_IN_SCENARIOS) {
       const svg = renderFrameSvg(frameOf(id), { ...OPTIONS, theme: 'dark' });
       const names = new Set(elementsOf(svg));
-      expect([...names].every((n) => ['svg', 'title', 'desc', 'g', 'path', 'text'].includes(n))).toBe(true);
+      expect([...names].every((n) => ['svg', 'title', 'desc', 'g', 'path', 'text', 'tspan'].includes(n))).toBe(true);
       expect(svg).not.toMatch(/var\(|url\(|href|@import|NaN|undefined|Infinity/);
       expect(svg.match(/https?:/g)).toEqual(['http:']);
     }

@@ -24,7 +24,7 @@ import { describePauses, listPauses, seekToPause } from './lecture-pauses.ts';
 export const exportVideo = (job: VideoExportJob, cursor: RunCursor, report: ProgressCallback): Promise<ExportedFile> =>
   job.source === undefined ? exportAtFixedSpeed(job, cursor, report) : exportLecture(job, job.source, cursor, report);
 
-type BoardOptions = Pick<LectureSlideOptions, 'view' | 't' | 'animate'>;
+type BoardOptions = Pick<LectureSlideOptions, 'view' | 't' | 'animate' | 'captionFrame'>;
 
 interface VideoWriter {
   readonly add: (frame: Frame, shown: LectureSlideContent, options: BoardOptions, seconds: number) => Promise<void>;
@@ -138,9 +138,10 @@ async function exportLecture(
       for (let k = 0; k < frames; k++) {
         const elapsed = (motionSeconds[i]! * k) / frames;
         // The previous step's text stays until the board has shown the events.
-        const { sentence, reason = '' } = elapsed < schedule.seconds ? previous!.shown : shown;
+        const captioned = elapsed < schedule.seconds ? previous! : { frame, shown };
+        const { sentence, reason = '' } = captioned.shown;
         const animate = (scene: BoardScene): BoardScene => sceneDuringMotion(schedule, previous?.frame ?? frame, scene, elapsed);
-        await add(frame, { ...shown, sentence, reason }, { view, animate });
+        await add(frame, { ...shown, sentence, reason }, { view, animate, captionFrame: captioned.frame });
       }
       await add(frame, shown, { view }, duration);
       previous = { frame, shown };
