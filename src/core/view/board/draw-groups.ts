@@ -106,8 +106,12 @@ function isInSector(layout: ClusterLayout, node: NodeId, point: Point): boolean 
   return turnAround(layout.center, from, point) >= 0 && turnAround(layout.center, point, to) > 0;
 }
 
-const listCorners = ({ x, y, w, h }: CenteredBox): Point[] =>
-  [-w / 2, w / 2].flatMap((dx) => [-h / 2, h / 2].map((dy) => ({ x: x + dx, y: y + dy })));
+const listCorners = ({ x, y, w, h }: CenteredBox): Point[] => [
+  { x: x - w / 2, y: y - h / 2 },
+  { x: x + w / 2, y: y - h / 2 },
+  { x: x + w / 2, y: y + h / 2 },
+  { x: x - w / 2, y: y + h / 2 },
+];
 
 const lacksQuorum = ({ quorums }: SideViewModel): boolean =>
   quorums !== null && (quorums.election !== 'reached' || quorums.write !== 'reached');
