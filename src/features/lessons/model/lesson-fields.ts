@@ -65,8 +65,14 @@ export function parseLessonField(item: string): ParsedLessonField | null {
 
 /** Parses a list such as `chosen, timers`, or `nothing`. Returns null for any other text, which makes the item ordinary prose. */
 export function parseHideField(text: string): readonly Conclusion[] | null {
-  if (text.trim() === 'nothing') return [];
-  const words = new Set(text.trim().split(/[\s,]+/));
+  const words = new Set(
+    text
+      .toLowerCase()
+      .split(/[\s,;.`]+/)
+      .filter((word) => word !== '' && word !== 'and'),
+  );
+  if (words.size === 0) return null;
+  if (words.size === 1 && words.has('nothing')) return [];
   const listed = CONCLUSIONS.filter((conclusion) => words.has(conclusion));
   return listed.length === words.size ? listed : null;
 }

@@ -19,6 +19,8 @@ it.each([
   ['', '- Look at clients you: your command', CONCLUSIONS.filter((conclusion) => conclusion !== 'outcomes')],
   ['- Hide: nothing', '', []],
   ['- Hide: state', '- Hide: timers, chosen', ['chosen', 'timers']],
+  ['- Hide: Nothing.', '', []],
+  ['', '- hide: `Timers` and chosen,', ['chosen', 'timers']],
   ['', '- Hide: the state of n1', CONCLUSIONS],
 ])('with the header “%s” and the step “%s”, a question hides %j', (header, step, hidden) => {
   expect(describeStopQuestion(lessonWith(header, step).stops[0]!).hidden).toEqual(hidden);
@@ -38,4 +40,18 @@ it('shows what the text of a built-in step describes, and hides its answer', () 
   expect(hiddenAt('one-log', 'wrong')).toEqual([]);
   expect(hiddenAt('majority', 'cut')).toEqual(['quorums']);
   expect(LESSONS.flatMap(({ stops }) => stops).filter(({ hide }) => hide === undefined)).toEqual([]);
+});
+
+it('hides nothing that a highlight of a built-in step points at', () => {
+  const patterns = {
+    chosen: /Chosen row/,
+    timers: /timer/,
+    waiting: /^disks.*wait/,
+    outcomes: /^clients/,
+    state: /memory|checkpoint/,
+    quorums: /shaded/,
+  };
+  for (const { title, hide, highlights } of LESSONS.flatMap(({ stops }) => stops))
+    for (const [conclusion, pattern] of Object.entries(patterns))
+      if (highlights.some(({ panel, label }) => pattern.test(`${panel}: ${label}`))) expect(hide, title).not.toContain(conclusion);
 });
