@@ -84,6 +84,12 @@ it.each([
   expect(screen.getByRole('menuitem', { name }).getAttribute('aria-disabled')).toBe('true');
 });
 
+it('describes a node’s actions without terms that the story never introduces', () => {
+  show({}, { kind: 'isolate', node: 1 });
+  clickNode(2);
+  expect(screen.getByRole('menu').textContent).not.toMatch(/pre-vote|standing loss|lease|learner/i);
+});
+
 it('moves a node across a partition from its menu', () => {
   show({ nodes: 5 }, { kind: 'partition', groups: [[1], [2, 3, 4, 5]] });
   clickNode(4);

@@ -7,9 +7,11 @@ import { latestSimFrame } from './frame-source.ts';
 import { showNotice } from './notices.ts';
 import { openAndPlayScenario } from './open-run.ts';
 import { scopeToRun } from './run-scope.ts';
-import { isOnFrozenEngine } from './run-state.ts';
+import { isOnFrozenEngine, useRunState } from './run-state.ts';
 import { afterTransitions } from './transitions.ts';
 import { protocolInfoOf } from '../../core/sim/protocol-catalog.ts';
+import { notifyEngineTooOld } from './engine-limits.ts';
+import { ENGINE_VERSION, findCheckpointEngineError } from '../../core/sim/engines.ts';
 
 export type { ScriptId };
 
@@ -18,6 +20,8 @@ const FAILURE_TITLE = 'That is not possible here';
 export function runScript(script: ScriptId): Promise<void> {
   return afterTransitions(async () => {
     if (refuseBeforeAssignment()) return;
+    const version = useRunState.getState().earlierEngine ?? ENGINE_VERSION;
+    if (script === 'checkpoint' && findCheckpointEngineError(version) !== null) return notifyEngineTooOld();
     if (isOnFrozenEngine()) return runOnFrozenEngine(script);
     const reply = await requestOrShowError(FAILURE_TITLE, () => engine.request('run-script', { script }), 'info');
     if (reply !== null) notifyForked(reply.keptBranch);
@@ -33,14 +37,14 @@ async function runOnFrozenEngine(script: ScriptId): Promise<void> {
   const frame = latestSimFrame();
   if (frame === null) return;
   const refuse = (text: string): void => showNotice({ id: 'script', title: FAILURE_TITLE, text });
-  if (script === 'gap' || script === 'checkpoint') return refuse('This run uses engine 3. Move it to the current engine first.');
+  if (script === 'gap') return notifyEngineTooOld();
   if (script === 'send') {
     lastWriteNumber = Math.max(lastWriteNumber, frame.log.last) + 1;
     return sendCommand(numberedWrite(lastWriteNumber));
   }
   if (frame.leader === null) return refuse('There is no leader at this moment.');
   const { node } = frame.leader;
-  if (script === 'crash-leader') return sendSimInput({ kind: 'crash', node, keeps: 0 });
+  if (script === 'crash-leader') return sendSimInput({ kind: 'crash', node });
   const others = frame.nodes.map(({ id }) => id).filter((id) => id !== node);
   return others.length === 0
     ? refuse('A partition needs at least two nodes.')

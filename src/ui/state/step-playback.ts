@@ -54,7 +54,9 @@ async function moveTo(to: StepTarget): Promise<boolean> {
   // Engine 3 has no steps. Its sequence has the stops, and beyond them the key events.
   if (isOnFrozenEngine()) {
     const before = latestSimFrame()?.event;
-    await (typeof to === 'string' ? stepPlayhead('landmark', to === 'next' ? 1 : -1) : seekToEvent(to.event));
+    // A healthy cluster has no next key event, but the user may want to follow a command.
+    if (to === 'next') await engine.request('step', { unit: 'landmark', direction: 1 }).catch(() => stepPlayhead('message', 1));
+    else await (to === 'previous' ? stepPlayhead('landmark', -1) : seekToEvent(to.event));
     return latestSimFrame()?.event !== before;
   }
   const reply = await requestOrShowError('Could not show that step', () => engine.request('show-step', { to }), 'info');

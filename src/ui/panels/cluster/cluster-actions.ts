@@ -130,7 +130,7 @@ export const getDiskActions = (node: NodeViewModel): readonly MenuAction[] => [
     label: 'Stall fsync by 100 ms',
     icon: Snail,
     disabled: node.status === 'crashed',
-    sentence: 'The current or next fsync takes 100 ms longer.',
+    sentence: node.status === 'crashed' ? `n${node.id} is down.` : 'The current or next fsync takes 100 ms longer.',
     needs: 'disks',
     run: () => sendSimInput({ kind: 'stall', node: node.id, micros: STALL_MICROS }),
   },

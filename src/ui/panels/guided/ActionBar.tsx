@@ -9,7 +9,7 @@ import { Menu, type MenuItem } from '../../kit/Menu.tsx';
 import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
-import { isOnFrozenEngine, useRunState } from '../../state/run-state.ts';
+import { useRunState } from '../../state/run-state.ts';
 import { FsyncControl } from './FsyncControl.tsx';
 import { NodeCountControl } from './NodeCountControl.tsx';
 import './action-bar.css';
@@ -57,16 +57,13 @@ function ClusterActions({ width, extraItems }: { readonly width: BarWidth; reado
 
 function useActions(): readonly BarAction[] {
   const texts = useProtocolTexts();
-  const isFrozen = useRunState(isOnFrozenEngine);
-  const actions: readonly BarAction[] = [
+  return [
     { command: 'sendWrite', label: 'Send' },
     { command: 'failover', label: 'Crash the leader' },
     { command: 'makeGap', label: texts.gapAction },
     { command: 'transferCheckpoint', label: capitalize(texts.checkpoint) },
     { command: 'partition', label: 'Partition' },
   ];
-  // Engine 3 has no scripts, and offers only the actions that are a single input.
-  return isFrozen ? actions.filter(({ command }) => command !== 'makeGap' && command !== 'transferCheckpoint') : actions;
 }
 
 /** A script, or even a crash of the leader, would solve some assignments. The student acts on the nodes and messages instead. */

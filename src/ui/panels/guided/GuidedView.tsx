@@ -7,7 +7,7 @@ import { Menu, type MenuAction, type MenuItem } from '../../kit/Menu.tsx';
 import { pausePlayback } from '../../state/playback.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
 import { findQuestionRoom, useIsHiddenByQuestion } from '../../state/open-question.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { isOnFrozenEngine, useRunState } from '../../state/run-state.ts';
 import { toggleRule, useShownRule } from '../../state/step-playback.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useWhyQuestion } from '../../state/why-question.ts';
@@ -16,6 +16,7 @@ import { Board } from './Board.tsx';
 import { BOARD_VIEW_LABELS } from './board-view-labels.ts';
 import { Explanation } from './Explanation.tsx';
 import './guided.css';
+import { notifyEngineTooOld } from '../../state/engine-limits.ts';
 
 const Pseudocode = lazyComponent(async () => (await import('./Pseudocode.tsx')).Pseudocode);
 
@@ -27,6 +28,7 @@ interface GuidedViewProps {
 
 export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   const hasSteps = useRunState((s) => s.frame?.board !== undefined);
+  const isFrozen = useRunState(isOnFrozenEngine);
   const questionRoom = useRunState(findQuestionRoom);
   const isInLesson = useUiState((c) => c.lesson !== '' && !c.embed);
   const isAsking = useWhyQuestion((s) => s.open?.isAway === false);
@@ -37,8 +39,9 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
   const showsRule = useShownRule((s) => s.isShown) && hasRule && !isAsking && !isReading;
   const ruleAction: MenuAction = {
     label: showsRule ? 'Hide the rule' : 'Show the rule',
-    disabled: !hasRule,
+    disabled: !hasRule && !isFrozen,
     run: () => {
+      if (isFrozen) return notifyEngineTooOld();
       // The next step would replace the rule before it has been read.
       if (!showsRule && useRunState.getState().playing) void pausePlayback();
       toggleRule();
@@ -63,7 +66,7 @@ export function GuidedView({ isPhone, isReading }: GuidedViewProps) {
           {!isPhone && (
             <div className="explanation-actions">
               {!hidesBallots && (
-                <Button aria-expanded={showsRule} disabled={!hasRule} onClick={ruleAction.run}>
+                <Button aria-expanded={showsRule} disabled={ruleAction.disabled} onClick={ruleAction.run}>
                   {ruleAction.label}
                 </Button>
               )}
@@ -81,8 +84,7 @@ function BoardViewMenu() {
   const views = BOARD_VIEWS.map((view): MenuItem => ({
     label: BOARD_VIEW_LABELS[view],
     checked: view === (current ?? 'both'),
-    disabled: current === undefined,
-    run: () => useUiState.setState({ boardView: view, lessonHighlight: null }),
+    run: () => (isOnFrozenEngine() ? notifyEngineTooOld() : useUiState.setState({ boardView: view, lessonHighlight: null })),
   }));
   return (
     <Menu items={[{ command: 'legend', icon: undefined }, 'line', ...views]} align="end">
