@@ -48,9 +48,10 @@ export function isLeaderCutOffFromUser(world: AnyWorld): boolean {
   return leader !== undefined && (world.isCut(USER_CLIENT_ID, leader) || world.isCut(leader, USER_CLIENT_ID));
 }
 
-/** Returns a partition that leaves the leader with as many nodes as the other side can spare. */
+/** Returns a partition that leaves the leader with as many nodes as the other side can spare. They are its neighbors on the board. */
 export function splitOffLeader(world: AnyWorld, leader: NodeId): NodeId[][] {
   const followers = currentMembers(world).filter((id) => id !== leader && world.node(id).status === 'up');
-  const minority = [leader, ...followers.slice(0, Math.max(0, followers.length - workingQuorumSize(world)))].sort((a, b) => a - b);
+  const clockwise = [...followers.filter((id) => id > leader), ...followers.filter((id) => id < leader)];
+  const minority = [leader, ...clockwise.slice(0, Math.max(0, followers.length - workingQuorumSize(world)))].sort((a, b) => a - b);
   return [minority, world.nodes.map(({ id }) => id).filter((id) => !minority.includes(id))];
 }

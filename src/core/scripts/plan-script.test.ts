@@ -117,6 +117,17 @@ describe.each(['multi-paxos', 'raft'])('scripts in %s', (protocol) => {
     for (const script of ['send', 'gap', 'checkpoint'] as const) expect(inputKinds(script, origin)[0], script).toBe('heal');
   });
 
+  it('partition the leader together with its neighbor', () => {
+    const [{ input }] = planOf('partition', cluster(5, '\ntimeout n3\nrun 100ms\n')) as [InputJournalEntry];
+    expect(input).toEqual({
+      kind: 'partition',
+      groups: [
+        [3, 4],
+        [1, 2, 5],
+      ],
+    });
+  });
+
   it('let a write meet the disks that the user has filled', () => {
     const origin = cluster(3, LED);
     for (const node of [2, 3]) origin.world.apply({ kind: 'fill-disk', node }, origin.world.now);

@@ -69,7 +69,13 @@ export class Rehearsal {
     if (validateInput(this.world, input) !== null) return false;
     const entry = { event: this.world.events, at: Math.max(at, this.now), input, role: this.role };
     this.inputs.push(entry);
-    return this.world.apply(input, entry.at).worldNotes.every(({ kind }) => kind !== 'refused');
+    const record = this.world.apply(input, entry.at);
+    this.countCampaign(nodeStateReaderOf(this.world).common(record).notes);
+    return record.worldNotes.every(({ kind }) => kind !== 'refused');
+  }
+
+  private countCampaign(events: readonly NodeEvent[]): void {
+    if (this.role === 'main' && events.some(({ kind }) => kind === 'campaigned')) this.campaigns++;
   }
 
   sendCommand(to: NodeId): boolean {
@@ -84,7 +90,7 @@ export class Rehearsal {
     if (condition([], 0)) return true;
     while (world.events < this.lastEvent && (world.nextAt() ?? Infinity) <= deadline) {
       const { notes, actor } = reader.common(world.step()!);
-      if (this.role === 'main' && notes.some(({ kind }) => kind === 'campaigned')) this.campaigns++;
+      this.countCampaign(notes);
       if (condition(notes, actor)) return true;
     }
     return false;

@@ -12,13 +12,18 @@ import { crashNode, withLeader, type Script, type Stage } from './stages.ts';
 
 const NO_ELECTION_MESSAGE = 'With these settings, the nodes elect no new leader in time.';
 
-/** Fires the first election timer just when it is due anyway, because a chapter needs an input to carry its mark. */
+/**
+ * Fires the first election timer just when it is due anyway, because a chapter needs an input to carry its mark. If a second node would
+ * campaign too, a later attempt fires it a network delay earlier.
+ */
 const startElection: Stage = (rehearsal) => {
-  const { world, inputs } = rehearsal;
+  const { world, inputs, options } = rehearsal;
   if (inputs.length > 0 || world.events > 0) return true;
   const at = world.nextAt();
   const first = world.nodes.find(({ timers }) => [...timers.values()].some(({ dueAt }) => dueAt === at));
-  return first !== undefined && rehearsal.apply({ kind: 'election-timer', node: first.id }, at!);
+  return (
+    first !== undefined && rehearsal.apply({ kind: 'election-timer', node: first.id }, at! - options.attempt * world.config.delayMicros)
+  );
 };
 
 const ELECTION_SCRIPT: Script = {

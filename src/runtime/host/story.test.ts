@@ -162,6 +162,8 @@ describe.each([
     const page = await openStory(id);
     const { title, text } = findBuiltInScenario(id)!;
     await page.request('open-scenario', { title, scenario: text.replace('cluster 3', `cluster ${nodes}`) });
+    await goTo(page, 'summary');
+    expect(page.frame.frame.counters.phase1, 'one candidate’s requests and their replies').toBe(2 * (nodes - 1));
     expect((await readAll(page)).map(({ kind }) => kind)).toEqual(expect.arrayContaining([repairKind, 'checkpoint-installed']));
   });
 });
