@@ -60,8 +60,10 @@ class BoardUser {
     const { nodes } = await this.lab.frame();
     const follower = this.lab.card(nodes.find(({ role, status }) => role === 'follower' && status === 'up')!.id);
     await this.press('Send');
-    const request = (await this.lab.frame()).flights.findLast(({ type }) => type === 'Request')!;
-    for (const path of MESSAGE_ACTIONS) await this.choose(this.lab.page.locator(`[data-flight="${request.id}"]`), path);
+    for (const path of MESSAGE_ACTIONS) {
+      const request = (await this.lab.frame()).flights.findLast(({ type }) => type === 'Request')!;
+      await this.choose(this.lab.page.locator(`[data-flight="${request.id}"]`), path);
+    }
     for (const path of NODE_ACTIONS) await this.choose(follower, path);
   }
 }
@@ -88,6 +90,16 @@ for (const engine of [3, 4, 5]) {
     await expect(lab.notice('New cluster of')).toBeVisible();
   });
 }
+
+test('an early action says that it waits for a leader, and the key that a node’s menu shows acts on that node', async ({ lab, page }) => {
+  await lab.open();
+  await lab.button('Partition').click();
+  await expect(lab.notice('This needs a leader')).toBeVisible();
+  await expect(lab.button('Back to the story')).toHaveAttribute('data-look', 'plain');
+  await lab.card(2).click();
+  await page.getByRole('menu').press('k');
+  await expect(lab.card(2)).toHaveAttribute('data-status', 'crashed');
+});
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });

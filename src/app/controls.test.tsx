@@ -240,9 +240,9 @@ describe('a row of the log', () => {
 
   it('highlights its node and the reverse, and opens its disk', async () => {
     await openScenario(scenario);
-    fireEvent.pointerOver(await diskButton());
+    fireEvent.pointerMove(await diskButton());
     expect(document.querySelector<HTMLElement>('[data-card][data-pointed]')?.dataset['card']).toBe('2');
-    fireEvent.pointerEnter(document.querySelector('[data-card="3"]')!);
+    fireEvent.pointerMove(document.querySelector('[data-card="3"]')!);
     expect(document.querySelector<HTMLElement>('[data-row][data-pointed]')?.dataset['row']).toBe('3');
     fireEvent.click(await diskButton());
     press(await screen.findByRole('dialog', { name: 'Disk of n2' }), 'Escape');

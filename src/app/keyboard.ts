@@ -72,12 +72,19 @@ export function installShortcuts(): () => void {
     const target = event.target instanceof Element ? event.target : document.body;
     const match = matchShortcut(event);
     if (match === null) return;
-    const { key, inTextFields = false } = findShortcut(match.command)!;
+    const { key, group, inTextFields = false } = findShortcut(match.command)!;
+    if (!letterKeys && isCharacterKey(key)) return;
+    // The key that a menu shows beside an action chooses that item, and so acts on the menu's node or message.
+    const menuItem = target.closest('[role=menu]')?.querySelector<HTMLElement>(`[data-command="${match.command}"]`);
+    if (group === 'Actions' && menuItem) {
+      event.preventDefault();
+      return menuItem.click();
+    }
     const isInPopup = target.closest(CONSUMES_ALL_KEYS) !== null;
     const isTaken = isRemoteControlKey(event.key)
       ? !isPresentingToClass()
       : !inTextFields && isKeyHandledByElement(target, event.key, clicked);
-    if (isInPopup || isTaken || (!letterKeys && isCharacterKey(key))) return;
+    if (isInPopup || isTaken) return;
     event.preventDefault();
     // Also cancel the keyup of Space, which would activate the focused button.
     if (event.key === ' ') held.add(' ');

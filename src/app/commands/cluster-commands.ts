@@ -123,7 +123,7 @@ export const CLUSTER_COMMANDS = {
   },
   election: {
     label: 'Start an election on the selected node',
-    tooltip: 'The node tries to become the leader now, even if there is one.',
+    tooltip: 'The node tries to become the leader now.',
     needs: 'elections',
     run: onNode(requestElection),
   },

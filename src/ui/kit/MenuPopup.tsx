@@ -106,6 +106,7 @@ function Items({ items }: { readonly items: readonly MenuItem[] }) {
       <DropdownMenu.Item
         key={i}
         className="kit-item"
+        data-command={keys}
         data-danger={look === 'danger' || undefined}
         data-checked={checked === true || undefined}
         disabled={disabled === true || lock !== undefined}

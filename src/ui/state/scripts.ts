@@ -4,7 +4,7 @@ import type { ScriptId } from '../../core/sim/script-mark.ts';
 import { notifyForked, refuseBeforeAssignment, requestOrShowError, sendCommand, sendSimInput } from './actions.ts';
 import { engine } from './engine-client.ts';
 import { latestSimFrame } from './frame-source.ts';
-import { showNotice } from './notices.ts';
+import { dismissNotice, showNotice } from './notices.ts';
 import { openAndPlayScenario } from './open-run.ts';
 import { scopeToRun } from './run-scope.ts';
 import { isOnFrozenEngine, useRunState } from './run-state.ts';
@@ -23,8 +23,22 @@ export function runScript(script: ScriptId): Promise<void> {
     const version = useRunState.getState().earlierEngine ?? ENGINE_VERSION;
     if (script === 'checkpoint' && findCheckpointEngineError(version) !== null) return notifyEngineTooOld();
     if (isOnFrozenEngine()) return runOnFrozenEngine(script);
+    const hadNoLeader = latestSimFrame()?.nodes.every(({ role }) => role !== 'leader') === true;
     const reply = await requestOrShowError(FAILURE_TITLE, () => engine.request('run-script', { script }), 'info');
-    if (reply !== null) notifyForked(reply.keptBranch);
+    if (reply === null) return;
+    notifyForked(reply.keptBranch);
+    if (hadNoLeader && useRunState.getState().run?.isStory === true) notifyUntilElected();
+  });
+}
+
+/** The captions describe the election first, so a newcomer would think that the button did nothing. */
+function notifyUntilElected(): void {
+  if (latestSimFrame()?.leader !== null) return;
+  showNotice({ id: 'awaits-leader', title: 'This needs a leader', text: 'An election comes first.' });
+  const unsubscribe = useRunState.subscribe(({ frame }) => {
+    if (frame?.leader === null) return;
+    unsubscribe();
+    dismissNotice('awaits-leader');
   });
 }
 

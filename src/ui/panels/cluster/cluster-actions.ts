@@ -115,7 +115,7 @@ function election(node: NodeViewModel): MenuAction {
   const action: MenuAction = {
     label: 'Start an election',
     icon: Vote,
-    sentence: 'The node tries to become the leader now, even if there is one.',
+    sentence: 'The node tries to become the leader now.',
     needs: 'elections',
     run: () => requestElection(node.id),
   };

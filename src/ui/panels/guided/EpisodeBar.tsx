@@ -136,7 +136,8 @@ function EpisodeButton({ episode, isCurrent }: { readonly episode: Episode; read
 }
 
 /** Runs the chapter's script, even out of order. The action bar has the same actions for the keyboard. */
-function UpcomingChapterButton({ chapter: { title, action, script } }: { readonly chapter: StoryChapter }): ReactNode {
+function UpcomingChapterButton({ chapter }: { readonly chapter: StoryChapter }): ReactNode {
+  const { title, action, script } = chapter;
   if (script === 'election') return null;
   return <button type="button" tabIndex={-1} aria-label={`Skip to: ${title}`} title={action} onClick={() => void runScript(script)} />;
 }

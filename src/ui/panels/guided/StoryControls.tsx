@@ -7,6 +7,7 @@ import { lazyComponent } from '../../state/lazy-component.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { continueStory, restartStory } from '../../state/scripts.ts';
 import { useSequenceGuide } from '../../state/sequence-guide.ts';
+import { isRoutineStep } from '../../../core/view/board/step.ts';
 
 const ThingsToTry = lazyComponent(async () => (await import('./ThingsToTry.tsx')).ThingsToTry);
 
@@ -15,13 +16,15 @@ export function StoryControls() {
   const isAssignment = useRunState((state) => assignedBookmark(state.run) !== undefined);
   const hasGuide = useSequenceGuide((state) => state.guide !== null);
   if (frame?.board === undefined || isAssignment || hasGuide) return null;
-  const { story, step, recentStep } = frame.board;
+  const { story, step, recentStep, later } = frame.board;
   if (story !== undefined && frame.config.nodes < MIN_STORY_NODES)
     return <StoryButton label="Back to the story" onClick={() => restartStory(MIN_STORY_NODES)} />;
   if (story?.status === 'playing') return null;
   if (story !== undefined && story.next !== null) {
     const label = story.status === 'detour' ? 'Back to the story' : `Chapter ${story.next + 1}: ${story.chapters[story.next]!.action}`;
-    return <StoryButton label={label} onClick={continueStory} />;
+    // The button would cut short what the user has started, so it stands out only after that.
+    const isBusy = story.status === 'detour' && later.some((ahead) => ahead.kind !== 'summary' && !isRoutineStep(ahead));
+    return <StoryButton label={label} isProminent={!isBusy} onClick={continueStory} />;
   }
   if ((step ?? recentStep)?.kind !== 'summary') return null;
   return (
@@ -31,10 +34,16 @@ export function StoryControls() {
   );
 }
 
-function StoryButton({ label, onClick }: { readonly label: string; readonly onClick: () => Promise<unknown> }) {
+interface StoryButtonProps {
+  readonly label: string;
+  readonly isProminent?: boolean;
+  readonly onClick: () => Promise<unknown>;
+}
+
+function StoryButton({ label, isProminent = true, onClick }: StoryButtonProps) {
   return (
     <div className="story-controls" role="group" aria-label="Story">
-      <Button variant="primary" needs="commands" onClick={() => void onClick()}>
+      <Button variant={isProminent ? 'primary' : 'plain'} needs="commands" onClick={() => void onClick()}>
         {label}
       </Button>
     </div>

@@ -48,6 +48,10 @@ it.each([7, 12, 30])('always shows every chapter and the current step within %i 
   }
 });
 
+it('does not list a skipped election among the chapters to come', () => {
+  expect(withChapters([], [{ ...makeChapter('Election', null, null), script: 'election' }])).toEqual([]);
+});
+
 it('ends with a sliver on each side that has more episodes', () => {
   const episodes = ITEMS.map((item) => ({ title: 'A write', items: [item] }));
   const endsAt = (index: number) => [0, -1].map((end) => fitEpisodes(episodes, ITEMS[index], 30).at(end)!.form);

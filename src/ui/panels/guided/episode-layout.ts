@@ -55,7 +55,8 @@ export function withChapters(nearby: readonly Episode[], chapters: readonly Stor
   for (const chapter of chapters) {
     const { title, first, end } = chapter;
     if (first === null) {
-      upcoming.push({ title, items: [], chapter });
+      // Any other script includes the first election, so that chapter never comes later.
+      if (chapter.script !== 'election') upcoming.push({ title, items: [], chapter });
       continue;
     }
     const isInChapter = (item: SequenceItem): boolean => item.step?.episode === title && item.event >= first.event && item.event <= end!;

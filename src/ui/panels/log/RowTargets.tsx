@@ -1,5 +1,5 @@
 // The invisible controls over a drawn log. A row highlights its node and opens its disk, and the whole area scrolls.
-import { useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import type { PlacedLog } from '../../../core/view/board/draw-log.ts';
 import { countHiddenSlots, rowTop, slotColumn } from '../../../core/view/board/log-layout.ts';
 import { usePointedNode } from '../../state/pointed-node.ts';
@@ -30,6 +30,8 @@ export function RowTargets({ layout, followsEnd, children }: RowTargetsProps) {
   useScrollGestures(ref, window, followsEnd);
   useScrolledSlots(window);
   const pointed = usePointedNode((s) => s.node);
+  // An element that is removed gets no event when the pointer leaves.
+  useEffect(() => () => pointAtRowOf(null), []);
   const [focusedRow, setFocusedRow] = useState(0);
   const page = Math.max(1, slots.length - 1);
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
@@ -55,7 +57,7 @@ export function RowTargets({ layout, followsEnd, children }: RowTargetsProps) {
       ref={ref}
       className="log-targets"
       style={{ left: x, top: y, width, height }}
-      onPointerOver={(event: PointerEvent) => pointAtRowOf(event.target)}
+      onPointerMove={(event: PointerEvent) => pointAtRowOf(event.target)}
       onPointerLeave={() => pointAtRowOf(null)}
       onFocus={({ target }) => target.matches(':focus-visible') && pointAtRowOf(target)}
       onBlur={() => pointAtRowOf(null)}
