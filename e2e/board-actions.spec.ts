@@ -36,11 +36,12 @@ class BoardUser {
     this.activate = activate;
   }
 
-  /** Expects the action to add an input to the run. */
+  /** Expects the action to change the number of inputs or, if a script replaces pending inputs, the steps ahead. */
   async apply(name: string, action: () => Promise<void>): Promise<void> {
-    const { acts } = await this.lab.run();
+    const readPlan = (): Promise<unknown> => this.lab.page.evaluate(() => [window.synod.run()!.acts, window.synod.frame()!.board?.later]);
+    const before = await readPlan();
     await action();
-    await expect.poll(async () => (await this.lab.run()).acts, name).toBeGreaterThan(acts);
+    await expect.poll(readPlan, name).not.toEqual(before);
     await this.lab.waitForFrame();
   }
 

@@ -54,6 +54,8 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, LessonClaimCheck>>
       at.eventTexts.at(-1)!.includes('It adopts z=3 in slot 3, because that vote has the highest reported ballot (1.n1, from n2 and n3).'),
     'So n5 proposes that entry again, and a no-op in slot 2.': (at) =>
       at.eventTexts.at(-1)!.includes('proposes a no-op in slot 2 (ballot 2.n5), because no promise reported a vote there.'),
+    'n4’s promise, which reports y=2, will arrive too late.': ({ world: w }) =>
+      isLeaderWithBallot(w, 5, '2.n5') && listInFlightMessages(w, 'Promise').includes('n4>n5') && nodeVoteText(w, 4, 2) === '1.n1 y=2',
     'z=3 was first proposed in 1.n1.': ({ world: w }) => nodeVoteText(w, 2, 3) === '1.n1 z=3',
   },
   rewritten: {
