@@ -39,10 +39,15 @@ async function touchWithRewind(page: HostTestPage, stream: RandomStream): Promis
 }
 
 async function touch(page: HostTestPage, stream: RandomStream): Promise<void> {
-  const choice = randomBelow(stream, 12);
+  const choice = randomBelow(stream, 13);
   if (choice === 0) await page.request('undo');
   else if (choice === 1) await page.request('show-step', { to: 'previous' });
   else if (choice < 4) await page.request('run-script', { script: pickRandom(stream, SCRIPT_IDS) });
+  else if (choice === 12)
+    await page.request('run-script', {
+      script: pickRandom(stream, ['send', 'crash-leader', 'gap', 'checkpoint'] as const),
+      asChapter: true,
+    });
   else if (choice < 6) await touchWithRewind(page, stream);
   else {
     const input = drawInput(stream, page.frame.frame);

@@ -140,8 +140,9 @@ const requestSchema = v.variant('type', [
   }),
   // Lists the steps from event `from` through event `to`, up to a limit.
   withFields('steps-between', { from: eventNumberSchema, to: eventNumberSchema }),
-  // Plans a script (src/core/scripts) from the displayed state, and records its inputs as one user action.
-  withFields('run-script', { script: v.picklist(SCRIPT_IDS) }),
+  // Plans a script (src/core/scripts) from the displayed state, and records its inputs as one user action. With
+  // `asChapter`, a story skips to that script's chapter.
+  withFields('run-script', { script: v.picklist(SCRIPT_IDS), asChapter: v.optional(v.boolean()) }),
   // Starts the story's next chapter.
   withoutFields('continue-story'),
   // Times the last write. With `preview`, times the write that this fsync latency would change, as `input` with `rewindFrom` does.

@@ -49,8 +49,9 @@ interface ReplyValues {
   'steps-between': readonly StepMarker[];
   /** `moved` is false if there is no such step. */
   'show-step': { readonly moved: boolean };
-  'run-script': ReplyValues['input'];
-  'continue-story': ReplyValues['input'];
+  /** `waitsForLeader` if the script begins with an election. */
+  'run-script': ReplyValues['input'] & { readonly waitsForLeader?: boolean };
+  'continue-story': ReplyValues['run-script'];
   /** Null before the first write, unless a disk speed has changed. */
   'write-time': WriteTimeReport | null;
   'run-until': { readonly reached: boolean; readonly event: EventNumber };

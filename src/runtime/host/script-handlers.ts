@@ -1,39 +1,40 @@
 // Handlers that start a script or the story's next chapter. Neither pauses nor starts playback.
 import { errorResult, type EventNumber, type Micros, type Result } from '../../base/index.ts';
 import { countAppliedInputs, findRunningScript } from '../../core/history/running-script.ts';
-import { findWorkingLeader } from '../../core/scripts/cluster-state.ts';
+import { findElectableNodes, findWorkingLeader } from '../../core/scripts/cluster-state.ts';
 import { planScript, type ScriptPlan } from '../../core/scripts/plan-script.ts';
 import { findSingleAction } from '../../core/scripts/single-action.ts';
 import type { ScriptId } from '../../core/sim/script-mark.ts';
 import { protocolStepsOf } from '../../core/steps/step-context.ts';
-import { CHAPTER_SCRIPTS } from '../../core/steps/story/chapters.ts';
-import { findStoryProgress, listChapterEnds } from '../../core/steps/story/progress.ts';
+import { findStoryProgress, listChapterEnds, listUnfinishedChapters } from '../../core/steps/story/progress.ts';
 import { LAST_STEP_INDEX } from '../../core/view/board/step.ts';
-import { applyInputs, scriptOriginOf, type AppliedAction } from './apply-action.ts';
+import { applyInputs, scriptOriginOf } from './apply-action.ts';
 import { queueMutation, type HandlerContext, type RequestHandlerMap } from './handler-context.ts';
 import { assertRunWritable, type LiveRun } from './live-run.ts';
 import { UserFacingError, unwrapOrReject } from './rejected-error.ts';
 import { MIN_STORY_NODES } from '../../core/view/board/story-frame.ts';
+import { runningLeaders } from '../../core/steps/connectivity.ts';
+import type { EngineReplies } from './protocol.ts';
 
-type ScriptReply = Pick<AppliedAction, 'forked' | 'keptBranch'>;
+type ScriptReply = EngineReplies['run-script'];
 
 export const scriptHandlers = {
-  'run-script': (context, { script }) => queueMutation(context, (run) => runScript(context, run, script)),
+  'run-script': (context, { script, asChapter = false }) => queueMutation(context, (run) => runScript(context, run, script, asChapter)),
   'continue-story': (context) => queueMutation(context, (run) => continueStory(context, run)),
 } satisfies Partial<RequestHandlerMap>;
 
-async function runScript(context: HandlerContext, run: LiveRun, script: ScriptId): Promise<ScriptReply> {
+async function runScript(context: HandlerContext, run: LiveRun, script: ScriptId, asChapter: boolean): Promise<ScriptReply> {
   const { timeline } = run;
   assertRunWritable(run);
   run.assertNotBeforeAssignment(timeline.shown.event);
   const at = context.playhead.at();
-  if (needsSingleAction(run, script)) {
+  const { journal } = timeline.current;
+  const isChapter = run.isStory && (asChapter || listUnfinishedChapters(journal, timeline.shown.event)[0] === script);
+  if (!(isChapter && asChapter) && needsSingleAction(run, script)) {
     const action = applyInputs(run, [unwrapOrReject(findSingleAction(script, scriptOriginOf(run, at)))], { at });
     context.playhead.set(action.at);
     return { forked: action.forked, keptBranch: action.keptBranch };
   }
-  const { journal } = timeline.current;
-  const isChapter = run.isStory && CHAPTER_SCRIPTS[findStoryProgress(journal, timeline.shown).completed] === script;
   const { world } = timeline.momentAt(findScriptStart(run));
   return startPlan(context, run, unwrapOrReject(planScript(script, { world, journal, at }, isChapter)));
 }
@@ -43,9 +44,12 @@ function needsSingleAction(run: LiveRun, script: ScriptId): boolean {
   const { world, event } = run.timeline.shown;
   const isManual = world.config.byHand || protocolStepsOf(world.config).modes(world.config).isBasic;
   if (isManual) return findSingleAction(script, scriptOriginOf(run, world.now)).ok;
+  if (script !== 'send') return false;
+  // A leader in a minority gets the command at once, so that the user sees the write fail there and succeed at the next leader.
+  if (findWorkingLeader(world) === undefined) return runningLeaders(world).length > 0 && findElectableNodes(world).length > 0;
   // One more command does not replace a running script. After the story's election, it is the next chapter.
   const running = findRunningScript(run.timeline.current.journal, event);
-  return script === 'send' && running !== undefined && running.name !== 'election' && findWorkingLeader(world) !== undefined;
+  return running !== undefined && running.name !== 'election';
 }
 
 /** Returns the displayed event, or the tip if the cluster only idles until then. Heartbeats are not worth a branch. */
@@ -63,8 +67,9 @@ async function startPlan(context: HandlerContext, run: LiveRun, plan: ScriptPlan
   const recorded = run.record(plan);
   if (!recorded.ok) timeline.seek(shownEvent);
   const { forked, branch, keptBranch } = unwrapOrReject(recorded);
+  const waitsForLeader = findWorkingLeader(timeline.shown.world) === undefined;
   await showCause(context, run);
-  return { forked: forked ? branch.id : null, keptBranch };
+  return { forked: forked ? branch.id : null, keptBranch, waitsForLeader };
 }
 
 /** Enters the script that starts at the displayed event. A paused run moves on to the script's first step. */
@@ -80,11 +85,10 @@ async function showCause(context: HandlerContext, run: LiveRun): Promise<void> {
 }
 
 function planChapterAt({ timeline }: LiveRun, event: EventNumber, at: Micros): Result<ScriptPlan> {
-  const moment = timeline.momentAt(event);
-  const { world, violation } = moment;
+  const { world, violation } = timeline.momentAt(event);
   if (violation !== null) return errorResult('The story cannot continue after a violation.');
   const { journal } = timeline.current;
-  return planScript(CHAPTER_SCRIPTS[findStoryProgress(journal, moment).completed]!, { world, journal, at }, true);
+  return planScript(listUnfinishedChapters(journal, event)[0]!, { world, journal, at }, true);
 }
 
 /** Starts the next chapter. If the cluster is beyond repair, the story continues on a new branch from the end of an earlier chapter. */

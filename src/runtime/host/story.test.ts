@@ -129,7 +129,9 @@ describe.each([
     const { time, previousMicros } = (await page.request('write-time', { preview: { syncMicros: 100_000, event } }))!;
     await goTo(page, 'summary');
     expect(time!.totalMicros).toBeGreaterThan(previousMicros! + 50_000);
-    expect(textOf(stepOf(page))).toMatch(new RegExp(`took ${formatDuration(previousMicros!)}.*takes ${formatDuration(time!.totalMicros)}`));
+    expect(textOf(stepOf(page))).toMatch(
+      new RegExp(`took ${formatDuration(previousMicros!)}.*would take ${formatDuration(time!.totalMicros)}`),
+    );
   });
 
   it('names the lost command that the client sent again', async () => {
@@ -137,6 +139,29 @@ describe.each([
     await goTo(page, repairKind);
     await goTo(page, 'summary');
     expect(textOf(stepOf(page))).toContain('no reply to y=2');
+  });
+
+  it('skips to a later chapter, and then offers the ones that it has skipped', async () => {
+    const page = await openStory(id);
+    expect(await page.request('run-script', { script: 'checkpoint', asChapter: true })).toMatchObject({ waitsForLeader: true });
+    await goTo(page, 'summary');
+    expect(storyOf(page)).toMatchObject({ current: 4, status: 'waiting', next: 1 });
+    expect(textOf(stepOf(page))).not.toContain('whole story');
+    const episodes = new Set((await pressNextUntil(page)).map(({ episode }) => episode));
+    expect([...episodes]).toEqual(
+      storyOf(page)
+        .chapters.slice(1, 4)
+        .map(({ title }) => title),
+    );
+    expect(storyOf(page).status).toBe('finished');
+  });
+
+  it('sends at once to a leader in a minority, and completes the write at the next leader', async () => {
+    const page = await openStory(id);
+    await goTo(page, 'summary');
+    for (const script of ['partition', 'send'] as const) await page.request('run-script', { script });
+    expect(stepOf(page).headline).toBe('You send x=1 to n1.');
+    expect((await goTo(page, 'answered')).map(({ kind }) => kind).join()).toMatch(/^propose.*elected.*answered$/);
   });
 
   it('goes back to an earlier state if the cluster is beyond repair', async () => {

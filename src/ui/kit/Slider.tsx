@@ -63,7 +63,7 @@ export function Slider(props: SliderProps) {
             onClick={() => onCommit(defaultValue)}
           />
         )}
-        <span className="kit-slider-value mono">{formatValue(shown)}</span>
+        <span className="kit-slider-value">{formatValue(shown)}</span>
       </div>
       <Radix.Root
         className="kit-slider-root"

@@ -12,21 +12,29 @@ import { afterTransitions } from './transitions.ts';
 import { protocolInfoOf } from '../../core/sim/protocol-catalog.ts';
 import { notifyEngineTooOld } from './engine-limits.ts';
 import { ENGINE_VERSION, findCheckpointEngineError } from '../../core/sim/engines.ts';
+import type { EngineReplies } from '../../runtime/host/protocol.ts';
 
 export type { ScriptId };
 
 const FAILURE_TITLE = 'That is not possible here';
 
-export function runScript(script: ScriptId): Promise<void> {
+function announceScript({ keptBranch, waitsForLeader }: EngineReplies['run-script']): void {
+  notifyForked(keptBranch);
+  if (waitsForLeader === true)
+    showNotice({ id: 'script', title: 'Your action follows when a leader is ready', text: 'It needs a leader that reaches a quorum.' });
+  else dismissNotice('script');
+}
+
+export function runScript(script: ScriptId, asChapter = false): Promise<void> {
   return afterTransitions(async () => {
     if (refuseBeforeAssignment()) return;
     const version = useRunState.getState().earlierEngine ?? ENGINE_VERSION;
     if (script === 'checkpoint' && findCheckpointEngineError(version) !== null) return notifyEngineTooOld();
     if (isOnFrozenEngine()) return runOnFrozenEngine(script);
     const hadNoLeader = latestSimFrame()?.nodes.every(({ role }) => role !== 'leader') === true;
-    const reply = await requestOrShowError(FAILURE_TITLE, () => engine.request('run-script', { script }), 'info');
+    const reply = await requestOrShowError(FAILURE_TITLE, () => engine.request('run-script', { script, asChapter }), 'info');
     if (reply === null) return;
-    notifyForked(reply.keptBranch);
+    announceScript(reply);
     if (hadNoLeader && useRunState.getState().run?.isStory === true) notifyUntilElected();
   });
 }
@@ -68,7 +76,7 @@ async function runOnFrozenEngine(script: ScriptId): Promise<void> {
 export function continueStory(): Promise<void> {
   return afterTransitions(async () => {
     const reply = await requestOrShowError('The story cannot continue here', () => engine.request('continue-story'), 'info');
-    if (reply !== null) notifyForked(reply.keptBranch);
+    if (reply !== null) announceScript(reply);
   });
 }
 

@@ -9,6 +9,8 @@ import type { WriteComparison } from './slow-write.ts';
 export interface CaptionContext extends Pick<ScriptMark, 'node' | 'slot'> {
   readonly terms: Terms;
   readonly claims: readonly Claim[];
+  /** Set for the closing step of the last unfinished chapter. */
+  readonly endsStory?: boolean;
   /** The first command that the script has sent after its setup. */
   readonly command?: Operation | undefined;
   /** Times that command with slow disks. It is absent if another input has followed the command. */

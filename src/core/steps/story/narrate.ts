@@ -8,9 +8,10 @@ import type { Step } from '../../view/board/step.ts';
 import { protocolStepsOf } from '../step-context.ts';
 import type { Caption, CaptionContext } from './caption.ts';
 import { CHAPTER_SCRIPTS, isIntroTitle, isSettingInput, nameChapters } from './chapters.ts';
-import { SETUP_RESTART } from './shared-captions.ts';
+import { SETUP_CAPTIONS } from './shared-captions.ts';
 import type { StepSource } from '../step-index.ts';
 import { compareWithSlowDisks, type WriteComparison } from './slow-write.ts';
+import { listUnfinishedChapters } from './progress.ts';
 
 export type Narration = 'chapters' | 'intro';
 
@@ -38,7 +39,7 @@ const MINOR_KINDS: ReadonlySet<ClaimKind> = new Set(['chosen-unknown', 'applied'
 
 const INTRO_INPUTS: readonly SimulationInput['kind'][] = ['campaign', 'command', 'command', 'crash'];
 
-type CommandContext = Pick<CaptionContext, 'command' | 'compareWrite'>;
+type ScriptContext = Pick<CaptionContext, 'command' | 'compareWrite' | 'endsStory'>;
 
 class Narrator {
   private readonly source: StepSource;
@@ -83,14 +84,18 @@ class Narrator {
     if (touches.at(-1)?.event === step.event - 1 && step.kind !== 'summary') return step;
     const isSetup = step.event <= mark.stageEnds[0]! && step.kind !== 'start' && step.kind !== 'summary';
     const captions = mark.name === 'partition' ? [] : (protocolStepsOf(this.config).captions?.[mark.name] ?? []);
-    const captioned = this.addCaption(step, isSetup ? [SETUP_RESTART] : captions, mark, this.describeCommand(inputs, mark));
+    const endsStory = step.kind === 'summary' && listUnfinishedChapters(journal, step.event).length === 0;
+    const captioned = this.addCaption(step, isSetup ? SETUP_CAPTIONS : captions, mark, {
+      ...this.describeCommand(inputs, mark),
+      endsStory,
+    });
     const isDisturbed = touches.some(({ input }) => !isSettingInput(input));
     // A command that is in the log twice would look as if it had run twice.
     const explainsDuplicate = step.claims.some(({ kind }) => kind === 'proposed-again' || kind === 'duplicate-skipped');
     return captioned ?? (ESSENTIAL_KINDS.has(step.kind) || explainsDuplicate || (isDisturbed && !MINOR_KINDS.has(step.kind)) ? step : null);
   }
 
-  private describeCommand(inputs: readonly InputJournalEntry[], { stageEnds }: ScriptMark): CommandContext {
+  private describeCommand(inputs: readonly InputJournalEntry[], { stageEnds }: ScriptMark): ScriptContext {
     const entry = inputs.find(({ event, script }) => event >= stageEnds[0]! && script?.role === 'main');
     if (entry?.input.kind !== 'command') return {};
     const compareWrite = (): WriteComparison | null => {
@@ -106,11 +111,11 @@ class Narrator {
     step: Step,
     captions: readonly Caption[],
     { node, slot, stageEnds }: Pick<ScriptMark, 'node' | 'slot' | 'stageEnds'>,
-    command: CommandContext = {},
+    scriptContext: ScriptContext = {},
   ): Step | null {
     const used = this.usedCaptions.get(stageEnds[0]!) ?? new Set();
     this.usedCaptions.set(stageEnds[0]!, used);
-    const context = { ...command, node, slot, claims: step.claims, terms: termsOf(this.config) };
+    const context = { ...scriptContext, node, slot, claims: step.claims, terms: termsOf(this.config) };
     for (const caption of captions) {
       const written = used.has(caption) ? null : caption(context);
       if (written === null) continue;

@@ -2,7 +2,7 @@
 import type { EventNumber } from '../../../base/index.ts';
 import type { Moment } from '../../history/moment.ts';
 import { hasChapters, hasScriptBegun } from '../../history/running-script.ts';
-import { scriptEndOf, scriptGoalOf, type ScriptMark } from '../../sim/script-mark.ts';
+import { scriptEndOf, scriptGoalOf, type ScriptMark, type ScriptName } from '../../sim/script-mark.ts';
 import type { InputJournalEntry } from '../../sim/types.ts';
 import type { StoryFrame } from '../../view/board/story-frame.ts';
 import { CHAPTER_SCRIPTS } from './chapters.ts';
@@ -32,22 +32,27 @@ export function listScriptSpans(journal: readonly InputJournalEntry[]): ScriptSp
 export const listChapterEnds = (journal: readonly InputJournalEntry[]): EventNumber[] =>
   listScriptSpans(journal).flatMap(({ mark, end }) => (mark.isChapter && end === scriptEndOf(mark) ? [end] : []));
 
-export interface StoryProgress extends Omit<StoryFrame, 'chapters'> {
-  /** The number of chapters that have made their point. The election always counts, because every chapter elects a leader if needed. */
-  readonly completed: number;
+const hasReachedGoal = ({ mark, end }: ScriptSpan, event: EventNumber): boolean => Math.min(event, end) >= scriptGoalOf(mark);
+
+/** Returns the chapters that have not made their point. The election is never among them, because every chapter elects a leader if needed. */
+export function listUnfinishedChapters(journal: readonly InputJournalEntry[], event: EventNumber): ScriptName[] {
+  const finished = listScriptSpans(journal).filter((span) => span.mark.isChapter && hasReachedGoal(span, event));
+  return CHAPTER_SCRIPTS.filter((name) => name !== 'election' && !finished.some(({ mark }) => mark.name === name));
 }
 
-export function findStoryProgress(journal: readonly InputJournalEntry[], { event, violation }: Moment): StoryProgress {
+const chapterIndexOf = (name: ScriptName | undefined): number | null => (name === undefined ? null : CHAPTER_SCRIPTS.indexOf(name));
+
+export function findStoryProgress(journal: readonly InputJournalEntry[], { event, violation }: Moment): Omit<StoryFrame, 'chapters'> {
   const begun = listScriptSpans(journal).filter(({ mark }) => hasScriptBegun(mark, event));
   const chapter = begun.findLast(({ mark }) => mark.isChapter);
-  if (chapter === undefined) return { current: 0, completed: 1, status: 'detour', next: 1 };
+  const unfinished = listUnfinishedChapters(journal, event);
+  const next = chapterIndexOf(unfinished[0]);
+  if (chapter === undefined) return { current: 0, status: 'detour', next };
   const current = CHAPTER_SCRIPTS.indexOf(chapter.mark.name);
-  const hasReachedGoal = Math.min(event, chapter.end) >= scriptGoalOf(chapter.mark);
-  const completed = hasReachedGoal ? current + 1 : Math.max(1, current);
   if (event < chapter.end && violation === null)
-    return { current, completed, status: 'playing', next: current + 1 < CHAPTER_SCRIPTS.length ? current + 1 : null };
-  if (completed === CHAPTER_SCRIPTS.length) return { current, completed, status: 'finished', next: null };
+    return { current, status: 'playing', next: chapterIndexOf(unfinished.find((name) => name !== chapter.mark.name)) };
+  if (next === null) return { current, status: 'finished', next };
   const hasOtherScript = begun.some(({ mark }) => mark.start > chapter.mark.start && mark.name !== 'send');
-  const isDetour = !hasReachedGoal || hasOtherScript || violation !== null;
-  return { current, completed, status: isDetour ? 'detour' : 'waiting', next: completed };
+  const isDetour = !hasReachedGoal(chapter, event) || hasOtherScript || violation !== null;
+  return { current, status: isDetour ? 'detour' : 'waiting', next };
 }

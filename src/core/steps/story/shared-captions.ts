@@ -30,8 +30,8 @@ export const ANSWER = caption('answered', ({ message, operation }) =>
 function describeSlowDisks(comparison: WriteComparison | null): string {
   if (comparison === null) return 'If all disks get slower, your reply comes later. A slow minority does not hold it up.';
   const { actual, slow } = comparison;
-  const change = `an fsync of ${formatDuration(slow.syncMicros)} instead of ${formatDuration(actual.syncMicros)}`;
-  return `Your write took ${formatDuration(actual.totalMicros)}. Replayed with ${change}, it takes ${formatDuration(slow.totalMicros)}.`;
+  const change = `every fsync took about ${formatDuration(slow.syncMicros)} instead of ${formatDuration(actual.syncMicros)}`;
+  return `Your write took ${formatDuration(actual.totalMicros)}. If ${change}, it would take ${formatDuration(slow.totalMicros)}.`;
 }
 
 export const WRITE_END = caption('summary', (_claim, { compareWrite }) => ({
@@ -60,14 +60,20 @@ export const FAILOVER_END = caption('summary', ({ leader }, { terms }) =>
       },
 );
 
-export const SETUP_RESTART = caption('restart', ({ node, isDamaged }) =>
+const SETUP_RESTART = caption('restart', ({ node, isDamaged }) =>
   isDamaged
     ? null
     : {
         headline: `First, n${node} restarts.`,
-        text: 'It recovers from its disk. Without it, too few nodes would be running for the next steps.',
+        text: `It recovers from its disk. The next steps need n${node} to be running.`,
       },
 );
+
+const SETUP_HEAL = caption('input', ({ input }) =>
+  input.kind === 'heal' ? { headline: 'First, all links are healed.', text: 'The next steps need nodes that can reach each other.' } : null,
+);
+
+export const SETUP_CAPTIONS: readonly Caption[] = [SETUP_HEAL, SETUP_RESTART];
 
 export const DOOMED_PROPOSAL = caption('propose', ({ entries, isRecovery }, { slot }) =>
   !isRecovery && entries.some((entry) => entry.slot === slot) ? 'You have sent a new command. Watch its messages.' : null,
@@ -98,15 +104,19 @@ export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
   ),
   caption('restart', ({ node }, context) =>
     hasClaim(context, 'behind')
-      ? { headline: `n${node} restarts, and is behind.`, text: 'Its disk lacks the end of the leader’s log.' }
+      ? { headline: `n${node} restarts, and is behind.`, text: 'Its disk lacks entries that the leader has applied.' }
       : null,
   ),
   caption('checkpoint-sent', ({ node, to }) => `n${to} needs entries that n${node} has deleted, so it gets their result instead.`),
   caption('checkpoint-installed', () => 'It copies the variables, so it needs neither its old entries nor the commands that it missed.'),
-  caption('summary', (_claim, { terms }) => ({
-    headline: 'That is the whole story. Now the cluster is yours.',
-    text: `Nodes crashed and messages were lost, but no ${terms.choose.participle} command ever changed. Click a node or a message to interfere.`,
-  })),
+  caption('summary', (_claim, { terms, endsStory }) =>
+    endsStory === true
+      ? {
+          headline: 'That is the whole story. Now the cluster is yours.',
+          text: `Nodes crashed and messages were lost, but no ${terms.choose.participle} command ever changed. Click a node or a message to interfere.`,
+        }
+      : null,
+  ),
 ];
 
 export const INTRO_RETRY_CAPTIONS: readonly Caption[] = [

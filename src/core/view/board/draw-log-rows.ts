@@ -112,7 +112,12 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
   const endsEarlier = (disk.firstSlot ?? Infinity) < slots[0]! && entries.length === 0 && cells[0]!.state === 'empty';
   const endLabel = { wordings: ['‹ ends earlier', '‹'], color: scene.colors.ink2 };
   const index = disk.checkpoint?.index ?? 0;
-  const titles = [`${terms.checkpoint.singular} ${index}`, `up to ${index}`, `≤${index}`];
+  const titles = [
+    `${terms.checkpoint.singular} up to ${terms.slot.singular} ${index}`,
+    `${terms.checkpoint.singular} ≤${index}`,
+    `up to ${index}`,
+    `≤${index}`,
+  ];
   const memory = { left: columns.memory.left + cellGap, width: columns.memory.width };
   return [
     ...drawNodeName(scene, layout, node),

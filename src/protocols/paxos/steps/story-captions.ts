@@ -59,7 +59,7 @@ const FAILOVER: readonly Caption[] = [
   caption(
     'election-request',
     (_claim, { terms }) =>
-      `It skips the ${terms.slot.plural} that it knows to be chosen. Each Promise will report that node’s ${terms.vote.plural} in the others.`,
+      `It skips the ${terms.slot.plural} that it knows to be chosen. For later ones, a Promise lists its node’s ${terms.vote.plural}, the commands stored there.`,
   ),
   caption('elected', ({ leader }) => ({
     headline: `n${leader} has promises from a majority, and becomes the leader.`,
@@ -75,7 +75,10 @@ const GAP: readonly Caption[] = [
       ? `You have sent another command. A leader works on several slots at once, so it does not wait for slot ${slot}.`
       : null,
   ),
-  caption('gap', ({ open }) => `Nodes apply the log in order, so slot ${open} is a gap that blocks all later slots.`),
+  caption(
+    'gap',
+    ({ open }) => `The earlier loss has left slot ${open} open. Nodes apply the log in order, so it is a gap that blocks all later slots.`,
+  ),
   caption('crash', (claim, { node, slot }) =>
     claim.node === node ? `It would have sent slot ${slot} again. Now the next leader must close the gap.` : null,
   ),

@@ -135,11 +135,13 @@ function EpisodeButton({ episode, isCurrent }: { readonly episode: Episode; read
   return <button type="button" aria-label={episode.title} aria-current={isCurrent ? 'step' : undefined} onClick={go} />;
 }
 
-/** Runs the chapter's script, even out of order. The action bar has the same actions for the keyboard. */
+/** Starts the chapter, even out of order. The action bar has the same actions for the keyboard. */
 function UpcomingChapterButton({ chapter }: { readonly chapter: StoryChapter }): ReactNode {
   const { title, action, script } = chapter;
   if (script === 'election') return null;
-  return <button type="button" tabIndex={-1} aria-label={`Skip to: ${title}`} title={action} onClick={() => void runScript(script)} />;
+  return (
+    <button type="button" tabIndex={-1} aria-label={`Skip to: ${title}`} title={action} onClick={() => void runScript(script, true)} />
+  );
 }
 
 /** Returns the step under the pointer, or a time between two steps. */
