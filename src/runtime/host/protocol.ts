@@ -49,9 +49,8 @@ interface ReplyValues {
   'steps-between': readonly StepMarker[];
   /** `moved` is false if there is no such step. */
   'show-step': { readonly moved: boolean };
-  /** `waitsForLeader` if the script begins with an election. */
-  'run-script': ReplyValues['input'] & { readonly waitsForLeader?: boolean };
-  'continue-story': ReplyValues['run-script'];
+  'run-script': ReplyValues['input'];
+  'continue-story': ReplyValues['input'];
   /** Null before the first write, unless a disk speed has changed. */
   'write-time': WriteTimeReport | null;
   'run-until': { readonly reached: boolean; readonly event: EventNumber };

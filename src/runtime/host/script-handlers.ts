@@ -67,9 +67,8 @@ async function startPlan(context: HandlerContext, run: LiveRun, plan: ScriptPlan
   const recorded = run.record(plan);
   if (!recorded.ok) timeline.seek(shownEvent);
   const { forked, branch, keptBranch } = unwrapOrReject(recorded);
-  const waitsForLeader = findWorkingLeader(timeline.shown.world) === undefined;
   await showCause(context, run);
-  return { forked: forked ? branch.id : null, keptBranch, waitsForLeader };
+  return { forked: forked ? branch.id : null, keptBranch };
 }
 
 /** Enters the script that starts at the displayed event. A paused run moves on to the script's first step. */

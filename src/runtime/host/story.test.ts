@@ -143,7 +143,7 @@ describe.each([
 
   it('skips to a later chapter, and then offers the ones that it has skipped', async () => {
     const page = await openStory(id);
-    expect(await page.request('run-script', { script: 'checkpoint', asChapter: true })).toMatchObject({ waitsForLeader: true });
+    await page.request('run-script', { script: 'checkpoint', asChapter: true });
     await goTo(page, 'summary');
     expect(storyOf(page)).toMatchObject({ current: 4, status: 'waiting', next: 1 });
     expect(textOf(stepOf(page))).not.toContain('whole story');

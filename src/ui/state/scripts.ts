@@ -12,18 +12,10 @@ import { afterTransitions } from './transitions.ts';
 import { protocolInfoOf } from '../../core/sim/protocol-catalog.ts';
 import { notifyEngineTooOld } from './engine-limits.ts';
 import { ENGINE_VERSION, findCheckpointEngineError } from '../../core/sim/engines.ts';
-import type { EngineReplies } from '../../runtime/host/protocol.ts';
 
 export type { ScriptId };
 
 const FAILURE_TITLE = 'That is not possible here';
-
-function announceScript({ keptBranch, waitsForLeader }: EngineReplies['run-script']): void {
-  notifyForked(keptBranch);
-  if (waitsForLeader === true)
-    showNotice({ id: 'script', title: 'Your action follows when a leader is ready', text: 'It needs a leader that reaches a quorum.' });
-  else dismissNotice('script');
-}
 
 export function runScript(script: ScriptId, asChapter = false): Promise<void> {
   return afterTransitions(async () => {
@@ -34,7 +26,7 @@ export function runScript(script: ScriptId, asChapter = false): Promise<void> {
     const hadNoLeader = latestSimFrame()?.nodes.every(({ role }) => role !== 'leader') === true;
     const reply = await requestOrShowError(FAILURE_TITLE, () => engine.request('run-script', { script, asChapter }), 'info');
     if (reply === null) return;
-    announceScript(reply);
+    notifyForked(reply.keptBranch);
     if (hadNoLeader && useRunState.getState().run?.isStory === true) notifyUntilElected();
   });
 }
@@ -76,7 +68,7 @@ async function runOnFrozenEngine(script: ScriptId): Promise<void> {
 export function continueStory(): Promise<void> {
   return afterTransitions(async () => {
     const reply = await requestOrShowError('The story cannot continue here', () => engine.request('continue-story'), 'info');
-    if (reply !== null) announceScript(reply);
+    if (reply !== null) notifyForked(reply.keptBranch);
   });
 }
 

@@ -6,7 +6,7 @@ import { TranslatableText } from '../../kit/TranslatableText.tsx';
 import { useInstructionPanel } from '../../state/feature-registry.ts';
 import { lazyComponent } from '../../state/lazy-component.ts';
 import { HIDDEN_EXPLANATION, useCurrentBookmark, useIsHiddenByQuestion } from '../../state/open-question.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useFrozenEngine, useRunState } from '../../state/run-state.ts';
 import { useSequenceGuide } from '../../state/sequence-guide.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { returnToQuestion, useWhyQuestion } from '../../state/why-question.ts';
@@ -62,9 +62,11 @@ function StepCaption() {
   const playing = useRunState((s) => s.playing);
   const isHidden = useIsHiddenByQuestion('explanation');
   const hidesBallots = useUiState((c) => c.hidesBallots);
+  const hasFixedSpeed = useRunState((s) => s.tempo === null);
+  const suggestsAutoSpeed = useFrozenEngine() === null && hasFixedSpeed;
   const caption = useSequenceGuide(({ guide }) => guide?.caption);
   if (frame === null || isHidden) return <p className="explanation-text">{isHidden ? HIDDEN_EXPLANATION : ''}</p>;
-  const { headline, sentences, colors, lastEvent } = explainFrame(frame, playing, { caption, hidesBallots });
+  const { headline, sentences, colors, lastEvent } = explainFrame(frame, playing, { caption, hidesBallots, suggestsAutoSpeed });
   return (
     <FittedText className="explanation-text">
       {headline !== '' && (

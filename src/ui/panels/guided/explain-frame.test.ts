@@ -57,3 +57,10 @@ it.each(['failover', 'raft-figure-7'])('names no ballot or term for beginners in
   expect(headlines(false)).toMatch(/(ballot|term) \d/);
   expect(headlines(true)).not.toMatch(/(ballot|term) \d/);
 });
+
+it('names the leader once during fast playback, and says how to get the steps back', () => {
+  const frame = frameAt('fill');
+  const fast = { ...frame, board: { ...frame.board!, step: null, recentStep: null } };
+  const { headline, sentences } = explainFrame(fast, true, { suggestsAutoSpeed: true });
+  expect([headline.match(/n1 leads/g), sentences]).toEqual([['n1 leads'], [expect.stringContaining('auto')]]);
+});

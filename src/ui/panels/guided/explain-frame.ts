@@ -12,6 +12,8 @@ interface ExplanationOptions {
   readonly caption?: string | undefined;
   /** Keeps only the headline, without the numbers of ballots and terms. */
   readonly hidesBallots?: boolean;
+  /** Says how to get the steps back, if playback is too fast for them. */
+  readonly suggestsAutoSpeed?: boolean;
 }
 
 export interface FrameExplanation extends Pick<Step, 'headline' | 'sentences'> {
@@ -27,11 +29,20 @@ export function captionKeyOf(frame: Frame | null): string {
 }
 
 /** Returns the caption: the text of the most recent step, or without steps the leadership and the last event. */
-export function explainFrame(frame: Frame, playing: boolean, { caption, hidesBallots = false }: ExplanationOptions = {}): FrameExplanation {
+export function explainFrame(
+  frame: Frame,
+  playing: boolean,
+  { caption, hidesBallots = false, suggestsAutoSpeed = false }: ExplanationOptions = {},
+): FrameExplanation {
   const step = frame.board?.recentStep ?? null;
   const isAtStep = (frame.board?.step ?? null) !== null;
   if (!isAtStep && caption !== undefined && (!playing || hidesBallots)) return { headline: '', sentences: [caption] };
   if (step === null) {
+    if (playing)
+      return {
+        headline: formatSimulationStatus(frame, true),
+        sentences: suggestsAutoSpeed ? ['Set the speed to auto to read each step.'] : [],
+      };
     const leadership = describeLeadership(frame);
     return { headline: leadership.endsWith('.') ? leadership : `${leadership}.`, sentences: [formatSimulationStatus(frame, playing)] };
   }
