@@ -113,7 +113,7 @@ describe('the marks of the log', () => {
     const writes = ['a=1', 'b=2', 'c=3', 'd=4'].map((write) => `command ${write} to n1\nrun 100ms`).join('\n');
     const scenario = `cluster 3 clients=0 checkpoint=4 ${setting}\ntimeout n1\nrun until leader\ncrash n3\n${writes}\nrestart n3`;
     const scene = sceneOfKind(scenario, 'checkpoint-installed');
-    expect(drawnTexts(scene).filter((text) => new RegExp(`^${title} (up to \\w+ |≤)4$`).test(text))).toHaveLength(3);
+    expect(drawnTexts(scene).filter((text) => new RegExp(`^${title} (up to \\w+ )?4$`).test(text))).toHaveLength(3);
     const onCluster = textsOf(drawBoard(scene, 'cluster', LAPTOP).shapes);
     expect(drawnTexts(scene)).toContain(/: (.*)\./.exec(sentence)![1]);
     expect(onCluster.slice(-2)).toEqual([expect.stringMatching(/ 1–4$/), /: (.*)\./.exec(sentence)![1]]);

@@ -114,7 +114,7 @@ export function drawNodeRow(scene: BoardScene, layout: LogLayout, row: number): 
   const index = disk.checkpoint?.index ?? 0;
   const titles = [
     `${terms.checkpoint.singular} up to ${terms.slot.singular} ${index}`,
-    `${terms.checkpoint.singular} ≤${index}`,
+    `${terms.checkpoint.singular} ${index}`,
     `up to ${index}`,
     `≤${index}`,
   ];
