@@ -112,11 +112,7 @@ function MovingPicture({ published, sceneAt, draw, motion, canAsk }: MovingPictu
   return (
     <>
       <svg className="board-picture notranslate" data-moving={motion !== null || undefined} aria-hidden>
-        {motion === null ? (
-          <SvgShapes shapes={drawing.shapes} />
-        ) : (
-          <MotionShapes key={motion.startedAt} motion={motion} destination={scene} draw={draw} />
-        )}
+        <MotionShapes motion={motion} destination={scene} restingShapes={drawing.shapes} draw={draw} />
       </svg>
       {drawing.cluster && <BoardTargets frame={frame} cluster={drawing.cluster} canAsk={canAsk} />}
       <Suspense>{drawing.log && <LogTargets layout={drawing.log} canAsk={canAsk} />}</Suspense>
@@ -137,23 +133,31 @@ export function highlightOf({ lessonHighlight, selection }: Pick<UiState, 'lesso
 }
 
 interface MotionShapesProps {
-  readonly motion: PlayingMotion;
+  readonly motion: PlayingMotion | null;
   readonly destination: BoardScene;
+  readonly restingShapes: BoardDrawing['shapes'];
   readonly draw: (scene: BoardScene) => BoardDrawing;
 }
 
-/** Redraws only the picture on each animation frame. The board's buttons and description are already those of the destination. */
-function MotionShapes({ motion, destination, draw }: MotionShapesProps) {
-  const [elapsed, setElapsed] = useState(0);
+/**
+ * Redraws only the picture on each animation frame. The board's buttons and description are already those of the destination. It stays
+ * mounted between motions, because creating the picture's elements again would delay every step.
+ */
+function MotionShapes({ motion, destination, restingShapes, draw }: MotionShapesProps) {
+  const [tickAt, setTickAt] = useState(0);
   useEffect(() => {
+    if (motion === null) return undefined;
     let request = requestAnimationFrame(function tick() {
-      const seconds = (performance.now() - motion.startedAt) / 1000;
-      setElapsed(seconds);
+      const now = performance.now();
+      setTickAt(now);
+      const seconds = (now - motion.startedAt) / 1000;
       if (seconds < motion.seconds + ENTRY_SECONDS) request = requestAnimationFrame(tick);
       else if (useStepMotion.getState().motion === motion) finishMotion();
     });
     return () => cancelAnimationFrame(request);
   }, [motion]);
+  if (motion === null) return <SvgShapes shapes={restingShapes} />;
+  const elapsed = Math.max(0, tickAt - motion.startedAt) / 1000;
   return <SvgShapes shapes={draw(sceneDuringMotion(motion, motion.origin, destination, elapsed)).shapes} />;
 }
 
