@@ -68,6 +68,8 @@ export class StepDetector {
   readonly steps: Step[] = [];
   /** The run's last step, unless another step follows. */
   summary: Step | null = null;
+  /** Whether the run has had a summary at any time, which a later input would have prevented. */
+  hasEverSettled = false;
   private readonly moment: Moment;
   private readonly chapterEnds: readonly EventNumber[];
   /** The run cannot settle before its last input or the end of its last chapter. */
@@ -251,6 +253,7 @@ export class StepDetector {
   }
 
   private settle(c: StepContext): void {
+    this.hasEverSettled = true;
     const previous = this.steps.at(-1);
     const index = previous?.event === c.world.events ? previous.index + 1 : 0;
     this.summary = this.makeStep(summarizeRun(c, this.moment.violation), this.position(), index);

@@ -27,6 +27,8 @@ interface Block {
   readonly isLast: boolean;
   /** True if the run has settled by the end of the block. Its last step, here or in an earlier block, is then the summary. */
   readonly isSettled: boolean;
+  /** True if a new input after the block cannot change its steps. */
+  readonly isFinal: boolean;
 }
 
 /** Block `n` has the steps after more than `n × BLOCK_EVENTS` events. Block 0 also has the start. */
@@ -41,6 +43,12 @@ export class StepIndex {
   constructor(source: StepSource, narration?: Narration) {
     this.source = source;
     this.narration = narration;
+  }
+
+  /** Reuses what `previous` has detected before `event`. The journals must agree up to there, and this one must have a later input. */
+  reuseBlocks(previous: StepIndex, event: EventNumber): void {
+    if (this.narration !== previous.narration) return;
+    for (const [n, block] of previous.blocks) if (block.isFinal && (n + 1) * BLOCK_EVENTS <= event) this.blocks.set(n, block);
   }
 
   /** Returns the first `count` steps after the position. Once a step is found, the search ends about `maxEvents` events away. */
@@ -114,7 +122,8 @@ function detectBlock(source: StepSource, n: number, narration: Narration | undef
   const [first, last] = [n * BLOCK_EVENTS, (n + 1) * BLOCK_EVENTS];
   const start = Math.max(0, first - WARM_UP_EVENTS);
   const moment = source.momentAt(start);
-  while (moment.event < start) if (!tryToAdvance(moment, source.journal)) return { steps: [], isLast: true, isSettled: false };
+  while (moment.event < start)
+    if (!tryToAdvance(moment, source.journal)) return { steps: [], isLast: true, isSettled: false, isFinal: false };
   const detector = new StepDetector(moment, source.journal);
   const advanceWhile = (continues: () => boolean): void => {
     while (continues() && tryToAdvance(moment, source.journal)) detector.observe(moment.record!);
@@ -126,10 +135,12 @@ function detectBlock(source: StepSource, n: number, narration: Narration | undef
   const { summary } = detector;
   if (summary !== null) advanceWhile(() => detector.summary === summary && moment.event < summary.event + WARM_UP_EVENTS);
   const isSettled = summary !== null && detector.summary === summary;
-  if (moment.world.config.switches.length > 0) addSkippedRule(source, detector, moment, n);
+  const hasBrokenRule = moment.world.config.switches.length > 0;
+  const isFinal = !isLast && !detector.hasEverSettled && !hasBrokenRule && narration === undefined;
+  if (hasBrokenRule) addSkippedRule(source, detector, moment, n);
   const detected = [...detector.steps, ...(isSettled ? [summary] : [])];
   const steps = narration === undefined ? detected : narrateSteps(narration, detected, source, moment.world.config);
-  return { steps: steps.filter(({ event }) => (event > first || n === 0) && event <= last), isLast, isSettled };
+  return { steps: steps.filter(({ event }) => (event > first || n === 0) && event <= last), isLast, isSettled, isFinal };
 }
 
 // The moment at which a missing rule mattered is known only from the violation, which can lie in the next block.

@@ -112,9 +112,11 @@ export class LiveRun {
     if (this.recorder.readOnly) return errorResult(READ_ONLY_MESSAGE);
     if (this.isStory) makeRoomForBranch(this.timeline, this.recorder);
     const keptBranch = hasNotableFuture(this.timeline) ? this.timeline.current.name : undefined;
+    const stepsBefore = this.steps.index;
     const action = this.timeline.record(inputs, joined);
     if (!action.ok) return action;
     this.recorder.recordAction(action.value);
+    this.steps.index.reuseBlocks(stepsBefore, this.timeline.shown.event);
     this.steps.select(null);
     return ok({ ...action.value, keptBranch: action.value.forked ? keptBranch : undefined });
   }

@@ -47,6 +47,10 @@ export class StepCursor {
     return this.selected?.event === event ? this.selected : { event, index: 0 };
   }
 
+  get index(): StepIndex {
+    return this.steps().index;
+  }
+
   /** Whether the displayed event was reached by a move to a step or at the automatic speed. */
   get isSelected(): boolean {
     return this.selected?.event === this.timeline.shown.event;
@@ -67,33 +71,31 @@ export class StepCursor {
   }
 
   next(): Step | undefined {
-    return this.steps().index.after(this.position, 1)[0];
+    return this.index.after(this.position, 1)[0];
   }
 
   previous(): Step | undefined {
-    const latest = this.steps().index.upTo(this.position, 2);
+    const latest = this.index.upTo(this.position, 2);
     return latest.at(latest.at(-1)?.event === this.position.event ? -2 : -1);
   }
 
   between(from: EventNumber, to: EventNumber): StepMarker[] {
-    return [...this.steps().index.between(from, Math.min(to, from + MAX_LISTED_EVENTS))].map(toMarker);
+    return [...this.index.between(from, Math.min(to, from + MAX_LISTED_EVENTS))].map(toMarker);
   }
 
   /** Returns the steps from event `from` through the displayed position. */
   passedSince(from: EventNumber): Step[] {
     const { position } = this;
-    return [...this.steps().index.between(from, position.event)].filter(
-      (step) => step.event < position.event || step.index <= position.index,
-    );
+    return [...this.index.between(from, position.event)].filter((step) => step.event < position.event || step.index <= position.index);
   }
 
   upcoming(count: number): readonly Step[] {
-    return this.steps().index.after(this.position, count);
+    return this.index.after(this.position, count);
   }
 
   /** Whether no step other than a summary follows the displayed event, up to `end`. */
   isIdleUntil(end: EventNumber): boolean {
-    const later = this.steps().index.after({ event: this.position.event, index: LAST_STEP_INDEX }, 3);
+    const later = this.index.after({ event: this.position.event, index: LAST_STEP_INDEX }, 3);
     return later.every(({ kind, event }) => kind === 'summary' || event > end);
   }
 
