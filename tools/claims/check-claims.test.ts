@@ -22,6 +22,14 @@ describe.each(protocolNames())('the claims about %s', (protocol) => {
     });
 });
 
+it.each([
+  ['a successor that is removed during its transfer', 80, 'multi-paxos'],
+  ['a message that is sent before the first event', 172, 'multi-paxos'],
+  ['a rival candidate that is no member', 88, 'raft'],
+] as const)('the claims about %s are true', { tags: ['slow'] }, (_name, seed, protocol) => {
+  expect(faultsOf(checkRun(makeRandomRun(seed, protocol)))).toEqual([]);
+});
+
 it('the claims about the built-in and test scenarios are true', { tags: ['soak'] }, () => {
   for (const [name, text] of listScenarios()) expect(faultsOf(checkRun(scenarioToRun(text))), name).toEqual([]);
 });

@@ -77,7 +77,8 @@ function isObstacle(why: Obstacle, id: NodeId, targets: readonly NodeId[], scene
     case 'leads':
       return hasRole(node, 'leader') && isEqual(targets, [id]);
     case 'not-member':
-      return targets.length === 1 && lists.some((members) => !members.includes(targets[0]!));
+      // The node can learn of the removal in this very event.
+      return targets.length === 1 && [...lists, ...memberListsOf(scene.node(id))].some((members) => !members.includes(targets[0]!));
     case 'witness':
       return targets.every((target) => isWitness(scene.node(target)));
     case 'no-quorum':

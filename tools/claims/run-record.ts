@@ -64,7 +64,8 @@ export class RunRecord {
     this.choices = new Choices(world);
     let nodes: readonly NodeSummary[] = world.nodes.map(summarize);
     this.states.set(0, world.clone());
-    for (const flight of world.flights()) this.addMessage(flight, BEFORE_START);
+    for (const flight of world.flights())
+      this.addMessage(flight, BEFORE_START).schedules.push({ arrivesAt: flight.arrivesAt, fate: flight.fate });
     while (moment.event < maxEvents && !moment.stops(journal)) {
       const record = moment.step(journal);
       if (record === null) break;

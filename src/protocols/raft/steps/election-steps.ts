@@ -72,14 +72,18 @@ function explainSplitVote(c: Context, term: number): Claims {
   const areRunning = rivals.every((id) => world.node(id).status === 'up' && world.node(id).node.role === 'candidate');
   const down = rivals.some(canWinWithout([])) && areRunning ? crashed : [];
   const hasVoted = (id: NodeId): boolean => voteOf(id) === 0 && servers[id - 1]!.term === term && servers[id - 1]!.votedFor !== 0;
-  if (rivals.some(canWinWithout(down)) || down.some(hasVoted) || !memory.takeIdea(`split ${term}`)) return [];
-  const candidates = rivals.map((node) => ({
-    node,
-    voters: membersOf(c.protocol.electorates(c, node, 'phase1')).filter((id) => voteOf(id) === node),
-  }));
+  if (rivals.some(canWinWithout(down)) || down.some(hasVoted)) return [];
+  const candidates = rivals
+    .map((node) => ({
+      node,
+      voters: membersOf(c.protocol.electorates(c, node, 'phase1')).filter((id) => voteOf(id) === node),
+    }))
+    .filter(({ voters }) => voters.length > 0);
+  // A candidate that is no member has no vote that counts, so it splits nothing.
+  if (candidates.length < 2 || !memory.takeIdea(`split ${term}`)) return [];
   for (const node of rivals) for (const followUp of ['outcome', 'refusal']) memory.takeExpected(`${followUp} ${node}`);
   return [
-    claim(c, 'split-vote', { ballot: raftTermToBallot(term), down, candidates: candidates.filter((x) => x.voters.length > 0) }),
+    claim(c, 'split-vote', { ballot: raftTermToBallot(term), down, candidates }),
     ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : idea(c, 'split-vote')),
   ];
 }
