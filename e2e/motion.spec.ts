@@ -16,7 +16,7 @@ test('Next shows its caption at once and plays the events in order, and Back rev
 
   await page.keyboard.press('ArrowRight');
   await expect(lab.headline()).toContainText('becomes the leader');
-  await playUntil('no votes');
+  await playUntil('nothing to report');
   await expect(board).not.toContainText('leader, ballot 1.n1');
   await playUntil('leader, ballot 1.n1');
 

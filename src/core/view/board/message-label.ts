@@ -1,5 +1,5 @@
 // Builds a message's label from its typed fields. When room is short, words go first, and ballots, slots and values last.
-import { countNoun, nameRange, type Terms } from '../../../base/index.ts';
+import { nameRange, type Terms } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
 import type { CarriedEntry, MessageDetail } from '../../sim/messages/content.ts';
 import { termsOf } from '../../sim/protocol-catalog.ts';
@@ -34,7 +34,8 @@ function listWordings(detail: MessageDetail, terms: Terms, scene: BoardScene): W
     case 'entries':
     case 'votes': {
       const { listed, count, lastSlot } = detail;
-      if (count === 0) return [[countNoun(0, terms.vote)], ['none']];
+      // Beside an election, “no votes” would read as a lack of support.
+      if (count === 0) return [['nothing to report'], ['empty']];
       const format = ({ slot, value, ballot }: CarriedEntry): string =>
         `${slot}: ${value}${ballot !== undefined && showsBallots ? ` (${formatBallot(ballot)})` : ''}`;
       const lines = listed.map(format);

@@ -42,10 +42,10 @@ describe('the token of a message', () => {
     expect(tokens.map(({ message }) => message.id)).toEqual([messages[1]!.id]);
   });
 
-  it('reports the votes of a Promise in the terms of the course', () => {
+  it('lists the votes of a Promise, or says in any notation that it has none', () => {
     expect(scenes.flatMap(labelsOf)).toContainEqual(expect.stringMatching(/^Promise 2\.n2 .*slot 3: z=3 \(1\.n1\)/));
-    expect(labelsOf(sceneOf('elected'))).toContain('Promise 1.n1 / no votes');
-    expect(withNotation({ words: 'proposal' }, () => labelsOf(sceneOf('elected')))).toContain('Promise 1.n1 / no accepted values');
+    expect(labelsOf(sceneOf('elected'))).toContain('Promise 1.n1 / nothing to report');
+    expect(withNotation({ words: 'proposal' }, () => labelsOf(sceneOf('elected')))).toContain('Promise 1.n1 / nothing to report');
   });
 });
 

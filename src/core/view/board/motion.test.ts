@@ -39,7 +39,7 @@ describe('the motion between two steps', () => {
   const intro = openSteppedScenario('intro');
 
   it.each([
-    { from: 0, to: 8, cause: /Promise 1.n1 no votes/, effect: /leader, ballot 1.n1/ },
+    { from: 0, to: 8, cause: /Promise 1.n1 nothing to report/, effect: /leader, ballot 1.n1/ },
     { from: 23, to: 27, cause: /Accept 1.n1 slot 1: x=1/, effect: /Accepted waits/ },
     { from: 34, to: 36, cause: /Reply/, effect: /x=1 done/ },
     { from: 45, to: 52, cause: /crashed/, effect: /candidate 2.n2/ },

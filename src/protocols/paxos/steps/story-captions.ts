@@ -75,9 +75,10 @@ const GAP: readonly Caption[] = [
       ? `You have sent another command. A leader works on several slots at once, so it does not wait for slot ${slot}.`
       : null,
   ),
-  caption(
-    'gap',
-    ({ open }) => `The earlier loss has left slot ${open} open. Nodes apply the log in order, so it is a gap that blocks all later slots.`,
+  caption('gap', ({ open }, { slot }) =>
+    open !== slot
+      ? null
+      : `The earlier loss has left slot ${open} open. Nodes apply the log in order, so it is a gap that blocks all later slots.`,
   ),
   caption('crash', (claim, { node, slot }) =>
     claim.node === node ? `It would have sent slot ${slot} again. Now the next leader must close the gap.` : null,
