@@ -25,8 +25,10 @@ const CROWN = [
 /** After a reset, the ring is thicker for this share of the heartbeat interval. */
 const PULSE_SHARE = 0.25;
 
-export function drawHalos({ colors, step, highlight }: BoardScene, { nodes, radius }: ClusterLayout): ImageShape[] {
-  const highlighted = [...nodes].filter(([id]) => (highlight ?? step)?.nodes.includes(id));
+/** The ends of the pointed message get a halo without being part of `highlight`, which would move the label of a broadcast. */
+export function drawHalos({ colors, frame, step, highlight, traffic }: BoardScene, { nodes, radius }: ClusterLayout): ImageShape[] {
+  const pointed = frame.flights.find(({ id }) => id === traffic?.pointedFlight);
+  const highlighted = [...nodes].filter(([id]) => id === pointed?.from || id === pointed?.to || (highlight ?? step)?.nodes.includes(id));
   return highlighted.map(([, node]) => circleShape(node, radius * HALO_RADIUS, { fill: colors.highlight }));
 }
 

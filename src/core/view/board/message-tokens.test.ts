@@ -7,6 +7,7 @@ import { distanceBetween, distanceToBox, layOutCluster } from './cluster-layout.
 import { openFailover, sceneAtPosition, scenesOfSteps } from './cluster-testing.ts';
 import { drawBoardCluster } from './draw-cluster.ts';
 import { drawCounts, explainMessageCounts } from './draw-flows.ts';
+import { drawHalos } from './draw-node.ts';
 import { placeTooltip, type MessageToken } from './message-tokens.ts';
 
 const AREA = { width: 575, height: 390, text: 14 };
@@ -91,6 +92,14 @@ describe('the traffic of nine nodes', () => {
     const flights = [2, 3, 4, 5, 6].map((to) => accept(to, { to, label: 'Accept 1' }));
     const tokens = tokensOf({ ...sceneWith(flights, 50), highlight: { nodes: [node], slots: [], clients: [] } });
     expect(tokens.filter(({ label }) => label !== null)).toMatchObject([{ message: { to: node } }]);
+  });
+
+  it.each([2, 3, 4, 5, 6])('marks the ends of the pointed message to node %i, and moves no token of its broadcast', (node) => {
+    const flights = [2, 3, 4, 5, 6].map((to) => accept(to, { to, label: 'Accept 1' }));
+    const [resting, pointing] = [sceneWith(flights, 50), sceneWith(flights, 50, { pointedFlight: node })];
+    const layout = layOutCluster(AREA, 9);
+    expect(tokensOf(pointing)).toEqual(tokensOf(resting));
+    expect(drawHalos(pointing, layout)).toEqual(drawHalos({ ...resting, highlight: { nodes: [1, node], slots: [], clients: [] } }, layout));
   });
 
   it('keeps the messages of one link apart, and labels the one that the user points at', () => {

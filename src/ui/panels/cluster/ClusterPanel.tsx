@@ -57,7 +57,7 @@ function ClusterBody({ frame, hidden }: { readonly frame: Frame; readonly hidden
   const ends = pointed === undefined ? [] : [pointed.from, pointed.to];
   const senders = frame.clients.filter((c) => commandOf(c) === command).map((c) => c.id);
   const highlight: BoardHighlight = {
-    nodes: [...(lessonHighlight?.nodes ?? []), ...ends.filter((address) => !isClient(address))],
+    nodes: lessonHighlight?.nodes ?? [],
     clients: [...(lessonHighlight?.clients ?? []), ...ends.filter(isClient), ...senders],
     slots: [],
   };
