@@ -39,4 +39,4 @@ const FIRST_ENGINE_WITH_CHECKPOINT_INPUT = 6;
 export const findCheckpointEngineError = (engine: number): string | null =>
   engine >= FIRST_ENGINE_WITH_CHECKPOINT_INPUT
     ? null
-    : `This run uses engine ${engine}. A checkpoint on request needs engine ${FIRST_ENGINE_WITH_CHECKPOINT_INPUT} or later.`;
+    : `This run uses engine ${engine}. This action needs engine ${FIRST_ENGINE_WITH_CHECKPOINT_INPUT} or later.`;
