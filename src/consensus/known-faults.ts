@@ -1,8 +1,6 @@
 // A run must replay unchanged, so a run of a released engine keeps the faults that later engines fixed.
 
-/** The faults that runs of released engines report, each described in one sentence. */
-export const KNOWN_FAULTS = {
-  // Fixed in engine 5
+const FIXED_IN_ENGINE_5 = {
   'adopt-stale-stop': 'A new leader recovers a stop-the-world entry although the old members may have chosen later slots.',
   'keep-read-confirmed': 'A read stays confirmed by the old members after the leader learns of new members.',
   'overwrite-lease': 'A heartbeat from another leader ends a lease that is still valid.',
@@ -22,7 +20,9 @@ export const KNOWN_FAULTS = {
   'keep-catch-up-backoff': 'A follower whose requests for entries went unanswered waits just as long before it asks a new leader.',
   'hide-installed-checkpoint': 'A node does not pass on an installed checkpoint before syncing it, so its stalled disk blocks a follower.',
   'short-check-quorum': 'A Raft leader steps down after one election timeout without replies, while a Multi-Paxos leader waits for two.',
-  // Fixed in engine 6
+} as const;
+
+const FIXED_IN_ENGINE_6 = {
   'discard-chosen-stop': 'A new leader replaces a stop-the-world entry with a no-op, although the entry may be chosen.',
   'checkpoint-hides-change': 'After installing a checkpoint, a leader counts the votes of new members for a proposal to the old members.',
   'propose-in-chosen-slot': 'A leader proposes in a slot above a gap that it knows to be chosen, so a follower can apply the wrong entry.',
@@ -35,7 +35,33 @@ export const KNOWN_FAULTS = {
   'ignore-follower-lease': 'A follower that has not promised the leader’s ballot gets a lease and does not use it, so its reads time out.',
 } as const;
 
+const FIXED_IN_ENGINE_7 = {
+  'witness-discards-entries':
+    'A witness that installs a checkpoint discards entries that a replica still lacks, so one lost disk can lose chosen commands.',
+  'lose-checkpoint-keep-truncation':
+    'After a battery failure, a crash loses a checkpoint but keeps the later truncation, which leaves a gap in the log.',
+  'keep-checkpoint-round': 'A coordinated checkpoint stays open after its settings change, which can block all later checkpoints.',
+  'lose-checkpoint-deadline': 'A node loses the deadline of a deferred checkpoint, so it takes no checkpoint while it is busy.',
+  'skip-recovery-truncation': 'A restarted node keeps the records that its checkpoint covers, and replays them at every restart.',
+  'resend-before-sync': 'A node queues copies of a message behind the fsync that the first copy waits for, and sends them all at once.',
+  'keep-bandwidth-backlog': 'After a bandwidth limit changes, new messages still wait for a backlog that drains at the old rate.',
+} as const;
+
+/** The faults that runs of released engines report, each described in one sentence. */
+export const KNOWN_FAULTS = { ...FIXED_IN_ENGINE_5, ...FIXED_IN_ENGINE_6, ...FIXED_IN_ENGINE_7 } as const;
+
 export type KnownFault = keyof typeof KNOWN_FAULTS;
+
+/** Each fault is turned on in every engine before the one that fixed it. */
+const FIXES = [
+  { engine: 5, faults: FIXED_IN_ENGINE_5 },
+  { engine: 6, faults: FIXED_IN_ENGINE_6 },
+  { engine: 7, faults: FIXED_IN_ENGINE_7 },
+];
+
+/** Whether a run with these settings keeps the fault. Code asks for a fault by name, and never compares engine versions. */
+export const hasKnownFault = (settings: { readonly engine: number }, fault: KnownFault): boolean =>
+  FIXES.some(({ engine, faults }) => settings.engine < engine && fault in faults);
 
 /** Reports that a node of a released engine acted on a known fault. */
 export interface KnownFaultNote {

@@ -1,6 +1,6 @@
 // One source runs engines 4 and 5. A run must replay unchanged, so a run of engine 4 keeps the faults that engine 5 fixed. Each fix is
 // guarded by `usesEngine4` or `keepsKnownFault`.
-import type { KnownFault, KnownFaultNote } from '../../consensus/known-faults.ts';
+import { hasKnownFault, type KnownFault, type KnownFaultNote } from '../../consensus/known-faults.ts';
 import type { CommonSettings } from '../../consensus/settings.ts';
 
 export interface NodeWithKnownFaults {
@@ -14,8 +14,9 @@ export const usesEngine4 = ({ settings }: Pick<NodeWithKnownFaults, 'settings'>)
 
 /** Returns whether the run keeps the fault, and reports the first occurrence. Call this only when the fix would change the outcome. */
 export function keepsKnownFault(node: NodeWithKnownFaults, fault: KnownFault, out: { push(note: KnownFaultNote): unknown }): boolean {
-  if (usesEngine4(node)) reportKnownFault(node, fault, out);
-  return usesEngine4(node);
+  const isKept = hasKnownFault(node.settings, fault);
+  if (isKept) reportKnownFault(node, fault, out);
+  return isKept;
 }
 
 /** Reports the fault, unless the node has done so since it started. */

@@ -10,7 +10,7 @@ import type { PaxosSettings } from './settings.ts';
 import { stepPaxosNode } from './step.ts';
 
 export const makeTestSettings = (overrides: Partial<PaxosSettings> = {}): PaxosSettings => ({
-  engine: 6,
+  engine: 7,
   members: [1, 2, 3],
   nodes: overrides.members?.length ?? 3,
   quorum1: 0,

@@ -16,7 +16,7 @@ export interface RaftSettingsOverrides extends Partial<Omit<RaftSettings, 'broke
 export const TEST_ELECTION_TIMEOUT = 200_000;
 
 const settings = (overrides: RaftSettingsOverrides): RaftSettings => ({
-  engine: 6,
+  engine: 7,
   members: [1, 2, 3],
   electionTimeoutMicros: TEST_ELECTION_TIMEOUT,
   heartbeatMicros: 50_000,
