@@ -149,6 +149,14 @@ describe('operations', () => {
       [NO_WRITE, 'Keys start absent. If they start with 2, pass that value with --initial.'],
     ],
     [
+      'the deciding write, if the last write stored the value that was read',
+      `${done('write', '1')}; 2 invoke cas [1 2]; ${done('write', '3')}; 2 ok cas [1 2]; ${done('read', 'nil', '2')}`,
+      [
+        'The last write completed before it began: cas [1 2] by process 2 (lines 3 and 6).',
+        'It could be explained without this other write: write 3 by process 1 (lines 4 and 5).',
+      ],
+    ],
+    [
       'a read that saw an unfinished write',
       `${done('write', '1')}; ${done('read', 'nil', '1')}; 2 invoke write 2; ${done('read', 'nil', '2')}; ${done('read', 'nil', '1')}`,
       [

@@ -8,7 +8,7 @@ import { isRead, REGISTER_KEY, type HistoryCall } from './history-calls.ts';
 export const MAX_KEYS_SHOWN = 5;
 /** Limits of the searches for a cause. Beyond them, no cause is named. */
 const MAX_STATES = 50_000;
-const MAX_FAILED_WRITES = 3;
+const MAX_SUSPECTED_WRITES = 3;
 
 /** Whether these calls can explain the reply. Null if the search reached its limit. */
 type ExplanationTest = (calls: readonly HistoryCall[], initial?: string) => boolean | null;
@@ -34,6 +34,8 @@ export function describeViolation(
   );
   if (failedWrite !== undefined) return [heading, `  A write that would explain it was reported as failed: ${formatCall(failedWrite)}.`];
   const lastWrite = calls.findLast((other) => other.answered < call.invoked && !isReadOnly(other));
+  const isLastWriteRead = lastWrite !== undefined && writesValueReadBy(call, lastWrite);
+  const overwrite = isLastWriteRead ? findOverwrite(call, calls, explains) : undefined;
   const read = findConflictingRead(call, calls, explains);
   const lateWrite = partition.calls.find((other) => writesValueReadBy(call, other));
   const [first] = call.actions;
@@ -42,6 +44,7 @@ export function describeViolation(
     lastWrite === undefined
       ? 'No write had completed when it began.'
       : `The last write completed before it began: ${formatCall(lastWrite)}.`,
+    overwrite !== undefined && `It could be explained without this other write: ${formatCall(overwrite)}.`,
     read !== undefined && `It conflicts with an earlier result: ${formatCall(read)}.`,
     lateWrite !== undefined &&
       lateWrite.invoked > call.answered &&
@@ -76,11 +79,19 @@ function findFailedWrite(
 ): HistoryCall | undefined {
   return candidates
     .filter((other) => (other.hasFailed || isReadOnly(other)) && other.invoked < call.answered && writesValueReadBy(call, other))
-    .slice(-MAX_FAILED_WRITES)
+    .slice(-MAX_SUSPECTED_WRITES)
     .findLast((failed) => {
       const actions = failed.actions.map((action) => (action.result?.ok === false ? { ...action, result: null } : action));
       return explains([...calls.filter((other) => other !== failed), { ...failed, actions, answered: Infinity }]);
     });
+}
+
+/** Finds a write of another value that completed before the call began, and without which the reply can be explained. */
+function findOverwrite(call: HistoryCall, calls: readonly HistoryCall[], explains: ExplanationTest): HistoryCall | undefined {
+  return calls
+    .filter((other) => other.answered < call.invoked && !isReadOnly(other) && !writesValueReadBy(call, other))
+    .slice(-MAX_SUSPECTED_WRITES)
+    .findLast((write) => explains(calls.filter((other) => other !== write)));
 }
 
 /** Finds the latest read such that the reply cannot be explained even without all earlier reads. `calls` are in reply order. */

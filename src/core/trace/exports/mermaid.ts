@@ -1,6 +1,6 @@
 // Exports a run as a Mermaid sequence diagram. Delivered and lost messages are arrows; crashes, elections and chosen slots are notes.
 // Heartbeats and self-messages are omitted, and output stops at Mermaid's size limit.
-import { formatAddress, notate, type EventNumber } from '../../../base/index.ts';
+import { formatAddress, notate, pluralize, type EventNumber } from '../../../base/index.ts';
 import { formatBallot, formatEntry } from '../../../consensus/index.ts';
 import {
   initialMembers,
@@ -14,6 +14,7 @@ import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
 import type { ProtocolUiStrings } from '../../sim/protocol-texts.ts';
 import { isEventDeferred, type ExportWriter } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
+import { recoveredNodes } from '../../narration/recovery.ts';
 
 /** Mermaid's default limit is 50,000 characters. */
 const MAX_CHARACTERS = 48_000;
@@ -26,6 +27,7 @@ export function makeMermaidWriter({ config }: RunHeader, from: EventNumber = 0):
   return {
     begin: () => ['sequenceDiagram', ...initialMembers(config.nodes).map(participant), ...before],
     *take({ record }) {
+      for (const n of record.worldNotes) if (n.kind === 'added') yield participant(n.node);
       if (record.number < from) return;
       for (const line of linesOf(nodeStateReaderOf({ config }).common(record), protocolUiTextsOf(config))) {
         size += line.length + 3;
@@ -48,10 +50,12 @@ function linesOf(r: NormalizedEventRecord, t: ProtocolUiStrings): readonly strin
   const lines: string[] = [];
   if ((h.kind === 'deliver' || h.kind === 'lose') && !isEventDeferred(r)) lines.push(...arrow(h.flight, h.kind === 'lose' ? '-x' : '->>'));
   for (const n of r.worldNotes) if (n.kind === 'dropped') lines.push(...arrow(n.flight, '-x'));
-  for (const n of r.worldNotes) if (n.kind === 'crashed') lines.push(note(n.node, `crashes, ${n.lost.length} records lost`));
+  for (const n of r.worldNotes) if (n.kind === 'crashed') lines.push(note(n.node, `crashes, ${pluralize(n.lost.length, 'record')} lost`));
+  for (const n of r.worldNotes) if (n.kind === 'added') lines.push(note(n.node, 'is added, with an empty disk'));
+  const restarted = recoveredNodes(r);
   r.notes.forEach((n, i) => {
     const by = r.noteActors?.[i] ?? r.actor;
-    if (n.kind === 'recovered') lines.push(note(by, `${t.promised.restart} ${formatBallot(n.ballot)}`));
+    if (n.kind === 'recovered' && restarted.includes(by)) lines.push(note(by, `${t.promised.restart} ${formatBallot(n.ballot)}`));
     else if (n.kind === 'elected') lines.push(note(by, `leads in ${formatBallot(n.ballot)}`));
     else if (n.kind === 'chosen' && n.how === 'quorum') lines.push(note(by, `${t.slot} ${n.slot} ${t.chosen}: ${formatEntry(n.entry)}`));
   });
