@@ -25,6 +25,7 @@ import { searchSeedWithExplorer } from '../src/features/search/model/search-with
 import { shrinkStalledRun } from './shrink-stall.ts';
 import { BUILT_IN_ENGINES, ENGINE_VERSION, newestEngineWith } from '../src/core/sim/engines.ts';
 import type { ProtocolName, AnyRuleSwitch } from '../src/core/sim/protocol-registry.ts';
+import { formatEventNumber } from '../src/base/index.ts';
 
 const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NAME] [--engine N] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
 
@@ -270,7 +271,7 @@ function formatReport(options: Options, t: FuzzTotals, minimized: FailingRun | n
   if (o.violation !== null) {
     const { invariant, event, says, facts, slot, nodes } = o.violation;
     lines.push(
-      `${invariant} violated at event ${event}${slot === null ? '' : `, slot ${slot}`}, by ${nodes.map((n) => `n${n}`).join(' ')}: ${says}`,
+      `${invariant} violated at event ${formatEventNumber(event)}${slot === null ? '' : `, slot ${slot}`}, by ${nodes.map((n) => `n${n}`).join(' ')}: ${says}`,
       `  ${facts[0]}`,
       `  ${facts[1]}`,
     );
@@ -278,7 +279,7 @@ function formatReport(options: Options, t: FuzzTotals, minimized: FailingRun | n
   if (o.illegalAction !== null) lines.push(describeIllegalAction(o.illegalAction));
   if (minimized !== null)
     lines.push(
-      `Shrunk from ${o.journal.length} to ${minimized.journal.length} inputs, with the violation at event ${minimized.violation.event} (--minimize prints the scenario, --out FILE saves it).`,
+      `Shrunk from ${o.journal.length} to ${minimized.journal.length} inputs, with the violation at event ${formatEventNumber(minimized.violation.event)} (--minimize prints the scenario, --out FILE saves it).`,
     );
   if (options.all)
     lines.push(

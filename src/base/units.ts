@@ -31,12 +31,8 @@ export function formatAddress(address: Address): string {
 /** Formats an integer with thousands separators: `12,345`. */
 export const formatInteger = (n: number): string => String(n).replace(/\B(?=(\d{3})+$)/g, ',');
 
-/** The page counts events from 1, so that “event 60” is also the position after that event, as in URLs and bookmarks. */
+/** Every sentence counts events from 1, so that “event 60” is also the position after that event, as in URLs and bookmarks. */
 export const formatEventNumber = (event: EventNumber): string => formatInteger(event + 1);
-
-/** Converts the event numbers in a text for the page. Files, JSON and the CLI share these texts, and count from 0. */
-export const renumberEvents = (text: string): string =>
-  text.replace(/(?<=\b[Ee]vent )\d+(,\d{3})*/g, (digits) => formatEventNumber(Number(digits.replaceAll(',', ''))));
 
 /** Formats a time in milliseconds with three decimals, so that decimal points align: `1,204.000`. */
 export const formatTime = (at: Micros): string =>

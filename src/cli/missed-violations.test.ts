@@ -47,13 +47,13 @@ const CASES = [
 describe.each(CASES)('$name', ({ text, invariant, released }) => {
   it('stops a run of the current engine', async () => {
     const { code, err } = await runCli(['run', '-', '--out', at('run.synod')], text);
-    const [, events, violated] = new RegExp(`(\\d+) events.*\\nEvent (\\d+) breaks ${invariant}:[^\\n]*\\n$`).exec(err)!;
-    expect([code, Number(events)]).toEqual([1, Number(violated) + 1]);
+    const [, events, violated] = new RegExp(`(\\d+) events.*\\nEvent ([\\d,]+) breaks ${invariant}:[^\\n]*\\n$`).exec(err)!;
+    expect([code, Number(events)]).toEqual([1, Number(violated!.replace(',', ''))]);
   });
 
   it('is reported by a run of engine 5, which has the released digest', async () => {
     const { code, err } = await runCli(['run', '-', '--out', at('run.synod')], `engine 5\n${text}`);
-    expect([code, err]).toEqual([1, expect.stringMatching(`${released}\\nEvent \\d+ breaks ${invariant}:.*\\n${CONTINUES}`)]);
+    expect([code, err]).toEqual([1, expect.stringMatching(`${released}\\nEvent [\\d,]+ breaks ${invariant}:.*\\n${CONTINUES}`)]);
     expect((await runCli(['verify', at('run.synod')])).code).toBe(0);
   });
 });
@@ -100,7 +100,7 @@ describe('a stale read on engine 5', () => {
 
   it('is reported by the library, `show`, and a frame from a stored keyframe', async () => {
     expect(makeWorld(text).check()).toMatchObject({ invariant: 'I10', event: 59, cause: expect.stringContaining(CONTINUES) });
-    expect((await runCli(['show', '-'], text)).out).toMatch(new RegExp(`Event 59 breaks I10.*\\n${CONTINUES}`));
+    expect((await runCli(['show', '-'], text)).out).toMatch(new RegExp(`Event 60 breaks I10.*\\n${CONTINUES}`));
     const opened = loadAndSetUpScenario(text);
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;
@@ -116,7 +116,7 @@ describe('a stale read on engine 5', () => {
 
 describe('a failed expect names the violation that stopped the run', () => {
   const text = `${golden('chosen-on-disk')}\nexpect leader n1\n`;
-  const message = /does not hold at [\d.]+ ms\. The run has stopped at a violation\. Event 34 breaks I5: A higher ballot/;
+  const message = /does not hold at [\d.]+ ms\. The run has stopped at a violation\. Event 35 breaks I5: A higher ballot/;
 
   it('in the CLI, in the library and in a grade', async () => {
     expect((await runCli(['run', '-'], text)).err).toMatch(message);

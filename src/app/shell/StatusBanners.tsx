@@ -8,7 +8,7 @@ import { takeOverRun, useOtherTabs } from '../../ui/state/other-tabs.ts';
 import { saveRunAsFile } from '../../ui/state/save-run.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { formatEventNumber, renumberEvents } from '../../base/index.ts';
+import { formatEventNumber } from '../../base/index.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import { isUnsafeConfig } from '../../core/sim/unsafe-config.ts';
 import { Banner } from './Banner.tsx';
@@ -73,9 +73,7 @@ function ViolationBanner({ guided }: { readonly guided: boolean }) {
       shortTitle={`Violated: ${invariant}`}
       action={isAtViolation ? stopped && 'goOn' : { label: 'Go to the violation', run: () => void goToViolation(violation) }}
     >
-      {hasStep
-        ? undefined
-        : `${violation.says} ${continued ? 'Later events show the consequences.' : renumberEvents(violation.facts.join(' '))}`}
+      {hasStep ? undefined : `${violation.says} ${continued ? 'Later events show the consequences.' : violation.facts.join(' ')}`}
     </Banner>
   );
 }
@@ -90,7 +88,7 @@ function EngineFaultBanner() {
       title="This run uses an earlier engine."
       action={{ label: `Replay on engine ${ENGINE_VERSION} as a new run`, run: () => void migrateToCurrentEngine() }}
     >
-      {renumberEvents(cause)}
+      {cause}
     </Banner>
   );
 }

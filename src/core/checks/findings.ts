@@ -1,6 +1,6 @@
 // Formatting helpers for violations. A violation is written for students: one summary sentence, then the two
 // conflicting facts.
-import { formatWordList, formatAddress, type EventNumber, type NodeId, type Slot } from '../../base/index.ts';
+import { formatEventNumber, formatWordList, formatAddress, type EventNumber, type NodeId, type Slot } from '../../base/index.ts';
 import type { Ballot, OperationResult } from '../../consensus/index.ts';
 import type { Violation } from '../sim/types.ts';
 
@@ -43,9 +43,10 @@ export function nodesInBitmask(mask: number): NodeId[] {
 /** Formats nodes as `n1, n2 and n3`, or `no node` for an empty list. */
 export const formatNodesOrNobody = (nodes: readonly NodeId[]): string => formatWordList(nodes.map(formatAddress)) || 'no node';
 
-export const formatViolationLine = (v: Violation): string => `Event ${v.event} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;
+export const formatViolationLine = (v: Violation): string =>
+  `Event ${formatEventNumber(v.event)} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;
 
-export const formatEventPrefix = (event: EventNumber): string => (event < 0 ? 'Before this run,' : `At event ${event},`);
+export const formatEventPrefix = (event: EventNumber): string => (event < 0 ? 'Before this run,' : `At event ${formatEventNumber(event)},`);
 
 /** Formats a result as `version 3`, `version 3, value 4` or `version 2, failed`. */
 export function formatOperationResult(r: OperationResult): string {

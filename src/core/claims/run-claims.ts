@@ -1,5 +1,5 @@
 // Claims about the run as a whole: routine, its end, and violations.
-import { formatDuration, formatWordList, pluralize, renumberEvents, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import { formatDuration, formatWordList, pluralize, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import type { Ballot } from '../../consensus/index.ts';
 import { lowercaseFirst } from '../narration/describe-input.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
@@ -151,7 +151,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
   violation: ({ violation: { says, facts, nodes, slot } }) => ({
     label: 'Violation',
     text: [`Invariant violated: ${says}`, ...facts.map((fact) => fact.split(/(?<=\.) (?=[A-Z]|[nc]\d)/)[0]!)].map((sentence) =>
-      renumberEvents(sentence).replaceAll(' ∅ ', ' a no-op '),
+      sentence.replaceAll(' ∅ ', ' a no-op '),
     ),
     nodes,
     slots: slot === null ? [] : [slot],

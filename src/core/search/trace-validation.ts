@@ -1,6 +1,6 @@
 // Checks a run of the random search against its protocol's specification (docs/reference/specifications.md). It gives the validator the
 // event lines of the export that affect an action, without writing or parsing JSON.
-import { formatAddress, type EventNumber } from '../../base/index.ts';
+import { formatEventNumber, formatAddress, type EventNumber } from '../../base/index.ts';
 import { protocolPresentationOf } from '../trace/protocol-presentation.ts';
 import type { AnyEventRecord, AnyProtocol, AnyWorld } from '../sim/types.ts';
 import { makeValidator, type Validator } from '../specification/validator.ts';
@@ -19,7 +19,7 @@ export interface IllegalAction {
 export const describeIllegalAction = (action: IllegalAction | null): string =>
   action === null
     ? ''
-    : `The first illegal action violates the precondition ${action.precondition} at event ${action.event}: ${action.says}`;
+    : `The first illegal action violates the precondition ${action.precondition} at event ${formatEventNumber(action.event)}: ${action.says}`;
 
 /** At this interval of events, the validator forgets all but the latest `KEPT_SLOTS` chosen slots. */
 const FORGET_INTERVAL = 16_384;

@@ -1,5 +1,5 @@
 // Tells violations that the user provoked from those that reveal a fault of the engine, and describes the faults of earlier engines.
-import { formatInteger } from '../../base/index.ts';
+import { formatEventNumber } from '../../base/index.ts';
 import { KNOWN_FAULTS, type KnownFault } from '../../consensus/known-faults.ts';
 import { checkLinearizability } from '../checks/linearizability/check.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
@@ -105,4 +105,4 @@ export function describeViolationCause(engine: number, causes: readonly KnownFau
 }
 
 const describeFault = ({ fault, event }: KnownFaultOccurrence): string =>
-  `“${fault}”, from event ${formatInteger(event)}: ${KNOWN_FAULTS[fault]}`;
+  `“${fault}”, from event ${formatEventNumber(event)}: ${KNOWN_FAULTS[fault]}`;

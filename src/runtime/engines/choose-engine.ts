@@ -1,6 +1,6 @@
 // Picks the engine version for a scenario. docs/reference/compatibility.md has the rules for falling back to an earlier engine.
 import type { Violation } from '../../core/sim/types.ts';
-import { errorMessageOf, errorResult, ok, type Result } from '../../base/index.ts';
+import { formatEventNumber, errorMessageOf, errorResult, ok, type Result } from '../../base/index.ts';
 import { appendEngineDirective, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { executeScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
 import { scenarioOnEngine, type Scenario } from '../../core/scenario/parse-scenario.ts';
@@ -85,7 +85,7 @@ export async function chooseEngine(texts: readonly string[], options: ChooseEngi
   if (first.error === null) return ok({ engine, notice: named === undefined ? describeRetiredSwitch(switches) : null, runs: first.runs });
   const { error, violation } = first;
   if (violation === null) return fallback ?? errorResult(error);
-  return errorResult(`${error} Event ${violation.event} violates ${violation.invariant} with all rules on.`);
+  return errorResult(`${error} Event ${formatEventNumber(violation.event)} violates ${violation.invariant} with all rules on.`);
 }
 
 /** Returns the text that makes `engine` run the scenario. `seed` applies only to a frozen engine, which takes no other options. */

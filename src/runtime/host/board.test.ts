@@ -64,7 +64,7 @@ describe('moving by steps', () => {
     await page.request('play', { speed: 1 });
     while (page.frame.frame.violation === null) await page.advance(1000);
     const { event, violation, board } = page.frame.frame;
-    expect(violation!.facts[1]).toMatch(`At event ${event - 1},`);
+    expect(violation!.facts[1]).toMatch(`At event ${event},`);
     expect(board!.step!.sentences[1]).toMatch(`At event ${event},`);
     expect(isViolationAhead(page.frame.frame)).toBe(false);
     await press(page, 'previous', 1);

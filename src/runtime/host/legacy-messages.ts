@@ -1,4 +1,5 @@
 // Earlier engine versions use older field names. This is the only module that maps them to the current names.
+import { formatEventNumber } from '../../base/index.ts';
 import { completeFrozenConfig } from '../../core/trace/upgrade.ts';
 import type { CountersViewModel, Frame } from '../../core/view/frame.ts';
 import type { EngineWorkerMessage } from './protocol.ts';
@@ -24,9 +25,16 @@ export function upgradeLegacyFrame(frame: Frame): Frame {
     ...frame,
     config,
     unknownSettings,
+    violation: frame.violation && { ...frame.violation, facts: upgradeLegacyFacts(frame.violation.facts) },
     ...(isUnexpected && { violationCause: describeViolationCause(config.engine) }),
     ...(frame.counters && { counters: withCandidacies(frame.counters) }),
   };
+}
+
+/** A frozen engine provides only finished sentences, which count events from 0. */
+function upgradeLegacyFacts([first, second]: readonly [string, string]): [string, string] {
+  const renumber = (fact: string): string => fact.replace(/(?<=^At event )\d+/, (digits) => formatEventNumber(Number(digits)));
+  return [renumber(first), renumber(second)];
 }
 
 function withCandidacies(counters: CountersViewModel): CountersViewModel {

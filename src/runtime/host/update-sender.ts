@@ -1,6 +1,6 @@
 // Pushes view data, run updates and notices to the page. During playback, view data is built only after the page paints the previous one,
 // so a slow page gets fewer updates, never stale ones. A message is sent only after the state it describes is stored.
-import { renumberEvents, type Micros } from '../../base/units.ts';
+import { type Micros } from '../../base/units.ts';
 import { computeRecentMetrics } from '../../core/metrics/counters.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Frame } from '../../core/view/frame.ts';
@@ -199,7 +199,7 @@ const knownFaultNotice = (notices: readonly string[]): Notice => ({
   id: 'known-fault',
   tone: 'info',
   title: 'A known fault of an earlier engine',
-  text: `${renumberEvents(notices.join(' '))} To see the run without the fault, replay it on engine ${ENGINE_VERSION}, under Teach > Notes and bookmarks.`,
+  text: `${notices.join(' ')} To see the run without the fault, replay it on engine ${ENGINE_VERSION}, under Teach > Notes and bookmarks.`,
 });
 
 export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {

@@ -37,9 +37,7 @@ export function* describeRunAsText(source: TraceOperationInput, options: ShowTra
     if (different === null && hasDigestMismatch(digests, world)) different = world.events;
     const { text, interest } = describeEvent(record, world);
     yield toPart(
-      events || (interest === 'landmark' && !steps)
-        ? `${record.number} ${printTimeInMillis(record.at)} ${sanitizeForTerminal(text)}\n`
-        : '',
+      events || (interest === 'landmark' && !steps) ? `${world.events} ${printTimeInMillis(record.at)} ${sanitizeForTerminal(text)}\n` : '',
     );
   }
   for (const line of printed) yield toPart(`${sanitizeForTerminal(line)}\n`);

@@ -10,6 +10,7 @@ import { writeTrace, type TraceDigest } from '../../core/trace/trace-file.ts';
 import { readTraceOrThrow } from './open-source.ts';
 import { findRunHeaderError } from '../../core/sim/validate-input.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
+import { formatEventNumber } from '../../base/index.ts';
 
 export interface MigrationResult {
   /** Text of the migrated trace. */
@@ -209,7 +210,7 @@ function buildResult(run: Run, branches: readonly BranchMigration[]): MigrationR
   const summary =
     first === undefined
       ? `On engine ${ENGINE_VERSION} every event is the same.`
-      : `On engine ${ENGINE_VERSION} “${first.old.name}” diverges at event ${first.parts}.`;
+      : `On engine ${ENGINE_VERSION} “${first.old.name}” diverges at event ${formatEventNumber(first.parts!)}.`;
   const actions =
     leftOut === 0
       ? ''

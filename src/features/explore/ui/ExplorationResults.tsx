@@ -2,7 +2,7 @@
 // as a branch.
 import { Download, OctagonAlert, Play } from 'lucide-react';
 import { useState } from 'react';
-import { capitalize, formatInteger, formatTime, pluralize, renumberEvents } from '../../../base/index.ts';
+import { capitalize, formatInteger, formatTime, pluralize } from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
@@ -42,7 +42,7 @@ export function ExplorationResults({ from, report }: { readonly from: Exploratio
       <p className="explore-end" data-end={report.end ?? 'busy'} data-proven={isProven}>
         <b>{describeSearchEnd(report)}</b> {formatInteger(report.states)} states
       </p>
-      {report.warnings.length > 0 && <p className="kit-sentence">Warning: {renumberEvents(report.warnings.join(' '))}</p>}
+      {report.warnings.length > 0 && <p className="kit-sentence">Warning: {report.warnings.join(' ')}</p>}
       <p className="explore-root">{`From event ${formatInteger(from.event)}, at ${formatTime(from.at)} ms`}</p>
       <ul className="explore-tree">
         {slots.map((slot) => {

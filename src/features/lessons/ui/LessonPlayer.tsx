@@ -1,7 +1,7 @@
 // Lesson panel next to the running cluster. The user may act on the cluster at any stop, and can undo those actions.
 import { CircleCheck, CornerUpLeft, Eye, GraduationCap, OctagonAlert, ShieldCheck, Target, X } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
-import { renumberEvents, verbatim } from '../../../base/index.ts';
+import { verbatim } from '../../../base/index.ts';
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { focusLessonIfAllowed } from '../../../ui/kit/focus.ts';
@@ -76,7 +76,7 @@ function LessonViolationNotice() {
         <p>
           <b>{`The run stopped because ${invariantNameOf(invariant)} is violated.`}</b> <span>{says}</span>
         </p>
-        <TextList as="ol" items={facts.map((fact) => renumberEvents(fact))} />
+        <TextList as="ol" items={facts} />
       </div>
     </section>
   );

@@ -32,7 +32,7 @@ describe('a seed with an illegal action', () => {
     const illegal: FuzzSeedOutcome = { ...outcome, kind: 'illegal', why: 'the specification does not allow this run', illegalAction };
     expect(summarizeFailingSeed(illegal)).toMatchObject({
       kind: 'illegal',
-      illegalAction: 'The first illegal action violates the precondition proposed at event 7: n1 votes.',
+      illegalAction: 'The first illegal action violates the precondition proposed at event 8: n1 votes.',
     });
     expect(toReplayableCounterexample(illegal, null).play.stops).toBe(false);
   });

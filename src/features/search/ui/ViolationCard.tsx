@@ -1,7 +1,7 @@
 // Result cards of a violation search: the violation with its facts, minimized size and actions, or a report that nothing was found.
 import { CircleCheck, Copy, Download, OctagonAlert, Play, SkipBack } from 'lucide-react';
 import { useState } from 'react';
-import { formatInteger, renumberEvents } from '../../../base/index.ts';
+import { formatInteger } from '../../../base/index.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { reveal } from '../../../ui/kit/focus.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
@@ -35,8 +35,8 @@ export function ViolationCard({ result }: { readonly result: Extract<RandomSearc
         {describeFailingSeed(found)}
       </h3>
       <p>{shown.message}</p>
-      {shown.facts.length > 0 && <TextList as="ol" className="kit-stack search-facts" items={shown.facts.map(renumberEvents)} />}
-      {shown.illegalAction !== '' && <p>{renumberEvents(shown.illegalAction)}</p>}
+      {shown.facts.length > 0 && <TextList as="ol" className="kit-stack search-facts" items={shown.facts} />}
+      {shown.illegalAction !== '' && <p>{shown.illegalAction}</p>}
       <table className="kit-table-compact search-sizes">
         <TableHead columns={['Size of the run', 'Original', small !== null && (stopped ? 'Partly minimized' : 'Minimized')]} />
         <tbody>

@@ -85,7 +85,7 @@ export class ApplyChecker {
     if (choices.isForgotten(note.slot)) return;
     if (this.announced.get(note.slot) === undefined && note.entry.type === 'commands')
       reads.onEffect(note.slot, note.entry.commands, note.results);
-    const slotFinding = this.checkSlotResult(node, note, tried);
+    const slotFinding = this.checkSlotResult(node, note, choices, tried);
     if (slotFinding !== null) out.push(slotFinding);
   }
 
@@ -125,11 +125,16 @@ export class ApplyChecker {
     return makeInvariantFinding('I6', [node], slot, summary, applies, `${cause}: ${choices.describeVotes(slot)}.`);
   }
 
-  private checkSlotResult(node: NodeId, note: PaxosDecisionOfKind<'apply'>, tried: InvariantCheckCounts): InvariantFinding | null {
+  private checkSlotResult(
+    node: NodeId,
+    note: PaxosDecisionOfKind<'apply'>,
+    choices: ChosenEntryTracker,
+    tried: InvariantCheckCounts,
+  ): InvariantFinding | null {
     const { slot, digest, results } = note;
     const first = this.announced.get(slot);
     if (first === undefined) {
-      const found = this.checkFirstApply(node, slot, results, tried);
+      const found = this.checkFirstApply(node, slot, results, choices, tried);
       this.announced.set(slot, { digest, effects: countEffects(results), by: node });
       return found;
     }
@@ -144,13 +149,14 @@ export class ApplyChecker {
     node: NodeId,
     slot: Slot,
     results: readonly AppliedCommandOutcome[],
+    choices: ChosenEntryTracker,
     tried: InvariantCheckCounts,
   ): InvariantFinding | null {
     for (const r of results) {
       tried.I8!++;
       const last = this.effects.get(r.session);
       const isNew = last === undefined || r.sequence > last.sequence;
-      if (isNew === r.repeated) return wrongEffectFinding(node, slot, r, last);
+      if (isNew === r.repeated) return wrongEffectFinding(node, slot, r, last, choices);
       if (isNew) this.effects.set(r.session, { sequence: r.sequence, slot, result: r.result });
     }
     return null;
@@ -188,7 +194,13 @@ function outOfOrderFinding(node: NodeId, slot: Slot, before: Slot): InvariantFin
   );
 }
 
-function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedCommandOutcome, last: LastAppliedCommand | undefined): InvariantFinding {
+function wrongEffectFinding(
+  node: NodeId,
+  slot: Slot,
+  r: AppliedCommandOutcome,
+  last: LastAppliedCommand | undefined,
+  choices: ChosenEntryTracker,
+): InvariantFinding {
   const name = formatCommandId(r.session, r.sequence);
   if (last === undefined || r.sequence > last.sequence)
     return makeInvariantFinding(
@@ -204,9 +216,26 @@ function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedCommandOutcome, 
     [node],
     slot,
     `${name} takes effect a second time.`,
-    `${formatCommandId(r.session, last.sequence)} was executed in slot ${last.slot} (${formatOperationResult(last.result)}).`,
+    describeEarlierExecution(r, last, choices),
     `n${node} executes ${name} in slot ${slot} (${formatOperationResult(r.result)}).`,
   );
+}
+
+/** The checker keeps only a session's last command, so it looks for an earlier one in the chosen entries that no checkpoint has replaced. */
+function describeEarlierExecution(
+  { session, sequence }: AppliedCommandOutcome,
+  last: LastAppliedCommand,
+  choices: ChosenEntryTracker,
+): string {
+  const name = formatCommandId(session, sequence);
+  if (sequence === last.sequence) return `${name} was executed in slot ${last.slot} (${formatOperationResult(last.result)}).`;
+  const successor = formatCommandId(session, last.sequence);
+  for (let slot = last.slot; !choices.isForgotten(slot); slot--) {
+    const entry = choices.get(slot)?.entry;
+    if (entry?.type === 'commands' && entry.commands.some((command) => command.session === session && command.sequence === sequence))
+      return `${name} was already applied in slot ${slot}, and ${successor} followed it in slot ${last.slot}.`;
+  }
+  return `${name} is older than ${successor}, which was executed in slot ${last.slot}.`;
 }
 
 function digestMismatchFinding(node: NodeId, slot: Slot, digest: number, first: FirstApplyReport): InvariantFinding {

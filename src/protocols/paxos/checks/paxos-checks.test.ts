@@ -133,8 +133,8 @@ describe('I1: one entry per slot is ever chosen', () => {
     expect(t.vote(3, 2, 2, 7, B)).not.toBeNull();
     const v = t.checks.allFound(5).find((found) => found.invariant === 'I1')!;
     expect(v).toMatchObject({ nodes: [1, 2, 3, 4, 5], slot: 7, says: 'Two entries are chosen in slot 7: x=1 and x=2.' });
-    expect(v.facts[0]).toBe('At event 2, x=1 was chosen in slot 7, with votes from n3, n4 and n5 in ballot 1.n1.');
-    expect(v.facts[1]).toBe('At event 5, x=2 was chosen in slot 7, with votes from n1, n2 and n3 in ballot 2.n2.');
+    expect(v.facts[0]).toBe('At event 3, x=1 was chosen in slot 7, with votes from n3, n4 and n5 in ballot 1.n1.');
+    expect(v.facts[1]).toBe('At event 6, x=2 was chosen in slot 7, with votes from n1, n2 and n3 in ballot 2.n2.');
   });
 
   it('does not combine votes from different ballots or count a node twice', () => {
@@ -201,8 +201,8 @@ describe('I3: no promise or vote below an earlier promise', () => {
     const v = t.vote(4, 2, 2, 2, B)!;
     expect(v).toMatchObject({ invariant: 'I3', slot: 2 });
     expect(v.facts).toEqual([
-      'At event 0, n4 sent its promise for ballot 3.n1.',
-      'At event 4, it votes in slot 2 in ballot 2.n2, which is lower than 3.n1.',
+      'At event 1, n4 sent its promise for ballot 3.n1.',
+      'At event 5, it votes in slot 2 in ballot 2.n2, which is lower than 3.n1.',
     ]);
   });
 
@@ -244,7 +244,7 @@ describe('I4: sent promises and votes are durable', () => {
     t.feed(4, { sent: [promise(3, 1)] });
     const v = t.crash(4)!;
     expect(v).toMatchObject({ invariant: 'I4', nodes: [4] });
-    expect(v.facts[1]).toBe('At event 1, its disk has no promise.');
+    expect(v.facts[1]).toBe('At event 2, its disk has no promise.');
     const u = new CheckHarness();
     u.world.nodes[2]!.disk.rows.push({ lsn: 2, record: { type: 'promise', ballot: makeBallot(4, 1), commitIndex: 0 } });
     u.vote(3, 2, 2, 6, A);

@@ -1,6 +1,6 @@
 // Shows which invariants hold at the playhead, and the facts of a violation.
 import { Check, CircleDashed, OctagonAlert } from 'lucide-react';
-import { formatAddress, formatEventNumber, formatInteger, pluralize, renumberEvents } from '../../../base/index.ts';
+import { formatAddress, formatEventNumber, formatInteger, pluralize } from '../../../base/index.ts';
 import type { Violation } from '../../../core/sim/types.ts';
 import { isViolationAhead } from '../../../core/view/board/board-frame.ts';
 import type { InvariantCheckViewModel } from '../../../core/view/frame.ts';
@@ -96,7 +96,7 @@ function ViolationDetails({ violation, name, at }: { readonly violation: Violati
         {facts.map((fact, i) => (
           <li key={i}>
             <span aria-hidden>{i === 0 ? 'Fact 1' : 'Fact 2'}</span>
-            {renumberEvents(fact)}
+            {fact}
           </li>
         ))}
       </ol>
