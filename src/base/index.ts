@@ -8,6 +8,7 @@ export * from './json.ts';
 export * from './majority.ts';
 export * from './memoize.ts';
 export * from './notation/notate.ts';
+export * from './notation/phrases.ts';
 export * from './notation/notation.ts';
 export * from './notation/terms.ts';
 export * from './prng.ts';

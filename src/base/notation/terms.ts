@@ -20,6 +20,8 @@ export interface Verb {
 export interface Terms {
   /** Proposal number; term. */
   readonly ballot: Noun;
+  /** The preposition before a ballot. With; in. */
+  readonly ballotPreposition: string;
   /** Raft: index. */
   readonly slot: Noun;
   /** The preposition before a slot. Raft: at. */

@@ -5,6 +5,8 @@ import {
   pluralize,
   formatAddress,
   USER_CLIENT_ID,
+  phrase,
+  verbatim,
   type Micros,
   type NodeId,
   type Slot,
@@ -76,15 +78,15 @@ export interface ClientClaims {
   'local-read': ClientCommand & { node: NodeId; by: 'quorum' | 'lease' | 'nothing' | null; isStale: boolean; message: MessageRef };
 }
 
-const QUEUE_REASONS: Readonly<Record<QueueReason, string>> = {
+const queueReasons = (): Readonly<Record<QueueReason, string>> => ({
   window: 'its window of open proposals is full',
   'no-leader': 'it is not the leader yet',
   learning: 'it must first complete the log of earlier leaders',
   batch: 'it is collecting a batch',
-  basic: 'a ballot carries only one command in Basic Paxos mode',
+  basic: `a ${phrase('ballot:attempt')} carries only one command in Basic Paxos mode`,
   membership: 'a membership change is in progress',
   transfer: 'it is transferring the leadership',
-};
+});
 
 const READ_CHECKS = {
   quorum: 'now that a quorum has confirmed its leadership',
@@ -112,7 +114,7 @@ function wordRequests(commands: readonly SentCommand[], label: string, sentence:
 }
 
 function describeResult(operation: Operation, { value, ok, version }: OperationResult): string {
-  if (operation.op === 'get') return value === undefined ? `${operation.key} is absent` : `${operation.key} is ${value}`;
+  if (operation.op === 'get') return verbatim(`${operation.key} is ${value ?? 'absent'}`);
   if (operation.op === 'cas' && ok === false) return `${nameOperation(operation)} failed, because the key is at version ${version}`;
   return `${nameOperation(operation)} is done`;
 }
@@ -139,7 +141,7 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
   }),
   queued: (claim) => ({
     label: 'Queued',
-    text: `n${claim.node} queues ${nameCommand(claim)}, because ${QUEUE_REASONS[claim.why]}.`,
+    text: `n${claim.node} queues ${nameCommand(claim)}, because ${queueReasons()[claim.why]}.`,
     nodes: [claim.node],
   }),
   'stored-reply': (claim) => ({

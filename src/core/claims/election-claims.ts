@@ -1,5 +1,5 @@
 // Claims about elections.
-import { formatWordList, type NodeId, type Slot } from '../../base/index.ts';
+import { formatWordList, phrase, byVocabulary, perVocabulary, type NodeId, type Slot } from '../../base/index.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
@@ -11,6 +11,7 @@ import {
   nameBallot,
   nameQuorum,
   nodesAndVerb,
+  inBallot,
   type MessageRef,
   type Tally,
   type Wordings,
@@ -142,12 +143,12 @@ const NO_CAMPAIGN_REASONS = {
   lease: 'it may have granted a lease that has not expired',
 } as const;
 
-const STEP_DOWN_REASONS = {
+const stepDownReasons = perVocabulary(() => ({
   'no-quorum': 'it has not heard from a quorum in time',
-  overtaken: 'another ballot has chosen a slot that it needs',
+  overtaken: `another ${phrase('ballot:attempt')} has chosen a slot that it needs`,
   'cannot-learn': 'it cannot get the chosen entries that it lacks',
   'higher-ballot': 'it is outranked',
-} as const;
+}));
 
 const nameLogEnd = ({ index, term }: LogEnd): string => (index === 0 ? 'is empty' : `ends at index ${index} in term ${term}`);
 const nameCandidate = (voter: NodeId, candidate: NodeId): string => (candidate === voter ? 'itself' : `n${candidate}`);
@@ -173,7 +174,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   }),
   campaign: ({ node, ballot, trigger }, t) => ({
     label: trigger === 'timeout' || trigger === 'retry' ? 'Timeout' : 'Election',
-    text: `n${node} ${TRIGGERS[trigger]} an election in ${nameBallot(ballot, t)}.`,
+    text: `n${node} ${TRIGGERS[trigger]} an election ${inBallot(ballot, t)}.`,
     nodes: [node],
   }),
   'no-campaign': ({ node, occasion, reason }) => ({
@@ -184,7 +185,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   rival: ({ rivals }, t) => ({
     text:
       rivals.length === 1
-        ? `n${rivals[0]!.node} is also a candidate, in ${nameBallot(rivals[0]!.ballot, t)}.`
+        ? `n${rivals[0]!.node} is also a candidate, ${inBallot(rivals[0]!.ballot, t)}.`
         : `${formatNodeNames(rivals.map((r) => r.node))} are also candidates.`,
     nodes: rivals.map((r) => r.node),
   }),
@@ -204,7 +205,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     if (claim.reason === 'voted')
       return {
         ...shown,
-        text: `${refuses}, because it has voted for ${nameCandidate(node, claim.votedFor)} in ${nameBallot(claim.ballot, t)}.`,
+        text: `${refuses}, because it has voted for ${nameCandidate(node, claim.votedFor)} ${inBallot(claim.ballot, t)}.`,
       };
     if (claim.reason === 'log')
       return {
@@ -227,8 +228,8 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   'old-promise': ({ message, ballot, isCounted }) => ({
     label: 'Old promise',
     text: [
-      `n${message.to} ${isCounted ? 'counts' : 'ignores'} a promise from n${message.from} for its earlier ballot ${formatBallot(message.ballot!)}.`,
-      `That promise says nothing about votes that n${message.from} has cast since, which ballot ${formatBallot(ballot)} must know.`,
+      `n${message.to} ${isCounted ? 'counts' : 'ignores'} a promise from n${message.from} for its earlier ${phrase('ballot')} ${formatBallot(message.ballot!)}.`,
+      `That promise says nothing about ${phrase('votes:short')} that n${message.from} has ${byVocabulary('cast', 'accepted')} since, which ${phrase('ballot:attempt')} ${formatBallot(ballot)} must know.`,
     ],
     nodes: [message.to],
     messages: draw([message], 'arrived'),
@@ -250,7 +251,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   }),
   elected: ({ leader, ballot, tally, countsOldPromise, replies, late }, t) =>
     tally.nodes.length === 0
-      ? { label: 'No Phase 1', text: `n${leader} leads in ${nameBallot(ballot, t)} without promises from a quorum.`, nodes: [leader] }
+      ? { label: 'No Phase 1', text: `n${leader} leads ${inBallot(ballot, t)} without promises from a quorum.`, nodes: [leader] }
       : {
           label: replies[0]?.type ?? 'Elected',
           text: `n${leader} becomes the leader: ${formatNodeNames(tally.nodes)}, ${nameQuorum(tally.electorates)}, ${t.supported(`n${leader}`, `${nameBallot(ballot, t)}${countsOldPromise ? ' or an earlier one' : ''}`)}.`,
@@ -260,7 +261,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
         },
   'step-down': ({ node, was, why, seen, messages }, t) => ({
     label: 'Step down',
-    text: `n${node} ${was === 'leader' ? 'steps down as leader' : 'abandons its election'}, because ${seen === null ? STEP_DOWN_REASONS[why] : `it learns of the higher ${nameBallot(seen, t)}${messages.length === 0 ? '' : ` from the ${messages[0]!.type} of n${messages[0]!.from}`}`}.`,
+    text: `n${node} ${was === 'leader' ? 'steps down as leader' : 'abandons its election'}, because ${seen === null ? stepDownReasons()[why] : `it learns of the higher ${nameBallot(seen, t)}${messages.length === 0 ? '' : ` from the ${messages[0]!.type} of n${messages[0]!.from}`}`}.`,
     nodes: [node],
     messages: draw(messages, 'arrived'),
     captions: { [node]: 'stepped down' },
@@ -271,16 +272,16 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   'lease-over': ({ node }) => ({ text: `The lease that held n${node} back has ended.` }),
   abdicate: ({ node, ballot }, t) => ({
     label: 'Done',
-    text: `n${node} gives up ${nameBallot(ballot, t)}, because in Basic Paxos each command needs a new ballot.`,
+    text: `n${node} gives up ${nameBallot(ballot, t)}, because in Basic Paxos each command needs a new ${phrase('ballot')}.`,
     nodes: [node],
   }),
   'two-leaders': ({ leader, ballot, old, oldBallot }, t) => ({
     label: 'Two leaders',
-    text: `There are two leaders: n${old} in ${nameBallot(oldBallot, t)}, and n${leader} in ${nameBallot(ballot, t)}.`,
+    text: `There are two leaders: n${old} ${inBallot(oldBallot, t)}, and n${leader} ${inBallot(ballot, t)}.`,
     nodes: [leader, old],
   }),
   outranked: ({ node, leader, ballot }, t) => ({
-    text: `n${node} does not know that n${leader} leads in the higher ${nameBallot(ballot, t)}.`,
+    text: `n${node} does not know that n${leader} leads ${t.terms.ballotPreposition} the higher ${nameBallot(ballot, t)}.`,
   }),
   fenced: ({ old, tally, isSafe }, t) => ({
     text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.bound(`a higher ${t.ballot}${isSafe ? '' : ` than that of n${old}, which still acts as a leader`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} n${old} cannot get a new entry ${t.chosen}` : ''}.`,
@@ -289,7 +290,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   'second-vote': ({ node, candidate, earlier, ballot }, t) => ({
     label: 'Second vote',
     text: [
-      `n${node} votes for n${candidate}, although it has voted for ${nameCandidate(node, earlier)} in ${nameBallot(ballot, t)}.`,
+      `n${node} votes for n${candidate}, although it has voted for ${nameCandidate(node, earlier)} ${inBallot(ballot, t)}.`,
       'Two majorities can now both count this server, so the term can have two leaders.',
     ],
     nodes: [node, candidate],
@@ -307,7 +308,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   }),
   'vote-forgotten': ({ node, candidate, ballot }, t) => ({
     label: 'Vote lost',
-    text: `n${node} has forgotten that it voted for ${nameCandidate(node, candidate)}, so it can vote again in ${nameBallot(ballot, t)}.`,
+    text: `n${node} has forgotten that it voted for ${nameCandidate(node, candidate)}, so it can vote again ${inBallot(ballot, t)}.`,
     captions: { [node]: 'vote lost' },
   }),
 };

@@ -1,37 +1,40 @@
 // General statements. Each is a claim too: it may appear only where its condition holds, and only once in a stretch of a run.
 // A "safe run" has no rule switch, replies only after syncs, and quorums that intersect.
 import type { Vocabulary } from './parts.ts';
+import { phrase, byVocabulary, articleAOr, explainSingleNumberBallots } from '../../base/index.ts';
 
 export const IDEAS = {
   /** The run is in Basic Paxos mode. */
-  basic: () => 'This run uses Basic Paxos: it has no stable leader, and each command needs a ballot of its own.',
+  basic: () => `This run uses Basic Paxos: it has no stable leader, and each command needs a ${phrase('ballot')} of its own.`,
   /** A leader proposes or resends an entry, in a run with thrifty quorums. */
-  thrifty: () => 'A thrifty leader asks only a quorum at first, and the other members if a reply is late.',
+  thrifty: () => `${articleAOr('The')} thrifty leader asks only a quorum at first, and the other members if a reply is late.`,
   /** A standing loss of heartbeats begins. */
-  'no-heartbeats': () => 'A follower that hears nothing from the leader times out, even if the leader is running.',
+  'no-heartbeats': () => `${articleAOr('Any')} follower that hears nothing from the leader times out, even if the leader is running.`,
   /** A node crashes. */
-  crash: () => 'A crash erases a node’s memory, but not what fsync has written to its disk.',
+  crash: () => `${articleAOr('Any')} crash erases a node’s memory, but not what fsync has written to its disk.`,
   /** The leader crashes or is paused, and other nodes run, outside Basic Paxos mode. */
   'silent-leader': () => 'The other nodes notice only when its heartbeats stop.',
   /** Only heartbeats or their replies were dropped. */
   'lost-heartbeat': () => 'Heartbeats repeat, so a follower acts only if it hears none for a whole election timeout.',
   /** A message was dropped. */
-  'lost-message': () => 'A sender cannot tell a lost message from a slow one.',
+  'lost-message': () => `${articleAOr('The')} sender cannot tell a lost message from a slow one.`,
   /** A node restarts, and its commit index is below the end of its log. */
   'lost-commit-index': (t) =>
-    `A restarted node does not know whether the last entries on its disk are ${t.chosen}, and must find that out.`,
+    `${articleAOr('The')} restarted node does not know whether the last entries on its disk are ${t.chosen}, and must find that out.`,
   /** A node starts a pre-vote. */
-  'pre-vote': () => 'A pre-vote binds no node, so it disturbs no leader if it fails.',
+  'pre-vote': () => `${articleAOr('The')} pre-vote binds no node, so it disturbs no leader if it fails.`,
   /** A node's election timer fires, and it starts an election. */
   timeout: () => 'Each node waits a random time for a leader, so one usually starts before the others.',
   /** A Multi-Paxos node starts an election. */
-  ballot: () => 'A ballot is a round and a node. The round is higher than any that the node has seen.',
+  ballot: () =>
+    `${explainSingleNumberBallots() ?? `${articleAOr('Each')} ${phrase('ballot')} is a round and a node.`} The round is higher than any that the node has seen.`,
   /** A Raft server starts an election. */
-  term: () => 'A candidate moves to a new term and votes for itself.',
+  term: () => `${articleAOr('The')} candidate moves to a new term and votes for itself.`,
   /** A candidate sends Prepare. */
-  prepare: () => 'This is Phase 1: each node is asked to promise to reject lower ballots, and to report its votes.',
+  prepare: () =>
+    `This is Phase 1: each node is asked to promise to reject lower ${phrase('ballots')}, and to report its ${phrase('votes')}.`,
   /** A candidate sends RequestVote or is refused for its log, in a run in which voters compare logs as rule RE4 says. */
-  'log-check': () => 'A server votes only for a log that is at least as up to date as its own.',
+  'log-check': () => `${articleAOr('Each')} server votes only for a log that is at least as up to date as its own.`,
   /** A Raft server is elected in a safe run. */
   'complete-log': () => 'No voter’s log was more up to date, so the leader has every committed entry and fetches none.',
   /** Another candidate is up, in a safe run. */
@@ -41,29 +44,35 @@ export const IDEAS = {
   /** A Raft vote has split, and some node reaches a quorum. */
   'split-vote': () => 'The next term starts when a random timeout ends, which makes another split unlikely.',
   /** A leader adopts an entry that was reported in the promises that elected it, and every adopted entry has the highest reported ballot of its slot. */
-  adopt: () => 'A leader cannot rule out that a reported value is chosen, so it must propose that value.',
+  adopt: () => `${articleAOr('The')} leader cannot rule out that a reported value is chosen, so it must propose that value.`,
   /** A leader prefers a reported vote to one for another entry with a lower ballot, in a safe run. */
-  'highest-ballot': () => 'The highest ballot wins, because its leader had already taken all lower ballots into account.',
+  'highest-ballot': () =>
+    `The highest ${phrase('ballot')} wins, because its leader had already taken all lower ${phrase('ballots')} into account.`,
   /** A leader fills a slot for which no promise reported a vote, in a safe run. */
-  'empty-slot': () => 'Quorums overlap, so no earlier ballot has chosen a value there, and the no-op lets later slots be applied.',
+  'empty-slot': () =>
+    `Quorums overlap, so no earlier ${phrase('ballot:attempt')} has chosen a value there, and the no-op lets later slots be applied.`,
   /** A Multi-Paxos leader proposes adopted entries or no-ops after Phase 1. */
-  'phase-2': () => 'This is Phase 2: a node votes unless it has promised a higher ballot.',
+  'phase-2': () =>
+    `This is Phase 2: a node ${byVocabulary('votes', 'accepts the value')} unless it has promised a higher ${phrase('ballot')}.`,
   /** A Multi-Paxos leader that ran Phase 1 proposes a new entry, outside Basic Paxos mode. */
-  'one-phase': () => 'Phase 1 covered all later slots, so the leader needs only Phase 2: it asks the nodes to vote.',
+  'one-phase': () =>
+    `Phase 1 covered all later slots, so the leader needs only Phase 2: it asks the nodes to ${byVocabulary('vote', 'accept the value')}.`,
   /** A Raft leader appends a new entry, in a run with the consistency check. */
-  'log-matching': () => 'A follower accepts an entry only if its log matches the leader’s log just before that entry.',
+  'log-matching': () => `${articleAOr('Each')} follower accepts an entry only if its log matches the leader’s log just before that entry.`,
   /** A new Raft leader appends its no-op, in a run without the switch `commit-earlier-terms`. */
-  'own-term': () => 'A leader counts copies only for entries of its own term, and the no-op gives it one without waiting for a client.',
+  'own-term': () =>
+    `${articleAOr('The')} leader counts copies only for entries of its own term, and the no-op gives it one without waiting for a client.`,
   /** A Raft entry of an earlier term is committed together with a later entry of the leader's term, in a safe run. */
   'commit-prefix': () => 'Committing an entry of the leader’s own term also commits all entries before it.',
   /** A Raft leader appends a configuration that is not joint and follows one that is not joint, in a safe run. */
-  'single-change': () => 'A change of one server needs no joint configuration, because any old majority overlaps any new one.',
+  'single-change': () =>
+    `${articleAOr('Any')} change of one server needs no joint configuration, because any old majority overlaps any new one.`,
   /** A node starts an election on a timer, in Basic Paxos mode. */
   'basic-timeout': () => 'In Basic Paxos, a node does that only if it still holds a client’s command.',
   /** A leader proposes a read. */
   'log-read': () => 'This read goes through the log, which orders it with the writes.',
   /** A leader that has restarted learns of chosen entries. */
-  rebuild: () => 'A restart erases a node’s state, so the node rebuilds it by applying its log again.',
+  rebuild: () => `${articleAOr('The')} restart erases a node’s state, so the node rebuilds it by applying its log again.`,
   /** A reply is held until a sync. */
   fsync: () => 'Until fsync returns, a crash could erase the record, so the acknowledgment must wait.',
   /** An acknowledgment is sent before its record is synced. */
@@ -75,11 +84,12 @@ export const IDEAS = {
   /** A leader applies entries, and another node that is up has not applied them. */
   'commit-index': () => 'The followers learn the commit index from a later message.',
   /** A Multi-Paxos node copies chosen entries, in a safe run. */
-  'catch-up': () => 'A chosen value never changes, so a node can copy it without another vote.',
+  'catch-up': () =>
+    `${articleAOr('The')} chosen value never changes, so a node can copy it without ${byVocabulary('another vote', 'another Phase 2')}.`,
   /** A Raft server refuses a message that does not match its log, and the leader's log still has the entry after the server's last. */
   'no-gaps': () => 'The leader must go back to where the two logs agree, and send its entries from there.',
   /** A checkpoint is saved, in a run without the switch `forget-sessions`. */
-  checkpoint: (t) => `A ${t.checkpoint} also holds each client’s last reply, so that a retry is not executed twice.`,
+  checkpoint: (t) => `${articleAOr('Each')} ${t.checkpoint} also holds each client’s last reply, so that a retry is not executed twice.`,
   /** A checkpoint is installed. */
   install: () => 'It need not execute the commands that led there.',
   /** The user sends a command that uses the log to a running leader. */
@@ -87,19 +97,20 @@ export const IDEAS = {
   /** A client retries a command that uses the log, in a run without the switch `no-dedup`. */
   retry: () => 'The retry has the same sequence number, so the cluster can tell if it has already executed the command.',
   /** A leader holds a read for a quorum. */
-  'read-check': () => 'A newer leader could have completed writes that this node has not seen.',
+  'read-check': () => `${articleAOr('Some')} newer leader could have completed writes that this node has not seen.`,
   /** A leader answers a read under its lease, in a safe run. */
   'leader-lease': () => 'While the lease lasts, no other node can be elected, so the leader needs no messages.',
   /** A leader holds a read for which the client allows a lease, in a run with leases. */
-  'lease-renewal': () => 'A lease lasts only a fixed time from the last heartbeat that a quorum has answered.',
+  'lease-renewal': () => `${articleAOr('Each')} lease lasts only a fixed time from the last heartbeat that a quorum has answered.`,
   /** A leader tells its successor to start an election, in a safe run with leases. */
-  'lease-transfer': () => 'A leader gives up its lease in a transfer, so the successor need not wait for it to end.',
+  'lease-transfer': () => `${articleAOr('The')} leader gives up its lease in a transfer, so the successor need not wait for it to end.`,
   /** A lease keeps a node from starting or supporting an election. */
-  'lease-grant': () => 'A node grants the leader a lease each time that it answers a heartbeat.',
+  'lease-grant': () => `${articleAOr('Each')} node grants the leader a lease each time that it answers a heartbeat.`,
   /** The same, for a node that has restarted within the last lease period. */
-  'lease-restart': () => 'A restarted node has forgotten its leases, so it must assume that it has just granted one.',
+  'lease-restart': () => `${articleAOr('The')} restarted node has forgotten its leases, so it must assume that it has just granted one.`,
   /** There are two leaders, in a safe run with leases. */
-  'old-lease': () => 'A lease ends before a new leader can be elected, so the old leader cannot use one for a read either.',
+  'old-lease': () =>
+    `${articleAOr('Each')} lease ends before a new leader can be elected, so the old leader cannot use one for a read either.`,
   /** A follower answers a read under its lease, in a safe run. */
   'follower-lease': () => 'While the lease lasts, no write completes without this follower.',
 } as const satisfies Readonly<Record<string, (t: Vocabulary) => string>>;

@@ -1,5 +1,5 @@
 // Claims about the replication of the log: proposals, votes, choices, repairs and checkpoints.
-import { capitalize, formatDuration, pluralize, USER_CLIENT_ID, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import { capitalize, formatDuration, pluralize, USER_CLIENT_ID, phrase, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import { clientOfSession, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
@@ -141,7 +141,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     const what = client === USER_CLIENT_ID ? nameEntries(entries) : nameCommand({ ...commands[0]!, client });
     return {
       label: type ?? 'Proposal',
-      text: `n${leader} ${t.proposes} ${what} ${inSlots(slots, t)}${type === undefined ? '' : `, and sends ${type}${isPartial ? ` only to ${formatNodeNames(messages.map((m) => m.to))}` : ''}`}${isRecovery && type === 'Accept' ? ' in its own ballot' : ''}.`,
+      text: `n${leader} ${t.proposes} ${what} ${inSlots(slots, t)}${type === undefined ? '' : `, and sends ${type}${isPartial ? ` only to ${formatNodeNames(messages.map((m) => m.to))}` : ''}`}${isRecovery && type === 'Accept' ? ` ${phrase('in:ballot')} its own ${phrase('ballot')}` : ''}.`,
       nodes: [leader],
       slots,
       messages: draw(messages, 'sent'),
@@ -291,7 +291,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     text: `n${leader} has truncated the entries that n${node} lacks, so n${node} needs a ${t.checkpoint}.`,
   }),
   'vote-unconfirmed': ({ node, slot, ballot, entry }, t) => ({
-    text: `n${node} voted for ${nameEntry(entry)} in slot ${slot}, but in the earlier ${nameBallot(ballot, t)}, so it cannot tell whether that is the chosen entry.`,
+    text: `n${node} ${phrase('voted for')} ${nameEntry(entry)} in slot ${slot}, but ${t.terms.ballotPreposition} the earlier ${nameBallot(ballot, t)}, so it cannot tell whether that is the chosen entry.`,
   }),
   'catch-up': ({ node, entries, messages }, t) => ({
     label: 'Catch up',

@@ -6,14 +6,19 @@ import {
   formatAddress,
   USER_CLIENT_ID,
   groupBy,
+  verbatim,
+  currentNotation,
+  parseNodeName,
   type Address,
   type Micros,
   type NodeId,
   type Slot,
+  type Terms,
 } from '../../base/index.ts';
 import {
   formatBallot,
   formatShortOperation,
+  formatOperation,
   type Ballot,
   type Vote,
   type ReadMode,
@@ -128,7 +133,7 @@ export interface StepWords {
   readonly bound: (ballot: string) => string;
 }
 
-export type Vocabulary = ProtocolUiStrings & StepWords;
+export type Vocabulary = ProtocolUiStrings & StepWords & { readonly terms: Terms };
 
 /** A message to draw. `late` marks one that is still in flight and that the step's decision did not wait for. */
 export interface DrawnMessage {
@@ -171,6 +176,9 @@ export const nodesAndVerb = (nodes: readonly Address[], singular: string, plural
 
 export const nameBallot = (ballot: Ballot, t: Vocabulary): string => t.nameBallot(formatBallot(ballot));
 
+/** `in ballot 2.n1`, `with proposal number 2.n1` or `in term 2`. */
+export const inBallot = (ballot: Ballot, t: Vocabulary): string => `${t.terms.ballotPreposition} ${nameBallot(ballot, t)}`;
+
 /** `slots 7–9`, or `indexes 7–9`. */
 export const nameSlots = (slots: readonly Slot[], { slot }: Pick<Vocabulary, 'slot'>): string =>
   formatSlotRanges(slots).replace(/^slot(s?)/, (_, plural) => (plural === '' ? slot : `${slot}${slot.endsWith('x') ? 'es' : 's'}`));
@@ -180,13 +188,19 @@ export const inSlots = (slots: readonly Slot[], t: Vocabulary): string => t.inSl
 
 export const slotsOf = (entries: readonly { readonly slot: Slot }[]): Slot[] => entries.map((e) => e.slot);
 
+/** A plain value that is also the name of a node keeps its key, so that a step does not say “You send B to A”. */
+function keepKeyOfAmbiguousValue(operation: Operation): string {
+  const text = formatShortOperation(operation);
+  return operation.op === 'put' && parseNodeName(operation.value, currentNotation()) !== null ? verbatim(text) : text;
+}
+
 /** A read and a condition are spelled out, because the board has no key for `x?` or `if v1`. */
 export const nameOperation = (operation: Operation): string =>
   operation.op === 'get'
     ? `a read of ${formatShortOperation(operation).replace(/\?$/, '')}`
     : operation.op === 'cas'
       ? formatShortOperation(operation).replace(/ if v(\d+)$/, ' (if at version $1)')
-      : formatShortOperation(operation);
+      : keepKeyOfAmbiguousValue(operation);
 
 export function nameEntry(entry: Entry): string {
   if (entry.type === 'configuration') return entry.old === undefined ? 'the new configuration' : 'the joint configuration';
@@ -217,8 +231,12 @@ export const captionAll = (nodes: readonly NodeId[], caption: string): NonNullab
   Object.fromEntries(nodes.map((n) => [n, caption]));
 
 /** Returns `lead` followed by the keys and values, such as `x=1 and y=2`, or '' if there are no values to show. */
-export const describeValues = (values: readonly (readonly [string, string])[] | null, lead: string): string =>
-  values === null || values.length === 0 ? '' : `${lead} ${formatWordList(values.map(([key, value]) => `${key}=${value}`))}`;
+export function describeValues(values: readonly (readonly [string, string])[] | null, lead: string): string {
+  if (values === null || values.length === 0) return '';
+  const items = values.map(([key, value]) => formatOperation({ op: 'put', key, value }));
+  // Among other keys, a plain value keeps its key.
+  return `${lead} ${items.length === 1 ? items[0]! : verbatim(formatWordList(items))}`;
+}
 
 const quorumNoun = ({ members, needed, phase }: Electorate): string =>
   phase !== undefined ? `Phase ${phase} quorum` : needed === majorityOf(members.length) ? 'majority' : 'quorum';

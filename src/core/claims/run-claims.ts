@@ -1,5 +1,5 @@
 // Claims about the run as a whole: routine, its end, and violations.
-import { formatDuration, formatWordList, pluralize, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import { formatDuration, formatWordList, pluralize, byVocabulary, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import type { Ballot } from '../../consensus/index.ts';
 import { lowercaseFirst } from '../narration/describe-input.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
@@ -9,11 +9,11 @@ import {
   describeValues,
   inSlots,
   draw,
-  nameBallot,
   nameMessage,
   nameOperation,
   nodesAndVerb,
   sentenceCase,
+  inBallot,
   type ClientCommand,
   type MessageRef,
   type Wordings,
@@ -88,7 +88,9 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
       ...(duplicatePpm === 0 ? [] : [`about ${duplicatePpm / 10_000}% of the messages are duplicated`]),
       ...(clients === 0 ? [] : [`${pluralize(clients, 'simulated client sends', 'simulated clients send')} commands`]),
       ...(hasLeases ? ['a leader holds a lease'] : []),
-      ...(witnesses.length === 0 ? [] : [`${nodesAndVerb(witnesses, 'is a witness', 'are witnesses')} (a voter without state)`]),
+      ...(witnesses.length === 0
+        ? []
+        : [`${nodesAndVerb(witnesses, 'is a witness', 'are witnesses')} (${byVocabulary('a voter', 'an acceptor')} without state)`]),
       ...disks.map(({ node, micros }) => `the fsync of n${node} takes about ${formatDuration(micros)}`),
     ];
     return { text: `In this run, ${parts.length === 2 ? parts.join(', and ') : formatWordList(parts, MAX_NAMED_CONDITIONS)}.` };
@@ -108,7 +110,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
   'time-passes': ({ micros }) => ({ label: 'Time passes', text: `${formatDuration(micros)} pass.` }),
   summary: ({ leader, endsChapter }, t) => ({
     label: 'Summary',
-    text: `${endsChapter === true ? 'The chapter ends' : 'The run has settled'}, with ${leader === null ? 'no leader' : `n${leader.node} as the leader in ${nameBallot(leader.ballot, t)}`}.`,
+    text: `${endsChapter === true ? 'The chapter ends' : 'The run has settled'}, with ${leader === null ? 'no leader' : `n${leader.node} as the leader ${inBallot(leader.ballot, t)}`}.`,
     nodes: leader === null ? [] : [leader.node],
   }),
   agreed({ nodes, slot, values }, t) {

@@ -92,7 +92,7 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
     const named = nameBallot(ballot, t);
     const follows = `${leader === 0 ? 'is a follower without a leader' : `follows n${leader}`}${ballot.round === 0 ? '' : `, and has ${t.bound(named)}`}`;
     return {
-      text: `n${node} ${role === 'follower' ? follows : `is ${role === 'leader' ? 'the' : 'a'} ${role} in ${named}`}.`,
+      text: `n${node} ${role === 'follower' ? follows : `is ${role === 'leader' ? 'the' : 'a'} ${role} ${t.terms.ballotPreposition} ${named}`}.`,
       nodes: [node],
     };
   },

@@ -1,5 +1,5 @@
 // Claims about what a new Multi-Paxos leader takes over.
-import type { NodeId, Slot } from '../../base/index.ts';
+import { phrase, byVocabulary, type NodeId, type Slot } from '../../base/index.ts';
 import { compareBallots, formatBallot, sameEntry } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
@@ -40,7 +40,7 @@ const reportsIn = ({ promises }: Phase1, slot: Slot): SlotVote[] => promises.fla
 function reasonToAdopt(phase1: Phase1, { slot, entry }: SlotEntry): string {
   const [highest, ...others] = reportsIn(phase1, slot).sort((a, b) => compareBallots(b.ballot, a.ballot));
   if (highest !== undefined && !sameEntry(highest.entry, entry)) return 'not the highest';
-  return others.some((v) => !sameEntry(v.entry, entry)) ? 'highest ballot' : 'reported';
+  return others.some((v) => !sameEntry(v.entry, entry)) ? byVocabulary('highest ballot', 'highest number') : 'reported';
 }
 
 function drawPhase1(phase1: Phase1, adopted: readonly SlotEntry[], filled: readonly Slot[]): Omit<Wording, 'text'> {
@@ -63,12 +63,12 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
     const { promises, chosenUpTo } = claim;
     const slots = [...new Set(promises.flatMap((p) => slotsOf(p.votes)))].filter((slot) => slot > (chosenUpTo ?? 0)).sort((a, b) => a - b);
     const chosen = chosenUpTo === null ? [] : [`that the log is chosen up to slot ${chosenUpTo}`];
-    const reported = [...(slots.length === 0 ? [] : [`votes ${inSlots(slots, t)}`]), ...chosen];
+    const reported = [...(slots.length === 0 ? [] : [`${phrase('votes')} ${inSlots(slots, t)}`]), ...chosen];
     return {
       ...drawPhase1(claim, [], []),
       text:
         reported.length === 0
-          ? `No promise reports a vote from slot ${claim.firstSlot} on.`
+          ? `No promise reports ${phrase('a vote')} from slot ${claim.firstSlot} on.`
           : `The promises report ${reported.join(', and ')}.`,
       slots,
     };
@@ -80,17 +80,17 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
     slots: slotsOf(claim.entries),
   }),
   'adopted-vote'({ adopted, nodes, rejected }) {
-    const reported = `In slot ${adopted.slot}, ${formatNodeNames(nodes)} reported ${nameEntry(adopted.entry)} from ballot ${formatBallot(adopted.ballot)}`;
+    const reported = `In slot ${adopted.slot}, ${formatNodeNames(nodes)} reported ${nameEntry(adopted.entry)} from ${phrase('ballot:attempt')} ${formatBallot(adopted.ballot)}`;
     if (rejected === null) return { text: `${reported}.` };
     const order = compareBallots(adopted.ballot, rejected.ballot);
-    const ballot = `the ${order > 0 ? 'lower' : order < 0 ? 'higher' : 'same'} ballot ${formatBallot(rejected.ballot)}`;
+    const ballot = `the ${order > 0 ? 'lower' : order < 0 ? 'higher' : 'same'} ${phrase('ballot:attempt')} ${formatBallot(rejected.ballot)}`;
     return { text: `${reported}, and n${rejected.node} reported ${nameEntry(rejected.entry)} from ${ballot}.` };
   },
   'late-promise': ({ message }) => ({
     text: `The promise of n${message.from} arrives only now, after the election, but n${message.to} has not used that slot yet.`,
   }),
   'never-seen': ({ leader, slot, entry }) => ({
-    text: `n${leader} had no vote for ${nameEntry(entry)}, which is already chosen in slot ${slot}: only the promises keep n${leader} from overwriting it.`,
+    text: `n${leader} had ${byVocabulary('no vote for', 'not accepted')} ${nameEntry(entry)}, which is already chosen in slot ${slot}: only the promises keep n${leader} from overwriting it.`,
   }),
   fill(claim, t) {
     const { leader, slots, adopted } = claim;
@@ -101,11 +101,11 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
       text:
         votes.length > 0
           ? `n${leader} ignores ${nameEntries(votes)}, which the promises reported ${inSlots(slotsOf(votes), t)}.`
-          : `No promise reported a vote ${inSlots(slots, t)}, so n${leader} fills ${agree(slots, 'that gap with a no-op', 'those gaps with no-ops')}.`,
+          : `No promise reported ${phrase('a vote')} ${inSlots(slots, t)}, so n${leader} fills ${agree(slots, 'that gap with a no-op', 'those gaps with no-ops')}.`,
       slots,
     };
   },
   'unreported-vote': ({ nodes, slot, entry }, t) => ({
-    text: `${formatNodeNames(nodes)} voted for ${nameEntry(entry)} in ${nameSlots([slot], t)}, but that was not enough to choose it.`,
+    text: `${formatNodeNames(nodes)} ${phrase('voted for')} ${nameEntry(entry)} in ${nameSlots([slot], t)}, but that was not enough to choose it.`,
   }),
 };

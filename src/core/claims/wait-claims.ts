@@ -1,5 +1,5 @@
 // What a node is waiting for. A wait follows from the current state alone, so every frame has it.
-import { formatNodeList, pluralize, type NodeId, type Slot } from '../../base/index.ts';
+import { formatNodeList, pluralize, phrase, type NodeId, type Slot } from '../../base/index.ts';
 import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 
 interface WaitDetails {
@@ -86,7 +86,7 @@ const WAITS = {
   timeout: () => 'waits for a leader, and starts an election when its timeout expires',
   witness: () => 'waits for a leader, because a witness never starts an election',
   lease: () => 'cannot start an election until the lease that it granted expires',
-  probe: (w) => `waits for the probe round to end, with ${w.text} as its own ballot`,
+  probe: (w) => `waits for the probe round to end, with ${w.text} as its own ${phrase('ballot')}`,
   'back-off': () => 'backs off before its next election',
 } as const satisfies Readonly<Record<string, WaitWording>>;
 

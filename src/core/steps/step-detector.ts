@@ -1,6 +1,6 @@
 // Groups a sequence of events into steps. Notable events become steps of their own, and everything between them is summarized as routine.
 import { USER_CLIENT_ID, type EventNumber, type Slot } from '../../base/index.ts';
-import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
+import { protocolUiTextsOf, termsOf } from '../sim/protocol-catalog.ts';
 import { protocolStepsOf, claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
 import type { Claim } from '../claims/claim.ts';
 import { slotsOf, type SlotVote, type Vocabulary } from '../claims/parts.ts';
@@ -95,7 +95,7 @@ export class StepDetector {
     this.chapterEnds = listChapterEnds(journal);
     this.lastPlannedEvent = Math.max(journal.at(-1)?.event ?? -1, ...this.chapterEnds);
     this.base = { world, checks, protocol, memory: new StepMemory(world, protocol.configurations(world)) };
-    this.vocabulary = { ...protocolUiTextsOf(world.config), ...protocol.words };
+    this.vocabulary = { ...protocolUiTextsOf(world.config), ...protocol.words, terms: termsOf(world.config) };
     this.config = world.config;
     this.last = this.lastActivity = this.position();
     if (world.events > 0) return;

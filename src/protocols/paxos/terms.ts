@@ -2,6 +2,7 @@ import { makeNoun, makeVerb, type Terms } from '../../base/index.ts';
 
 export const PAXOS_TERMS: Terms = {
   ballot: makeNoun('a', 'ballot'),
+  ballotPreposition: 'in',
   slot: makeNoun('a', 'slot'),
   slotPreposition: 'in',
   vote: makeNoun('a', 'vote'),
@@ -16,6 +17,7 @@ export const PAXOS_TERMS: Terms = {
 export const PROPOSAL_TERMS: Terms = {
   ...PAXOS_TERMS,
   ballot: makeNoun('a', 'proposal number'),
+  ballotPreposition: 'with',
   vote: makeNoun('an', 'accepted value'),
   countedVote: makeNoun('an', 'acceptance'),
   voteFor: makeVerb('accept', 'accepts', 'accepted'),

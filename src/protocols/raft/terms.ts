@@ -2,6 +2,7 @@ import { makeNoun, makeVerb, type Terms } from '../../base/index.ts';
 
 export const RAFT_TERMS: Terms = {
   ballot: makeNoun('a', 'term'),
+  ballotPreposition: 'in',
   slot: makeNoun('an', 'index', 'indexes'),
   slotPreposition: 'at',
   vote: makeNoun('an', 'entry', 'entries'),

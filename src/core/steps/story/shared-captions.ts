@@ -3,8 +3,12 @@ import { nameEntries, nameOperation } from '../../claims/parts.ts';
 import { caption, hasClaim, type Caption, type CaptionContext } from './caption.ts';
 import { formatDuration } from '../../../base/format.ts';
 import type { WriteComparison } from './slow-write.ts';
+import { articleAOr, verbatim } from '../../../base/index.ts';
 
-export const START = caption('start', () => 'A node is a server. The nodes must agree on one log, a numbered list of commands.');
+export const START = caption(
+  'start',
+  () => `${articleAOr('Each')} node is a server. The nodes must agree on one log, a numbered list of commands.`,
+);
 
 export const ELECTION_END = caption('summary', ({ leader }) =>
   leader === null
@@ -24,11 +28,13 @@ export const FSYNC = caption('vote', ({ node, waits }) =>
 );
 
 export const ANSWER = caption('answered', ({ message, operation }) =>
-  operation.op === 'put' ? `n${message.from} has applied the command: it has set its own ${operation.key} to ${operation.value}.` : null,
+  operation.op === 'put'
+    ? `n${message.from} has applied the command: it has set its own ${verbatim(operation.key)} to ${verbatim(operation.value)}.`
+    : null,
 );
 
 function describeSlowDisks(comparison: WriteComparison | null): string {
-  if (comparison === null) return 'If all disks get slower, your reply comes later. A slow minority does not hold it up.';
+  if (comparison === null) return `If all disks get slower, your reply comes later. A slow minority does not hold it up.`;
   const { actual, slow } = comparison;
   const change = `every fsync took about ${formatDuration(slow.syncMicros)} instead of ${formatDuration(actual.syncMicros)}`;
   return `Your write took ${formatDuration(actual.totalMicros)}. If ${change}, it would take ${formatDuration(slow.totalMicros)}.`;
@@ -89,12 +95,12 @@ export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
   caption('crash', (claim, { node }) => (claim.node === node ? 'While it is down, it misses every new command.' : null)),
   caption('learned', ({ entries }, { node, slot }) =>
     node !== 0 && entries.some((entry) => entry.slot === slot)
-      ? `A majority is enough, so ${nameEntries(entries)} does not need n${node}.`
+      ? `${articleAOr('Any')} majority is enough, so ${nameEntries(entries)} does not need n${node}.`
       : null,
   ),
   caption('input', ({ input }, { terms }) =>
     input.kind === 'checkpoint'
-      ? `A log cannot grow forever. A ${terms.checkpoint.singular} is a copy of the node’s variables on its disk.`
+      ? `${articleAOr('The')} log cannot grow forever. ${articleAOr('Each')} ${terms.checkpoint.singular} is a copy of the node’s variables on its disk.`
       : null,
   ),
   caption('checkpoint', ({ node, slot, isTruncated }, { terms }) =>
@@ -120,6 +126,6 @@ export const CHECKPOINT_CAPTIONS: readonly Caption[] = [
 ];
 
 export const INTRO_RETRY_CAPTIONS: readonly Caption[] = [
-  caption('retry', () => 'A client cannot tell whether its command was lost or only the reply. It tries another node.'),
+  caption('retry', () => `${articleAOr('The')} client cannot tell whether its command was lost or only the reply. It tries another node.`),
   caption('answered', ({ timeouts }) => (timeouts > 0 ? 'The nodes recognize a repeated command, and apply it only once.' : null)),
 ];

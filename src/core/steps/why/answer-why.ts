@@ -1,6 +1,6 @@
 // Answers "Why?" about a log cell, a node or a client: claims about the present, and the earlier events that led to it.
 import type { ClientId, EventNumber, NodeId, Slot } from '../../../base/index.ts';
-import { protocolUiTextsOf } from '../../sim/protocol-catalog.ts';
+import { protocolUiTextsOf, termsOf } from '../../sim/protocol-catalog.ts';
 import type { CommandId } from '../../../consensus/index.ts';
 import { protocolStepsOf } from '../step-context.ts';
 import { wordClaim, type Claim } from '../../claims/claim.ts';
@@ -28,7 +28,7 @@ export interface WhyAnswer extends Pick<Findings, 'commands'> {
 /** The node in question must exist. */
 export function answerWhy(inquiry: Inquiry, question: WhyQuestion): WhyAnswer {
   const { world, event, at } = inquiry.moment;
-  const t = { ...protocolUiTextsOf(world.config), ...protocolStepsOf(world.config).words };
+  const t = { ...protocolUiTextsOf(world.config), ...protocolStepsOf(world.config).words, terms: termsOf(world.config) };
   const { claims, causes, commands } =
     question.kind === 'slot'
       ? explainSlot(inquiry, question.slot, question.node)

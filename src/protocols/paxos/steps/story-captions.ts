@@ -16,12 +16,13 @@ import {
   TIMEOUT,
   WRITE_END,
 } from '../../../core/steps/story/shared-captions.ts';
+import { phrase, articleAOr, explainSingleNumberBallots } from '../../../base/index.ts';
 
 const ELECTION: readonly Caption[] = [
   START,
   caption('campaign', ({ node, ballot }, { terms }) => ({
-    headline: `n${node} starts an election in ${terms.ballot.singular} ${formatBallot(ballot)}.`,
-    text: `A node tries to lead when its timer, the ring, runs out. The timer then restarts. A ${terms.ballot.singular} is one numbered attempt.`,
+    headline: `n${node} starts an election ${terms.ballotPreposition} ${terms.ballot.singular} ${formatBallot(ballot)}.`,
+    text: `${articleAOr('Each')} node tries to lead when its timer, the ring, runs out. ${explainSingleNumberBallots() ?? `The timer then restarts. ${articleAOr('Each')} ${phrase('ballot:attempt')} is one numbered attempt.`}`,
   })),
   caption('election-request', ({ node }, { terms }) => ({
     headline: `n${node} sends Prepare.`,
@@ -37,7 +38,7 @@ const ELECTION: readonly Caption[] = [
   ),
   caption('elected', ({ leader, tally }, { terms }) => ({
     headline: `n${leader} has promises from a majority, and becomes the leader.`,
-    text: `${tally.nodes.includes(leader) ? 'Its own promise counts too. ' : ''}The leader puts all commands in order. A Promise also lists ${terms.vote.plural}: commands that its node stores.`,
+    text: `${tally.nodes.includes(leader) ? 'Its own promise counts too. ' : ''}The leader puts all commands in order. ${articleAOr('Each')} Promise also lists ${terms.vote.plural}: commands that its node stores.`,
   })),
 ];
 
@@ -46,10 +47,14 @@ const WRITE: readonly Caption[] = [
   caption('propose', ({ isRecovery }, { terms }) =>
     isRecovery
       ? null
-      : `A ${terms.slot.singular} is one position in the log. Accept asks each node to ${terms.voteFor.base} the command there.`,
+      : `${articleAOr('Each')} ${terms.slot.singular} is one position in the log. Accept asks each node to ${terms.voteFor.base} the command there.`,
   ),
   FSYNC,
-  caption('learned', (_claim, { terms }) => `A command is chosen, which means final, once a majority has ${terms.voteFor.participle} it.`),
+  caption(
+    'learned',
+    (_claim, { terms }) =>
+      `${articleAOr('Each')} command is chosen, which means final, once a majority has ${terms.voteFor.participle} it.`,
+  ),
   ANSWER,
 ];
 
@@ -72,7 +77,7 @@ const GAP: readonly Caption[] = [
   caption('dropped', (_claim, { slot }) => `Without them, the other nodes know nothing about slot ${slot}, and it cannot be chosen.`),
   caption('propose', ({ entries, isRecovery }, { slot }) =>
     !isRecovery && entries.some((entry) => entry.slot === slot + 1)
-      ? `You have sent another command. A leader works on several slots at once, so it does not wait for slot ${slot}.`
+      ? `You have sent another command. ${articleAOr('The')} leader works on several slots at once, so it does not wait for slot ${slot}.`
       : null,
   ),
   caption('gap', ({ open }, { slot }) =>
@@ -87,7 +92,10 @@ const GAP: readonly Caption[] = [
     headline: `n${leader} wins the next election, and reads the promises.`,
     text: `Where they report ${terms.vote.withArticle}, that command may already be chosen, so n${leader} proposes it again.`,
   })),
-  caption('fill', () => 'A no-op is a command that does nothing. It is safe here: a chosen command would be in at least one promise.'),
+  caption(
+    'fill',
+    () => `${articleAOr('The')} no-op is a command that does nothing. It is safe here: a chosen command would be in at least one promise.`,
+  ),
   caption('learned', ({ entries }, { slot }) =>
     entries.some((e) => e.slot === slot && e.entry.type === 'noop')
       ? `Slot ${slot} is no longer a gap, so it no longer blocks the commands after it.`
@@ -110,8 +118,11 @@ export const PAXOS_CAPTIONS: StoryCaptions = {
     ...WRITE,
     caption('propose', ({ isRecovery }) => (isRecovery ? null : 'The second command starts in the same way.')),
     ...FAILOVER,
-    caption('adopt', ({ leader }) => `A reported command may already be chosen, so n${leader} proposes it again in the same slot.`),
-    caption('learned', () => 'A majority is enough, so the log can grow while a node is down.'),
+    caption(
+      'adopt',
+      ({ leader }) => `${articleAOr('The')} reported command may already be chosen, so n${leader} proposes it again in the same slot.`,
+    ),
+    caption('learned', () => `${articleAOr('Any')} majority is enough, so the log can grow while a node is down.`),
     ...INTRO_RETRY_CAPTIONS,
   ],
 };

@@ -16,12 +16,13 @@ import {
   TIMEOUT,
   WRITE_END,
 } from '../../../core/steps/story/shared-captions.ts';
+import { articleAOr } from '../../../base/index.ts';
 
 const ELECTION: readonly Caption[] = [
   START,
   caption('campaign', ({ node, ballot }) => ({
     headline: `n${node} starts an election in term ${ballot.round}.`,
-    text: 'A node does that when its timer, the ring, runs out. A term is a numbered period with at most one leader.',
+    text: `${articleAOr('Each')} node does that when its timer, the ring, runs out. ${articleAOr('Each')} term is a numbered period with at most one leader.`,
   })),
   caption('election-request', ({ node }) => ({
     headline: `n${node} sends RequestVote.`,
@@ -29,7 +30,10 @@ const ELECTION: readonly Caption[] = [
   })),
   caption('handled', ({ message: { from, to }, outcome }) =>
     outcome === 'promised'
-      ? { headline: `n${to} votes for n${from}.`, text: 'A node has one vote per term. It saves the vote on its disk, and then replies.' }
+      ? {
+          headline: `n${to} votes for n${from}.`,
+          text: `${articleAOr('Each')} node has one vote per term. It saves the vote on its disk, and then replies.`,
+        }
       : null,
   ),
   caption('elected', ({ leader }) => ({
@@ -55,7 +59,10 @@ const WRITE: readonly Caption[] = [
 const FAILOVER: readonly Caption[] = [
   LEADER_CRASH,
   TIMEOUT,
-  caption('election-request', ({ node }) => `A node votes for n${node} only if the log of n${node} is at least as up to date as its own.`),
+  caption(
+    'election-request',
+    ({ node }) => `${articleAOr('Each')} node votes for n${node} only if the log of n${node} is at least as up to date as its own.`,
+  ),
   caption('elected', ({ leader }) => ({
     headline: `n${leader} has votes from a majority, and becomes the leader.`,
     text: 'Any two majorities share a node, so a new leader has every committed entry.',
@@ -70,7 +77,7 @@ const OVERWRITE: readonly Caption[] = [
   ),
   caption('elected', ({ leader }) => ({
     headline: `n${leader} wins the next election, and appends its no-op.`,
-    text: 'A new leader does not ask for the entries of other nodes. Its own log is the one that counts.',
+    text: `${articleAOr('The')} new leader does not ask for the entries of other nodes. Its own log is the one that counts.`,
   })),
   caption('restart', ({ node, lastSlot }, context) =>
     node === context.node && lastSlot >= context.slot

@@ -1,0 +1,68 @@
+// The phrases of Multi-Paxos in both vocabularies: Synod's, and that of “Paxos Made Simple” (`words=proposal`). A sentence asks for each
+// phrase explicitly, so its other words stay as written. The results depend on the current notation, so a module must not keep them in a
+// constant.
+import { capitalize } from '../format.ts';
+import { currentNotation } from './notate.ts';
+import { parseNodeName } from './notation.ts';
+
+/** A key is the default wording. If that has several senses, a colon and the sense follow. */
+const PROPOSAL_PHRASES = {
+  ballot: 'proposal number',
+  ballots: 'proposal numbers',
+  'in ballot': 'with proposal number',
+  /** The preposition alone, as in “in a lower ballot”. */
+  'in:ballot': 'with',
+  /** A ballot that acts, as in “another ballot has chosen x”. */
+  'ballot:attempt': 'proposal',
+  'ballots:attempt': 'proposals',
+
+  /** A vote as it is stored or reported. */
+  vote: 'accepted value',
+  votes: 'accepted values',
+  'a vote': 'an accepted value',
+  /** A vote as it is sent or counted. */
+  'vote:counted': 'acceptance',
+  'votes:counted': 'acceptances',
+  'a vote:counted': 'an acceptance',
+  /** For a short label, and after a word such as “reported”. */
+  'vote:short': 'value',
+  'votes:short': 'values',
+
+  /** The verb before its object. */
+  'vote for': 'accept',
+  'votes for': 'accepts',
+  'voted for': 'accepted',
+  /** The verb without an object. */
+  'vote:verb': 'accept values',
+  'votes:verb': 'accepts values',
+  voted: 'accepted a value',
+  voting: 'accepting values',
+} as const;
+
+type PhraseKey = keyof typeof PROPOSAL_PHRASES;
+
+/** Chooses between two wordings. It serves a sentence that needs more than the exchange of a `phrase`. */
+export const byVocabulary = <T>(withBallots: T, withProposals: T): T =>
+  currentNotation().words === 'proposal' ? withProposals : withBallots;
+
+/** Returns a phrase in the current vocabulary. A capitalized key gives a capitalized phrase. */
+export function phrase(key: PhraseKey | Capitalize<PhraseKey>): string {
+  if (currentNotation().words !== 'proposal') return key.split(':')[0]!;
+  const lowerCaseKey = key.toLowerCase() as PhraseKey;
+  return key === lowerCaseKey ? PROPOSAL_PHRASES[lowerCaseKey] : capitalize(PROPOSAL_PHRASES[lowerCaseKey]);
+}
+
+/** Takes the place of a constant that contains phrases. The value is created once for each vocabulary. */
+export function perVocabulary<T extends object>(create: () => T): () => T {
+  const values: { ballot?: T; proposal?: T } = {};
+  return () => (values[currentNotation().words ?? 'ballot'] ??= create());
+}
+
+/** Starts a general statement with the article “A”, or with another word if a node has that name. */
+export const articleAOr = (alternative: string): string => (parseNodeName('A', currentNotation()) === null ? 'A' : alternative);
+
+/** Says how a ballot is formed if the notation writes it as one number. Returns null in other notations, which show both parts. */
+export const explainSingleNumberBallots = (): string | null =>
+  currentNotation().ballots === '25'
+    ? `The last digit of a ${phrase('ballot')} is its node (n1 has 1, n2 has 2, and so on), and the rest is the round.`
+    : null;
