@@ -42,7 +42,6 @@ const findUserCommand = (world: AnyWorld, id: CommandId): ClientCommand | null =
 };
 
 const isFor = (m: AnyMessage, command: CommandId): boolean => 'session' in m && isSameCommand(m, command);
-const topicOf = (name: string, { session, sequence }: CommandId): string => `client ${name} ${session} ${sequence}`;
 
 const exchangeOf = (command: ClientCommand): Exchange => ({
   asker: command.client,
@@ -111,7 +110,7 @@ const applies = ({ record }: StepContext, command: CommandId): boolean =>
 
 /** Says how the command came to the node, if no step has shown that. */
 function claimUnshownRetry(c: StepContext, command: ClientCommand, node = c.record.actor): Claims {
-  const sent = c.memory.takeExpected(topicOf(`unshown ${node}`, command));
+  const sent = c.memory.takeExpected({ kind: 'unshown-request', command, node });
   return sent === null ? [] : [claim(c, 'from-retry', { ...command, node }, [sent])];
 }
 
@@ -133,18 +132,19 @@ export function findClientSteps(c: StepContext): Claims[] {
     const command = 'session' in m && flight.sentBy === record.number ? findUserCommand(world, m) : null;
     if (command === null) continue;
     const message = toMessageRef(flight);
-    if (m.type === 'Redirect' && memory.takeTopic(topicOf(`redirect ${m.leader}`, command))) {
+    if (m.type === 'Redirect' && memory.takeTopic({ kind: 'redirect', command, leader: m.leader })) {
       steps.push([claim(c, 'redirect', { ...command, node: flight.from, leader: m.leader, message }), ...claimUnshownRetry(c, command)]);
-      memory.expect(topicOf(`shown ${m.leader}`, command));
+      memory.expect({ kind: 'announced-request', command, node: m.leader });
     }
     const leads = (node: NodeId): boolean => world.node(node).node.role === 'leader' || memory.roleBefore(node)?.role === 'leader';
     if (m.type === 'Reply' && !leads(flight.from) && applies(c, command))
       steps.push([claim(c, 'late-reply', { ...command, node: flight.from, message })]);
     if (m.type !== 'Request') continue;
-    const isAnnounced = memory.takeExpected(topicOf(`shown ${flight.to}`, command)) !== null || happening.kind === 'input';
-    const goesToNewLeader = runningLeaders(world).includes(flight.to) && memory.takeTopic(topicOf(`target ${flight.to}`, command));
-    memory.takeExpected(topicOf(`unshown ${flight.to}`, command));
-    if (happening.kind === 'client' && happening.what === 'timeout' && memory.takeTopic(topicOf('retry', command))) {
+    const isAnnounced = memory.takeExpected({ kind: 'announced-request', command, node: flight.to }) !== null || happening.kind === 'input';
+    const goesToNewLeader =
+      runningLeaders(world).includes(flight.to) && memory.takeTopic({ kind: 'request-to-leader', command, leader: flight.to });
+    memory.takeExpected({ kind: 'unshown-request', command, node: flight.to });
+    if (happening.kind === 'client' && happening.what === 'timeout' && memory.takeTopic({ kind: 'retry', command })) {
       const reply = world.flights().find((f) => f.message.type === 'Reply' && isFor(f.message, command));
       const target = reply?.from ?? memory.targets.get(command.session)!;
       const reason = [...claimUnshownRetry(c, command, target), ...explainUnanswered({ ...c, ignoresSent: true }, command, target)];
@@ -156,7 +156,7 @@ export function findClientSteps(c: StepContext): Claims[] {
       ]);
     } else if (isAnnounced) continue;
     else if (goesToNewLeader) steps.push([claim(c, 'retry-at-leader', { ...command, message })]);
-    else memory.expect(topicOf(`unshown ${flight.to}`, command));
+    else memory.expect({ kind: 'unshown-request', command, node: flight.to });
   }
   return steps;
 }
@@ -181,7 +181,7 @@ function findChosenCommand({ checks }: StepContext, above: Slot, matches: (comma
 
 /** Says where a command was chosen, if no step has shown its proposal. */
 function claimLogged(c: StepContext, command: ClientCommand, appliedIndex: Slot): Claims {
-  if (c.memory.takeExpected(`reply ${command.session} ${command.sequence}`) !== null) return [];
+  if (c.memory.takeExpected({ kind: 'reply', command }) !== null) return [];
   const found = findChosenCommand(c, Math.max(0, appliedIndex - MAX_SEARCHED_SLOTS), (x) => isSameCommand(x, command));
   return found === null ? [] : [claim(c, 'logged', { ...command, slot: found.slot }, [found.event])];
 }
@@ -198,7 +198,7 @@ function explainAnswer(c: StepContext, note: Extract<SimulatorNote<AnyProtocol>,
     reply.type === 'Reply' &&
     newest.version > result.version &&
     findChosenCommand(c, reply.appliedIndex, (x) => isSameCommand(x, newest)) !== null;
-  if (client !== USER_CLIENT_ID && !(isStale && c.memory.takeTopic('stale read'))) return [];
+  if (client !== USER_CLIENT_ID && !(isStale && c.memory.takeTopic({ kind: 'background-stale-read' }))) return [];
   const timeouts = c.world.session(session)!.attempt - 1;
   const answered = claim(c, 'answered', { ...read, result, micros, timeouts, message: toMessageRef(c.record.happening.flight) });
   if (!isStale) return [answered, ...(reply.type === 'Reply' ? claimLogged(c, read, reply.appliedIndex) : [])];
@@ -220,10 +220,12 @@ export function explainRequestNote(c: StepContext, note: Extract<CommonNodeDecis
   if (command === null) return [];
   if (note.kind === 'queue') {
     const queued = claimQueuedCommand(c, command, note.why);
-    return queued.length > 0 && c.memory.takeTopic(topicOf('queue', command)) ? [...queued, ...claimUnshownRetry(c, command)] : [];
+    return queued.length > 0 && c.memory.takeTopic({ kind: 'queued-command', command })
+      ? [...queued, ...claimUnshownRetry(c, command)]
+      : [];
   }
   const [message] = sentMessages(c, (f) => f.message.type === 'Reply' && isFor(f.message, command));
-  const isNew = note.why === 'answered' && message !== undefined && c.memory.takeTopic(topicOf('stored', command));
+  const isNew = note.why === 'answered' && message !== undefined && c.memory.takeTopic({ kind: 'stored-reply', command });
   return isNew ? [claim(c, 'stored-reply', { ...command, node, message }), ...claimUnshownRetry(c, command)] : [];
 }
 
@@ -241,11 +243,15 @@ export function explainRead(c: StepContext, note: ReadNote): Claims {
   const leads = world.node(node).node.role === 'leader';
   if (command === null) return [];
   const isUsers = command.client === USER_CLIENT_ID;
-  if (note.stage === 'confirmed') memory.expect(topicOf(`read ${node} ${note.by!}`, command));
+  if (note.stage === 'confirmed') memory.expect({ kind: 'confirmed-read', command, node, by: note.by! });
   const reply = record.sent.find((f) => f.message.type === 'Reply' && f.message.mode !== 'log' && isFor(f.message, command));
   const { mode } = world.session(command.session)!;
   const hasLeases = world.config.leaseMicros > 0;
-  if (note.stage === 'asked' && reply === undefined && memory.takeTopic(isUsers ? topicOf('read check', command) : 'read check')) {
+  if (
+    note.stage === 'asked' &&
+    reply === undefined &&
+    memory.takeTopic(isUsers ? { kind: 'read-check', command } : { kind: 'background-read-check' })
+  ) {
     const messages = sentMessages(c, (f) => !leads || isHeartbeat(f.message));
     const check = claim(c, 'read-check', { ...command, node, mode, needs: leads ? 'quorum' : 'lease', messages });
     if (!leads) return [check];
@@ -254,10 +260,10 @@ export function explainRead(c: StepContext, note: ReadNote): Claims {
   }
   if (note.stage !== 'answered' || reply?.message.type !== 'Reply') return [];
   const [by = null, event = record.number] =
-    READ_CHECKS.map((check) => [check, memory.takeExpected(topicOf(`read ${node} ${check}`, command))] as const).find(
+    READ_CHECKS.map((check) => [check, memory.takeExpected({ kind: 'confirmed-read', command, node, by: check })] as const).find(
       ([, at]) => at !== null,
     ) ?? [];
-  if (!memory.takeTopic(isUsers ? topicOf('read', command) : `read ${reply.message.mode}`)) return [];
+  if (!memory.takeTopic(isUsers ? { kind: 'read', command } : { kind: 'background-read', mode: reply.message.mode })) return [];
   const fields = { ...command, node, by, isStale: reply.message.mode === 'stale', message: toMessageRef(reply) };
   const isWriteToKey = ({ operation: o }: Command): boolean => o.op === 'put' && o.key === command.operation.key;
   const isCurrent = fields.isStale && reply.message.appliedIndex >= c.checks.lastChosen();

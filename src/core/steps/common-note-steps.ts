@@ -8,6 +8,7 @@ import { explainLag } from './connectivity.ts';
 import { explainApplied } from './proposal-steps.ts';
 import { claim, deliveredMessages, idea, sentMessages, type Claims, type StepContext } from './step-context.ts';
 import { claimMissed } from './waits.ts';
+import { isCatchUpOf } from './memory-keys.ts';
 
 export function explainCommonNote(c: StepContext, note: CommonNodeDecision): Claims {
   switch (note.kind) {
@@ -38,9 +39,9 @@ function explainCheckpoint(c: StepContext, slot: Slot): Claims {
   const { world, record } = c;
   const checkpointOf = (n: AnySimNode) => nodeStateReaderOf(world).checkpoint(n.node);
   const own = world.node(record.actor);
-  const isRequested = c.memory.takeExpected(`checkpoint ${own.id} ${slot}`) !== null;
+  const isRequested = c.memory.takeExpected({ kind: 'checkpoint', node: own.id, slot }) !== null;
   const isFirst = world.nodes.every((n) => n === own || (checkpointOf(n)?.index ?? 0) < slot);
-  if (!isRequested && !(isFirst && c.memory.takeTopic('checkpoint'))) return [];
+  if (!isRequested && !(isFirst && c.memory.takeTopic({ kind: 'checkpoint' }))) return [];
   const items = checkpointOf(own)?.index === slot ? checkpointOf(own)!.state?.items : undefined;
   const fields = { node: own.id, slot, values: items === undefined ? null : shownValues(items), isTruncated: own.node.log.floor >= slot };
   return [claim(c, 'checkpoint', fields), ...idea(c, 'checkpoint', !world.config.switches.includes('forget-sessions'))];
@@ -51,7 +52,8 @@ const isCheckpointPart = ({ message: { type } }: AnyInFlightMessage): boolean =>
 
 function explainOffer(c: StepContext, to: NodeId, slot: Slot): Claims {
   const { world, record } = c;
-  if (world.node(to).status !== 'up' || world.isCut(record.actor, to) || !c.memory.takeTopic(`offer ${to} ${slot}`)) return [];
+  if (world.node(to).status !== 'up' || world.isCut(record.actor, to) || !c.memory.takeTopic({ kind: 'checkpoint-offer', node: to, slot }))
+    return [];
   const messages = sentMessages(c, (f) => f.to === to && isCheckpointPart(f));
   const isAsked = deliveredMessages(c)[0]?.type === 'CatchUpRequest';
   const earlier = c.memory.messages.findLast(({ flight: f }) => f.from === record.actor && f.to === to && isCheckpointPart(f));
@@ -61,11 +63,12 @@ function explainOffer(c: StepContext, to: NodeId, slot: Slot): Claims {
 export function explainChangeStage(c: StepContext, fields: Omit<ClaimFields['change'], 'node'>): Claims {
   const node = c.record.actor;
   // A later leader also learns that a change is complete.
-  if (fields.stage === 'asked') c.memory.returnIdea('change done');
+  if (fields.stage === 'asked') c.memory.isChangeReported = false;
   const old = c.protocol.electorates(c, node, 'phase1')[0]!.members;
   const onlyRemoves = old.join() !== fields.members.join() && fields.members.every((m) => old.includes(m));
   if (fields.stage === 'caught-up' && onlyRemoves) return [];
-  if (fields.stage === 'done' && !c.memory.takeIdea('change done')) return [];
+  if (fields.stage === 'done' && c.memory.isChangeReported) return [];
+  if (fields.stage === 'done') c.memory.isChangeReported = true;
   const [message] = fields.stage === 'removed' && c.memory.roleBefore(node)?.role !== 'leader' ? deliveredMessages(c) : [];
   return [claim(c, 'change', { node, ...fields }), ...(message === undefined ? [] : [claim(c, 'informed-by', { message })])];
 }
@@ -78,9 +81,9 @@ export const explainTransferStage = (c: StepContext, fields: Omit<ClaimFields['t
 
 export function explainInstall(c: StepContext, from: NodeId, slot: Slot): Claims {
   const node = c.record.actor;
-  c.memory.takeExpected(`catch-up ${node}`);
-  c.memory.forgetTopics(`catch-up of n${node} `);
-  if (c.world.node(from).node.log.last() > slot) c.memory.expect(`repair ${node} ${slot + 1}`);
-  if (!c.memory.takeTopic(`install ${node} ${slot}`)) return [];
+  c.memory.takeExpected({ kind: 'catch-up', node });
+  c.memory.forgetTopics((topic) => isCatchUpOf(topic, node));
+  if (c.world.node(from).node.log.last() > slot) c.memory.expect({ kind: 'repair', node, slot: slot + 1 });
+  if (!c.memory.takeTopic({ kind: 'checkpoint-install', node, slot })) return [];
   return [claim(c, 'checkpoint-installed', { node, from, slot, messages: deliveredMessages(c) }), ...idea(c, 'install')];
 }

@@ -1,6 +1,6 @@
 // The steps of an election, as far as all protocols share them.
 import type { NodeId } from '../../base/index.ts';
-import { formatBallot, sameBallot, type Ballot } from '../../consensus/index.ts';
+import { NO_BALLOT, sameBallot, type Ballot } from '../../consensus/index.ts';
 import type { ClaimFields } from '../claims/claim.ts';
 import type { ElectionTrigger, Occasion, VoteRefusal } from '../claims/election-claims.ts';
 import { isQuorum, makeTally, membersOf, type Round } from '../claims/parts.ts';
@@ -19,6 +19,7 @@ import {
   type StepContext,
 } from './step-context.ts';
 import { claimMissing, electoratesOf, findMissingReplies, findReplies, messageTypesOf } from './waits.ts';
+import { isCatchUpOf, isCommandTopic, isElectionTopic } from './memory-keys.ts';
 
 function occasionOf({ record: { happening } }: StepContext): Occasion {
   if (happening.kind === 'timer') return 'timeout';
@@ -27,10 +28,30 @@ function occasionOf({ record: { happening } }: StepContext): Occasion {
   return happening.input.kind === 'election-timer' ? 'forced' : happening.input.kind === 'campaign' ? 'asked' : null;
 }
 
+/** Ends the steps about the node's current campaign. */
+export function closeCampaign({ memory }: StepContext, node: NodeId): void {
+  const election = memory.electionOf(node);
+  election.showsOutcome = false;
+  election.showsRefusal = false;
+}
+
+/** Marks the end of the acting node's campaign as shown. Returns whether it needs a step. */
+function takeOutcome({ memory, record }: StepContext): boolean {
+  const election = memory.electionOf(record.actor);
+  const { showsOutcome } = election;
+  election.showsOutcome = false;
+  return showsOutcome;
+}
+
+const hasCountedOldPromise = ({ memory, record }: StepContext, ballot: Ballot): boolean =>
+  sameBallot(memory.electionOf(record.actor).ballotWithOldPromise ?? NO_BALLOT, ballot);
+
 /** Says why the node's election is futile, or that a lease no longer prevents it. */
 function explainSituation(c: StepContext, node: NodeId): Claims {
   const removal = claimUnawareOfRemoval(c, node);
-  const blocked = c.memory.takeExpected(`lease ${node}`);
+  const election = c.memory.electionOf(node);
+  const blocked = election.blockedByLease;
+  election.blockedByLease = null;
   if (removal.length > 0) return removal;
   if (!isQuorum(reachOf(c, node))) return claimReach(c, node);
   return blocked === null || occasionOf(c) === null ? [] : [claim(c, 'lease-over', { node }, [blocked, c.record.number])];
@@ -39,11 +60,12 @@ function explainSituation(c: StepContext, node: NodeId): Claims {
 export function explainPreVote(c: StepContext): Claims {
   const node = c.record.actor;
   const messages = sentMessages(c, (f) => toMessageRef(f).type === 'PreVote');
-  c.memory.expect(`unshown pre-vote ${node}`);
-  if (messages.length === 0 || !c.memory.takeTopic(`election pre-vote ${isQuorum(reachOf(c, node)) ? node : 'without a quorum'}`))
-    return [];
-  for (const followUp of ['unshown', 'refused']) c.memory.takeExpected(`${followUp} pre-vote ${node}`);
-  c.memory.expect(`refusal ${node}`);
+  const election = c.memory.electionOf(node);
+  election.unshownPreVote = c.record.number;
+  if (messages.length === 0 || !c.memory.takeTopic({ kind: 'pre-vote', node: isQuorum(reachOf(c, node)) ? node : null })) return [];
+  election.unshownPreVote = null;
+  election.wasPreVoteRefused = false;
+  election.showsRefusal = true;
   const situation = explainSituation(c, node);
   return [claim(c, 'pre-vote', { node, occasion: occasionOf(c), messages }), ...(situation.length > 0 ? situation : idea(c, 'pre-vote'))];
 }
@@ -53,19 +75,23 @@ export function explainCampaign(c: StepContext, ballot: Ballot, trigger: Electio
   const { record, world, memory } = c;
   const node = record.actor;
   const canWin = isQuorum(reachOf(c, node));
-  memory.takeExpected(`outcome ${node}`);
-  memory.takeExpected(`refusal ${node}`);
+  closeCampaign(c, node);
   // A node can repeat its election forever if it has no quorum, or if the others follow a leader that it does not hear.
   const isFutile = !canWin || runningLeaders(world).some((leader) => isQuorum(reachOf(c, leader)));
-  const topic = canWin ? `election against a leader ${node}` : 'election without a quorum';
-  if (isFutile && !memory.takeTopic(topic) && record.happening.kind !== 'input') return [];
-  for (const followUp of [`request ${node} ${formatBallot(ballot)}`, `outcome ${node}`, `refusal ${node}`]) memory.expect(followUp);
+  if (isFutile && !memory.takeTopic({ kind: 'futile-election', node: canWin ? node : null }) && record.happening.kind !== 'input')
+    return [];
+  const election = memory.electionOf(node);
+  election.unsentBallot = ballot;
+  election.showsOutcome = true;
+  election.showsRefusal = true;
   const isBasicRun = c.protocol.modes(world.config).isBasic;
   const isBasic = trigger === 'request' && isBasicRun;
   const campaign = claim(c, 'campaign', { node, ballot, trigger: occasionOf(c) === 'forced' ? 'forced' : isBasic ? 'basic' : trigger });
-  const asked = memory.takeExpected(`unshown pre-vote ${node}`);
+  const { unshownPreVote: asked, wasPreVoteRefused } = election;
+  election.unshownPreVote = null;
+  election.wasPreVoteRefused = false;
   const repeated = asked !== null && trigger === 'pre-vote' ? [claim(c, 'pre-vote-before', { node }, [asked])] : [];
-  const wasRefused = memory.takeExpected(`refused pre-vote ${node}`) !== null && trigger === 'pre-vote' && asked === null;
+  const wasRefused = wasPreVoteRefused && trigger === 'pre-vote' && asked === null;
   const granted = wasRefused ? deliveredMessages(c).map((message) => claim(c, 'pre-vote-granted', { message })) : [];
   const situation = [...repeated, ...granted, ...(trigger === 'request' ? claimRetryBehind(c) : []), ...explainSituation(c, node)];
   if (situation.length > 0) return [campaign, ...situation];
@@ -98,7 +124,10 @@ export function explainElectionRequest(
 ): Claims {
   const node = c.record.actor;
   const round = { node, ballot, slot: null };
-  if (c.memory.takeExpected(`request ${node} ${formatBallot(ballot)}`) === null || c.protocol.counted(c.world, round) === null) return [];
+  const election = c.memory.electionOf(node);
+  if (!sameBallot(election.unsentBallot ?? NO_BALLOT, ballot)) return [];
+  election.unsentBallot = null;
+  if (c.protocol.counted(c.world, round) === null) return [];
   const messages = sentMessages(c, (f) => c.protocol.roleIn(round, f.message) === 'request');
   return [claim(c, 'election-request', { node, ballot, messages, ...details })];
 }
@@ -110,7 +139,7 @@ export function explainFirstPromise(c: StepContext): Claims {
   const { flight } = record.happening;
   if (flight.from === flight.to || flight.message.type !== messageTypesOf(world, 'election').request) return [];
   const { notes } = nodeStateReaderOf(world).common(record);
-  const isFirst = notes.some(({ kind }) => kind === 'supported') && memory.takeExpected('first promise') !== null;
+  const isFirst = notes.some(({ kind }) => kind === 'supported') && memory.takeExpected({ kind: 'first-promise' }) !== null;
   return isFirst ? [claim(c, 'handled', { message: toMessageRef(flight), outcome: 'promised' })] : [];
 }
 
@@ -119,10 +148,12 @@ export function explainRefusal(c: StepContext, candidate: NodeId, isPreVote: boo
   const arrives = c.record.sent.some((f) => f.to === candidate && f.fate === 'arrive');
   const { node: asker, status } = c.world.node(candidate);
   const isWaiting = status === 'up' && (isPreVote ? asker.leader === 0 : asker.role === 'candidate');
-  if (!arrives || !isWaiting || c.memory.takeExpected(`refusal ${candidate}`) === null) return [];
+  const election = c.memory.electionOf(candidate);
+  if (!arrives || !isWaiting || !election.showsRefusal) return [];
+  election.showsRefusal = false;
   const messages = sentMessages(c, (f) => f.to === candidate);
   const node = c.record.actor;
-  if (isPreVote) c.memory.expect(`refused pre-vote ${candidate}`);
+  if (isPreVote) election.wasPreVoteRefused = true;
   const isOutdated = refusal.reason === 'heard' && c.world.nodes.every((n) => n.status !== 'up' || n.node.role === 'follower');
   return [
     claim(c, 'vote-refused', { node, candidate, isPreVote, messages, ...refusal }),
@@ -134,11 +165,11 @@ export function explainRefusal(c: StepContext, candidate: NodeId, isPreVote: boo
 export function explainElected(c: StepContext, ballot: Ballot, quorum: readonly NodeId[]): Claims {
   const leader = c.record.actor;
   const round = { node: leader, ballot, slot: null };
-  c.memory.forgetTopics('election', 'client', `catch-up of n${leader} `);
-  c.memory.takeExpected(`catch-up ${leader}`);
-  c.memory.deposed.delete(leader);
-  if (c.protocol.modes(c.world.config).isBasic) c.memory.expect('next command');
-  for (const followUp of ['outcome', 'refusal']) c.memory.takeExpected(`${followUp} ${leader}`);
+  c.memory.forgetTopics((topic) => isElectionTopic(topic) || isCommandTopic(topic) || isCatchUpOf(topic, leader));
+  c.memory.takeExpected({ kind: 'catch-up', node: leader });
+  c.memory.electionOf(leader).awaitsSuccessor = false;
+  if (c.protocol.modes(c.world.config).isBasic) c.memory.expect({ kind: 'next-command' });
+  closeCampaign(c, leader);
   const { replies, events } = findReplies(c, round);
   const isLate = (from: NodeId): boolean => !quorum.includes(from) && !c.world.isCut(from, leader);
   const late = onePerLink(
@@ -146,7 +177,7 @@ export function explainElected(c: StepContext, ballot: Ballot, quorum: readonly 
   );
   const counted = makeTally(electoratesOf(c, round), (node) => quorum.includes(node));
   const tally = isQuorum(counted) ? counted : { ...counted, nodes: [] };
-  const countsOldPromise = c.memory.takeExpected(`old promise ${leader} ${formatBallot(ballot)}`) !== null;
+  const countsOldPromise = hasCountedOldPromise(c, ballot);
   const quorumReplies = replies.filter((m) => quorum.includes(m.from));
   const fields = { leader, ballot, tally, countsOldPromise, replies: quorumReplies, late: late.map(toMessageRef) };
   const resent = countsOldPromise ? [] : claimAskedAgain(c, round, quorum);
@@ -182,8 +213,8 @@ export function explainTwoLeaders(c: StepContext, ballot: Ballot): Claims {
 export function explainFailedElection(c: StepContext): Claims {
   const node = c.record.actor;
   const before = c.memory.roleBefore(node);
-  if (before?.role !== 'candidate' || c.memory.takeExpected(`outcome ${node}`) === null) return [];
-  if (c.memory.takeExpected(`old promise ${node} ${formatBallot(before.ballot)}`) !== null) return [];
+  if (before?.role !== 'candidate' || !takeOutcome(c)) return [];
+  if (hasCountedOldPromise(c, before.ballot)) return [];
   const round = { node, ballot: before.ballot, slot: null };
   const { tally, events } = findReplies(c, round);
   return [
@@ -195,10 +226,11 @@ export function explainFailedElection(c: StepContext): Claims {
 /** Explains how a leader that stepped down by itself learns of its successor. */
 export function explainFollowing(c: StepContext): Claims {
   const { actor } = c.record;
-  if (!c.memory.deposed.has(actor)) return [];
+  const election = c.memory.electionOf(actor);
+  if (!election.awaitsSuccessor) return [];
   const { status, node } = c.world.node(actor);
   if (status === 'paused' || (status === 'up' && node.leader === 0)) return [];
-  c.memory.deposed.delete(actor);
+  election.awaitsSuccessor = false;
   return deliveredMessages(c).flatMap((message) =>
     status === 'up' && message.from === node.leader ? [claim(c, 'follows', { message })] : [],
   );
@@ -206,11 +238,11 @@ export function explainFollowing(c: StepContext): Claims {
 
 export function explainStepDown(c: StepContext, fields: Omit<ClaimFields['step-down'], 'node' | 'messages'>): Claims {
   const node = c.record.actor;
-  if (fields.was === 'candidate' && c.memory.takeExpected(`outcome ${node}`) === null) return [];
-  c.memory.forgetTopics('client');
+  if (fields.was === 'candidate' && !takeOutcome(c)) return [];
+  c.memory.forgetTopics(isCommandTopic);
   c.memory.followed = c.memory.followed.filter((p) => p.leader !== node || !sameBallot(p.ballot, fields.ballot));
-  if (fields.why === 'no-quorum') c.memory.deposed.add(node);
-  const resumed = fields.why === 'no-quorum' ? c.memory.takeExpected(`resumed ${node} ${c.record.at}`) : null;
+  if (fields.why === 'no-quorum') c.memory.electionOf(node).awaitsSuccessor = true;
+  const resumed = fields.why === 'no-quorum' ? c.memory.takeExpected({ kind: 'resumed', node, at: c.record.at }) : null;
   const isReconnected =
     fields.why === 'no-quorum' && resumed === null && isQuorum(reachOf(c, node, 'write')) && runningLeaders(c.world).length === 0;
   return [

@@ -18,6 +18,7 @@ import { explainNoCampaign } from './election-steps.ts';
 import { claim, deliveredMessages, idea, toMessageRef, isKnownAsChosen, type Claims, type StepContext } from './step-context.ts';
 import { isHandled, type FinishedMessage } from './step-memory.ts';
 import { messageTypesOf, tallyOpenRound, withExpectedReplies } from './waits.ts';
+import { isOfKind } from './memory-keys.ts';
 
 /** Returns the input's own step, which precedes those of the node's notes. `before` is the configuration before the input. */
 export function explainInput(c: StepContext, input: SimulationInput, before: WorldConfig): Claims {
@@ -57,16 +58,16 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
     case 'set-node-sync':
       return input.kind === 'set' && input.field !== 'syncMicros' ? [action] : [action, ...explainDiskSpeed(c, before)];
     case 'checkpoint':
-      memory.expect(`checkpoint ${input.node} ${world.node(input.node).node.appliedIndex}`);
+      memory.expect({ kind: 'checkpoint', node: input.node, slot: world.node(input.node).node.appliedIndex });
       return [action];
     case 'stall':
-      memory.expect('next command');
-      memory.expect(`slow disk ${input.node}`);
+      memory.expect({ kind: 'next-command' });
+      memory.expect({ kind: 'slow-disk', node: input.node });
       return [action];
     case 'drop-every': {
-      memory.expect('next command');
-      memory.expect('standing loss');
-      memory.expect('heal');
+      memory.expect({ kind: 'next-command' });
+      memory.expect({ kind: 'standing-loss' });
+      memory.expect({ kind: 'end-of-standing-loss' });
       const isCounted = (['election', 'replication'] as const).some((phase) =>
         Object.values(messageTypesOf(world, phase)).includes(input.type),
       );
@@ -75,15 +76,15 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
     case 'partition':
     case 'isolate':
     case 'cut':
-      memory.expect('next command');
+      memory.expect({ kind: 'next-command' });
       return [action, ...explainConnectivity(c)];
     case 'pause': {
-      memory.expect('next command');
+      memory.expect({ kind: 'next-command' });
       const stopsHeartbeats = world.node(input.node).node.role === 'leader' && !c.protocol.modes(world.config).isBasic;
       return [action, ...(stopsHeartbeats ? [claim(c, 'leader-paused', { node: input.node })] : []), ...explainConnectivity(c)];
     }
     case 'resume': {
-      memory.expect(`resumed ${input.node} ${record.at}`);
+      memory.expect({ kind: 'resumed', node: input.node, at: record.at });
       const outranked = claimOutranked(c, input.node);
       return [action, ...(outranked.length > 0 ? outranked : [...explainConnectivity(c), ...explainLag(c)])];
     }
@@ -99,7 +100,10 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
     case 'heal':
     case 'mend':
     case 'stop-dropping': {
-      const endsLosses = world.network.standingLosses.length === 0 && memory.takeExpected('heal') !== null && input.kind === 'heal';
+      const endsLosses =
+        world.network.standingLosses.length === 0 &&
+        memory.takeExpected({ kind: 'end-of-standing-loss' }) !== null &&
+        input.kind === 'heal';
       return [action, ...(endsLosses ? [claim(c, 'losses-end', {})] : []), ...explainConnectivity(c), ...explainLag(c)];
     }
     default:
@@ -126,7 +130,7 @@ function isHeldByLease(c: StepContext): boolean {
 
 export function explainCrash(c: StepContext, id: NodeId, cause: 'crash' | 'disk-full'): Claims {
   const { record, world, memory } = c;
-  memory.deposed.delete(id);
+  memory.electionOf(id).awaitsSuccessor = false;
   const wasLeader = memory.roleBefore(id)?.role === 'leader';
   const lostRecords = record.worldNotes.flatMap((n) => (n.kind === 'crashed' ? n.lost : [])).length;
   const { node } = world.node(id);
@@ -138,7 +142,7 @@ export function explainCrash(c: StepContext, id: NodeId, cause: 'crash' | 'disk-
   );
   const connectivity = explainConnectivity(c);
   const hasQuorum = connectivity[0]?.kind !== 'no-quorum';
-  if (!wasLeader) memory.expect('next command');
+  if (!wasLeader) memory.expect({ kind: 'next-command' });
   const silence = idea(c, 'silent-leader', wasLeader && hasQuorum && world.nodes.length > 1 && !c.protocol.modes(world.config).isBasic);
   const unfinished = slots.length > 0 ? [claim(c, 'unfinished', { node: id, slots })] : [];
   const votes = slots.flatMap((slot) => {
@@ -177,8 +181,8 @@ function explainRestart(c: StepContext, id: NodeId): Claims {
 
 function explainDiskSpeed(c: StepContext, before: WorldConfig): Claims {
   const { world, memory } = c;
-  memory.expect('next command');
-  memory.expect('next fsync');
+  memory.expect({ kind: 'next-command' });
+  memory.expect({ kind: 'next-fsync' });
   const electorates = c.protocol.electorates(c, runningLeaders(world)[0] ?? 1, 'phase2');
   const running = membersOf(electorates).filter((id) => world.node(id).status === 'up');
   const latencyOf = (config: WorldConfig, id: NodeId): Micros => config.nodeSyncMicros[id - 1] ?? config.syncMicros;
@@ -187,7 +191,7 @@ function explainDiskSpeed(c: StepContext, before: WorldConfig): Claims {
   const fastest = (config: WorldConfig): Micros =>
     Math.min(...running.map((id) => latencyOf(config, id)).filter((micros) => isQuorum(within(config, micros))));
   const micros = fastest(world.config);
-  for (const id of running) if (latencyOf(world.config, id) > micros) memory.expect(`slow disk ${id}`);
+  for (const id of running) if (latencyOf(world.config, id) > micros) memory.expect({ kind: 'slow-disk', node: id });
   if (micros === Infinity || world.config.battery || isUnsafeConfig(world.config)) return [];
   return [claim(c, 'quorum-fsync', { micros, before: fastest(before), tally: within(world.config, micros) })];
 }
@@ -231,7 +235,7 @@ export function explainDropped(
 /** Says that the event handles a message that arrived during a pause, if it does. */
 export function claimQueued(c: StepContext): Claims {
   const [message] = isHandled(c.record) ? deliveredMessages(c) : [];
-  const arrival = message === undefined ? null : c.memory.takeExpected(`queued ${message.id}`);
+  const arrival = message === undefined ? null : c.memory.takeExpected({ kind: 'queued-message', messageId: message.id });
   return arrival === null ? [] : [claim(c, 'was-queued', { message: message! }, [arrival, c.record.number])];
 }
 
@@ -254,7 +258,7 @@ const SINGLE_MESSAGE_STEPS: ReadonlySet<ClaimKind> = new Set([
 export function watchSentMessage({ memory }: Pick<StepContext, 'memory'>, { kind, claims, messages = [] }: StepContent): void {
   const sent = messages.filter((m) => m.fate === 'sent');
   const isForetold = kind === 'request' && claims.some((claim) => claim.kind === 'unanswered');
-  if (sent.length === 1 && SINGLE_MESSAGE_STEPS.has(kind) && !isForetold) memory.expect(`loss ${sent[0]!.id}`);
+  if (sent.length === 1 && SINGLE_MESSAGE_STEPS.has(kind) && !isForetold) memory.expect({ kind: 'message-loss', messageId: sent[0]!.id });
 }
 
 /** Follows a message whose delivery the user has changed or that a step has shown, and the first victim of a standing loss. */
@@ -264,10 +268,10 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
   if (happening.kind === 'lose') {
     const isWatched =
       memory.watched.delete(happening.flight.id) ||
-      memory.takeExpected(`loss ${happening.flight.id}`) !== null ||
-      (happening.why === 'standing-loss' && memory.takeExpected('standing loss') !== null);
+      memory.takeExpected({ kind: 'message-loss', messageId: happening.flight.id }) !== null ||
+      (happening.why === 'standing-loss' && memory.takeExpected({ kind: 'standing-loss' }) !== null);
     // The request for missing entries is repeated, which then needs a step too.
-    if (isWatched) memory.forgetTopics('catch-up', 'offer');
+    if (isWatched) memory.forgetTopics(isOfKind('catch-up', 'catch-up-after-loss', 'catch-up-by-checkpoint', 'checkpoint-offer'));
     return isWatched ? [claim(c, 'message-lost', { message: toMessageRef(happening.flight), why: happening.why })] : [];
   }
   if (happening.kind !== 'deliver' || !isHandled(record)) return [];

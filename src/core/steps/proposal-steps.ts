@@ -1,7 +1,7 @@
 // Follows selected proposals from the leader's first message until they are applied, and explains the repair of a log. All other
 // proposals are routine.
 import { USER_CLIENT_ID, type NodeId, type Slot, type EventNumber } from '../../base/index.ts';
-import { formatBallot, sameBallot, clientOfSession, sameEntry, type Ballot, type Command, type Entry } from '../../consensus/index.ts';
+import { sameBallot, clientOfSession, sameEntry, type Ballot, type Command, type Entry } from '../../consensus/index.ts';
 import type { Claim } from '../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, slotsOf, type MessageRef, type Round, type SlotEntry, type SlotVote } from '../claims/parts.ts';
 import { findChosenByQuorum, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage } from '../sim/index.ts';
@@ -42,13 +42,14 @@ export function explainProposal(c: StepContext, ballot: Ballot, entries: readonl
   const commands = commandsOf(entries);
   const isFromUser = commands.some(({ session }) => clientOfSession(session) === USER_CLIENT_ID);
   const isNotable = isRecovery
-    ? memory.takeTopic(`recovery ${leader} ${formatBallot(ballot)}`)
+    ? memory.takeTopic({ kind: 'recovery', node: leader, ballot })
     : memory.followed.length < MAX_FOLLOWED &&
-      (memory.takeExpected('next command') !== null || isFromUser || entries.some(({ entry }) => entry.type === 'configuration'));
+      (memory.takeExpected({ kind: 'next-command' }) !== null || isFromUser || entries.some(({ entry }) => entry.type === 'configuration'));
   if (entries.length === 0 || !isNotable) return [];
-  const showsVote = !isRecovery && [memory.takeExpected('next fsync') !== null, memory.takeIdea('first vote')].includes(true);
+  const showsVote =
+    !isRecovery && [memory.takeExpected({ kind: 'next-fsync' }) !== null, memory.takeMilestone({ kind: 'first-vote' })].includes(true);
   memory.followed.push({ leader, ballot, entries, showsVote, isLearned: false, choices: [] });
-  for (const { session, sequence } of commands) memory.expect(`reply ${session} ${sequence}`);
+  for (const command of commands) memory.expect({ kind: 'reply', command });
   const messages = sentRequests(c, ballot, slotsOf(entries));
   const members = membersOf(electoratesOf(c, { node: leader, ballot, slot: entries[0]!.slot }));
   const isPartial = c.protocol.modes(world.config).isThrifty && members.some((id) => id !== leader && messages.every((m) => m.to !== id));
@@ -109,7 +110,7 @@ export function explainReplaced(c: StepContext, old: SlotVote, entry: Entry): Cl
   const isSafe = !isUnsafeConfig(c.world.config);
   const wasChosen = chosen !== undefined && sameEntry(chosen.entry, old.entry);
   // A late proposal can replace a vote for the chosen entry. That is harmless, and too subtle for a step.
-  if ((wasChosen && isSafe) || !c.memory.takeTopic(`replaced ${formatBallot(old.ballot)} ${c.record.actor}`)) return [];
+  if ((wasChosen && isSafe) || !c.memory.takeTopic({ kind: 'replaced-vote', node: c.record.actor, ballot: old.ballot })) return [];
   const replacement = claim(c, 'replaced', { node: c.record.actor, old, entry, messages: deliveredMessages(c) });
   if (wasChosen) return [replacement, claim(c, 'chosen', { slot, entry: old.entry }, [chosen.event])];
   const isKnown = chosen !== undefined || slot > Math.max(...c.world.nodes.map((n) => n.node.log.floor));
@@ -141,7 +142,8 @@ export function findUnknownChoices(c: StepContext): SlotVote[] {
   for (const { slot, ballot, entry } of syncedChoices(c)) {
     const leader = world.nodes.find((n) => isLeading(c, { leader: n.id, ballot }));
     const isLost = leader === undefined || leader.status !== 'up' || !reaches(world, leader.id, record.actor);
-    const isFirst = entry.type === 'commands' && findFollowed(c, ballot, slot) !== undefined && memory.takeIdea('first choice');
+    const isFirst =
+      entry.type === 'commands' && findFollowed(c, ballot, slot) !== undefined && memory.takeMilestone({ kind: 'first-choice' });
     if (isKnownAsChosen(world, slot)) continue;
     choices.push({ slot, ballot, entry });
     // Where the last entry decides for all, only its leader matters.
@@ -155,7 +157,7 @@ const hasOnDisk = ({ world }: StepContext, node: NodeId, slot: Slot, ballot: Bal
 
 /** Explains that the event's sync has chosen an entry which a step has shown to be treated as chosen too early. */
 export function explainLateChoice(c: StepContext): Claims {
-  const { slot, entry } = syncedChoices(c).find((vote) => c.memory.takeExpected(`late choice ${vote.slot}`) !== null) ?? {};
+  const { slot, entry } = syncedChoices(c).find((vote) => c.memory.takeExpected({ kind: 'late-choice', slot: vote.slot }) !== null) ?? {};
   return slot === undefined ? [] : [claim(c, 'chosen-late', { slot, entry: entry! })];
 }
 
@@ -212,10 +214,10 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
   );
   const entries = [...earlier, ...choices].sort((a, b) => a.slot - b.slot);
   const isChosen = entries.every((e) => isReallyChosen(c, { ...e, ballot }));
-  if (!isChosen) for (const { slot } of entries) memory.expect(`late choice ${slot}`);
+  if (!isChosen) for (const { slot } of entries) memory.expect({ kind: 'late-choice', slot });
   const applied = slotsOf(record.notes.filter(isApplyNote));
   // Applying gets a step of its own only the first time, and a sentence of its own only if it covers other slots.
-  const isFirst = isApplied && memory.takeIdea('first apply');
+  const isFirst = isApplied && memory.takeMilestone({ kind: 'first-apply' });
   const isMerged = isApplied && !isFirst && applied.join() === slotsOf(entries).join();
   const chosenAt = (slot: Slot): EventNumber | undefined => c.checks.chosen(slot)?.event;
   const isPrefix =
@@ -286,14 +288,18 @@ function explainQuorum(c: StepContext, round: Round): Claims {
   const { tally, replies, events } = findReplies(c, round);
   if (!isQuorum(tally)) return [];
   const obstructed = findMissingReplies(c, round, tally).filter(({ missing: { node, reason } }) =>
-    reason === 'fsync' ? memory.takeExpected(`slow disk ${node}`) !== null : reason !== 'in-flight' && !reason.startsWith('refus'),
+    reason === 'fsync' ? memory.takeExpected({ kind: 'slow-disk', node }) !== null : reason !== 'in-flight' && !reason.startsWith('refus'),
   );
-  const news = obstructed.filter(({ missing: { node, reason } }) => reason === 'fsync' || memory.takeTopic(`absent ${node} ${reason}`));
+  const news = obstructed.filter(
+    ({ missing: { node, reason } }) => reason === 'fsync' || memory.takeTopic({ kind: 'absent-member', node, reason }),
+  );
   const absent = news.length > 0 ? obstructed : [];
   const isStable = !isUnsafeConfig(world.config) && memory.configurations.every((k) => k.slot === 0) && tally.electorates.length === 1;
   const acknowledged = claim(c, 'acknowledged', { ...round, tally, replies }, events);
   // The board shows who acknowledged. The sentence comes again only when the members have changed.
-  const isNew = memory.takeIdea(`quorum of ${JSON.stringify(tally.electorates)}`) || memory.takeExpected(`catch-up ${round.node}`) !== null;
+  const isNew =
+    memory.takeMilestone({ kind: 'quorum', electorates: tally.electorates }) ||
+    memory.takeExpected({ kind: 'catch-up', node: round.node }) !== null;
   const overlap = idea(c, 'overlap', isNew && isStable && world.nodes.length > 1 && !isChangeChosen(c, round));
   return [
     isNew || absent.some(({ missing }) => missing.node === round.node) ? acknowledged : { ...acknowledged, isImplied: true },
@@ -329,8 +335,8 @@ export function explainResend(c: StepContext, ballot: Ballot, slots: readonly Sl
   const leader = c.record.actor;
   const messages = sentRequests(c, ballot, slots);
   const round = { node: leader, ballot, slot: slots[0]! };
-  const isExpected = c.memory.takeExpected(`resend ${round.slot}`) !== null;
-  if (messages.length === 0 || (!c.memory.takeTopic(`resend ${leader}`) && !isExpected)) return [];
+  const isExpected = c.memory.takeExpected({ kind: 'resend', slot: round.slot }) !== null;
+  if (messages.length === 0 || (!c.memory.takeTopic({ kind: 'resend', node: leader }) && !isExpected)) return [];
   const resend = claim(c, 'resend', { leader, slots, isRepeat: messages.every((m) => wasRequested(c, round, m.to)), messages });
   const tally = tallyOpenRound(c, round);
   // The copies that this event sends are not the reason for it.

@@ -99,8 +99,8 @@ export class StepDetector {
     this.config = world.config;
     this.last = this.lastActivity = this.position();
     if (world.events > 0) return;
-    this.base.memory.expect('next command');
-    if (journal[0]?.script?.name === 'election') this.base.memory.expect('first promise');
+    this.base.memory.expect({ kind: 'next-command' });
+    if (journal[0]?.script?.name === 'election') this.base.memory.expect({ kind: 'first-promise' });
     this.add([explainStart(world, protocol)], this.last);
   }
 

@@ -13,6 +13,9 @@ import {
   type NodeEvent,
   type World,
 } from '../sim/index.ts';
+import type { IdeaName } from '../claims/ideas.ts';
+import { isOfKind, type FollowUp, type Milestone, type Topic } from './memory-keys.ts';
+import { RecordMap } from './record-map.ts';
 
 /** A topic that repeats by itself, such as a resend on a lossy network, is new again after this many events without it. */
 export const TOPIC_INTERVAL_EVENTS = 1024;
@@ -44,6 +47,40 @@ export interface FollowedProposal {
   readonly choices: { readonly slot: Slot; readonly event: EventNumber }[];
 }
 
+/** What the steps have shown of one node's attempts to become the leader. */
+export interface ElectionRecord {
+  /** The event of the node's last pre-vote, if it had no step. */
+  unshownPreVote: EventNumber | null;
+  /** Whether a step has shown a refusal of the node's last pre-vote. */
+  wasPreVoteRefused: boolean;
+  /** The event in which a lease kept the node from campaigning, until a step reports the node's next attempt. */
+  blockedByLease: EventNumber | null;
+  /** The ballot of a campaign that had a step, while its requests wait for fsync. */
+  unsentBallot: Ballot | null;
+  /** Whether the next refusal gets a step. The step of a pre-vote or a campaign sets this. */
+  showsRefusal: boolean;
+  /** Whether a step has shown the current campaign, and none has shown its end. */
+  showsOutcome: boolean;
+  /** The ballot in which the node has counted a promise for an earlier ballot, which only a rule switch allows. */
+  ballotWithOldPromise: Ballot | null;
+  /** For each rival, the event in which its ballot ended a campaign of this node. */
+  readonly displacedBy: Map<NodeId, EventNumber>;
+  /** Whether the node has stepped down for lack of a quorum, and follows no other leader yet. */
+  awaitsSuccessor: boolean;
+}
+
+const makeElectionRecord = (): ElectionRecord => ({
+  unshownPreVote: null,
+  wasPreVoteRefused: false,
+  blockedByLease: null,
+  unsentBallot: null,
+  showsRefusal: false,
+  showsOutcome: false,
+  ballotWithOldPromise: null,
+  displacedBy: new Map(),
+  awaitsSuccessor: false,
+});
+
 /** Whether the receiver has handled the message that the event delivers, instead of queuing it. */
 export const isHandled = ({ happening, worldNotes }: EventRecord<AnyProtocol>): boolean =>
   happening.kind === 'deliver' && !worldNotes.some((n) => n.kind === 'busy' || n.kind === 'deferred');
@@ -59,8 +96,8 @@ export class StepMemory<P extends AnyProtocol> {
   followed: FollowedProposal[] = [];
   /** The messages in flight whose delivery the user has changed, by ID. */
   readonly watched = new Map<number, InFlightMessageAction['kind']>();
-  /** The leaders that have stepped down by themselves, and follow no other leader yet. */
-  readonly deposed = new Set<NodeId>();
+  /** Whether a step has reported that the last membership change is complete. */
+  isChangeReported = false;
   readonly restarts = new Map<NodeId, { readonly event: EventNumber; readonly at: Micros }>();
   /** Where each session's request went before the current event. */
   readonly targets = new Map<SessionId, NodeId>();
@@ -68,9 +105,11 @@ export class StepMemory<P extends AnyProtocol> {
   private readonly roles = new Map<NodeId, { readonly role: 'candidate' | 'leader'; readonly ballot: Ballot }>();
   private readonly unsynced = new Map<NodeId, number>();
   private readonly votes = new Map<NodeId, Map<Slot, SlotVote>>();
-  private readonly topics = new Map<string, EventNumber>();
-  private readonly ideas = new Set<string>();
-  private readonly expected = new Map<string, EventNumber>();
+  private readonly elections = new Map<NodeId, ElectionRecord>();
+  private readonly topics = new RecordMap<Topic, EventNumber>();
+  private readonly milestones = new RecordMap<Milestone, true>();
+  private readonly ideas = new Set<IdeaName>();
+  private readonly expected = new RecordMap<FollowUp, EventNumber>();
   private readonly world: World<P>;
 
   /** `world` must be the object on which the later events are executed. */
@@ -85,7 +124,8 @@ export class StepMemory<P extends AnyProtocol> {
   observe(record: EventRecord<P>, events: readonly NodeEvent[]): void {
     const { number: event, at, actor, happening, worldNotes, written } = record;
     // The consequences of an input are explained even if the same topic came up just before.
-    if (happening.kind === 'input' && happening.input.kind === 'command') this.forgetTopics('resend', 'gap', 'lease', 'refused');
+    if (happening.kind === 'input' && happening.input.kind === 'command')
+      this.forgetTopics(isOfKind('resend', 'gap', 'lease-wait', 'rejection'));
     else if (happening.kind === 'input') this.topics.clear();
     const stops = worldNotes.some((n) => n.kind === 'disk-full');
     const isIgnored = happening.kind === 'deliver' && this.isStopped(actor) && !stops;
@@ -100,7 +140,7 @@ export class StepMemory<P extends AnyProtocol> {
       this.addMessage({ flight: happening.flight, event, fate });
     }
     for (const n of worldNotes) {
-      if (n.kind === 'deferred' && happening.kind === 'deliver') this.expect(`queued ${happening.flight.id}`);
+      if (n.kind === 'deferred' && happening.kind === 'deliver') this.expect({ kind: 'queued-message', messageId: happening.flight.id });
       if (n.kind === 'dropped')
         this.addMessage({ flight: n.flight, event, fate: 'lost', lossReason: this.isStopped(n.flight.to) ? 'down' : 'hand' });
       if (n.kind !== 'answered' || n.operation.op === 'get' || n.result.ok === false) continue;
@@ -137,37 +177,44 @@ export class StepMemory<P extends AnyProtocol> {
     return this.roles.get(node);
   }
 
-  /** Marks the topic as current. Returns whether it was not. */
-  takeTopic(topic: string): boolean {
-    const isNew = this.world.events - (this.topics.get(topic) ?? -Infinity) >= TOPIC_INTERVAL_EVENTS;
-    this.topics.set(topic, this.world.events);
-    return isNew;
+  electionOf(node: NodeId): ElectionRecord {
+    if (!this.elections.has(node)) this.elections.set(node, makeElectionRecord());
+    return this.elections.get(node)!;
   }
 
-  forgetTopics(...prefixes: readonly string[]): void {
-    for (const topic of this.topics.keys()) if (prefixes.some((prefix) => topic.startsWith(prefix))) this.topics.delete(topic);
+  /** Marks the topic as current. Returns whether it was not. */
+  takeTopic(topic: Topic): boolean {
+    const { events } = this.world;
+    return events - (this.topics.swap(topic, events) ?? -Infinity) >= TOPIC_INTERVAL_EVENTS;
+  }
+
+  forgetTopics(matches: (topic: Topic) => boolean): void {
+    this.topics.deleteWhere(matches);
+  }
+
+  /** Marks the milestone as reached. Returns whether it was not. */
+  takeMilestone(milestone: Milestone): boolean {
+    return this.milestones.swap(milestone, true) === undefined;
   }
 
   /** Marks the idea as explained. Returns whether it was not. */
-  takeIdea(name: string): boolean {
+  takeIdea(name: IdeaName): boolean {
     return !this.ideas.has(name) && this.ideas.add(name).has(name);
   }
 
   /** Leaves an idea that was taken for a later step. */
-  returnIdea(name: string): void {
+  returnIdea(name: IdeaName): void {
     this.ideas.delete(name);
   }
 
   /** Announces a follow-up to the current step, such as the reply to a request. */
-  expect(followUp: string): void {
-    this.expected.set(followUp, this.world.events - 1);
+  expect(followUp: FollowUp): void {
+    this.expected.swap(followUp, this.world.events - 1);
   }
 
   /** Removes an announced follow-up. Returns the event that announced it, or null if there is none. */
-  takeExpected(followUp: string): EventNumber | null {
-    const event = this.expected.get(followUp) ?? null;
-    this.expected.delete(followUp);
-    return event;
+  takeExpected(followUp: FollowUp): EventNumber | null {
+    return this.expected.take(followUp) ?? null;
   }
 
   private isStopped(address: Address): boolean {

@@ -25,6 +25,7 @@ import { claimMissed, explainWait, findMissingReplies, tallyOpenRound } from '..
 import { compareBallots, sameBallot, sameEntry, nodeBit, type Ballot } from '../../../consensus/index.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { toSlotEntry } from './takeover-steps.ts';
+import type { Topic } from '../../../core/steps/memory-keys.ts';
 
 type Context = StepContext<MultiPaxos>;
 type Note<K extends MultiPaxos['note']['kind']> = NoteOfKind<MultiPaxos, K>;
@@ -41,7 +42,7 @@ export function explainNewProposals(c: Context, proposals: readonly Note<'propos
 export function explainWindow(c: Context, proposals: readonly Note<'propose'>[]): Claims {
   const { from } = c.memory.configurations.at(-1)!;
   const slots = slotsOf(proposals);
-  if (slots.at(-1)! >= from || !c.memory.takeTopic(`window ${c.record.actor} ${from}`)) return [];
+  if (slots.at(-1)! >= from || !c.memory.takeTopic({ kind: 'window', node: c.record.actor, slot: from })) return [];
   return [claim(c, 'window', { leader: c.record.actor, slots, from, messages: sentRequests(c, proposals[0]!.ballot, slots) })];
 }
 
@@ -68,8 +69,8 @@ function explainGap(c: Context, { slot: chosen, ballot, entry }: Note<'chosen'>)
   const arriving = missing.flatMap((m) => (m.reason === 'in-flight' && m.message.to === leader ? [m.node] : []));
   if (isQuorum(makeTally(tally.electorates, (id) => tally.nodes.includes(id) || arriving.includes(id)))) return [];
   const isNotable = findFollowed(c, ballot, round.slot) !== undefined || missing.some((m) => m.reason === 'lost' || m.reason === 'held');
-  if (!isNotable || !c.memory.takeTopic('gap')) return [];
-  c.memory.expect(`resend ${round.slot}`);
+  if (!isNotable || !c.memory.takeTopic({ kind: 'gap' })) return [];
+  c.memory.expect({ kind: 'resend', slot: round.slot });
   followOpenRound(c, round);
   return [
     claim(c, 'gap', { leader, chosen, open: round.slot, isChosen: isReallyChosen(c, { slot: chosen, entry, ballot }) }),
@@ -89,7 +90,9 @@ export function explainLeaseWait(c: Context, ballot: Ballot, slot: Slot): Claims
     m.reason === 'in-flight' || m.reason === 'fsync' ? [m.node] : [],
   );
   const isBrief = holders.every((id) => arriving.includes(id)) && proposal.entry.type !== 'configuration';
-  return holders.length === 0 || isBrief || !c.memory.takeTopic('lease wait') ? [] : [claim(c, 'lease-wait', { leader, slot, holders })];
+  return holders.length === 0 || isBrief || !c.memory.takeTopic({ kind: 'lease-wait' })
+    ? []
+    : [claim(c, 'lease-wait', { leader, slot, holders })];
 }
 
 export function explainAcceptResend(c: Context, { slots }: Note<'resend'>): Claims {
@@ -103,16 +106,18 @@ export function explainCatchUpRequest(c: Context, { from, fromSlot: first, upTo:
   const reason = explainUnknownSlot(c, first);
   // On a lossy network the nodes catch up all the time, and one of them is enough of an example.
   const isRandom = reason.some((r) => r.kind === 'entry-missed' && r.why === 'loss');
-  const topic = isRandom ? 'after a loss' : `of n${node} ${reason[0]?.kind ?? ''} ${c.memory.configurations.length}`;
+  const topic: Topic = isRandom
+    ? { kind: 'catch-up-after-loss' }
+    : { kind: 'catch-up', node, reason: reason[0]?.kind ?? null, configurationCount: c.memory.configurations.length };
   // A vote in the current ballot needs no copy: the next commit index confirms it.
   const { log, promised } = c.world.node(node).node;
   const vote = log.vote(first);
   if (first === last && vote !== undefined && sameBallot(vote.ballot, promised)) return [];
   // The answer will be a checkpoint, which gets a step.
   const { floor } = c.world.node(from).node.log;
-  const needsCheckpoint = floor >= first && c.memory.takeTopic(`catch-up of n${node} checkpoint ${floor}`);
-  if (!c.memory.takeTopic(`catch-up ${topic}`) && !needsCheckpoint) return [];
-  c.memory.expect(`catch-up ${node}`);
+  const needsCheckpoint = floor >= first && c.memory.takeTopic({ kind: 'catch-up-by-checkpoint', node, slot: floor });
+  if (!c.memory.takeTopic(topic) && !needsCheckpoint) return [];
+  c.memory.expect({ kind: 'catch-up', node });
   const messages = sentMessages(c, (f) => f.message.type === 'CatchUpRequest');
   const told = deliveredMessages(c).flatMap((message) =>
     message.type === 'Members' || (message.type === 'Promise' && message.from === from) ? [claim(c, 'informed-by', { message })] : [],
@@ -141,7 +146,7 @@ export function explainCatchUp(c: Context, choices: readonly Note<'chosen'>[]): 
     return vote === undefined || sameEntry(vote.entry, entry) ? [] : [{ old: { slot, ballot: vote.ballot, entry: vote.entry }, entry }];
   });
   const replaced = outdated.slice(0, 1).map(({ old, entry }) => explainReplaced(c, old, entry));
-  if (c.memory.takeExpected(`catch-up ${id}`) === null) return replaced;
+  if (c.memory.takeExpected({ kind: 'catch-up', node: id }) === null) return replaced;
   const copy = claim(c, 'catch-up', { node: id, entries: choices.map(toSlotEntry), messages: deliveredMessages(c) });
   return [[copy, ...idea(c, 'catch-up', !isUnsafeConfig(c.world.config))], ...replaced];
 }

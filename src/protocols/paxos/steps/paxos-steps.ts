@@ -28,7 +28,7 @@ import {
   type ProtocolSteps,
   type StepContext,
 } from '../../../core/steps/step-context.ts';
-import { compareBallots, configurationForSlot, formatBallot, sameBallot } from '../../../consensus/index.ts';
+import { compareBallots, configurationForSlot, sameBallot } from '../../../consensus/index.ts';
 import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
 import type { PaxosDecision } from '../algorithm/effects.ts';
 import { collectConfigurations } from '../presentation/paxos-extent.ts';
@@ -130,8 +130,8 @@ function explainPreVoteRefusal(c: Context, { node: candidate }: Note<'pre-vote'>
 function explainLeaseBlock(c: Context): Claims {
   const [request] = deliveredMessages(c);
   if (request?.type === 'Prepare') return explainRefusal(c, request.from, false, { reason: 'lease' });
-  c.memory.expect(`lease ${c.record.actor}`);
-  return c.memory.takeTopic('election lease') ? explainNoCampaign(c, true) : [];
+  c.memory.electionOf(c.record.actor).blockedByLease = c.record.number;
+  return c.memory.takeTopic({ kind: 'election-blocked-by-lease' }) ? explainNoCampaign(c, true) : [];
 }
 
 function explainOldPromise(c: Context, isCounted: boolean): Claims {
@@ -139,8 +139,8 @@ function explainOldPromise(c: Context, isCounted: boolean): Claims {
   const message = happening.kind === 'deliver' ? toMessageRef(happening.flight) : undefined;
   const before = c.memory.roleBefore(c.record.actor);
   if (message?.type !== 'Promise' || before?.role !== 'candidate' || compareBallots(message.ballot!, before.ballot) >= 0) return [];
-  if (isCounted) c.memory.expect(`old promise ${c.record.actor} ${formatBallot(before.ballot)}`);
-  return message.from !== message.to && c.memory.takeTopic('election old promise')
+  if (isCounted) c.memory.electionOf(c.record.actor).ballotWithOldPromise = before.ballot;
+  return message.from !== message.to && c.memory.takeTopic({ kind: 'old-promise' })
     ? [claim(c, 'old-promise', { message, ballot: before.ballot, isCounted })]
     : [];
 }
@@ -151,8 +151,10 @@ function explainDeposed(c: Context, { ballot, seen, was, why }: Note<'step-down'
   const isOutranked = why === 'higher-ballot';
   const claims = explainStepDown(c, { was, ballot, why, seen: isOutranked ? seen : null });
   if (!isOutranked || claims.length === 0 || was === 'leader') return claims;
-  memory.expect(`displaced ${record.actor} by ${seen.node}`);
-  const earlier = memory.takeExpected(`displaced ${seen.node} by ${record.actor}`);
+  memory.electionOf(record.actor).displacedBy.set(seen.node, record.number);
+  const { displacedBy } = memory.electionOf(seen.node);
+  const earlier = displacedBy.get(record.actor) ?? null;
+  displacedBy.delete(record.actor);
   const isLivelock = earlier !== null && record.notes.some((n) => n.kind === 'back-off') && memory.takeIdea('livelock');
   return isLivelock ? [...claims, claim(c, 'idea', { name: 'livelock' }, [earlier, record.number])] : claims;
 }
@@ -160,7 +162,7 @@ function explainDeposed(c: Context, { ballot, seen, was, why }: Note<'step-down'
 function explainRefusedAccept(c: Context, { what, ballot, promised, slot }: Note<'refuse'>): Claims {
   const [message] = deliveredMessages(c);
   if (what !== 'Accept' || message === undefined || findFollowed(c, ballot, slot!) === undefined) return [];
-  return c.memory.takeTopic(`refused ${formatBallot(ballot)}`) ? [claim(c, 'accept-refused', { message, promised })] : [];
+  return c.memory.takeTopic({ kind: 'rejection', ballot }) ? [claim(c, 'accept-refused', { message, promised })] : [];
 }
 
 const previousMembers = ({ memory }: Context, from: number): readonly NodeId[] | undefined =>
@@ -169,7 +171,10 @@ const previousMembers = ({ memory }: Context, from: number): readonly NodeId[] |
 function explainChosenConfiguration(c: Context, { slot, from, members }: Note<'configuration'>): Claims {
   const old = previousMembers(c, from);
   const isFirst = c.world.nodes.every((n) => n.id === c.record.actor || n.node.appliedIndex < slot);
-  return old === undefined || !isFirst || c.checks.chosen(slot)?.entry.type !== 'configuration' || !c.memory.takeIdea(`members ${slot}`)
+  return old === undefined ||
+    !isFirst ||
+    c.checks.chosen(slot)?.entry.type !== 'configuration' ||
+    !c.memory.takeMilestone({ kind: 'configuration-chosen', slot })
     ? []
     : [claim(c, 'takes-effect', { slot, from, members, old })];
 }
@@ -180,20 +185,21 @@ function explainNewMembers(c: Context, applied: number): Claims {
   const node = c.record.actor;
   if (from !== applied + 1 || slot === 0 || c.world.nodes.some((n) => n.id !== node && n.node.appliedIndex >= applied)) return [];
   // With a window of one slot, the configuration's own note comes first.
-  const isAnnounced = slot < applied || !c.memory.takeIdea(`applied members ${slot}`);
+  const isAnnounced = slot < applied || !c.memory.takeMilestone({ kind: 'configuration-applied', slot });
   const old = previousMembers(c, from);
-  return isAnnounced && old !== undefined && c.memory.takeIdea(`in effect ${from}`)
+  return isAnnounced && old !== undefined && c.memory.takeMilestone({ kind: 'configuration-in-effect', slot: from })
     ? [claim(c, 'in-effect', { node, from, members, old })]
     : [];
 }
 
-function explainChange(c: Context, { stage, members }: Note<'membership'>): Claims {
+function explainChange(c: Context, { stage: reported, members }: Note<'membership'>): Claims {
+  const stage = reported === 'draining' ? 'holding' : reported;
   const node = c.record.actor;
-  if (stage === 'proposed' || !c.memory.takeTopic(`members ${stage} ${node}`)) return [];
+  if (stage === 'proposed' || !c.memory.takeTopic({ kind: 'change-stage', stage, node })) return [];
   // A leader that has been removed takes no more commands.
   if (stage === 'resumed' && !c.memory.configurations.at(-1)!.members.includes(node)) return [];
   const why = stage === 'refused' && c.world.node(node).node.role !== 'leader' ? 'not-leader' : null;
-  return explainChangeStage(c, { stage: stage === 'draining' ? 'holding' : stage, members, why });
+  return explainChangeStage(c, { stage, members, why });
 }
 
 function explainTransfer(c: Context, { stage, to, why: reason }: Note<'transfer'>): Claims {

@@ -13,8 +13,9 @@ import {
   type NoteOfKind,
   type StepContext,
 } from '../../../core/steps/step-context.ts';
-import { compareBallots, formatBallot, sameBallot, sameEntry, nodeBit, type Ballot, type Entry } from '../../../consensus/index.ts';
+import { compareBallots, sameBallot, sameEntry, nodeBit, type Ballot, type Entry } from '../../../consensus/index.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { isOfKind } from '../../../core/steps/memory-keys.ts';
 
 type Context = StepContext<MultiPaxos>;
 type Proposal = NoteOfKind<MultiPaxos, 'propose'>;
@@ -73,12 +74,12 @@ export function explainRecovery(c: Context, proposals: readonly Proposal[]): Cla
   const filled = proposals.filter((p) => p.why === 'filled');
   const steps: Claims[] = [];
   const late = findLatePromise(c);
-  if (late !== null) c.memory.forgetTopics('adopt', 'recovery');
+  if (late !== null) c.memory.forgetTopics(isOfKind('adoption', 'recovery'));
   if (found !== null) {
     const { phase1 } = found;
     const events = [...found.events, c.record.number];
     const entries = adopted.map(toSlotEntry);
-    if (adopted.length > 0 && c.memory.takeTopic(`adopt ${formatBallot(ballot)}`))
+    if (adopted.length > 0 && c.memory.takeTopic({ kind: 'adoption', ballot }))
       steps.push([claim(c, 'adopt', { ...phase1, entries }, events), ...explainAdoption(c, phase1, adopted, found.events, late)]);
     if (filled.length > 0)
       steps.push([claim(c, 'fill', { ...phase1, slots: slotsOf(filled), adopted: entries }, events), ...explainGap(c, phase1, filled[0]!)]);

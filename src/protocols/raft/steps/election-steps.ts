@@ -4,7 +4,7 @@ import type { LogEnd, VoteRefusal } from '../../../core/claims/election-claims.t
 import { isQuorum, makeTally, membersOf } from '../../../core/claims/parts.ts';
 import { isUnsafeConfig, localTime, type Flight } from '../../../core/sim/index.ts';
 import { explainConnectivity, findNodeWithQuorum } from '../../../core/steps/connectivity.ts';
-import { explainElectionRequest, explainRefusal } from '../../../core/steps/election-steps.ts';
+import { closeCampaign, explainElectionRequest, explainRefusal } from '../../../core/steps/election-steps.ts';
 import { claim, idea, type Claims, type NoteOfKind, type StepContext } from '../../../core/steps/step-context.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { RequestVote } from '../algorithm/messages.ts';
@@ -80,8 +80,8 @@ function explainSplitVote(c: Context, term: number): Claims {
     }))
     .filter(({ voters }) => voters.length > 0);
   // A candidate that is no member has no vote that counts, so it splits nothing.
-  if (candidates.length < 2 || !memory.takeIdea(`split ${term}`)) return [];
-  for (const node of rivals) for (const followUp of ['outcome', 'refusal']) memory.takeExpected(`${followUp} ${node}`);
+  if (candidates.length < 2 || !memory.takeMilestone({ kind: 'split-vote', term })) return [];
+  for (const node of rivals) closeCampaign(c, node);
   return [
     claim(c, 'split-vote', { ballot: raftTermToBallot(term), down, candidates }),
     ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : idea(c, 'split-vote')),

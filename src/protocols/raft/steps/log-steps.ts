@@ -59,7 +59,7 @@ export function explainCopiedEntries(c: Context, appends: readonly Note<'append'
   const deleted = rewritten === true ? range(node.log.last() + 1, index + removed - 1) : [];
   if (deleted.length > 0) return [[claim(c, 'truncated', { node: id, slots: deleted, messages })]];
   const vote = explainVote(c, { slot: index, ballot: raftTermToBallot(term), entry });
-  const isRepair = appends.some((a) => c.memory.takeExpected(`repair ${id} ${a.index}`) !== null) && vote.length === 0;
+  const isRepair = appends.some((a) => c.memory.takeExpected({ kind: 'repair', node: id, slot: a.index }) !== null) && vote.length === 0;
   if (vote[0]?.kind === 'replaced' && removed > 1) return [[...vote, claim(c, 'suffix-deleted', { node: id, count: removed - 1 })]];
   return [isRepair ? [claim(c, 'catch-up', { node: id, entries: appends.map(toSlotEntry), messages })] : vote];
 }
@@ -91,11 +91,11 @@ export function explainMismatch(c: Context, { prevIndex }: Note<'mismatch'>): Cl
     reason === null ||
     reply?.fate !== 'arrive' ||
     !runningLeaders(world).includes(reply.to) ||
-    !memory.takeTopic(`mismatch ${id} ${term === null}`)
+    !memory.takeTopic({ kind: 'mismatch', node: id, isLogShort: term === null })
   )
     return [];
-  if (!memory.takeIdea(`mismatch ${id} ${prevIndex} ${term} ${node.term}`)) return [];
-  memory.expect(`repair ${id} ${prevIndex}`);
+  if (!memory.takeMilestone({ kind: 'mismatch', node: id, slot: prevIndex, entryTerm: term, term: node.term })) return [];
+  memory.expect({ kind: 'repair', node: id, slot: prevIndex });
   const mismatch = claim(c, 'mismatch', { node: id, slot: prevIndex, term, messages: [toMessageRef(reply)] });
   return [mismatch, ...reason, ...idea(c, 'no-gaps', node.leader !== 0 && !isTruncated)];
 }
@@ -140,6 +140,6 @@ export function explainResends(c: Context, resends: readonly Note<'resend'>[]): 
   if (isSent(open.slot) && resends.some(({ to }) => wasRequested(c, open, to))) return explainResend(c, ballot, sentFrom(open.slot));
   const useful = resends.filter(({ to, from }) => reaches(c.world, id, to) && isSent(from) && c.world.node(to).node.log.last() < from);
   const claims = useful.length === 0 ? [] : explainResend(c, ballot, sentFrom(useful[0]!.from));
-  if (claims.length > 0) for (const { to, from } of useful) c.memory.expect(`repair ${to} ${from}`);
+  if (claims.length > 0) for (const { to, from } of useful) c.memory.expect({ kind: 'repair', node: to, slot: from });
   return claims;
 }
