@@ -1,5 +1,6 @@
 // The user's glossary. Help, the user guide and the command palette all read it.
 import type { ProtocolName } from '../core/sim/protocol-registry.ts';
+import { phrase, byVocabulary, perVocabulary } from '../base/index.ts';
 
 export interface GlossaryEntry {
   readonly term: string;
@@ -25,7 +26,7 @@ const SHARED_TERMS: Readonly<Record<string, string>> = {
   heartbeat: 'A periodic message that tells the followers that the leader is alive.',
   invariant: 'A safety property that must hold at all times. Synod checks its invariants after every event.',
   leader: 'The node that puts client commands in order and replicates them to the other nodes.',
-  learner: 'A node that receives the log but does not vote, such as a new node that is catching up.',
+  learner: 'A node that receives the log but does not count toward a quorum, such as a new node that is catching up.',
   lease: 'A time-limited right to serve reads without contacting a quorum. Leases are safe only if clock drift is bounded.',
   linearizability:
     'The guarantee that every operation appears to take effect at one instant between its request and its reply. It rules out stale reads.',
@@ -50,24 +51,23 @@ const SHARED_TERMS: Readonly<Record<string, string>> = {
   'write-ahead log': 'The append-only file in which a node records its state changes, so that it can recover them after a crash.',
 };
 
-const PROTOCOL_TERMS: Readonly<Record<ProtocolName, Readonly<Record<string, string>>>> = {
+const protocolTerms = perVocabulary((): Readonly<Record<ProtocolName, Readonly<Record<string, string>>>> => ({
   'multi-paxos': {
-    Accept: 'The Phase 2 request, in which the leader asks the nodes to vote for an entry in a slot. The reply is Accepted.',
-    acceptor: 'The role that makes promises and casts votes. In Synod, each member is both an acceptor and a potential leader.',
-    ballot:
-      'A numbered attempt to become the leader. 3.n2 is round 3 of node n2. Ballots are ordered by round, then by node, so 3.n2 is higher than 3.n1 and 2.n5.',
+    Accept: `The Phase 2 request, in which the leader asks the nodes to ${phrase('vote for')} an entry in a slot. The reply is Accepted.`,
+    acceptor: `The role that makes promises and ${byVocabulary('casts votes', 'accepts values')}. In Synod, each member is both an acceptor and a potential leader.`,
+    [phrase('ballot')]:
+      `${byVocabulary('A numbered', 'The number of an')} attempt to become the leader. 3.n2 is round 3 of node n2. ${phrase('Ballots')} are ordered by round, then by node, so 3.n2 is higher than 3.n1 and 2.n5.`,
     checkpoint:
       'A snapshot of the state machine at a slot. It replaces the log up to that slot, and a follower that is far behind installs one from another node.',
-    chosen:
-      'An entry is chosen when a quorum has voted for it in one ballot, even if no node knows that yet. A chosen entry never changes.',
+    chosen: `An entry is chosen when a quorum has ${phrase('voted for')} it ${phrase('in:ballot')} one ${phrase('ballot')}, even if no node knows that yet. A chosen entry never changes.`,
     gap: 'A slot that is still open although a later slot is in use. No entry after a gap can be applied until the gap is filled.',
-    'no-op':
-      'An entry that does nothing. A new leader proposes a no-op to fill a gap for which its quorum reported no vote. Events and exports abbreviate it as ∅.',
-    Prepare: 'The Phase 1 request, in which a candidate asks the nodes to promise its ballot and to report their votes.',
-    promise: 'A node’s commitment not to vote in any lower ballot, in any slot. The Promise message also reports the node’s earlier votes.',
+    'no-op': `An entry that does nothing. A new leader proposes a no-op to fill a gap for which its quorum reported no ${phrase('vote')}. Events and exports abbreviate it as ∅.`,
+    Prepare: `The Phase 1 request, in which a candidate asks the nodes to promise its ${phrase('ballot')} and to report their ${phrase('votes')}.`,
+    promise: `A node’s commitment not to ${phrase('vote:verb')} ${phrase('in:ballot')} any lower ${phrase('ballot')}, in any slot. The Promise message also reports the node’s earlier ${phrase('votes')}.`,
     slot: 'A position in the replicated log.',
-    vote: 'A node’s acceptance of an entry for one slot in one ballot. A vote counts only after the fsync.',
-    witness: 'A node that stores votes but has no state machine. A witness counts toward a quorum but cannot lead.',
+    [phrase('vote')]:
+      `${byVocabulary('A node’s acceptance of an entry', 'An entry that a node has accepted')} for one slot ${phrase('in:ballot')} one ${phrase('ballot')}. ${phrase('A vote:counted')} counts only after the fsync.`,
+    witness: `A node that stores ${phrase('votes')} but has no state machine. A witness counts toward a quorum but cannot lead.`,
   },
   raft: {
     committed:
@@ -81,14 +81,17 @@ const PROTOCOL_TERMS: Readonly<Record<ProtocolName, Readonly<Record<string, stri
     term: 'A numbered period that begins with an election. t3 is term 3. A term has at most one leader.',
     vote: 'A node’s support for one candidate in one term. The candidate’s log must be at least as up to date as the voter’s.',
   },
-};
+}));
 
 /** All entries in alphabetical order. */
-export const GLOSSARY: readonly GlossaryEntry[] = [
-  ...Object.entries(SHARED_TERMS).map(([term, definition]) => ({ term, definition })),
-  ...Object.entries(PROTOCOL_TERMS).flatMap(([protocol, terms]) =>
-    Object.entries(terms).map(([term, definition]) => ({ term, definition, protocol: protocol as ProtocolName })),
-  ),
-].toSorted((a, b) => Number(a.term.toLowerCase() > b.term.toLowerCase()) - Number(a.term.toLowerCase() < b.term.toLowerCase()));
+export const glossaryEntries = perVocabulary((): readonly GlossaryEntry[] =>
+  [
+    ...Object.entries(SHARED_TERMS).map(([term, definition]) => ({ term, definition })),
+    ...Object.entries(protocolTerms()).flatMap(([protocol, terms]) =>
+      Object.entries(terms).map(([term, definition]) => ({ term, definition, protocol: protocol as ProtocolName })),
+    ),
+  ].toSorted((a, b) => Number(a.term.toLowerCase() > b.term.toLowerCase()) - Number(a.term.toLowerCase() < b.term.toLowerCase())),
+);
 
-export const glossaryOf = (name: ProtocolName): readonly GlossaryEntry[] => GLOSSARY.filter(({ protocol = name }) => protocol === name);
+export const glossaryOf = (name: ProtocolName): readonly GlossaryEntry[] =>
+  glossaryEntries().filter(({ protocol = name }) => protocol === name);

@@ -12,6 +12,8 @@ const PROPOSAL_PHRASES = {
   'in ballot': 'with proposal number',
   /** The preposition alone, as in “in a lower ballot”. */
   'in:ballot': 'with',
+  /** After “the leader”. */
+  'of ballot': 'with proposal number',
   /** A ballot that acts, as in “another ballot has chosen x”. */
   'ballot:attempt': 'proposal',
   'ballots:attempt': 'proposals',
@@ -24,6 +26,12 @@ const PROPOSAL_PHRASES = {
   'vote:counted': 'acceptance',
   'votes:counted': 'acceptances',
   'a vote:counted': 'an acceptance',
+  /** Before the value: “its vote for x”. */
+  'vote for:noun': 'acceptance of',
+  /** A value together with its ballot. */
+  'vote:numbered': 'accepted proposal',
+  'votes:numbered': 'accepted proposals',
+  'highest-ballot vote': 'highest-numbered proposal',
   /** For a short label, and after a word such as “reported”. */
   'vote:short': 'value',
   'votes:short': 'values',

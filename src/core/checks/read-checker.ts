@@ -2,7 +2,7 @@
 // older than any state returned before the request was sent. (The full linearizability check is in `linearizability/` and runs on demand.)
 // I11: no read is confirmed under a lease after the members that granted it, or later members, have elected another node
 // with a higher ballot.
-import type { EventNumber, NodeId, SessionId, Slot } from '../../base/index.ts';
+import { phrase, type EventNumber, type NodeId, type SessionId, type Slot } from '../../base/index.ts';
 import {
   compareBallots,
   formatBallot,
@@ -208,8 +208,8 @@ export class ReadChecker {
       [node, other.ballot.node],
       null,
       `n${node} answers a read under its lease although another node has been elected.`,
-      `${formatEventPrefix(other.event)} n${other.ballot.node} became the leader of ballot ${newerBallot}.`,
-      `${formatEventPrefix(event)} n${node} confirms ${formatCommandId(note.session, note.sequence)} under its lease in ballot ${leaseBallot}.`,
+      `${formatEventPrefix(other.event)} n${other.ballot.node} became the leader ${phrase('of ballot')} ${newerBallot}.`,
+      `${formatEventPrefix(event)} n${node} confirms ${formatCommandId(note.session, note.sequence)} under its lease ${phrase('in ballot')} ${leaseBallot}.`,
     );
     this.outlived.set(note.session, { node, sequence: note.sequence, finding: found });
     return null;

@@ -7,7 +7,7 @@ import type { SimulationInput } from '../sim/inputs.ts';
 import { hasLongSearch } from '../search/guided/guided-search.ts';
 import { failingRunOf, PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
-import { PAXOS_CHECK_TITLES } from '../../protocols/paxos/checks/titles.ts';
+import { paxosCheckTitles } from '../../protocols/paxos/checks/titles.ts';
 import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
@@ -28,7 +28,7 @@ describe('every rule switch causes a detected violation', () => {
     for (const name of PAXOS_RULE_SWITCH_NAMES) {
       const seed = PAXOS_VIOLATION_SEEDS[name].any[0];
       const v = failingRunOf(seed, { switches: [name] }).violation!;
-      expect(Object.keys(PAXOS_CHECK_TITLES)).toContain(v.invariant);
+      expect(Object.keys(paxosCheckTitles())).toContain(v.invariant);
       expect(v.nodes.length).toBeGreaterThan(0);
       for (const sentence of [v.says, ...v.facts]) expect(sentence).toMatch(/^\S.{10,200}\.$/);
       expect(v.facts[0]).not.toBe(v.facts[1]);

@@ -173,7 +173,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   }),
   'on-disk': ({ entry, ballot, tally }, t) => ({
     text: `${formatNodeNames(tally.nodes)}, ${nameQuorum(tally.electorates)}, ${agree(tally.nodes, 'has', 'have')} ${nameEntry(entry)} from ${nameBallot(ballot, t)} on disk.`,
-    captions: captionAll(tally.nodes, `${t.vote} on disk`),
+    captions: captionAll(tally.nodes, `${t.shortVote} on disk`),
   }),
   'chosen-late': ({ slot, entry }, t) => ({
     label: 'On disk',

@@ -3,11 +3,11 @@ import { parseAssignment, printAssignment } from './assignment.ts';
 import { isChallengeFileText, parseChallenge } from './challenge.ts';
 import { parseCondition } from './condition.ts';
 import { describeCondition } from './describe-condition.ts';
-import { PAXOS_UI_STRINGS } from '../../protocols/paxos/definition.ts';
+import { paxosUiStrings } from '../../protocols/paxos/definition.ts';
 
 const describeGoal = (goal: string): string => {
   const read = parseCondition(goal);
-  return read.ok ? describeCondition(read.value, PAXOS_UI_STRINGS) : read.error;
+  return read.ok ? describeCondition(read.value, paxosUiStrings()) : read.error;
 };
 
 describe('an assignment in a bookmark’s text', () => {

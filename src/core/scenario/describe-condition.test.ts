@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseCondition } from './condition.ts';
 import { describeCondition } from './describe-condition.ts';
-import { PAXOS_UI_STRINGS } from '../../protocols/paxos/definition.ts';
+import { paxosUiStrings } from '../../protocols/paxos/definition.ts';
 import { RAFT_UI_STRINGS } from '../../protocols/raft/definition.ts';
 
 it.each([
@@ -13,5 +13,5 @@ it.each([
 ])('%s', (text, paxos, raft) => {
   const read = parseCondition(text);
   if (!read.ok) throw new Error(read.error);
-  expect([describeCondition(read.value, PAXOS_UI_STRINGS), describeCondition(read.value, RAFT_UI_STRINGS)]).toEqual([paxos, raft]);
+  expect([describeCondition(read.value, paxosUiStrings()), describeCondition(read.value, RAFT_UI_STRINGS)]).toEqual([paxos, raft]);
 });

@@ -36,7 +36,9 @@ function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
   const describePart = (part: ScenarioCondition): string => describeClause(part, t);
   switch (c.kind) {
     case 'leader':
-      return c.ballot === null ? `${describeActor(c.node)} leads` : `a node leads in ${t.ballot} ${formatBallot(c.ballot)}`;
+      return c.ballot === null
+        ? `${describeActor(c.node)} leads`
+        : `a node leads ${t.ballotPreposition} ${t.ballot} ${formatBallot(c.ballot)}`;
     case 'no-leader':
       return 'no node leads';
     case 'candidate':
@@ -44,7 +46,7 @@ function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
     case 'promised':
       return `${describeScope(c.where)} ${t.promised.condition} ${formatBallot(c.ballot)}`;
     case 'voted': {
-      const ballot = c.ballot === null ? '' : `, in ${t.ballot} ${formatBallot(c.ballot)}`;
+      const ballot = c.ballot === null ? '' : `, ${t.ballotPreposition} ${t.ballot} ${formatBallot(c.ballot)}`;
       const vote = t.goals.hasVoted(c.content === null ? null : describeContent(c.content), c.slot);
       return `${describeScope(c.where)} ${vote}${ballot}${c.synced ? `, and the ${t.vote} is on its disk` : ''}`;
     }

@@ -26,7 +26,7 @@ export const DISK_FIELDS = fieldGroup('disks', {
     option: 'disk-throughput',
     label: 'Disk throughput (KiB/s)',
     description:
-      'The disk’s read and write rate (0: no limit). A large checkpoint delays votes. Spinning disk about 250,000, SATA SSD 500,000, NVMe 2,000,000.',
+      'The disk’s read and write rate (0: no limit). A large checkpoint delays log writes. Spinning disk about 250,000, SATA SSD 500,000, NVMe 2,000,000.',
     part: 'Throughput and recovery',
     zero: 'no limit',
     added: { version: 4, before: 0 },

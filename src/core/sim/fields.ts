@@ -103,7 +103,7 @@ const CLUSTER_FIELDS = fieldGroup('cluster', {
     option: 'quorum2',
     label: 'Phase 2 quorum',
     description:
-      'The number of votes needed to choose an entry (0: a majority; at most all nodes). A smaller quorum is faster but needs a larger Phase 1 quorum.',
+      'The number of nodes that must accept an entry to choose it (0: a majority; at most all nodes). A smaller quorum is faster but needs a larger Phase 1 quorum.',
     live: false,
     part: 'Quorums',
     zero: 'majority',
@@ -114,7 +114,7 @@ const CLUSTER_FIELDS = fieldGroup('cluster', {
     option: 'witnesses',
     label: 'Witnesses',
     description:
-      'The number of nodes, counting from the last, that store votes but no state. Witnesses never lead or serve reads. n1 is never a witness.',
+      'The number of nodes, counting from the last, that store the log but no state. Witnesses never lead or serve reads. n1 is never a witness.',
     live: false,
     part: 'Quorums',
     zero: 'none',

@@ -19,6 +19,8 @@ export interface ProtocolUiStrings {
 
   /** The protocol's word for a ballot. Raft: "term". */
   readonly ballot: string;
+  /** The preposition before a ballot. Raft: "in". */
+  readonly ballotPreposition: string;
   /** UI term that precedes a log position number, such as "index" in Raft. */
   readonly slot: string;
   /** UI phrase that precedes a log position number, such as "at index" in Raft. */
@@ -40,7 +42,8 @@ export interface ProtocolUiStrings {
   readonly promises: string;
   /** UI term for a log entry that a node has accepted. Raft calls this a "copy". */
   readonly vote: string;
-  readonly votes: string;
+  /** The same, for a label on the board. */
+  readonly shortVote: string;
   /** UI verb for a node having accepted a log entry, such as "stored" in Raft. */
   readonly voted: string;
   /** Capitalized UI names of Paxos Phase 1 and Phase 2. Raft calls them "Election" and "Replication". */

@@ -1,5 +1,5 @@
 // Checks whether a run can start from a header, and whether an input can be applied to a world in its current state.
-import { formatAddress, isClient, type Micros, type NodeId } from '../../base/index.ts';
+import { formatAddress, isClient, phrase, type Micros, type NodeId } from '../../base/index.ts';
 import { protocolUiTextsOf, PROTOCOL_DEFINITIONS } from './protocol-catalog.ts';
 import { validateConfigField } from './config.ts';
 import { CONFIG_FIELDS } from './fields.ts';
@@ -96,7 +96,7 @@ function validateCampaign(world: AnyWorld, input: SimulationInput): string | nul
   if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
   const seen = nodeStateReaderOf(world).highestRound?.(world.node(input.node).node);
   if (seen === undefined) return validateCampaignTerm(world, input);
-  return (input.round ?? Infinity) > seen ? null : `n${input.node} has seen ballot ${seen}; expected a higher number.`;
+  return (input.round ?? Infinity) > seen ? null : `n${input.node} has seen ${phrase('ballot')} ${seen}; expected a higher number.`;
 }
 
 // Rule RE9: in a protocol with terms, `round` is the term of the election. Engine 4 rejects it.

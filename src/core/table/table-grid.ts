@@ -1,5 +1,5 @@
 // A table of logs as the text of its cells. The editor and the text formats share this form, because it can hold invalid cells.
-import { capitalize, notate, parseNodeName, type NodeId, type Notation } from '../../base/index.ts';
+import { capitalize, notate, parseNodeName, phrase, byVocabulary, type NodeId, type Notation } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { NO_BALLOT, type Ballot } from '../../consensus/index.ts';
 import { hasTerms, type LogTable, type TableEntry, type TableRow } from './log-table.ts';
@@ -120,7 +120,7 @@ export function gridToTable(grid: TableGrid): ParsedGrid {
       return null;
     };
     const promised = parsePromiseCell(texts[0]!, terms, notation);
-    if (promised === undefined) reject(0, terms ? 'a term, such as 3' : 'a ballot, such as 3 or 3.n1, or none');
+    if (promised === undefined) reject(0, terms ? 'a term, such as 3' : `a ${phrase('ballot')}, such as 3 or 3.n1, or none`);
     const hasVote = terms && !UNKNOWN.test(texts[1]!);
     const votedFor =
       hasVote && !isBlankCell(texts[1]!)
@@ -138,11 +138,12 @@ export function gridToTable(grid: TableGrid): ParsedGrid {
 }
 
 function describeExpectedEntry(found: string, terms: boolean): string {
-  if (/^\(?0\b/.test(found)) return `${terms ? 'a term' : 'a ballot'} of at least 1`;
+  if (/^\(?0\b/.test(found)) return `${terms ? 'a term' : `a ${phrase('ballot')}`} of at least 1`;
   // Some lectures write ∞ as the ballot of a vote that the node knows to be chosen.
-  if (!terms && /^\(?∞/.test(found)) return 'the ballot in which the value was chosen in place of ∞, such as 3:x';
+  if (!terms && /^\(?∞/.test(found))
+    return `the ${phrase('ballot')} ${byVocabulary('in which', 'with which')} the value was chosen in place of ∞, such as 3:x`;
   const value = found.split(' ').length > 2 ? 'one-word value' : 'value';
-  return terms ? `a term and an optional ${value}, such as 3 or 3:x` : `a ballot and a ${value}, such as 3:x or 3.1:x`;
+  return terms ? `a term and an optional ${value}, such as 3 or 3:x` : `a ${phrase('ballot')} and a ${value}, such as 3:x or 3.1:x`;
 }
 
 /** Returns null if the promise is unknown, and undefined if the text is invalid. */

@@ -7,6 +7,7 @@ import {
   nodeNameIn,
   nodeNamesToField,
   notate,
+  phrase,
   type Notation,
   type Result,
 } from '../../base/index.ts';
@@ -198,7 +199,7 @@ function describeShortRows({ columns, rows, showsGaps }: TableLayout, logs: Logs
     short.map(({ line }) => String(line)),
     MAX_TABLE_NODES,
   )}`;
-  return `A short row is read as a log that ends early${headed === 0 ? '' : ` (${lines})`}. Write - in an empty slot before a vote.`;
+  return `A short row is read as a log that ends early${headed === 0 ? '' : ` (${lines})`}. Write - in an empty slot before ${phrase('a vote')}.`;
 }
 
 const slotNumbersOf = (columns: readonly Column[]): number[] =>

@@ -101,7 +101,7 @@ export function describeNodeStatus(n: NodeViewModel): string {
     n.role === 'leader'
       ? `leads ${t.ballot}${ballot}`
       : n.role === 'candidate'
-        ? `candidate in ${t.ballot}${ballot}${promiseCount(n, t)}`
+        ? `candidate ${t.ballotPreposition} ${t.ballot}${ballot}${promiseCount(n, t)}`
         : `${followerLabel(n)}, ${n.ballot === null ? t.promised.noneStatus : t.promised.status}${ballot}`;
   return n.status === 'paused' ? `paused, ${role}` : role;
 }

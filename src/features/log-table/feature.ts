@@ -8,7 +8,7 @@ export const logTableManifest: Feature<{ dialogs: 'votes'; commands: 'votes' }> 
   commands: {
     votes: {
       label: 'Start from a table of logs…',
-      tooltip: 'Enter the nodes’ votes or logs, and see what can happen next.',
+      tooltip: 'Enter the nodes’ logs, and see what can happen next.',
       menu: { name: 'Scenarios', order: 11 },
       run: () => openDialog('votes'),
     },

@@ -1,20 +1,22 @@
-import type { ProtocolInfo, ProtocolUiStrings } from '../../core/sim/protocol-texts.ts';
+import type { ProtocolHelp, ProtocolInfo, ProtocolUiStrings } from '../../core/sim/protocol-texts.ts';
 import type { ProtocolDefinition } from '../../core/sim/protocol-catalog.ts';
 import type { PaxosRuleSwitch } from './algorithm/switches.ts';
-import { PAXOS_HELP } from './presentation/paxos-help.ts';
+import { paxosHelp } from './presentation/paxos-help.ts';
 import { PAXOS_MESSAGE_METADATA } from './simulation/messages.ts';
 import type { MultiPaxos } from './simulation/multi-paxos.ts';
 import { PAXOS_RECORD_FORMAT } from './simulation/record-format.ts';
 import { PAXOS_TERMS, PROPOSAL_TERMS } from './terms.ts';
+import { phrase, byVocabulary, perVocabulary } from '../../base/index.ts';
 
-export const PAXOS_UI_STRINGS: ProtocolUiStrings = {
+export const paxosUiStrings = perVocabulary((): ProtocolUiStrings => ({
   title: 'Multi-Paxos',
   family: 'Paxos',
   storyId: 'story',
-  linkedTerms: 'Accept:Accept(?:s|ed)?,ballot,checkpoint,chosen,gap,Prepare,promise:[Pp]romise[sd]?,slot,witness',
+  linkedTerms: `Accept:Accept(?:s|ed)?,${phrase('ballot')},checkpoint,chosen,gap,Prepare,promise:[Pp]romise[sd]?,slot,${phrase('vote')},witness`,
   namesMembershipPolicy: true,
 
-  ballot: 'ballot',
+  ballot: phrase('ballot'),
+  ballotPreposition: phrase('in:ballot'),
   slot: 'slot',
   inSlot: 'in slot',
   inAnySlot: 'in a slot',
@@ -27,46 +29,48 @@ export const PAXOS_UI_STRINGS: ProtocolUiStrings = {
   checkpointAbbreviation: 'cp',
   promise: 'promise',
   promises: 'promises',
-  vote: 'vote',
-  votes: 'votes',
-  voted: 'voted',
+  vote: phrase('vote:counted'),
+  shortVote: phrase('vote:short'),
+  voted: byVocabulary('voted', 'accepted'),
   phase1: 'Phase 1',
   phase2: 'Phase 2',
   inPhase1: 'in Phase 1',
   inPhase2: 'in Phase 2',
 
   exampleBallot: '3.n1',
-  nameBallot: (label) => `ballot ${label}`,
-  describeEntryBallot: ({ text }) => `in ballot ${text}`,
+  nameBallot: (label) => `${phrase('ballot')} ${label}`,
+  describeEntryBallot: ({ text }) => `${phrase('in ballot')} ${text}`,
   promised: {
     label: 'promised',
     none: 'nothing promised',
     status: 'has promised',
     noneStatus: 'has promised nothing',
-    condition: 'has promised ballot',
+    condition: `has promised ${phrase('ballot')}`,
     restart: 'restarts with promise',
   },
-  stored: { noun: 'vote for', status: 'voted for', ballot: 'vote in' },
+  stored: { noun: phrase('vote for:noun'), status: phrase('voted for'), ballot: byVocabulary('vote in', 'accepted with') },
   goals: {
-    promises: 'promises a ballot',
-    votes: 'casts a vote',
-    votesInBallot: 'votes for a command, in a ballot',
+    promises: `promises a ${phrase('ballot')}`,
+    votes: byVocabulary('casts a vote', 'accepts a value'),
+    votesInBallot: `${phrase('votes for')} a command, ${phrase('in:ballot')} a ${phrase('ballot')}`,
     hasVoted: (entry, slot) => `has voted${entry === null ? '' : ` for ${entry}`} in slot ${slot}`,
   },
-  records: { promise: 'promise', vote: 'vote', votes: 'votes' },
+  records: { promise: 'promise', vote: phrase('vote'), votes: phrase('votes') },
   rules: { lease: 'Q3', staleRead: 'Q5', lostDisk: 'D8', oneChangeAtATime: 'M7' },
 
-  colorLegend: 'color: ballot owner',
+  colorLegend: `color: ${byVocabulary('ballot owner', 'proposer')}`,
   gapAction: 'Make a gap',
   noopsLabel: 'Slots filled with a no-op',
   phaseChanges: 'Prepare is sent, Promise is sent, Accept is sent, or the open slots are chosen',
   electionHint: 'The node asks the others for promises, and must adopt the values that they report.',
   diskFull: 'what it would promise cannot be written',
-  diskEmptied: 'its promises and votes are lost',
-};
+  diskEmptied: `its promises and ${phrase('votes')} are lost`,
+}));
 
 const PAXOS_INFO: ProtocolInfo = {
-  texts: PAXOS_UI_STRINGS,
+  get texts(): ProtocolUiStrings {
+    return paxosUiStrings();
+  },
   messageRoles: {
     electionRequest: 'Prepare',
     electionReply: 'Promise',
@@ -97,7 +101,9 @@ const PAXOS_INFO: ProtocolInfo = {
 
 export const PAXOS_DEFINITION: ProtocolDefinition<MultiPaxos> = {
   info: PAXOS_INFO,
-  help: PAXOS_HELP,
+  get help(): ProtocolHelp {
+    return paxosHelp();
+  },
   messages: PAXOS_MESSAGE_METADATA,
   records: PAXOS_RECORD_FORMAT,
 };

@@ -74,7 +74,7 @@ export const STORAGE_NOTICES = {
     error(
       'disk-lost',
       `${formatNodes(nodes)}: disk lost`,
-      `Stored records of ${formatNodes(nodes)} are missing or damaged and cannot be rebuilt. A node that has lost its promises must never vote again under its old identity (rule D8).`,
+      `Stored records of ${formatNodes(nodes)} are missing or damaged and cannot be rebuilt. A node that has lost its promises must never participate again under its old identity (rule D8).`,
     ),
   notRebuilt: (title: string, why: string) =>
     error('not-rebuilt', 'The run could not be rebuilt', `The backup journal of “${title}” could not be replayed: ${why}`),

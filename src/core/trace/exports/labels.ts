@@ -1,5 +1,6 @@
 import { formatEntry, formatBallot } from '../../../consensus/index.ts';
 import { messageSpecOf, type AnyMessage, type VoteReport } from '../../sim/index.ts';
+import { phrase } from '../../../base/index.ts';
 
 /** Returns a short message label for exported diagrams: `Accept 3.n2 slot 14 x=4`. */
 export function exportedMessageLabel(m: AnyMessage): string {
@@ -23,7 +24,7 @@ const MAX_VOTES = 3;
 
 /** Lists the votes in a Promise, which determine what the candidate proposes: `reports slot 1 (1.n1, x=4)`. */
 function formatReportedVotes({ votes }: VoteReport): string {
-  if (votes.length === 0) return 'reports no vote';
+  if (votes.length === 0) return `reports no ${phrase('vote')}`;
   const named = votes.slice(0, MAX_VOTES).map((v) => `slot ${v.slot} (${formatBallot(v.ballot)}, ${formatEntry(v.entry)})`);
   const rest = votes.length - named.length;
   return `reports ${named.join(', ')}${rest === 0 ? '' : ` and ${rest} more`}`;

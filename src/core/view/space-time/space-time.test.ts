@@ -5,7 +5,7 @@ import { loadAndSetUpScenario } from '../../scenario/open-scenario.ts';
 import { flattenShapes } from '../../print/flatten-shapes.ts';
 import { THEME_COLORS } from '../drawing/colors.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
-import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/definition.ts';
+import { paxosUiStrings } from '../../../protocols/paxos/definition.ts';
 import { RAFT_UI_STRINGS } from '../../../protocols/raft/definition.ts';
 import { findCausalPast, computeHighlight, NO_HIGHLIGHT, type DiagramSelection } from './causes.ts';
 import type { DiagramScene } from './scene.ts';
@@ -240,7 +240,7 @@ describe('interaction', () => {
 
 describe('text alternative', () => {
   it('describes the range, nodes and messages', () => {
-    const words = describeDiagramRange(run, run.from, run.to, false, PAXOS_UI_STRINGS);
+    const words = describeDiagramRange(run, run.from, run.to, false, paxosUiStrings());
     expect(words.summary).toMatch(/^From 0\.000 to [\d.,]+ ms: \d+ messages/);
     expect(words.nodes[0]).toContain('crashed from');
     expect(words.nodes[0]).toContain('leads 1.n1');

@@ -175,7 +175,7 @@ export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: 
   const nodes = [...new Set([...a.nodes, ...b.nodes].map((n) => n.node))].sort((x, y) => x - y);
   return [
     row('Last event', (o) => `${formatTime(o.at)} ms, after ${pluralize(o.event, 'event')}`),
-    row('Leader', (o) => (o.leader === null ? 'none' : `n${o.leader.node} in ${t.nameBallot(o.leader.ballot)}`)),
+    row('Leader', (o) => (o.leader === null ? 'none' : `n${o.leader.node} ${t.ballotPreposition} ${t.nameBallot(o.leader.ballot)}`)),
     row(`${capitalize(t.chosen)} up to`, (o) => (o.chosen === 0 ? 'nothing' : `${t.slot} ${formatInteger(o.chosen)}`)),
     row('Client replies', (o) => formatInteger(o.acknowledged)),
     row('Elections', (o) => formatInteger(o.elections)),

@@ -1,6 +1,6 @@
 // Measures which protocols recover in the three partial-connectivity scenarios of the Omni-Paxos paper, and reports the results next to
 // the paper's claims. In each scenario, at least one node still reaches a majority.
-import { formatDuration, formatWordList, pluralize, type NodeId } from '../../../base/index.ts';
+import { formatDuration, formatWordList, pluralize, phrase, perVocabulary, type NodeId } from '../../../base/index.ts';
 import { formatSampleRange, sampleMean } from '../../../core/metrics/seed-statistics.ts';
 import { DEFAULT_CONFIG, defaultConfigOf, initialMembers, type SimulationInput, type WorldConfig } from '../../../core/sim/index.ts';
 import {
@@ -102,15 +102,14 @@ interface OutageProtocolVariant {
   readonly claims: Readonly<Record<OutageScenario, OmniPaxosPaperResult>> | null;
 }
 
-const OUTAGE_PROTOCOL_VARIANTS: readonly OutageProtocolVariant[] = [
+const outageProtocolVariants = perVocabulary((): readonly OutageProtocolVariant[] => [
   {
     contender: COMPARED_MULTI_PAXOS,
     guards: false,
     claims: {
       'Quorum loss': {
         stable: false,
-        explanation:
-          'In the paper the hub still hears the old leader, so it never starts an election. In Synod the isolated nodes send Prepares with higher ballots. The hub promises, stops following the old leader, times out and wins.',
+        explanation: `In the paper the hub still hears the old leader, so it never starts an election. In Synod the isolated nodes send Prepares with higher ${phrase('ballots')}. The hub promises, stops following the old leader, times out and wins.`,
       },
       'Constrained election': { stable: true, downMillis: 1255 },
       Chain: { stable: false },
@@ -150,7 +149,7 @@ const OUTAGE_PROTOCOL_VARIANTS: readonly OutageProtocolVariant[] = [
     guards: true,
     claims: { 'Quorum loss': { stable: true, downMillis: 1548 }, 'Constrained election': { stable: false }, Chain: { stable: true } },
   },
-];
+]);
 
 const OUTCOME_CELLS: Readonly<Record<OutageOutcome, ReportCell>> = {
   stable: { text: 'Stable', tone: 'good' },
@@ -172,7 +171,7 @@ export function* partialConnectivityReport({ seeds, cluster }: ProtocolCompariso
   const cases: OutageCase[] = [];
   const survivors: string[] = [];
   const differences: string[] = [];
-  for (const { contender, guards, claims } of OUTAGE_PROTOCOL_VARIANTS) {
+  for (const { contender, guards, claims } of outageProtocolVariants()) {
     const name = `${contender.name}${guards ? ' + PV/CQ' : ''}`;
     const config = { ...defaultConfigOf(cluster.engine), ...contender.settings, preVote: guards, checkQuorum: guards };
     const row: ReportCell[] = [{ text: name }];
@@ -189,7 +188,7 @@ export function* partialConnectivityReport({ seeds, cluster }: ProtocolCompariso
     if (cases.slice(-OUTAGE_SCENARIOS.length).every((c) => c.stable)) survivors.push(name);
   }
   const title = 'Partial connectivity (PV/CQ: pre-vote and check-quorum are on; T: one election timeout)';
-  const claimed = OUTAGE_PROTOCOL_VARIANTS.filter((v) => v.claims !== null).length * OUTAGE_SCENARIOS.length;
+  const claimed = outageProtocolVariants().filter((v) => v.claims !== null).length * OUTAGE_SCENARIOS.length;
   return {
     question: 'Which protocol recovers when only some links fail?',
     answer: `Stable in every run of all three scenarios: ${formatWordList(survivors) || 'none'}. Synod agrees with ${claimed - differences.length} of the ${claimed} claims of the Omni-Paxos paper that it can test.`,

@@ -35,10 +35,10 @@ import { hasRegions, regionPlacementOf } from '../../../core/sim/regions.ts';
 import { RegionEditor } from '../../../ui/panels/regions/RegionEditor.tsx';
 import { MIN_SEEDS } from '../../../core/metrics/seed-statistics.ts';
 import { TableHead, TextList } from '../../../ui/kit/Lists.tsx';
-import { formatTime, pluralize } from '../../../base/index.ts';
+import { formatTime, pluralize, phrase, perVocabulary } from '../../../base/index.ts';
 import { notateAbout } from '../../../core/sim/protocol-catalog.ts';
 import { measureProtocolDifferences, type ProtocolDifferenceMetric } from './topic-measurements.ts';
-import { PROTOCOL_DIFFERENCES, type ProtocolDifferenceName } from './comparison-topics.ts';
+import { protocolDifferences, type ProtocolDifferenceName } from './comparison-topics.ts';
 import './compare.css';
 import './raft.css';
 
@@ -211,25 +211,29 @@ function ShareButtons({ comparison, report }: { readonly comparison: ProtocolCom
   );
 }
 
-const ROWS: readonly (readonly [paxos: string, raft: string, difference: string])[] = [
-  ['ballot', 'term', 'A ballot belongs to one node. Several candidates can share a term; at most one wins it.'],
+const terminologyRows = perVocabulary((): readonly (readonly [paxos: string, raft: string, difference: string])[] => [
+  [phrase('ballot'), 'term', `A ${phrase('ballot')} belongs to one node. Several candidates can share a term; at most one wins it.`],
   ['Phase 1, Prepare', 'election, RequestVote', 'Any Multi-Paxos node can win. A Raft candidate needs an up-to-date log.'],
   ['promise', 'vote', 'A promise reports the entries that the node has accepted. A Raft vote carries no entries.'],
   ['Phase 2, Accept', 'log replication, AppendEntries', 'Slots are accepted in any order. Entries are appended in order.'],
-  ['vote, Accepted', 'stored entry, AppendReply', 'A Multi-Paxos vote is for an entry, and a Raft vote is for a candidate.'],
+  [
+    `${phrase('vote')}, Accepted`,
+    'stored entry, AppendReply',
+    `A Multi-Paxos ${phrase('vote:counted')} is for an entry, and a Raft vote is for a candidate.`,
+  ],
   ['chosen', 'committed', 'A slot is chosen independently. An entry is committed with all entries before it.'],
   ['slot', 'log index', 'A Multi-Paxos log can have gaps. A Raft log cannot.'],
   ['Heartbeat', 'AppendEntries without entries', 'Raft’s heartbeat also checks that the logs match.'],
   ['checkpoint', 'snapshot', 'No difference. Both save the state up to an entry, so that the log can be truncated.'],
   ['quorum read', 'ReadIndex', 'No difference. The leader confirms that it is still the leader, then replies.'],
   ['node, acceptor', 'server', 'Paxos names the roles of a node: proposer, acceptor and learner.'],
-];
+]);
 
 /** Corresponding Multi-Paxos and Raft terms, and how they differ. */
 const makeTerminologyTable = (): ComparisonTable => ({
   title: 'Corresponding terms',
   head: ['Multi-Paxos', 'Raft', 'Difference'],
-  rows: ROWS.map(([paxos, raft, difference]) => [
+  rows: terminologyRows().map(([paxos, raft, difference]) => [
     { text: notateAbout('multi-paxos', paxos) },
     { text: notateAbout('raft', raft) },
     { text: difference },
@@ -254,7 +258,7 @@ function RuleComparisonTable() {
         <caption className="unseen">Rules that differ</caption>
         <TableHead columns={['Topic', 'Multi-Paxos', 'Raft']} />
         <tbody role="rowgroup">
-          {(Object.keys(PROTOCOL_DIFFERENCES) as ProtocolDifferenceName[]).map((name) => (
+          {(Object.keys(protocolDifferences()) as ProtocolDifferenceName[]).map((name) => (
             <RuleRow key={name} name={name} measured={measured?.[name]} />
           ))}
         </tbody>
@@ -268,7 +272,7 @@ function RuleComparisonTable() {
 }
 
 function RuleRow({ name, measured }: { readonly name: ProtocolDifferenceName; readonly measured: ProtocolDifferenceMetric | undefined }) {
-  const topic = PROTOCOL_DIFFERENCES[name];
+  const topic = protocolDifferences()[name];
   return (
     <tr role="row" data-topic={name}>
       <th scope="row" role="rowheader">

@@ -9,11 +9,11 @@ import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.
 import type { World } from '../../../core/sim/world.ts';
 import { buildViewFrame } from '../../../core/view/project-frame.ts';
 import { measureProtocolDifferences } from './topic-measurements.ts';
-import { PROTOCOL_DIFFERENCES, type ProtocolDifferenceName } from './comparison-topics.ts';
+import { protocolDifferences, type ProtocolDifferenceName } from './comparison-topics.ts';
 import { PAXOS_STATE_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const NAMES = Object.keys(PROTOCOL_DIFFERENCES) as ProtocolDifferenceName[];
+const NAMES = Object.keys(protocolDifferences()) as ProtocolDifferenceName[];
 
 function measured(world: World<MultiPaxos>, records: readonly EventRecord<MultiPaxos>[]) {
   const counters = makeRunCounters();
@@ -83,6 +83,6 @@ describe('Rules that differ', () => {
   });
 
   it('has a source for every row', () => {
-    for (const t of Object.values(PROTOCOL_DIFFERENCES)) expect(t.source).toMatch(/^(§\d|figure 2)/);
+    for (const t of Object.values(protocolDifferences())) expect(t.source).toMatch(/^(§\d|figure 2)/);
   });
 });

@@ -1,6 +1,6 @@
 // Measurements for the table of differences between Multi-Paxos and Raft, taken from the current run up to the playhead. If the relevant
 // event has not occurred yet, the row gets a hint on how to trigger it.
-import { formatDuration, formatWordList, pluralize, formatInteger } from '../../../base/index.ts';
+import { formatDuration, formatWordList, pluralize, formatInteger, phrase, byVocabulary } from '../../../base/index.ts';
 import type { ReadMode } from '../../../consensus/index.ts';
 import type { LastElectionStats } from '../../../core/metrics/protocol-stats.ts';
 import { repliesBeforeSync } from '../../../core/sim/config.ts';
@@ -39,7 +39,7 @@ export function measureProtocolDifferences(frame: MeasuredFrame): Readonly<Recor
       observedCount(c.beside?.aboveHole, 'slot', 'chosen while a lower slot was still open.') ??
       notObserved('Send two commands at once, pause, and drop the Accepts of the first (D).'),
     chosen:
-      observedCount(c.beside?.adopted, 'slot', 'proposed again in a later leader’s ballot.') ??
+      observedCount(c.beside?.adopted, 'slot', `proposed again ${phrase('in:ballot')} a later leader’s ${phrase('ballot')}.`) ??
       notObserved('No leader has taken over with open slots. Crash the leader while commands are in flight (X).'),
     'no-op':
       c.elections === 0 ? notObserved(NO_ELECTION) : observed(pluralize(c.noops, 'no-op'), `in ${pluralize(c.elections, 'election')}.`),
@@ -71,7 +71,7 @@ const formatRoundTrips = (n: string): string => `${n} round ${n === '1' ? 'trip'
 function measureElection(t: LastElectionStats, { phase1Rounds = 0, elections }: Frame['counters']): ProtocolDifferenceMetric {
   return observed(
     `${pluralize(t.asked, 'round trip')}, ${formatDuration(t.micros)}, ${pluralize(t.messages, 'message')}`,
-    `for n${t.node}’s ballot ${t.ballot}, the most recent leader. Of ${pluralize(phase1Rounds, 'election')} in the whole run, ${formatInteger(elections)} succeeded.`,
+    `for n${t.node}’s ${phrase('ballot')} ${t.ballot}, the most recent leader. Of ${pluralize(phase1Rounds, 'election')} in the whole run, ${formatInteger(elections)} succeeded.`,
   );
 }
 
@@ -80,18 +80,18 @@ function measureEligibility(t: LastElectionStats): ProtocolDifferenceMetric {
   if (t.ahead.length === 0)
     return observed(
       `none of ${others.length} ahead`,
-      `No node in n${t.node}’s quorum had a later last vote, so Raft’s log check would also have passed.`,
+      `No node in n${t.node}’s quorum had a later ${byVocabulary('last vote', 'last accepted proposal')}, so Raft’s log check would also have passed.`,
     );
   return observed(
     `${t.ahead.length} of ${others.length} ahead`,
-    `In n${t.node}’s quorum, ${formatWordList(t.ahead.map((n) => `n${n}`))} had a later last vote, so Raft’s log check would have failed.`,
+    `In n${t.node}’s quorum, ${formatWordList(t.ahead.map((n) => `n${n}`))} had a later ${byVocabulary('last vote', 'last accepted proposal')}, so Raft’s log check would have failed.`,
   );
 }
 
 const measurePromises = (t: LastElectionStats): ProtocolDifferenceMetric =>
   observed(
-    `${pluralize(t.votes, 'vote')}, about ${formatInteger(t.bytes)} bytes`,
-    `reported to n${t.node} by its quorum, including ${pluralize(t.learned, 'slot')} in which it had not voted.`,
+    `${pluralize(t.votes, phrase('vote'))}, about ${formatInteger(t.bytes)} bytes`,
+    `reported to n${t.node} by its quorum, including ${pluralize(t.learned, 'slot')} in which it had not ${phrase('voted')}.`,
   );
 
 const measureRepair = (t: LastElectionStats): ProtocolDifferenceMetric =>

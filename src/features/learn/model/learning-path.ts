@@ -41,7 +41,15 @@ const FINAL_PRACTICE = [
 
 const PRACTICE_ITEMS: readonly PathItem[] = [
   ...PRACTICE_LEVELS.map((level): PathItem => {
-    return { kind: 'Exercise', id: `exercise:${level.id}`, title: `Be the node: ${level.title}`, description: level.description, level };
+    return {
+      kind: 'Exercise',
+      id: `exercise:${level.id}`,
+      title: `Be the node: ${level.title}`,
+      get description(): string {
+        return level.description;
+      },
+      level,
+    };
   }),
   ...BUILT_IN_ASSIGNMENTS.map((assignment): PathItem => {
     const { id, title, description } = assignment;

@@ -2,6 +2,7 @@
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { LogCellViewModel, NodeViewModel } from '../../../core/view/frame.ts';
 import { TableHead } from '../../../ui/kit/Lists.tsx';
+import { phrase } from '../../../base/index.ts';
 
 export function PaxosRolesTable({ slot }: { readonly slot: number }) {
   const frame = useRunState((s) => s.frame);
@@ -29,7 +30,10 @@ export function PaxosRolesTable({ slot }: { readonly slot: number }) {
 /** Returns what the node does as proposer, acceptor and learner. */
 function describeRoles({ status, role, ballot, promised }: NodeViewModel, cell: LogCellViewModel | undefined): readonly string[] {
   if (status === 'crashed') return ['', 'crashed', ''];
-  const vote = cell === undefined || cell.ballot === null || cell.text === '' ? '' : `voted for ${cell.text} in ${cell.ballot.text}`;
+  const vote =
+    cell === undefined || cell.ballot === null || cell.text === ''
+      ? ''
+      : `${phrase('voted for')} ${cell.text} ${phrase('in:ballot')} ${cell.ballot.text}`;
   const promise = promised === null ? '' : `promised ${promised.text}`;
   const knows = cell !== undefined && (cell.state === 'chosen' || cell.state === 'applied');
   const proposer = role === 'candidate' ? `prepares ${ballot?.text ?? ''}` : role === 'leader' ? `proposes in ${ballot?.text ?? ''}` : '';

@@ -39,6 +39,7 @@ import './log-table.css';
 import { protocolNames, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { TABLE_EXAMPLES } from '../model/examples.ts';
+import { phrase } from '../../../base/index.ts';
 
 export function LogTableDialog() {
   const { grid, reading: gridReading, messageText, pastedText, message } = useTableEditor();
@@ -198,7 +199,7 @@ function CellHint({ grid }: { readonly grid: TableGrid }) {
     </>
   ) : (
     <>
-      Write each vote as a ballot and a value, such as <code>3 x</code>, or <code>3.1 x</code> for round 3 of{' '}
+      Write each {phrase('vote')} as a {phrase('ballot')} and a value, such as <code>3 x</code>, or <code>3.1 x</code> for round 3 of{' '}
       {displaySentence('n1', displayNotationOf(grid))}. An empty Promised cell means unknown. Write <code>none</code> if a node has promised
       nothing.
       {quorums.length > 0 && ` The table uses the run’s settings ${quorums.join(', ')}.`}
@@ -208,9 +209,9 @@ function CellHint({ grid }: { readonly grid: TableGrid }) {
 
 const MessageHint = () => (
   <>
-    Write <code>p1</code> for a Prepare with ballot 1, and <code>a1A</code> for an Accept with ballot 1 and the value A. Write{' '}
-    <code>a1?</code> to ask for the value. A row may also have <code>dA</code> for a decision, <code>crash</code> and <code>reboot</code>.
-    Clear the table to return to the grid of logs.
+    Write <code>p1</code> for a Prepare with {phrase('ballot')} 1, and <code>a1A</code> for an Accept with {phrase('ballot')} 1 and the
+    value A. Write <code>a1?</code> to ask for the value. A row may also have <code>dA</code> for a decision, <code>crash</code> and{' '}
+    <code>reboot</code>. Clear the table to return to the grid of logs.
   </>
 );
 

@@ -1,6 +1,6 @@
 // Exercise questions for an acceptor that receives a Prepare, an Accept or a heartbeat: its reply, what it must persist first, which votes
 // it reports and which slots it may treat as chosen (rules A1-A5, D2-D4, R2).
-import type { Slot } from '../../../base/index.ts';
+import { phrase, type Slot } from '../../../base/index.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../consensus/index.ts';
 import type { MessageType } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
@@ -117,7 +117,7 @@ export function firstDiskRecordWritten(effects: readonly PaxosNodeEffect[]): Dis
 }
 
 function recordText(r: DiskRecord): string {
-  if (r.type === 'vote') return `Its vote: slot ${r.slot}, ${formatBallot(r.ballot)}, ${labelEntry(r.entry)}`;
+  if (r.type === 'vote') return `Its ${phrase('vote')}: slot ${r.slot}, ${formatBallot(r.ballot)}, ${labelEntry(r.entry)}`;
   return r.type === 'promise' ? `Its promise of ${formatBallot(r.ballot)}` : r.type;
 }
 
@@ -159,7 +159,7 @@ export function isSynced(s: PracticeDecisionPoint): boolean {
 function reportedVotesQuestion(s: PracticeDecisionPoint, slots: readonly Slot[]): PracticeQuestion {
   return {
     id: 'reports',
-    prompt: 'Which votes does the Promise report?',
+    prompt: `Which ${phrase('votes')} does the Promise report?`,
     choices: [...slots.map(makeSlotAnswerChoice), NONE_OF_THESE_CHOICE],
     multiple: true,
     after: { questionId: 'answer', choice: 'Promise' },
@@ -175,7 +175,7 @@ function reportedVotesQuestion(s: PracticeDecisionPoint, slots: readonly Slot[])
 function chosenSlotsQuestion(s: PracticeDecisionPoint, slots: readonly Slot[], upTo: Slot): PracticeQuestion {
   return {
     id: 'chosen',
-    prompt: `The leader says that all slots up to ${upTo} are chosen. In which slots can n${s.node.id} conclude that the entry it voted for is the chosen entry?`,
+    prompt: `The leader says that all slots up to ${upTo} are chosen. In which slots can n${s.node.id} conclude that the entry it ${phrase('voted for')} is the chosen entry?`,
     choices: [...slots.map(makeSlotAnswerChoice), NONE_OF_THESE_CHOICE],
     multiple: true,
     after: { questionId: 'answer', choice: 'HeartbeatAck' },

@@ -1,6 +1,6 @@
 // Generates an exercise: a few decision points of one node in a random run. The same edition, level and seed always produce the same exercise, so a
 // class can work on it together.
-import { makeRandomStream, pickRandom, isClient, type EventNumber, type NodeId } from '../../../base/index.ts';
+import { makeRandomStream, pickRandom, isClient, phrase, byVocabulary, type EventNumber, type NodeId } from '../../../base/index.ts';
 import type { NodeInput } from '../../../protocols/paxos/algorithm/effects.ts';
 import { beginDiskReplay } from '../../../protocols/paxos/algorithm/recovery.ts';
 import { cloneSimNode, type EventRecord, type SimNode, type World } from '../../../core/sim/index.ts';
@@ -54,8 +54,9 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
     id: 'acceptor',
     title: 'Acceptor',
     difficulty: 'Easy',
-    description:
-      'Promise, vote or reject, and decide what to write to disk first. A write survives a crash only after fsync has flushed it to disk.',
+    get description(): string {
+      return `Promise, ${byVocabulary('vote', 'accept')} or reject, and decide what to write to disk first. A write survives a crash only after fsync has flushed it to disk.`;
+    },
     nodes: 3,
     decisions: ['prepare', 'accept'],
     omittedQuestions: ['reports'],
@@ -65,7 +66,9 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
     id: 'follower',
     title: 'Follower',
     difficulty: 'Medium',
-    description: 'Also decide which votes a Promise reports, and which slots a follower knows to be chosen.',
+    get description(): string {
+      return `Also decide which ${phrase('votes')} a Promise reports, and which slots a follower knows to be chosen.`;
+    },
     nodes: 5,
     decisions: FOLLOWER_DECISIONS,
     omittedQuestions: [],
@@ -75,7 +78,9 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
     id: 'leader',
     title: 'Candidate and leader',
     difficulty: 'Hard',
-    description: 'Win an election, decide what to propose, and count votes until a slot is known to be chosen.',
+    get description(): string {
+      return `Win an election, decide what to propose, and count ${phrase('votes:counted')} until a slot is known to be chosen.`;
+    },
     nodes: 5,
     decisions: LEADER_DECISIONS,
     omittedQuestions: [],

@@ -1,5 +1,14 @@
 // Explains the correct answer to each exercise question in terms of the ballots, slots and entries of the situation.
-import { formatNodeList, formatWordList, pluralize, formatAddress, majorityOf, type Slot } from '../../../base/index.ts';
+import {
+  formatNodeList,
+  formatWordList,
+  pluralize,
+  formatAddress,
+  majorityOf,
+  phrase,
+  byVocabulary,
+  type Slot,
+} from '../../../base/index.ts';
 import {
   compareBallots,
   formatBallot,
@@ -59,7 +68,7 @@ const explainPrepareReply: Explainer = (context) => {
   const { ballot } = incomingMessage(s, 'Prepare')!;
   const reply = sameBallot(ballot, s.node.promised) ? 'repeats its Promise' : `promises ${formatBallot(ballot)}`;
   return sentences(
-    chosen[0] === 'Accepted' && 'A Prepare has no entry to vote for.',
+    chosen[0] === 'Accepted' && `A Prepare has no entry to ${phrase('vote for')}.`,
     `${compareWithPromise(context, ballot)}, so ${self} ${correct['answer']![0] === 'Reject' ? 'replies with Reject' : reply}.`,
   );
 };
@@ -70,14 +79,14 @@ const explainAcceptReply: Explainer = (context) => {
   const earlier = s.node.log.vote(slot);
   const rejects = correct['answer']![0] === 'Reject';
   return sentences(
-    chosen[0] === 'Promise' && 'An Accept asks for a vote, not for a Promise.',
-    `${compareWithPromise(context, ballot)}, so ${self} ${rejects ? 'rejects' : 'votes for'} ${nameEntry(entry)} in slot ${slot}.`,
-    rejects && earlier === undefined && `The promise also covers slot ${slot}, where ${self} has no vote.`,
+    chosen[0] === 'Promise' && `An Accept asks for ${phrase('a vote:counted')}, not for a Promise.`,
+    `${compareWithPromise(context, ballot)}, so ${self} ${rejects ? 'rejects' : phrase('votes for')} ${nameEntry(entry)} in slot ${slot}.`,
+    rejects && earlier === undefined && `The promise also covers slot ${slot}, where ${self} has no ${phrase('vote')}.`,
     !rejects && !sameBallot(ballot, s.node.promised) && `${self} does not need to have received the Prepare for ${formatBallot(ballot)}.`,
     !rejects &&
       earlier !== undefined &&
       !sameBallot(earlier.ballot, ballot) &&
-      `This vote replaces its vote for ${nameEntry(earlier.entry)} in ${formatBallot(earlier.ballot)}.`,
+      `This ${phrase('vote:counted')} replaces its ${phrase('vote for:noun')} ${nameEntry(earlier.entry)} ${phrase('in:ballot')} ${formatBallot(earlier.ballot)}.`,
   );
 };
 
@@ -86,7 +95,7 @@ function nameRecord(s: PracticeDecisionPoint): string {
   const accept = incomingMessage(s, 'Accept');
   return accept === null
     ? `promise of ${formatBallot(incomingMessage(s, 'Prepare')!.ballot)}`
-    : `vote for ${nameEntry(accept.entry)} in slot ${accept.slot}`;
+    : `${phrase('vote for:noun')} ${nameEntry(accept.entry)} in slot ${accept.slot}`;
 }
 
 const explainWrite: Explainer = ({ s, self, correct }) => {
@@ -94,8 +103,11 @@ const explainWrite: Explainer = ({ s, self, correct }) => {
   if (correct['answer']![0] === 'Reject')
     return `${self} keeps its promise of ${formatBallot(s.node.promised)}, so it has nothing to write.`;
   if (record === 'nothing') return `${self} has already written its ${nameRecord(s)}.`;
-  const reason = record === 'vote' ? 'a later leader could miss a chosen entry' : 'it could vote in a lower ballot';
-  return `${self} writes its ${nameRecord(s)}. If it forgot the ${record} in a crash, ${reason}.`;
+  const reason =
+    record === 'vote'
+      ? 'a later leader could miss a chosen entry'
+      : `it could ${phrase('vote:verb')} ${phrase('in:ballot')} a lower ${phrase('ballot')}`;
+  return `${self} writes its ${nameRecord(s)}. If it forgot the ${record === 'vote' ? phrase('vote:counted') : record} in a crash, ${reason}.`;
 };
 
 const explainReplyTiming: Explainer = ({ s, self, correct }) => {
@@ -107,7 +119,7 @@ const explainReplyTiming: Explainer = ({ s, self, correct }) => {
 
 const explainReportedVotes: Explainer = ({ s, self, correct }) => {
   const slots = toSlots(correct['reports']);
-  const request = `The Prepare asks for all votes from slot ${incomingMessage(s, 'Prepare')!.firstSlot} on`;
+  const request = `The Prepare asks for all ${phrase('votes')} from slot ${incomingMessage(s, 'Prepare')!.firstSlot} on`;
   return slots.length === 0 ? `${request}, and ${self} has none there.` : `${request}, so ${self} reports ${nameSlots(slots)}.`;
 };
 
@@ -116,7 +128,7 @@ const explainHeartbeatReply: Explainer = (context) => {
   const { ballot } = incomingMessage(s, 'Heartbeat')!;
   const { promised, leaderBallot } = s.node;
   if (correct['answer']![0] !== 'Reject')
-    return `${self} knows of no ballot above ${formatBallot(ballot)}, so it acknowledges the heartbeat.`;
+    return `${self} knows of no ${phrase('ballot')} above ${formatBallot(ballot)}, so it acknowledges the heartbeat.`;
   const reason =
     compareBallots(ballot, promised) < 0
       ? compareWithPromise(context, ballot)
@@ -136,11 +148,11 @@ const explainLearnedSlots: Explainer = ({ s, self, correct, chosen }) => {
   const beyond = toSlots(chosen).filter((slot) => slot > commitIndex);
   return sentences(
     learned.length === 0
-      ? `${self} did not vote in the leader’s ballot ${formatBallot(ballot)} in any of these slots up to ${commitIndex}.`
-      : `In ${nameSlots(learned)}, ${self} voted in the leader’s ballot ${formatBallot(ballot)}, so it voted for the chosen entry.`,
+      ? `${self} did not ${byVocabulary('vote in', 'accept a value with')} the leader’s ${phrase('ballot')} ${formatBallot(ballot)} in any of these slots up to ${commitIndex}.`
+      : `In ${nameSlots(learned)}, ${self} ${byVocabulary('voted in', 'accepted a value with')} the leader’s ${phrase('ballot')} ${formatBallot(ballot)}, so it ${phrase('voted for')} the chosen entry.`,
     vote !== undefined &&
-      `In slot ${outdated}, its vote for ${nameEntry(vote.entry)} is from ${formatBallot(vote.ballot)}, so the chosen entry may differ.`,
-    empty.length > 0 && `${self} has no vote in ${nameSlots(empty)}.`,
+      `In slot ${outdated}, its ${phrase('vote for:noun')} ${nameEntry(vote.entry)} is from ${formatBallot(vote.ballot)}, so the chosen entry may differ.`,
+    empty.length > 0 && `${self} has no ${phrase('vote')} in ${nameSlots(empty)}.`,
     beyond.length > 0 && `The heartbeat says nothing about ${nameSlots(beyond)}.`,
   );
 };
@@ -149,7 +161,7 @@ const explainNewBallot: Explainer = ({ s, self, correct }) =>
   `${s.node.roundSeen === 0 ? `${self} has seen no round yet` : `The highest round that ${self} has seen is ${s.node.roundSeen}`}, so it uses the next round and its own name: ${correct['ballot']![0]}.`;
 
 const explainPrepareTiming: Explainer = ({ self, correct }) =>
-  `${self} waits for the fsync of its promise of ${correct['ballot']![0]}. Otherwise it could use that ballot again after a crash, for other entries.`;
+  `${self} waits for the fsync of its promise of ${correct['ballot']![0]}. Otherwise it could use that ${phrase('ballot')} again after a crash, for other entries.`;
 
 function countQuorum(s: PracticeDecisionPoint, noun: string, nodes: readonly number[]): string {
   const members = activeMembers(s.node).length;
@@ -159,7 +171,7 @@ function countQuorum(s: PracticeDecisionPoint, noun: string, nodes: readonly num
 const explainElection: Explainer = ({ s, self, correct }) => {
   const { ballot, promises } = s.node.candidacy!;
   const outcome = correct['lead']![0] === 'yes' ? 'is now the leader' : 'needs more promises';
-  return `Ballot ${formatBallot(ballot)} has ${countQuorum(s, 'promise', [...promises.keys(), incomingSender(s)])}, so ${self} ${outcome}.`;
+  return `${phrase('Ballot')} ${formatBallot(ballot)} has ${countQuorum(s, 'promise', [...promises.keys(), incomingSender(s)])}, so ${self} ${outcome}.`;
 };
 
 const explainProposal: Explainer = ({ s, self, questionId, chosen }) => {
@@ -167,7 +179,7 @@ const explainProposal: Explainer = ({ s, self, questionId, chosen }) => {
   const reports = [...reportedVotesIn(s, slot)].sort((a, b) => compareBallots(b.ballot, a.ballot) || a.from - b.from);
   const [highest] = reports;
   if (highest === undefined)
-    return `No promise reports a vote in slot ${slot}, so nothing was chosen there. ${self} fills the gap with a no-op, so that later slots can be applied.`;
+    return `No promise reports ${phrase('a vote')} in slot ${slot}, so nothing was chosen there. ${self} fills the gap with a no-op, so that later slots can be applied.`;
   const ballots = [...new Set(reports.map(({ ballot }) => formatBallot(ballot)))].map((ballot) => {
     const votes = reports.filter((report) => formatBallot(report.ballot) === ballot);
     const voters = formatNodeList(votes.map(({ from }) => from));
@@ -180,10 +192,10 @@ const explainProposal: Explainer = ({ s, self, questionId, chosen }) => {
   return sentences(
     `In slot ${slot}, ${ballots.join('; ')}.`,
     ballots.length > 1
-      ? `The highest ballot is ${formatBallot(highest.ballot)}, so ${self} proposes ${entry}.`
+      ? `The highest ${phrase('ballot')} is ${formatBallot(highest.ballot)}, so ${self} proposes ${entry}.`
       : `${self} cannot rule out that ${entry} is already chosen, so it proposes ${entry} again.`,
     isOutnumbered && 'The number of reports does not matter.',
-    picksOwnVote && 'The leader’s own vote has no priority.',
+    picksOwnVote && `The leader’s own ${phrase('vote')} has no priority.`,
   );
 };
 
@@ -191,8 +203,8 @@ const explainStepDown: Explainer = ({ s, self, correct }) => {
   const { promised, refused } = incomingMessage(s, 'Reject')!;
   const { ballot } = s.node;
   return correct['stay']![0] === 'no'
-    ? `${formatAddress(incomingSender(s))} has seen ballot ${formatBallot(promised)}, which is higher than ${formatBallot(ballot)}, so ${self} becomes a follower. One Reject is enough.`
-    : `The Reject refers to the earlier ballot ${formatBallot(refused)}. It reports ${formatBallot(promised)}, which is not above ${formatBallot(ballot)}, so ${self} continues.`;
+    ? `${formatAddress(incomingSender(s))} has seen ${phrase('ballot')} ${formatBallot(promised)}, which is higher than ${formatBallot(ballot)}, so ${self} becomes a follower. One Reject is enough.`
+    : `The Reject refers to the earlier ${phrase('ballot')} ${formatBallot(refused)}. It reports ${formatBallot(promised)}, which is not above ${formatBallot(ballot)}, so ${self} continues.`;
 };
 
 const explainVoteCount: Explainer = ({ s, self, correct }) => {
@@ -200,7 +212,7 @@ const explainVoteCount: Explainer = ({ s, self, correct }) => {
   const { entry, votes } = s.node.leadership!.proposals.get(slot)!;
   const voters = activeMembers(s.node).filter((n) => (votes & nodeBit(n)) !== 0 || n === incomingSender(s));
   const outcome = correct['chosen']![0] === 'yes' ? 'now knows' : 'does not know yet';
-  return `For slot ${slot}, ${self} has counted ${countQuorum(s, 'vote', voters)}, so it ${outcome} that ${nameEntry(entry)} is chosen.`;
+  return `For slot ${slot}, ${self} has counted ${countQuorum(s, phrase('vote:counted'), voters)}, so it ${outcome} that ${nameEntry(entry)} is chosen.`;
 };
 
 const explainAppliedSlots: Explainer = ({ s, self, correct }) => {
@@ -224,7 +236,8 @@ const explainRequest: Explainer = ({ s, self, correct, chosen }) => {
   const outcome = action === 'wait' ? `${command} waits in the queue` : `${self} proposes ${command} in slot ${action}`;
   return sentences(
     chosen[0] === 'answer' && `${self} has not applied ${command} yet, so it has no result to send.`,
-    occupant !== undefined && `${self} has already proposed ${nameEntry(occupant.entry)} in slot ${chosen[0]} in this ballot.`,
+    occupant !== undefined &&
+      `${self} has already proposed ${nameEntry(occupant.entry)} in slot ${chosen[0]} ${phrase('in:ballot')} this ${phrase('ballot')}.`,
     action !== 'known' &&
       isPendingCommand(s, incomingMessage(s, 'Request')!) &&
       `${command} is already in progress, so ${self} may ignore this retry. Handling it as new is also safe, because it runs only once.`,

@@ -1,5 +1,5 @@
 // Formats a node's local state (memory and disk only) and its incoming message at a decision point, for display.
-import { formatAddress, type Slot } from '../../../base/index.ts';
+import { formatAddress, phrase, type Slot } from '../../../base/index.ts';
 import { messageSpecOf } from '../../../core/sim/messages/table.ts';
 import { compareBallots, formatBallot, nodeBit } from '../../../consensus/index.ts';
 import { activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
@@ -68,9 +68,11 @@ function sessionFactsOf(s: PracticeDecisionPoint): NodeFacts {
 }
 
 function roleOf({ role, ballot, leader, leaderBallot }: PaxosNode): string {
-  if (role === 'leader') return `leader with ballot ${formatBallot(ballot)}`;
-  if (role === 'candidate') return `candidate with ballot ${formatBallot(ballot)}`;
-  return leader === 0 ? 'follower, no known leader' : `follower of ${formatAddress(leader)} in ballot ${formatBallot(leaderBallot)}`;
+  if (role === 'leader') return `leader with ${phrase('ballot')} ${formatBallot(ballot)}`;
+  if (role === 'candidate') return `candidate with ${phrase('ballot')} ${formatBallot(ballot)}`;
+  return leader === 0
+    ? 'follower, no known leader'
+    : `follower of ${formatAddress(leader)} ${phrase('in ballot')} ${formatBallot(leaderBallot)}`;
 }
 
 /**

@@ -1,6 +1,6 @@
 // Exercise questions for a candidate or leader: its ballot, when it sends Prepares, whether it is elected, what it proposes, when it steps
 // down, and which slots are chosen and can be applied.
-import type { NodeId, Slot } from '../../../base/index.ts';
+import { phrase, type NodeId, type Slot } from '../../../base/index.ts';
 import {
   compareBallots,
   formatBallot,
@@ -56,7 +56,7 @@ export const timeoutQuestions: QuestionLister = (s) => {
   return [
     {
       id: 'ballot',
-      prompt: `n${node.id} has not heard from a leader within its election timeout, so it starts an election in a new round. Which ballot does it use?`,
+      prompt: `n${node.id} has not heard from a leader within its election timeout, so it starts an election in a new round. Which ${phrase('ballot')} does it use?`,
       choices: rotated.filter((b) => b.round > 0).map((b) => ({ id: formatBallot(b), text: formatBallot(b) })),
       decided: (effects) => effects.flatMap((e) => (e.kind === 'candidate' ? [formatBallot(e.ballot)] : [])),
       rule: () => 'E1',
@@ -89,7 +89,7 @@ export const promiseQuestions: QuestionLister = (s) => {
   return [
     {
       id: 'lead',
-      prompt: `Is n${s.node.id} now the leader in ballot ${ballot}?`,
+      prompt: `Is n${s.node.id} now the leader ${phrase('in ballot')} ${ballot}?`,
       choices: yesNoChoices('No, it needs more promises'),
       decided: (effects) => [effects.some((e) => e.kind === 'lead') ? 'yes' : 'no'],
       rule: () => 'L1',
@@ -141,7 +141,7 @@ export const rejectQuestions: QuestionLister = (s) => {
   return [
     {
       id: 'stay',
-      prompt: `Does n${s.node.id} continue to ${activity} in ballot ${formatBallot(ballot)}?`,
+      prompt: `Does n${s.node.id} continue to ${activity} ${phrase('in ballot')} ${formatBallot(ballot)}?`,
       choices: yesNoChoices('No, it becomes a follower'),
       decided: (effects) => [effects.some((e) => e.kind === 'step-down') ? 'no' : 'yes'],
       rule: () => (role === 'leader' ? 'L7' : 'E2'),

@@ -9,7 +9,7 @@ import { queueAnnouncement } from '../../../ui/state/announcements.ts';
 import { openDialog } from '../../../ui/state/ui-state.ts';
 import { AnswerList } from '../../../ui/kit/AnswerList.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { isClient, formatAddress, pluralize, type Address, type NodeId } from '../../../base/index.ts';
+import { isClient, formatAddress, pluralize, phrase, type Address, type NodeId } from '../../../base/index.ts';
 import {
   checkExerciseAnswers,
   findActiveQuestion,
@@ -191,7 +191,7 @@ function Log({ slots }: Pick<NodeKnowledge, 'slots'>) {
   const leads = slots.some((s) => s.votes !== null);
   return (
     <table className="kit-table kit-table-ruled practice-log">
-      <TableHead columns={['Slot', 'Vote', leads && 'Votes counted', 'Known to be chosen']} />
+      <TableHead columns={['Slot', phrase('Vote'), leads && `${phrase('Votes:counted')} counted`, 'Known to be chosen']} />
       <tbody>
         {slots.map((s) => (
           <tr key={s.slot}>
@@ -220,14 +220,14 @@ function Log({ slots }: Pick<NodeKnowledge, 'slots'>) {
 }
 
 function Promises({ promises }: { readonly promises: NonNullable<NodeKnowledge['promises']> }) {
-  if (promises.length === 0) return <p>No promises received for this ballot yet.</p>;
+  if (promises.length === 0) return <p>No promises received for this {phrase('ballot')} yet.</p>;
   return (
     <>
       <h4>Promises received</h4>
       <ul className="practice-promises">
         {promises.map((p) => (
           <li key={p.from}>
-            <b>{p.from}</b> {p.votes === '' ? 'reports no vote' : `reports ${p.votes}`}
+            <b>{p.from}</b> {p.votes === '' ? `reports no ${phrase('vote')}` : `reports ${p.votes}`}
             {p.chosenUpTo > 0 && `; knows that all slots up to ${p.chosenUpTo} are chosen`}
           </li>
         ))}

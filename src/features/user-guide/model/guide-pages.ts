@@ -2,8 +2,9 @@
 // Converts the Markdown files of docs/guide and the glossary to pages with sections and working links.
 import { parseBlockTokens, parseInlineTokens, type MarkdownTokenNode } from '../../../core/markdown/markdown-parser.ts';
 import { isSafeLink, markupToPlainText, tokensToMarkup, type MarkupNode } from '../../../core/markdown/markup.ts';
-import { GLOSSARY, type GlossaryEntry } from '../../../protocols/glossary.ts';
+import { glossaryEntries, type GlossaryEntry } from '../../../protocols/glossary.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { withNotation } from '../../../base/index.ts';
 
 export interface GuideSection {
   readonly heading: string;
@@ -84,7 +85,10 @@ function rewriteLinks(blocks: readonly MarkdownTokenNode[], pageId: string): voi
 const glossaryHeading = ({ term, protocol }: GlossaryEntry): string =>
   protocol === undefined ? term : `${term} (${protocolUiTextsOf({ protocol }).family})`;
 
-const GLOSSARY_MARKDOWN = ['# Glossary', ...GLOSSARY.map((entry) => `## ${glossaryHeading(entry)}\n${entry.definition}`)].join('\n\n');
+const GLOSSARY_MARKDOWN = [
+  '# Glossary',
+  ...withNotation({}, glossaryEntries).map((entry) => `## ${glossaryHeading(entry)}\n${entry.definition}`),
+].join('\n\n');
 
 const orderOf = ({ id }: GuidePage): number => (FIRST_PAGES.includes(id) ? FIRST_PAGES.indexOf(id) : FIRST_PAGES.length);
 

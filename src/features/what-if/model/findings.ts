@@ -1,6 +1,15 @@
 // Compares the results of the same script in two runs. Produces verifiable findings, most significant first. A pure function of the data
 // collected from the runs' events.
-import { formatDuration, pluralize, formatAddress, formatInteger, formatTime, type Micros, type Slot } from '../../../base/index.ts';
+import {
+  formatDuration,
+  pluralize,
+  formatAddress,
+  formatInteger,
+  formatTime,
+  phrase,
+  type Micros,
+  type Slot,
+} from '../../../base/index.ts';
 import { findBottleneck, predictSteadyLoad, type ThroughputBottleneck } from '../../../core/metrics/performance-model.ts';
 import { formatNodeNames } from '../../../core/narration/narration-helpers.ts';
 import type { WorldConfig, Violation } from '../../../core/sim/types.ts';
@@ -181,7 +190,9 @@ function describeRescue({ leader, reporters }: NonNullable<WriteOutcome['rescue'
   const others = reporters.filter((n) => n !== leader);
   if (others.length === 0) return `because ${formatAddress(leader)}, the new leader, had it in its log`;
   const reported =
-    others.length === 1 ? `${formatAddress(others[0]!)} reported its vote` : `${formatNodeNames(others)} reported their votes`;
+    others.length === 1
+      ? `${formatAddress(others[0]!)} reported its ${phrase('vote')}`
+      : `${formatNodeNames(others)} reported their ${phrase('votes')}`;
   return `because ${reported} to ${formatAddress(leader)}, the new leader`;
 }
 

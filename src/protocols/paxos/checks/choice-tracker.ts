@@ -1,7 +1,7 @@
 // Derives the chosen entries from votes, and checks I1 (agreement), I2 (one entry per ballot and slot) and I5 (a chosen entry stays
 // chosen). It observes proposals and votes, never a node's internal state.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
-import { appendAt, type EventNumber, type NodeId, type Slot } from '../../../base/index.ts';
+import { appendAt, phrase, byVocabulary, type EventNumber, type NodeId, type Slot } from '../../../base/index.ts';
 import {
   formatEventPrefix,
   makeInvariantFinding,
@@ -142,7 +142,7 @@ export class ChosenEntryTracker {
     const c = this.chosen.get(slot);
     if (c !== undefined) return formatVotes(c);
     const voted = (this.open.get(slot) ?? []).filter((t) => t.voters !== 0);
-    return voted.length === 0 ? 'no node has voted' : voted.map((t) => `only ${formatVotes(t)}`).join('; ');
+    return voted.length === 0 ? `no node has ${phrase('voted')}` : voted.map((t) => `only ${formatVotes(t)}`).join('; ');
   }
 
   clone(members = this.members.clone()): ChosenEntryTracker {
@@ -188,10 +188,10 @@ export class ChosenEntryTracker {
 }
 
 const formatVotes = ({ voters, entry, ballot }: ChosenEntry): string =>
-  `${formatNodesOrNobody(nodesInBitmask(voters))} voted for ${formatEntry(entry)} in ballot ${formatBallot(ballot)}`;
+  `${formatNodesOrNobody(nodesInBitmask(voters))} ${phrase('voted for')} ${formatEntry(entry)} ${phrase('in ballot')} ${formatBallot(ballot)}`;
 
 const chosenFact = (slot: Slot, c: ChosenEntry): string =>
-  `${formatEventPrefix(c.event)} ${formatEntry(c.entry)} was chosen in slot ${slot}, with votes from ${formatNodesOrNobody(nodesInBitmask(c.voters))} in ballot ${formatBallot(c.ballot)}.`;
+  `${formatEventPrefix(c.event)} ${formatEntry(c.entry)} was chosen in slot ${slot}, with ${phrase('votes:counted')} from ${formatNodesOrNobody(nodesInBitmask(c.voters))} ${phrase('in ballot')} ${formatBallot(c.ballot)}.`;
 
 function twoChosenFinding(slot: Slot, c: ChosenEntry, t: Tally, event: EventNumber): InvariantFinding {
   return makeInvariantFinding(
@@ -209,9 +209,9 @@ function twoEntriesFinding(slot: Slot, known: Proposal, by: NodeId, entry: Entry
     'I2',
     [known.by, by],
     slot,
-    `Ballot ${formatBallot(known.ballot)} proposes two different entries in slot ${slot}.`,
-    `${formatEventPrefix(known.event)} n${known.by} proposed or accepted ${formatEntry(known.entry)} for slot ${slot} in ballot ${formatBallot(known.ballot)}.`,
-    `${formatEventPrefix(event)} n${by} proposes or accepts ${formatEntry(entry)} for the same slot in the same ballot.`,
+    `${phrase('Ballot:attempt')} ${formatBallot(known.ballot)} ${byVocabulary('proposes', 'has')} two different entries in slot ${slot}.`,
+    `${formatEventPrefix(known.event)} n${known.by} proposed or accepted ${formatEntry(known.entry)} for slot ${slot} ${phrase('in ballot')} ${formatBallot(known.ballot)}.`,
+    `${formatEventPrefix(event)} n${by} proposes or accepts ${formatEntry(entry)} for the same slot ${phrase('in:ballot')} the same ${phrase('ballot')}.`,
   );
 }
 
@@ -220,9 +220,9 @@ function conflictingProposalFinding(slot: Slot, c: ChosenEntry, { by, ballot, en
     'I5',
     [by, ...nodesInBitmask(c.voters)],
     slot,
-    `A higher ballot proposes a different entry in slot ${slot}, which is already chosen.`,
+    `A higher ${byVocabulary('ballot proposes', 'proposal has')} a different entry in slot ${slot}, which is already chosen.`,
     chosenFact(slot, c),
-    `${formatEventPrefix(event)} n${by} proposes ${formatEntry(entry)} in slot ${slot} with the higher ballot ${formatBallot(ballot)}.`,
+    `${formatEventPrefix(event)} n${by} proposes ${formatEntry(entry)} in slot ${slot} with the higher ${phrase('ballot')} ${formatBallot(ballot)}.`,
   );
 }
 

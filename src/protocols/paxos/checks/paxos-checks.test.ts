@@ -12,7 +12,7 @@ import type { SimulationInput } from '../../../core/sim/inputs.ts';
 import { runFuzzSeed } from '../../../core/search/run-seed.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { PAXOS_CHECK_TITLES } from './titles.ts';
+import { paxosCheckTitles } from './titles.ts';
 import { PaxosChecks } from './paxos-checks.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
@@ -370,7 +370,7 @@ describe('I8, I9: commands and replies', () => {
 
 describe('the combined checks', () => {
   it('have titles, count their evaluations, and clone independently', () => {
-    expect(Object.keys(PAXOS_CHECK_TITLES)).toEqual(Array.from({ length: 13 }, (_, i) => `I${i + 1}`));
+    expect(Object.keys(paxosCheckTitles())).toEqual(Array.from({ length: 13 }, (_, i) => `I${i + 1}`));
     const t = new CheckHarness();
     t.choose(1, A);
     const copy = t.checks.clone();

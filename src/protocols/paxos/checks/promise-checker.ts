@@ -1,7 +1,7 @@
 // Checks I3 (no vote or promise below a sent promise), I4 (sent promises and votes are durable) and the second half of I2 (a node never
 // reuses a ballot after a restart). Observes sent messages and disks, never node memory.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
-import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
+import { phrase, byVocabulary, type EventNumber, type NodeId, type Slot } from '../../../base/index.ts';
 import { compareBallots, NO_BALLOT, formatBallot, sameBallot, type Ballot } from '../../../consensus/index.ts';
 import { intactRecords, type SimDisk } from '../../../core/sim/disk.ts';
 import {
@@ -152,8 +152,8 @@ export class AcceptorPromiseChecker {
     const w = this.words[node]!;
     const order = compareBallots(ballot, w.ballot);
     if (order < 0) {
-      const summary = `n${node} ${what === 'vote' ? 'votes' : 'promises'} in a ballot lower than a promise that it has sent.`;
-      const action = `${what === 'vote' ? `votes in slot ${slot} in` : 'promises'} ballot ${formatBallot(ballot)}`;
+      const summary = `n${node} ${what === 'vote' ? byVocabulary('votes', 'accepts a value') : 'promises'} ${phrase('in:ballot')} a ${phrase('ballot')} lower than a promise that it has sent.`;
+      const action = `${what === 'vote' ? `${byVocabulary('votes in slot', 'accepts a value in slot')} ${slot} ${phrase('in:ballot')}` : 'promises'} ${phrase('ballot')} ${formatBallot(ballot)}`;
       const fact = `${formatEventPrefix(event)} it ${action}, which is lower than ${formatBallot(w.ballot)}.`;
       return makeInvariantFinding('I3', [node], what === 'vote' ? slot : null, summary, sentFact(node, w), fact);
     }
@@ -190,8 +190,8 @@ export function summarizeDisk(disk: SimDisk<MultiPaxos>): DiskSummary {
 
 const sentFact = (node: NodeId, w: NodeCommitments): string =>
   w.what === 'promise'
-    ? `${formatEventPrefix(w.event)} n${node} sent its promise for ballot ${formatBallot(w.ballot)}.`
-    : `${formatEventPrefix(w.event)} n${node} sent its vote in ballot ${formatBallot(w.ballot)}, which also counts as a promise.`;
+    ? `${formatEventPrefix(w.event)} n${node} sent its promise for ${phrase('ballot')} ${formatBallot(w.ballot)}.`
+    : `${formatEventPrefix(w.event)} n${node} sent its ${phrase('vote:counted')} ${phrase('in ballot')} ${formatBallot(w.ballot)}, which also counts as a promise.`;
 
 function lostDiskFinding(node: NodeId, ballot: Ballot, what: Commitment, event: EventNumber, harmedAt: EventNumber): InvariantFinding {
   return makeInvariantFinding(
@@ -200,7 +200,7 @@ function lostDiskFinding(node: NodeId, ballot: Ballot, what: Commitment, event: 
     null,
     `n${node} participates under its old identity, although its disk has lost its promises.`,
     `${formatEventPrefix(harmedAt)} n${node}’s disk was lost or corrupted.`,
-    `${formatEventPrefix(event)} it sends a ${what} for ballot ${formatBallot(ballot)}.`,
+    `${formatEventPrefix(event)} it sends ${what === 'vote' ? phrase('a vote:counted') : 'a promise'} for ${phrase('ballot')} ${formatBallot(ballot)}.`,
   );
 }
 
@@ -211,7 +211,7 @@ function lostPromiseFinding(node: NodeId, w: NodeCommitments, promised: number, 
     null,
     `n${node} crashed and lost a promise that it had already sent.`,
     sentFact(node, w),
-    `${formatEventPrefix(event)} ${promised === 0 ? 'its disk has no promise' : `the highest ballot on its disk is ${formatEncodedBallot(promised)}`}.`,
+    `${formatEventPrefix(event)} ${promised === 0 ? 'its disk has no promise' : `the highest ${phrase('ballot')} on its disk is ${formatEncodedBallot(promised)}`}.`,
   );
 }
 
@@ -221,9 +221,9 @@ function lostVoteFinding(node: NodeId, slot: Slot, sent: number, stored: number,
     'I4',
     [node],
     slot,
-    `n${node} crashed and lost a vote in slot ${slot} that it had already ${isOwn ? 'counted' : 'sent'}.`,
-    `n${node} ${isOwn ? 'counted its own vote' : 'sent Accepted'} for slot ${slot} in ballot ${formatEncodedBallot(sent)}.`,
-    `${formatEventPrefix(event)} its disk has ${stored === 0 ? 'no vote in that slot' : `only a vote in ballot ${formatEncodedBallot(stored)} there`}.`,
+    `n${node} crashed and lost ${phrase('a vote')} in slot ${slot} that it had already ${isOwn ? 'counted' : 'sent'}.`,
+    `n${node} ${isOwn ? `counted its own ${phrase('vote:counted')}` : 'sent Accepted'} for slot ${slot} ${phrase('in ballot')} ${formatEncodedBallot(sent)}.`,
+    `${formatEventPrefix(event)} its disk has ${stored === 0 ? `no ${phrase('vote')} in that slot` : `only ${byVocabulary('a vote', 'a value accepted')} ${phrase('in ballot')} ${formatEncodedBallot(stored)} there`}.`,
   );
 }
 
@@ -232,9 +232,9 @@ function foreignBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber):
     'I2',
     [node, ballot.node],
     null,
-    `n${node} uses a ballot that belongs to n${ballot.node}.`,
-    `Ballot ${formatBallot(ballot)} belongs to n${ballot.node}.`,
-    `${formatEventPrefix(event)} n${node} sends a message with that ballot as its own.`,
+    `n${node} uses a ${phrase('ballot')} that belongs to n${ballot.node}.`,
+    `${phrase('Ballot')} ${formatBallot(ballot)} belongs to n${ballot.node}.`,
+    `${formatEventPrefix(event)} n${node} sends a message with that ${phrase('ballot')} as its own.`,
   );
 }
 
@@ -243,8 +243,8 @@ function reusedBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber, w
     'I2',
     [node],
     null,
-    `n${node} reuses ballot ${formatBallot(ballot)} after a crash.`,
-    `${formatEventPrefix(w.usedAt)} before the crash, n${node} used ballot ${formatBallot(w.used)}.`,
-    `${formatEventPrefix(event)} after the restart, it uses ballot ${formatBallot(ballot)}, which is not higher.`,
+    `n${node} reuses ${phrase('ballot')} ${formatBallot(ballot)} after a crash.`,
+    `${formatEventPrefix(w.usedAt)} before the crash, n${node} used ${phrase('ballot')} ${formatBallot(w.used)}.`,
+    `${formatEventPrefix(event)} after the restart, it uses ${phrase('ballot')} ${formatBallot(ballot)}, which is not higher.`,
   );
 }

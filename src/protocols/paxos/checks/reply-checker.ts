@@ -1,6 +1,6 @@
 // Checks replies to clients: I9 (an answered command is chosen and survives every crash) and the second half of I8 (the reply matches the
 // result of the command's single execution).
-import type { EventNumber, NodeId, SessionId, Slot } from '../../../base/index.ts';
+import { phrase, type EventNumber, type NodeId, type SessionId, type Slot } from '../../../base/index.ts';
 import {
   formatBallot,
   formatCommandId,
@@ -98,14 +98,14 @@ export class ReplyChecker {
       if (isCovered || choices.memberships().isQuorum(answer.slot, nodeBitmask(holders.map((n) => n.id)))) continue;
       const name = formatCommandId(session, answer.sequence);
       const summary = `${name} was acknowledged, but is no longer chosen.`;
-      const first = `${formatEventPrefix(answer.event)} ${name} was acknowledged, because ${formatEntry(c.entry)} was chosen in slot ${answer.slot} in ballot ${formatBallot(c.ballot)}.`;
+      const first = `${formatEventPrefix(answer.event)} ${name} was acknowledged, because ${formatEntry(c.entry)} was chosen in slot ${answer.slot} ${phrase('in ballot')} ${formatBallot(c.ballot)}.`;
       return makeInvariantFinding(
         'I9',
         nodes.map((n) => n.id),
         answer.slot,
         summary,
         first,
-        `${formatEventPrefix(event)} ${holders.length === 0 ? 'no disk has that vote' : `that vote remains on disk only at ${formatNodesOrNobody(holders.map((n) => n.id))}`}.`,
+        `${formatEventPrefix(event)} ${holders.length === 0 ? `no disk has that ${phrase('vote')}` : `that ${phrase('vote')} remains on disk only at ${formatNodesOrNobody(holders.map((n) => n.id))}`}.`,
       );
     }
     return null;

@@ -1,5 +1,5 @@
 // Describes acceptor events: promises, votes and rejections (rules A1–A5, D2–D4).
-import { pluralize, formatPossessive } from '../../../base/index.ts';
+import { pluralize, formatPossessive, phrase, byVocabulary } from '../../../base/index.ts';
 import { formatBallot, sameBallot } from '../../../consensus/index.ts';
 import type { PromiseMessage } from '../algorithm/messages.ts';
 import {
@@ -20,8 +20,8 @@ export const ACCEPTOR_DESCRIBERS = {
     const reported = findOutgoingPromise(c)?.votes ?? [];
     const why = n.previous.round === 0 ? 'its first promise' : `which is higher than its last promise (${formatBallot(n.previous)})`;
     const predicate = sameBallot(n.ballot, n.previous)
-      ? `repeats its promise for ballot ${ballot}.`
-      : `promises ballot ${ballot}, ${why}. ${describeReportedVotes(n.votes, reported, c)}`;
+      ? `repeats its promise for ${phrase('ballot')} ${ballot}.`
+      : `promises ${phrase('ballot')} ${ballot}, ${why}. ${describeReportedVotes(n.votes, reported, c)}`;
     return actorSentence(predicate + describeSyncWait(c, 'Promise'), {
       weight: 60,
       rules: ['A1', 'A2', 'D2'],
@@ -35,10 +35,10 @@ export const ACCEPTOR_DESCRIBERS = {
     const n = notes[0];
     if (hasDecision(c, 'propose')) return null;
     const isInLog = n.slot > (actingNode(c)?.log.floor ?? 0);
-    const vote = `for ${formatEntryPhrase(n.entry)} in slot ${n.slot} (ballot ${formatBallot(n.ballot)})`;
+    const proposal = `${formatEntryPhrase(n.entry)} in slot ${n.slot} (${phrase('ballot')} ${formatBallot(n.ballot)})`;
     const predicate = n.again
-      ? `already has a ${isInLog ? 'vote' : 'checkpoint that covers the vote'} ${vote}.`
-      : `votes ${vote} and writes the vote to its log.`;
+      ? `already has ${isInLog ? byVocabulary('a vote for', 'the accepted value') : `a checkpoint that covers the ${phrase('vote for:noun')}`} ${proposal}.`
+      : `${phrase('votes for')} ${proposal} and writes the ${phrase('vote:short')} to its log.`;
     return actorSentence(predicate + describeSyncWait(c, 'Accepted'), {
       weight: 60,
       rules: ['A3', 'D3'],
@@ -54,8 +54,8 @@ export const ACCEPTOR_DESCRIBERS = {
     const h = c.record.happening;
     const whose = h.kind === 'deliver' ? `${formatPossessive(h.flight.from)} ${n.what}` : `the ${n.what}`;
     const where = n.slot === undefined ? '' : ` for slot ${n.slot}`;
-    const higher = n.what === 'Heartbeat' ? 'a ballot that it has promised or followed' : 'its last promise';
-    const predicate = `rejects ${whose}${where}, because ballot ${formatBallot(n.ballot)} is lower than ${higher} (${formatBallot(n.promised)}).`;
+    const higher = n.what === 'Heartbeat' ? `a ${phrase('ballot')} that it has promised or followed` : 'its last promise';
+    const predicate = `rejects ${whose}${where}, because ${phrase('ballot')} ${formatBallot(n.ballot)} is lower than ${higher} (${formatBallot(n.promised)}).`;
     return actorSentence(predicate, {
       weight: 62,
       rules: [rule, 'D4'],
@@ -66,7 +66,7 @@ export const ACCEPTOR_DESCRIBERS = {
   },
 
   follow([n]) {
-    const predicate = `now follows n${n.leader}, the leader of ballot ${formatBallot(n.ballot)}.`;
+    const predicate = `now follows n${n.leader}, the leader ${phrase('of ballot')} ${formatBallot(n.ballot)}.`;
     return actorSentence(predicate, { weight: 20, rules: ['A5'], topics: ['election'] });
   },
 
@@ -90,21 +90,21 @@ function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c:
     h.kind === 'deliver' && h.flight.message.type === 'Prepare' && h.flight.message.firstSlot > 1
       ? ` from slot ${h.flight.message.firstSlot} on`
       : '';
-  if (count === 0) return `It has no votes to report${from}.`;
-  if (votes.length === 0) return `It reports ${pluralize(count, 'vote')}.`;
-  return `It reports its ${count === 1 ? 'vote' : 'votes'} in ${formatSlotRanges(votes.map((v) => v.slot))}.`;
+  if (count === 0) return `It has no ${phrase('votes')} to report${from}.`;
+  if (votes.length === 0) return `It reports ${pluralize(count, phrase('vote'))}.`;
+  return `It reports its ${count === 1 ? phrase('vote') : phrase('votes')} in ${formatSlotRanges(votes.map((v) => v.slot))}.`;
 }
 
 function ignoreReason(n: PaxosDecisionOfKind<'ignore'>, c: PaxosEventContext): string {
   switch (n.why) {
     case 'old-members':
-      return 'it has already voted in that slot under a newer configuration';
+      return `it has already ${phrase('voted')} in that slot under a newer configuration`;
     case 'damaged':
       return 'a node with a lost or corrupted disk must not participate';
     case 'witness':
       return 'it has truncated those slots, and a witness has no state to send instead';
     case 'not-leading':
-      return 'it is not the leader of that ballot';
+      return `it is not the leader ${byVocabulary('of that ballot', 'with that proposal number')}`;
     case 'proposing':
       return 'it has open proposals in slots that the checkpoint covers, and the checkpoint does not show whether they were chosen';
     case 'repeated':
@@ -128,14 +128,14 @@ function repeatedVote(c: PaxosEventContext): string {
   const h = c.record.happening;
   const slot = h.kind === 'deliver' && h.flight.message.type === 'Accepted' ? h.flight.message.slot : 0;
   const chosen = actingNode(c)?.log.chosen(slot) !== undefined;
-  return chosen ? `slot ${slot} is already chosen` : 'it has already counted that vote';
+  return chosen ? `slot ${slot} is already chosen` : `it has already counted that ${phrase('vote:counted')}`;
 }
 
 function staleReason(c: PaxosEventContext): string {
   const h = c.record.happening;
   const m = h.kind === 'deliver' ? h.flight.message : null;
   const ballot = m === null ? null : m.type === 'Reject' ? m.refused : 'ballot' in m ? m.ballot : null;
-  return ballot === null ? 'the message is outdated' : `the message (ballot ${formatBallot(ballot)}) is no longer relevant`;
+  return ballot === null ? 'the message is outdated' : `the message (${phrase('ballot')} ${formatBallot(ballot)}) is no longer relevant`;
 }
 
 // Describes whether the reply waits for a disk sync or was sent at once (nothing to sync, or the sync rule is disabled).

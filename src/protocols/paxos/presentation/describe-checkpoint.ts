@@ -1,5 +1,5 @@
 // Describes checkpoint events: creation, sync, log truncation and transfer to a lagging node (rules C1–C7, D6, R5).
-import { pluralize, formatInteger, formatAddress } from '../../../base/index.ts';
+import { pluralize, formatInteger, formatAddress, phrase } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
@@ -74,7 +74,7 @@ export const CHECKPOINT_DESCRIBERS = {
   install([n], c) {
     const promised = actingNode(c)?.promised;
     const promiseClause = promised === undefined || promised.round === 0 ? '' : ` and its promise (${formatBallot(promised)})`;
-    const predicate = `replaces its ${isConfiguredWitness(c.world.config, c.record.actor) ? 'log prefix' : 'state'} with ${formatAddress(n.from)}’s checkpoint of ${formatSlotSpan(1, n.index)}. It keeps any votes in later slots${promiseClause}.`;
+    const predicate = `replaces its ${isConfiguredWitness(c.world.config, c.record.actor) ? 'log prefix' : 'state'} with ${formatAddress(n.from)}’s checkpoint of ${formatSlotSpan(1, n.index)}. It keeps any ${phrase('votes')} in later slots${promiseClause}.`;
     return actorSentence(predicate, { weight: 82, rules: ['C6', 'R5'], topics: ['checkpoint', 'catch-up'], interest: 'landmark' });
   },
 } satisfies Partial<NoteDescribers>;

@@ -1,5 +1,5 @@
 // Describes elections, a new leader's first proposals, and leadership transfers (rules E1–E9, D1, L1–L7, H1–H3).
-import { formatWordList, pluralize, formatAddress, type Slot } from '../../../base/index.ts';
+import { formatWordList, pluralize, formatAddress, byVocabulary, phrase, type Slot } from '../../../base/index.ts';
 import {
   actorSentence,
   firstCommandName,
@@ -22,11 +22,11 @@ export const ELECTION_DESCRIBERS = {
     const ballot = formatBallot(n.ballot);
     switch (n.stage) {
       case 'asked': {
-        const predicate = `starts a pre-vote, because ${candidacyReason(n.why!, c)}. It asks the other nodes whether they would promise ballot ${ballot}.`;
+        const predicate = `starts a pre-vote, because ${candidacyReason(n.why!, c)}. It asks the other nodes whether they would promise ${phrase('ballot')} ${ballot}.`;
         return actorSentence(predicate, { ...base, weight: 64, interest: 'notable' });
       }
       case 'granted': {
-        const predicate = `grants ${formatAddress(n.node)} a pre-vote for ballot ${ballot}. A pre-vote is not a promise.`;
+        const predicate = `grants ${formatAddress(n.node)} a pre-vote for ${phrase('ballot')} ${ballot}. A pre-vote is not a promise.`;
         return actorSentence(predicate, { ...base, weight: 51 });
       }
       case 'refused':
@@ -46,18 +46,21 @@ export const ELECTION_DESCRIBERS = {
     if (hasDecision(c, 'candidate')) return null; // The resulting election is described in its own sentence instead.
     return notes.map((n) => {
       const ballot = formatBallot(n.ballot);
-      const [rule, phrase] = (
+      const [rule, clause] = (
         {
           connected: ['E7', 'is quorum-connected again, because a quorum has answered its probes'],
           disconnected: [
             'E7',
             'is not quorum-connected, because too few nodes have answered its probes. It reports this in its probe replies',
           ],
-          raised: ['E8', `raises its ballot to ${ballot}, because no quorum-connected node replied with the previously elected ballot`],
-          elected: ['E8', `elects ballot ${ballot}, the highest among the quorum-connected nodes that it can reach`],
+          raised: [
+            'E8',
+            `raises its ${phrase('ballot')} to ${ballot}, because no quorum-connected node replied with the previously elected ${phrase('ballot')}`,
+          ],
+          elected: ['E8', `elects ${phrase('ballot')} ${ballot}, the highest among the quorum-connected nodes that it can reach`],
         } as const
       )[n.stage];
-      return actorSentence(`${phrase}.`, { weight: 60, note: n, rules: [rule], topics: ['election'], interest: 'notable' });
+      return actorSentence(`${clause}.`, { weight: 60, note: n, rules: [rule], topics: ['election'], interest: 'notable' });
     });
   },
 
@@ -74,7 +77,7 @@ export const ELECTION_DESCRIBERS = {
     }[n.why];
     const prepares = c.record.held > 0 ? ' It will send Prepare after the fsync of its own promise.' : '';
     const where = n.firstSlot === 1 ? 'all slots' : `slot ${n.firstSlot} and later, since earlier slots are chosen`;
-    const predicate = `starts an election with ballot ${formatBallot(n.ballot)}, because ${candidacyReason(n.why, c)}. Phase 1 covers ${where}.${prepares}`;
+    const predicate = `starts an election with ${phrase('ballot')} ${formatBallot(n.ballot)}, because ${candidacyReason(n.why, c)}. Phase 1 covers ${where}.${prepares}`;
     return actorSentence(predicate, {
       weight: after ? 9 : 75,
       rules: [...rules, 'D1'],
@@ -88,16 +91,16 @@ export const ELECTION_DESCRIBERS = {
     // Rule M4: a promise that arrives after the quorum is still recorded.
     const tally =
       n.count > n.needed
-        ? 'It is already the leader, and records any reported votes'
+        ? `It is already the leader, and records any reported ${phrase('votes:short')}`
         : `It has ${n.count} of the ${n.needed} promises that it needs`;
     const ballot = formatBallot(n.ballot);
     const metadata = { weight: 50, topics: ['phase1'] } as const;
     if (n.by !== c.record.actor)
-      return actorSentence(`receives n${n.by}’s Promise for ballot ${ballot}. ${tally}.`, { ...metadata, rules: ['L1'] });
+      return actorSentence(`receives n${n.by}’s Promise for ${phrase('ballot')} ${ballot}. ${tally}.`, { ...metadata, rules: ['L1'] });
     const { config } = c.world;
     const skipsSync =
       repliesBeforeSync(config) || config.switches.some((name) => name === 'promise-before-sync' || name === 'reuse-ballot');
-    const rest = `own promise for ballot ${ballot} is now ${skipsSync ? 'acknowledged' : 'durable'}. ${tally}.`;
+    const rest = `own promise for ${phrase('ballot')} ${ballot} is now ${skipsSync ? 'acknowledged' : 'durable'}. ${tally}.`;
     return makeSentence((s) => `${s.own} ${rest}`, { ...metadata, rules: ['D1', 'L1'] });
   },
 
@@ -105,21 +108,21 @@ export const ELECTION_DESCRIBERS = {
     const ballot = formatBallot(n.ballot);
     const predicate =
       n.quorum.length === 0
-        ? `becomes the leader of ballot ${ballot} without any promises, because Phase 1 is disabled.`
-        : `becomes the leader of ballot ${ballot}, with promises from a quorum (${formatNodeNames(n.quorum)}).`;
+        ? `becomes the leader ${phrase('of ballot')} ${ballot} without any promises, because Phase 1 is disabled.`
+        : `becomes the leader ${phrase('of ballot')} ${ballot}, with promises from a quorum (${formatNodeNames(n.quorum)}).`;
     return actorSentence(predicate, { weight: 80, rules: ['L1'], topics: ['election', 'phase1'], interest: 'landmark' });
   },
 
   'step-down'([n]) {
     const leader = n.was === 'leader';
     const why = {
-      'higher-ballot': `it has seen a higher ballot (${formatBallot(n.seen)})`,
+      'higher-ballot': `it has seen a higher ${phrase('ballot')} (${formatBallot(n.seen)})`,
       overtaken: 'another leader has chosen an entry that it did not propose or learn of in Phase 1',
       'no-quorum': 'no quorum has responded for two election timeouts',
       'cannot-learn': 'it lacks the chosen entries of a checkpoint, and cannot get them as the leader',
       transfer: 'its successor is ready',
     }[n.why];
-    const predicate = `${leader ? 'steps down as the leader of' : 'abandons its election with'} ballot ${formatBallot(n.ballot)}, because ${why}.`;
+    const predicate = `${leader ? `steps down as the ${byVocabulary('leader of', 'leader with')}` : 'abandons its election with'} ${phrase('ballot')} ${formatBallot(n.ballot)}, because ${why}.`;
     return actorSentence(predicate, {
       weight: leader ? 74 : 61,
       rules: [{ 'higher-ballot': 'L7', overtaken: 'L7', 'no-quorum': 'E6', 'cannot-learn': 'L2', transfer: 'H2' }[n.why]],
@@ -129,7 +132,7 @@ export const ELECTION_DESCRIBERS = {
   },
 
   abdicate([n]) {
-    const predicate = `gives up ballot ${formatBallot(n.ballot)}, because Basic Paxos has no stable leader.`;
+    const predicate = `gives up ${phrase('ballot')} ${formatBallot(n.ballot)}, because Basic Paxos has no stable leader.`;
     return actorSentence(predicate, { weight: 10, rules: ['E4'], topics: ['election'] });
   },
 
@@ -186,7 +189,7 @@ function preVoteDenialReason(c: PaxosEventContext): string {
   const heardFromLeader = node.heardAt !== null && localTime(sim.clock, c.world.now) - node.heardAt < node.settings.electionTimeoutMicros;
   if (!heardFromLeader) return 'it has granted a lease that has not expired';
   return node.leader === 0
-    ? 'it has just promised another node’s ballot'
+    ? `it has just promised another node’s ${phrase('ballot')}`
     : `it has recently heard from the leader, ${formatAddress(node.leader)}`;
 }
 
@@ -197,7 +200,7 @@ function candidacyReason(why: CandidacyReason, c: PaxosEventContext): string {
     request:
       c.world.config.election === 'basic' ? 'Basic Paxos runs Phase 1 for every command' : 'it has a pending request and knows no leader',
     transfer: 'the leader has stepped down and asked it to take over',
-    elected: 'it has the highest ballot among the quorum-connected nodes that it can reach',
+    elected: `it has the highest ${phrase('ballot')} among the quorum-connected nodes that it can reach`,
     asked: 'the election was requested manually',
   }[why];
 }
@@ -222,7 +225,7 @@ function describeWindowNoops(notes: readonly PaxosDecisionOfKind<'propose'>[]): 
 // Only engine 5 discards a reported change.
 function describeDiscardedChanges(notes: readonly PaxosDecisionOfKind<'propose'>[]): EventDescriptionPart {
   const slots = notes.map((n) => n.slot);
-  const predicate = `proposes a no-op in ${formatSlotRanges(slots)} instead of the reported stop-the-world change. A higher ballot has since used later slots under the old members, so that change was never chosen.`;
+  const predicate = `proposes a no-op in ${formatSlotRanges(slots)} instead of the reported stop-the-world change. A higher ${phrase('ballot:attempt')} has since used later slots under the old members, so that change was never chosen.`;
   return actorSentence(predicate, {
     weight: 90,
     rules: ['M2', 'L3'],
@@ -238,8 +241,8 @@ function describeNoopProposals(notes: readonly PaxosDecisionOfKind<'propose'>[],
   const own = c.world.config.switches.includes('own-value');
   const noops = slots.length === 1 ? 'a no-op' : 'no-ops';
   const predicate = own
-    ? `proposes ${noops} in ${formatSlotRanges(slots)} (ballot ${ballot}) regardless of any reported votes, because the rule to adopt them is disabled.`
-    : `proposes ${noops} in ${formatSlotRanges(slots)} (ballot ${ballot}), because no promise reported a vote there.`;
+    ? `proposes ${noops} in ${formatSlotRanges(slots)} (${phrase('ballot')} ${ballot}) regardless of any reported ${phrase('votes:short')}, because the rule to adopt them is disabled.`
+    : `proposes ${noops} in ${formatSlotRanges(slots)} (${phrase('ballot')} ${ballot}), because no promise reported ${phrase('a vote')} there.`;
   return actorSentence(predicate, { weight: 70, rules: ['L3'], topics: ['phase2'], interest: 'landmark', slot: slots[0]! });
 }
 
@@ -250,7 +253,7 @@ function describeAdoptedProposals(notes: readonly PaxosDecisionOfKind<'propose'>
     notes.length <= 3 ? formatWordList(notes.map(bySlot)) : `the reported values in ${formatSlotRanges(notes.map((n) => n.slot))}`;
   const learning = c.record.happening.kind === 'timer';
   const anyVote = c.world.config.switches.includes('adopt-any-vote');
-  const predicate = `adopts ${what}, ${anyVote ? 'without comparing the ballots of the reported votes, because that rule is disabled' : `because ${describeHighestBallot(notes)}`}.`;
+  const predicate = `adopts ${what}, ${anyVote ? `without comparing the ${phrase('ballots')} of the reported ${phrase('votes:short')}, because that rule is disabled` : `because ${describeHighestBallot(notes)}`}.`;
   return actorSentence(predicate, {
     weight: 68,
     rules: learning ? ['L2', 'L3'] : ['L3'],
@@ -267,7 +270,7 @@ function describeHighestBallot(notes: readonly PaxosDecisionOfKind<'propose'>[])
   const all = new Set(notes.map(of));
   const ballots = [...new Set(notes.map((n) => formatBallot(n.from!)))];
   const detail = all.size === 1 ? of(notes[0]!) : formatWordList(ballots, 4);
-  return `${notes.length === 1 ? 'that vote has the highest reported ballot' : 'each has the highest ballot reported for its slot'} (${detail})`;
+  return `${notes.length === 1 ? `that ${phrase('vote:short')} has the highest reported ${phrase('ballot')}` : `each has the highest ${phrase('ballot')} reported for its slot`} (${detail})`;
 }
 
 function describeNewProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], c: PaxosEventContext): EventDescriptionPart {
@@ -279,8 +282,10 @@ function describeNewProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], 
       : `${pluralize(notes.length, 'command')} in ${formatSlotRanges(slots)}`;
   const early = c.record.sent.some((f) => f.message.type === 'Reply') && !hasDecision(c, 'apply');
   const predicate =
-    `proposes ${what} (ballot ${formatBallot(first.ballot)}). ${describeOwnVote(slots, c)}` +
-    (early ? ' It replies to the client before any other node has voted, because the rule to wait for a quorum is disabled.' : '');
+    `proposes ${what} (${phrase('ballot')} ${formatBallot(first.ballot)}). ${describeOwnVote(slots, c)}` +
+    (early
+      ? ` It replies to the client before any other node has ${byVocabulary('voted', 'accepted the entry')}, because the rule to wait for a quorum is disabled.`
+      : '');
   return actorSentence(predicate, {
     weight: hasDecision(c, 'chosen') ? 39 : 57,
     rules: ['L4', 'D3'],
@@ -291,10 +296,11 @@ function describeNewProposals(notes: readonly PaxosDecisionOfKind<'propose'>[], 
 }
 
 function describeOwnVote(slots: readonly Slot[], c: PaxosEventContext): string {
-  if (!slots.some((s) => isOwnVoteCounted(c, s))) return 'Its own vote does not count, because it is not a member for that slot.';
+  if (!slots.some((s) => isOwnVoteCounted(c, s)))
+    return `Its own ${phrase('vote:counted')} does not count, because it is not a member for that slot.`;
   return c.world.config.switches.includes('vote-before-sync')
-    ? 'It counts its own vote before the fsync, because the rule to wait is disabled.'
-    : 'Its own vote counts after the fsync.';
+    ? `It counts its own ${phrase('vote:counted')} before the fsync, because the rule to wait is disabled.`
+    : `Its own ${phrase('vote:counted')} counts after the fsync.`;
 }
 
 const rejectionReasons = (to: string): Readonly<Record<TransferRejectionReason, string>> => ({
@@ -311,7 +317,7 @@ export const describeLeaderTransfer = (notes: DecisionsOfKind<'transfer'>): Even
   notes.map((n) => {
     const to = formatAddress(n.to);
     const why = n.why === undefined ? '' : rejectionReasons(to)[n.why];
-    const phrase = {
+    const clause = {
       asked: `is asked to transfer leadership to ${to}. It first checks that ${to} is reachable and has caught up`,
       preferred: `starts to transfer leadership to ${to}, the preferred leader`,
       refused: `does not transfer leadership to ${to}, because ${why}`,
@@ -319,7 +325,7 @@ export const describeLeaderTransfer = (notes: DecisionsOfKind<'transfer'>): Even
       sent: `tells ${to} to take over`,
       'given-up': `aborts the transfer to ${to} and remains the leader, because ${why}`,
     }[n.stage];
-    return actorSentence(`${phrase}.`, {
+    return actorSentence(`${clause}.`, {
       weight: 73,
       note: n,
       rules: [n.stage === 'sent' ? 'H2' : n.stage === 'preferred' ? 'H3' : 'H1'],

@@ -1,7 +1,16 @@
 // Describes vote counting, chosen and applied slots, queued requests and recovery (rules R1–R4, S2, L4, L6, D7, D8).
 import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import { paxosAlgorithmOf } from '../simulation/multi-paxos.ts';
-import { formatExactDuration, formatWordList, pluralize, formatPossessive, formatAddress, type Slot } from '../../../base/index.ts';
+import {
+  formatExactDuration,
+  formatWordList,
+  pluralize,
+  formatPossessive,
+  formatAddress,
+  phrase,
+  byVocabulary,
+  type Slot,
+} from '../../../base/index.ts';
 import { formatBallot, clientOfSession, formatCommandId, type CommandId } from '../../../consensus/index.ts';
 import {
   isOwnVoteCounted,
@@ -28,7 +37,7 @@ export const LEARNING_DESCRIBERS = {
   /** Describes a counted vote (rules R1, D3). The vote that completes the quorum is described with the chosen slot. */
   count([n], c) {
     if (c.record.notes.some((x) => x.kind === 'chosen' && x.slot === n.slot)) return null;
-    const tally = `The slot has ${pluralize(n.count, 'vote')} and needs ${n.needed}.`;
+    const tally = `The slot has ${pluralize(n.count, phrase('vote:counted'))} and needs ${n.needed}.`;
     const entry = actingNode(c)?.log.vote(n.slot)?.entry;
     const metadata = {
       weight: 50,
@@ -40,7 +49,7 @@ export const LEARNING_DESCRIBERS = {
       return actorSentence(`receives n${n.by}’s Accepted for slot ${n.slot}. ${tally}`, { ...metadata, rules: ['R1'] });
     const skipsSync = repliesBeforeSync(c.world.config) || c.world.config.switches.includes('vote-before-sync');
     const exception = isOwnVoteCounted(c, n.slot) ? '' : ', but does not count, because it is not a member for that slot';
-    const rest = `own vote in slot ${n.slot} is now ${skipsSync ? 'acknowledged' : 'durable'}${exception}. ${tally}`;
+    const rest = `own ${phrase('vote:counted')} in slot ${n.slot} is now ${skipsSync ? 'acknowledged' : 'durable'}${exception}. ${tally}`;
     return makeSentence((s) => `${s.own} ${rest}`, { ...metadata, rules: ['D3', 'R1'] });
   },
 
@@ -127,7 +136,7 @@ export const LEARNING_DESCRIBERS = {
     const they = n.to.length === 1 ? 'which has' : 'which have';
     const held = c.record.held > 0 ? ' The messages are sent after the fsync of its promise.' : '';
     const predicate = thrifty
-      ? `times out waiting for votes, so it sends ${what} to every node that has not voted (${formatNodeNames(n.to)}).`
+      ? `times out waiting for ${phrase('votes:counted')}, so it sends ${what} to every node that has not ${byVocabulary('voted', 'accepted it')} (${formatNodeNames(n.to)}).`
       : `resends ${what} to ${formatNodeNames(n.to)}, ${they} not replied.${held}`;
     return actorSentence(predicate, {
       weight: 46,
@@ -142,13 +151,13 @@ export const LEARNING_DESCRIBERS = {
     const n = notes[0];
     if (c.record.noteActors !== null) return describeClusterRecovery(notes, c);
     if (c.record.worldNotes.some((w) => w.kind === 'added')) return null; // A newly added node has nothing to recover.
-    const promised = n.promised.round === 0 ? 'It has made no promise' : `It has promised ballot ${formatBallot(n.promised)}`;
+    const promised = n.promised.round === 0 ? 'It has made no promise' : `It has promised ${phrase('ballot')} ${formatBallot(n.promised)}`;
     const known = n.applied === 0 ? 'and knows of no chosen slot' : `and knows that the log is chosen up to slot ${n.applied}`;
     const took = c.world.node(c.record.actor).readyAt - c.record.at;
     const predicate =
       n.damage === null
         ? `restarts and replays ${pluralize(n.replayed, 'record')} from its disk${took === 0 ? '' : ` in ${formatExactDuration(took)}`}. ${promised} ${known}.`
-        : `restarts but cannot participate, because ${summarizeDamage(n.damage)}. It must not vote under its old identity.`;
+        : `restarts but cannot participate, because ${summarizeDamage(n.damage)}. It must not ${phrase('vote:verb')} under its old identity.`;
     return actorSentence(predicate, {
       weight: 90,
       rules: n.damage === null ? ['D7'] : ['D7', 'D8'],
@@ -168,11 +177,11 @@ function describeHowChosen(notes: DecisionsOfKind<'chosen'>, c: PaxosEventContex
       const vote =
         count === undefined
           ? ''
-          : `, because ${count.by === c.record.actor ? 'its own vote' : `n${count.by}’s vote`} completes a quorum of ${count.count} in ballot ${formatBallot(n.ballot)}`;
+          : `, because ${count.by === c.record.actor ? `its own ${phrase('vote:counted')}` : `n${count.by}’s ${phrase('vote:counted')}`} completes a quorum of ${count.count} ${phrase('in ballot')} ${formatBallot(n.ballot)}`;
       return `now knows that ${what}${vote}.`;
     }
     case 'commit-index':
-      return `learns from the leader’s commit index that ${what}, because it voted there in ballot ${formatBallot(n.ballot)}.`;
+      return `learns from the leader’s commit index that ${what}, because it ${phrase('voted')} there ${phrase('in ballot')} ${formatBallot(n.ballot)}.`;
     case 'catch-up': {
       const h = c.record.happening;
       return `learns from ${h.kind === 'deliver' ? formatAddress(h.flight.from) : 'a peer'} that ${what}.`;

@@ -3,6 +3,7 @@ import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import { type NoteDescribers, type PaxosEventContext, actingNode, isActingNodeLeader } from './narration.ts';
 import { actorSentence, fixedSentence, formatNodeNames } from '../../../core/narration/narration-helpers.ts';
 import type { PaxosDecisionOfKind } from '../algorithm/effects.ts';
+import { phrase } from '../../../base/index.ts';
 
 export const MEMBERSHIP_DESCRIBERS = {
   /** Describes an applied configuration entry (rule M1). Recovery may apply several, and only the last is described. */
@@ -68,7 +69,7 @@ const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNo
     rules: ['M1'],
   }),
   resumed: (n) => ({
-    predicate: `resumes proposing commands, because the change is in effect and a quorum of ${formatNodeNames(n.members)} has promised its ballot.`,
+    predicate: `resumes proposing commands, because the change is in effect and a quorum of ${formatNodeNames(n.members)} has promised its ${phrase('ballot')}.`,
     rules: ['M2', 'M4'],
     weight: 57,
   }),

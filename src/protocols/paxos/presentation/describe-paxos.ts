@@ -1,5 +1,5 @@
 // Describes Multi-Paxos events in English, including the state changes that nodes report.
-import { formatWordList, pluralize, formatAddress, type Address } from '../../../base/index.ts';
+import { formatWordList, pluralize, formatAddress, phrase, type Address } from '../../../base/index.ts';
 import type { Message, CatchUpRequest } from '../algorithm/messages.ts';
 import { formatBallot } from '../../../consensus/index.ts';
 import { isConfiguredWitness, type EventRecord, type EventTrigger, type Flight } from '../../../core/sim/index.ts';
@@ -47,8 +47,8 @@ export const PAXOS_NARRATOR: ProtocolNarrator<MultiPaxos> = {
   rulesFor: (code) => [code],
 };
 
-const nodeSentence = (node: Address, topic: EventFilterCategory, rules: readonly string[], phrase: string): EventDescriptionPart =>
-  makeRoutineDescription(`${formatAddress(node)} ${phrase}.`, [topic], rules);
+const nodeSentence = (node: Address, topic: EventFilterCategory, rules: readonly string[], clause: string): EventDescriptionPart =>
+  makeRoutineDescription(`${formatAddress(node)} ${clause}.`, [topic], rules);
 
 function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: PaxosEventContext): EventDescriptionPart {
   const peer = formatAddress(from);
@@ -59,7 +59,7 @@ function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: Paxos
         to,
         'heartbeat',
         ['A5', 'E1'],
-        `receives ${peer}’s heartbeat (ballot ${formatBallot(m.ballot)}) and resets its election timer`,
+        `receives ${peer}’s heartbeat (${phrase('ballot')} ${formatBallot(m.ballot)}) and resets its election timer`,
       );
     case 'HeartbeatAck': {
       const verb = isConfiguredWitness(config, from) ? 'learned' : 'applied';
@@ -72,9 +72,9 @@ function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: Paxos
     }
     case 'Probe':
     case 'ProbeReply': {
-      const phrase =
+      const clause =
         m.type === 'Probe' ? `replies to ${peer}’s probe` : `receives ${peer}’s probe reply, so the link works in both directions`;
-      return nodeSentence(to, 'heartbeat', [config.election === 'ble' ? 'E7' : 'H3'], phrase);
+      return nodeSentence(to, 'heartbeat', [config.election === 'ble' ? 'E7' : 'H3'], clause);
     }
     case 'CheckpointAt':
       return nodeSentence(to, 'checkpoint', ['C4'], `is asked to take a checkpoint once it has applied slot ${m.index}`);
@@ -162,7 +162,7 @@ function describeOwnVotes(own: readonly Flight<MultiPaxos>[], c: PaxosEventConte
   const votes = of('Accepted').filter(({ message: m }) => m.type === 'Accepted' && isOwnVoteCounted(c, m.slot));
   const promise = of('Promise').length > 0 ? ' It can now count its own promise.' : '';
   if (votes.length === 0) return promise;
-  return `${promise} It can now count its own ${votes.length === 1 ? 'vote' : 'votes'}${formatSlotSuffix(votes)}.`;
+  return `${promise} It can now count its own ${votes.length === 1 ? phrase('vote:counted') : phrase('votes:counted')}${formatSlotSuffix(votes)}.`;
 }
 
 function formatSlotSuffix(flights: readonly Flight<MultiPaxos>[]): string {
@@ -175,7 +175,7 @@ function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, 
   const node = c.world.nodes[h.node - 1]?.node;
   switch (h.timer) {
     case 'heartbeat': {
-      const ballot = node?.leadership ? `ballot ${formatBallot(node.leadership.ballot)}, ` : '';
+      const ballot = node?.leadership ? `${phrase('ballot')} ${formatBallot(node.leadership.ballot)}, ` : '';
       return nodeSentence(h.node, 'heartbeat', ['E1', 'R2'], `sends heartbeats (${ballot}commit index ${node?.commitIndex ?? 0})`);
     }
     case 'resend':
@@ -204,7 +204,7 @@ function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, 
     }
     case 'lease':
       return makeRoutineDescription(
-        `A follower lease that ${nodeName} granted has expired, so writes no longer wait for that follower’s vote.`,
+        `A follower lease that ${nodeName} granted has expired, so writes no longer wait for that follower’s ${phrase('vote:counted')}.`,
         ['read'],
         ['Q4'],
       );

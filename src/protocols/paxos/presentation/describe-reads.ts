@@ -1,5 +1,5 @@
 // Describes reads that bypass the log, and the leases that support them (rules Q2–Q5).
-import { pluralize, formatPossessive, formatTime, formatAddress } from '../../../base/index.ts';
+import { pluralize, formatPossessive, formatTime, formatAddress, phrase } from '../../../base/index.ts';
 import { clientOfSession, formatCommandId, nodeBit } from '../../../consensus/index.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { type NoteDescribers, type PaxosEventContext, isActingNodeLeader } from './narration.ts';
@@ -30,7 +30,7 @@ export const READ_DESCRIBERS = {
     const base = { topics: ['read'], rules: [n.whose === 'leader' ? 'Q3' : 'Q4'] } as const;
     if (n.what === 'held') return actorSentence(`holds a lease until ${until}.`, { ...base, weight: 63 });
     if (n.what === 'granted') {
-      const predicate = `grants ${formatAddress(n.node)} a lease. Until ${until}, it treats no slot as chosen without ${formatAddress(n.node)}’s vote.`;
+      const predicate = `grants ${formatAddress(n.node)} a lease. Until ${until}, it treats no slot as chosen without ${formatAddress(n.node)}’s ${phrase('vote:counted')}.`;
       return actorSentence(predicate, { ...base, weight: 62 });
     }
     if (n.whose === 'follower') {
@@ -103,7 +103,7 @@ function followerLeaseRefusal({ node: follower }: PaxosDecisionOfKind<'lease'>, 
   if (!activeConfigurations(node).every(({ members }) => members.includes(follower))) return 'that node is joining or leaving the cluster';
   if (paxosAlgorithmOf(node.settings).hasUnappliedConfiguration(node, l)) return 'a membership change is in progress';
   const lacksVote = [...l.proposals.values()].some((p) => p.chosen && (p.votes & nodeBit(follower)) === 0);
-  if (lacksVote) return 'that node has not voted in a chosen slot';
+  if (lacksVote) return `that node has not ${phrase('voted')} in a chosen slot`;
   const now = localTime(clock, c.world.now);
   return paxosAlgorithmOf(node.settings).leaderLeaseExpiry(node, l, now) > now
     ? 'its own lease would expire first'
@@ -119,9 +119,9 @@ function describeLeaseBlock(c: PaxosEventContext, n: PaxosDecisionOfKind<'lease'
       : n.node === c.record.actor
         ? 'it granted itself a lease by sending a heartbeat'
         : `it granted ${formatAddress(n.node)} a lease by acknowledging a heartbeat`;
-  const phrase =
+  const clause =
     h.kind === 'deliver' && h.flight.message.type === 'Prepare'
       ? `rejects ${formatAddress(h.flight.from)}’s Prepare`
       : 'does not start an election';
-  return `${phrase}, because ${why}. It must wait until ${until}.`;
+  return `${clause}, because ${why}. It must wait until ${until}.`;
 }

@@ -1,7 +1,7 @@
 // Describes a Multi-Paxos node's recovery (rule D7): each disk record, then the reapplied slots, then the final state. It uses the engine's
 // own replay code (`protocols/paxos/algorithm/recovery.ts`) and the rows that the node actually read, so it cannot diverge from the real
 // recovery.
-import { pluralize, formatAddress, maxOf, type Lsn, type Slot } from '../../../base/index.ts';
+import { pluralize, formatAddress, maxOf, phrase, byVocabulary, type Lsn, type Slot } from '../../../base/index.ts';
 import { compareBallots, formatBallot } from '../../../consensus/index.ts';
 import { beginDiskReplay, type DiskReplayState } from '../algorithm/recovery.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
@@ -107,12 +107,13 @@ class RecoveryStepBuilder {
     if (node.damage !== null)
       return this.addStep(
         'end',
-        `${this.nodeName} cannot participate, because ${summarizeDamage(node.damage)}. It must not vote under its old identity.`,
+        `${this.nodeName} cannot participate, because ${summarizeDamage(node.damage)}. It must not ${phrase('vote:verb')} under its old identity.`,
         ['D7', 'D8'],
       );
-    const promised = node.promised.round === 0 ? 'It has made no promise' : `It has promised ballot ${formatBallot(node.promised)}`;
+    const promised =
+      node.promised.round === 0 ? 'It has made no promise' : `It has promised ${phrase('ballot')} ${formatBallot(node.promised)}`;
     const open = [...this.voted].filter((s) => s > node.commitIndex).sort((a, b) => a - b);
-    const unknown = open.length === 0 ? '' : ` It has voted in ${formatSlotRanges(open)}, but does not know the outcome yet.`;
+    const unknown = open.length === 0 ? '' : ` It has ${phrase('voted')} in ${formatSlotRanges(open)}, but does not know the outcome yet.`;
     const bound = node.barredUntil > 0 ? ' It rejects all candidates for one lease period.' : '';
     this.addStep(
       'end',
@@ -158,7 +159,7 @@ class RecoveryStepBuilder {
       case 'checkpoint': {
         const { index, state } = r.checkpoint;
         const keys = state.items.filter(([, value]) => value !== null).length;
-        const promise = raised === '' ? '' : ` It also restores the promise for ballot ${raised}.`;
+        const promise = raised === '' ? '' : ` It also restores the promise for ${phrase('ballot')} ${raised}.`;
         const holds = `${pluralize(keys, 'key')} and ${pluralize(state.sessions.length, 'session')}`;
         return {
           kind: 'checkpoint',
@@ -170,14 +171,14 @@ class RecoveryStepBuilder {
         return raised === ''
           ? {
               kind: 'promise',
-              text: `the promise for ballot ${formatBallot(r.ballot)} is skipped, because an equal or higher promise is already restored.`,
+              text: `the promise for ${phrase('ballot')} ${formatBallot(r.ballot)} is skipped, because an equal or higher promise is already restored.`,
               rules: ['D7'],
             }
-          : { kind: 'promise', text: `the promise for ballot ${raised} is restored.`, rules: ['D7', 'A1'] };
+          : { kind: 'promise', text: `the promise for ${phrase('ballot')} ${raised} is restored.`, rules: ['D7', 'A1'] };
       case 'vote': {
-        const instead = replaces ? ' It replaces an earlier vote in that slot.' : '';
-        const promise = raised === '' ? '' : ` The vote also raises the promise to ${raised}.`;
-        const vote = `the vote for ${formatEntryPhrase(r.entry)} in slot ${r.slot} (ballot ${formatBallot(r.ballot)}) is restored`;
+        const instead = replaces ? ` It replaces an earlier ${phrase('vote')} in that slot.` : '';
+        const promise = raised === '' ? '' : ` The ${phrase('vote:counted')} also raises the promise to ${raised}.`;
+        const vote = `the ${phrase('vote for:noun')} ${formatEntryPhrase(r.entry)} in slot ${r.slot} (${phrase('ballot')} ${formatBallot(r.ballot)}) is restored`;
         return { kind: 'vote', text: `${vote}.${instead}${promise}`, rules: ['D7', 'A3'] };
       }
       case 'learned':
@@ -190,7 +191,7 @@ class RecoveryStepBuilder {
   }
 
   private describeCovered(r: DiskRecord, raised: string): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
-    const promise = raised === '' ? '' : ` Its ballot still raises the promise to ${raised}.`;
+    const promise = raised === '' ? '' : ` Its ${phrase('ballot')} still raises the promise to ${raised}.`;
     return { kind: 'covered', text: `${formatDiskRecord(r)} is skipped, because the checkpoint covers it.${promise}`, rules: ['D7', 'D6'] };
   }
 
@@ -227,9 +228,9 @@ function formatDiskRecord(r: DiskRecord): string {
     case 'identity':
       return 'the node’s identity';
     case 'promise':
-      return `a promise for ballot ${formatBallot(r.ballot)}`;
+      return `a promise for ${phrase('ballot')} ${formatBallot(r.ballot)}`;
     case 'vote':
-      return `a vote for ${formatEntryPhrase(r.entry)} in slot ${r.slot}`;
+      return `${byVocabulary('a vote for', 'the acceptance of')} ${formatEntryPhrase(r.entry)} in slot ${r.slot}`;
     case 'learned':
       return `the learned entry for slot ${r.slot}`;
     case 'checkpoint':

@@ -1,5 +1,5 @@
 // Formats the decisions of Multi-Paxos nodes compactly for the golden files of scenario tests.
-import { formatAddress, type NodeId, type Slot } from '../../../base/index.ts';
+import { formatAddress, phrase, byVocabulary, type NodeId, type Slot } from '../../../base/index.ts';
 import { formatBallot, formatCommandId, formatEntry } from '../../../consensus/index.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
 import { formatCommonDecision } from '../../../core/scenario/format-common-note.ts';
@@ -13,7 +13,7 @@ export function formatPaxosDecision(n: PaxosDecision): string {
       if (n.damage !== null) return `takes no part: ${n.damage}`;
       return `recovers ${n.replayed} ${n.replayed === 1 ? 'record' : 'records'}: promised ${formatBallot(n.promised)}, chosen up to ${n.applied}`;
     case 'promise':
-      return `promises ${formatBallot(n.ballot)}${n.votes === 0 ? '' : ` with ${n.votes} ${n.votes === 1 ? 'vote' : 'votes'}`}`;
+      return `promises ${formatBallot(n.ballot)}${n.votes === 0 ? '' : ` with ${n.votes} ${n.votes === 1 ? phrase('vote') : phrase('votes')}`}`;
     case 'refuse':
       return `refuses ${n.what} ${n.slot === undefined ? '' : `${n.slot} `}${formatBallot(n.ballot)}: promised ${formatBallot(n.promised)}`;
     case 'pre-vote':
@@ -63,14 +63,14 @@ export function formatPaxosDecision(n: PaxosDecision): string {
             ? ' (fills the window)'
             : ''
           : n.why === 'filled'
-            ? ` (${n.from === undefined ? 'nobody reported a vote' : `discards the change from ${formatBallot(n.from)}`})`
+            ? ` (${n.from === undefined ? `nobody reported ${phrase('a vote')}` : `discards the change from ${formatBallot(n.from)}`})`
             : ` (from ${formatBallot(n.from!)}, by ${names(n.reporters!)})`;
       return `proposes ${n.slot} ${formatEntry(n.entry)}${why}`;
     }
     case 'vote':
-      return `votes ${n.slot} ${formatBallot(n.ballot)}${n.again ? ' as before' : ''}`;
+      return `${byVocabulary('votes', 'accepts')} ${n.slot} ${formatBallot(n.ballot)}${n.again ? ' as before' : ''}`;
     case 'count':
-      return `${n.count} of ${n.needed} votes for ${n.slot}`;
+      return `${n.count} of ${n.needed} ${phrase('votes:counted')} for ${n.slot}`;
     case 'chosen':
       return `${n.slot} is chosen (${n.how})`;
     case 'ask':

@@ -10,8 +10,9 @@ import {
 } from '../../../core/sim/limitation.ts';
 import { isWitness } from '../../../consensus/index.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
-import { PAXOS_RULE_SWITCHES, type PaxosRuleSwitch } from '../algorithm/switches.ts';
-import { PAXOS_CHECK_TITLES } from '../checks/titles.ts';
+import { paxosRuleSwitches, type PaxosRuleSwitch } from '../algorithm/switches.ts';
+import { paxosCheckTitles } from '../checks/titles.ts';
+import { phrase, perVocabulary } from '../../../base/index.ts';
 
 // Rule E4.
 const needsStableLeader: LimitationRule = (c) => noEffectIf(c.election === 'basic', 'election=basic has no stable leader');
@@ -47,7 +48,7 @@ const PAXOS_LIMITATIONS: ProtocolLimitations = {
       return partialEffectIf(c.window > alpha, `alpha=${alpha} caps the window at ${alpha}, and only a new run can raise alpha`);
     },
     alpha: (c) => partialEffectIf(c.alpha < c.initialWindow, `alpha is raised to the initial window, ${c.initialWindow}`),
-    batchSize: (c) => partialEffectIf(c.election === 'basic', 'election=basic proposes one command per ballot'),
+    batchSize: (c) => partialEffectIf(c.election === 'basic', `election=basic proposes one command per ${phrase('ballot')}`),
     batchMicros: (c) => noEffectIf(c.batchSize === 1, 'with batch=1, a batch is always full'),
     checkpointPolicy: (c) => needsCheckpoints(c) ?? needsStableLeader(c),
     checkpointMode: (c) =>
@@ -99,7 +100,7 @@ const PAXOS_LIMITATIONS: ProtocolLimitations = {
 };
 
 /** For each rule switch, a real system that had the bug, or a way in which it arises. Claims about systems need a published source. */
-const PAXOS_REAL_WORLD_BUGS: Readonly<Record<PaxosRuleSwitch, string>> = {
+const paxosRealWorldBugs = perVocabulary((): Readonly<Record<PaxosRuleSwitch, string>> => ({
   'promise-before-sync':
     'etcd has a flag, --unsafe-no-fsync, that disables fsync for its log. With that flag, a crash can make a node forget its vote in an election.',
   'vote-before-sync':
@@ -126,8 +127,7 @@ const PAXOS_REAL_WORLD_BUGS: Readonly<Record<PaxosRuleSwitch, string>> = {
     'Any system that trusts two clocks to run at the same rate can have this bug. etcd’s Raft library warns that a leader can keep its lease for too long if clock drift is unbounded.',
   'lease-below-gap':
     'Any system can have this bug if it assumes that nothing is chosen above the commit index. A log with gaps can have chosen slots there.',
-  'forget-lease-holders':
-    'Any system can have this bug if the list of lease holders belongs to one ballot and is discarded with that ballot.',
+  'forget-lease-holders': `Any system can have this bug if the list of lease holders belongs to one ${phrase('ballot')} and is discarded with that ${phrase('ballot')}.`,
   'follow-old-leader':
     'Any system can have this bug if a node assumes that the latest message comes from the latest leader. A message can be delayed for longer than an election.',
   'read-without-quorum':
@@ -144,33 +144,28 @@ const PAXOS_REAL_WORLD_BUGS: Readonly<Record<PaxosRuleSwitch, string>> = {
     'Any system can have this bug if it applies an entry as soon as it hears that the entry is chosen. Tests without lost messages do not find it.',
   'no-dedup':
     'Any system can have this bug if a client library retries writes automatically. The first attempt may have taken effect, and the server cannot recognize the retry.',
-  amnesia:
-    'Any system can have this bug if a failed machine is replaced under its old identity. Systems that truncate or rebuild a corrupted log and then keep voting were shown to lose data (Alagappan et al., 2018).',
+  amnesia: `Any system can have this bug if a failed machine is replaced under its old identity. Systems that truncate or rebuild a corrupted log and then keep ${phrase('voting')} were shown to lose data (Alagappan et al., 2018).`,
   'believe-commit-index':
     'Any system can have this bug if it copies Raft’s commit index without Raft’s consistency check. A Raft follower also compares the term of the preceding entry.',
-  'adopt-any-vote':
-    'Any implementation can have this bug if it takes the first report that it receives. Tests find it only if two ballots have left different votes in one slot.',
-  'forget-vote-ballot':
-    'Any implementation can have this bug if it stores one ballot per acceptor, for both its promise and its votes. A later promise then makes an old vote look new.',
-  'vote-keeps-promise':
-    'Any implementation can have this bug if it assumes that every Accept follows a Prepare for the same ballot. That Prepare may have been lost.',
-  'count-old-promise':
-    'Any implementation can have this bug if a reply does not name the ballot that it answers, or if the candidate does not compare it with its own.',
-};
+  'adopt-any-vote': `Any implementation can have this bug if it takes the first report that it receives. Tests find it only if two ${phrase('ballots:attempt')} have left different ${phrase('votes')} in one slot.`,
+  'forget-vote-ballot': `Any implementation can have this bug if it stores one ${phrase('ballot')} per acceptor, for both its promise and its ${phrase('votes')}. A later promise then makes an old ${phrase('vote')} look new.`,
+  'vote-keeps-promise': `Any implementation can have this bug if it assumes that every Accept follows a Prepare for the same ${phrase('ballot')}. That Prepare may have been lost.`,
+  'count-old-promise': `Any implementation can have this bug if a reply does not name the ${phrase('ballot')} that it answers, or if the candidate does not compare it with its own.`,
+}));
 
-export const PAXOS_HELP: ProtocolHelp = {
+export const paxosHelp = perVocabulary((): ProtocolHelp => ({
   specFile: 'paxos/SPEC.md',
-  switches: PAXOS_RULE_SWITCHES,
-  checkTitles: PAXOS_CHECK_TITLES,
+  switches: paxosRuleSwitches(),
+  checkTitles: paxosCheckTitles(),
   membershipChanges: null,
-  colors: 'Cells and messages have the color of the node that owns their ballot',
-  inFact: 'the entries that are chosen according to the votes on disk',
+  colors: `Cells and messages have the color of the node that owns their ${phrase('ballot')}`,
+  inFact: `the entries that are chosen according to the ${phrase('votes')} on disk`,
   marks: {},
   settings: {},
   limitations: PAXOS_LIMITATIONS,
-  logRead: 'Uses a slot and a round of votes, like a write.',
-  lostDisk: 'may have made promises or votes that are no longer on its disk',
-  earlyReplies: 'promises and votes are sent before they are on disk',
+  logRead: `Uses a slot and a round of ${phrase('votes:counted')}, like a write.`,
+  lostDisk: `may have made promises or ${phrase('votes')} that are no longer on its disk`,
+  earlyReplies: `promises and ${phrase('votes:counted')} are sent before they are on disk`,
   churnCost: 'a command costs at least as much as in Basic Paxos',
-  realWorldBugs: PAXOS_REAL_WORLD_BUGS,
-};
+  realWorldBugs: paxosRealWorldBugs(),
+}));

@@ -1,7 +1,8 @@
 // The rules of Multi-Paxos as pseudocode, for "Show the rule". Each rule switch removes one line.
 import { SHARED_RULES, type RuleCatalog } from '../../../core/rules/rule.ts';
+import { phrase, byVocabulary, perVocabulary } from '../../../base/index.ts';
 
-export const PAXOS_RULES: RuleCatalog = {
+export const paxosRules = perVocabulary((): RuleCatalog => ({
   ...SHARED_RULES,
   'pre-vote': {
     codes: ['E5'],
@@ -16,26 +17,26 @@ export const PAXOS_RULES: RuleCatalog = {
     codes: ['E1', 'D1'],
     heading: 'to start an election:',
     lines: {
-      ballot: 'ballot ← a round above any seen; promised ← ballot',
+      ballot: `${byVocabulary('ballot', 'n')} ← a round above any seen; promised ← ${byVocabulary('ballot', 'n')}`,
       fsync: ['wait for fsync', 'reuse-ballot'],
-      send: 'send Prepare(ballot) to the other members',
+      send: `send Prepare(${byVocabulary('ballot', 'n')}) to the other members`,
     },
   },
   vote: {
     codes: ['A1', 'A2', 'D2'],
-    heading: 'on Prepare(ballot):',
+    heading: `on Prepare(${byVocabulary('ballot', 'n')}):`,
     lines: {
-      outdated: 'if ballot < promised: reply Reject',
-      grant: 'promised ← ballot',
+      outdated: `if ${byVocabulary('ballot', 'n')} < promised: reply Reject`,
+      grant: `promised ← ${byVocabulary('ballot', 'n')}`,
       fsync: ['wait for fsync', 'promise-before-sync'],
-      reply: 'reply Promise, with the votes',
+      reply: `reply Promise, with the ${phrase('votes')}`,
     },
   },
   elect: {
     codes: ['L1'],
     heading: 'as a candidate:',
     lines: {
-      outdated: ['ignore a Promise for an earlier ballot', 'count-old-promise'],
+      outdated: [`ignore a Promise for an earlier ${phrase('ballot')}`, 'count-old-promise'],
       wait: ['wait for promises from a quorum', 'skip-phase-1'],
       lead: 'become the leader',
     },
@@ -44,19 +45,19 @@ export const PAXOS_RULES: RuleCatalog = {
     codes: ['L7', 'E2', 'E6'],
     heading: 'as a leader or a candidate, step down:',
     lines: {
-      'higher-ballot': 'on learning of a higher ballot',
-      overtaken: 'if another ballot has chosen a slot',
+      'higher-ballot': `on learning of a higher ${phrase('ballot')}`,
+      overtaken: `if another ${phrase('ballot:attempt')} has chosen a slot`,
       'no-quorum': 'if no quorum answers in time',
       'cannot-learn': 'if no node supplies the missing chosen entries',
     },
   },
   'take-over': {
     codes: ['L2', 'L3'],
-    heading: 'for each open slot, up to the last reported vote:',
+    heading: `for each open slot, up to the last reported ${phrase('vote:short')}:`,
     lines: {
-      highest: ['prefer the reported vote with the highest ballot', 'adopt-any-vote'],
-      stop: ['drop a stop-the-world entry that a higher ballot has passed', 'adopt-stale-stop'],
-      adopt: ['if there is a vote: propose its value', 'own-value'],
+      highest: [`prefer the reported ${phrase('vote:short')} with the highest ${phrase('ballot')}`, 'adopt-any-vote'],
+      stop: [`drop a stop-the-world entry that a higher ${phrase('ballot:attempt')} has passed`, 'adopt-stale-stop'],
+      adopt: [`if there is ${byVocabulary('a vote', 'an accepted proposal')}: propose its value`, 'own-value'],
       fill: 'otherwise: propose a no-op',
     },
   },
@@ -65,17 +66,17 @@ export const PAXOS_RULES: RuleCatalog = {
     heading: 'to propose a value:',
     lines: {
       append: 'slot ← the next slot',
-      send: 'send Accept(ballot, slot, value)',
+      send: `send Accept(${byVocabulary('ballot', 'n')}, slot, value)`,
       reply: ['hold the client’s reply until the slot is chosen and applied', 'reply-early'],
     },
   },
   accept: {
     codes: ['A3', 'D3'],
-    heading: 'on Accept(ballot, slot, value):',
+    heading: `on Accept(${byVocabulary('ballot', 'n')}, slot, value):`,
     lines: {
-      outdated: ['if ballot < promised: reply Reject', 'ignore-promise'],
-      promise: ['promised ← ballot', 'vote-keeps-promise'],
-      write: 'vote[slot] ← (ballot, value)',
+      outdated: [`if ${byVocabulary('ballot', 'n')} < promised: reply Reject`, 'ignore-promise'],
+      promise: [`promised ← ${byVocabulary('ballot', 'n')}`, 'vote-keeps-promise'],
+      write: `${byVocabulary('vote', 'accepted')}[slot] ← (${byVocabulary('ballot', 'n')}, value)`,
       fsync: ['wait for fsync', 'vote-before-sync'],
       reply: 'reply Accepted',
     },
@@ -96,10 +97,10 @@ export const PAXOS_RULES: RuleCatalog = {
   },
   learn: {
     codes: ['R2'],
-    heading: 'on the commit index of the leader of a ballot:',
+    heading: `on the commit index of the leader ${byVocabulary('of a ballot', 'with a proposal number')}:`,
     lines: {
-      outdated: ['disregard own votes from other ballots', 'believe-commit-index'],
-      commit: 'mark own votes up to that index as chosen',
+      outdated: [`disregard ${byVocabulary('own votes from other ballots', 'values accepted with other numbers')}`, 'believe-commit-index'],
+      commit: `mark own ${phrase('votes')} up to that index as chosen`,
       ask: 'ask for the entries that are still missing',
       copy: 'copy them as chosen',
     },
@@ -151,7 +152,7 @@ export const PAXOS_RULES: RuleCatalog = {
       ask: 'a follower asks the leader for a lease',
       gap: ['it first applies every chosen slot, also those above a gap', 'lease-below-gap'],
       holders: ['the leader remembers the holders when it is elected again', 'forget-lease-holders'],
-      wait: 'a write waits for each holder’s vote, or for its lease to expire',
+      wait: `a write waits for each holder’s ${phrase('vote:counted')}, or for its lease to expire`,
     },
   },
   restart: {
@@ -159,8 +160,11 @@ export const PAXOS_RULES: RuleCatalog = {
     heading: 'on restart:',
     lines: {
       damaged: ['if the disk is lost or damaged: take no part', 'amnesia'],
-      read: 'restore the promise and the votes from disk',
-      ballots: ['give each vote the ballot in which it was cast', 'forget-vote-ballot'],
+      read: `restore the promise and the ${phrase('votes')} from disk`,
+      ballots: [
+        `give ${byVocabulary('each vote the ballot in which it was cast', 'each value the number with which it was accepted')}`,
+        'forget-vote-ballot',
+      ],
       follow: 'become a follower',
     },
   },
@@ -194,4 +198,4 @@ export const PAXOS_RULES: RuleCatalog = {
     heading: 'to transfer the leadership:',
     lines: { wait: 'wait until the successor and a quorum are ready', send: 'step down, and send TakeOver' },
   },
-};
+}));

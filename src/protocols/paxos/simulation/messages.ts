@@ -1,4 +1,4 @@
-import { formatDuration, formatNodeList, formatMembers, pluralize } from '../../../base/index.ts';
+import { formatDuration, formatNodeList, formatMembers, pluralize, phrase } from '../../../base/index.ts';
 import { formatBallot, formatShortEntry, formatEntry, type Ballot, type ClientMessage } from '../../../consensus/index.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import type { Message, PromiseMessage } from '../algorithm/messages.ts';
@@ -12,26 +12,26 @@ import {
 } from '../../../core/sim/messages/spec.ts';
 import { checkpointDetail, entriesDetail, votesDetail } from '../../../core/sim/messages/content.ts';
 
-const ballotField = (m: { readonly ballot: Ballot }): MessageFields[number] => ['Ballot', formatBallot(m.ballot)];
+const ballotField = (m: { readonly ballot: Ballot }): MessageFields[number] => [phrase('Ballot'), formatBallot(m.ballot)];
 
 export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage>> = {
   PreVote: {
     kind: 'phase1',
     label: (m) => `Pre-vote ${formatBallot(m.ballot)}`,
-    name: (m) => `Pre-vote request for ballot ${formatBallot(m.ballot)}`,
+    name: (m) => `Pre-vote request for ${phrase('ballot')} ${formatBallot(m.ballot)}`,
     line: (m) => `PreVote ${formatBallot(m.ballot)}`,
-    fields: (m) => [['Proposed ballot', formatBallot(m.ballot)]],
+    fields: (m) => [[`Proposed ${phrase('ballot')}`, formatBallot(m.ballot)]],
   },
   PreVoteReply: {
     kind: 'phase1',
     isReply: true,
     label: (m) => (m.granted ? 'Pre-vote: yes' : 'Pre-vote: no'),
-    name: (m) => `Pre-vote reply (${m.granted ? 'yes' : 'no'}) for ballot ${formatBallot(m.ballot)}`,
+    name: (m) => `Pre-vote reply (${m.granted ? 'yes' : 'no'}) for ${phrase('ballot')} ${formatBallot(m.ballot)}`,
     detail: (m) => ({ kind: 'answer', isGranted: m.granted }),
     line: (m) =>
       `PreVoteReply ${formatBallot(m.ballot)} ${m.granted ? 'yes' : 'no'}${m.promised.round === 0 ? '' : `, promised ${formatBallot(m.promised)}`}`,
     fields: (m) => [
-      ['Proposed ballot', formatBallot(m.ballot)],
+      [`Proposed ${phrase('ballot')}`, formatBallot(m.ballot)],
       ['Answer', m.granted ? 'yes' : 'no'],
       ['Last promise', formatBallot(m.promised)],
     ],
@@ -41,7 +41,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     label: () => 'TakeOver',
     line: (m) => `TakeOver ${formatBallot(m.ballot)}`,
     fields: (m) => [
-      ['Resigned ballot', formatBallot(m.ballot)],
+      [`Resigned ${phrase('ballot')}`, formatBallot(m.ballot)],
       ['Commit index', String(m.commitIndex)],
     ],
   },
@@ -49,7 +49,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'phase1',
     startsElection: true,
     label: (m) => `Prepare ${formatBallot(m.ballot)}`,
-    name: (m) => `Prepare for ballot ${formatBallot(m.ballot)}`,
+    name: (m) => `Prepare for ${phrase('ballot')} ${formatBallot(m.ballot)}`,
     line: (m) => `Prepare ${formatBallot(m.ballot)} from slot ${m.firstSlot}`,
     fields: (m) => [ballotField(m), ['First slot', `${m.firstSlot}, the first that the candidate does not know to be chosen`]],
   },
@@ -57,8 +57,8 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'phase1',
     isReply: true,
     voteReport: (m) => m,
-    label: (m) => (m.votes.length === 0 ? 'Promise' : `Promise, ${pluralize(m.votes.length, 'vote')}`),
-    name: (m) => `Promise for ballot ${formatBallot(m.ballot)}`,
+    label: (m) => (m.votes.length === 0 ? 'Promise' : `Promise, ${pluralize(m.votes.length, phrase('vote:short'))}`),
+    name: (m) => `Promise for ${phrase('ballot')} ${formatBallot(m.ballot)}`,
     detail: (m) => votesDetail(m.votes),
     line: (m) => {
       const votes = m.votes.map((v) => `${v.slot} ${formatBallot(v.ballot)} ${formatEntry(v.entry)}`).join(', ');
@@ -75,7 +75,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     detail: (m) => ({ kind: 'promised', ballot: m.promised }),
     line: (m) => `Reject ${formatBallot(m.refused)}, promised ${formatBallot(m.promised)}`,
     fields: (m) => [
-      ['Rejected ballot', formatBallot(m.refused)],
+      [`Rejected ${phrase('ballot')}`, formatBallot(m.refused)],
       ['Last promise', formatBallot(m.promised)],
     ],
     ballot: (m) => m.refused,
@@ -99,7 +99,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     kind: 'phase2',
     isReply: true,
     label: (m) => `Accepted ${m.slot}`,
-    name: (m) => `Accepted for slot ${m.slot} (ballot ${formatBallot(m.ballot)})`,
+    name: (m) => `Accepted for slot ${m.slot} (${phrase('ballot')} ${formatBallot(m.ballot)})`,
     line: (m) => `Accepted ${m.slot} ${formatBallot(m.ballot)}`,
     fields: (m) => [ballotField(m), ['Slot', String(m.slot)]],
     slot: (m) => m.slot,
@@ -107,7 +107,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
   Heartbeat: {
     kind: 'heartbeat',
     label: () => 'Heartbeat',
-    name: (m) => `heartbeat (ballot ${formatBallot(m.ballot)})`,
+    name: (m) => `heartbeat (${phrase('ballot')} ${formatBallot(m.ballot)})`,
     line: (m) =>
       `Heartbeat ${formatBallot(m.ballot)} commit ${m.commitIndex}${m.checkpointAt === 0 ? '' : ` checkpoint at ${m.checkpointAt}`}`,
     fields: (m) => [
@@ -139,7 +139,7 @@ export const PAXOS_MESSAGE_METADATA: MessageTable<Exclude<Message, ClientMessage
     fields: (m) => {
       if (m.ballot.round === 0) return [];
       return [
-        ['Own ballot', formatBallot(m.ballot)],
+        [`Own ${phrase('ballot')}`, formatBallot(m.ballot)],
         ['Quorum-connected', m.connected ? 'yes' : 'no'],
         ['Has a leader', m.hasLeader ? 'yes' : 'no'],
       ];
@@ -260,7 +260,7 @@ function promiseFields(m: PromiseMessage): MessageFields {
   const reported = m.votes.length === 0 ? `none at or above slot ${m.firstSlot}` : votes.join('; ') + formatAndMoreSuffix(m.votes.length);
   return [
     ballotField(m),
-    ['Votes reported', reported],
+    [`${phrase('Votes')} reported`, reported],
     ['Chosen up to', formatSlotProgress(m.chosenUpTo)],
     ...(m.checkpointIndex === 0 ? [] : ([['Checkpoint', `slot ${m.checkpointIndex}; the log is truncated up to that slot`]] as const)),
   ];

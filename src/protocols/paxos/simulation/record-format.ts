@@ -17,7 +17,7 @@ import {
 } from '../../../core/trace/value-schemas.ts';
 import { formatCheckpointSummary } from './messages.ts';
 import { usesReleasedAlgorithm } from '../../../core/sim/engines.ts';
-import { pluralize } from '../../../base/index.ts';
+import { pluralize, byVocabulary } from '../../../base/index.ts';
 
 const ballot = v.strictObject({ round: ballotRoundSchema, node: integerSchema(0, RUN_DATA_LIMITS.nodes) });
 
@@ -65,7 +65,7 @@ export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
       case 'promise':
         return `promise ${formatBallot(r.ballot)}`;
       case 'vote':
-        return `vote ${r.slot} ${formatBallot(r.ballot)} ${formatEntry(r.entry)}`;
+        return `${byVocabulary('vote', 'accepted')} ${r.slot} ${formatBallot(r.ballot)} ${formatEntry(r.entry)}`;
       case 'learned':
         return `learned ${r.slot} ${formatEntry(r.entry)}`;
       case 'checkpoint':

@@ -17,6 +17,7 @@ import { countNodes, listNodes, nodesWhere, type NodeSet } from './node-sets.ts'
 import { describeBallot, describeOverwrittenVotes, describeQuorum, describeVotes, formatNodeSet } from './phrases.ts';
 import { decideSlotHistory, type SearchBudget, type SlotConstraints, type SlotHistory, type SlotProposal } from './slot-history.ts';
 import { budgetForClaim, decideTableHistory } from './table-history.ts';
+import { phrase, byVocabulary } from '../../../base/index.ts';
 
 /** A search of one slot is quicker and can rule a history out. Only a search of all slots shows that a history exists. */
 type SearchScope = 'slot' | 'table';
@@ -34,7 +35,7 @@ export function decideChosen(model: TableModel, votes: SlotVotes, value: string,
   if (visible !== undefined) {
     const voters = votersAt(votes, visible);
     return yes(
-      `A ${describeQuorum(model, 2)} (${formatNodeSet(voters)}) voted for ${value} in slot ${votes.slot}, all in ${describeBallot(model, visible)}.`,
+      `A ${describeQuorum(model, 2)} (${formatNodeSet(voters)}) ${phrase('voted for')} ${value} ${phrase('in:ballot')} slot ${votes.slot}, all in ${describeBallot(model, visible)}.`,
       listNodes(voters),
     );
   }
@@ -52,11 +53,11 @@ export function decideChosen(model: TableModel, votes: SlotVotes, value: string,
 }
 
 const describeMissingQuorum = (model: TableModel, { slot }: SlotVotes, value: string): string =>
-  `A value is chosen when a ${describeQuorum(model, 2)} votes for it in one ballot. Slot ${slot} shows no such ballot for ${value}`;
+  `A value is chosen when a ${describeQuorum(model, 2)} ${phrase('votes for')} it ${phrase('in:ballot')} one ${phrase('ballot')}. Slot ${slot} shows no such ${phrase('ballot')} for ${value}`;
 
 const explainUnsolved = (model: TableModel, votes: SlotVotes, value: string): TableDecision =>
   undecided(
-    `${describeMissingQuorum(model, votes, value)}, and the solver could not decide whether a node has overwritten the missing votes.`,
+    `${describeMissingQuorum(model, votes, value)}, and the solver could not decide whether a node has overwritten the missing ${phrase('votes:counted')}.`,
   );
 
 // Looks for a history in which overwritten votes chose the value, and for a history in which the value is not chosen.
@@ -75,12 +76,12 @@ function searchForChoice(model: TableModel, votes: SlotVotes, value: string, sco
   if (choice === 'unknown') return unsolved;
   const withoutChoice = search({ unchosenValue: value });
   if (withoutChoice === 'unknown') return unsolved;
-  const overwritten = `${describeOverwrittenVotes(model, votes, [choice])!} before voting in a higher ballot`;
+  const overwritten = `${describeOverwrittenVotes(model, votes, [choice])!} before ${byVocabulary('voting', 'accepting a value')} ${phrase('in:ballot')} a higher ${phrase('ballot')}`;
   const voters = listNodes(choice.voters);
   return withoutChoice === 'none'
     ? yes(`${notVisible}, but every run that reaches the table had one. For example, ${overwritten}.`, voters)
     : dependsOnHistory(
-        `${notVisible}, but a table shows only each node’s latest vote. If ${overwritten}, ${value} is chosen. ` +
+        `${notVisible}, but a table shows only each node’s latest ${phrase('vote')}. If ${overwritten}, ${value} is chosen. ` +
           `Other runs reach the same table without choosing ${value}.`,
         voters,
       );
@@ -116,21 +117,23 @@ function explainNeverChosen(model: TableModel, votes: SlotVotes, value: string):
   const voters = possibleVoters(votes, (other ?? NO_RANK) + 1);
   if (other === undefined && countNodes(voters) < model.quorum2)
     return no(
-      `Only ${formatNodeSet(voters)} voted in slot ${slot}, and a value is chosen only when a ${quorum} votes for it.`,
+      `Only ${formatNodeSet(voters)} ${phrase('voted')} in slot ${slot}, and a value is chosen only when a ${quorum} ${phrase('votes for')} it.`,
       listNodes(voters),
     );
   if (other === undefined || countNodes(voters) >= model.quorum2)
     return no(
-      `In slot ${slot}, the votes for ${describeVotes(model, votes, voters)} do not form a ${quorum} for ${value} in one ballot. ` +
-        'No run that reaches the table has enough overwritten votes to complete such a ballot.',
+      `In slot ${slot}, the ${byVocabulary('votes for', 'acceptances of')} ${describeVotes(model, votes, voters)} do not form a ${quorum} for ${value} ${phrase('in:ballot')} one ${phrase('ballot')}. ` +
+        `No run that reaches the table has enough overwritten ${phrase('votes:counted')} to complete such a ${phrase('ballot')}.`,
       listNodes(holders),
     );
   const higherBallots =
     voters === 0
-      ? 'No node has voted in a higher ballot'
-      : `Only ${formatNodeSet(voters)} voted in a higher ballot, which is not a ${quorum}`;
+      ? `No node has ${phrase('voted')} ${phrase('in:ballot')} a higher ${phrase('ballot')}`
+      : `Only ${formatNodeSet(voters)} ${phrase('voted')} ${phrase('in:ballot')} a higher ${phrase('ballot')}, which is not a ${quorum}`;
   const lowerBallots =
-    other === 0 ? '' : ` Once a value is chosen, every higher ballot proposes that value, so no lower ballot chose ${value}.`;
+    other === 0
+      ? ''
+      : ` Once a value is chosen, every higher ${byVocabulary('ballot proposes', 'proposal has')} that value, so no lower ${phrase('ballot:attempt')} chose ${value}.`;
   return no(
     `In slot ${slot}, ${describeBallot(model, other)} proposed ${valueAt(votes, other)!}, not ${value}.${lowerBallots} ${higherBallots}.`,
     listNodes(voters | votersAt(votes, other)),

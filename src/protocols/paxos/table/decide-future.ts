@@ -1,5 +1,5 @@
 // Decides the claims about the next leader: who can be elected, what it can propose, and which votes it can overwrite.
-import type { NodeId } from '../../../base/index.ts';
+import { phrase, byVocabulary, type NodeId } from '../../../base/index.ts';
 import {
   dependsOnHistory,
   dependsOnVariant,
@@ -24,7 +24,7 @@ import {
   type TableModel,
 } from './table-model.ts';
 import { countNodes, hasNode, isSubset, listNodes, nodesWhere, type NodeSet } from './node-sets.ts';
-import { describeBallot, describeQuorum, describeVotes, formatNodeSet, HIGHEST_VOTE_RULE } from './phrases.ts';
+import { describeBallot, describeQuorum, describeVotes, formatNodeSet, highestVoteRule } from './phrases.ts';
 import { budgetForClaim, findTableHistory, anyHistoryOf, type TableHistory } from './table-history.ts';
 import { decideSlotHistory, type SearchBudget } from './slot-history.ts';
 
@@ -44,8 +44,8 @@ export function decideElected(model: TableModel, node: NodeId, round: number | u
   const quorum = model.quorums.find((q) => hasNode(q, node))!;
   const ballot = formatTableBallot({ round: nextRound(model), node: model.hasOwners ? node : 0 });
   return yes(
-    `A Paxos election does not compare logs, so n${node} wins with any ballot above the promises of a ${describeQuorum(model, 1)}. ` +
-      `For example, ${formatNodeSet(quorum)} can promise ballot ${ballot}.`,
+    `A Paxos election does not compare logs, so n${node} wins with any ${phrase('ballot')} above the promises of a ${describeQuorum(model, 1)}. ` +
+      `For example, ${formatNodeSet(quorum)} can promise ${phrase('ballot')} ${ballot}.`,
     listNodes(quorum),
   );
 }
@@ -53,7 +53,7 @@ export function decideElected(model: TableModel, node: NodeId, round: number | u
 // Rules A1, E1, L1.
 function decideElectedInRound(model: TableModel, node: NodeId, round: number, searchesTable: boolean): TableDecision {
   const ballot = { round, node: model.hasOwners ? node : 0 };
-  const name = `ballot ${formatTableBallot(ballot)}`;
+  const name = `${phrase('ballot')} ${formatTableBallot(ballot)}`;
   const quorum = describeQuorum(model, 1);
   const have = (nodes: NodeSet): string => formatNodesWithVerb(listNodes(nodes), 'has', 'have');
   const promises = model.lowestPromises.map((rank) => model.ballots[rank]?.ballot ?? NO_BALLOT);
@@ -61,11 +61,11 @@ function decideElectedInRound(model: TableModel, node: NodeId, round: number, se
   const willing = nodesWhere(promises, isLower);
   const refusing = nodesWhere(promises, () => true) & ~willing;
   const unknown = willing & nodesWhere(model.promises, (promise) => promise === null);
-  const ownPromise = `n${node} has already promised ballot ${formatTableBallot(promises[node - 1]!)}`;
-  if (!hasNode(willing, node)) return no(`${ownPromise}, so its next ballot must be higher.`, [node]);
+  const ownPromise = `n${node} has already promised ${phrase('ballot')} ${formatTableBallot(promises[node - 1]!)}`;
+  if (!hasNode(willing, node)) return no(`${ownPromise}, so its next ${phrase('ballot')} must be higher.`, [node]);
   if (countNodes(willing) < model.quorum1)
     return no(
-      `${have(refusing)} already promised ${name} or a higher ballot, and a node promises only ballots above its last promise. ` +
+      `${have(refusing)} already promised ${name} or a higher ${phrase('ballot')}, and a node promises only ${phrase('ballots')} above its last promise. ` +
         `That leaves ${formatNodeSet(willing)}, which is not a ${quorum}.`,
       listNodes(refusing),
     );
@@ -75,7 +75,10 @@ function decideElectedInRound(model: TableModel, node: NodeId, round: number, se
     );
   const certain = willing & ~unknown;
   if (!hasNode(unknown, node) && countNodes(certain) >= model.quorum1)
-    return yes(`${have(certain)} not promised ${name} or a higher ballot, so a ${quorum} can promise ${name}.`, listNodes(certain));
+    return yes(
+      `${have(certain)} not promised ${name} or a higher ${phrase('ballot')}, so a ${quorum} can promise ${name}.`,
+      listNodes(certain),
+    );
   // A node with an unknown promise may always refuse. It can agree only if the table's higher ballots were possible without its promise.
   const budget = budgetForClaim(model);
   const canStayLower = (nodes: NodeSet): boolean =>
@@ -84,7 +87,7 @@ function decideElectedInRound(model: TableModel, node: NodeId, round: number, se
       { allowsQuorum: (r, q) => isLower(model.ballots[r]!.ballot) || (q & nodes) === 0, accept: () => true },
       budget,
     ) !== null;
-  const question = `whether ${have(unknown)} promised a ballot above ${name}`;
+  const question = `whether ${have(unknown)} promised a ${phrase('ballot')} above ${name}`;
   return searchesTable && model.quorums.some((q) => hasNode(q, node) && isSubset(q, willing) && canStayLower(q))
     ? dependsOnHistory(`The answer depends on ${question}.`, listNodes(unknown))
     : undecided(`The solver could not decide ${question}.`, listNodes(unknown));
@@ -97,25 +100,27 @@ export function decideProposed(model: TableModel, votes: SlotVotes, value: strin
   if (quorum !== undefined) return yes(describeReports(model, votes, quorum), listNodes(quorum));
   const latest = value === null ? NO_RANK : Math.max(...votes.ranks.filter((_, i) => votes.values[i] === value));
   const higher = nodesWhere(votes.ranks, (rank) => rank > latest);
-  const comparison = value === null ? '' : ` The last vote for ${value} has the lower ${describeBallot(model, latest)}.`;
+  const comparison = value === null ? '' : ` The last ${phrase('vote for:noun')} ${value} has the lower ${describeBallot(model, latest)}.`;
   return no(
-    `Every ${describeQuorum(model, 1)} includes a node with one of these votes in slot ${votes.slot}: ` +
-      `${describeVotes(model, votes, higher)}.${comparison} ${HIGHEST_VOTE_RULE}`,
+    `Every ${describeQuorum(model, 1)} includes a node with one of these ${phrase('votes')} in slot ${votes.slot}: ` +
+      `${describeVotes(model, votes, higher)}.${comparison} ${highestVoteRule()}`,
     listNodes(higher),
   );
 }
 
-const describePromises = (quorum: NodeSet): string => `If ${formatNodesWithVerb(listNodes(quorum), 'promises', 'promise')} the next ballot`;
+const describePromises = (quorum: NodeSet): string =>
+  `If ${formatNodesWithVerb(listNodes(quorum), 'promises', 'promise')} the next ${phrase('ballot')}`;
 
 function describeReports(model: TableModel, votes: SlotVotes, quorum: NodeSet): string {
   const rank = highestRankAmong(votes, quorum);
   if (rank === NO_RANK) {
-    const filling = lastReportedSlot(model, quorum) > votes.slot ? ' Synod proposes a no-op, because a later slot has a vote.' : '';
-    return `${describePromises(quorum)}, no promise reports a vote in slot ${votes.slot}, so the leader may propose any value.${filling}`;
+    const filling =
+      lastReportedSlot(model, quorum) > votes.slot ? ` Synod proposes a no-op, because a later slot has ${phrase('a vote')}.` : '';
+    return `${describePromises(quorum)}, no promise reports ${phrase('a vote')} in slot ${votes.slot}, so the leader may propose any value.${filling}`;
   }
   const vote = describeVotes(model, votes, votersAt(votes, rank) & quorum);
   return (
-    `${describePromises(quorum)}, the reported vote with the highest ballot in slot ${votes.slot} is ${vote}, ` +
+    `${describePromises(quorum)}, the reported ${phrase('vote:short')} with the highest ${phrase('ballot')} in slot ${votes.slot} is ${vote}, ` +
     `so the leader must propose ${valueAt(votes, rank)!}.`
   );
 }
@@ -130,7 +135,7 @@ export function decideLost(model: TableModel, votes: SlotVotes, value: string, s
     return yes(`${describeReports(model, votes, quorum)} That proposal can be chosen instead of ${value}.`, listNodes(quorum));
   if (others[0] !== undefined)
     return dependsOnVariant(
-      `${describePromises(others[0])}, the leader finds a gap: the promises report a vote in a later slot, but none in slot ${slot}. ` +
+      `${describePromises(others[0])}, the leader finds a gap: the promises report ${phrase('a vote')} in a later slot, but none in slot ${slot}. ` +
         'The no-op can be lost if a leader may put a client’s command in a gap, which Paxos allows. ' +
         'A leader that fills every gap with a no-op, as in Synod, proposes the no-op again.',
       listNodes(others[0]),
@@ -139,7 +144,7 @@ export function decideLost(model: TableModel, votes: SlotVotes, value: string, s
   if (chosen.verdict === 'yes')
     return no(`${chosen.reason} So ${value} is chosen, and every later leader must propose ${value}.`, chosen.quorum);
   const holders = nodesWhere(votes.values, (v) => v === value);
-  const reports = `In every ${describeQuorum(model, 1)}, the vote with the highest ballot in slot ${slot} is for ${value}`;
+  const reports = `In every ${describeQuorum(model, 1)}, the ${phrase('vote')} with the highest ${phrase('ballot')} in slot ${slot} ${byVocabulary('is for', 'is')} ${value}`;
   const ranks = listDelayedBallots(model, votes, value);
   if (ranks.length === 0)
     return no(
@@ -152,7 +157,7 @@ export function decideLost(model: TableModel, votes: SlotVotes, value: string, s
     return undecided(`${notChosen} The solver could not decide whether an Accept for another value can still arrive.`, listNodes(holders));
   return dependsOnHistory(
     `${notChosen} A delayed Accept for another value in ${describeBallot(model, delayed.rank)} could still reach n${delayed.receiver} and change ` +
-      'the highest vote of a quorum.',
+      `the ${byVocabulary('highest vote', 'highest-numbered proposal')} of a quorum.`,
     listNodes(holders),
   );
 }

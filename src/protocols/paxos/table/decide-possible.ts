@@ -1,6 +1,6 @@
 // Decides whether some run reaches a table. The rules are those of textbook Paxos, which allows more than Synod's engine does: a textbook
 // proposer need not be an acceptor, need not vote for its own proposals, and may propose in any slots.
-import { formatWordList } from '../../../base/index.ts';
+import { formatWordList, phrase, byVocabulary } from '../../../base/index.ts';
 import {
   dependsOnVariant,
   formatNodesWithVerb,
@@ -11,7 +11,7 @@ import {
   type TableDecision,
 } from '../../../core/table/table-solver.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
-import { describeBallot, describeOverwrittenVotes, describeQuorum, describeVotes, formatNodeSet, HIGHEST_VOTE_RULE } from './phrases.ts';
+import { describeBallot, describeOverwrittenVotes, describeQuorum, describeVotes, formatNodeSet, highestVoteRule } from './phrases.ts';
 import { decideSlotHistory, proposalFilterOf, type SearchBudget } from './slot-history.ts';
 import { distinctSlots, findTableHistory, type TableHistory } from './table-history.ts';
 import {
@@ -59,7 +59,9 @@ export function decidePossible(model: TableModel): Possibility {
 function findAmbiguousBallot({ ambiguousBallot }: TableModel): TableDecision | null {
   if (ambiguousBallot === null) return null;
   const round = formatTableBallot(ambiguousBallot);
-  return undecided(`The table has several ballots in round ${round}, so ballot ${round} needs an owner, as in ${round}.n1.`);
+  return undecided(
+    `The table has several ${phrase('ballots')} in round ${round}, so ${phrase('ballot')} ${round} needs an owner, as in ${round}.n1.`,
+  );
 }
 
 type SearchResult = Omit<Possibility, 'canStart'>;
@@ -117,23 +119,25 @@ function explainImpossibleSlot(model: TableModel, votes: SlotVotes): TableDecisi
   const filter = proposalFilterOf(model, votes);
   const rank = votedRanks(votes).findLast((r) => !filter.allowsDirectly(r, valueAt(votes, r)!))!;
   const decision = explainForbiddenProposal(model, votes, rank);
-  const overwritten = `A higher vote for ${valueAt(votes, rank)!} that was later overwritten`;
+  const overwritten = `A higher ${byVocabulary('vote for', 'proposal of')} ${valueAt(votes, rank)!} that ${byVocabulary('was later', 'was accepted and later')} overwritten`;
   return {
     ...decision,
-    reason: `${decision.reason} ${overwritten} would explain this ballot, but would rule out another vote in the slot.`,
+    reason: `${decision.reason} ${overwritten} would explain this ${phrase('ballot:attempt')}, but would rule out another ${phrase('vote')} in the slot.`,
   };
 }
 
 function explainHistory(model: TableModel, history: TableHistory): TableDecision {
   const quorums = [...history.quorums].sort(([a], [b]) => a - b);
-  if (quorums.length === 0) return yes('The table has no votes, and nodes can promise any ballot.');
+  if (quorums.length === 0) return yes(`The table has no ${phrase('votes')}, and nodes can promise any ${phrase('ballot')}.`);
   const named = quorums.slice(-MAX_NAMED_BALLOTS).map(([rank, quorum]) => `${formatNodeSet(quorum)} for ${describeBallot(model, rank)}`);
-  const scope = named.length < quorums.length ? `the last ${named.length} ballots` : 'Phase 1';
+  const scope = named.length < quorums.length ? `the last ${named.length} ${phrase('ballots')}` : 'Phase 1';
   const sentences = [`A run can reach this table. In one such run, the promises of ${scope} come from ${named.join('; ')}.`];
   for (const [i, votes] of model.slots.entries()) {
     const overwritten = describeOverwrittenVotes(model, votes, history.slots[i]!);
     if (overwritten === null) continue;
-    sentences.push(`In slot ${votes.slot} of that run, ${overwritten} before voting in a higher ballot.`);
+    sentences.push(
+      `In slot ${votes.slot} of that run, ${overwritten} before ${byVocabulary('voting', 'accepting a value')} ${phrase('in:ballot')} a higher ${phrase('ballot')}.`,
+    );
     break;
   }
   return yes(sentences.join(' '), listNodes(quorums.at(-1)![1]));
@@ -160,7 +164,7 @@ function checkPromises(model: TableModel): TableDecision | null {
     if (promise === null || promise >= vote) continue;
     const promised = promise === NO_RANK ? 'nothing' : `only ${describeBallot(model, promise)}`;
     return no(
-      `n${i + 1} voted in ${describeBallot(model, vote)} but has promised ${promised}. A node that votes in a ballot also promises that ballot.`,
+      `n${i + 1} ${byVocabulary('voted in', 'accepted a value with')} ${describeBallot(model, vote)} but has promised ${promised}. A node that ${byVocabulary('votes', 'accepts a value')} ${phrase('in:ballot')} a ${phrase('ballot')} also promises that ${phrase('ballot')}.`,
       [i + 1],
     );
   }
@@ -174,8 +178,8 @@ function checkOneValuePerBallot(model: TableModel, votes: SlotVotes): TableDecis
   const rank = votes.ranks[second]!;
   const first = votes.ranks.indexOf(rank);
   return no(
-    `In slot ${votes.slot}, n${first + 1} voted for ${votes.values[first]!} and n${second + 1} for ${votes.values[second]!}, both in ` +
-      `${describeBallot(model, rank)}. A ballot has one leader, which proposes only one value in each slot.`,
+    `In slot ${votes.slot}, n${first + 1} ${phrase('voted for')} ${votes.values[first]!} and n${second + 1} ${byVocabulary('for', 'accepted')} ${votes.values[second]!}, ${byVocabulary('both in', 'both with')} ` +
+      `${describeBallot(model, rank)}. A ${phrase('ballot')} has one leader, which proposes only one value in each slot.`,
     [first + 1, second + 1],
   );
 }
@@ -186,7 +190,7 @@ function checkPhase1Quorum(model: TableModel, votes: SlotVotes): TableDecision |
   if (rank === undefined) return null;
   const { eligible } = model.ballots[rank]!;
   return no(
-    `Slot ${votes.slot} has a vote in ${describeBallot(model, rank)}, but only ${formatNodeSet(eligible)} can have promised that ballot. ` +
+    `Slot ${votes.slot} has ${byVocabulary('a vote in', 'a value accepted with')} ${describeBallot(model, rank)}, but only ${formatNodeSet(eligible)} can have promised that ${phrase('ballot')}. ` +
       `A leader needs promises from a ${describeQuorum(model, 1)} before it proposes.`,
     listNodes(eligible),
   );
@@ -207,7 +211,7 @@ function explainForbiddenProposal(model: TableModel, votes: SlotVotes, rank: Ran
   const reporters = earlier & model.ballots[rank]!.eligible;
   return no(
     `In slot ${votes.slot}, ${describeBallot(model, rank)} cannot have proposed ${value}. Every ${describeQuorum(model, 1)} that can have ` +
-      `promised this ballot reports a vote for another value: ${describeVotes(model, votes, reporters)}. ${HIGHEST_VOTE_RULE}`,
+      `promised this ${phrase('ballot')} reports ${byVocabulary('a vote for another value', 'another accepted value')}: ${describeVotes(model, votes, reporters)}. ${highestVoteRule()}`,
     listNodes(reporters),
   );
 }
@@ -216,7 +220,7 @@ function explainForbiddenProposal(model: TableModel, votes: SlotVotes, rank: Ran
 export function checkWitnesses(model: TableModel): TableDecision | null {
   for (const { ballot, isListed, eligible } of model.ballots) {
     if (!isListed) continue;
-    const name = `Ballot ${formatTableBallot(ballot)}`;
+    const name = `${phrase('Ballot')} ${formatTableBallot(ballot)}`;
     const owner = ballot.node;
     if (owner === 0 && (eligible & model.replicas) === 0)
       return no(
@@ -237,12 +241,13 @@ export function describeSeparateProposer(model: TableModel): string | null {
   for (const [rank, { ballot, isListed, eligible }] of model.ballots.entries()) {
     const owner = ballot.node;
     if (!isListed || owner === 0) continue;
-    if (owner > model.nodes) return `Ballot ${formatTableBallot(ballot)} belongs to n${owner}, but the table has no row for n${owner}.`;
+    if (owner > model.nodes)
+      return `${phrase('Ballot')} ${formatTableBallot(ballot)} belongs to n${owner}, but the table has no row for n${owner}.`;
     if (!voted.has(rank) || hasNode(eligible, owner)) continue;
     const voters = model.slots.reduce((all, votes) => all | votersAt(votes, rank), 0);
     return (
-      `${formatNodeSet(voters)} voted in ${describeBallot(model, rank)}, but n${owner} has not promised its own ballot. ` +
-      'In Synod, a candidate promises its own ballot first.'
+      `${formatNodeSet(voters)} ${byVocabulary('voted in', 'accepted a value with')} ${describeBallot(model, rank)}, but n${owner} has not promised its own ${phrase('ballot')}. ` +
+      `In Synod, a candidate promises its own ${phrase('ballot')} first.`
     );
   }
   return null;

@@ -1,5 +1,5 @@
 // The table solver of Multi-Paxos.
-import { memoizeByObject, type NodeId } from '../../../base/index.ts';
+import { memoizeByObject, phrase, type NodeId } from '../../../base/index.ts';
 import { MAX_TABLE_NODES, tableToScenario, type LogTable } from '../../../core/table/log-table.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
 import { no, undecided, type TableClaim, type TableDecision, type TableSolver } from '../../../core/table/table-solver.ts';
@@ -39,7 +39,7 @@ function decide(table: LogTable, claim: TableClaim, isQuick = false): TableDecis
   const votes = votesInSlot(model, claim.slot);
   if (claim.node === null) return decideProposed(model, votes, null, null);
   const value = votes.values[claim.node - 1] ?? null;
-  if (value === null) return no(`n${claim.node} has no vote in slot ${claim.slot}.`);
+  if (value === null) return no(`n${claim.node} has no ${phrase('vote')} in slot ${claim.slot}.`);
   if (claim.kind === 'proposed') return decideProposed(model, votes, value, claim.node);
   return (claim.kind === 'chosen' ? decideChosen : decideLost)(model, votes, value, searchesTable);
 }

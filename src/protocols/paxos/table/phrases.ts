@@ -1,17 +1,19 @@
 // Phrases that the solver's reasons share.
-import { formatNodeList, formatWordList, majorityOf } from '../../../base/index.ts';
+import { formatNodeList, formatWordList, majorityOf, phrase } from '../../../base/index.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
 import { valueAt, votedRanks, votersAt, type Rank, type SlotVotes, type TableModel } from './table-model.ts';
 import { listNodes, type NodeSet } from './node-sets.ts';
 import type { SlotHistory } from './slot-history.ts';
 
 /** Rule L3 in words. */
-export const HIGHEST_VOTE_RULE = 'A leader must propose the value with the highest ballot among the votes that its promises report.';
+export const highestVoteRule = (): string =>
+  `A leader must propose the value with the highest ${phrase('ballot')} among the ${phrase('votes')} that its promises report.`;
 
 export const formatNodeSet = (nodes: NodeSet): string => formatNodeList(listNodes(nodes));
 
 /** Returns, for example, `ballot 3.n1`. */
-export const describeBallot = ({ ballots }: TableModel, rank: Rank): string => `ballot ${formatTableBallot(ballots[rank]!.ballot)}`;
+export const describeBallot = ({ ballots }: TableModel, rank: Rank): string =>
+  `${phrase('ballot')} ${formatTableBallot(ballots[rank]!.ballot)}`;
 
 /** Returns `majority`, or for example `Phase 1 quorum of 4`. */
 export function describeQuorum({ nodes, quorum1, quorum2 }: TableModel, phase: 1 | 2): string {
@@ -31,7 +33,9 @@ export function describeVotes(model: TableModel, votes: SlotVotes, nodes: NodeSe
 export function describeOverwrittenVotes(model: TableModel, votes: SlotVotes, history: SlotHistory): string | null {
   const phrases = history.toReversed().flatMap(({ rank, value, voters }) => {
     const overwritten = voters & ~votersAt(votes, rank);
-    return overwritten === 0 ? [] : [`${formatNodeSet(overwritten)} voted for ${value} in ${describeBallot(model, rank)}`];
+    return overwritten === 0
+      ? []
+      : [`${formatNodeSet(overwritten)} ${phrase('voted for')} ${value} ${phrase('in:ballot')} ${describeBallot(model, rank)}`];
   });
   return phrases.length === 0 ? null : phrases.join(', and ');
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { HistoryOperation, LinearizabilityReport } from '../../../runtime/host/protocol.ts';
-import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/definition.ts';
+import { paxosUiStrings } from '../../../protocols/paxos/definition.ts';
 import {
   layoutOperationBars,
   formatOperationLabel,
@@ -42,8 +42,8 @@ describe('history check result', () => {
   });
 
   test('describes what was and was not checked', () => {
-    expect(describeCheckedOperations(CLEAN_REPORT, PAXOS_UI_STRINGS)).toBe('40 operations on 4 keys, up to event 1,200.');
-    const all = describeCheckedOperations({ ...CLEAN_REPORT, unknown: 1, stale: 2, forgotten: 5, undecided: ['y'] }, PAXOS_UI_STRINGS);
+    expect(describeCheckedOperations(CLEAN_REPORT, paxosUiStrings())).toBe('40 operations on 4 keys, up to event 1,200.');
+    const all = describeCheckedOperations({ ...CLEAN_REPORT, unknown: 1, stale: 2, forgotten: 5, undecided: ['y'] }, paxosUiStrings());
     expect(all).toContain('One has no reply');
     expect(all).toContain('2 stale reads were skipped');
     expect(all).toContain('5 older operations are no longer stored');

@@ -204,7 +204,7 @@ export function loseDisk(node: NodeViewModel): MenuAction {
     label: 'Lose disk',
     icon: DatabaseZap,
     look: 'danger',
-    sentence: `Erases every record. The node must not vote again (rule ${protocolUiTextsOf(node).rules.lostDisk}), but can rejoin under a new identity.`,
+    sentence: `Erases every record. The node must not participate again (rule ${protocolUiTextsOf(node).rules.lostDisk}), but can rejoin under a new identity.`,
     needs: 'disks',
     run: () => sendSimInput({ kind: 'lose-disk', node: node.id }),
   };

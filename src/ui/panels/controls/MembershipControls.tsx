@@ -125,7 +125,7 @@ function LostMembers({ frame, policy }: { readonly frame: Frame; readonly policy
   return findMembersWithLostDisks(frame).map((id) => (
     <div key={id} className="kit-stack controls-lost">
       <p>
-        {formatAddress(id)} {protocolHelpOf(frame.config).lostDisk}, so it cannot vote (rule {t.rules.lostDisk}).{' '}
+        {formatAddress(id)} {protocolHelpOf(frame.config).lostDisk}, so it cannot participate (rule {t.rules.lostDisk}).{' '}
         {changing
           ? 'A membership change is in progress.'
           : `It can rejoin as n${frame.nodes.length + 1} and copy the log from the other nodes.`}

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
-import { PAXOS_UI_STRINGS } from '../../../protocols/paxos/definition.ts';
+import { paxosUiStrings } from '../../../protocols/paxos/definition.ts';
 import { eventFilterKey, DEFAULT_EVENT_FILTER, describeEventFilter, describeMatchCount } from './filter.ts';
 import { countLaterEvents, collapseEventRows, buildEventRows, eventRowKey, splitTextForHighlight } from './rows.ts';
 import { buildEventFeedQuery } from './EventList.tsx';
@@ -86,8 +86,8 @@ describe('filter descriptions', () => {
   });
 
   test('list the filter conditions', () => {
-    expect(describeEventFilter(DEFAULT_EVENT_FILTER, PAXOS_UI_STRINGS)).toBe('notable events');
-    expect(describeEventFilter({ text: 'gap', topics: ['disk', 'chosen'], actor: 3, notableOnly: false }, PAXOS_UI_STRINGS)).toBe(
+    expect(describeEventFilter(DEFAULT_EVENT_FILTER, paxosUiStrings())).toBe('notable events');
+    expect(describeEventFilter({ text: 'gap', topics: ['disk', 'chosen'], actor: 3, notableOnly: false }, paxosUiStrings())).toBe(
       'events with “gap”, about disks or chosen, at n3',
     );
     expect(eventFilterKey({ ...DEFAULT_EVENT_FILTER, topics: ['disk', 'chosen'] })).toBe(

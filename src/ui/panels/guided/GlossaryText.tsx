@@ -11,14 +11,14 @@ import { ColoredSlice } from './ColoredText.tsx';
 
 /** Glossary terms that a step may use. A pattern after the colon matches the term's forms, which by default are singular and plural. */
 const SHARED =
-  'applied:appl(?:y|ies|ied),candidate,commit index,election timeout,fsync,heartbeat,invariant,learner,lease,no-op,partition,pre-vote,quorum:quorums?|majority|majorities,session,vote';
+  'applied:appl(?:y|ies|ied),candidate,commit index,election timeout,fsync,heartbeat,invariant,learner,lease,no-op,partition,pre-vote,quorum:quorums?|majority|majorities,session';
 export const listLinkedTerms = (protocol: ProtocolName): string[] => `${SHARED},${protocolUiTextsOf({ protocol }).linkedTerms}`.split(',');
 
 /** Returns the first use of each term in `text`, in order. */
 function findTerms(text: string, protocol: ProtocolName): { readonly term: string; readonly start: number; readonly end: number }[] {
   const uses = listLinkedTerms(protocol).flatMap((entry) => {
     const [term, forms = `${term}s?`] = entry.split(/:(.*)/) as [string, string?];
-    const match = new RegExp(String.raw`(?<![\w=-])(?:${forms}|${notate(term)}s?)(?![\w=-])`).exec(text);
+    const match = new RegExp(String.raw`(?<![\w=-])(?:${forms}|${term}s?)(?![\w=-])`).exec(text);
     return match === null ? [] : { term, start: match.index, end: match.index + match[0].length };
   });
   return uses.sort((a, b) => a.start - b.start).filter((use, i) => i === 0 || use.start >= uses[i - 1]!.end);
@@ -30,7 +30,7 @@ export function GlossaryText(props: {
   readonly linkedElsewhere?: string;
   readonly colors?: NameColors | undefined;
 }) {
-  // A phrase can extend beyond a term, so the whole text is converted first.
+  // The colored ranges refer to the converted text.
   const [text, linkedElsewhere] = [notate(props.text), notate(props.linkedElsewhere ?? '')];
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
   const skipped = findTerms(linkedElsewhere, protocol).map(({ term }) => term);

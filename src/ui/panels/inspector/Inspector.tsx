@@ -1,7 +1,7 @@
 // Shows the details of the selected item and the actions available for it.
 import { MousePointerClick } from 'lucide-react';
 import { explainRequestId } from '../../../core/narration/described-event.ts';
-import { formatEventNumber, formatAddress, formatTime, capitalize, pluralize } from '../../../base/index.ts';
+import { formatEventNumber, formatAddress, formatTime, capitalize, pluralize, phrase } from '../../../base/index.ts';
 import { CommandButton } from '../../kit/CommandButton.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { HiddenByQuestion } from '../../kit/HiddenByQuestion.tsx';
@@ -153,7 +153,7 @@ function protocolStateEntries(n: NodeViewModel, frame: Frame): PropertyEntry[] {
       n.leader === 0 ? <span className="inspector-none">none</span> : n.leader === n.id ? 'itself' : <NodeName key="n" id={n.leader} />,
     ]);
   facts.push([`${capitalize(t.chosen)} up to`, describeSlotLag(n.commitIndex, frame.log.commitIndex, t)]);
-  if (n.witness === true) facts.push(['State machine', 'none (a witness only votes)']);
+  if (n.witness === true) facts.push(['State machine', `none (a witness only ${phrase('votes:verb')})`]);
   else if (n.status !== 'crashed') facts.push(['Applied up to', describeSlotLag(n.appliedIndex, n.commitIndex, t)]);
   if (n.promises !== null)
     facts.push([capitalize(t.promises), `${n.promises.from.map((x) => `n${x}`).join(', ') || 'none'} of ${n.promises.needed} needed`]);

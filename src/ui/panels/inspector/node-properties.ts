@@ -1,5 +1,5 @@
 // Optional inspector entries for a node: membership, checkpoint, leases, clock, processor and network card.
-import { capitalize, formatDuration, pluralize, formatInteger, formatTime, formatAddress } from '../../../base/index.ts';
+import { capitalize, formatDuration, pluralize, formatInteger, formatTime, formatAddress, phrase } from '../../../base/index.ts';
 import type { CheckpointViewModel, Frame, LeaseViewModel, NodeViewModel } from '../../../core/view/frame.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
@@ -28,7 +28,7 @@ function membershipEntries({ membership, unaware }: NodeViewModel, { log, nodes 
 
 const membershipLabels = (t: ProtocolUiStrings): Readonly<Record<NonNullable<NodeViewModel['membership']>, string>> => ({
   member: 'member, according to its own log',
-  learner: `learner: it receives ${t.chosen} ${t.entries}, but its vote does not count yet`,
+  learner: `learner: it receives ${t.chosen} ${t.entries}, but does not count toward a quorum yet`,
   removed: 'removed from the cluster',
   proposer: 'proposer: it is not an acceptor, so it counts in no quorum',
   idle: 'not a member, and it has not proposed yet',
@@ -57,7 +57,7 @@ function leaseEntry(l: LeaseViewModel, at: number, t: ProtocolUiStrings): Entry 
     case 'follower':
       return ['Lease as follower', `${until}: serves reads locally (rule Q4)`];
     case 'holder':
-      return ['Granted a lease', `to ${formatAddress(l.node)}, ${until}: writes need that node’s vote (rule Q4)`];
+      return ['Granted a lease', `to ${formatAddress(l.node)}, ${until}: writes need that node’s ${phrase('vote:counted')} (rule Q4)`];
     case 'bound':
       return [
         'Rejects',

@@ -189,7 +189,7 @@ function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly Le
           key={`${r.from} ${r.node}`}
           data-node={leadershipColorIndex(r)}
           style={{ left: x(r.from) - x(0), width: Math.max(1, x(Math.min(r.to ?? at, at)) - x(r.from)) }}
-          title={`n${r.node} leads in ${t.nameBallot(r.ballot)}`}
+          title={`n${r.node} leads ${t.ballotPreposition} ${t.nameBallot(r.ballot)}`}
         >
           n{r.node}
         </i>

@@ -45,7 +45,7 @@ function describeLeader(frame: Frame): string {
   const { leader, nodes } = frame;
   const candidate = nodes.find((n) => n.status === 'up' && n.role === 'candidate');
   if (leader !== null && (candidate === undefined || candidate.ballot === null || candidate.ballot.round <= leader.ballot.round))
-    return `n${leader.node} leads in ${t.nameBallot(leader.ballot.text)}.`;
+    return `n${leader.node} leads ${t.ballotPreposition} ${t.nameBallot(leader.ballot.text)}.`;
   if (nodes.every((n) => n.status !== 'up' || n.witness === true) && nodes.some((n) => n.status === 'up'))
     return 'There is no leader, because only witnesses are up.';
   if (candidate === undefined && protocolUsesSetting(frame.config, 'election') && frame.config.election === 'ble')

@@ -223,7 +223,7 @@ export function describeLeaderSpans({ leaderSpans }: Pick<RunViewModel, 'leaderS
     .slice(-MAX_LISTED)
     .map(
       (r) =>
-        `n${r.node} led in ${t.nameBallot(r.ballot)} from ${formatTime(r.from)} ms ${r.to === null ? 'and still leads' : `to ${formatTime(r.to)} ms`}.`,
+        `n${r.node} led ${t.ballotPreposition} ${t.nameBallot(r.ballot)} from ${formatTime(r.from)} ms ${r.to === null ? 'and still leads' : `to ${formatTime(r.to)} ms`}.`,
     );
   const omitted = leaderSpans.length - sentences.length;
   return `${omitted > 0 ? `${omitted} earlier leaders are not listed. ` : ''}${sentences.join(' ')}`;

@@ -49,7 +49,7 @@ export function layoutLeaderSpans(
     if ((right - left < 1 && to !== null) || left >= width) continue;
     const room = right - left;
     const label = room >= LABEL_LONG_PX ? `n${node} leads ${ballot}` : room >= LABEL_SHORT_PX ? `n${node}` : '';
-    const title = `n${node} leads in ${t.nameBallot(ballot)}`;
+    const title = `n${node} leads ${t.ballotPreposition} ${t.nameBallot(ballot)}`;
     boxes.push({ from, open: to === null, x: left, width: room, node, colorIndex: leadershipColorIndex({ node, ballot }), label, title });
   }
   return boxes;

@@ -6,6 +6,9 @@ import {
   pickRandom,
   randomBetween,
   shuffled,
+  phrase,
+  byVocabulary,
+  perVocabulary,
   type RandomStream,
   type NodeId,
   type Slot,
@@ -16,7 +19,7 @@ import { DISTRACTOR_COUNT, draftExceptionOptions, pickDistractors } from '../exc
 import { defineTemplate, type DraftItem, type DraftRequest, type QuestionDraft } from '../question-template.ts';
 import { integersBetween, mostCommon, subsetsOfSize } from '../sampling.ts';
 import type { QuestionDifficulty } from '../question.ts';
-import { CELL_LEGENDS, describeVote, describeVoters, MIXED_BALLOTS, MOST_COMMON_VALUE } from './wording.ts';
+import { describeCells, describeVote, describeVoters, mixedBallotsChoose, mostCommonValueWins } from './wording.ts';
 import { drawPaxosVotes, requiredValue, VALUE_NAMES, type PaxosTableSize } from './random-table.ts';
 import { countSameBallot, countSameValue, highestVote, majorityVote, NO_OP, votesIn } from './votes.ts';
 
@@ -34,34 +37,36 @@ const SIZES: Readonly<Record<QuestionDifficulty, PaxosTableSize>> = {
   hard: { nodes: 5, slots: 4, ballots: 3 },
 };
 
-export const PAXOS_POSSIBLE = defineTemplate<MisconceptionId>({
-  form: 'exception',
-  rule: 'A ballot has at most one value in each slot. Its leader first collects promises from a majority, and must propose the value of the highest-ballot vote that they report.',
-  verdicts: { yes: 'Possible', no: 'Impossible' },
-  misconceptions: {
-    mixedBallots: MIXED_BALLOTS,
-    mostCommon: MOST_COMMON_VALUE,
-    firstVoteBinds: {
-      belief: 'Any earlier vote rules out other values',
-      correction: 'A leader must adopt an earlier vote only if it has the highest ballot among the promises that this leader receives.',
+export const possibleTemplate = perVocabulary(() =>
+  defineTemplate<MisconceptionId>({
+    form: 'exception',
+    rule: `A ${phrase('ballot')} has at most one value in each slot. Its leader first collects promises from a majority, and must propose the value of the ${phrase('highest-ballot vote')} that they report.`,
+    verdicts: { yes: 'Possible', no: 'Impossible' },
+    misconceptions: {
+      mixedBallots: mixedBallotsChoose(),
+      mostCommon: mostCommonValueWins(),
+      firstVoteBinds: {
+        belief: `Any earlier ${phrase('vote')} rules out other values`,
+        correction: `A leader must adopt an earlier ${phrase('vote')} only if it has the highest ${phrase('ballot')} among the promises that this leader receives.`,
+      },
+      chosenIsUnanimous: {
+        belief: `A chosen slot has no other ${phrase('votes')}`,
+        correction: `A chosen value constrains only higher ${phrase('ballots:attempt')}. An acceptor can keep ${byVocabulary('a vote for another value from a lower ballot', 'another value that it accepted with a lower number')}.`,
+      },
     },
-    chosenIsUnanimous: {
-      belief: 'A chosen slot has no other votes',
-      correction: 'A chosen value constrains only higher ballots. An acceptor can keep a vote for another value from a lower ballot.',
+    recipes: {
+      easy: [['firstVoteBinds'], ['chosenIsUnanimous']],
+      medium: [['firstVoteBinds'], ['mostCommon', 'firstVoteBinds']],
+      hard: [['mostCommon', 'firstVoteBinds']],
     },
-  },
-  recipes: {
-    easy: [['firstVoteBinds'], ['chosenIsUnanimous']],
-    medium: [['firstVoteBinds'], ['mostCommon', 'firstVoteBinds']],
-    hard: [['mostCommon', 'firstVoteBinds']],
-  },
-  firstEditionTargets: {
-    easy: ['firstVoteBinds', 'chosenIsUnanimous'],
-    medium: ['mostCommon', 'chosenIsUnanimous'],
-    hard: ['mixedBallots', 'mostCommon'],
-  },
-  draft: draftPossibleVote,
-});
+    firstEditionTargets: {
+      easy: ['firstVoteBinds', 'chosenIsUnanimous'],
+      medium: ['mostCommon', 'chosenIsUnanimous'],
+      hard: ['mixedBallots', 'mostCommon'],
+    },
+    draft: draftPossibleVote,
+  }),
+);
 
 function draftPossibleVote(random: RandomStream, request: DraftRequest<MisconceptionId>): QuestionDraft<MisconceptionId> | null {
   const { edition, difficulty } = request;
@@ -85,9 +90,9 @@ function draftPossibleVote(random: RandomStream, request: DraftRequest<Misconcep
     explain: (holds) => (holds ? explainPossible(table, option) : explainImpossible(table, option)),
   });
   return {
-    setup: `A Multi-Paxos cluster has ${size.nodes} acceptors. The table shows the latest votes of all except ${hidden}. ${CELL_LEGENDS[edition]}`,
+    setup: `A Multi-Paxos cluster has ${size.nodes} acceptors. The table shows the latest ${phrase('votes')} of all except ${hidden}. ${describeCells(edition)}`,
     table,
-    prompt: `${hidden} has exactly one vote. Which of these votes is impossible?`,
+    prompt: `${hidden} has exactly one ${phrase('vote:numbered')}. Which of these ${byVocabulary('votes', 'proposals')} is impossible?`,
     ...draftExceptionOptions(impossible, distractors, toItem, (distractor) => findMisconception(table, distractor)),
   };
 }
@@ -224,14 +229,18 @@ function explainPossible(table: LogTable, option: OptionVote): string {
   const quorum = findPhase1Quorum(rows, round)!;
   const reports = keepVotesBelow(rows, round).filter((_, index) => quorum.includes(index + 1));
   const highest = highestVote(votesIn(reports, option.slot));
-  const outcome = highest === undefined ? 'they have no earlier vote here' : `their latest earlier vote is ${describeVote(highest)}`;
-  return `${formatNodeList(quorum)} may have promised ballot ${formatTableBallot(option.vote.ballot)}, and ${outcome}.`;
+  const outcome =
+    highest === undefined
+      ? `they have no earlier ${phrase('vote')} here`
+      : `their latest earlier ${phrase('vote')} is ${describeVote(highest)}`;
+  return `${formatNodeList(quorum)} may have promised ${phrase('ballot')} ${formatTableBallot(option.vote.ballot)}, and ${outcome}.`;
 }
 
 function explainImpossible(table: LogTable, { slot, vote }: OptionVote): string {
   const votes = votesIn(table.rows, slot);
   const conflict = votes.find((other) => other.ballot.round === vote.ballot.round && other.value !== vote.value);
-  if (conflict !== undefined) return `${describeVoters(table.rows, slot, conflict)}, and a ballot has only one value in a slot.`;
+  if (conflict !== undefined)
+    return `${describeVoters(table.rows, slot, conflict)}, and a ${phrase('ballot')} has only one value in a slot.`;
   const chosen = majorityVote(votes, table.rows.length + 1)!;
-  return `${describeVoters(table.rows, slot, chosen)}, so every higher ballot must propose ${chosen.value!}.`;
+  return `${describeVoters(table.rows, slot, chosen)}, so every higher ${byVocabulary('ballot must propose', 'proposal must have the value')} ${chosen.value!}.`;
 }

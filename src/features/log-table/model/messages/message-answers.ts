@@ -1,5 +1,5 @@
 // Answers the questions about rows of received messages: whether they are possible, what is chosen, and what a proposer may propose.
-import { formatNodeList, formatWordList, majorityOf } from '../../../../base/index.ts';
+import { formatNodeList, formatWordList, majorityOf, phrase, byVocabulary } from '../../../../base/index.ts';
 import { MAX_TOTAL_NODES } from '../../../../core/sim/node-limits.ts';
 import type { TableAnswer, TableFinding } from '../../../../core/table/table-answers.ts';
 import { dependsOnHistory, formatNodesWithVerb, no, undecided, yes, type TableDecision } from '../../../../core/table/table-solver.ts';
@@ -22,7 +22,8 @@ import { messageScenario } from './message-scenario.ts';
 
 /** Bounds the combinations of omitted values, each of which is tried. */
 const MAX_COMBINATIONS = 6_000;
-const PROPOSAL_RULE = 'A proposer must propose the value with the highest ballot among the votes that its promises report.';
+const proposalRule = (): string =>
+  `A proposer must propose the value with the highest ${phrase('ballot')} among the ${phrase('votes')} that its promises report.`;
 
 /** Returns only the first answer unless the rows are possible. */
 export const answerMessageRows = (messages: MessageRows): readonly TableAnswer[] => new MessageSolver(messages).answer();
@@ -56,7 +57,9 @@ class MessageSolver {
     const sentences = [
       ...[...history.quorums.keys()].sort((a, b) => a - b).map((rank) => this.describeProposal(history, rank)),
       ...this.describeRejections(deliveries),
-      ...(scenario === null ? [`A run would need more than ${MAX_TOTAL_NODES} nodes, because each ballot has its own proposer.`] : []),
+      ...(scenario === null
+        ? [`A run would need more than ${MAX_TOTAL_NODES} nodes, because each ${phrase('ballot')} has its own proposer.`]
+        : []),
     ];
     const open = [...candidates.keys()].filter((rank) => candidates[rank]!.includes(freeValueOf(rank)));
     return [
@@ -76,7 +79,7 @@ class MessageSolver {
     const cause =
       outcome === 'rejected'
         ? `must reject ${text}, because it has promised ${this.name(promised)}`
-        : `cannot reject ${text}, because it has promised no higher ballot`;
+        : `cannot reject ${text}, because it has promised no higher ${phrase('ballot')}`;
     return no(`n${node} ${cause}.`, [node]);
   }
 
@@ -87,7 +90,7 @@ class MessageSolver {
       const [first, second] = [accepts.find((d) => d.value === value), accepts.find((d) => d.value !== null && d.value !== value)];
       if (second !== undefined)
         return no(
-          `n${first!.node} receives ${first!.text} and n${second.node} receives ${second.text}. A ballot has one proposer, which proposes only one value.`,
+          `n${first!.node} receives ${first!.text} and n${second.node} receives ${second.text}. A ${phrase('ballot')} has one proposer, which proposes only one value.`,
           nodesOf([first!, second]),
         );
       const promisers = nodesOf(selectByOutcome(this.deliveries, 'promised', rank));
@@ -118,22 +121,24 @@ class MessageSolver {
     if (rank === values.length) {
       const { node, text, value } = blocked.find(({ kind }) => kind === 'decided')!;
       const isChosen = chosenRanks(this.messages, this.deliveries).some((chosen) => values[chosen] === value);
-      const cause = isChosen ? `before a majority can have voted for ${value!}` : `but no majority votes for ${value!} in one ballot`;
+      const cause = isChosen
+        ? `before a majority can have ${phrase('voted for')} ${value!}`
+        : `but no majority ${phrase('votes for')} ${value!} ${phrase('in:ballot')} one ${phrase('ballot')}`;
       return no(`n${node} receives ${text}${isChosen ? '' : ','} ${cause}. Only a chosen value is announced.${anyValues}`, [node]);
     }
     const promises = selectByOutcome(this.deliveries, 'promised', rank);
     const rejected = this.deliveries.filter((d) => d.rank <= rank && (d.kind === 'accept' || d.rank === rank));
     const sentences = [
       `The proposer of ${this.name(rank)} cannot propose ${this.nameValue(values[rank]!)}.`,
-      `In the promises for that ballot, ${this.describeReports(promises, values)}.`,
+      `In the promises for that ${phrase('ballot')}, ${this.describeReports(promises, values)}.`,
       ...this.describeRejections(rejected),
-      PROPOSAL_RULE,
+      proposalRule(),
     ];
     return no(sentences.join(' ') + anyValues, nodesOf(promises));
   }
 
   private answerChosen(histories: readonly History[], scenario: string | null): TableAnswer {
-    const rule = 'A value is chosen when a majority votes for it in one ballot.';
+    const rule = `A value is chosen when a majority ${phrase('votes for')} it ${phrase('in:ballot')} one ${phrase('ballot')}.`;
     const findings = [...histories[0]!.quorums.keys()]
       .sort((a, b) => a - b)
       .map((rank): TableFinding => {
@@ -144,8 +149,13 @@ class MessageSolver {
         const claim = { kind: 'chosen', node: voters[0] ?? 0, slot: 1 } as const;
         const who = voters.length === 0 ? 'No acceptor' : `Only ${formatNodeList(voters)}`;
         if (voters.length < this.majority)
-          return { ...no(`${who} voted in ${this.name(rank)}. ${rule}`, voters), claim, subject, outcome: 'Not chosen' };
-        const reason = `A majority (${formatNodeList(voters)}) voted in ${this.name(rank)}.`;
+          return {
+            ...no(`${who} ${byVocabulary('voted in', 'accepted the value with')} ${this.name(rank)}. ${rule}`, voters),
+            claim,
+            subject,
+            outcome: 'Not chosen',
+          };
+        const reason = `A majority (${formatNodeList(voters)}) ${byVocabulary('voted in', 'accepted the value with')} ${this.name(rank)}.`;
         return isOpen
           ? { ...dependsOnHistory(`${reason} The rows do not determine its value.`, voters), claim, subject, outcome: 'Chosen' }
           : { ...yes(reason, voters), claim, subject, outcome: 'Chosen', scenario };
@@ -209,7 +219,10 @@ class MessageSolver {
     const quorum = quorums.get(rank)!;
     const [value, promisers, { node, voted }] = [values[rank]!, formatNodeList(nodesOf(quorum)), quorum[0]!];
     const proposal = value === freeValueOf(rank) ? 'any value' : this.nameValue(value);
-    const cause = voted === NO_RANK ? 'no vote is reported' : `the highest reported vote is that of n${node} in ${this.name(voted)}`;
+    const cause =
+      voted === NO_RANK
+        ? `no ${phrase('vote')} is reported`
+        : `the ${byVocabulary('highest reported vote', 'highest-numbered proposal')} is that of n${node} ${phrase('in:ballot')} ${this.name(voted)}`;
     return `With the promises of ${promisers}, ${this.name(rank)} can propose ${proposal}, because ${cause}.`;
   }
 
@@ -219,7 +232,7 @@ class MessageSolver {
     return formatWordList(
       ranks.map((rank) => {
         const subject = formatNodesWithVerb(nodesOf(promises.filter(({ voted }) => voted === rank)), 'reports', 'report');
-        return `${subject} ${rank === NO_RANK ? 'no vote' : `${this.nameValue(values[rank]!)} in ${this.name(rank)}`}`;
+        return `${subject} ${rank === NO_RANK ? `no ${phrase('vote')}` : `${this.nameValue(values[rank]!)} ${phrase('in:ballot')} ${this.name(rank)}`}`;
       }),
     );
   }
@@ -235,7 +248,7 @@ class MessageSolver {
   }
 
   private name(rank: Rank): string {
-    return `ballot ${this.messages.ballots[rank]!}`;
+    return `${phrase('ballot')} ${this.messages.ballots[rank]!}`;
   }
 
   private nameValue(value: string): string {
