@@ -17,10 +17,11 @@ const LOST_PROMISE =
   'cluster 3 exact sync=8ms seed=2 break=promise-before-sync\ntimeout n1\ncrash n2 after-write\nrestart n2\nrun until violation';
 
 it('gives an event the same number in its step, its line, and the violation', async () => {
-  const { out } = await runCli(['show', '-', '--steps', '--events'], LOST_PROMISE);
-  const [, event, facts] = /^Event (\d+) breaks I4: .*?(At event .*)$/m.exec(out)!;
+  const { out } = await runCli(['show', '-', '--steps'], LOST_PROMISE);
+  const { out: eventLines } = await runCli(['show', '-', '--events'], LOST_PROMISE);
+  const [, event, facts] = /^Event (\d+) breaks I\d: .*?(At event .*)$/m.exec(out)!;
   expect(out).toMatch(new RegExp(`^${event} \\S+ Invariant violated`, 'm'));
-  expect([...out.matchAll(/^(\d+) \d+\.\d+ /gm)].at(-1)![1]).toBe(event);
+  expect([...eventLines.matchAll(/^(\d+) \d+\.\d+ /gm)].at(-1)![1]).toBe(event);
   expect(facts).toContain(`At event ${event},`);
   for (const fact of facts!.split(/ (?=At event)/)) expect(out).toContain(`\n  ${fact}\n`);
 });

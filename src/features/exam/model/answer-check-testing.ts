@@ -1,13 +1,13 @@
 // Solves a question from its printed text and table by brute force. It shares no code with the solvers or the generator. For tests only.
 import type { ExamQuestion } from './question.ts';
 
-const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
+export const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
 /** The rounds and slots in a text, without the owners of ballots. */
-const roundsIn = (text: string): number[] => numbersIn(text.replaceAll(/\.n\d/g, ''));
-const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);
-const sameSet = (a: readonly unknown[], b: readonly unknown[]): boolean =>
+export const roundsIn = (text: string): number[] => numbersIn(text.replaceAll(/\.n\d/g, ''));
+export const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);
+export const sameSet = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   new Set([...a, ...b]).size === new Set(a).size && new Set(a).size === new Set(b).size;
-const isMajority = (part: readonly unknown[], all: readonly unknown[]): boolean => 2 * part.length > all.length;
+export const isMajority = (part: readonly unknown[], all: readonly unknown[]): boolean => 2 * part.length > all.length;
 
 /** Returns the indexes of the options that answer the question. Throws if the question cannot be settled. */
 export function findCorrectOptions(question: ExamQuestion): number[] {
@@ -19,23 +19,23 @@ interface Vote {
   readonly round: number;
   readonly value: string;
 }
-type Votes = readonly (Vote | null)[];
+export type Votes = readonly (Vote | null)[];
 
-const toVotes = (table: ExamQuestion['table']): Votes[] =>
+export const toVotes = (table: ExamQuestion['table']): Votes[] =>
   table.rows.map((row) => row.entries.map((entry) => entry && { round: entry.ballot.round, value: entry.value! }));
 
-function majoritiesOf<T>(all: readonly T[]): T[][] {
+export function majoritiesOf<T>(all: readonly T[]): T[][] {
   const subsets = all.reduce<T[][]>((found, item) => [...found, ...found.map((subset) => [...subset, item])], [[]]);
   return subsets.filter((subset) => isMajority(subset, all));
 }
 
-function adoptedValue(quorum: readonly Votes[], slot: number, below = Infinity): string {
+export function adoptedValue(quorum: readonly Votes[], slot: number, below = Infinity): string {
   const reported = quorum.flatMap((votes) => votes[slot - 1] ?? []).filter(({ round }) => round < below);
   return reported.sort((a, b) => b.round - a.round)[0]?.value ?? 'free';
 }
 
 /** Whether the ballots, run in order, can produce these votes and no others. */
-function hasPaxosHistory(rows: readonly Votes[]): boolean {
+export function hasPaxosHistory(rows: readonly Votes[]): boolean {
   const cast = rows.flatMap((votes) => votes.flatMap((vote, index) => (vote === null ? [] : [{ ...vote, slot: index + 1 }])));
   return cast.every(({ round }) => {
     const inBallot = cast.filter((vote) => vote.round === round);
@@ -46,7 +46,7 @@ function hasPaxosHistory(rows: readonly Votes[]): boolean {
   });
 }
 
-function chosenVote(rows: readonly Votes[], slot: number): Vote | undefined {
+export function chosenVote(rows: readonly Votes[], slot: number): Vote | undefined {
   const votes = rows.flatMap((row) => row[slot - 1] ?? []);
   return votes.find(({ round }) =>
     isMajority(
@@ -106,11 +106,11 @@ function solvePaxos({ kind, table, prompt }: ExamQuestion): (option: string) => 
 }
 
 /** One character for each entry, whose code is the entry's term. */
-type Log = string;
+export type Log = string;
 
-const toLog = (terms: readonly number[]): Log => String.fromCharCode(...terms);
-const termAt = (log: Log, index: number): number => log.charCodeAt(index - 1) || 0;
-const freshness = (log: Log): number => 100 * termAt(log, log.length) + log.length;
+export const toLog = (terms: readonly number[]): Log => String.fromCharCode(...terms);
+export const termAt = (log: Log, index: number): number => log.charCodeAt(index - 1) || 0;
+export const freshness = (log: Log): number => 100 * termAt(log, log.length) + log.length;
 const canWin = (log: Log, logs: readonly Log[]): boolean =>
   isMajority(
     logs.filter((voter) => freshness(voter) <= freshness(log)),
@@ -123,7 +123,7 @@ const afterReplication = (follower: Log, leader: Log): Log[] => [
 ];
 
 /** Searches all sequences of elections and replication. New entries only make their holders harder to outvote, so none are added. */
-function canLose(start: readonly Log[], prefix: Log): boolean {
+export function canLose(start: readonly Log[], prefix: Log): boolean {
   const states = new Map([[JSON.stringify(start), start]]);
   for (const logs of states.values())
     for (const leader of logs.filter((log) => canWin(log, logs))) {
@@ -138,7 +138,7 @@ function canLose(start: readonly Log[], prefix: Log): boolean {
 }
 
 /** Whether one leader for each term in the logs can produce them. Given the leaders' logs, each server's path can be searched alone. */
-function hasRaftHistory(logs: readonly Log[], currentTerms: readonly number[]): boolean {
+export function hasRaftHistory(logs: readonly Log[], currentTerms: readonly number[]): boolean {
   const marks = [...new Set(logs.join(''))].sort();
   const leaders = marks.map((mark) => logs.map((log) => log.slice(0, log.lastIndexOf(mark) + 1)).sort((a, b) => b.length - a.length)[0]!);
   // For each server, the ways to reach its log. A way has a role for each term: L leads, V votes, and - does neither.
@@ -235,27 +235,4 @@ function solveRaft({ kind, table, prompt }: ExamQuestion): (option: string) => b
       return (option) => sameSet(numbersIn(option), lastSafe === log.length ? [] : [lastSafe + 1, log.length]);
     }
   }
-}
-
-/** Returns the reasons in a Multi-Paxos solution that name voters or a Phase 1 outcome that the table contradicts. */
-export function findFalsePaxosReasons({ kind, table, prompt, solution }: ExamQuestion): string[] {
-  const rows = [...toVotes(table), ...(kind.topic === 'possible' ? [[]] : [])];
-  const falseSteps = solution.filter(({ label, reason }) => {
-    const slot = numbersIn(/slot/i.test(label) && !label.startsWith('Free') ? label : prompt).at(-1)!;
-    const named = (reason.match(/(?<!\.)n\d/g) ?? []).map((name) => rows[numbersIn(name)[0]! - 1]!);
-    const [, value, round] = /voted for (\S+) in ballot (\d+)/.exec(reason) ?? [];
-    if (value !== undefined) return named.some((votes) => votes[slot - 1]?.value !== value || votes[slot - 1]!.round !== Number(round));
-    if (reason.startsWith('Every majority includes')) return isMajority(rows.slice(named.length), rows);
-    if (reason.includes('may have promised'))
-      return !isMajority(named, rows) || !['free', label.split(' ')[0]].includes(adoptedValue(named, slot, numbersIn(label)[0]));
-    if (!reason.startsWith('With promises')) return false;
-    const adopted = adoptedValue(named, slot);
-    const own = rows[Number(/n(\d)’s/.exec(prompt)?.[1]) - 1]?.[slot - 1]!.value;
-    const isWanted =
-      own !== undefined
-        ? (adopted === own) === (kind.topic === 'proposed')
-        : label === (adopted === 'free' ? 'Free slot' : `Value ${adopted}`);
-    return !isMajority(named, rows) || !isWanted || !reason.includes(` ${adopted}`);
-  });
-  return falseSteps.map((step) => step.reason);
 }

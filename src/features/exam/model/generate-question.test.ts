@@ -4,7 +4,7 @@ import { makeRandomStream } from '../../../base/prng.ts';
 import { seedRangesByTier } from '../../../base/tier-testing.ts';
 import { replayDemonstration } from '../../../core/table/testing.ts';
 import { tableSolverOf } from '../../../core/table/table-solver.ts';
-import { findCorrectOptions, findFalsePaxosReasons } from './answer-check-testing.ts';
+import { findCorrectOptions } from './answer-check-testing.ts';
 import { generateVariants } from './exam.ts';
 import { generatePracticeQuestion, makeQuestionGenerator } from './generate-question.ts';
 import {
@@ -17,6 +17,7 @@ import {
 } from './question.ts';
 import { beliefOf, listRecipes } from './recipes.ts';
 import { describeShape } from './balanced-options.ts';
+import { findFalseLines, isLineTrue } from './solution-check/testing.ts';
 
 const KINDS = listQuestionKinds();
 /** With 30 kinds, the tiers check 1,020 questions. */
@@ -52,7 +53,7 @@ function expectSoundQuestion(question: ExamQuestion, name: string): void {
     expect(reason.length, `${name}: ${reason}`).toBeLessThanOrEqual(MAX_REASON_LENGTH);
     expect(reason, `${name}: ${verdict}`).not.toMatch(NEGATIVE_VERDICT.test(verdict) ? /and can win|may have/ : /^Only|\bonly n\d|cannot/);
   }
-  if (question.kind.protocol === 'multi-paxos') expect(findFalsePaxosReasons(question), name).toEqual([]);
+  expect(findFalseLines(question), name).toEqual([]);
   expect(JSON.stringify([options, solution.map((step) => step.reason)]), name).not.toMatch(/undefined|NaN|\b[A-Z]{1,2}\d+\b/);
 }
 
@@ -68,6 +69,28 @@ describe.each(KINDS.map((kind) => [formatQuestionKind(kind), kind] as const))('%
         replayRuns(questionOf(kind, seed));
       }
     });
+});
+
+describe('the check of printed lines', () => {
+  it.each(KINDS.filter((kind) => kind.difficulty === 'medium'))('rejects any wrong number or verdict in $protocol:$topic', (kind) => {
+    const question = questionOf(kind, 1);
+    for (const line of question.solution) {
+      const wrongNumbers = [...line.reason.matchAll(/\d+/g)].map(({ index }) => ({
+        ...line,
+        reason: `${line.reason.slice(0, index)}9${line.reason.slice(index)}`,
+      }));
+      const wrongVerdicts = question.solution.flatMap(({ verdict }) => (verdict === line.verdict ? [] : { ...line, verdict }));
+      expect([line, ...wrongNumbers, ...wrongVerdicts].filter((each) => isLineTrue(question, each))).toEqual([line]);
+    }
+  });
+
+  it('confirms that a solution for Figure 8 ends at the first advance of commitIndex', () => {
+    const kind = { protocol: 'raft', topic: 'chosen', difficulty: 'medium', target: 'oldTermMajority' } as const;
+    for (const question of [...generateVariants({ edition: 2, questions: [kind], variants: 30, seed: 1 })].flat()) {
+      expect(findFalseLines(question)).toEqual([]);
+      expect(question.solution.at(-1)!.label).toMatch(correctOptionOf(question).text.replace('commitIndex', 'gets index'));
+    }
+  });
 });
 
 it('finds a question for every misconception that a kind targets in edition 1', { tags: ['slow'] }, () => {

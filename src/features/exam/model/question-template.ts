@@ -24,6 +24,8 @@ export interface DraftItem {
   readonly counterclaim?: TableClaim;
   /** The table that the claim is about, if it is not the question's table. */
   readonly table?: LogTable;
+  /** Leaves the item out of solutions and feedback, because the question is settled before it. */
+  readonly isBeyondAnswer?: boolean;
   /** Returns the reason for the solver's verdict in one sentence. The solver's own reason is too long for a line of a solution. */
   explain(holds: boolean, quorum: TableDecision['quorum']): string;
 }

@@ -68,6 +68,8 @@ export function explainItems({ template, draft, decisions, correct }: SolvedDraf
   });
 }
 
+const isExplained = (item: DraftItem): boolean => item.isBeyondAnswer !== true;
+
 /** Sorts a solution's steps in the order of the options or the table, and merges consecutive slots or ballots with the same reason. */
 export function arrangeSteps(
   { template, draft }: SolvedDraft,
@@ -77,7 +79,10 @@ export function arrangeSteps(
   if (template.form === 'exception') return answers.flatMap((answer) => itemsIn(steps, answer));
   const { ranges } = draft;
   if (ranges === undefined) return [...steps];
-  const sorted = steps.map((step, index) => ({ step, position: ranges.positions[index]! })).sort((a, b) => a.position - b.position);
+  const sorted = steps
+    .map((step, index) => ({ step, position: ranges.positions[index]! }))
+    .filter((_, index) => isExplained(draft.items[index]!))
+    .sort((a, b) => a.position - b.position);
   const groups: { readonly step: SolutionStep; readonly first: number; last: number }[] = [];
   for (const { step, position } of sorted) {
     const group = groups.at(-1);
@@ -88,8 +93,8 @@ export function arrangeSteps(
 }
 
 /** Refutes a wrong answer with one item. In a prefix, that is the disputed item next to the answer's own boundary, which reveals the least. */
-export function refuteAnswer({ template: { form }, correct }: SolvedDraft, steps: readonly SolutionStep[], answer: ItemSet): string {
-  const disputed = itemsIn(steps, form === 'exception' ? answer : answer ^ correct);
+export function refuteAnswer({ template: { form }, draft, correct }: SolvedDraft, steps: readonly SolutionStep[], answer: ItemSet): string {
+  const disputed = itemsIn(steps, form === 'exception' ? answer : (answer ^ correct) & itemSetWhere(draft.items, isExplained));
   const { label, verdict, reason } = form === 'prefix' && answer > correct ? disputed.at(-1)! : disputed[0]!;
   return `${label}: ${verdict.toLowerCase()}. ${reason}`;
 }

@@ -1,0 +1,167 @@
+// Checks a printed line of a Multi-Paxos solution against the printed table and prompt. For tests only.
+import {
+  adoptedValue,
+  chosenVote,
+  hasPaxosHistory,
+  isMajority,
+  majoritiesOf,
+  numbersIn,
+  roundsIn,
+  sameSet,
+  toVotes,
+  upTo,
+  type Votes,
+} from '../answer-check-testing.ts';
+import type { ExamQuestion } from '../question.ts';
+import { isReasonTrue, nodesIn, nodesWhere, range, type PrintedLine, type SentenceCheck } from './line-testing.ts';
+
+interface SlotCase {
+  readonly verdict: string;
+  /** A hidden acceptor has an empty row. */
+  readonly rows: readonly Votes[];
+  readonly slot: number;
+  /** The value that the line is about, `free`, or undefined if the line is about any value. */
+  readonly value: string | undefined;
+  /** The round of the hidden acceptor's vote, or infinity for a new leader. */
+  readonly round: number;
+}
+
+const roundOf = (ballot: string): number => roundsIn(ballot)[0]!;
+const rowsOf = ({ rows }: SlotCase, names: string): Votes[] => [...new Set(nodesIn(names))].flatMap((node) => rows.slice(node - 1, node));
+const isMajoritySize = ({ rows }: SlotCase, size: number): boolean => size === Math.floor(rows.length / 2) + 1;
+const outcomesOf = ({ rows, slot }: SlotCase): string[] => majoritiesOf(rows).map((quorum) => adoptedValue(quorum, slot));
+
+function areVoters({ rows, slot }: SlotCase, names: string, value: string, ballot: string): boolean {
+  const voters = nodesWhere(rows, (row) => row[slot - 1]?.value === value && row[slot - 1]!.round === roundOf(ballot));
+  return sameSet(nodesIn(names), voters);
+}
+
+/** Whether the named acceptors are a majority whose highest vote below the case's round is this one. */
+function isPhase1Outcome(c: SlotCase, names: string, value = 'free', ballot = '0'): boolean {
+  const quorum = rowsOf(c, names);
+  const rounds = quorum.flatMap((row) => row[c.slot - 1]?.round ?? []).filter((round) => round < c.round);
+  return isMajority(quorum, c.rows) && adoptedValue(quorum, c.slot, c.round) === value && Math.max(0, ...rounds) === roundOf(ballot);
+}
+
+const SLOT_CHECKS: readonly SentenceCheck<SlotCase>[] = [
+  {
+    pattern: /^(?:A majority in one ballot|The value is chosen): (.+) voted for (\S+) in ballot (\S+)\.$/,
+    isTrue: (c, names, value, ballot) =>
+      (c.verdict === 'chosen' || (c.verdict === 'safe' && c.value === value)) &&
+      areVoters(c, names, value, ballot) &&
+      isMajority(nodesIn(names), c.rows),
+  },
+  {
+    pattern: /^(\S+) has (\d+) votes, but not (\d+) in the same ballot\.$/,
+    isTrue: (c, value, count, majority) =>
+      c.verdict === 'not proven' &&
+      c.rows.filter((row) => row[c.slot - 1]?.value === value).length === +count &&
+      isMajoritySize(c, +majority) &&
+      chosenVote(c.rows, c.slot) === undefined,
+  },
+  {
+    pattern: /^No ballot has votes from more than (\d+) acceptors?, and a majority is (\d+)\.$/,
+    isTrue(c, most, majority) {
+      const rounds = c.rows.flatMap((row) => row[c.slot - 1]?.round ?? []);
+      const counts = rounds.map((round) => rounds.filter((other) => other === round).length);
+      return c.verdict === 'not proven' && Math.max(...counts) === +most && isMajoritySize(c, +majority) && +most < +majority;
+    },
+  },
+  {
+    pattern: /^With promises from (.+), the leader (?:finds the slot free and may propose any value|adopts (\S+) from ballot (\S+))\.$/,
+    isTrue: (c, names, value = 'free', ballot?: string) =>
+      isPhase1Outcome(c, names, value, ballot) && c.verdict === (value === c.value ? 'possible' : 'can be lost'),
+  },
+  {
+    pattern: /^Every majority includes one of (.+), which have (?:voted|votes above ballot (\S+))\.$/,
+    isTrue(c, names, ballot = '0') {
+      const higher = nodesWhere(c.rows, (row) => (row[c.slot - 1]?.round ?? 0) > roundOf(ballot));
+      const roundsOfValue = c.rows.map((row) => (row[c.slot - 1]?.value === c.value ? row[c.slot - 1]!.round : 0));
+      const isOutvoted = Math.max(...roundsOfValue) === roundOf(ballot) && !isMajority(c.rows.slice(higher.length), c.rows);
+      return c.verdict === 'impossible' && sameSet(nodesIn(names), higher) && isOutvoted;
+    },
+  },
+  {
+    pattern: /^No ballot shows a majority, but every majority makes a leader propose (\S+)\.$/,
+    isTrue: (c, value) =>
+      c.verdict === 'safe' && c.value === value && chosenVote(c.rows, c.slot) === undefined && sameSet(outcomesOf(c), [value]),
+  },
+  {
+    pattern:
+      /^(.+) may have promised ballot (\S+), and (?:they have no earlier vote here|their latest earlier vote is (\S+) in ballot (\S+))\.$/,
+    isTrue(c, names, promised, value = 'free', ballot?: string) {
+      const hiddenRow = upTo(c.slot).map((slot) => (slot === c.slot ? { round: c.round, value: c.value! } : null));
+      const isAllowed = ['free', c.value].includes(value) && hasPaxosHistory(c.rows.with(-1, hiddenRow));
+      return c.verdict === 'possible' && roundOf(promised) === c.round && isPhase1Outcome(c, names, value, ballot) && isAllowed;
+    },
+  },
+  {
+    pattern: /^(.+) voted for (\S+) in ballot (\S+), and a ballot has only one value in a slot\.$/,
+    isTrue: (c, names, value, ballot) =>
+      c.verdict === 'impossible' && areVoters(c, names, value, ballot) && roundOf(ballot) === c.round && value !== c.value,
+  },
+  {
+    pattern: /^(.+) voted for (\S+) in ballot (\S+), so every higher ballot must propose \2\.$/,
+    isTrue: (c, names, value, ballot) =>
+      c.verdict === 'impossible' &&
+      areVoters(c, names, value, ballot) &&
+      isMajority(nodesIn(names), c.rows) &&
+      roundOf(ballot) < c.round &&
+      value !== c.value,
+  },
+];
+
+function readSlotCase({ kind, table, prompt }: ExamQuestion, { label, verdict }: PrintedLine): SlotCase {
+  const rows = toVotes(table);
+  const [firstWord, secondWord] = label.split(' ');
+  if (kind.topic === 'possible') {
+    const [round, slot] = roundsIn(label) as [number, number];
+    return { verdict, rows: [...rows, []], slot, value: firstWord, round };
+  }
+  const base = { verdict, rows, round: Infinity };
+  if (firstWord !== 'Slot') return { ...base, slot: numbersIn(prompt).at(-1)!, value: firstWord === 'Free' ? 'free' : secondWord };
+  const slot = Number(secondWord);
+  return { ...base, slot, value: rows[nodesIn(prompt)[0]! - 1]?.[slot - 1]?.value };
+}
+
+interface BallotCase {
+  readonly verdict: string;
+  /** The acceptors whose promises are below the ballot. */
+  readonly lower: readonly number[];
+  readonly total: number;
+}
+
+const BALLOT_CHECKS: readonly SentenceCheck<BallotCase>[] = [
+  {
+    pattern: /^All (\d+) acceptors have lower promises\.$/,
+    isTrue: ({ verdict, lower, total }, count) => verdict === 'high enough' && lower.length === total && +count === total,
+  },
+  {
+    pattern: /^(.+) (?:has a lower promise|have lower promises) \((\d+) of (\d+)\)\.$/,
+    isTrue: ({ verdict, lower, total }, names, count, all) =>
+      sameSet(nodesIn(names), lower) &&
+      +count === lower.length &&
+      +all === total &&
+      verdict === (2 * +count > total ? 'high enough' : 'too low'),
+  },
+];
+
+function listBallotCases({ table: { rows } }: ExamQuestion, { label, verdict }: PrintedLine): BallotCase[] {
+  const [first, owner, last] = numbersIn(label) as [number, number, number?];
+  return range(first, label.endsWith('and higher') ? 99 : last).map((round) => ({
+    verdict,
+    lower: nodesWhere(rows, ({ promised }) => 10 * promised!.round + promised!.node < 10 * round + owner),
+    total: rows.length,
+  }));
+}
+
+/** The checks above compare rounds. A ballot's owner is right if the table or the label has that ballot. */
+function hasKnownBallots({ table }: ExamQuestion, { label, reason }: PrintedLine): boolean {
+  const known = table.rows.flatMap((row) => row.entries.map((entry) => entry && `${entry.ballot.round}.n${entry.ballot.node}`));
+  return (reason.match(/\d+\.n\d+/g) ?? []).every((ballot) => known.includes(ballot) || label.includes(ballot));
+}
+
+export const isPaxosLineTrue = (question: ExamQuestion, line: PrintedLine): boolean =>
+  question.kind.topic === 'elected'
+    ? isReasonTrue(BALLOT_CHECKS, listBallotCases(question, line), line.reason)
+    : isReasonTrue(SLOT_CHECKS, [readSlotCase(question, line)], line.reason) && hasKnownBallots(question, line);
