@@ -11,7 +11,8 @@ export type GenericNodeInput<Message, Timer> =
   /** `isNew` is true on the first start with a fresh disk. */
   | { readonly kind: 'start'; readonly isNew: boolean }
   | { readonly kind: 'message'; readonly from: Address; readonly message: Message }
-  | { readonly kind: 'timer'; readonly timer: Timer }
+  /** `held` lists the node's messages that are still waiting for an fsync. */
+  | { readonly kind: 'timer'; readonly timer: Timer; readonly held?: readonly MessageBatch<Message>[] }
   /** A user or scenario forces an election. */
   | {
       readonly kind: 'campaign';
@@ -31,6 +32,11 @@ export type GenericNodeInput<Message, Timer> =
 export interface AddressedMessage<Message> {
   readonly to: Address;
   readonly message: Message;
+}
+
+/** The messages that depend on one write. */
+export interface MessageBatch<Message> {
+  readonly sends: readonly AddressedMessage<Message>[];
 }
 
 /** An action that a node asks its host to perform. */

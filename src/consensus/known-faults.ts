@@ -1,4 +1,5 @@
 // A run must replay unchanged, so a run of a released engine keeps the faults that later engines fixed.
+import type { EventNumber } from '../base/index.ts';
 
 const FIXED_IN_ENGINE_5 = {
   'adopt-stale-stop': 'A new leader recovers a stop-the-world entry although the old members may have chosen later slots.',
@@ -37,14 +38,16 @@ const FIXED_IN_ENGINE_6 = {
 
 const FIXED_IN_ENGINE_7 = {
   'witness-discards-entries':
-    'A witness that installs a checkpoint discards entries that a replica still lacks, so one lost disk can lose chosen commands.',
+    'A witness that installs a checkpoint discards entries that a replica may lack, so one lost disk can lose chosen commands.',
   'lose-checkpoint-keep-truncation':
     'After a battery failure, a crash loses a checkpoint but keeps the later truncation, which leaves a gap in the log.',
-  'keep-checkpoint-round': 'A coordinated checkpoint stays open after its settings change, which can block all later checkpoints.',
+  'keep-checkpoint-round':
+    'After a change of policy or an install, a coordinated round misses the leader’s checkpoint, and can block all later rounds.',
   'lose-checkpoint-deadline': 'A node loses the deadline of a deferred checkpoint, so it takes no checkpoint while it is busy.',
   'skip-recovery-truncation': 'A restarted node keeps the records that its checkpoint covers, and replays them at every restart.',
-  'resend-before-sync': 'A node queues copies of a message behind the fsync that the first copy waits for, and sends them all at once.',
-  'keep-bandwidth-backlog': 'After a bandwidth limit changes, new messages still wait for a backlog that drains at the old rate.',
+  'resend-before-sync':
+    'A candidate queues copies of its Prepare behind the fsync that the first copy waits for, and sends them all at once.',
+  'keep-bandwidth-backlog': 'After a bandwidth limit is raised, the queued messages are still sent at the old rate.',
 } as const;
 
 /** The faults that runs of released engines report, each described in one sentence. */
@@ -67,4 +70,12 @@ export const hasKnownFault = (settings: { readonly engine: number }, fault: Know
 export interface KnownFaultNote {
   readonly kind: 'known-fault';
   readonly fault: KnownFault;
+}
+
+export const knownFaultNote = (fault: KnownFault): KnownFaultNote => ({ kind: 'known-fault', fault });
+
+/** The first event at which a run met a known fault. */
+export interface KnownFaultOccurrence {
+  readonly fault: KnownFault;
+  readonly event: EventNumber;
 }

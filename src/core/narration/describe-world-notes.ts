@@ -66,14 +66,13 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
   },
   crashed(n, c) {
     if (c.record.noteActors !== null || c.record.worldNotes.some((x) => x.kind === 'disk-full')) return null;
-    const lost =
-      n.lost.length === 0
-        ? 'loses its memory. Its disk keeps every record'
-        : n.torn && n.lost.length === 1
-          ? 'loses its memory. One record without an fsync is left torn on its disk'
-          : `loses its memory and ${pluralize(n.lost.length, 'record')} that had no fsync yet`;
     const torn = n.torn && n.lost.length > 1 ? ' The first of these records is left torn on its disk.' : '';
-    return actorSentence(`crashes and ${lost}.${torn}`, { weight: 92, rules: ['D7'], topics: ['fault', 'disk'], interest: 'landmark' });
+    return actorSentence(`crashes and ${describeCrashLoss(n)}.${torn}`, {
+      weight: 92,
+      rules: ['D7'],
+      topics: ['fault', 'disk'],
+      interest: 'landmark',
+    });
   },
   'cut-tail'(n, c) {
     const what = 'discards a torn record at the end of its log. The crash happened before the record’s fsync completed.';
@@ -104,6 +103,13 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
     const text = `n${n.node} stops, because its disk is full and a write failed. Messages that depend on the write are not sent.${left}`;
     return fixedSentence(text, { weight: 93, rules: ['D2', 'D3'], topics: ['fault', 'disk'], interest: 'landmark' });
   },
+  'sync-failed'(n) {
+    const outcome = n.isRetried
+      ? `n${n.node} retries, because the rule to stop is disabled. The second fsync writes nothing but reports success, so n${n.node} continues.`
+      : `n${n.node} must stop, because a second fsync could report success without writing anything.`;
+    const text = `The fsync of ${pluralize(n.lsns.length, 'record')} on n${n.node} returns an error. ${outcome}`;
+    return fixedSentence(text, { weight: 93, rules: ['D9'], topics: ['fault', 'disk'], interest: 'landmark' });
+  },
   added(n) {
     const text = `n${n.node} is added with an empty disk. It is a non-voting learner until a membership change adds it.`;
     return fixedSentence(text, { weight: 91, rules: ['M5'], topics: ['membership', 'input'], interest: 'landmark' });
@@ -119,6 +125,16 @@ const DESCRIBERS: { readonly [K in WorldNote['kind']]: NoteDescriber<WorldNoteOf
     return fixedSentence(`${prefix}${why}`, { weight: 99, topics: ['input'], interest: 'notable' });
   },
 };
+
+function describeCrashLoss({ lost, torn, lostSyncedRows }: WorldNoteOf<'crashed'>): string {
+  if (lost.length === 0) return 'loses its memory. Its disk keeps every record';
+  const loss = `loses its memory and ${pluralize(lost.length, 'record')}`;
+  if (lostSyncedRows !== undefined)
+    return `${loss}${lostSyncedRows < lost.length ? `, including ${lostSyncedRows}` : ''} that fsync had reported as durable`;
+  return torn && lost.length === 1
+    ? 'loses its memory. One record without an fsync is left torn on its disk'
+    : `${loss} that had no fsync yet`;
+}
 
 const staleText = (n: WorldNoteOf<'answered'>, t: ProtocolUiStrings): string =>
   n.mode !== 'stale'

@@ -59,6 +59,7 @@ function markersFromWorldNotes(notes: readonly SimulatorNote<AnyProtocol>[]): Ma
   for (const n of notes) {
     if (n.kind === 'crashed')
       found.push(['crash', notes.some((x) => x.kind === 'disk-full') ? `n${n.node} stops: its disk is full` : `n${n.node} crashes`]);
+    if (n.kind === 'sync-failed' && n.isRetried) found.push(['lost', `n${n.node} retries a failed fsync`]);
     if (n.kind === 'dropped')
       found.push(['lost', `${formatMessageWithSender(n.flight.message, n.flight.from)} to ${formatAddress(n.flight.to)} dropped`]);
   }

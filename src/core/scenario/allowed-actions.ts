@@ -57,6 +57,7 @@ const WORD_BY_INPUT: Readonly<Record<Exclude<SimulationInput['kind'], 'set' | 'g
   stall: 'disks',
   'fill-disk': 'disks',
   'free-disk': 'disks',
+  'fail-sync': 'disks',
   'battery-failure': 'disks',
   checkpoint: 'checkpoints',
   'add-node': 'membership',

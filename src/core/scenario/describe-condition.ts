@@ -151,6 +151,7 @@ const occurrencePhrases = (t: ProtocolUiStrings): Readonly<Record<EventCondition
   'late-promises': `receives the ${t.promises} that it still needs`,
   'lease-refusal': 'refuses because of a lease',
   read: 'answers a read without the log',
+  'sync-failure': 'gets an error from fsync',
   'disk-full': 'finds its disk full',
   sent: 'is sent',
   arrival: 'arrives',

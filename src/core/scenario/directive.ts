@@ -158,6 +158,7 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   checkpoint: nodeInputParser('checkpoint'),
   'fill-disk': nodeInputParser('fill-disk'),
   'free-disk': nodeInputParser('free-disk'),
+  'fail-sync': nodeInputParser('fail-sync'),
   'battery-failure': nodeInputParser('battery-failure'),
   'lose-disk': nodeInputParser('lose-disk'),
   damage: (words) => input({ kind: 'damage', node: words.node(), lsn: words.count('a record number', 1, 1_000_000_000) }),

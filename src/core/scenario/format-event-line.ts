@@ -14,7 +14,7 @@ import type { ProtocolName } from '../sim/protocol-registry.ts';
 export function formatEventLine(record: AnyEventRecord, level: TraceLevel, protocol: ProtocolName): string | null {
   if (level === 'none' || (level === 'protocol' && isRoutine(record))) return null;
   const actor = record.actor === 0 ? 'world' : formatAddress(record.actor);
-  const trigger = formatTrigger(record.happening);
+  const trigger = record.worldNotes.some((n) => n.kind === 'sync-failed') ? '' : formatTrigger(record.happening);
   const effects = [...formatWorldNotes(record), ...formatNotes(record, protocol), ...formatWrites(record)].join('; ');
   const sends = level === 'all' ? record.sent : record.sent.filter((f) => !isHeartbeat(f.message) || isLeaderElected(record, protocol));
   const summary = [trigger, effects].filter((s) => s !== '').join(': ');
@@ -110,6 +110,8 @@ function formatWorldNote(n: SimulatorNote<AnyProtocol>): string {
       return n.lsns.length === 0 ? '' : `cuts ${n.lsns.length} ${n.lsns.length === 1 ? 'record' : 'records'} off its disk`;
     case 'disk-full':
       return 'cannot write: its disk is full; it stops';
+    case 'sync-failed':
+      return `fsync of ${n.lsns.map((l) => `#${l}`).join(' ')} fails${n.isRetried ? ', and the retry reports success without writing' : ''}`;
     case 'added':
       return 'is added';
     case 'dropped':

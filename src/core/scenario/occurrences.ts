@@ -66,6 +66,7 @@ export const EVENT_CONDITIONS = {
   'late-promises': nodeEvent('who', (n) => n.kind === 'membership' && n.stage === 'promises'),
   'lease-refusal': nodeEvent('who', (n) => n.kind === 'lease-refused'),
   read: nodeEvent('who', (n) => n.kind === 'read' && n.stage === 'answered'),
+  'sync-failure': { args: 'who', matches: (m, r) => r.worldNotes.some((n) => n.kind === 'sync-failed' && matchesActor(m, n.node)) },
   'disk-full': { args: 'who', matches: (m, r) => r.worldNotes.some((n) => n.kind === 'disk-full' && matchesActor(m, n.node)) },
   sent: { args: 'pattern', matches: (m, r) => r.sent.some((f) => f.from !== f.to && matchesMessagePattern(m.pattern!, f)) },
   arrival: { args: 'pattern', matches: (m, r) => r.happening.kind === 'deliver' && matchesMessagePattern(m.pattern!, r.happening.flight) },

@@ -46,6 +46,8 @@ export function* runToTable({ header, journal, events }: FlattenedRun): Generato
   };
   for (const { actor, written, worldNotes } of replayJournal(world, journal, events)) {
     if (written.some(isPastLimit)) return tooLong;
+    if (worldNotes.some((note) => note.kind === 'sync-failed' && note.isRetried))
+      return errorResult('The run retries a failed fsync, which a table cannot express.');
     histories[actor - 1]?.push(...written);
     for (const note of worldNotes) if (note.kind === 'crashed') dropUnsynced(note.node);
     if (world.events % EVENTS_PER_YIELD === 0) yield;

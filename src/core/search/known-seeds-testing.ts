@@ -47,6 +47,7 @@ export const PAXOS_VIOLATION_SEEDS: Readonly<Record<RuleSwitchesByProtocol['mult
   'adopt-any-vote': { any: [1], byInvariant: { I5: 1 } },
   'forget-vote-ballot': { any: [15], byInvariant: { I4: 15 } },
   'vote-keeps-promise': { any: [27], byInvariant: { I3: 27 } },
+  'retry-fsync': { any: [1], byInvariant: { I4: 1 } },
   'count-old-promise': { any: [1], byInvariant: { I5: 1 } },
 };
 
@@ -64,4 +65,5 @@ export const RAFT_VIOLATION_SEEDS: Readonly<Record<RuleSwitchesByProtocol['raft'
   'overlapping-changes': 1,
   'change-before-commit': 1,
   'lease-after-transfer': 1,
+  'retry-fsync': 1,
 };

@@ -98,9 +98,9 @@ const OUT_OF_SCOPE: Readonly<Record<ProtocolName, readonly string[]>> = {
   'multi-paxos': [
     ...['read-without-quorum', 'keep-read-confirmed'],
     ...['no-drift-bound', 'lease-below-gap', 'forget-lease-holders', 'follow-old-leader', 'overwrite-lease'],
-    ...['reply-early', 'forget-sessions', 'no-dedup', 'checkpoint-past-chosen', 'truncate-early', 'apply-past-gap'],
+    ...['reply-early', 'forget-sessions', 'no-dedup', 'checkpoint-past-chosen', 'truncate-early', 'apply-past-gap', 'retry-fsync'],
   ],
-  raft: ['read-without-quorum', 'lease-after-transfer'],
+  raft: ['read-without-quorum', 'lease-after-transfer', 'retry-fsync'],
 };
 
 describe.each(protocolNames())('the specification of %s', (protocol) => {

@@ -4,13 +4,14 @@ import { assertNever, USER_CLIENT_ID, type Address, type Micros, type NodeId } f
 import type { Operation, ReadMode } from '../../consensus/index.ts';
 import { sendNewRequest } from './clients.ts';
 import type { WorldConfig, Flight, InFlightMessageAction, SimulationInput, AnyProtocol, AnyWorld } from './types.ts';
-import { crashDisk, makeDisk } from './disk.ts';
+import { makeDisk } from './disk.ts';
 import { EVENT_TIE_BREAK_ORDER } from './event-queue.ts';
-import { fireTimerEarly, stepNodeAndRunEffects, rescheduleDeferredEvents, stallSync } from './node-host.ts';
+import { crashNode, finishTruncation, fireTimerEarly, stepNodeAndRunEffects, rescheduleDeferredEvents, stallSync } from './node-host.ts';
 import { bootNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 import { nodeStateReaderOf } from './reader.ts';
 import { formatStandingLoss, isSameLoss, type StandingLoss } from './standing-loss.ts';
 import { validateInput } from './validate-input.ts';
+import { hasKnownFault } from '../../consensus/known-faults.ts';
 
 /** Applies the input and returns the address of the node or client that the event is attributed to. */
 export function applyWorldInput(world: AnyWorld, input: SimulationInput): Address {
@@ -71,11 +72,27 @@ function refuse(world: AnyWorld, why: string, actor: Address = 0): Address {
 }
 
 function setField(world: AnyWorld, field: keyof WorldConfig, value: WorldConfig[keyof WorldConfig]): Address {
-  world.config = { ...world.config, [field]: value } as WorldConfig;
+  const previous = world.config;
+  world.config = { ...previous, [field]: value } as WorldConfig;
   world.applySettings();
   if (field === 'clients' || field === 'load') world.reconcileClients();
   if (field === 'byHand' && value === false) releaseHeldMessages(world);
+  if ((field === 'cardKibPerSecond' || field === 'bandwidthKibPerSecond') && rateOf(world.config[field]) > rateOf(previous[field]))
+    speedUpBacklog(world);
   return 0;
+}
+
+/** A bandwidth limit of 0 means unlimited. */
+const rateOf = (limit: number): number => (limit === 0 ? Infinity : limit);
+
+function speedUpBacklog(world: AnyWorld): void {
+  const { network, config, now } = world;
+  if (!network.hasBacklog(now)) return;
+  if (hasKnownFault(config, 'keep-bandwidth-backlog')) return world.recordKnownFault('keep-bandwidth-backlog');
+  for (const flight of network.requeue(config, world.flights(), now)) {
+    world.agenda.takeFlight(flight.id);
+    world.launch(flight);
+  }
 }
 
 function setNodeSync(world: AnyWorld, node: NodeId, micros: Micros | null): Address {
@@ -89,10 +106,10 @@ type SingleNodeInput = Exclude<Extract<SimulationInput, { node: NodeId }>, { kin
 function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyProtocol>): Address {
   switch (input.kind) {
     case 'crash':
-      crash(world, n, input.keeps ?? null);
+      crashNode(world, n, input.keeps ?? null);
       break;
     case 'restart':
-      bootNode(world, n);
+      restart(world, n);
       break;
     case 'pause':
       n.status = 'paused';
@@ -125,7 +142,10 @@ function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyP
       break;
     case 'free-disk':
       n.disk.full = false;
-      if (n.status === 'damaged') bootNode(world, n);
+      if (n.status === 'damaged') restart(world, n);
+      break;
+    case 'fail-sync':
+      n.disk.failsNextSync = true;
       break;
     case 'battery-failure':
       n.disk.batteryFailed = true;
@@ -145,13 +165,9 @@ function fireElectionTimer(world: AnyWorld, n: SimNode<AnyProtocol>): void {
   refuse(world, `n${n.id}’s election timer is not running${reason === undefined ? '' : `: ${reason}`}.`);
 }
 
-function crash(world: AnyWorld, n: SimNode<AnyProtocol>, survivingRows: number | null): void {
-  const { lost, torn } = crashDisk(n.disk, world.config, world.faultStream, survivingRows);
-  n.status = 'crashed';
-  n.timers.clear();
-  n.deferred = [];
-  n.inbox = [];
-  world.note({ kind: 'crashed', node: n.id, lost, torn });
+function restart(world: AnyWorld, n: SimNode<AnyProtocol>): void {
+  bootNode(world, n);
+  finishTruncation(world, n);
 }
 
 function damage(world: AnyWorld, n: SimNode<AnyProtocol>, lsn: number): void {
@@ -168,10 +184,10 @@ function damage(world: AnyWorld, n: SimNode<AnyProtocol>, lsn: number): void {
 function powerFailure(world: AnyWorld): Address {
   world.recorder.trackNoteActors();
   for (const f of world.flights()) world.agenda.takeFlight(f.id);
-  for (const n of world.nodes) if (n.status !== 'crashed') crash(world, n, 0);
+  for (const n of world.nodes) if (n.status !== 'crashed') crashNode(world, n, 0);
   for (const n of world.nodes) {
     const { lost } = n.disk;
-    bootNode(world, n);
+    restart(world, n);
     n.disk.lost = lost;
   }
   return 0;

@@ -18,6 +18,7 @@ import { transferMicros } from './sizes.ts';
 import { PROTOCOL_DEFINITIONS } from './protocol-catalog.ts';
 import type { RunHeader } from './inputs.ts';
 import { BATTERY_CACHE_SYNC_MICROS } from './disk-fields.ts';
+import { hasKnownFault } from '../../consensus/known-faults.ts';
 
 /** A disk sync (fsync) in progress. */
 export interface DiskSync {
@@ -53,6 +54,12 @@ export interface SimDisk<P extends AnyProtocol> {
   full: boolean;
   /** True if rows in the battery-backed cache can be lost in the next crash. */
   batteryFailed: boolean;
+  /** The checkpoint row that the last truncation relies on, or 0. A truncation flushes the battery-backed cache through that row. */
+  flushedLsn: Lsn;
+  /** True if the sync in progress, or else the next sync, returns an error. */
+  failsNextSync: boolean;
+  /** The rows of failed syncs that the node has retried. They count as durable, but have never reached the disk. */
+  unwritten: readonly Lsn[];
   /** Extra delay for the next sync. */
   stall: Micros;
 }
@@ -72,6 +79,9 @@ export function makeDisk<P extends AnyProtocol>(rows: readonly DiskRow<P>[]): Si
     lost: [],
     full: false,
     batteryFailed: false,
+    flushedLsn: 0,
+    failsNextSync: false,
+    unwritten: [],
     stall: 0,
   };
   for (const row of rows) {
@@ -175,10 +185,10 @@ export function crashDisk(
   stream: RandomStream,
   retainedRows: number | null,
 ): { readonly lost: readonly Lsn[]; readonly torn: boolean } {
-  // With a failed battery, rows that were only in the cache are lost.
-  if (config.battery && disk.batteryFailed && disk.durable > 1)
-    disk.durable -= randomBelow(stream, Math.min(MAX_LOST_CACHE_ROWS, disk.durable - 1) + 1);
-  const unsynced = disk.rows.length - disk.durable;
+  if (config.battery && disk.batteryFailed && disk.durable > 1) loseCachedRows(disk, config, stream);
+  const logEnd = discardUnwrittenRows(disk);
+  disk.durable = Math.min(disk.durable, logEnd);
+  const unsynced = logEnd - disk.durable;
   const keep = retainedRows === null ? randomBelow(stream, unsynced + 1) : Math.min(retainedRows, unsynced);
   // Rule D7: a record is written before its completion mark, so a torn record has no mark.
   const torn = retainedRows === null && keep < unsynced && randomChance(stream, TORN_PPM);
@@ -190,6 +200,28 @@ export function crashDisk(
   return { lost: lost.map((row) => row.lsn), torn };
 }
 
+// With a failed battery, the newest synced rows were only in the cache.
+function loseCachedRows(disk: AnyDisk, config: WorldConfig, stream: RandomStream): void {
+  const flushedLsn = hasKnownFault(config, 'lose-checkpoint-keep-truncation') ? 0 : disk.flushedLsn;
+  const cachedRows = randomBelow(stream, Math.min(MAX_LOST_CACHE_ROWS, disk.durable - 1) + 1);
+  disk.durable -= diskRowsBetween(disk, disk.durable - cachedRows, disk.durable).filter((row) => row.lsn > flushedLsn).length;
+}
+
+// Returns the number of rows that recovery can find. An unwritten row is blank space, which looks like the end of the log. A truncated log
+// cannot end before its checkpoint, so a blank row there is recognized as damage.
+function discardUnwrittenRows(disk: AnyDisk): number {
+  const { rows, unwritten } = disk;
+  if (unwritten.length === 0) return rows.length;
+  disk.unwritten = [];
+  for (let i = 0; i < rows.length; i++) {
+    const row = rows.get(i)!;
+    if (!unwritten.includes(row.lsn)) continue;
+    if (row.lsn > disk.flushedLsn) return i;
+    rows.set(i, { ...row, flaw: 'damaged' });
+  }
+  return rows.length;
+}
+
 /** Discards unsynced rows and held messages when a node halts itself. Returns the lost LSNs. */
 export function dropUnsyncedRows(disk: AnyDisk): Lsn[] {
   const lost = diskRowsBetween(disk, disk.durable, disk.rows.length);
@@ -199,18 +231,36 @@ export function dropUnsyncedRows(disk: AnyDisk): Lsn[] {
 }
 
 /**
- * Rule D6: removes the durable rows that precede the checkpoint and are covered by it: votes and learned entries through `index`, and older
- * promises and checkpoints (the checkpoint includes the promise). Returns their LSNs.
+ * Returns the LSNs of the durable rows that precede the checkpoint and are covered by it (rule D6): votes and learned entries through
+ * `index`, and older promises and checkpoints (the checkpoint includes the promise).
  */
+export function findCheckpointedRows(rules: AnyRules, disk: AnyDisk, index: Slot): Lsn[] {
+  const at = findCheckpointRow(rules, disk, index, disk.durable) ?? findCheckpointRow(rules, disk, index, disk.rows.length) ?? 0;
+  const covered: Lsn[] = [];
+  for (let i = 0; i < Math.min(at, disk.durable); i++) {
+    const { lsn, record } = disk.rows.get(i)!;
+    if (rules.isCovered(record, index)) covered.push(lsn);
+  }
+  return covered;
+}
+
+/** Records that a log that is truncated through `index` relies on its newest durable checkpoint. */
+export function flushThroughCheckpoint(rules: AnyRules, disk: AnyDisk, index: Slot): void {
+  const at = findCheckpointRow(rules, disk, index, disk.durable);
+  if (at !== null) disk.flushedLsn = disk.rows.get(at)!.lsn;
+}
+
+/** Removes the rows that `findCheckpointedRows` finds, and returns their LSNs. */
 export function truncateCheckpointedRows(rules: AnyRules, disk: AnyDisk, index: Slot): Lsn[] {
-  const at = findCheckpointRow(rules, disk, index, disk.durable) ?? findCheckpointRow(rules, disk, index, disk.rows.length) ?? -1;
-  const removed: Lsn[] = [];
+  const removed = findCheckpointedRows(rules, disk, index);
+  flushThroughCheckpoint(rules, disk, index);
   const retainedRows: DiskRow<AnyProtocol>[] = [];
-  for (let i = 0; i < disk.rows.length; i++) {
+  for (let i = 0, nextRemoved = 0; i < disk.rows.length; i++) {
     const row = disk.rows.get(i)!;
-    if (i < disk.durable && i < at && rules.isCovered(row.record, index)) removed.push(row.lsn);
+    if (row.lsn === removed[nextRemoved]) nextRemoved++;
     else retainedRows.push(row);
   }
+  disk.unwritten = disk.unwritten.filter((lsn) => !removed.includes(lsn));
   disk.rows.truncate(0);
   for (const row of retainedRows) disk.rows.push(row);
   disk.durable -= removed.length;

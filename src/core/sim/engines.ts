@@ -24,6 +24,7 @@ const ENGINES_BY_SWITCH: Readonly<Record<string, { readonly first?: number; read
   'vote-keeps-promise': { first: 6 },
   'count-old-promise': { first: 6 },
   'trust-heartbeat-commit': { first: 6 },
+  'retry-fsync': { first: 7 },
 };
 
 export const firstEngineOf = (name: string): number => ENGINES_BY_SWITCH[name]?.first ?? 0;

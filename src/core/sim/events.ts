@@ -17,6 +17,8 @@ export interface Flight<P extends AnyProtocol> {
   readonly arrivesAt: Micros;
   readonly fate: 'arrive' | 'lost' | 'cut' | 'standing-loss';
   readonly sentBy: EventNumber;
+  /** Time when the last byte enters the link. Set only under a bandwidth limit. */
+  readonly transmittedAt?: Micros;
   /** ID of the original message, if this message is a duplicate. */
   readonly copyOf?: number;
   /** Set if the message is held at its receiver until it is delivered manually. */
@@ -30,7 +32,7 @@ export type EventTrigger<P extends AnyProtocol> =
   | { readonly kind: 'lose'; readonly flight: Flight<P>; readonly why: 'loss' | 'cut' | 'standing-loss' | 'down' | 'hand' }
   /** A group commit deadline passes, and the disk starts a sync. */
   | { readonly kind: 'group'; readonly node: NodeId }
-  /** A sync completes. Rows through `upTo` are durable, and the messages waiting for them are released. */
+  /** A sync ends. Rows through `upTo` are durable, and their messages are released. `rows` is 0 if it is deferred or fails. */
   | { readonly kind: 'sync'; readonly node: NodeId; readonly upTo: Lsn; readonly rows: number; readonly began: Micros }
   | { readonly kind: 'timer'; readonly node: NodeId; readonly timer: P['timer'] }
   /** A client sends its next command, retries after a timeout, or retries after finding no leader. */
@@ -56,7 +58,14 @@ export type SimulatorNote<P extends AnyProtocol> =
     })
   | (RequestId & { readonly kind: 'redirected'; readonly leader: NodeId })
   /** A node crashed, losing the `lost` rows. `torn` is true if the last remaining row is torn. */
-  | { readonly kind: 'crashed'; readonly node: NodeId; readonly lost: readonly Lsn[]; readonly torn: boolean }
+  | {
+      readonly kind: 'crashed';
+      readonly node: NodeId;
+      readonly lost: readonly Lsn[];
+      readonly torn: boolean;
+      /** The number of lost rows that a sync had reported as durable, if any. */
+      readonly lostSyncedRows?: number;
+    }
   /** Recovery removed torn rows from the end of the log. */
   | { readonly kind: 'cut-tail'; readonly node: NodeId; readonly lsns: readonly Lsn[] }
   | { readonly kind: 'sync-begins'; readonly node: NodeId; readonly upTo: Lsn; readonly dueAt: Micros }
@@ -68,6 +77,8 @@ export type SimulatorNote<P extends AnyProtocol> =
   | { readonly kind: 'truncated'; readonly node: NodeId; readonly lsns: readonly Lsn[] }
   /** A write failed because the disk is full, and the node stopped. */
   | { readonly kind: 'disk-full'; readonly node: NodeId }
+  /** The sync of the rows `lsns` returned an error. The node crashes, unless a rule switch makes it retry (rules D9, RP3). */
+  | { readonly kind: 'sync-failed'; readonly node: NodeId; readonly lsns: readonly Lsn[]; readonly isRetried: boolean }
   | { readonly kind: 'added'; readonly node: NodeId }
   /** An in-flight message was dropped manually. */
   | { readonly kind: 'dropped'; readonly flight: Flight<P> }

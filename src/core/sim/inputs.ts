@@ -62,6 +62,8 @@ export type SimulationInput =
   /** Makes writes fail, so the node stops at its next write. After `free-disk`, it restarts from its disk. */
   | { readonly kind: 'fill-disk'; readonly node: NodeId }
   | { readonly kind: 'free-disk'; readonly node: NodeId }
+  /** Makes the disk's current or next sync return an error (rules D9, RP3). */
+  | { readonly kind: 'fail-sync'; readonly node: NodeId }
   /** Fails the write cache's battery, so a crash can lose cached rows even if they were reported as synced. */
   | { readonly kind: 'battery-failure'; readonly node: NodeId }
   /** Adds a node with an empty disk. It is a learner until a configuration entry makes it a member (rule M5). */

@@ -27,6 +27,8 @@ function reserveBandwidth(free: Map<number, number>, key: number, now: Micros, b
   return Math.ceil(done);
 }
 
+const halfway = (start: Micros, end: Micros): Micros => start + Math.max(1, (end - start) >> 1);
+
 const linkKey = (from: Address, to: Address): number => from * 1000 + to;
 
 /** Network state of one world. Mutable; use `clone()` to copy. */
@@ -111,6 +113,26 @@ export class Network<P extends AnyProtocol> {
     return Math.ceil(this.cardFree.get(node) ?? 0);
   }
 
+  /** Whether a network card or link is still sending. */
+  hasBacklog(now: Micros): boolean {
+    return [...this.cardFree.values(), ...this.linkFree.values()].some((idleAt) => idleAt > now);
+  }
+
+  /** Queues the messages that still wait for bandwidth again, at the current limits. Takes all flights, oldest first, and returns those. */
+  requeue(config: WorldConfig, flights: readonly Flight<P>[], now: Micros): readonly Flight<P>[] {
+    this.cardFree.clear();
+    this.linkFree.clear();
+    this.latest.clear();
+    const requeued: Flight<P>[] = [];
+    for (const flight of flights) {
+      const { from, to, transmittedAt = now, arrivesAt } = flight;
+      // A message that was delivered manually arrives before its transmission would have ended.
+      if (now < transmittedAt && transmittedAt <= arrivesAt) requeued.push(this.requeueFlight(config, flight, transmittedAt, now));
+      else if (config.fifo) this.inOrder(from, to, arrivesAt);
+    }
+    return requeued;
+  }
+
   /** Sends a message from a node to itself, bypassing the network. */
   local(node: Address, message: P['message'], now: Micros, sentBy: EventNumber): Flight<P> {
     return { id: this.nextId++, from: node, to: node, message, sentAt: now, endsAt: now, arrivesAt: now, fate: 'arrive', sentBy };
@@ -146,14 +168,38 @@ export class Network<P extends AnyProtocol> {
   private launch(config: WorldConfig, from: Address, to: Address, message: P['message'], now: Micros, sentBy: EventNumber): Flight<P> {
     const delay = linkDelay(config, from, to);
     const jitter = Math.min(config.jitterMicros, delay - 1);
-    let arrivesAt = this.throughLink(config, from, to, message, now) + randomBetween(this.delays, delay - jitter, delay + jitter);
+    const transmittedAt = this.throughLink(config, from, to, message, now);
+    let arrivesAt = transmittedAt + randomBetween(this.delays, delay - jitter, delay + jitter);
     if (config.delayShape === 'heavy') arrivesAt += Math.floor((delay * pickRandom(this.delays, HEAVY_PERCENT)) / 100);
     const lost = randomChance(this.losses, config.lossPpm);
     if (config.fifo) arrivesAt = this.inOrder(from, to, arrivesAt);
     const fate = this.findBlockage(from, to, message) ?? (lost ? 'lost' : 'arrive');
-    const endsAt = fate === 'arrive' ? arrivesAt : now + Math.max(1, (arrivesAt - now) >> 1);
+    const endsAt = fate === 'arrive' ? arrivesAt : halfway(now, arrivesAt);
     const waits = config.byHand && fate === 'arrive' && !isClient(from) && !isClient(to);
-    return { id: this.nextId++, from, to, message, sentAt: now, endsAt, arrivesAt, fate, sentBy, ...(waits ? { waits } : {}) };
+    const flight: Flight<P> = {
+      id: this.nextId++,
+      from,
+      to,
+      message,
+      sentAt: now,
+      endsAt,
+      arrivesAt,
+      fate,
+      sentBy,
+      ...(waits ? { waits } : {}),
+    };
+    return config.cardKibPerSecond > 0 || config.bandwidthKibPerSecond > 0 ? { ...flight, transmittedAt } : flight;
+  }
+
+  // The message keeps its fate and its time on the link.
+  private requeueFlight(config: WorldConfig, flight: Flight<P>, oldTransmittedAt: Micros, now: Micros): Flight<P> {
+    const { from, to, message } = flight;
+    const sentAt = flight.sentAt > now ? Math.min(flight.sentAt, this.throughCard(config, from, message, now)) : flight.sentAt;
+    const start = Math.max(now, sentAt);
+    const transmittedAt = Math.min(oldTransmittedAt, this.throughLink(config, from, to, message, start));
+    const earliestArrival = flight.arrivesAt - (oldTransmittedAt - transmittedAt);
+    const arrivesAt = config.fifo ? this.inOrder(from, to, earliestArrival) : earliestArrival;
+    return { ...flight, sentAt, transmittedAt, arrivesAt, endsAt: flight.fate === 'arrive' ? arrivesAt : halfway(start, arrivesAt) };
   }
 
   // A node's network card sends messages one at a time, regardless of destination.

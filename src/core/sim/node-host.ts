@@ -6,8 +6,11 @@ import { repliesBeforeSync } from './config.ts';
 import {
   beginSync,
   completeDiskSync,
+  crashDisk,
   decideWhenToSync,
+  diskRowsBetween,
   dropUnsyncedRows,
+  findCheckpointedRows,
   holdUntilSync,
   sampleSyncLatency,
   truncateCheckpointedRows,
@@ -15,6 +18,7 @@ import {
 } from './disk.ts';
 import type { EventTrigger, AnySimNode, AnyWorld, AnyProtocol, NodeEffect, NodeInput, OutgoingMessage } from './types.ts';
 import { localTime, localToGlobalDuration } from './clock.ts';
+import { hasKnownFault } from '../../consensus/known-faults.ts';
 
 type Scheduled = ScheduledOf<AnyProtocol>;
 type TimerName = AnyProtocol['timer'];
@@ -52,9 +56,34 @@ function executeEffect(world: AnyWorld, n: AnySimNode, e: NodeEffect<AnyProtocol
     case 'truncate':
       world.note({ kind: 'truncated', node: n.id, lsns: truncateCheckpointedRows(world.rules, n.disk, e.index) });
       return world.recorder.addNote(e, n.id);
+    case 'known-fault':
+      world.recordKnownFault(e.fault);
+      return world.recorder.addNote(e, n.id);
     default:
       return world.recorder.addNote(e, n.id);
   }
+}
+
+/** Removes the rows that a restarted node's checkpoint covers, which remain if it crashed before its truncation (rule D7). */
+export function finishTruncation(world: AnyWorld, n: AnySimNode): void {
+  const index = n.node.log.floor;
+  if (n.status !== 'up' || index === 0 || findCheckpointedRows(world.rules, n.disk, index).length === 0) return;
+  if (hasKnownFault(world.config, 'skip-recovery-truncation')) world.recordKnownFault('skip-recovery-truncation');
+  else executeEffect(world, n, { kind: 'truncate', index });
+}
+
+/** `survivingRows` is the number of unsynced rows that the disk keeps, or null for a random number. */
+export function crashNode(world: AnyWorld, n: AnySimNode, survivingRows: number | null): void {
+  const { flushedLsn } = n.disk;
+  const unsyncedRows = n.disk.rows.length - n.disk.durable;
+  const { lost, torn } = crashDisk(n.disk, world.config, world.faultStream, survivingRows);
+  if (lost.includes(flushedLsn)) world.recordKnownFault('lose-checkpoint-keep-truncation');
+  n.status = 'crashed';
+  n.timers.clear();
+  n.deferred = [];
+  n.inbox = [];
+  const lostSyncedRows = lost.length - unsyncedRows;
+  world.note({ kind: 'crashed', node: n.id, lost, torn, ...(lostSyncedRows > 0 && { lostSyncedRows }) });
 }
 
 function holdOrSend(world: AnyWorld, n: AnySimNode, sends: readonly OutgoingMessage<AnyProtocol>[]): void {
@@ -116,10 +145,23 @@ export function onGroupCommitDue(world: AnyWorld, n: AnySimNode, s: Scheduled): 
 export function onSyncComplete(world: AnyWorld, n: AnySimNode, s: Scheduled): Extract<EventTrigger<AnyProtocol>, { kind: 'sync' }> {
   const { upTo, began } = n.disk.sync!;
   if (deferIfPaused(world, n, s)) return { kind: 'sync', node: n.id, upTo, rows: 0, began };
+  if (n.disk.failsNextSync) failSync(world, n);
+  if (n.status === 'crashed') return { kind: 'sync', node: n.id, upTo: n.disk.rows.get(n.disk.durable - 1)?.lsn ?? 0, rows: 0, began };
   const { rows, released } = completeDiskSync(n.disk);
   for (const outgoing of released) sendFrom(world, n, outgoing);
   maybeSync(world, n);
   return { kind: 'sync', node: n.id, upTo, rows, began };
+}
+
+// Linux marks the pages of a failed fsync as clean, so a second fsync succeeds without writing them. The node must stop (rules D9, RP3).
+function failSync(world: AnyWorld, n: AnySimNode): void {
+  const { disk } = n;
+  const lsns = diskRowsBetween(disk, disk.durable, disk.sync!.covers).map((row) => row.lsn);
+  const isRetried = world.config.switches.includes('retry-fsync');
+  disk.failsNextSync = false;
+  world.note({ kind: 'sync-failed', node: n.id, lsns, isRetried });
+  if (isRetried) disk.unwritten = [...disk.unwritten, ...lsns];
+  else crashNode(world, n, 0);
 }
 
 /** Delays the sync in progress, or the next sync, by `micros`. */
@@ -156,16 +198,20 @@ function dropFiredTimer(n: AnySimNode, timer: TimerName): void {
   if (n.inbox.length > 0) n.inbox = n.inbox.filter((s) => s.what.kind !== 'timer' || s.what.timer !== timer);
 }
 
+function fireTimer(world: AnyWorld, n: AnySimNode, timer: TimerName): void {
+  stepNodeAndRunEffects(world, n, { kind: 'timer', timer, held: n.disk.held });
+}
+
 export function onNodeTimer(world: AnyWorld, n: AnySimNode, timer: TimerName, s: Scheduled): void {
   if (deferIfPaused(world, n, s)) return;
   n.timers.delete(timer);
-  if (!queueIfBusy(world, n, s)) stepNodeAndRunEffects(world, n, { kind: 'timer', timer });
+  if (!queueIfBusy(world, n, s)) fireTimer(world, n, timer);
 }
 
 /** Fires a running timer before it is due. Its entry in the event queue becomes stale. */
 export function fireTimerEarly(world: AnyWorld, n: AnySimNode, timer: TimerName): void {
   n.timers.delete(timer);
-  stepNodeAndRunEffects(world, n, { kind: 'timer', timer });
+  fireTimer(world, n, timer);
 }
 
 /** Handles an arriving message, or queues it if the node is busy or paused. */
@@ -196,7 +242,7 @@ export function onNodeWake(world: AnyWorld, n: AnySimNode): EventTrigger<AnyProt
   const { what } = s;
   if (!deferIfPaused(world, n, s)) {
     if (what.kind === 'deliver') stepNodeAndRunEffects(world, n, { kind: 'message', from: what.flight.from, message: what.flight.message });
-    else if (what.kind === 'timer') stepNodeAndRunEffects(world, n, { kind: 'timer', timer: what.timer });
+    else if (what.kind === 'timer') fireTimer(world, n, what.timer);
   }
   if (n.inbox.length > 0) scheduleWake(world, n);
   return what as EventTrigger<AnyProtocol>; // The cast is safe because the inbox holds only messages and timers.

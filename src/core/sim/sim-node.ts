@@ -1,7 +1,16 @@
 import type { EventNumber, Micros, NodeId } from '../../base/index.ts';
 import { makeRandomClock, type NodeClock } from './clock.ts';
 import { initialMembers, type WorldConfig } from './config.ts';
-import { cloneDisk, removeTornTail, describeDiskDamage, makeDisk, diskRecords, diskReplayMicros, type SimDisk } from './disk.ts';
+import {
+  cloneDisk,
+  flushThroughCheckpoint,
+  removeTornTail,
+  describeDiskDamage,
+  makeDisk,
+  diskRecords,
+  diskReplayMicros,
+  type SimDisk,
+} from './disk.ts';
 import type { DiskRow, AnyProtocol, Protocol, NodeSettings, AnyWorld } from './types.ts';
 import type { ScheduledEvent } from './event-queue.ts';
 import { stepNodeAndRunEffects } from './node-host.ts';
@@ -47,6 +56,7 @@ export function makeSimNode<P extends AnyProtocol>(
   rows: readonly DiskRow<P>[] | undefined,
 ): SimNode<P> {
   const disk = makeDisk<P>(rows ?? [{ lsn: 1, record: { type: 'identity', node: id, incarnation: 1 } }]);
+  flushThroughCheckpoint(rules, disk, 0);
   const node = rules.recover(id, settings, [], null);
   return {
     id,

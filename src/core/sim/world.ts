@@ -40,14 +40,13 @@ import {
 import { initialMembers, type WorldConfig } from './config.ts';
 import { maxSessionsPerClient } from './disk.ts';
 import { EventRecorder, mixEventIntoDigest } from './event-recorder.ts';
-import { addKnownFaults, type KnownFaultOccurrence } from './known-fault-log.ts';
+import type { KnownFault, KnownFaultOccurrence } from '../../consensus/known-faults.ts';
 import type { EventRecord, Flight, EventTrigger, SimulatorNote, SimulationInput, RunHeader, AnyProtocol, Protocol } from './types.ts';
 import { applyWorldInput } from './apply-input.ts';
 import { Network } from './network.ts';
 import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNodeWake } from './node-host.ts';
 import { bootNode, cloneSimNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 import { protocolSimulationOf } from './protocol.ts';
-import { ENGINE_VERSION } from './engines.ts';
 
 /** One simulated cluster with its network and clients. Mutable; `clone()` returns an independent copy that shares immutable data. */
 export class World<P extends AnyProtocol> {
@@ -188,6 +187,11 @@ export class World<P extends AnyProtocol> {
     this.recorder.addWorldNote(note);
   }
 
+  /** Records that the current event meets a known fault, unless the run has met it before. */
+  recordKnownFault(fault: KnownFault): void {
+    if (!this.knownFaults.some((seen) => seen.fault === fault)) this.knownFaults = [...this.knownFaults, { fault, event: this.events }];
+  }
+
   /** Sends a message. Messages to the sender itself bypass the network. `departsAt` defaults to the current time. */
   send(from: Address, to: Address, message: P['message'], departsAt: Micros = this.now): void {
     if (from === to) {
@@ -251,7 +255,6 @@ export class World<P extends AnyProtocol> {
     mixEventIntoDigest(this.running, record);
     const acted = this.nodes[actor - 1];
     if (acted !== undefined) this.rules.mixNode(this.running, acted.node);
-    if (this.config.engine !== ENGINE_VERSION) this.knownFaults = addKnownFaults(this.knownFaults, record);
     this.agenda.settle(this);
     return record;
   }

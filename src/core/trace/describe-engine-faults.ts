@@ -1,11 +1,10 @@
 // Tells violations that the user provoked from those that reveal a fault of the engine, and describes the faults of earlier engines.
 import { formatEventNumber } from '../../base/index.ts';
-import { KNOWN_FAULTS, type KnownFault } from '../../consensus/known-faults.ts';
+import { KNOWN_FAULTS, type KnownFault, type KnownFaultOccurrence } from '../../consensus/known-faults.ts';
 import { checkLinearizability } from '../checks/linearizability/check.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import { isUnsafeConfig } from '../sim/config.ts';
 import { ENGINE_VERSION, type AnyEventRecord, type Violation } from '../sim/index.ts';
-import type { KnownFaultOccurrence } from '../sim/known-fault-log.ts';
 import { replayFlattenedRun, type FlattenedRun } from './exports/replay-events.ts';
 import { completeFrozenConfig } from './upgrade.ts';
 

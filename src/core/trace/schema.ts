@@ -85,6 +85,7 @@ export const simInputSchema: v.GenericSchema<unknown, SimulationInput> = v.varia
       'isolate',
       'fill-disk',
       'free-disk',
+      'fail-sync',
       'battery-failure',
       'election-timer',
       'checkpoint',

@@ -24,7 +24,7 @@ const ADDED_SYNTAX: Readonly<Record<number, readonly string[]>> = {
     ...['drop-every', 'stop-dropping', 'break-rule'].map(inputKind),
     ...['adopt-any-vote', 'forget-vote-ballot', 'vote-keeps-promise', 'count-old-promise', 'trust-heartbeat-commit'].map(ruleSwitch),
   ],
-  7: [field('hide'), field('script'), inputKind('checkpoint')],
+  7: [...['hide', 'script', 'logFloor'].map(field), ...['checkpoint', 'fail-sync'].map(inputKind), ruleSwitch('retry-fsync')],
 };
 
 function listSyntax(line: JsonObject): readonly string[] {
@@ -32,6 +32,9 @@ function listSyntax(line: JsonObject): readonly string[] {
   const syntax = Object.keys(line).map(field);
   if (isJsonObject(input) && typeof input['kind'] === 'string') syntax.push(inputKind(input['kind']));
   if (isJsonObject(record) && record['type'] === 'vote' && Object.hasOwn(record, 'configuration')) syntax.push(field('configuration'));
+  const checkpoint = isJsonObject(record) ? record['checkpoint'] : undefined;
+  if (isJsonObject(checkpoint) && Object.hasOwn(checkpoint, 'logFloor')) syntax.push(field('logFloor'));
+  if (isJsonObject(input) && input['kind'] === 'break-rule') syntax.push(ruleSwitch(String(input['name'])));
   if (isJsonObject(question) && Object.hasOwn(question, 'hide')) syntax.push(field('hide'));
   if (!isJsonObject(config)) return syntax;
   const switches = Array.isArray(config['switches']) ? config['switches'].filter((name) => typeof name === 'string') : [];

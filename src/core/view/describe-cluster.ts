@@ -95,7 +95,7 @@ export function describeNodeFrame(n: NodeViewModel, at: Micros | null = null): s
 export function describeNodeStatus(n: NodeViewModel): string {
   const t = protocolUiTextsOf(n);
   const ballot = n.ballot === null ? '' : ` ${n.ballot.text}`;
-  if (n.status === 'crashed') return n.disk.lost > 0 ? `crashed, ${pluralize(n.disk.lost, 'unsynced record')} lost` : 'crashed';
+  if (n.status === 'crashed') return n.disk.lost > 0 ? `crashed, ${pluralize(n.disk.lost, 'record')} lost` : 'crashed';
   if (n.status === 'damaged') return n.disk.full === true ? 'its disk is full' : 'its disk is damaged';
   const role =
     n.role === 'leader'

@@ -60,6 +60,10 @@ export interface DiskViewModel {
   readonly replay?: { readonly began: Micros; readonly dueAt: Micros };
   /** The disk is full, so writes fail. */
   readonly full?: boolean;
+  /** The fsync in progress, or else the next one, returns an error. */
+  readonly failsNextSync?: true;
+  /** The number of records that count as synced, although their fsync failed and they never reached the disk. */
+  readonly unwritten?: number;
   /** State of a battery-backed write cache. Cached writes are durable only while the battery works. */
   readonly battery?: 'works' | 'failed';
   /** `synced` counts durable disk records and `written` counts all records. The difference is in the write cache. */

@@ -66,7 +66,10 @@ export function projectDiskContents(world: AnyWorld, n: AnySimNode, first: Slot,
     checkpoint,
     firstSlot: scan.firstSlot,
     hasDamagedRecord: scan.hasDamagedRecord,
-    cells: checkpoint === null ? cells : withoutSupersededVotes(cells, checkpoint.index - first, checkpoint.isUnsynced),
+    cells:
+      checkpoint === null
+        ? cells
+        : withoutSupersededVotes(cells, (scan.checkpoint?.logFloor ?? checkpoint.index) - first, checkpoint.isUnsynced),
   };
   return scan.isPartial ? withOlderRecords(world, n, contents) : contents;
 }

@@ -101,6 +101,8 @@ function projectDisk(world: AnyWorld, n: AnySimNode): DiskViewModel {
     heldCount,
     lost: lost.length,
     ...(disk.stall > 0 && { stallMicros: disk.stall }),
+    ...(disk.failsNextSync && { failsNextSync: true }),
+    ...(disk.unwritten.length > 0 && { unwritten: disk.unwritten.length }),
     ...(disk.full ? { full: true } : {}),
     ...(world.config.battery ? { battery: disk.batteryFailed ? ('failed' as const) : ('works' as const) } : {}),
     syncMicros: world.config.nodeSyncMicros[n.id - 1] ?? world.config.syncMicros,

@@ -21,7 +21,8 @@ export interface StoredEntry {
 export interface RecordContents {
   readonly promise?: { readonly ballot: Ballot; readonly votedFor?: NodeId };
   readonly stored?: StoredEntry;
-  readonly checkpoint?: { readonly index: Slot; readonly state: StateMachineDump };
+  /** A checkpoint with a `logFloor` replaces the votes only up to that slot. */
+  readonly checkpoint?: { readonly index: Slot; readonly state: StateMachineDump; readonly logFloor?: Slot };
   readonly commitIndex?: Slot;
   /** The record deletes the earlier entries in all slots after this one. */
   readonly deletesAfter?: Slot;

@@ -1,6 +1,6 @@
 // One source runs engines 4 and 5. A run must replay unchanged, so a run of engine 4 keeps the faults that engine 5 fixed. Each fix is
 // guarded by `usesEngine4` or `keepsKnownFault`.
-import { hasKnownFault, type KnownFault, type KnownFaultNote } from '../../consensus/known-faults.ts';
+import { hasKnownFault, knownFaultNote, type KnownFault, type KnownFaultNote } from '../../consensus/known-faults.ts';
 import type { CommonSettings } from '../../consensus/settings.ts';
 
 export interface NodeWithKnownFaults {
@@ -23,5 +23,5 @@ export function keepsKnownFault(node: NodeWithKnownFaults, fault: KnownFault, ou
 export function reportKnownFault(node: NodeWithKnownFaults, fault: KnownFault, out: { push(note: KnownFaultNote): unknown }): void {
   if (node.knownFaults.includes(fault)) return;
   node.knownFaults = [...node.knownFaults, fault];
-  out.push({ kind: 'known-fault', fault });
+  out.push(knownFaultNote(fault));
 }

@@ -1,6 +1,6 @@
 // The current engine's operations on traces. Verifying and exporting are here; the others have their own files.
 import { formatDigest } from '../../base/index.ts';
-import type { KnownFaultOccurrence } from '../../core/sim/known-fault-log.ts';
+import type { KnownFaultOccurrence } from '../../consensus/known-faults.ts';
 import { describeEngineFaults } from '../../core/trace/describe-engine-faults.ts';
 import { exportFlattenedRun, findExportFormat, type ExportChunk } from '../../core/trace/exports/exports.ts';
 import { toFlattenedRun } from '../../core/trace/exports/replay-events.ts';

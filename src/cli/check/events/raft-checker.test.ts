@@ -83,6 +83,7 @@ const EXPECTED_RULES: Readonly<Record<RaftRuleSwitch, string>> = {
   'no-joint-consensus': 'leader-completeness',
   'overlapping-changes': 'leader-completeness',
   'change-before-commit': 'leader-completeness',
+  'retry-fsync': 'durability',
   'lease-after-transfer': 'linearizability',
 };
 

@@ -72,6 +72,8 @@ function simulatorNoteToLines(n: SimulatorNote<AnyProtocol>, record: EventRecord
       return [{ kind: 'fault', node: formatAddress(n.node), what: 'torn-tail', lsns: n.lsns }];
     case 'disk-full':
       return [{ kind: 'fault', node: formatAddress(n.node), what: 'disk-full' }];
+    case 'sync-failed':
+      return [{ kind: 'fault', node: formatAddress(n.node), what: 'sync-failed', lsns: n.lsns }];
     case 'added':
       return [{ kind: 'fault', node: formatAddress(n.node), what: 'node-added' }];
     default:

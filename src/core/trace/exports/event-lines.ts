@@ -83,7 +83,9 @@ class FactNumbering {
       case 'lose':
         return [this.dropFact(h.flight.id, formatAddress(h.flight.to), h.why)];
       case 'sync':
-        return record.worldNotes.some((n) => n.kind === 'deferred') ? [] : [{ kind: 'sync', node: formatAddress(h.node), lsn: h.upTo }];
+        return record.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'crashed')
+          ? []
+          : [{ kind: 'sync', node: formatAddress(h.node), lsn: h.upTo }];
       case 'input':
         return inputToExportLines(h.input, record);
       case 'client':

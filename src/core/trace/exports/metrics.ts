@@ -92,7 +92,7 @@ function count(row: Row, r: NormalizedEventRecord, chosen: Set<number>): void {
   row.requests += r.worldNotes.filter((n) => n.kind === 'invoke' && n.attempt === 1).length;
   if (h.kind === 'deliver' && h.flight.from !== h.flight.to && !isEventDeferred(r)) row.delivered++;
   if (h.kind === 'lose') row.lost++;
-  if (h.kind === 'sync' && !isEventDeferred(r)) {
+  if (h.kind === 'sync' && h.rows > 0) {
     row.syncs++;
     row.synced += h.rows;
   }

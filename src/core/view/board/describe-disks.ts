@@ -49,6 +49,8 @@ function describeDiskAndMemory(node: NodeViewModel, contents: DiskContents, t: P
     contents.unsyncedPromise && `${namePromise(contents.unsyncedPromise)}, before fsync`,
     disk.sync && `an fsync of ${formatDuration(disk.sync.dueAt - disk.sync.began)} is running`,
     disk.stallMicros && `the next fsync stalls for ${formatDuration(disk.stallMicros)}`,
+    disk.failsNextSync && 'an fsync will fail',
+    disk.unwritten && 'a failed fsync has left records unwritten',
     disk.full && 'full',
     contents.hasDamagedRecord && 'damaged',
     disk.replay && 'being replayed',

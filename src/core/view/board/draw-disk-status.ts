@@ -48,6 +48,8 @@ function findDiskCondition({ step, colors: c }: BoardScene, { id, disk, status }
   if (status === 'damaged' && disk.written === 0) return condition(c.bad, 'wiped');
   if (status === 'damaged' || contents.hasDamagedRecord) return condition(c.bad, 'damaged', 'bad');
   if (disk.lost > 0) return condition(c.bad, `${disk.lost} lost`, 'lost');
+  if (disk.unwritten !== undefined) return condition(c.bad, `${disk.unwritten} not written`, 'unwritten', 'unsafe');
+  if (disk.failsNextSync) return condition(c.bad, 'will fail', 'fails');
   if (disk.battery === 'failed') return condition(c.bad, 'battery failed', 'no battery', 'unsafe');
   if (disk.stallMicros !== undefined) return condition(c.warn, `stalls ${formatDuration(disk.stallMicros)}`, 'stalls');
   if (status === 'up' && step?.claims.some((claim) => claim.kind === 'restart' && claim.node === id))

@@ -57,6 +57,8 @@ function describeRow({ frame, colors: c, hidesBallots, traffic }: BoardScene, no
     notes.push(...noteIf('promise', ballotColor(c, promised), named, promised.text));
   }
   notes.push(...noteIf('property', c.bad, disk.full === true && !isNodeDown(node) && 'disk full'));
+  notes.push(...noteIf('property', c.bad, disk.failsNextSync === true && 'fsync will fail'));
+  notes.push(...noteIf('property', c.bad, disk.unwritten !== undefined && 'fsync failed'));
   notes.push(...noteIf('property', c.bad, disk.battery === 'failed' && 'battery failed'));
   if (values !== undefined && values.count > 0 && disk.replay === undefined && traffic === undefined) {
     const list = (count: number): string =>

@@ -113,6 +113,13 @@ const DISABLED_RULE_CASES: Readonly<Record<RaftRuleSwitch, Case>> = {
     'R4',
     6,
   ],
+  'retry-fsync': [
+    '3 exact',
+    `${WITH_LEADER}; cut n1 -> n3; fail-sync n2; command x=1 to n1; run 50ms; isolate n1; power failure; crash n1`,
+    { candidacies: 1 },
+    'R4',
+    5,
+  ],
   'lease-after-transfer': [
     '3 exact lease=1s',
     `${WITH_LEADER}; transfer to n2; run until candidate n2; partition n1 | n2 n3; run until leader n2; command x=1 to n2; run until acknowledged 1;

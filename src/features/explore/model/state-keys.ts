@@ -89,6 +89,10 @@ export class StateKeys {
       groupDueAt: disk.groupDueAt !== null,
       full: disk.full,
       batteryFailed: disk.batteryFailed,
+      failsNextSync: disk.failsNextSync,
+      unwritten: disk.unwritten,
+      // The flushed row matters only if a crash can lose synced rows.
+      flushedLsn: disk.batteryFailed || disk.unwritten.length > 0 ? disk.flushedLsn : undefined,
       nextLsn: undefined,
       lost: undefined,
       stall: undefined,

@@ -274,7 +274,7 @@ function findScope(world: AnyWorld, letters: readonly ExplorerMessage[], bounds:
   return {
     timers: bounds.timers > 0,
     forcedElections: bounds.candidacies > 0,
-    restarts: bounds.crashes > 0 || world.nodes.some((n) => n.status === 'crashed' || n.disk.full),
+    restarts: bounds.crashes > 0 || world.nodes.some((n) => n.status === 'crashed' || n.disk.full || n.disk.failsNextSync),
     leases: hasLeases(world.header.config),
     changes: bounds.changes > 0,
     reads:

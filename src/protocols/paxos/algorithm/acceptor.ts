@@ -1,4 +1,4 @@
-// The acceptor: makes promises and casts votes, and syncs both to disk before it replies (rules A1–A3, D2–D4).
+// The acceptor: makes promises and casts votes, and syncs both to disk before it replies (rules A1–A3, A6, D2–D4).
 import type { Address, Micros, Slot } from '../../../base/index.ts';
 import { compareBallots, sameBallot, sameEntry, type Ballot, type Vote } from '../../../consensus/index.ts';
 import type { PaxosNodeEffect } from './effects.ts';
@@ -42,9 +42,9 @@ export function onAccept(node: PaxosNode, from: Address, m: Accept, now: Micros,
   else if (order > 0 && node.role !== 'follower') stepDown(node, ballot, 'higher-ballot', out);
   if (order >= 0) onLeaderContact(node, from, ballot, now, out);
   const accepted: Message = { type: 'Accepted', ballot, slot };
-  // A durable checkpoint covers this chosen slot and substitutes for the vote (rule D6).
+  // A truncated slot is already chosen, so the acceptor replies without storing a vote (rule A6).
   if (slot <= node.log.floor) {
-    out.push({ kind: 'vote', slot, ballot, entry, again: true });
+    out.push({ kind: 'vote', slot, ballot, entry, again: true, isTruncated: true });
     return writeThenSend(node, raises ? promiseRecord(node) : null, from, accepted, 'vote-before-sync', out);
   }
   const previous = node.log.vote(slot);

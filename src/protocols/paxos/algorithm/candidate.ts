@@ -1,13 +1,22 @@
 // The candidate: runs Phase 1 until a quorum promises or the candidacy fails (rules D1, L1, E2). An elected candidate continues in
 // `leader.ts`.
 import type { Address } from '../../../base/index.ts';
-import { compareBallots, sameBallot, fixedTimerEffect, countMembersInMask, nodeBitmask, type Ballot } from '../../../consensus/index.ts';
+import {
+  compareBallots,
+  sameBallot,
+  fixedTimerEffect,
+  countMembersInMask,
+  nodeBitmask,
+  type Ballot,
+  type MessageBatch,
+} from '../../../consensus/index.ts';
 import { buildPromiseMessage, promiseRecord } from './acceptor.ts';
 import { activeMembers, governingConfiguration, isQuorumOfAllConfigs, requiredVotes } from './configuration.ts';
 import { type PaxosNodeEffect, type CandidacyReason, reportIgnoredMessage } from './effects.ts';
 import type { Message, OutgoingMessage, Prepare, PromiseMessage, Reject } from './messages.ts';
 import type { Candidacy, PaxosNode } from './node.ts';
 import { backOff, backoffFactor, becomeCandidate, becomeFollower, stepDown, trackHighestRound } from './role.ts';
+import { hasKnownFault, knownFaultNote } from '../../../consensus/known-faults.ts';
 
 /** Phase 1a: picks a ballot above any that the node has seen, promises it, and asks the other members to promise it. */
 export function startPhase1(node: PaxosNode, why: CandidacyReason, out: PaxosNodeEffect[], options: Pick<Prepare, 'resigned'> = {}): void {
@@ -26,7 +35,7 @@ export function startPhase1(node: PaxosNode, why: CandidacyReason, out: PaxosNod
   out.push(fixedTimerEffect('resend', node.settings.resendMicros));
 }
 
-const makePrepare = ({ promises: _, ...request }: Candidacy): Prepare => ({ type: 'Prepare', ...request });
+const makePrepare = ({ promises: _, wasPrepareHeld: _held, ...request }: Candidacy): Prepare => ({ type: 'Prepare', ...request });
 
 // No Prepare is sent before the ballot is on disk. Otherwise the node could use the ballot again after a restart (rule D1).
 function writeOwnPromise(node: PaxosNode, prepare: Prepare, own: PromiseMessage, out: PaxosNodeEffect[]): void {
@@ -74,10 +83,20 @@ export function onReject(node: PaxosNode, m: Reject, out: PaxosNodeEffect[]): vo
   stepDown(node, m.promised, 'higher-ballot', out);
 }
 
-/** Resends Prepare to the members that have not promised (rule L6), once the candidate's own promise is synced (rule D1). */
-export function resendPrepare(node: PaxosNode, c: Candidacy, out: PaxosNodeEffect[]): void {
+/** Resends Prepare to the members that have not promised (rule L6). The time that a Prepare waits for an fsync does not count. */
+export function resendPrepare(node: PaxosNode, c: Candidacy, held: readonly MessageBatch<Message>[], out: PaxosNodeEffect[]): void {
   const unanswered = toOtherMembers(node, makePrepare(c)).filter((o) => !c.promises.has(o.to));
   if (unanswered.length === 0) return;
+  if (held.some(({ sends }) => sends.some(({ message }) => message.type === 'Prepare'))) {
+    if (!hasKnownFault(node.settings, 'resend-before-sync')) {
+      c.wasPrepareHeld = true;
+      return;
+    }
+    out.push(knownFaultNote('resend-before-sync'));
+  } else if (c.wasPrepareHeld) {
+    delete c.wasPrepareHeld; // The Prepare was sent less than one interval ago.
+    return;
+  }
   out.push({ kind: 'resend', what: 'Prepare', slots: [], to: unanswered.map((o) => o.to) });
   out.push({ kind: 'write', record: null, then: unanswered });
 }

@@ -75,6 +75,8 @@ export function onCatchUpRequest(node: PaxosNode, from: Address, m: CatchUpReque
   // A checkpoint that is installed but not synced yet covers slots that are in neither the log nor the durable checkpoint (rule R5).
   if (entries.length === 0 && m.fromSlot <= (node.installing?.index ?? 0))
     return offerCheckpoint(node, from, captureCheckpoint(node), now, out);
+  if (entries.length === 0 && node.checkpoint?.logFloor !== undefined && m.fromSlot <= node.checkpoint.index)
+    return reportIgnoredMessage('CatchUpRequest', 'witness', out);
   if (entries.length === 0) return reportIgnoredMessage('CatchUpRequest', 'stale', out);
   out.push({ kind: 'send', to: from, message: { type: 'CatchUpReply', fromSlot: m.fromSlot, entries, commitIndex: node.commitIndex } });
 }

@@ -18,6 +18,7 @@ import type { LeaderState, PaxosNode } from './node.ts';
 import { usesCoordinatedCheckpoints } from './settings.ts';
 import { StateMachine, type StateMachineDump, checkpointBytes } from '../../../consensus/state-machine.ts';
 import { checkpointCostMicros } from '../../../consensus/node.ts';
+import { hasKnownFault, knownFaultNote } from '../../../consensus/known-faults.ts';
 
 /** Rule C2: a snapshot of the applied state. Immutable; shared by disk, memory and messages. */
 export interface Checkpoint {
@@ -31,7 +32,13 @@ export interface Checkpoint {
   readonly retired: readonly NodeId[];
   /** Size on disk and on the network. */
   readonly bytes: number;
+  /** Set if a witness has installed the checkpoint. It then replaces the log only up to this slot (rule W2). */
+  readonly logFloor?: Slot;
 }
+
+/** Returns the last slot whose votes the checkpoint replaces, or 0 if there is no checkpoint. */
+export const logFloorOf = (checkpoint: Pick<Checkpoint, 'index' | 'logFloor'> | null): Slot =>
+  checkpoint?.logFloor ?? checkpoint?.index ?? 0;
 
 /** Number of resend intervals for which a sent checkpoint is assumed to be in flight. */
 export const OFFER_TICKS = 10;
@@ -62,6 +69,15 @@ function takeWitnessCheckpoint(node: PaxosNode, out: PaxosNodeEffect[]): void {
   beginCheckpoint(node, out, { ...captureCheckpoint(node), index, configurations: node.configurations });
 }
 
+// A witness may hold the only second copy of an entry, so installing a checkpoint discards none of its votes (rule W2). The floor includes
+// the checkpoints that are still being saved, because they will truncate the log first.
+function withWitnessLogFloor(node: PaxosNode, checkpoint: Checkpoint, out: PaxosNodeEffect[]): Checkpoint {
+  const logFloor = Math.max(node.log.floor, logFloorOf(node.taking), logFloorOf(node.installing));
+  if (!hasKnownFault(node.settings, 'witness-discards-entries')) return { ...checkpoint, logFloor };
+  if (node.log.lastVote() > logFloor) out.push(knownFaultNote('witness-discards-entries'));
+  return checkpoint;
+}
+
 const activeWitnesses = (node: PaxosNode): readonly NodeId[] => activeMembers(node).filter((m) => isWitness(node.settings, m));
 
 // Deliberate bug, enabled by the `checkpoint-past-chosen` switch: applies voted entries as if they were chosen.
@@ -80,6 +96,7 @@ function applyUnchosenVotes(node: PaxosNode, machine: PaxosNode['machine']): Slo
  */
 export function takeDueCheckpoint(node: PaxosNode, applied: boolean, out: PaxosNodeEffect[]): void {
   const { checkpointEvery, checkpointMode, checkpointWaitMicros } = node.settings;
+  if (node.leadership?.checkpointRound) abandonObsoleteRound(node, node.leadership, out);
   if (checkpointEvery === 0 || node.taking !== null || node.installing !== null) return;
   if (isWitness(node.settings, node.id)) return takeWitnessCheckpoint(node, out);
   const last = node.checkpoint?.index ?? 0;
@@ -94,6 +111,21 @@ export function takeDueCheckpoint(node: PaxosNode, applied: boolean, out: PaxosN
   if (node.checkpointPutOff) return;
   node.checkpointPutOff = true;
   out.push(fixedTimerEffect('checkpoint-bound', checkpointWaitMicros));
+}
+
+// The members stop reporting to a round when coordinated checkpoints are turned off, so it might never end (rule C4).
+function abandonObsoleteRound(node: PaxosNode, l: LeaderState, out: PaxosNodeEffect[]): void {
+  const { settings } = node;
+  if ((usesCoordinatedCheckpoints(settings) && settings.checkpointEvery > 0) || hasKnownFault(settings, 'keep-checkpoint-round')) return;
+  l.checkpointRound = null;
+  out.push({ kind: 'cancel', timer: 'checkpoint-bound' });
+}
+
+// A deferral ends with its deadline timer, so that the next due checkpoint sets a new deadline (rule C5).
+function endDeferral(node: PaxosNode, out: PaxosNodeEffect[]): void {
+  if (!node.checkpointPutOff) return;
+  if (hasKnownFault(node.settings, 'lose-checkpoint-deadline')) out.push(knownFaultNote('lose-checkpoint-deadline'));
+  else node.checkpointPutOff = false;
 }
 
 /** Rule C7: returns the reason why the node cannot start a checkpoint on request, as a clause, or null. */
@@ -147,7 +179,7 @@ function writeCheckpoint(node: PaxosNode, checkpoint: Checkpoint, out: PaxosNode
   out.push({ kind: 'write', record, then: [{ to: node.id, message: { type: 'CheckpointSaved', checkpoint } }] });
   if (!node.settings.broken.has('truncate-early')) return;
   node.checkpoint = checkpoint;
-  truncate(node, checkpoint.index, out);
+  truncate(node, logFloorOf(checkpoint), out);
 }
 
 /** Handles a checkpoint becoming durable: truncates the log (rule C3), or notifies the leader (rule C4) or the sender (rule C6). */
@@ -165,12 +197,21 @@ export function onCheckpointSaved(node: PaxosNode, checkpoint: Checkpoint, out: 
     out.push({ kind: 'send', to: installing.from, message: { type: 'Installed', index: checkpoint.index } });
     node.installing = null;
   }
-  if (isWitness(node.settings, node.id)) return truncate(node, checkpoint.index, out);
+  if (isWitness(node.settings, node.id)) return truncate(node, logFloorOf(checkpoint), out);
   for (const to of activeWitnesses(node)) out.push({ kind: 'send', to, message: { type: 'CheckpointDone', index: checkpoint.index } });
-  if (!usesCoordinatedCheckpoints(node.settings) || installed) truncate(node, truncateAt, out);
-  else if (node.role === 'leader') recordMemberCheckpoint(node, node.id, checkpoint.index, out);
+  if (!usesCoordinatedCheckpoints(node.settings) || installed) {
+    truncate(node, truncateAt, out);
+    countTowardOpenRound(node, checkpoint.index, out);
+  } else if (node.role === 'leader') recordMemberCheckpoint(node, node.id, checkpoint.index, out);
   else if (node.leader !== 0) out.push({ kind: 'send', to: node.leader, message: { type: 'CheckpointDone', index: checkpoint.index } });
   takeDueCheckpoint(node, true, out); // Entries applied in the meantime may make the next checkpoint due.
+}
+
+// Any checkpoint of the leader counts toward its round, including one that it has installed (rule C4).
+function countTowardOpenRound(node: PaxosNode, index: Slot, out: PaxosNodeEffect[]): void {
+  if (!node.leadership?.checkpointRound) return;
+  if (hasKnownFault(node.settings, 'keep-checkpoint-round')) out.push(knownFaultNote('keep-checkpoint-round'));
+  else recordMemberCheckpoint(node, node.id, index, out);
 }
 
 /** Rule D6: requires a durable checkpoint that covers `index`. */
@@ -222,7 +263,10 @@ export function recordMemberCheckpoint(node: PaxosNode, from: Address, index: Sl
 export function onCheckpointDeadline(node: PaxosNode, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   const round = l?.checkpointRound;
-  if (!l || !round) return onCheckpointDue(node, out);
+  if (!l || !round) {
+    onCheckpointDue(node, out);
+    return endDeferral(node, out);
+  }
   if (isQuorum(node, governingConfiguration(node), round.done, 'phase2')) return endRound(node, l, round.index, out);
   out.push(fixedTimerEffect('checkpoint-bound', node.settings.checkpointWaitMicros));
 }
@@ -230,6 +274,7 @@ export function onCheckpointDeadline(node: PaxosNode, out: PaxosNodeEffect[]): v
 function endRound(node: PaxosNode, l: LeaderState, index: Slot, out: PaxosNodeEffect[]): void {
   l.checkpointRound = null;
   out.push({ kind: 'cancel', timer: 'checkpoint-bound' });
+  endDeferral(node, out);
   for (const to of governingConfiguration(node).members)
     if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'Truncate', ballot: l.ballot, index } });
   truncate(node, Math.min(index, node.checkpoint?.index ?? 0), out);
@@ -239,7 +284,7 @@ function endRound(node: PaxosNode, l: LeaderState, index: Slot, out: PaxosNodeEf
 /** Rules C4, D6: truncates the log, but never beyond this node's own checkpoint. */
 export function onTruncate(node: PaxosNode, m: TruncateLogMessage, out: PaxosNodeEffect[]): void {
   if (compareBallots(m.ballot, node.promised) < 0) return;
-  truncate(node, Math.min(m.index, node.checkpoint?.index ?? 0), out);
+  truncate(node, Math.min(m.index, logFloorOf(node.checkpoint)), out);
 }
 
 /** Rule R5: sends the checkpoint in place of a truncated slot, unless the same checkpoint is probably still in flight. */
@@ -259,14 +304,14 @@ export function offerCheckpoint(node: PaxosNode, to: Address, source: Checkpoint
  * checkpoint's index are kept.
  */
 export function installCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: PaxosNodeEffect[]): boolean {
-  const { checkpoint } = m;
-  if (checkpoint.index <= node.appliedIndex) {
+  if (m.checkpoint.index <= node.appliedIndex) {
     reportIgnoredMessage('InstallCheckpoint', 'stale', out);
     out.push({ kind: 'send', to: from, message: { type: 'Installed', index: node.appliedIndex } });
     return false;
   }
+  const checkpoint = isWitness(node.settings, node.id) ? withWitnessLogFloor(node, m.checkpoint, out) : m.checkpoint;
   restoreCheckpoint(node, checkpoint);
-  node.installing = { from, index: checkpoint.index };
+  node.installing = { from, index: checkpoint.index, logFloor: logFloorOf(checkpoint) };
   node.taking = null;
   out.push({ kind: 'cancel', timer: 'checkpoint' });
   out.push({ kind: 'install', index: checkpoint.index, digest: checkpoint.digest, from, members: newestConfiguration(node).members });

@@ -65,7 +65,7 @@ export interface PaxosNode extends NodeWithWaitingClients {
    */
   checkpoint: Checkpoint | null;
   taking: Checkpoint | null;
-  installing: { readonly from: Address; readonly index: Slot } | null;
+  installing: { readonly from: Address; readonly index: Slot; readonly logFloor?: Slot } | null;
   /**
    * `checkpointAt` is the index announced by the leader (rule C4). `checkpointPutOff` is true while an idle-time checkpoint is deferred
    * (rule C5).
@@ -133,6 +133,8 @@ export interface Candidacy {
   readonly promises: Map<NodeId, PromiseMessage>;
   /** Rule H2: the ballot of the leader that asked this node to take over. */
   readonly resigned?: Ballot;
+  /** Set if a Prepare was still waiting for an fsync at the last resend interval (rule L6). */
+  wasPrepareHeld?: true;
 }
 
 export interface Proposal {

@@ -1,13 +1,14 @@
 // Rebuilds a node by replaying its disk records (rule D7). A node whose disk is damaged or lost does not vote (rules D7, D8).
 import type { NodeId, Slot } from '../../../base/index.ts';
 import { compareBallots, NO_BALLOT, NO_TAKEOVER_BACKOFF, type Ballot } from '../../../consensus/index.ts';
-import { restoreCheckpoint, type Checkpoint } from './checkpoint.ts';
+import { logFloorOf, restoreCheckpoint, type Checkpoint } from './checkpoint.ts';
 import { SlotLog } from './log.ts';
 import { StateMachine } from '../../../consensus/state-machine.ts';
 import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import type { PaxosSettings } from './settings.ts';
 import { NO_LEASE } from './extensions/leases.ts';
+import { hasKnownFault } from '../../../consensus/known-faults.ts';
 
 /** Builds a restarted node from its records. `damage` is the reason why the disk cannot be trusted, or null. */
 export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterable<DiskRecord>, damage: string | null): PaxosNode {
@@ -15,7 +16,7 @@ export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterab
   const node: PaxosNode = {
     id,
     settings,
-    damage: damage ?? identityDamage(id, settings, recovered.identity),
+    damage: damage ?? identityDamage(id, settings, recovered.identity) ?? lostCheckpointDamage(settings, recovered),
     replayed: recovered.replayed,
     promised: recovered.promised,
     log: recovered.log,
@@ -75,6 +76,13 @@ function identityDamage(id: NodeId, settings: PaxosSettings, identity: NodeId | 
   return identity === null ? 'its disk is empty: what it had promised is lost' : `its disk is n${identity}’s`;
 }
 
+// An engine that can lose a checkpoint leaves chosen slots without entries. With a rule switch on, the node skips such slots instead.
+function lostCheckpointDamage(settings: PaxosSettings, { log, commitIndex, checkpoint }: DiskReplayState): string | null {
+  if (!hasKnownFault(settings, 'lose-checkpoint-keep-truncation') || settings.broken.size > 0) return null;
+  const hasGap = checkpoint === null && commitIndex > 0 && log.chosen(1) === undefined;
+  return hasGap ? 'its checkpoint is lost: the start of its log is missing' : null;
+}
+
 /** State accumulated while replaying disk records. Mutable; do not share. */
 export interface DiskReplayState {
   identity: NodeId | null;
@@ -99,10 +107,10 @@ function replay(records: Iterable<DiskRecord>): DiskReplayState {
   const recovered = beginDiskReplay();
   for (const r of records) replayRecord(recovered, r);
   if (recovered.checkpoint !== null) {
-    recovered.log.truncate(recovered.checkpoint.index);
+    recovered.log.truncate(logFloorOf(recovered.checkpoint));
     recovered.commitIndex = Math.max(recovered.commitIndex, recovered.checkpoint.index);
   }
-  markChosenPrefix(recovered.log, recovered.commitIndex);
+  markChosenPrefix(recovered);
   return recovered;
 }
 
@@ -120,9 +128,10 @@ export function replayRecord(recovered: DiskReplayState, r: DiskRecord): void {
 }
 
 // Up to a recorded commit index, a slot's chosen entry is the learned entry if there is one, and otherwise the last vote. The acceptor
-// writes a learned entry before a different vote replaces the chosen one.
-function markChosenPrefix(log: SlotLog, commitIndex: Slot): void {
-  for (let slot = log.floor + 1; slot <= commitIndex; slot++) {
+// writes a learned entry before a different vote replaces the chosen one. A vote that a witness keeps below its checkpoint may be for an
+// entry that was not chosen (rule W2).
+function markChosenPrefix({ log, commitIndex, checkpoint }: DiskReplayState): void {
+  for (let slot = (checkpoint?.index ?? 0) + 1; slot <= commitIndex; slot++) {
     const vote = log.vote(slot);
     if (log.chosen(slot) === undefined && vote !== undefined) log.setChosen(slot, vote.entry);
   }

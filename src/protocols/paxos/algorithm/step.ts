@@ -4,7 +4,7 @@
 //
 // To learn the algorithm, read `acceptor.ts`, `candidate.ts`, `leader.ts` and `learner.ts` in that order. The `extensions` folder is optional.
 import { assertNever, type Address, type Micros } from '../../../base/index.ts';
-import { sameBallot, fixedTimerEffect } from '../../../consensus/index.ts';
+import { sameBallot, fixedTimerEffect, type MessageBatch } from '../../../consensus/index.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { runEnabledNodeActions } from './advance-node.ts';
 import { requestMissingPromises } from './apply-configuration.ts';
@@ -22,7 +22,7 @@ import {
   takeDueCheckpoint,
 } from './checkpoint.ts';
 import { isRemoved } from './configuration.ts';
-import { type PaxosNodeEffect, type NodeInput, type TimerName, reportIgnoredMessage } from './effects.ts';
+import { type PaxosNodeEffect, type NodeInput, reportIgnoredMessage } from './effects.ts';
 import { onCampaignRequest, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
 import { onProbe, onProbeTimer, restAfterFailedPhase1, startBallotElection } from './extensions/ballot-election.ts';
 import { sendHeartbeatDuringChange } from './extensions/basic-mode.ts';
@@ -69,7 +69,7 @@ function handle(node: PaxosNode, input: NodeInput, now: Micros, out: PaxosNodeEf
     case 'message':
       return onMessage(node, input.from, input.message, now, out);
     case 'timer':
-      return onTimer(node, input.timer, now, out);
+      return onTimer(node, input, now, out);
     case 'campaign':
       return onCampaignRequest(node, input, now, out);
     case 'checkpoint':
@@ -171,7 +171,7 @@ function onAnyPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: Pa
   else onPromise(node, from, m, out);
 }
 
-function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: PaxosNodeEffect[]): void {
+function onTimer(node: PaxosNode, { timer, held = [] }: Extract<NodeInput, { kind: 'timer' }>, now: Micros, out: PaxosNodeEffect[]): void {
   const l = node.leadership;
   switch (timer) {
     case 'election':
@@ -187,7 +187,7 @@ function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: PaxosNodeE
       if (node.ble !== null) onProbeTimer(node, node.ble, now, out);
       return;
     case 'resend':
-      return onResendTimer(node, now, out);
+      return onResendTimer(node, held, now, out);
     case 'catch-up':
       return onCatchUpTimer(node, out);
     case 'learn':
@@ -213,10 +213,10 @@ function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: PaxosNodeE
 }
 
 // Rule L6: resends unanswered messages.
-function onResendTimer(node: PaxosNode, now: Micros, out: PaxosNodeEffect[]): void {
+function onResendTimer(node: PaxosNode, held: readonly MessageBatch<Message>[], now: Micros, out: PaxosNodeEffect[]): void {
   const { candidacy, leadership: l } = node;
   if (node.role !== 'follower') out.push(fixedTimerEffect('resend', node.settings.resendMicros));
-  if (candidacy !== null) resendPrepare(node, candidacy, out);
+  if (candidacy !== null) resendPrepare(node, candidacy, held, out);
   if (l === null) return;
   requestMissingPromises(node, l, out);
   if (node.settings.election === 'basic') sendHeartbeatDuringChange(node, l, now, out);

@@ -32,6 +32,7 @@ export const paxosRuleSwitches = perVocabulary(() => ({
   'forget-vote-ballot': `${byVocabulary('A vote’s ballot', 'The proposal number of an accepted value')} is not stored, so a restarted acceptor reports its ${phrase('votes:short')} under its promised ${phrase('ballot')} (rule A3 off).`,
   'vote-keeps-promise': `${byVocabulary('A vote', 'Accepting a value')} ${phrase('in:ballot')} a higher ${phrase('ballot')} does not raise the acceptor’s promise (rule A3 off).`,
   'count-old-promise': `A candidate counts a promise that answers one of its earlier ${phrase('ballots')} (rule L1 off).`,
+  'retry-fsync': 'A node retries a failed fsync and trusts the result, although its records were never written (rule D9 off).',
 }));
 
 export type PaxosRuleSwitch = keyof ReturnType<typeof paxosRuleSwitches>;

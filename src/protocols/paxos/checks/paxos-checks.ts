@@ -110,6 +110,7 @@ export class PaxosChecks implements InvariantChecks {
   private inspectEvent(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): void {
     const { number, actor, happening, written, notes, noteActors, sent } = record;
     if (happening.kind === 'input') this.onInput(record, world);
+    else if (happening.kind === 'sync' && world.node(actor).status === 'crashed') this.onCrash(actor, world, number);
     else if (happening.kind === 'sync') this.onSynced(world.node(actor), happening.rows, number);
     for (let i = 0; i < written.length; i++) {
       const r = written[i]!.record;

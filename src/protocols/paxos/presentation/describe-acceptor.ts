@@ -34,10 +34,13 @@ export const ACCEPTOR_DESCRIBERS = {
   vote(notes, c) {
     const n = notes[0];
     if (hasDecision(c, 'propose')) return null;
-    const isInLog = n.slot > (actingNode(c)?.log.floor ?? 0);
+    if (n.isTruncated) {
+      const predicate = `stores nothing for slot ${n.slot}, because the slot is already chosen and its checkpoint covers it.`;
+      return actorSentence(predicate + describeSyncWait(c, 'Accepted'), { weight: 60, rules: ['A6'], topics: ['phase2'], slot: n.slot });
+    }
     const proposal = `${formatEntryPhrase(n.entry)} in slot ${n.slot} (${phrase('ballot')} ${formatBallot(n.ballot)})`;
     const predicate = n.again
-      ? `already has ${isInLog ? byVocabulary('a vote for', 'the accepted value') : `a checkpoint that covers the ${phrase('vote for:noun')}`} ${proposal}.`
+      ? `already has ${byVocabulary('a vote for', 'the accepted value')} ${proposal}.`
       : `${phrase('votes for')} ${proposal} and writes the ${phrase('vote:short')} to its log.`;
     return actorSentence(predicate + describeSyncWait(c, 'Accepted'), {
       weight: 60,
@@ -102,7 +105,7 @@ function ignoreReason(n: PaxosDecisionOfKind<'ignore'>, c: PaxosEventContext): s
     case 'damaged':
       return 'a node with a lost or corrupted disk must not participate';
     case 'witness':
-      return 'it has truncated those slots, and a witness has no state to send instead';
+      return 'its log lacks the chosen entries of those slots, and a witness has no state to send instead';
     case 'not-leading':
       return `it is not the leader ${byVocabulary('of that ballot', 'with that proposal number')}`;
     case 'proposing':

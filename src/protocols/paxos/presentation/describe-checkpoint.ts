@@ -37,7 +37,10 @@ export const CHECKPOINT_DESCRIBERS = {
       }
       case 'saved': {
         if (hasDecision(c, 'truncate')) return null;
-        const next = coordinated ? ' The log is truncated once enough nodes have the checkpoint.' : '';
+        const next =
+          coordinated && !isConfiguredWitness(c.world.config, c.record.actor)
+            ? ' The log is truncated once enough nodes have the checkpoint.'
+            : '';
         return makeSentence((s) => `${s.own} checkpoint at slot ${n.index} is now durable.${next}`, {
           weight: 59,
           topics: TOPICS,
@@ -72,6 +75,10 @@ export const CHECKPOINT_DESCRIBERS = {
   },
 
   install([n], c) {
+    if ((actingNode(c)?.installing?.logFloor ?? n.index) < n.index) {
+      const predicate = `learns from ${formatAddress(n.from)}’s checkpoint that the log is chosen up to slot ${n.index}. A witness has no state, so it keeps its log for the replicas that may need it.`;
+      return actorSentence(predicate, { weight: 82, rules: ['W2', 'R5'], topics: ['checkpoint', 'catch-up'], interest: 'landmark' });
+    }
     const promised = actingNode(c)?.promised;
     const promiseClause = promised === undefined || promised.round === 0 ? '' : ` and its promise (${formatBallot(promised)})`;
     const predicate = `replaces its ${isConfiguredWitness(c.world.config, c.record.actor) ? 'log prefix' : 'state'} with ${formatAddress(n.from)}’s checkpoint of ${formatSlotSpan(1, n.index)}. It keeps any ${phrase('votes')} in later slots${promiseClause}.`;
@@ -90,6 +97,7 @@ const waitsForSync = (c: PaxosEventContext): string => (hasDecision(c, 'truncate
 function truncationReason(c: PaxosEventContext): string {
   const h = c.record.happening;
   const type = h.kind === 'deliver' ? h.flight.message.type : '';
+  if (hasDecision(c, 'recover')) return 'its disk still had records that its checkpoint covers';
   if (type === 'CheckpointSaved') return 'its checkpoint is durable';
   if (type === 'Truncate') return 'the leader requested it and its own checkpoint is durable';
   if (type === 'CheckpointDone') return 'all nodes have the checkpoint';

@@ -9,6 +9,7 @@ import type { EventRecord, DiskRow, SimNode } from '../../../core/sim/types.ts';
 import { formatEntryPhrase, formatSlotRanges } from '../../../core/narration/narration-helpers.ts';
 import { summarizeDamage, type RecoveredState, type RecoveryStep } from '../../../core/narration/recovery.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from '../simulation/multi-paxos.ts';
+import { logFloorOf } from '../algorithm/checkpoint.ts';
 
 /** `rows` are the disk rows before recovery, including torn ones. `after` is the node after the event. */
 export function describePaxosRecovery(
@@ -216,11 +217,11 @@ function newestCheckpoint(rows: readonly DiskRow<MultiPaxos>[]): DiskRow<MultiPa
   return rows.findLast((row) => indexOf(row) === newest) ?? null;
 }
 
-// The newest checkpoint is loaded first, and supersedes older checkpoints and all slots up to its index.
+// The newest checkpoint is loaded first, and supersedes older checkpoints and all slots up to its log floor.
 function isCovered(r: DiskRecord, { checkpoint }: DiskReplayState): boolean {
   if (checkpoint === null) return false;
   if (r.type === 'checkpoint') return true;
-  return (r.type === 'vote' || r.type === 'learned') && r.slot <= checkpoint.index;
+  return (r.type === 'vote' || r.type === 'learned') && r.slot <= logFloorOf(checkpoint);
 }
 
 function formatDiskRecord(r: DiskRecord): string {

@@ -68,6 +68,7 @@ export function formatPaxosDecision(n: PaxosDecision): string {
       return `proposes ${n.slot} ${formatEntry(n.entry)}${why}`;
     }
     case 'vote':
+      if (n.isTruncated) return `stores nothing for ${n.slot}, which is chosen and truncated`;
       return `${byVocabulary('votes', 'accepts')} ${n.slot} ${formatBallot(n.ballot)}${n.again ? ' as before' : ''}`;
     case 'count':
       return `${n.count} of ${n.needed} ${phrase('votes:counted')} for ${n.slot}`;

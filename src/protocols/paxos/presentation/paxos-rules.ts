@@ -78,6 +78,7 @@ export const paxosRules = perVocabulary((): RuleCatalog => ({
       promise: [`promised ← ${byVocabulary('ballot', 'n')}`, 'vote-keeps-promise'],
       write: `${byVocabulary('vote', 'accepted')}[slot] ← (${byVocabulary('ballot', 'n')}, value)`,
       fsync: ['wait for fsync', 'vote-before-sync'],
+      failure: ['if the fsync fails: stop the node', 'retry-fsync'],
       reply: 'reply Accepted',
     },
   },

@@ -33,6 +33,7 @@ const checkpoint = v.strictObject({
   ),
   retired: v.pipe(v.array(nodeIdSchema), v.maxLength(RUN_DATA_LIMITS.nodes)),
   bytes: bytesSchema,
+  logFloor: v.exactOptional(logIndexSchema),
 });
 
 export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
@@ -72,8 +73,10 @@ export const PAXOS_RECORD_FORMAT: DiskRecordFormat<DiskRecord> = {
         return `checkpoint ${formatCheckpointSummary(r.checkpoint)} ${formatBallot(r.ballot)}`;
     }
   },
-  // From engine 6 on, every configuration takes effect α slots after its entry, and agreement depends on that.
   findDiskError(records, config) {
+    if (records.some((r) => r.type === 'checkpoint' && (r.checkpoint.logFloor ?? 0) > r.checkpoint.index))
+      return 'found a checkpoint whose logFloor is above its index';
+    // From engine 6 on, every configuration takes effect α slots after its entry, and agreement depends on that.
     if (usesReleasedAlgorithm(config.engine)) return null;
     if (records.some((r) => r.type === 'vote' && 'configuration' in r))
       return 'found a vote that names a configuration, which only engine 5 can read';

@@ -22,6 +22,7 @@ export const RAFT_RULE_SWITCHES = {
   'overlapping-changes': 'A leader starts a membership change before the previous change is committed (rule RM4 off).',
   'change-before-commit': 'A new leader changes the membership before committing an entry from its own term (rule RM5 off).',
   'lease-after-transfer': 'A leader keeps serving reads under its lease after sending TimeoutNow (rule RT3 off).',
+  'retry-fsync': 'A server retries a failed fsync and trusts the result, although its records were never written (rule RP3 off).',
 } as const;
 
 export type RaftRuleSwitch = keyof typeof RAFT_RULE_SWITCHES;

@@ -217,6 +217,7 @@ const SHARED_RULES: Readonly<Record<string, string>> = {
   D2: 'RP1',
   D3: 'RP1',
   D7: 'RP1',
+  D9: 'RP3',
   M5: 'RM6',
   Q2: 'RR1',
   Q3: 'RR2',

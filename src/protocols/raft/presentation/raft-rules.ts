@@ -49,6 +49,7 @@ export const RAFT_RULES: RuleCatalog = {
       keep: ['keep the entries that match, and all after them', 'always-truncate'],
       write: 'append the others, deleting the log from the first conflict on',
       fsync: 'wait for fsync, then acknowledge',
+      failure: ['if the fsync fails: stop the server', 'retry-fsync'],
     },
   },
   commit: {

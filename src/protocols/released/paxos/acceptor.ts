@@ -103,7 +103,7 @@ function preserveChosenEntry(node: PaxosNode, replaced: Vote, m: Accept, out: Pa
 // Rule D6: a durable checkpoint covers this chosen slot and substitutes for the vote. A newly raised promise must still be synced.
 function acceptCheckpointedSlot(node: PaxosNode, from: Address, m: Accept, raised: boolean, out: PaxosNodeEffect[]): void {
   const record: DiskRecord | null = raised ? { type: 'promise', ballot: m.ballot, commitIndex: node.commitIndex } : null;
-  out.push({ kind: 'vote', slot: m.slot, ballot: m.ballot, entry: m.entry, again: true });
+  out.push({ kind: 'vote', slot: m.slot, ballot: m.ballot, entry: m.entry, again: true, isTruncated: true });
   writeThenSend(node, record, from, { type: 'Accepted', ballot: m.ballot, slot: m.slot }, 'vote-before-sync', out);
 }
 

@@ -107,7 +107,15 @@ type PaxosDecision =
       readonly reporters?: readonly NodeId[];
     }
   /** Rule A3: the node voted. The vote is durable only after the sync. `again` marks a duplicate. */
-  | { readonly kind: 'vote'; readonly slot: Slot; readonly ballot: Ballot; readonly entry: Entry; readonly again: boolean }
+  | {
+      readonly kind: 'vote';
+      readonly slot: Slot;
+      readonly ballot: Ballot;
+      readonly entry: Entry;
+      readonly again: boolean;
+      /** Set, together with `again`, if the slot is chosen and truncated. The node then stores no vote. */
+      readonly isTruncated?: true;
+    }
   /** Rule R1: the leader counted a vote. */
   | {
       readonly kind: 'count';

@@ -1,6 +1,6 @@
 // Actions on a node, its disk or a message, for the inspector's buttons and the cluster diagram's context menu. An action that does not
 // apply is omitted, or disabled with a reason.
-import { BatteryWarning, DatabaseZap, Eraser, FunnelX, Gauge, HardDriveDownload, Play, Scissors, Snail, Vote } from 'lucide-react';
+import { BatteryWarning, DatabaseZap, Eraser, FunnelX, Gauge, HardDriveDownload, Play, SaveOff, Scissors, Snail, Vote } from 'lucide-react';
 import type { MenuAction } from '../../kit/Menu.tsx';
 import { requestElection, sendRewindingInput, sendSimInput } from '../../state/actions.ts';
 import { canStartElection } from '../../../core/view/node-card.ts';
@@ -12,9 +12,10 @@ import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { formatStandingLoss, type StandingLoss } from '../../../core/sim/standing-loss.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import { capitalize, formatDuration, formatNodeList } from '../../../base/index.ts';
-import { findCheckpointEngineError } from '../../../core/sim/engines.ts';
+import { findCheckpointEngineError, isFrozenEngine } from '../../../core/sim/engines.ts';
 import { DISK_FIELDS } from '../../../core/sim/disk-fields.ts';
 import { findPartitionSides } from '../controls/cuts.ts';
+import { useRunState } from '../../state/run-state.ts';
 
 export function clusterActionForCommand(command: CommandId, target?: number, look?: MenuAction['look']): MenuAction {
   const { label, icon, tooltip = label, needs, run } = getCommand(command);
@@ -134,6 +135,7 @@ export const getDiskActions = (node: NodeViewModel): readonly MenuAction[] => [
     needs: 'disks',
     run: () => sendSimInput({ kind: 'stall', node: node.id, micros: STALL_MICROS }),
   },
+  failSync(node),
   fillOrFreeDisk(node),
   ...(node.disk.battery === 'works' ? [failBattery(node)] : []),
   loseDisk(node),
@@ -185,6 +187,20 @@ export const fillOrFreeDisk = ({ id, disk }: NodeViewModel): MenuAction =>
         needs: 'disks',
         run: () => sendSimInput({ kind: 'fill-disk', node: id }),
       };
+
+export function failSync({ id, disk }: NodeViewModel): MenuAction {
+  const action: MenuAction = {
+    label: 'Fail fsync',
+    icon: SaveOff,
+    sentence: 'The current or next fsync returns an error. A correct node then stops.',
+    needs: 'disks',
+    run: () => sendSimInput({ kind: 'fail-sync', node: id }),
+  };
+  const { earlierEngine } = useRunState.getState();
+  if (earlierEngine !== null && isFrozenEngine(earlierEngine))
+    return disableAction(action, `An fsync cannot fail on engine ${earlierEngine}.`);
+  return disk.failsNextSync ? disableAction(action, 'The current or next fsync will fail.') : action;
+}
 
 export function failBattery({ id, disk }: NodeViewModel): MenuAction {
   const action: MenuAction = {

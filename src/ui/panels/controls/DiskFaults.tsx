@@ -11,7 +11,7 @@ import { sendSimInput } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { useLatestReply } from '../../state/use-reply.ts';
-import { clusterActionForCommand, disableAction, failBattery, fillOrFreeDisk, loseDisk } from '../cluster/cluster-actions.ts';
+import { clusterActionForCommand, disableAction, failBattery, failSync, fillOrFreeDisk, loseDisk } from '../cluster/cluster-actions.ts';
 import { APPLIES_IMMEDIATELY_HINT } from './FieldSections.tsx';
 
 export function listDiskFaults(node: NodeViewModel): readonly MenuAction[] {
@@ -23,6 +23,7 @@ export function listDiskFaults(node: NodeViewModel): readonly MenuAction[] {
   };
   const crashAtWrite = { ...clusterActionForCommand('crashWrite', id, 'danger'), label: 'Crash at a write' };
   return [
+    failSync(node),
     fillOrFreeDisk(node),
     failBattery(node),
     status === 'crashed' ? clusterActionForCommand('restart', id, 'primary') : crash,

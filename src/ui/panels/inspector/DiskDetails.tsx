@@ -40,9 +40,10 @@ function diskFacts({ disk, status }: NodeViewModel): PropertyEntry[] {
   const pending = disk.written - disk.synced;
   const faultFacts: PropertyEntry[] = [];
   if (disk.full === true) faultFacts.push(['Free space', <b key="f">none: writes fail</b>]);
+  if (disk.failsNextSync) faultFacts.push(['Next fsync', <b key="n">will fail</b>]);
+  if (disk.unwritten !== undefined) faultFacts.push(['Never written', <b key="u">{pluralize(disk.unwritten, 'record')}</b>]);
   if (disk.battery !== undefined) faultFacts.push(['Cache battery', disk.battery === 'works' ? 'working' : <b key="b">failed</b>]);
-  if (status === 'crashed')
-    return [...faultFacts, ['Lost in the crash', disk.lost === 0 ? 'nothing' : pluralize(disk.lost, 'unsynced record')]];
+  if (status === 'crashed') return [...faultFacts, ['Lost in the crash', disk.lost === 0 ? 'nothing' : pluralize(disk.lost, 'record')]];
   const facts: PropertyEntry[] = [...faultFacts, ['Not synced yet', pending === 0 ? 'nothing' : pluralize(pending, 'record')]];
   if (disk.sync !== null)
     facts.push([
