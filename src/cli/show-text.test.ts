@@ -21,7 +21,7 @@ it('gives an event the same number in its step, its line, and the violation', as
   const { out: eventLines } = await runCli(['show', '-', '--events'], LOST_PROMISE);
   const [, event, facts] = /^Event (\d+) breaks I\d: .*?(At event .*)$/m.exec(out)!;
   expect(out).toMatch(new RegExp(`^${event} \\S+ Invariant violated`, 'm'));
-  expect([...eventLines.matchAll(/^(\d+) \d+\.\d+ /gm)].at(-1)![1]).toBe(event);
+  expect(eventLines).toMatch(new RegExp(`^${event} \\S+ n2 crashes`, 'm'));
   expect(facts).toContain(`At event ${event},`);
   for (const fact of facts!.split(/ (?=At event)/)) expect(out).toContain(`\n  ${fact}\n`);
 });

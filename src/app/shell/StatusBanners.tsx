@@ -1,4 +1,4 @@
-// Full-width banners for disabled protocol rules, a violation and its cause, a halted engine and a read-only run.
+// Full-width banners for disabled protocol rules, a short timeout, a violation and its cause, a halted engine and a read-only run.
 import { Lock, OctagonAlert } from 'lucide-react';
 import { violatedInvariantName } from '../../core/view/labels.ts';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
@@ -16,15 +16,19 @@ import { useIsHiddenByQuestion } from '../../ui/state/open-question.ts';
 import { isViolationAhead } from '../../core/view/board/board-frame.ts';
 import { goToViolation } from '../../ui/state/step-playback.ts';
 import { useBannerPlace, useReservesBannerRow } from './banner-place.ts';
+import { isElectionTimeoutTooShort } from '../../core/sim/election-time.ts';
 
-// This banner needs the settings table and the help texts, which the first step does not.
+// These banners need the settings table and the help texts, which the first step does not.
 const BrokenWorldBanner = lazyComponent(async () => (await import('./BrokenWorldBanner.tsx')).BrokenWorldBanner);
+const TimeoutBanner = lazyComponent(async () => (await import('./TimeoutBanner.tsx')).TimeoutBanner);
 
 export function StatusBanners({ guided = false }: { readonly guided?: boolean }) {
   const isUnsafe = useRunState((s) => s.frame !== null && isUnsafeConfig(s.frame.config));
+  const isTimeoutTooShort = useRunState((s) => s.frame !== null && isElectionTimeoutTooShort(s.frame.config));
   return (
     <div role="region" aria-label="Run status" data-part="bands">
       <NoticeBoundary>{isUnsafe && <BrokenWorldBanner />}</NoticeBoundary>
+      <NoticeBoundary>{isTimeoutTooShort && <TimeoutBanner />}</NoticeBoundary>
       <HaltedBanner />
       <ViolationBanner guided={guided} />
       <EngineFaultBanner />

@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import { isUnsafeConfig } from '../../core/sim/unsafe-config.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
+import { isElectionTimeoutTooShort } from '../../core/sim/election-time.ts';
 
 /** `row` is above the board, `header` replaces the run's title, and `lesson` is the top of the lesson's panel. */
 type BannerPlace = 'row' | 'header' | 'lesson';
@@ -17,7 +18,11 @@ const useOpenedRun = create<OpenedRun>(() => ({ session: null, hadBanner: false 
 // A run's first frame arrives with the run or after it.
 useRunState.subscribe(({ run, frame }, before) => {
   if (run === null || frame === null || frame === before.frame || run.session === useOpenedRun.getState().session) return;
-  const hadBanner = run.readOnly || isUnsafeConfig(frame.config) || run.marks.some(({ kind }) => kind === 'violation');
+  const hadBanner =
+    run.readOnly ||
+    isUnsafeConfig(frame.config) ||
+    isElectionTimeoutTooShort(frame.config) ||
+    run.marks.some(({ kind }) => kind === 'violation');
   useOpenedRun.setState({ session: run.session, hadBanner });
 });
 

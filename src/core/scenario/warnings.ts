@@ -27,6 +27,7 @@ import type { Scenario, ScenarioBlock } from './parse-scenario.ts';
 import { readBallot } from '../syntax/token-reader.ts';
 import { formatAddress, isClient, USER_CLIENT_ID, type Address } from '../../base/index.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
+import { findTimeoutWarnings } from './timeout-warnings.ts';
 
 /** Returns warnings such as `Line 2: “quorum1=3” has no effect: Raft does not use this setting.` */
 export const findScenarioWarnings = ({ config, blocks }: Scenario): readonly string[] =>
@@ -67,7 +68,8 @@ export function findWarningsInBlocks(blocks: readonly ScenarioBlock[], start: Li
   const steps = blocks.flatMap((block) => block.steps);
   const inputs = steps.flatMap(({ directive: d }) => (d.kind === 'input' ? Array.from({ length: d.times ?? 1 }, () => d.input) : []));
   const configs = listConfigs(start, inputs);
-  return steps.flatMap(({ where, directive }) => checkDirective(directive, configs).map((text) => `${where}: ${text}.`));
+  const ineffective = steps.flatMap(({ where, directive }) => checkDirective(directive, configs).map((text) => `${where}: ${text}.`));
+  return [...ineffective, ...findTimeoutWarnings(steps, start)];
 }
 
 /** Every configuration that the run passes through. */

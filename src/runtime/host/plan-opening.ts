@@ -58,7 +58,7 @@ function warningNotices(warnings: readonly string[]): readonly Notice[] {
   if (warnings.length === 0) return [];
   const more = warnings.length > MAX_WARNINGS_SHOWN ? [`(${warnings.length - MAX_WARNINGS_SHOWN} more)`] : [];
   const text = [...warnings.slice(0, MAX_WARNINGS_SHOWN), ...more].join(' ');
-  return [{ id: 'engine:warnings', tone: 'warning', title: 'Some lines of the scenario have no effect', text }];
+  return [{ id: 'engine:warnings', tone: 'warning', title: 'The scenario has warnings', text }];
 }
 
 async function planScenario(

@@ -1,0 +1,29 @@
+// Says that the election timeout is too short for the disks or the network, and offers longer timeouts.
+import { TimerOff } from 'lucide-react';
+import type { ConfigFieldName } from '../../core/sim/config.ts';
+import { findTimeoutAdvice } from '../../core/sim/timeout-advice.ts';
+import { sendSimInputs } from '../../ui/state/actions.ts';
+import { useLockReason } from '../../ui/state/locks.ts';
+import { useRunState } from '../../ui/state/run-state.ts';
+import { Banner } from './Banner.tsx';
+
+export function TimeoutBanner() {
+  const config = useRunState((s) => s.frame?.config);
+  const advice = config === undefined ? null : findTimeoutAdvice(config);
+  const longer = advice?.longerTimeouts ?? {};
+  const fields = Object.keys(longer) as ConfigFieldName[];
+  const canChange = useLockReason(fields) === undefined && fields.length > 0;
+  if (advice === null) return null;
+  const increase = (): void => void sendSimInputs(fields.map((field) => ({ kind: 'set', field, value: longer[field]! })));
+  return (
+    <Banner
+      tone="warn"
+      icon={TimerOff}
+      title={advice.summary}
+      shortTitle="Timeout too short"
+      action={canChange && { label: 'Increase the timeouts', run: increase }}
+    >
+      {advice.reason}
+    </Banner>
+  );
+}
