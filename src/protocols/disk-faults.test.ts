@@ -47,6 +47,11 @@ describe('faults of engine 6', () => {
     expect([current.outcome, current.world.node(2).status]).toEqual([SUCCESS, 'up']);
   });
 
+  it('[D6] a node that restarts at once does not truncate for a snapshot that the crash has lost', () => {
+    const script = `cluster 3 exact protocol=raft battery=yes seed=3; ${ELECT}; run 100ms; checkpoint n2; run until sync n2; battery-failure n2; crash n2; restart n2; step 1`;
+    expect([6, 7].map((engine) => run(engine, script).records.at(-1)!.happening.kind)).toEqual(['deliver', 'lose']);
+  });
+
   it.each(['restart n2', 'power failure'])('[RS1] Raft finishes a truncation on %s', (restart) => {
     const script = `cluster 3 exact protocol=raft; ${ELECT}; run 100ms; checkpoint n2; run until write n2; crash n2 keeping 9; ${restart}`;
     const typesOn = (engine: number): string[] => [...diskRecords(run(engine, script).world.node(2).disk)].map(({ type }) => type);

@@ -53,7 +53,7 @@ describe('stalls of engine 4', () => {
     ['RE7', 'short-check-quorum', 'cluster 5 protocol=raft delay=110ms client-timeout=2s; run until acknowledged 10 within 10s'],
   ])('[%s] %s', (_, fault, script) => {
     expect(run(4, script)).toMatchObject({ stuck: expect.any(String), faults: expect.arrayContaining([fault]) });
-    for (const engine of [5, 6]) expect(run(engine, script)).toMatchObject({ stuck: null, violation: null, faults: [] });
+    for (const engine of [5, 7]) expect(run(engine, script)).toMatchObject({ stuck: null, violation: null, faults: [] });
   });
 
   it.each([
@@ -66,19 +66,19 @@ describe('stalls of engine 4', () => {
     const before = run(4, script);
     expect(before.faults).toContain('retry-takeover');
     expect(before.elections).toBeGreaterThan(8);
-    for (const engine of [5, 6]) expect(run(engine, script).elections).toBeLessThanOrEqual(5);
+    for (const engine of [5, 7]) expect(run(engine, script).elections).toBeLessThanOrEqual(5);
   });
 
   it('[H1] a transfer right after two crashes keeps the leader, although the crashed nodes still count as responsive', () => {
     const script = 'cluster 5 quorum1=4 quorum2=2; timeout n1; run 1s; crash n4; crash n5; transfer to n2; run 1s; expect leader n1';
-    for (const engine of [5, 6]) expect(run(engine, script).stuck).toBeNull();
+    for (const engine of [5, 7]) expect(run(engine, script).stuck).toBeNull();
   });
 
   it.each(['lazy', 'basic', 'ble'])('[M6] new members take over in election mode %s', (mode) => {
     const start = 'command x=1 to n1; run until acknowledged x=1; add-node; add-node; add-node; timeout n1; run until leader n1';
     const change = 'reconfigure n4 n5 n6 by stop-the-world; run until chosen 2; partition n1 n2 n3 | n4 n5 n6; run 1s; power failure';
     const script = `cluster 3 exact election=${mode}; ${start}; ${change}; run 1s; heal; command x=2 to n4; run until acknowledged x=2 within 10s`;
-    for (const engine of [5, 6]) expect(run(engine, script)).toMatchObject({ stuck: null, violation: null });
+    for (const engine of [5, 7]) expect(run(engine, script)).toMatchObject({ stuck: null, violation: null });
   });
 
   it.each([
@@ -93,7 +93,7 @@ describe('stalls of engine 4', () => {
   it('[RT1] Raft transfers the leadership to a new member during a joint configuration', () => {
     const script =
       'cluster 3 exact protocol=raft; timeout n1; run until applied 1 everywhere; add-node; reconfigure n2 n3 n4; run until stored 2 on n4; transfer to n4; run 1s; expect leader n4 and removed n1';
-    for (const engine of [5, 6]) expect(run(engine, script).stuck).toBeNull();
+    for (const engine of [5, 7]) expect(run(engine, script).stuck).toBeNull();
   });
 });
 
@@ -115,7 +115,7 @@ describe('a late Accept for a chosen slot', () => {
 
   it('[D7] does not change the entry that a node applies after a restart', () => {
     expect(run(4, script)).toMatchObject({ violation: { invariant: 'I6' }, faults: ['overwrite-chosen-vote'] });
-    for (const engine of [5, 6]) expect(run(engine, script)).toMatchObject({ stuck: null, violation: null, faults: [] });
+    for (const engine of [5, 7]) expect(run(engine, script)).toMatchObject({ stuck: null, violation: null, faults: [] });
   });
 });
 
@@ -131,6 +131,6 @@ describe('a follower lease from a leader that is installing a checkpoint', () =>
 
   it('[Q4] covers the slots in that checkpoint', () => {
     expect(run(4, script)).toMatchObject({ violation: { invariant: 'I10' }, faults: ['lease-below-checkpoint'] });
-    for (const engine of [5, 6]) expect(run(engine, script)).toMatchObject({ stuck: null, violation: null, faults: [] });
+    for (const engine of [5, 7]) expect(run(engine, script)).toMatchObject({ stuck: null, violation: null, faults: [] });
   });
 });

@@ -75,6 +75,12 @@ export class EventQueue<P extends AnyProtocol> {
     return this.queue.all().flatMap(({ what }) => (what.kind === 'deliver' && what.flight.from === what.flight.to ? [what.flight] : []));
   }
 
+  /** Makes one of the `localMessages` get lost at its turn, even if its node has restarted by then. */
+  loseLocalMessage(flight: Flight<P>): void {
+    const entry = this.queue.remove(({ what }) => what.kind === 'deliver' && what.flight.id === flight.id)!;
+    this.queue.push({ ...entry, what: { kind: 'deliver', flight: { ...flight, fate: 'down' } } });
+  }
+
   /** Removes and returns an in-flight message, or undefined if it is no longer in flight. */
   takeFlight(id: number): Flight<P> | undefined {
     const heldFlight = this.waiting.get(id);

@@ -15,7 +15,7 @@ export interface Flight<P extends AnyProtocol> {
   readonly endsAt: Micros;
   /** Time when the message would arrive. Later than `endsAt` if it is lost in transit. */
   readonly arrivesAt: Micros;
-  readonly fate: 'arrive' | 'lost' | 'cut' | 'standing-loss';
+  readonly fate: 'arrive' | 'lost' | 'cut' | 'standing-loss' | 'down';
   readonly sentBy: EventNumber;
   /** Time when the last byte enters the link. Set only under a bandwidth limit. */
   readonly transmittedAt?: Micros;

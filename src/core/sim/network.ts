@@ -20,6 +20,9 @@ import { lossAffectsLink, type StandingLoss } from './standing-loss.ts';
 
 /** Extra delay of the heavy-tailed distribution, in percent of the base delay. One message in sixteen takes ten times as long. */
 const HEAVY_PERCENT = [0, 0, 0, 0, 0, 0, 0, 0, 5, 10, 20, 40, 80, 150, 300, 900];
+/** A queue that drains within this time keeps its schedule when a limit is raised, like any other message in flight. */
+const SHORT_QUEUE_MICROS: Micros = 100_000;
+
 /** Queues `bytes` on the link or network card `key`. Returns the time when the last byte is sent, and stores it in `free`. */
 function reserveBandwidth(free: Map<number, number>, key: number, now: Micros, bytes: number, kibPerSecond: number): Micros {
   const done = Math.max(now, free.get(key) ?? 0) + transferMicros(bytes, kibPerSecond);
@@ -113,12 +116,12 @@ export class Network<P extends AnyProtocol> {
     return Math.ceil(this.cardFree.get(node) ?? 0);
   }
 
-  /** Whether a network card or link is still sending. */
+  /** Whether a network card or link needs more than `SHORT_QUEUE_MICROS` to send its queue. */
   hasBacklog(now: Micros): boolean {
-    return [...this.cardFree.values(), ...this.linkFree.values()].some((idleAt) => idleAt > now);
+    return [...this.cardFree.values(), ...this.linkFree.values()].some((idleAt) => idleAt > now + SHORT_QUEUE_MICROS);
   }
 
-  /** Queues the messages that still wait for bandwidth again, at the current limits. Takes all flights, oldest first, and returns those. */
+  /** Queues the messages that still wait for bandwidth again, at the current limits, and returns them. `flights` is oldest first. */
   requeue(config: WorldConfig, flights: readonly Flight<P>[], now: Micros): readonly Flight<P>[] {
     this.cardFree.clear();
     this.linkFree.clear();

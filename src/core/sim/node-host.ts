@@ -8,6 +8,7 @@ import {
   completeDiskSync,
   crashDisk,
   decideWhenToSync,
+  diskReplayMicros,
   diskRowsBetween,
   dropUnsyncedRows,
   findCheckpointedRows,
@@ -84,6 +85,17 @@ export function crashNode(world: AnyWorld, n: AnySimNode, survivingRows: number 
   n.inbox = [];
   const lostSyncedRows = lost.length - unsyncedRows;
   world.note({ kind: 'crashed', node: n.id, lost, torn, ...(lostSyncedRows > 0 && { lostSyncedRows }) });
+  if (lostSyncedRows > 0) loseOwnMessages(world, n);
+}
+
+// A node's message to itself reports a sync. If the node restarts at the same instant, it must not hear of a sync that the crash has undone.
+function loseOwnMessages(world: AnyWorld, n: AnySimNode): void {
+  const { agenda, config, rules } = world;
+  for (const flight of agenda.localMessages().filter(({ to }) => to === n.id)) {
+    if (!hasKnownFault(config, 'lose-checkpoint-keep-truncation')) agenda.loseLocalMessage(flight);
+    else if (rules.isOwnCheckpoint(flight.message) && diskReplayMicros(rules, n.disk, config) === 0)
+      world.recordKnownFault('lose-checkpoint-keep-truncation');
+  }
 }
 
 function holdOrSend(world: AnyWorld, n: AnySimNode, sends: readonly OutgoingMessage<AnyProtocol>[]): void {

@@ -136,7 +136,8 @@ describe('a trace file', () => {
   );
 
   it('has version 7 only if it needs it, so that the previous release opens the others', () => {
-    expect([TEXT, NEWEST_TEXT].map((text) => /"version":(\d+)/.exec(text)![1])).toEqual(['6', '7']);
+    const onEngine6 = [TEXT, NEWEST_TEXT].map(parseOrThrow).map(({ run, digests }) => writeTrace(run, digests, 6));
+    expect(onEngine6.map((text) => /"version":(\d+)/.exec(text)![1])).toEqual(['6', '7']);
     expect(() => parseOrThrow(NEWEST_TEXT.replace('"version":7', '"version":6'))).toThrow('which version 6 does not have');
   });
 
