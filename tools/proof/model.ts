@@ -166,4 +166,6 @@ export function parseModel(text: string): Model {
   };
 }
 
-export const readMultiPaxosModel = (): Model => parseModel(readFileSync(new URL('multi-paxos.sexp', import.meta.url), 'utf8'));
+const readModelFile = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
+
+export const readMultiPaxosModel = (): Model => parseModel(['multi-paxos.sexp', 'multi-paxos-proof.sexp'].map(readModelFile).join('\n'));

@@ -62,7 +62,7 @@ function initiation(model: Model): Obligation {
   return { title: 'the invariant holds at first', script: writeScript(model, [], emptyRelations, invariant) };
 }
 
-/** If the whole invariant holds before the action, each of its parts holds afterwards. */
+/** If the whole invariant holds before the action, each of its parts holds afterwards. A part that reads nothing changed needs no proof. */
 function consecution(model: Model, action: Action): Obligation[] {
   const changed = new Set(action.updates.map(({ name }) => name));
   const readsChanged = (term: Term): boolean => (typeof term === 'string' ? changed.has(term) : term.some(readsChanged));
@@ -75,13 +75,15 @@ function consecution(model: Model, action: Action): Obligation[] {
   }
   const nextInvariants = model.invariants.map(({ name, formula }) => ({ name: name + NEXT, formula: inNextState(formula) }));
 
-  return model.invariants.map((invariant, i) => {
+  return model.invariants.flatMap((invariant, i) => {
+    const used = assumeUsedClaims(invariant, [...model.invariants, ...model.theorems, ...nextInvariants.slice(0, i)]);
+    if (!readsChanged(invariant.formula)) return [];
     const assumptions = [
       ...action.parameters.map(declare),
       ...action.preconditions.map(({ formula }) => assume(formula)),
       ...nextRelations.map((relation) => define(relation, invariant.hiding)),
       assume(invariant.formula),
-      ...assumeUsedClaims(invariant, [...model.invariants, ...model.theorems, ...nextInvariants.slice(0, i)]),
+      ...used,
     ];
     const script = writeScript(model, invariant.hiding, assumptions, inNextState(invariant.formula));
     return { title: `${action.name} preserves ${invariant.name}`, script };

@@ -2,9 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatTerm, parseModel, parseTerms, type Model, type Term } from './model.ts';
 import { listObligations } from './obligations.ts';
-import { commit, COUNTEREXAMPLES, elect, ENTRIES, LEGAL_TRACES, MODEL, proposal, runTrace, SLOTS } from './traces-testing.ts';
+import { COUNTEREXAMPLES, DISJOINT_QUORUMS, LEGAL_TRACES } from './examples-testing.ts';
+import { ENTRIES, MODEL, runTrace, SLOTS } from './structure-testing.ts';
 
-const PRECONDITIONS = MODEL.actions.flatMap((action) => action.preconditions.map(({ name }) => [name, action.name] as const));
+/** A bound helps z3 to find a counterexample. It only adds an assumption, so the counterexample also refutes the unbounded proof. */
+const THREE_BALLOTS = parseModel(
+  '(axiom three-ballots (exists ((a Ballot) (b Ballot) (c Ballot)) (forall ((v Ballot)) (or (= v a) (= v b) (= v c)))))',
+).axioms;
 
 describe('z3', { tags: ['slow'] }, () => {
   let z3: ((script: string) => string) | undefined;
@@ -19,17 +23,28 @@ describe('z3', { tags: ['slow'] }, () => {
     return undefined;
   }
 
-  it('proves that the invariant is inductive and implies agreement', async () => {
-    expect(listObligations(MODEL).at(-1)?.title).toBe('the invariant implies agreement');
+  it('proves that the invariant is inductive and implies the theorems', async () => {
+    expect(listObligations(MODEL).map(({ title }) => title)).toContain('the invariant implies agreement');
     expect(await findUnproved(MODEL)).toBeUndefined();
   });
 
-  it.each(PRECONDITIONS)('refutes the proof without %s', async (precondition, actionName) => {
-    const actions = MODEL.actions.map((action) => ({
-      ...action,
-      preconditions: action.preconditions.filter(({ name }) => name !== precondition),
-    }));
-    expect(await findUnproved({ ...MODEL, actions }, `${actionName} `)).toMatch(/: sat$/);
+  it.each(COUNTEREXAMPLES)('refutes the proof if $kind does not require $precondition', async ({ kind, precondition }) => {
+    const action = MODEL.actions.find(({ name }) => name === kind)!;
+    const weakened = { ...action, preconditions: action.preconditions.filter(({ name }) => name !== precondition) };
+    expect(await findUnproved({ ...MODEL, actions: [weakened], axioms: [...MODEL.axioms, ...THREE_BALLOTS] }, `${kind} preserves`)).toMatch(
+      /: sat$/,
+    );
+  });
+
+  it.each([
+    ['ballots-are-ordered', 'the invariant implies quorums-agree'],
+    ['ballots-have-one-owner', 'propose preserves leaders-remember-proposals'],
+    ['lsns-are-ordered', 'sync preserves synced-lsns-are-a-prefix'],
+    ['slots-are-ordered', 'propose preserves one-configuration-per-slot'],
+    ['quorums-intersect', 'propose preserves proposals-are-safe'],
+  ])('refutes the proof without the axiom %s', async (axiom, title) => {
+    const axioms = MODEL.axioms.filter(({ name }) => name !== axiom);
+    expect(await findUnproved({ ...MODEL, axioms }, title)).toBe(`${title}: sat`);
   });
 
   it('refutes an invariant that is false at first', async () => {
@@ -48,19 +63,23 @@ describe('z3', { tags: ['slow'] }, () => {
   });
 });
 
-describe('the model', () => {
-  it.each(PRECONDITIONS)('chooses two entries in one slot without %s', (precondition) => {
-    const { state, violated } = runTrace(COUNTEREXAMPLES[precondition] ?? []);
-    expect([...new Set(violated)]).toEqual([precondition]);
-    expect(SLOTS.filter((slot) => state.holds('chosen', slot, 'x') && state.holds('chosen', slot, 'y'))).toHaveLength(1);
+describe('the model', { tags: ['slow'] }, () => {
+  it.each(COUNTEREXAMPLES)('violates $theorem if $kind does not require $precondition', ({ kind, precondition, theorem, trace }) => {
+    const { state, violated } = runTrace(trace);
+    expect([...new Set(violated)]).toEqual([`${kind}: ${precondition}`]);
+    expect(state.findViolated(MODEL.theorems.filter(({ name }) => name === theorem))).toEqual([theorem]);
+  });
+
+  it('has a legal trace for every action', () => {
+    const taken = new Set(LEGAL_TRACES.flatMap(({ trace }) => trace.map(({ kind }) => kind)));
+    expect(taken).toEqual(new Set(MODEL.actions.map(({ name }) => name)));
   });
 
   it('chooses two entries in one slot if quorums do not intersect', () => {
-    const trace = [...elect(1, [1]), ...commit(proposal(1, 1, 'x'), [1]), ...elect(2, [2]), ...commit(proposal(2, 1, 'y'), [2])];
-    const { state, violated } = runTrace(trace, { alpha: 1, quorum1: 1, quorum2: 1 });
+    const { state, violated } = runTrace(DISJOINT_QUORUMS, { alpha: 1, quorum1: 1, quorum2: 1 });
     expect(violated).toEqual([]);
     expect(state.findViolated(MODEL.axioms)).toEqual(['quorums-intersect']);
-    expect(state.findViolated(MODEL.theorems)).toContain('agreement');
+    expect(state.findViolated(MODEL.theorems.filter(({ name }) => name === 'agreement'))).toEqual(['agreement']);
   });
 
   it.each(LEGAL_TRACES)('satisfies its axioms and allows that $title', ({ trace, settings, log }) => {

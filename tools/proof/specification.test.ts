@@ -1,140 +1,119 @@
 // Ties the proof to the executable specification, which checks real runs: both must reject the same actions for the same reasons.
+import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, pickRandom, randomBelow, type RandomStream } from '../../src/base/prng.ts';
+import { USES_DEFAULT_SEEDS } from '../../src/base/seed-testing.ts';
 import { seedRangesByTier } from '../../src/base/tier-testing.ts';
-import {
-  highestOf,
-  PAXOS_PRECONDITIONS,
-  PaxosSpecification,
-  type Entry,
-  type PaxosAction,
-  type Proposal,
-} from '../../src/core/specification/paxos-specification.ts';
+import { ownerOf } from '../../src/core/specification/ballots.ts';
+import { PAXOS_PRECONDITIONS, type PaxosAction, type PaxosActionKind } from '../../src/core/specification/paxos-actions.ts';
+import { PaxosSpecification } from '../../src/core/specification/paxos-specification.ts';
+import { COUNTEREXAMPLES, LEGAL_TRACES } from './examples-testing.ts';
+import type { ModelState } from './interpreter.ts';
 import {
   BALLOTS,
-  choose,
-  COUNTEREXAMPLES,
   DEFAULT_SETTINGS,
   ENTRIES,
+  INITIAL_MEMBERS,
   initialState,
-  LEGAL_TRACES,
-  MEMBERS,
+  LAST_LSN,
+  LSNS,
   MODEL,
   NODES,
-  promise,
-  proposal,
-  propose,
   SLOTS,
+  toEntry,
   toStep,
-  vote,
   type Settings,
-  type TraceAction,
-  type Vote,
-} from './traces-testing.ts';
+} from './structure-testing.ts';
+import { report } from './traces-testing.ts';
 
-const toEntry = (value: string): Entry => ({ value, ...(value in MEMBERS && { members: MEMBERS[value]!.map(String) }) });
-const toProposal = ({ ballot, slot, entry }: Vote): Proposal => ({ ballot: String(ballot), slot, entry: toEntry(entry) });
-const fromProposal = ({ ballot, slot, entry }: Proposal): Vote => proposal(Number(ballot), slot, entry.value);
-
-function toSpecificationAction(action: TraceAction): PaxosAction {
-  switch (action.type) {
-    case 'promise': {
-      const votes = new Map(action.reports.map((report) => [report.slot, toProposal(report)]));
-      return { kind: 'promise', node: String(action.node), ballot: String(action.ballot), firstSlot: action.firstSlot, votes };
-    }
-    case 'propose':
-      return { kind: 'propose', ...toProposal(action), heard: action.heard.map(String) };
-    case 'vote':
-      return { kind: 'vote', ...toProposal(action), node: String(action.node) };
-    case 'choose':
-      return { kind: 'choose', slot: action.slot, entry: toEntry(action.entry) };
-  }
-}
+const ACTION_KINDS = Object.keys(PAXOS_PRECONDITIONS) as PaxosActionKind[];
 
 /** Runs the model and the specification side by side. */
 class Comparison {
   readonly specification: PaxosSpecification;
-  #state: ReturnType<typeof initialState>;
+  #state: ModelState;
 
-  constructor(settings: Settings) {
+  constructor(settings: Settings = DEFAULT_SETTINGS) {
     const quorums = { phase1: settings.quorum1, phase2: settings.quorum2 };
-    this.specification = new PaxosSpecification({ members: MEMBERS.initial!.map(String), alpha: settings.alpha, quorums });
+    this.specification = new PaxosSpecification({ members: INITIAL_MEMBERS, alpha: settings.alpha, quorums });
     this.#state = initialState(settings);
   }
 
   /** Expects both to find the same violated preconditions, and returns them. Takes the action only if it is legal. */
-  attempt(action: TraceAction): string[] {
+  attempt(action: PaxosAction): string[] {
     const violated = this.#state.findViolatedPreconditions(toStep(action));
-    expect(this.specification.violations(toSpecificationAction(action)), JSON.stringify(action)).toEqual(violated);
-    if (violated.length > 0) return violated;
-    this.specification.perform(toSpecificationAction(action));
-    this.#state = this.#state.after(toStep(action));
+    expect(this.specification.apply(action), inspect(action, { depth: 3 })).toEqual(violated);
+    if (violated.length === 0) this.#state = this.#state.after(toStep(action));
     return violated;
   }
 }
 
-/** Returns an action that is likely to be legal and to make progress. Each of its arguments is sometimes arbitrary. */
-function randomAction(random: RandomStream, specification: PaxosSpecification, currentBallot: number): TraceAction {
+/** Returns an action whose arguments mostly fit the state. Each of them is sometimes arbitrary. */
+function randomAction(random: RandomStream, specification: PaxosSpecification): PaxosAction {
   const usually = <T>(value: T | undefined, others: readonly T[]): T =>
-    value === undefined || randomBelow(random, 8) === 0 ? pickRandom(random, others) : value;
-  const node = pickRandom(random, NODES);
-  const ballot = usually(currentBallot, BALLOTS);
-  const slot = usually(Math.min(specification.chosenThrough + 1, SLOTS.length), SLOTS);
-  const proposed = specification.proposalsIn(slot).find((other) => other.ballot === String(ballot))?.entry.value;
-  switch (pickRandom(random, ['promise', 'propose', 'vote', 'vote', 'choose'] as const)) {
-    case 'promise': {
-      const firstSlot = usually(1, SLOTS);
-      const reports = SLOTS.flatMap((s) => {
-        const votes = specification.votesIn(s).filter((other) => other.node === String(node));
-        const last = s < firstSlot ? undefined : highestOf(votes);
-        return usually([last], [[undefined], [votes[0]], [specification.proposalsIn(s)[0]]]).flatMap((report) => report ?? []);
-      });
-      return promise(node, ballot, reports.map(fromProposal), firstSlot);
-    }
-    case 'propose': {
-      const heard = NODES.filter(() => usually(true, [false]));
-      const reported = highestOf(heard.map((other) => specification.reportedVote(String(ballot), String(other), slot)));
-      return propose(proposal(ballot, slot, usually(reported?.entry.value, ENTRIES)), heard);
-    }
-    case 'vote':
-      return vote(node, proposal(ballot, slot, usually(proposed, ENTRIES)));
-    case 'choose':
-      return choose(proposal(ballot, slot, usually(proposed, ENTRIES)));
+    value === undefined || randomBelow(random, 5) === 0 ? pickRandom(random, others) : value;
+  const kind = pickRandom(random, ACTION_KINDS);
+  const slot = usually(Math.min(SLOTS.length, 1 + randomBelow(random, specification.voting.chosenThrough + 1)), SLOTS);
+  const proposals = specification.voting.proposalsIn(slot);
+  const proposed = usually(proposals.at(-1), [undefined, ...proposals]);
+  const ballot = usually(proposed?.ballot, BALLOTS);
+  const entry = toEntry(usually(proposed?.entry.value, ENTRIES));
+  const node = usually(['campaign', 'propose', 'announce'].includes(kind) ? ownerOf(ballot).name : undefined, NODES);
+  const { log, memory } = specification.node(node);
+  const lsn = usually(Math.min(log.lastLsn + 1, LAST_LSN), LSNS.slice(0, log.lastLsn + 1));
+  const index = usually(memory.knownThrough, [0, ...SLOTS]);
+  if (kind === 'report') {
+    const firstSlot = usually(log.truncatedThrough + 1, SLOTS);
+    const votes = SLOTS.flatMap((s) => usually([log.lastVote(s)], [[], specification.voting.proposalsIn(s).slice(0, 1)])[0] ?? []);
+    return report(node, ballot, votes, firstSlot);
   }
+  if (kind === 'restart') {
+    const recovered = SLOTS.map((s) => usually([log.recoverableEntry(s)], [[], [log.lastVote(s)?.entry], [memory.knownEntries.get(s)]])[0]);
+    const entries = new Map(recovered.flatMap((found, i) => (found === undefined ? [] : [[i + 1, found] as const])));
+    return { kind, node, ballot: usually(log.synced.promise, BALLOTS), index: usually(log.synced.checkpointIndex, [0, index]), entries };
+  }
+  // Each action ignores the arguments that it does not need.
+  const args = { node, lsn, ballot, slot, entry, index, heard: NODES.filter(() => usually(true, [false])) };
+  return { kind, ...args };
 }
 
 describe('the proved model and the executable specification', () => {
-  const PRECONDITIONS = Object.keys(PAXOS_PRECONDITIONS);
-
-  it('have the same preconditions', () => {
-    expect(MODEL.actions.flatMap((action) => action.preconditions.map(({ name }) => name))).toEqual(PRECONDITIONS);
+  it('have the same actions and preconditions', () => {
+    const actions = MODEL.actions.map((action) => [action.name, action.preconditions.map(({ name }) => name)]);
+    expect(actions).toEqual(Object.entries(PAXOS_PRECONDITIONS));
   });
 
-  it.each(LEGAL_TRACES)('allow that $title', ({ trace, settings = DEFAULT_SETTINGS }) => {
+  it.each(LEGAL_TRACES)('allow that $title', ({ trace, settings }) => {
     const comparison = new Comparison(settings);
     expect(trace.flatMap((action) => comparison.attempt(action))).toEqual([]);
   });
 
-  it.each(Object.entries(COUNTEREXAMPLES))('reject the counterexample to %s', (precondition, trace) => {
-    const comparison = new Comparison(DEFAULT_SETTINGS);
+  it.each(COUNTEREXAMPLES)('reject the counterexample to $precondition of $kind', ({ precondition, trace }) => {
+    const comparison = new Comparison();
     expect(trace.flatMap((action) => comparison.attempt(action))[0]).toBe(precondition);
   });
 
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 12, soak: 200 }))
+  // Random actions alone rarely choose an entry, so each trace starts with one of the examples.
+  const examples: readonly { trace: readonly PaxosAction[]; settings?: Settings }[] = [...LEGAL_TRACES, ...COUNTEREXAMPLES];
+
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 2, slow: 2 + examples.length, soak: 600 }))
     it(`agree on every action of random traces, ${label}`, { tags }, () => {
-      const violated = new Set<string>();
-      let choicesByNewMembers = 0;
+      const performed = new Set<string>();
+      const rejected = new Set<string>();
       for (const seed of seeds) {
         const random = makeRandomStream(seed, 'proof traces');
-        const quorum1 = pickRandom(random, [1, 2, 2, 3]);
-        const comparison = new Comparison({ alpha: 1 + (seed % 2), quorum1, quorum2: 4 - quorum1 });
-        const { specification } = comparison;
-        for (const ballot of BALLOTS)
-          for (let i = 0; i < 35; i++)
-            for (const name of comparison.attempt(randomAction(random, specification, ballot))) violated.add(name);
-        choicesByNewMembers += [...specification.chosen.keys()].filter((slot) => specification.membersOf(slot).includes('4')).length;
+        const { trace, settings } = examples[seed % examples.length]!;
+        const comparison = new Comparison(settings);
+        for (const action of trace) comparison.attempt(action);
+        for (let i = 0; i < 200; i++) {
+          const action = randomAction(random, comparison.specification);
+          const violated = comparison.attempt(action);
+          if (violated.length === 0) performed.add(action.kind);
+          for (const precondition of violated) rejected.add(`${action.kind}: ${precondition}`);
+        }
       }
-      expect(violated).toEqual(new Set(PRECONDITIONS));
-      expect(choicesByNewMembers).toBeGreaterThan(0);
+      if (!USES_DEFAULT_SEEDS || seeds.length < examples.length) return;
+      expect(performed).toEqual(new Set(ACTION_KINDS));
+      expect(rejected).toEqual(new Set(COUNTEREXAMPLES.map(({ kind, precondition }) => `${kind}: ${precondition}`)));
     });
 });

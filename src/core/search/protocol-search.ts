@@ -1,6 +1,7 @@
 // The hooks that a protocol gives the random search and the model checker. docs/reference/model-checker.md explains why the model
 // checker's hooks are sound.
-import type { Micros, NodeId } from '../../base/index.ts';
+import type { EventNumber, Micros, NodeId } from '../../base/index.ts';
+import type { RunHeader } from '../sim/inputs.ts';
 import type { AnyProtocol, EventRecord, SimNode, World, WorldConfig, AnyWorld } from '../sim/types.ts';
 import type { ModelCheckerFault } from './bounds.ts';
 import type { FaultInjector } from './fault-injector.ts';
@@ -10,6 +11,21 @@ import { ProtocolRegistry, type HasProtocolName } from '../sim/protocol-registry
 export interface CoverageCounter<P extends AnyProtocol> {
   readonly counts: Record<string, number>;
   observe(record: EventRecord<P>, world: World<P>): void;
+}
+
+export interface IllegalAction {
+  readonly event: EventNumber;
+  /** The name of the violated precondition. */
+  readonly precondition: string;
+  readonly says: string;
+}
+
+/** Checks one run against the protocol's specification. Its arrays and plain objects must be immutable, because copies share them. */
+export interface RunValidator<P extends AnyProtocol = AnyProtocol> {
+  readonly firstIllegalAction: IllegalAction | null;
+  observe(record: EventRecord<P>, world: World<P>): void;
+  /** Frees the state of all but the last `keptSlots` chosen slots. */
+  forgetHistory(keptSlots: number): void;
 }
 
 /** An option, or one value of an option, that the search tries to combine with every other option. */
@@ -49,6 +65,8 @@ export interface ProtocolVerificationHooks<P extends AnyProtocol> {
   readonly coveragePoints: readonly string[];
   readonly options: readonly SearchOption[];
   makeCoverageCounter(): CoverageCounter<P>;
+  /** A run for which the protocol has no validator of its own is validated through its event lines. */
+  makeRunValidator?(header: RunHeader): RunValidator<P> | null;
   /** Given a seed's random configuration, returns the seed's fault injector and the overrides that its faults need. */
   planSeed(config: WorldConfig): { readonly config: Partial<WorldConfig>; readonly faults: Pick<FaultInjector, 'after'> };
   readonly liveness: LivenessGuarantees<P>;

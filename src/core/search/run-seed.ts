@@ -18,10 +18,10 @@ import { CheckedRun } from './checked-run.ts';
 import type { FaultInjector } from './fault-injector.ts';
 import { randomSearchConfig } from './random-config.ts';
 import { checkLiveness } from './liveness/check-liveness.ts';
-import { TraceValidation, type IllegalAction } from './trace-validation.ts';
+import { TraceValidation } from './trace-validation.ts';
 import { StallError } from './liveness/leader-progress.ts';
 import { replayJournal } from '../history/replay-journal.ts';
-import { bugSearchAdapterOf } from './protocol-search.ts';
+import { bugSearchAdapterOf, type IllegalAction } from './protocol-search.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName, type AnyRuleSwitch } from '../sim/protocol-registry.ts';
 
 export interface FuzzOptions {

@@ -6,13 +6,16 @@ import { loadAndSetUpScenario, type LoadedScenario } from '../scenario/open-scen
 import { findBuiltInScenario } from '../scenario/built-in-scenarios.ts';
 import type { RunHeader } from '../sim/inputs.ts';
 import { ruleSwitchesOf } from '../sim/switches.ts';
+import type { AnyWorld } from '../sim/types.ts';
 import { makeAnyWorld } from '../sim/world.ts';
-import type { PaxosPrecondition } from '../specification/paxos-specification.ts';
+import type { PaxosPrecondition } from '../specification/paxos-actions.ts';
 import type { RaftPrecondition } from '../specification/raft-specification.ts';
 import { CheckedRun } from './checked-run.ts';
+import { EventLineValidator } from './event-line-validator.ts';
 import { runToOutcome } from './run-seed.ts';
 import { applyAtRecordedTimes } from '../../../tools/fuzz-runs.ts';
-import { TraceValidation, type IllegalAction } from './trace-validation.ts';
+import type { IllegalAction } from './protocol-search.ts';
+import { TraceValidation } from './trace-validation.ts';
 import type { ProtocolName } from '../sim/protocol-registry.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../${path}.txt`, import.meta.url), 'utf8');
@@ -26,11 +29,13 @@ function load(text: string): LoadedScenario {
   return opened.value;
 }
 
-function validate(text: string, moreEvents = 100): IllegalAction | null {
+type Validation = Pick<TraceValidation, 'observe' | 'firstIllegalAction'>;
+
+function validate(text: string, makeValidation = (world: AnyWorld): Validation => new TraceValidation(world)): IllegalAction | null {
   const { header, journal, startEvent } = load(text);
   const world = makeAnyWorld(header);
-  const validation = new TraceValidation(world);
-  for (const record of replayJournal(world, journal, startEvent + moreEvents)) validation.observe(record, world);
+  const validation = makeValidation(world);
+  for (const record of replayJournal(world, journal, startEvent + 100)) validation.observe(record, world);
   return validation.firstIllegalAction;
 }
 
@@ -59,12 +64,12 @@ const DIVERGED_LOGS = 'holds n1 term 3, log 1 3\nholds n2 term 3, log 1 2\nholds
 type Rejections<Precondition> = Readonly<Record<string, readonly [Precondition, scenario: string]>>;
 
 const PAXOS_REJECTIONS: Rejections<PaxosPrecondition> = {
-  'promise-before-sync': ['vote-not-lower', paxos('promise-before-sync', LOST_PROMISE)],
+  'promise-before-sync': ['promise-synced', paxos('promise-before-sync', LOST_PROMISE)],
   'vote-before-sync': [
-    'vote-quorum',
+    'vote-synced',
     paxos('vote-before-sync', 'timeout n1\nrun until leader n1\nstall n2 1s\nstall n3 1s\ncommand x=1 to n1'),
   ],
-  'reuse-ballot': ['one-proposal', paxos('reuse-ballot', LOST_BALLOT)],
+  'reuse-ballot': ['ballot-synced', paxos('reuse-ballot', LOST_BALLOT)],
   'own-value': ['highest-vote', golden('own-value')],
   'adopt-any-vote': ['highest-vote', golden('adopt-any-vote')],
   'skip-phase-1': ['promise-quorum', golden('skip-phase-1')],
@@ -74,9 +79,13 @@ const PAXOS_REJECTIONS: Rejections<PaxosPrecondition> = {
   'adopt-stale-stop': ['known-prefix', golden('adopt-stale-stop')],
   'ignore-promise': ['vote-not-lower', golden('ignore-promise')],
   'vote-keeps-promise': ['vote-not-lower', golden('vote-keeps-promise')],
-  amnesia: ['vote-not-lower', golden('amnesia')],
+  amnesia: ['recover-promise', golden('amnesia')],
   'forget-vote-ballot': ['report-last-vote', golden('forget-vote-ballot')],
-  'believe-commit-index': ['vote-quorum', golden('believe-commit-index')],
+  'believe-commit-index': ['was-announced', golden('believe-commit-index')],
+  'apply-past-gap': ['known-slots', golden('apply-past-gap')],
+  'checkpoint-past-chosen': ['known-or-received', golden('checkpoint-past-chosen')],
+  'truncate-early': ['checkpoint-synced', golden('truncate-early')],
+  'retry-fsync': ['vote-synced', golden('retry-fsync')],
 };
 
 const RAFT_REJECTIONS: Rejections<RaftPrecondition> = {
@@ -93,12 +102,12 @@ const RAFT_REJECTIONS: Rejections<RaftPrecondition> = {
   'change-before-commit': ['own-term-committed', golden('raft-change-before-commit')],
 };
 
-/** These switches break rules of reads, leases, replies, sessions, checkpoints or applying entries. */
+/** These switches break rules of reads, leases, replies or sessions. The specification of Raft also has no failed fsync. */
 const OUT_OF_SCOPE: Readonly<Record<ProtocolName, readonly string[]>> = {
   'multi-paxos': [
     ...['read-without-quorum', 'keep-read-confirmed'],
     ...['no-drift-bound', 'lease-below-gap', 'forget-lease-holders', 'follow-old-leader', 'overwrite-lease'],
-    ...['reply-early', 'forget-sessions', 'no-dedup', 'checkpoint-past-chosen', 'truncate-early', 'apply-past-gap', 'retry-fsync'],
+    ...['reply-early', 'forget-sessions', 'no-dedup'],
   ],
   raft: ['read-without-quorum', 'lease-after-transfer', 'retry-fsync'],
 };
@@ -114,6 +123,20 @@ describe.each(protocolNames())('the specification of %s', (protocol) => {
   it('has a rejected run for every switch in its scope', () => {
     expect([...Object.keys(rejections), ...OUT_OF_SCOPE[protocol]].sort()).toEqual([...ruleSwitchesOf(protocol)].sort());
   });
+});
+
+it.each([
+  ['promise-before-sync', 'vote-not-lower'],
+  ['vote-before-sync', 'vote-quorum'],
+  ['reuse-ballot', 'one-proposal'],
+  ['own-value', 'highest-vote'],
+  ['two-memberships', 'promise-quorum'],
+  ['amnesia', 'vote-not-lower'],
+  ['forget-vote-ballot', 'report-last-vote'],
+  ['believe-commit-index', 'vote-quorum'],
+])('the voting rules reject the event lines of %s for %s', (name, precondition) => {
+  const [, scenario] = PAXOS_REJECTIONS[name]!;
+  expect(validate(scenario, ({ header }) => new EventLineValidator(header))?.precondition).toBe(precondition);
 });
 
 describe('a stop-the-world change of engine 5', () => {
@@ -150,10 +173,14 @@ describe('a run of the search', () => {
   const stalledDisks = load(PAXOS_REJECTIONS['vote-before-sync']![1]);
 
   it('fails on an illegal action alone only if no switch is on', () => {
-    const illegalAction = { precondition: 'vote-quorum' };
+    const illegalAction = { precondition: 'vote-synced', says: 'n1 sends Accepted for slot 1 in 1.n1, but it has not synced that vote.' };
     expect(finish(runOf(stalledDisks.header, stalledDisks))).toMatchObject({ kind: 'held', illegalAction });
     const config = { ...stalledDisks.header.config, switches: [], syncPolicy: 'early' as const };
-    expect(finish(runOf({ config }, stalledDisks))).toMatchObject({ kind: 'illegal', violation: null, illegalAction });
+    expect(finish(runOf({ config }, stalledDisks))).toMatchObject({
+      kind: 'illegal',
+      violation: null,
+      illegalAction: { precondition: 'promise-synced' },
+    });
   });
 
   it('does not share its verdict or its votes with a copy', () => {

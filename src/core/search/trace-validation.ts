@@ -1,19 +1,9 @@
-// Checks a run of the random search against its protocol's specification (docs/reference/specifications.md). It gives the validator the
-// event lines of the export that affect an action, without writing or parsing JSON.
-import { formatEventNumber, formatAddress, type EventNumber } from '../../base/index.ts';
-import { protocolPresentationOf } from '../trace/protocol-presentation.ts';
-import type { AnyEventRecord, AnyProtocol, AnyWorld } from '../sim/types.ts';
-import { makeValidator, type Validator } from '../specification/validator.ts';
-import { eventToExportLines, toExternalJson, type ProtocolEventLines } from '../trace/exports/event-line-data.ts';
-import { headerLine } from '../trace/exports/event-lines.ts';
+// Checks a run of the random search against its protocol's specification (docs/reference/specifications.md).
+import { formatEventNumber } from '../../base/index.ts';
+import type { AnyEventRecord, AnyWorld } from '../sim/types.ts';
 import { isEventDeferred } from '../trace/exports/replay-events.ts';
-
-export interface IllegalAction {
-  readonly event: EventNumber;
-  /** The name of the violated precondition. */
-  readonly precondition: string;
-  readonly says: string;
-}
+import { EventLineValidator } from './event-line-validator.ts';
+import { bugSearchAdapterOf, type IllegalAction, type RunValidator } from './protocol-search.ts';
 
 /** Returns an empty string for a run without an illegal action. */
 export const describeIllegalAction = (action: IllegalAction | null): string =>
@@ -24,16 +14,12 @@ export const describeIllegalAction = (action: IllegalAction | null): string =>
 /** At this interval of events, the validator forgets all but the latest `KEPT_SLOTS` chosen slots. */
 const FORGET_INTERVAL = 16_384;
 const KEPT_SLOTS = 1_024;
-/** These notes are frequent, and are no actions. */
-const STATE_MACHINE_NOTES = ['apply', 'checkpoint', 'truncate'];
 
 export class TraceValidation {
-  private readonly validator: Validator;
-  private readonly eventLines: ProtocolEventLines<AnyProtocol>;
+  private readonly validator: RunValidator;
 
   constructor({ header }: AnyWorld) {
-    this.validator = makeValidator(headerLine(header));
-    this.eventLines = protocolPresentationOf(header.config).eventLines;
+    this.validator = bugSearchAdapterOf(header.config).makeRunValidator?.(header) ?? new EventLineValidator(header);
   }
 
   clone(): TraceValidation {
@@ -41,28 +27,13 @@ export class TraceValidation {
   }
 
   get firstIllegalAction(): IllegalAction | null {
-    const found = this.validator.findings.firstIllegalAction;
-    return found && { event: found.event, precondition: found.precondition.name, says: found.says };
+    return this.validator.firstIllegalAction;
   }
 
   observe(record: AnyEventRecord, world: AnyWorld): void {
-    const { validator } = this;
-    if (validator.findings.firstIllegalAction !== null || isEventDeferred(record)) return;
-    const { number: event, happening: h } = record;
-    if (h.kind === 'deliver' && validator.messageTypes.includes(h.flight.message.type))
-      validator.take({ event, kind: 'deliver', id: h.flight.id });
-    if (h.kind === 'sync') validator.take({ event, kind: 'sync', node: formatAddress(h.node), lsn: h.upTo });
-    const notes = record.noteActors === null ? record.notes.filter(({ kind }) => !STATE_MACHINE_NOTES.includes(kind)) : record.notes;
-    const worldNotes = record.worldNotes.filter(({ kind }) => kind === 'crashed' || kind === 'disk-full');
-    if (notes.length + worldNotes.length + record.written.length > 0)
-      for (const line of eventToExportLines({ record: { ...record, notes, worldNotes }, world, violation: null }, this.eventLines))
-        validator.take(Object.assign(line, { event }));
-    // A duplicate counts as another send, which changes no verdict.
-    for (const { id, from, to, message } of record.sent) {
-      if (!validator.messageTypes.includes(message.type)) continue;
-      validator.take({ event, kind: 'send', id, from: formatAddress(from), to: formatAddress(to), message: toExternalJson(message) });
-    }
-    if (event % FORGET_INTERVAL === FORGET_INTERVAL - 1) validator.forgetHistory(KEPT_SLOTS);
+    if (this.firstIllegalAction !== null) return;
+    if (!isEventDeferred(record)) this.validator.observe(record, world);
+    if (record.number % FORGET_INTERVAL === FORGET_INTERVAL - 1) this.validator.forgetHistory(KEPT_SLOTS);
   }
 }
 

@@ -12,7 +12,7 @@ export function compareBallots(a: Ballot, b: Ballot): number {
   return x.number - y.number || (x.name < y.name ? -1 : x.name > y.name ? 1 : 0);
 }
 
-function ownerOf(ballot: Ballot): { readonly name: string; readonly number: number } {
+export function ownerOf(ballot: Ballot): { readonly name: string; readonly number: number } {
   const [, name = '', number = '0'] = /\.(\S*?(\d*))$/.exec(ballot) ?? [];
   return { name, number: Number(number) };
 }

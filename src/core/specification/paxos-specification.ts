@@ -1,195 +1,282 @@
-// The safety rules of Multi-Paxos with membership changes: a state and four actions (docs/reference/specifications.md). An action is legal
-// at any time if its preconditions hold. Messages, timers, disks and leaders are left to the implementation.
-import { compareBallots, higherBallot, type Ballot } from './ballots.ts';
+// The executable form of the proved model, tools/proof/multi-paxos.sexp (docs/reference/specifications.md). An action is legal at any time
+// if its preconditions hold. Only legal actions change the state, so its representation relies on the proved invariant: for example, it
+// keeps one known entry per node and slot.
+import { compareBallots, ownerOf, type Ballot } from './ballots.ts';
+import { PAXOS_PRECONDITIONS, type PaxosAction, type PaxosActionKind, type PaxosPrecondition } from './paxos-actions.ts';
+import { NodeMemory, NodeState, type NodeLog } from './paxos-node-state.ts';
+import { highestOf, isSameProposal, PaxosVoting, type Entry, type PaxosParameters, type Proposal, type Report } from './paxos-voting.ts';
+import { appendAt, deleteSlotsThrough } from './slot-maps.ts';
 
-export const PAXOS_PRECONDITIONS = {
-  'promise-not-lower': 'A node promises no ballot below its promise.',
-  'report-last-vote': 'A promise reports the node’s highest vote in each slot that it covers.',
-  'one-proposal': 'A ballot proposes at most one entry per slot.',
-  'known-prefix': 'An entry is proposed in slot s only after every slot up to s − α is chosen.',
-  'promise-quorum': 'A Phase 1 quorum of the slot’s configuration has promised the ballot and reported on the slot.',
-  'highest-vote': 'The proposed entry is that of the highest reported vote, if there is one.',
-  proposed: 'A node votes only for an entry that was proposed in that ballot and slot.',
-  'vote-not-lower': 'A node votes in no ballot below its promise.',
-  'vote-quorum': 'A Phase 2 quorum of the slot’s configuration has voted for the entry in one ballot.',
-} as const;
-export type PaxosPrecondition = keyof typeof PAXOS_PRECONDITIONS;
-
-/** Entries are equal if their values are. A configuration entry also has members. */
-export interface Entry {
-  readonly value: string;
-  readonly members?: readonly string[];
-}
-
-export interface Proposal {
-  readonly ballot: Ballot;
-  readonly slot: number;
-  readonly entry: Entry;
-}
-
-export interface Vote extends Proposal {
-  readonly node: string;
-}
-
-/** What a promise tells the leader. It covers the slots from `firstSlot` on, and `votes` has the reported vote of each slot. */
-export interface Report {
-  readonly firstSlot: number;
-  readonly votes: ReadonlyMap<number, Proposal>;
-}
-
-export type PromiseAction = { readonly kind: 'promise'; readonly node: string; readonly ballot: Ballot } & Report;
-export type PaxosAction =
-  | PromiseAction
-  /** `heard` are the nodes whose promises the leader uses. */
-  | ({ readonly kind: 'propose'; readonly heard: readonly string[] } & Proposal)
-  | ({ readonly kind: 'vote' } & Vote)
-  | { readonly kind: 'choose'; readonly slot: number; readonly entry: Entry };
-
-export interface PaxosParameters {
-  readonly members: readonly string[];
-  readonly alpha: number;
-  /** The quorum sizes of every configuration with as many nodes as `members`. Any other quorum is a majority. */
-  readonly quorums?: { readonly phase1: number; readonly phase2: number } | undefined;
-}
+type AcceptedAction = PaxosAction<'send-accepted' | 'accept-truncated'>;
 
 export class PaxosSpecification {
-  /** The ballot that each node has promised. */
-  promised = new Map<string, Ballot>();
-  /** The reports of all promises, by ballot and node. */
-  reports = new Map<Ballot, ReadonlyMap<string, Report>>();
-  /** All proposals and votes ever made, and the chosen entries, by slot. */
-  proposals = new Map<number, readonly Proposal[]>();
-  votes = new Map<number, readonly Vote[]>();
-  chosen = new Map<number, Entry>();
-  /** Every slot up to this one is chosen. */
-  chosenThrough = 0;
-  /** The chosen configurations in slot order, each with the first slot that it governs. */
-  configurations: readonly { readonly slot: number; readonly from: number; readonly members: readonly string[] }[] = [];
-  private lastVotedSlot = 0;
-  readonly parameters: PaxosParameters;
+  private readonly nodes = new Map<string, NodeState>();
+  /** The sent promises and proposals, and the chosen entries with their configurations. */
+  readonly voting: PaxosVoting;
+  /** The sent Accepted messages, by slot. */
+  readonly accepted = new Map<number, readonly AcceptedAction[]>();
+  /** The highest commit index that each ballot's leader has sent. */
+  readonly announced = new Map<Ballot, number>();
+  readonly sentEntries = new Map<number, Entry>();
+  sentCheckpointIndex = 0;
+  /** The slots up to this one count as known to every node. An action must not name one of them, except by an index. */
+  lastForgottenSlot = 0;
 
   constructor(parameters: PaxosParameters) {
-    this.parameters = parameters;
+    this.voting = new PaxosVoting(parameters);
   }
 
-  /** Performs the action if it is legal. Otherwise returns the first precondition that it violates. */
-  apply(action: PaxosAction): PaxosPrecondition | null {
-    const [violated = null] = this.violations(action);
-    if (violated === null) this.perform(action);
+  node(name: string): NodeState {
+    if (!this.nodes.has(name)) this.nodes.set(name, new NodeState());
+    return this.nodes.get(name)!;
+  }
+
+  hasAccepted({ node, ballot, slot }: AcceptedAction): boolean {
+    return (this.accepted.get(slot) ?? []).some((sent) => sent.node === node && sent.ballot === ballot);
+  }
+
+  /** Returns the preconditions that the action violates. If there are none, performs it. */
+  apply<Kind extends PaxosActionKind>(action: PaxosAction<Kind>): PaxosPrecondition[] {
+    const rule: ActionRule<Kind> = ACTION_RULES[action.kind];
+    const names: readonly PaxosPrecondition<Kind>[] = PAXOS_PRECONDITIONS[action.kind];
+    const node = this.node(action.node);
+    const holds = rule.preconditions(action, node, this);
+    const violated = names.filter((name) => !holds[name]);
+    if (violated.length === 0) rule.perform(action, node, this);
     return violated;
   }
 
-  violations(action: PaxosAction): PaxosPrecondition[] {
-    const holds = this.preconditions(action);
-    return (Object.keys(holds) as PaxosPrecondition[]).filter((name) => !holds[name]);
-  }
-
-  private preconditions(action: PaxosAction): Partial<Record<PaxosPrecondition, boolean>> {
-    switch (action.kind) {
-      case 'promise':
-        return {
-          'promise-not-lower': compareBallots(action.ballot, this.promiseOf(action.node)) >= 0,
-          'report-last-vote': this.misreportedSlots(action).length === 0,
-        };
-      case 'propose': {
-        const { ballot, slot, entry, heard } = action;
-        const reporters = heard.filter((node) => slot >= (this.reports.get(ballot)?.get(node)?.firstSlot ?? Infinity));
-        const highest = highestOf(heard.map((node) => this.reportedVote(ballot, node, slot)));
-        return {
-          'one-proposal': this.proposalsIn(slot).every((other) => other.ballot !== ballot || other.entry.value === entry.value),
-          'known-prefix': slot - this.parameters.alpha <= this.chosenThrough,
-          'promise-quorum': this.isQuorum('phase1', reporters, this.membersOf(slot)),
-          'highest-vote': highest === undefined || highest.entry.value === entry.value,
-        };
-      }
-      case 'vote':
-        return {
-          proposed: this.proposalsIn(action.slot).some((proposal) => isSameProposal(proposal, action)),
-          'vote-not-lower': compareBallots(action.ballot, this.promiseOf(action.node)) >= 0,
-        };
-      case 'choose': {
-        const votes = this.votesIn(action.slot).filter(({ entry }) => entry.value === action.entry.value);
-        const votersIn = (ballot: Ballot): string[] => votes.filter((vote) => vote.ballot === ballot).map(({ node }) => node);
-        return { 'vote-quorum': votes.some(({ ballot }) => this.isQuorum('phase2', votersIn(ballot), this.membersOf(action.slot))) };
-      }
+  /** Frees the state of all but the last `keptSlots` chosen slots, and of all but each node's latest campaign. */
+  forgetHistory(keptSlots: number): void {
+    const { voting } = this;
+    const last = Math.max(0, voting.chosenThrough - keptSlots);
+    this.lastForgottenSlot = last;
+    voting.forgetSlotsThrough(last);
+    deleteSlotsThrough(last, [this.accepted, this.sentEntries]);
+    for (const [ballot, index] of this.announced) if (index <= last) this.announced.delete(ballot);
+    const nodes = [...this.nodes.values()];
+    for (const { log, memory } of nodes) {
+      memory.learnPrefix(last);
+      deleteSlotsThrough(last, [log.synced.votes, log.synced.learned, memory.proposals, memory.knownEntries]);
     }
-  }
-
-  /** Changes the state, whether or not the action is legal. */
-  perform(action: PaxosAction): void {
-    if (action.kind === 'promise' || action.kind === 'vote')
-      this.promised.set(action.node, higherBallot(this.promiseOf(action.node), action.ballot));
-    switch (action.kind) {
-      case 'promise': {
-        const reports = new Map(this.reports.get(action.ballot));
-        const earlier = reports.get(action.node) ?? action; // A repeated promise adds to the earlier report.
-        const votes = new Map([...earlier.votes, ...action.votes]);
-        this.reports.set(action.ballot, reports.set(action.node, { firstSlot: Math.min(earlier.firstSlot, action.firstSlot), votes }));
-        return;
-      }
-      case 'propose':
-        this.proposals.set(action.slot, [...this.proposalsIn(action.slot), action]);
-        return;
-      case 'vote':
-        this.votes.set(action.slot, [...this.votesIn(action.slot), action]);
-        this.lastVotedSlot = Math.max(this.lastVotedSlot, action.slot);
-        return;
-      case 'choose': {
-        const { slot, entry } = action;
-        if (this.chosen.has(slot)) return;
-        this.chosen.set(slot, entry);
-        while (this.chosen.has(this.chosenThrough + 1)) this.chosenThrough++;
-        if (entry.members !== undefined) this.setConfiguration(slot, slot + this.parameters.alpha, entry.members);
-      }
-    }
-  }
-
-  setConfiguration(slot: number, from: number, members: readonly string[]): void {
-    this.configurations = [...this.configurations.filter((c) => c.slot !== slot), { slot, from, members }].sort((a, b) => a.slot - b.slot);
-  }
-
-  /** The members of the last configuration that was chosen in a slot up to `slot` − α, or the initial members. */
-  membersOf(slot: number): readonly string[] {
-    return (this.configurations.findLast(({ from }) => from <= slot) ?? this.parameters).members;
-  }
-
-  isQuorum(phase: 'phase1' | 'phase2', nodes: readonly string[], members: readonly string[]): boolean {
-    const size = members.length === this.parameters.members.length ? this.parameters.quorums?.[phase] : undefined;
-    return members.filter((member) => nodes.includes(member)).length >= (size ?? Math.floor(members.length / 2) + 1);
-  }
-
-  /** The slots in which the promise does not report the node's highest vote. */
-  misreportedSlots({ node, firstSlot, votes }: PromiseAction): number[] {
-    const slots = new Set(votes.keys());
-    // The covered slots that can have votes. Counting is faster than filtering, unless the slots are far apart.
-    if (this.lastVotedSlot - firstSlot < this.votes.size) for (let slot = firstSlot; slot <= this.lastVotedSlot; slot++) slots.add(slot);
-    else for (const slot of this.votes.keys()) if (slot >= firstSlot) slots.add(slot);
-    return [...slots].filter((slot) => !isSameProposal(votes.get(slot), highestOf(this.votesIn(slot).filter((v) => v.node === node))));
-  }
-
-  promiseOf(node: string): Ballot {
-    return this.promised.get(node) ?? 'none';
-  }
-
-  reportedVote(ballot: Ballot, node: string, slot: number): Proposal | undefined {
-    return this.reports.get(ballot)?.get(node)?.votes.get(slot);
-  }
-
-  proposalsIn(slot: number): readonly Proposal[] {
-    return this.proposals.get(slot) ?? [];
-  }
-
-  votesIn(slot: number): readonly Vote[] {
-    return this.votes.get(slot) ?? [];
+    const latest = new Set(nodes.map(({ memory }) => [...memory.campaigns].at(-1)));
+    for (const byBallot of [voting.reports, ...nodes.flatMap(({ memory }) => [memory.campaigns, memory.heldReports])])
+      for (const ballot of byBallot.keys()) if (!latest.has(ballot)) byBallot.delete(ballot);
   }
 }
 
-export const isSameProposal = (a: Proposal | undefined, b: Proposal | undefined): boolean =>
-  a?.ballot === b?.ballot && a?.entry.value === b?.entry.value;
+/** `node` is the state of the acting node. */
+interface ActionRule<Kind extends PaxosActionKind> {
+  preconditions(action: PaxosAction<Kind>, node: NodeState, state: PaxosSpecification): Record<PaxosPrecondition<Kind>, boolean>;
+  perform(action: PaxosAction<Kind>, node: NodeState, state: PaxosSpecification): void;
+}
 
-/** Returns the vote with the highest ballot, if there is any vote. */
-export const highestOf = (votes: readonly (Proposal | undefined)[]): Proposal | undefined =>
-  votes.reduce(
-    (best, vote) => (best === undefined || (vote !== undefined && compareBallots(vote.ballot, best.ballot) > 0) ? vote : best),
-    undefined,
-  );
+const isAtLeast = (a: Ballot, b: Ballot): boolean => compareBallots(a, b) >= 0;
+
+function everySlot(first: number, last: number, holds: (slot: number) => boolean): boolean {
+  for (let slot = first; slot <= last; slot++) if (!holds(slot)) return false;
+  return true;
+}
+
+const isLastVote = (log: NodeLog, vote: Proposal): boolean => isSameProposal(log.lastVote(vote.slot), vote);
+
+const ownProposal = (memory: NodeMemory, ballot: Ballot, slot: number): Entry | undefined =>
+  memory.proposals.get(slot)?.find((proposal) => proposal.ballot === ballot)?.entry;
+
+/** Combines two reports of one node for one ballot. Only the highest reported vote of a slot affects a proposal. */
+function mergeReports(earlier: Report | undefined, later: Report): Report {
+  if (earlier === undefined) return later;
+  const votes = new Map(earlier.votes);
+  for (const [slot, vote] of later.votes) votes.set(slot, highestOf([votes.get(slot), vote])!);
+  return { firstSlot: Math.min(earlier.firstSlot, later.firstSlot), votes };
+}
+
+function writePromise(action: PaxosAction<'promise' | 'vote'>, { log, memory }: NodeState): void {
+  log.write(action);
+  memory.promise = action.ballot;
+}
+
+function addAccepted(action: AcceptedAction, _: NodeState, state: PaxosSpecification): void {
+  if (!state.hasAccepted(action)) appendAt(state.accepted, action.slot, action);
+}
+
+const ACTION_RULES: { readonly [Kind in PaxosActionKind]: ActionRule<Kind> } = {
+  campaign: {
+    preconditions: ({ node, ballot }, { memory }) => ({
+      'own-ballot': ownerOf(ballot).name === node,
+      'new-ballot': !isAtLeast(memory.promise, ballot),
+    }),
+    perform: ({ ballot }, { memory }) => memory.campaigns.add(ballot),
+  },
+
+  promise: {
+    preconditions: ({ ballot }, { memory }) => ({
+      'promise-not-lower': isAtLeast(ballot, memory.promise),
+    }),
+    perform: writePromise,
+  },
+
+  report: {
+    preconditions: ({ ballot, firstSlot, votes }, { log, memory }) => ({
+      'has-promised': isAtLeast(memory.promise, ballot),
+      'omit-truncated': firstSlot > log.truncatedThrough,
+      'report-last-vote':
+        [...votes.values()].every((vote) => isLastVote(log, vote)) &&
+        everySlot(firstSlot, log.lastVotedSlot, (slot) => votes.has(slot) || log.lastVote(slot) === undefined),
+    }),
+    perform: (action, { memory }) => memory.heldReports.set(action.ballot, mergeReports(memory.heldReports.get(action.ballot), action)),
+  },
+
+  'send-promise': {
+    preconditions: ({ ballot }, { log }) => ({ 'promise-synced': isAtLeast(log.synced.promise, ballot) }),
+    perform({ node, ballot }, { memory }, { voting }): void {
+      const held = memory.heldReports.get(ballot);
+      if (held === undefined) return;
+      const { firstSlot, votes } = mergeReports(voting.reports.get(ballot)?.get(node), held);
+      voting.perform({ kind: 'promise', node, ballot, firstSlot, votes });
+    },
+  },
+
+  propose: {
+    preconditions(action, { log, memory }, { voting }): Record<PaxosPrecondition<'propose'>, boolean> {
+      const { ballot, slot, entry } = action;
+      const violated = voting.violations(action);
+      return {
+        'has-campaigned': memory.campaigns.has(ballot),
+        'one-proposal': (ownProposal(memory, ballot, slot) ?? entry).value === entry.value,
+        'known-prefix': slot - voting.parameters.alpha <= memory.knownThrough,
+        'promise-quorum': !violated.includes('promise-quorum'),
+        'highest-vote': !violated.includes('highest-vote'),
+        'ballot-synced': isAtLeast(log.synced.promise, ballot),
+        'slot-not-known': !memory.knowsSlot(slot),
+      };
+    },
+    perform(action, { memory }, { voting }): void {
+      appendAt(memory.proposals, action.slot, action);
+      voting.perform(action);
+    },
+  },
+
+  vote: {
+    preconditions: (vote, { log, memory }, { voting }) => ({
+      'append-only': vote.lsn > log.lastLsn,
+      proposed: voting.proposalsIn(vote.slot).some((proposal) => isSameProposal(proposal, vote)),
+      'vote-not-lower': isAtLeast(vote.ballot, memory.promise),
+      'keep-chosen-entry': !memory.knownEntries.has(vote.slot) || memory.knowsEntry(vote.slot, vote.entry) || log.overridesVotes(vote.slot),
+    }),
+    perform: writePromise,
+  },
+
+  'send-accepted': {
+    preconditions: ({ ballot, slot }, { log }) => ({
+      'vote-synced': (log.synced.votes.get(slot) ?? []).some((vote) => vote.ballot === ballot),
+    }),
+    perform: addAccepted,
+  },
+
+  'accept-truncated': {
+    preconditions: ({ ballot, slot }, { log, memory }) => ({
+      'slot-truncated': slot <= log.truncatedThrough,
+      'vote-not-lower': isAtLeast(ballot, memory.promise),
+    }),
+    perform: addAccepted,
+  },
+
+  choose: {
+    preconditions(action, { log }, { voting, accepted }): Record<PaxosPrecondition<'choose'>, boolean> {
+      const voters = (accepted.get(action.slot) ?? []).filter(({ ballot }) => ballot === action.ballot).map(({ node }) => node);
+      return { 'vote-quorum': voting.isQuorum('phase2', voters, voting.membersOf(action.slot)), 'own-vote': isLastVote(log, action) };
+    },
+    perform(action, { memory }, { voting }): void {
+      voting.perform(action);
+      memory.learnEntry(action.slot, action.entry);
+    },
+  },
+
+  announce: {
+    preconditions: ({ ballot, index }, { log, memory }, { announced, lastForgottenSlot }) => ({
+      'has-campaigned': memory.campaigns.has(ballot),
+      'ballot-synced': isAtLeast(log.synced.promise, ballot),
+      'known-slots': index <= memory.knownThrough,
+      // The slots of earlier announcements are known, so they can have no new proposal.
+      'not-superseded': everySlot((announced.get(ballot) ?? lastForgottenSlot) + 1, index, (slot) => {
+        const proposed = ownProposal(memory, ballot, slot);
+        return proposed === undefined || memory.knowsEntry(slot, proposed);
+      }),
+    }),
+    perform: ({ ballot, index }, _, { announced }) => announced.set(ballot, Math.max(announced.get(ballot) ?? 0, index)),
+  },
+
+  learn: {
+    preconditions: (action, { log }, { announced }) => ({
+      'was-announced': action.slot <= (announced.get(action.ballot) ?? 0),
+      'own-vote': isLastVote(log, action),
+    }),
+    perform: ({ slot, entry }, { memory }) => memory.learnEntry(slot, entry),
+  },
+
+  'send-entry': {
+    preconditions: ({ slot, entry }, { memory }) => ({ 'known-entry': memory.knowsEntry(slot, entry) }),
+    perform: ({ slot, entry }, _, { sentEntries }) => sentEntries.set(slot, entry),
+  },
+
+  'write-learned': {
+    preconditions: ({ slot, entry }, { memory }, { sentEntries }) => ({
+      'known-or-received': memory.knowsEntry(slot, entry) || sentEntries.get(slot)?.value === entry.value,
+    }),
+    perform(action, { log, memory }): void {
+      log.write(action);
+      memory.learnEntry(action.slot, action.entry);
+    },
+  },
+
+  'write-commit-index': {
+    preconditions: ({ lsn, index }, { log, memory }) => ({ 'append-only': lsn > log.lastLsn, 'known-slots': index <= memory.knownThrough }),
+    perform: (action, { log }) => log.write(action),
+  },
+
+  'send-checkpoint': {
+    preconditions: ({ index }, { memory }) => ({ 'known-slots': index <= memory.knownThrough }),
+    perform({ index }, _, state): void {
+      state.sentCheckpointIndex = Math.max(state.sentCheckpointIndex, index);
+    },
+  },
+
+  'write-checkpoint': {
+    preconditions: ({ index }, { memory }, { sentCheckpointIndex }) => ({
+      'known-or-received': everySlot(Math.max(memory.knownThrough, sentCheckpointIndex) + 1, index, (slot) => memory.knowsSlot(slot)),
+    }),
+    perform(action, { log, memory }): void {
+      log.write(action);
+      memory.learnPrefix(action.index);
+    },
+  },
+
+  truncate: {
+    preconditions: ({ index }, { log }) => ({ 'checkpoint-synced': index <= log.synced.checkpointIndex }),
+    perform({ index }, { log }): void {
+      log.truncatedThrough = Math.max(log.truncatedThrough, index);
+    },
+  },
+
+  sync: {
+    preconditions: () => ({}),
+    perform: ({ lsn }, { log }) => log.sync(lsn),
+  },
+
+  restart: {
+    preconditions: ({ ballot, index, entries }, { log }, { lastForgottenSlot }) => ({
+      'recover-promise': isAtLeast(ballot, log.synced.promise),
+      'checkpoint-synced': index <= log.synced.checkpointIndex,
+      'recover-entries': [...entries].every(([slot, entry]) => log.recoverableEntry(slot)?.value === entry.value),
+      'recover-commit-index': everySlot(Math.max(index, lastForgottenSlot) + 1, log.synced.commitIndex, (slot) => entries.has(slot)),
+    }),
+    perform({ ballot, index, entries }, node, { lastForgottenSlot }): void {
+      node.log.unsynced = [];
+      node.memory = new NodeMemory();
+      node.memory.promise = ballot;
+      node.memory.learnPrefix(Math.max(index, lastForgottenSlot));
+      for (const [slot, entry] of entries) node.memory.learnEntry(slot, entry);
+    },
+  },
+};

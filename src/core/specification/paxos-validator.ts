@@ -1,4 +1,4 @@
-// Translates the event lines of a Multi-Paxos run to actions of the specification, and reports the illegal ones. A promise or a vote is
+// Translates the event lines of a Multi-Paxos run to actions of the voting rules, and reports the illegal ones. A promise or a vote is
 // checked when the node makes it. It counts only once it cannot be lost: a promise when it is sent, and a vote when it is durable.
 import { compareBallots, higherBallot, type Ballot } from './ballots.ts';
 import type { EventLogEntry, EventLogHeader, EventLogLine, EventLogLineOfKind, Message } from './event-file.ts';
@@ -6,14 +6,15 @@ import type { Findings, NumberedLine } from './findings.ts';
 import {
   highestOf,
   isSameProposal,
-  PAXOS_PRECONDITIONS,
-  PaxosSpecification,
+  VOTING_PRECONDITIONS,
+  PaxosVoting,
   type Entry,
-  type PaxosPrecondition,
+  type VotingPrecondition,
   type PromiseAction,
   type Proposal,
   type Vote,
-} from './paxos-specification.ts';
+} from './paxos-voting.ts';
+import { deleteSlotsThrough } from './slot-maps.ts';
 import { StopTheWorldChanges } from './stop-the-world.ts';
 import { initialRows, SyncTracker } from './sync-tracker.ts';
 
@@ -21,7 +22,7 @@ type NodeLine = NumberedLine & { readonly node: string };
 type VoteFields = Pick<EventLogLineOfKind<'vote'>, 'ballot' | 'slot' | 'entry'>;
 
 /** `synod check` reports these preconditions under the names of its released rules. */
-const RULES: Partial<Record<PaxosPrecondition, string>> = {
+const RULES: Partial<Record<VotingPrecondition, string>> = {
   'promise-not-lower': 'promise-order',
   'vote-not-lower': 'promise-order',
   'promise-quorum': 'quorum',
@@ -33,7 +34,7 @@ const toEntry = (entry: EventLogEntry): Entry => ({ value: JSON.stringify(entry)
 const toProposal = ({ ballot, slot, entry }: VoteFields): Proposal => ({ ballot, slot, entry: toEntry(entry) });
 
 export class PaxosValidator {
-  readonly specification: PaxosSpecification;
+  readonly specification: PaxosVoting;
   readonly findings: Findings;
   readonly messageTypes = ['Promise', 'Accepted'];
   readonly syncs: SyncTracker<EventLogLineOfKind<'write'>['record']>;
@@ -56,7 +57,7 @@ export class PaxosValidator {
   constructor(header: EventLogHeader, findings: Findings, isComplete: boolean) {
     const { members, quorums, configuration } = header;
     const alpha = configuration === undefined ? Infinity : Math.max(configuration.alpha, configuration.window);
-    const specification = new PaxosSpecification({ members, quorums, alpha });
+    const specification = new PaxosVoting({ members, quorums, alpha });
     this.specification = specification;
     this.findings = findings;
     this.isComplete = isComplete;
@@ -131,8 +132,8 @@ export class PaxosValidator {
     }
   }
 
-  private reject(line: NumberedLine, name: PaxosPrecondition, message: string): void {
-    this.findings.report(RULES[name] ?? name, line, message, { name, description: PAXOS_PRECONDITIONS[name] });
+  private reject(line: NumberedLine, name: VotingPrecondition, message: string): void {
+    this.findings.report(RULES[name] ?? name, line, message, { name, description: VOTING_PRECONDITIONS[name] });
   }
 
   private get quorumName(): string {
@@ -266,9 +267,8 @@ export class PaxosValidator {
   forgetHistory(kept: number): void {
     const { specification } = this;
     const last = (this.lastForgottenSlot = Math.max(0, specification.chosenThrough - kept));
-    for (const bySlot of [specification.proposals, specification.votes, specification.chosen, this.changes.voidBallots])
-      for (const slot of bySlot.keys()) if (slot <= last) bySlot.delete(slot);
-    specification.configurations = specification.configurations.filter((_, i, all) => (all[i + 1]?.from ?? Infinity) > last);
+    specification.forgetSlotsThrough(last);
+    deleteSlotsThrough(last, [this.changes.voidBallots]);
     const ballots = [...specification.reports.keys()].sort(compareBallots);
     const current = new Set(new Map(ballots.map((ballot) => [ballot.split('.')[1], ballot])).values());
     for (const byBallot of [specification.reports, this.heard, this.led])

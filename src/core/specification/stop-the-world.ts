@@ -1,9 +1,9 @@
-// Maps the stop-the-world changes of engines 3 to 5, and of other systems, to the Multi-Paxos specification. Such a change takes effect less
+// Maps the stop-the-world changes of engines 3 to 5, and of other systems, to the voting rules of Multi-Paxos. Such a change takes effect less
 // than α slots after its own, so a leader that does not know of it may propose to members that never govern the slot. That proposal is
 // void: it and its votes are no actions, and cannot choose an entry.
 import { compareBallots, type Ballot } from './ballots.ts';
 import type { EventLogLine } from './event-file.ts';
-import type { Entry, PaxosSpecification, Proposal } from './paxos-specification.ts';
+import type { Entry, PaxosVoting, Proposal } from './paxos-voting.ts';
 
 /** The number of slots after which a configuration entry takes effect. */
 const delayOf = (entry: Entry): number => ('after' in entry ? Number(entry.after) : Infinity);
@@ -48,7 +48,7 @@ export class StopTheWorldChanges {
   }
 
   /** A leader may discard a reported change if a ballot in between proposed another entry: that proves that the change was not chosen. */
-  mayDiscard(specification: PaxosSpecification, reported: Proposal, ballot: Ballot): boolean {
+  mayDiscard(specification: PaxosVoting, reported: Proposal, ballot: Ballot): boolean {
     const overrules = (other: Proposal): boolean =>
       other.entry.value !== reported.entry.value &&
       compareBallots(reported.ballot, other.ballot) < 0 &&
@@ -57,7 +57,7 @@ export class StopTheWorldChanges {
   }
 
   /** Moves a change's first slot, and voids the proposals from there on. Returns such a slot if the old members have chosen it. */
-  onChosen(specification: PaxosSpecification, slot: number, entry: Entry): number | undefined {
+  onChosen(specification: PaxosVoting, slot: number, entry: Entry): number | undefined {
     const from = slot + delayOf(entry);
     if (!this.areAllowed || entry.members === undefined) return undefined;
     specification.setConfiguration(slot, from, entry.members);

@@ -9,6 +9,7 @@ import { lateHeartbeatFaultScript, latePromiseFaultScript } from './search/late-
 import { PAXOS_EXPLORER_ADAPTER } from './search/paxos-adapter.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from './simulation/multi-paxos.ts';
 import { PAXOS_COVERAGE } from './search/paxos-coverage.ts';
+import { makePaxosRunValidator } from './search/run-validator.ts';
 
 // Fuzzes Multi-Paxos variants: ballot leader election, flexible quorums, thrifty leaders, witnesses and leadership transfers. They use a
 // separate random stream and only some seeds, so adding a variant does not change the other seeds.
@@ -113,6 +114,7 @@ const PAXOS_SEARCH_OPTIONS: readonly SearchOption[] = [
 export const PAXOS_BUG_SEARCH_ADAPTER: ProtocolVerificationHooks<MultiPaxos> = {
   ...PAXOS_COVERAGE,
   options: PAXOS_SEARCH_OPTIONS,
+  makeRunValidator: makePaxosRunValidator,
   planSeed(config) {
     const { seed, switches } = config;
     const rareScript = switches.includes('count-old-promise') ? latePromiseFaultScript : lateHeartbeatFaultScript;

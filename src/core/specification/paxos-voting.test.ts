@@ -1,27 +1,27 @@
 import { describe, expect, it } from 'vitest';
 import {
-  PaxosSpecification,
+  PaxosVoting,
   type Entry,
-  type PaxosAction,
+  type VotingAction,
   type PaxosParameters,
-  type PaxosPrecondition,
+  type VotingPrecondition,
   type Proposal,
-} from './paxos-specification.ts';
+} from './paxos-voting.ts';
 
 const [x, y, change]: [Entry, Entry, Entry] = [{ value: 'x' }, { value: 'y' }, { value: 'change', members: ['d'] }];
 
-function promise(node: string, ballot: string, votes: readonly Proposal[] = [], firstSlot = 1): PaxosAction {
+function promise(node: string, ballot: string, votes: readonly Proposal[] = [], firstSlot = 1): VotingAction {
   return { kind: 'promise', node, ballot, firstSlot, votes: new Map(votes.map((vote) => [vote.slot, vote])) };
 }
-const propose = (ballot: string, slot: number, entry: Entry, heard = ['a', 'b']): PaxosAction => ({
+const propose = (ballot: string, slot: number, entry: Entry, heard = ['a', 'b']): VotingAction => ({
   kind: 'propose',
   ballot,
   slot,
   entry,
   heard,
 });
-const vote = (node: string, ballot: string, slot: number, entry: Entry): PaxosAction => ({ kind: 'vote', node, ballot, slot, entry });
-const choose = (slot: number, entry: Entry): PaxosAction => ({ kind: 'choose', slot, entry });
+const vote = (node: string, ballot: string, slot: number, entry: Entry): VotingAction => ({ kind: 'vote', node, ballot, slot, entry });
+const choose = (slot: number, entry: Entry): VotingAction => ({ kind: 'choose', slot, entry });
 
 const elected = [promise('a', '1'), promise('b', '1')];
 const oneVote = [...elected, propose('1', 1, x), vote('a', '1', 1, x)];
@@ -29,15 +29,15 @@ const reported = [...oneVote, promise('a', '2', [{ ballot: '1', slot: 1, entry: 
 const changed = [...elected, propose('1', 1, change), vote('a', '1', 1, change), vote('b', '1', 1, change), choose(1, change)];
 
 /** Returns the verdict on the last action. All earlier actions must be legal. */
-function verdictOf(actions: readonly PaxosAction[], parameters: Partial<PaxosParameters> = {}): PaxosPrecondition | null {
-  const specification = new PaxosSpecification({ members: ['a', 'b', 'c'], alpha: 2, ...parameters });
+function verdictOf(actions: readonly VotingAction[], parameters: Partial<PaxosParameters> = {}): VotingPrecondition | null {
+  const specification = new PaxosVoting({ members: ['a', 'b', 'c'], alpha: 2, ...parameters });
   const verdicts = actions.map((action) => specification.apply(action));
   expect(verdicts.slice(0, -1).filter((verdict) => verdict !== null)).toEqual([]);
   return verdicts.at(-1)!;
 }
 
-describe('the Multi-Paxos specification', () => {
-  it.each<[string, readonly PaxosAction[]]>([
+describe('the voting rules of Multi-Paxos', () => {
+  it.each<[string, readonly VotingAction[]]>([
     ['a choice by a majority', [...oneVote, vote('c', '1', 1, x), choose(1, x)]],
     ['the reported entry', [...reported, propose('2', 1, x)]],
     ['any entry if the quorum reports no vote', [...reported, promise('c', '2'), propose('2', 1, y, ['b', 'c'])]],
@@ -48,7 +48,7 @@ describe('the Multi-Paxos specification', () => {
     expect(verdictOf(actions)).toBeNull();
   });
 
-  it.each<[PaxosPrecondition, string, readonly PaxosAction[]]>([
+  it.each<[VotingPrecondition, string, readonly VotingAction[]]>([
     ['promise-not-lower', 'a lower ballot', [promise('a', '2.n10'), promise('a', '2.n9')]],
     ['report-last-vote', 'an omitted vote', [...oneVote, promise('a', '2')]],
     ['report-last-vote', 'an invented vote', [promise('a', '2', [{ ballot: '1', slot: 1, entry: x }])]],
