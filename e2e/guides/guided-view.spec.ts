@@ -42,6 +42,7 @@ test('a first visit follows the story, experiments, asks why, switches to Raft, 
     await lab.button(/^Show (me how|the example)$/).click();
     await expect(lab.button('Back to the original run')).toBeVisible();
     await lab.nextUntil('violated');
+    await lab.nextUntil('is absent');
     await lab.button('Back to the original run').click();
     await expect(lab.headline()).toContainText('adopts');
     expect((await lab.frame()).config.switches).toEqual([]);

@@ -39,6 +39,7 @@ it('breaks a line, opens the result at the break, and returns to the original ru
   fireEvent.click(await screen.findByRole('button', { name: 'Show me how' }, SEARCH_TIME));
   const back = await screen.findByRole('button', { name: 'Back to the original run' });
   expect(currentFrame()).toMatchObject({ event, config: { switches: ['reply-early'] } });
+  const harmEvent = useRunState.getState().run!.tipEvent;
   expect(screen.queryByRole('group', { name: 'Rule' })).toBeNull();
   fireEvent.click(await screen.findByRole('button', { name: 'Show the rule' }));
   within(await screen.findByRole('group', { name: 'Rule' })).getByText('removed in this run');
@@ -50,9 +51,14 @@ it('breaks a line, opens the result at the break, and returns to the original ru
     fireEvent.click(screen.getByRole('button', { name: 'Next' }));
     await waitFor(() => expect(currentFrame().board!.step).not.toEqual(step));
   }
-  await banners.findByRole('button', { name: 'Continue anyway' });
-  banners.getByText(new RegExp(`^Violated at event ${currentFrame().event}:`));
+  await banners.findByText(new RegExp(`^Violated at event ${currentFrame().event}:`));
   screen.getByText('Invariant violated');
+  while (currentFrame().event < harmEvent) {
+    const { step } = currentFrame().board!;
+    fireEvent.click(screen.getByRole('button', { name: 'Next' }));
+    await waitFor(() => expect(currentFrame().board!.step).not.toEqual(step));
+  }
+  expect(currentFrame().board!.step!.headline).toContain('is absent');
   fireEvent.click(back);
   await waitFor(() => expect(useRunState.getState().run!.title).toBe(title));
   await waitFor(() => expect(currentFrame()).toMatchObject({ event, config: { switches: [] } }));

@@ -46,6 +46,11 @@ export class ScenarioRunner {
     return this.violation !== null && !this.continuedPastViolation;
   }
 
+  /** Keeps violations from stopping the run, without an input in the journal. */
+  ignoreViolations(): void {
+    this.continuedPastViolation = true;
+  }
+
   /** Applies an input at the current time. Returns the rejection reason, or null on success. */
   input(input: SimulationInput): string | null {
     const at = this.clock;

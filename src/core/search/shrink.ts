@@ -29,7 +29,12 @@ export interface FailingRun {
   readonly start?: RunStart;
 }
 
-export type RunStart = Pick<Replay, 'world' | 'checks'>;
+/** Decides at which event a run fails. */
+interface RunChecks extends Pick<InvariantChecks, 'observe' | 'allFound'> {
+  clone(): RunChecks;
+}
+
+type RunStart = Pick<Replay, 'world' | 'checks'>;
 
 type RunBase = Omit<FailingRun, 'journal' | 'violation'>;
 
@@ -163,7 +168,7 @@ export class Replay {
   readonly world: AnyWorld;
   readonly history = new ClientHistory();
   violation: Violation | null = null;
-  readonly checks: InvariantChecks;
+  readonly checks: RunChecks;
   private readonly done: InputJournalEntry[] = [];
   private readonly journal: readonly InputJournalEntry[];
   private readonly alignment: Alignment;

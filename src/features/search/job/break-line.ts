@@ -1,10 +1,9 @@
-// "Break this line": turns a rule switch on at an event of a run, and searches for a short continuation that violates an invariant.
+// "Break this line": turns a rule switch on at an event of a run, and searches for a short continuation in which a client sees harm.
 import { assert, type EventNumber } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
-import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
-import { continueToViolation } from '../../../core/search/continue-to-violation.ts';
+import { continueToHarm } from '../../../core/search/continue-to-harm.ts';
 import type { FailingRun } from '../../../core/search/shrink.ts';
-import type { InputJournalEntry } from '../../../core/sim/types.ts';
+import type { InputJournalEntry, Violation } from '../../../core/sim/types.ts';
 import { BLOCK_EVENTS } from '../../../core/steps/step-detector.ts';
 import { sequentialStepSource, StepIndex } from '../../../core/steps/step-index.ts';
 import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
@@ -13,11 +12,18 @@ import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { shrinkUntil, writeLinearTrace } from './search-findings.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
+import { runScenarioBlock, ScenarioInterpreter, scenarioToRunHeader } from '../../../core/scenario/interpreter.ts';
+import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
+import { MissedWriteChecker } from '../../../core/search/missed-write-checker.ts';
 
 const SEARCH_MILLIS = 2_000;
+/** A slow device searches for longer, so that it finds the common cases too. */
+const MIN_ATTEMPTS = 200;
 const SHRINK_MILLIS = 1_000;
-/** Once it has a violation, the search ends after this many attempts that find no shorter one. */
+/** Once it has found harm, the search ends after this many attempts that find no shorter one. */
 const MAX_FUTILE_ATTEMPTS = 300;
+/** The reply that shows the harm arrives within this many events after a run's last input. */
+const MAX_EVENTS_AFTER_INPUTS = 2_000;
 
 interface BreakLineRequest {
   readonly trace: string;
@@ -31,37 +37,71 @@ export interface BrokenRun {
   readonly trace: string;
   /** The event count at which the line is removed. The run opens there. */
   readonly start: EventNumber;
-  /** The number of steps after that, up to the violation. */
+  /** The number of steps after that, up to the harm. */
   readonly steps: number;
-  readonly violation: string;
+  /** What a client sees at the end. */
+  readonly harm: string;
 }
 
-/** Reports the number of attempts as progress. Returns null if it finds no violation in time. */
+/** Reports the number of attempts as progress. Returns null if it finds no harm in time. */
 export async function breakLine(request: BreakLineRequest, context: JobContext<number>): Promise<BrokenRun | null> {
   const { event, ruleSwitch } = request;
   const { run } = unwrapOrReject(readTrace(request.trace));
   const { header, journal } = toFlattenedRun(run, request.branch);
+  const checks = new MissedWriteChecker();
   // Steps are detected from an earlier state on, so a copy of that state saves a second replay of a long run.
-  const earlier = await context.drive(advance(Moment.first(header), journal, event - 2 * BLOCK_EVENTS));
-  const start = await context.drive(advance(earlier.clone(), journal, event));
+  const earlier = await context.drive(advance(Moment.first(header), checks, journal, event - 2 * BLOCK_EVENTS));
+  const start = await context.drive(advance(earlier.clone(), checks, journal, event));
   const kept = journal.filter((entry) => entry.event < event);
   const prefix = [...kept, { event, at: start.at, input: { kind: 'break-rule', name: ruleSwitch } } as const];
   start.step(prefix);
-  const future = journal.slice(kept.length).map((entry) => ({ ...entry, event: entry.event + 1 }));
-  const found = await search(continueToViolation(start, future), context);
+  const found = await search(continueToHarm({ world: start.world, checks }, journal.slice(kept.length).map(postpone)), context);
   if (found === null) return null;
   const deadline = context.elapsedMs() + SHRINK_MILLIS;
-  const { journal: continuation, violation } = await shrinkUntil(found, context, () => context.elapsedMs() > deadline);
-  const broken = { header: { ...header, scripted: prefix.length + continuation.length }, journal: [...prefix, ...continuation], violation };
-  return toBrokenRun(`${run.title}, with the switch “${ruleSwitch}”`, broken, earlier, event + 1);
+  const { journal: continuation } = await shrinkUntil(found, context, () => context.elapsedMs() > deadline);
+  const harmful = replayToHarm(start, checks, [...prefix, ...continuation]);
+  return harmful && toBrokenRun(`${run.title}, with the switch “${ruleSwitch}”`, harmful, earlier, event + 1);
 }
 
-/** Runs a stored example, which is a scenario with a title that ends in a violation. */
-export function runRuleExample(scenario: string): BrokenRun {
-  const { title, header, journal, violation } = unwrapOrReject(loadAndSetUpScenario(scenario));
-  assert(violation !== null, 'an example ends in a violation');
-  const start = (journal.find(({ input }) => input.kind === 'break-rule')?.event ?? -1) + 1;
-  return toBrokenRun(title, { header, journal, violation }, Moment.first(header), start);
+/** Runs a stored example: a scenario with a title, whose last read misses an acknowledged write. */
+export function runRuleExample(text: string): BrokenRun {
+  const scenario = unwrapOrReject(parseScenario(text));
+  const header = scenarioToRunHeader(scenario);
+  const script = new ScenarioInterpreter(header, 'nothing', false);
+  script.runner.ignoreViolations();
+  for (const block of scenario.blocks) {
+    const error = runScenarioBlock(script, block);
+    assert(error === null, 'an example runs to its end', { error });
+  }
+  const harmful = replayToHarm(Moment.first(header), new MissedWriteChecker(), script.runner.journal);
+  assert(harmful !== null, 'an example ends in harm');
+  const start = (harmful.journal.find(({ input }) => input.kind === 'break-rule')?.event ?? -1) + 1;
+  return toBrokenRun(scenario.title, harmful, Moment.first(header), start);
+}
+
+const postpone = (entry: InputJournalEntry): InputJournalEntry => ({ ...entry, event: entry.event + 1 });
+
+/**
+ * Advances `moment` until a client sees harm, and returns that run. An invariant is violated earlier, so the run gets an input that continues
+ * past it. Returns null unless both happen.
+ */
+function replayToHarm(moment: Moment, checks: MissedWriteChecker, inputs: readonly InputJournalEntry[]): FailingRun | null {
+  const lastEvent = inputs.at(-1)!.event + MAX_EVENTS_AFTER_INPUTS;
+  let journal = inputs;
+  let harm: Violation | null = null;
+  while (harm === null) {
+    if (moment.stops(journal)) {
+      const { event, at } = moment;
+      const applied = journal.filter((entry) => entry.event < event);
+      journal = [...applied, { event, at, input: { kind: 'go-on' } }, ...journal.slice(applied.length).map(postpone)];
+    }
+    const record = moment.step(journal);
+    if (record === null || record.number > lastEvent) return null;
+    harm = checks.observe(record);
+  }
+  if (moment.violation === null) return null;
+  journal = journal.filter((entry) => entry.event < moment.event);
+  return { header: { ...moment.world.header, scripted: journal.length }, journal, violation: harm };
 }
 
 function toBrokenRun(title: string, run: FailingRun, earlier: Moment, start: EventNumber): BrokenRun {
@@ -71,19 +111,27 @@ function toBrokenRun(title: string, run: FailingRun, earlier: Moment, start: Eve
     trace: writeLinearTrace(title, run, events, source.momentAt(events).world.digest()),
     start,
     steps: [...new StepIndex(source).between(start + 1, events)].length,
-    violation: run.violation.says,
+    harm: run.violation.facts.join(' '),
   };
 }
 
-function* advance(moment: Moment, journal: readonly InputJournalEntry[], event: EventNumber): Generator<void, Moment> {
-  while (moment.event < event && moment.step(journal) !== null) yield;
+function* advance(
+  moment: Moment,
+  checks: MissedWriteChecker,
+  journal: readonly InputJournalEntry[],
+  event: EventNumber,
+): Generator<void, Moment> {
+  while (moment.event < event && moment.step(journal) !== null) {
+    checks.observe(moment.record!);
+    yield;
+  }
   return moment;
 }
 
 async function search(attempts: Generator<FailingRun | null, never>, context: JobContext<number>): Promise<FailingRun | null> {
   const deadline = context.elapsedMs() + SEARCH_MILLIS;
   let best: FailingRun | null = null;
-  for (let count = 1, futile = 0; futile < MAX_FUTILE_ATTEMPTS && context.elapsedMs() < deadline; count++) {
+  for (let count = 1, futile = 0; futile < MAX_FUTILE_ATTEMPTS && (count <= MIN_ATTEMPTS || context.elapsedMs() < deadline); count++) {
     const { value } = attempts.next();
     futile = value !== null && value === best ? futile + 1 : 0;
     best = value;

@@ -3,32 +3,49 @@ import { ruleOfStep } from '../../../core/rules/rule-of-step.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
 import { ruleSwitchesOf } from '../../../core/sim/switches.ts';
 import { makeSteppedRun, openSteppedScenario } from '../../../core/steps/testing.ts';
-import { toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
+import { replayFlattenedRun, toFlattenedRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import type { Step } from '../../../core/view/board/step.ts';
 import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
-import { ruleExampleOf } from './break-line.ts';
+import { chooseOutcome, ruleExampleOf } from './break-line.ts';
 import { breakLine, runRuleExample, type BrokenRun } from '../job/break-line.ts';
 import { writeLinearTrace } from '../job/search-findings.ts';
 import { unwrapOrReject } from '../../../runtime/host/rejected-error.ts';
 import type { AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 import { ruleCatalogOf } from '../../../protocols/rules.ts';
+import { ClientHistory } from '../../../core/checks/linearizability/client-history.ts';
+import { checkLinearizability } from '../../../core/checks/linearizability/check.ts';
 
 function stepsOfTrace({ trace }: BrokenRun): Step[] {
   const { header, journal, events } = toFlattenedRun(unwrapOrReject(readTrace(trace)).run, 0);
   return [...makeSteppedRun(header, journal).index.between(0, events)];
 }
 
+/** The linearizability checker confirms the harm from the clients' replies, and no two writes are alike. */
+function expectHarmAtEnd({ trace }: BrokenRun): void {
+  const run = toFlattenedRun(unwrapOrReject(readTrace(trace)).run, 0);
+  const history = new ClientHistory();
+  for (const { record } of replayFlattenedRun(run)) history.observe(record);
+  expect(checkLinearizability(history).window).not.toBeNull();
+  expect(history.operations().find(({ answered }) => answered === run.events - 1)?.operation.op).toBe('get');
+  const values = history.operations().flatMap(({ operation }) => (operation.op === 'put' ? operation.value : []));
+  expect(values).toEqual([...new Set(values)]);
+}
+
 describe.each(protocolNames())('the stored example in %s', (protocol) => {
-  it.each(ruleSwitchesOf(protocol))('of %s points out the missing line, and violates an invariant within 20 steps', (ruleSwitch) => {
-    const example = runRuleExample(ruleExampleOf(protocol, ruleSwitch));
-    const steps = stepsOfTrace(example).filter((step) => step.event > example.start);
-    expect(steps).toHaveLength(example.steps);
-    expect(example.steps).toBeLessThanOrEqual(20);
-    expect(steps.at(-1)!.kind).toBe('violation');
-    expect(steps.filter((step) => step.kind === 'rule-skipped')).toMatchObject([{ claims: [{ ruleSwitch }] }]);
-  });
+  it.each(ruleSwitchesOf(protocol))(
+    'of %s points out the missing line, violates an invariant, and ends with a read that misses a write',
+    (ruleSwitch) => {
+      const example = runRuleExample(ruleExampleOf(protocol, ruleSwitch));
+      const steps = stepsOfTrace(example).filter((step) => step.event > example.start);
+      expect(steps).toHaveLength(example.steps);
+      expect(example.steps).toBeLessThanOrEqual(ruleSwitch === 'adopt-stale-stop' ? 45 : 35);
+      expect(steps.map((step) => step.kind)).toContain('violation');
+      expectHarmAtEnd(example);
+      expect(steps.filter((step) => step.kind === 'rule-skipped')).toMatchObject([{ claims: [{ ruleSwitch }] }]);
+    },
+  );
 });
 
 it.each([
@@ -84,12 +101,26 @@ describe('breaking a line of a run', () => {
   it('needs no further fault if the run’s own future goes wrong', async () => {
     const scenario = `cluster 3 exact\n${WRITE}\ncrash n1\ntimeout n2\nrun 100ms`;
     const { found } = await breakAt(scenario, 'adopt', 'own-value');
-    expect(
-      stepsOfTrace(found!)
-        .slice(-found!.steps)
-        .map((step) => step.kind),
-    ).not.toContain('input');
-    expect(found!.violation).toContain('already chosen');
+    const { journal } = toFlattenedRun(unwrapOrReject(readTrace(found!.trace)).run, 0);
+    expect(journal.filter(({ event }) => event >= found!.start).map(({ input }) => input.kind)).toEqual(['go-on', 'command']);
+    expect(found!.harm).toBe('You are told that x=1 is done. Later, a read finds that x is absent.');
+  });
+
+  it.each([
+    ['multi-paxos', 'vote-before-sync'],
+    ['raft', 'any-log'],
+  ] as const)('continues past the violation until a client sees harm: %s, %s', async (protocol, ruleSwitch) => {
+    const { found } = await breakAt(`cluster 3 exact protocol=${protocol}\n${WRITE}`, 'propose', ruleSwitch);
+    expectHarmAtEnd(found!);
+  });
+
+  it.each([
+    [20, 10, 'found'],
+    [30, 20, 'found'],
+    [38, 20, 'example'],
+  ])('of a run with %i steps and an example with %i, shows the %s one', (foundSteps, exampleSteps, shown) => {
+    const makeRun = (trace: string, steps: number): BrokenRun => ({ trace, steps, start: 0, harm: '' });
+    expect(chooseOutcome(makeRun('found', foundSteps), makeRun('example', exampleSteps)).trace).toBe(shown);
   });
 
   it('gives up if the line never matters', async () => {

@@ -1,5 +1,4 @@
 // Runs the search of "Break this line" on the open run, and opens its result.
-import { BUILT_IN_SCENARIOS } from '../../../core/scenario/built-in-scenarios.ts';
 import { isFrozenEngine, unsupportedSwitchError } from '../../../core/sim/index.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { protocolUiTextsOf, protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
@@ -15,6 +14,10 @@ import type { BrokenRun } from '../job/break-line.ts';
 import EXAMPLES from './rule-examples.txt?raw';
 import { DEFAULT_PROTOCOL, type ProtocolName, type AnyRuleSwitch } from '../../../core/sim/protocol-registry.ts';
 
+/** A continuation of the user's run is shown if it has at most this many steps, or this multiple of the stored example's steps. */
+const SHORT_RUN_STEPS = 20;
+const MAX_LENGTH_RATIO = 1.5;
+
 export interface BrokenLineOutcome extends BrokenRun {
   /** Why the result is a stored example, or null if it continues the open run. */
   readonly whyExample: string | null;
@@ -29,15 +32,20 @@ export async function searchBrokenLine(
   await engine.request('pause');
   const { frame, run } = useRunState.getState();
   const obstacle = findObstacle(frame!, ruleSwitch);
-  if (obstacle === null) {
-    const { text: trace } = await engine.request('save');
-    // The displayed event runs again, now without the line.
-    const request = { trace, branch: run!.branches.find((b) => b.current)!.id, event: Math.max(0, frame!.event - 1), ruleSwitch };
-    const found = await runJob('breakLine', request, options);
-    if (found !== null) return { ...found, whyExample: null };
-  }
   const example = await runJob('runRuleExample', ruleExampleOf(frame!.config.protocol, ruleSwitch), { signal: options.signal });
-  return { ...example, whyExample: obstacle ?? 'In two seconds, Synod found no way in which this run goes wrong without the line.' };
+  if (obstacle !== null) return { ...example, whyExample: obstacle };
+  const { text: trace } = await engine.request('save');
+  // The displayed event runs again, now without the line.
+  const request = { trace, branch: run!.branches.find((b) => b.current)!.id, event: Math.max(0, frame!.event - 1), ruleSwitch };
+  return chooseOutcome(await runJob('breakLine', request, options), example);
+}
+
+/** Prefers the user's own run, unless the stored example is much shorter. */
+export function chooseOutcome(found: BrokenRun | null, example: BrokenRun): BrokenLineOutcome {
+  if (found === null)
+    return { ...example, whyExample: 'In a short search, Synod found no way in which this run harms a client without the line.' };
+  if (found.steps <= Math.max(SHORT_RUN_STEPS, MAX_LENGTH_RATIO * example.steps)) return { ...found, whyExample: null };
+  return { ...example, whyExample: `This run can go wrong too, but the shortest way that Synod found takes ${found.steps} steps.` };
 }
 
 function findObstacle({ config, violation, nodes, initialWindow = config.window }: Frame, ruleSwitch: AnyRuleSwitch): string | null {
@@ -68,11 +76,10 @@ export async function openBrokenRun({ trace, start }: BrokenRun): Promise<void> 
   useRunState.setState((s) => ({ original: { of: s.run!.id, open: () => void reopen() } }));
 }
 
-/** Returns the stored example of a rule switch: a short scenario that ends in a violation. */
+/** Returns the stored example of a rule switch: a short scenario whose last read misses an acknowledged write. */
 export function ruleExampleOf(protocol: ProtocolName, ruleSwitch: AnyRuleSwitch): string {
   const matches = (text: string): boolean =>
     text.split(/\s/).includes(`break=${ruleSwitch}`) && (/protocol=(\S+)/.exec(text)?.[1] ?? DEFAULT_PROTOCOL) === protocol;
-  const own = EXAMPLES.split('\n\n').find(matches);
   const title = `title ${protocolUiTextsOf({ protocol }).title} with the switch “${ruleSwitch}”`;
-  return `${own === undefined ? BUILT_IN_SCENARIOS.find((s) => matches(s.text))!.text : `${title}\n${own}`}\nrun until violation\n`;
+  return `${title}\n${EXAMPLES.split('\n\n').find(matches)!}`;
 }

@@ -32,13 +32,13 @@ export function BrokenLineResult({ ruleSwitch }: { readonly ruleSwitch: AnyRuleS
         {result.error}
       </div>
     );
-  const { whyExample, steps, violation } = result;
+  const { whyExample, steps, harm } = result;
   const headline = whyExample ?? `Without this line, this run can go wrong in ${pluralize(steps, 'more step')}.`;
   return (
     <div className="broken-line" data-found={whyExample === null || undefined} ref={reveal}>
       <Status as="div">
         <b>{headline}</b>{' '}
-        <TranslatableText text={whyExample === null ? violation : `A stored example goes wrong in ${pluralize(steps, 'step')}.`} />
+        <TranslatableText text={whyExample === null ? harm : `A stored example goes wrong in ${pluralize(steps, 'step')}. ${harm}`} />
       </Status>
       <Button size="sm" variant="primary" onClick={() => void openBrokenRun(result)}>
         {whyExample === null ? 'Show me how' : 'Show the example'}
