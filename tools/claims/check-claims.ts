@@ -16,10 +16,14 @@ import { Scene, type Checks } from './scene.ts';
 import { SKIPPED_RULE_CHECK } from './skipped-rule-check.ts';
 import { STATE_CHECKS } from './state-checks.ts';
 import { TAKEOVER_CHECKS } from './takeover-checks.ts';
+import { ROUND_CHECKS } from './round-checks.ts';
+import { RIVALRY_CHECKS } from './rivalry-checks.ts';
 
 const CHECKS: Checks<ClaimKind> = {
   ...FAULT_CHECKS,
   ...ELECTION_CHECKS,
+  ...ROUND_CHECKS,
+  ...RIVALRY_CHECKS,
   ...TAKEOVER_CHECKS,
   ...PROPOSAL_CHECKS,
   ...RECONNECTION_CHECKS,

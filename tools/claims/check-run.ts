@@ -85,7 +85,7 @@ function askWhy(record: RunRecord, { source, index }: SteppedRun, steps: readonl
 export function checkRun({ header, journal, events }: RunToCheck): RunResult {
   const record = new RunRecord(header, journal, events);
   const run = makeSteppedRun(header, journal);
-  const steps = run.index.upTo({ event: record.events.length, index: Infinity }, Infinity);
+  const steps = run.index.upTo({ event: record.events.length, index: Infinity }, Infinity, Infinity, 'all');
   const answers = askWhy(record, run, steps, makeRandomStream(header.config.seed, 'questions'));
   const explanations = [...steps.map((step) => explanationOf(step)), ...answers];
   const rejected = explanations.flatMap((explanation) =>

@@ -251,6 +251,17 @@ export const CLIENT_CHECKS: Checks<keyof ClientClaims> = {
       'the node executes the command again',
     );
   },
+  'routine-write'(claim, scene) {
+    const { answer, requests, timeouts } = scene.command(claim);
+    const { event } = scene.eventOf(claim);
+    ensure(claim.operation.op !== 'get' && answer?.event === event.number && answer.result.ok !== false, 'no write succeeds in this event');
+    ensure(timeouts.length === 0 && requests.every(({ to }) => to === claim.leader), 'the write did not go straight to that node');
+    ensure(
+      scene.run.choices.chosen(claim.slot, scene.count).some((p) => hasCommand(p.entry, claim)),
+      'the write is not chosen in the slot',
+    );
+    ensureEqual(claim.micros, event.at - scene.run.events[requests[0]!.sentIn]!.at, 'duration');
+  },
   answered(claim, scene) {
     const { answer, requests, timeouts } = scene.command(claim);
     const { event } = scene.eventOf(claim);

@@ -4,7 +4,7 @@ import type { Claim } from '../../src/core/claims/claim.ts';
 import type { ElectionClaims, ElectionTrigger, LogEnd, Occasion } from '../../src/core/claims/election-claims.ts';
 import type { AnyMessage } from '../../src/core/sim/events.ts';
 import type { Ballot } from '../../src/consensus/ballot.ts';
-import { ensure, ensureEqual, ensureList, ensureSameSet, range, sortedSet } from './ensure.ts';
+import { ensure, ensureEqual, ensureList, ensureSameSet, range } from './ensure.ts';
 import {
   clockOf,
   electoratesOf,
@@ -17,13 +17,14 @@ import {
   isSameBallot,
   isWitness,
   memberListsOf,
-  membersOf,
   termBallot,
   type NodeView,
 } from './nodes.ts';
 import type { ReconnectionKind } from './reconnection-checks.ts';
-import { countedReplies, electoratesOfRound, exchangeOf, refusesRequest, startsCampaign } from './rounds.ts';
+import { countedReplies, electoratesOfRound, exchangeOf, refusesRequest, startsCampaign, restarts } from './rounds.ts';
 import { ballotOf, ensureElectorates, ensureTally, typeOf, type Checks, type Scene } from './scene.ts';
+import type { RivalryKind } from './rivalry-checks.ts';
+import { localTime } from '../../src/core/sim/clock.ts';
 
 const handledTypeOf = ({ event: { handled } }: Scene): string | null => handled && typeOf(handled.message);
 const isMember = (id: NodeId, inViewOf: NodeView): boolean => memberListsOf(inViewOf).some((members) => members.includes(id));
@@ -112,6 +113,22 @@ function ensureRefusalReason(claim: Claim<'vote-refused'>, request: AnyMessage, 
   }
 }
 
+/** A node assumes a lease for one lease period after a restart. It has granted one if it has heard a leader, or has led, since then. */
+function ensureLeaseKnowledge({ node, reason, isLeaseAssumed }: Claim<'no-campaign' | 'vote-refused'>, scene: Scene): void {
+  if (reason !== 'lease') return ensure(isLeaseAssumed === undefined, 'the reason is no lease');
+  const { sim, state } = scene.node(node);
+  const period = Math.ceil(state.settings.leaseMicros * (1 + state.settings.driftBoundPpm / 1e6));
+  const restart = scene.past.findLast(({ input }) => restarts(input, node));
+  const readyAt = restart === undefined ? null : clockOf(scene.after(restart.number).node(node), restart.at);
+  if (isLeaseAssumed === true)
+    return ensure(readyAt !== null && localTime(sim.clock, scene.event.at) - readyAt <= period, 'the node has not restarted recently');
+  const hasGranted = scene.past.slice(restart?.number ?? 0).some(({ handled: m, after }) => {
+    const hearsLeader = m?.to === node && ['Heartbeat', 'AppendEntries', 'InstallSnapshot'].includes(m.message.type);
+    return hearsLeader || hasRole(after[node - 1], 'leader');
+  });
+  ensure(hasGranted, 'the node has granted no lease since its start');
+}
+
 function ensureLogEnds({ own, candidates }: { own: LogEnd; candidates: LogEnd }, voter: NodeView, request: AnyMessage): void {
   ensure(request.type === 'RequestVote', 'the message is no RequestVote');
   ensureEqual([own, candidates], [logEndOf(voter), { index: request.lastIndex, term: request.lastTerm }], 'ends of the logs');
@@ -158,7 +175,7 @@ function ensureStepDownReason({ node, why, seen, ballot }: Claim<'step-down'>, s
   ensure(!isQuorum({ nodes: [node, ...heard], electorates: electoratesOf(before, 'both') }), 'a quorum has answered within the timeout');
 }
 
-export const ELECTION_CHECKS: Checks<Exclude<keyof ElectionClaims, ReconnectionKind>> = {
+export const ELECTION_CHECKS: Checks<Exclude<keyof ElectionClaims, ReconnectionKind | RivalryKind>> = {
   'pre-vote'(claim, scene) {
     const now = scene.eventOf(claim, claim.node);
     ensure(now.ensureAllSent(claim.messages, (m) => typeOf(m.message) === 'PreVote').length > 0, 'the node asks nobody');
@@ -185,17 +202,7 @@ export const ELECTION_CHECKS: Checks<Exclude<keyof ElectionClaims, ReconnectionK
       lease: isBoundByLease(node, node.id, event.at),
     };
     ensure(claim.reason === null || holds[claim.reason], `the reason is not “${claim.reason}”`);
-  },
-  rival(claim, scene) {
-    const rivals = claim.rivals.map((r) => r.node);
-    scene.ensureSupport(claim, (event) => rivals.some((id) => startsCampaign(event, id)));
-    ensureList(rivals, 'rivals');
-    for (const { node, ballot } of claim.rivals)
-      ensure(
-        scene.node(node).status === 'up' && hasRole(scene.node(node), 'candidate', ballot),
-        `n${node} is no running candidate in that ballot`,
-      );
-    ensure(!rivals.includes(scene.event.actor), '“also”: the node is its own rival');
+    ensureLeaseKnowledge(claim, now);
   },
   'election-request'(claim, scene) {
     const now = scene.eventOf(claim, claim.node);
@@ -219,6 +226,7 @@ export const ELECTION_CHECKS: Checks<Exclude<keyof ElectionClaims, ReconnectionK
     ensure(refusesRequest(now), 'the node does not refuse');
     now.ensureAllSent(claim.messages, (m) => m.to === from && ['Reject', 'Vote', 'PreVoteReply', 'Members'].includes(m.message.type));
     ensureRefusalReason(claim, message, now);
+    ensureLeaseKnowledge(claim, now);
   },
   'no-leader-now'(claim, scene) {
     scene.ensureSupport(claim);
@@ -332,45 +340,6 @@ export const ELECTION_CHECKS: Checks<Exclude<keyof ElectionClaims, ReconnectionK
     ensure(now.config.election === 'basic' && isSameBallot(before.ballot, claim.ballot), 'the node has no such Basic Paxos ballot');
     ensure(before.role !== 'follower' && (after.role === 'follower' || startsCampaign(now.event, claim.node)), 'the node keeps its ballot');
     ensure(!isAbove(after.promised, claim.ballot) || after.promised.node === claim.node, 'a higher ballot makes it step down');
-  },
-  'two-leaders'(claim, scene) {
-    scene.ensureSupport(
-      claim,
-      ({ actor, before, after }) =>
-        [claim.leader, claim.old].includes(actor) && hasRole(before[actor - 1], 'candidate') && hasRole(after[actor - 1], 'leader'),
-    );
-    ensure(hasRole(scene.node(claim.leader), 'leader', claim.ballot), `n${claim.leader} does not lead in that ballot`);
-    ensure(claim.old !== claim.leader && hasRole(scene.node(claim.old), 'leader', claim.oldBallot), `n${claim.old} is no second leader`);
-  },
-  outranked(claim, scene) {
-    const [node, leader] = [scene.node(claim.node), scene.node(claim.leader)];
-    scene.ensureSupport(claim, ({ actor, before }) => actor === leader.id && hasRole(before[actor - 1], 'candidate', claim.ballot));
-    ensure(leader.status === 'up' && hasRole(leader, 'leader', claim.ballot), `n${leader.id} does not lead in that ballot`);
-    ensure(hasRole(node, 'leader') && isAbove(claim.ballot, node.ballot), `n${node.id} does not lead in a lower ballot`);
-  },
-  fenced(claim, scene) {
-    const { tally } = claim;
-    const old = scene.node(claim.old);
-    scene.ensureSupport(
-      claim,
-      ({ actor, before, after }) => tally.nodes.includes(actor) && isAbove(after[actor - 1]!.promised, before[actor - 1]!.promised),
-    );
-    ensure(hasRole(old, 'leader'), `n${old.id} is no leader`);
-    ensure(!claim.isSafe || scene.isSafe, 'the run is not safe');
-    const forNewEntry = electoratesOf(old, 'proposal', old.state.log.last() + 1);
-    ensureElectorates(tally.electorates, forNewEntry, electoratesOf(old, 'proposal'), electoratesOf(old, 'proposal', old.commitIndex + 1));
-    ensureList(tally.nodes, 'nodes');
-    const members = membersOf(tally.electorates);
-    for (const m of tally.nodes) ensure(members.includes(m) && isAbove(scene.node(m).promised, old.ballot), `n${m} is no fenced member`);
-    for (const electorates of [tally.electorates, forNewEntry])
-      ensure(!isQuorum({ electorates, nodes: membersOf(electorates).filter((m) => !tally.nodes.includes(m)) }), 'the others are a quorum');
-    const isOwn = (p: { ballot: Ballot; proposedIn: number }): boolean => isSameBallot(p.ballot, old.ballot) && p.proposedIn >= scene.count;
-    const chosen = scene.run.choices
-      .all()
-      .find(
-        (p) => isOwn(p) && (p.chosenIn ?? Infinity) < scene.rulesLastUntil && isQuorum({ ...tally, nodes: sortedSet(p.syncedIn.keys()) }),
-      );
-    ensure(!claim.isSafe || chosen === undefined, `it gets slot ${chosen?.slot} chosen in event ${chosen?.chosenIn}`);
   },
   'second-vote'(claim, scene) {
     const now = scene.eventOf(claim, claim.node);

@@ -5,7 +5,7 @@ import type { Phase1, SlotVote } from '../../src/core/claims/parts.ts';
 import { ensure, isEqual } from './ensure.ts';
 import { reachesQuorum } from './fault-checks.ts';
 import { electoratesOf, hasRole, hasSwitch, isAbove, isAlive, memberListsOf } from './nodes.ts';
-import { startsCampaign } from './rounds.ts';
+import { startsCampaign, restarts } from './rounds.ts';
 import type { RunEvent } from './run-record.ts';
 import { ballotOf, includesEntry, typeOf, type Checks, type Scene } from './scene.ts';
 
@@ -46,11 +46,10 @@ function losesOnlyHeartbeats(scene: Scene): boolean {
 const isLeaseRead = (scene: Scene, isLeader: boolean): boolean =>
   has('local-read', ({ by, node }) => by === 'lease' && hasRole(scene.node(node), 'leader') === isLeader)(scene);
 
-const isHeldByLease = (scene: Scene): boolean =>
-  (['no-campaign', 'vote-refused'] as const).some((kind) => has(kind, ({ reason }) => reason === 'lease')(scene));
-
-const restarts = (input: Scene['event']['input'], node: number): boolean =>
-  input?.kind === 'power-failure' || ((input?.kind === 'restart' || input?.kind === 'free-disk') && input.node === node);
+const isHeldByLease =
+  (isAssumed: boolean): Condition =>
+  (scene) =>
+    (['no-campaign', 'vote-refused'] as const).some((kind) => has(kind, ({ isLeaseAssumed }) => isLeaseAssumed === isAssumed)(scene));
 
 const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
   basic: ({ config, isRaft }) => !isRaft && config.election === 'basic',
@@ -69,7 +68,23 @@ const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
         n.commitIndex < n.state.log.last(),
     ),
   'pre-vote': has('pre-vote'),
-  timeout: ({ event }) => event.timer === 'election' && startsCampaign(event, event.actor),
+  'no-pre-vote': has('disrupted', ({ node, events }, scene) => {
+    const then = scene.after(events[0]!);
+    const hadQuorum = reachesQuorum(node, electoratesOf(then.node(node), 'election'), 'election', then);
+    return !scene.config.preVote && then.event.timer !== null && !hadQuorum;
+  }),
+  timeout(scene) {
+    const { event, nodes } = scene;
+    const hasWorkingLeader = nodes.some(
+      (n) => n.status === 'up' && n.role === 'leader' && reachesQuorum(n.id, electoratesOf(n, 'proposal'), 'write', scene),
+    );
+    return (
+      event.timer === 'election' &&
+      startsCampaign(event, event.actor) &&
+      hasRole(event.before[event.actor - 1], 'follower') &&
+      !hasWorkingLeader
+    );
+  },
   ballot: ({ event, isRaft }) => !isRaft && startsCampaign(event, event.actor),
   term: ({ event, isRaft }) => isRaft && startsCampaign(event, event.actor),
   prepare: has('election-request', (_, { isRaft }) => !isRaft),
@@ -149,12 +164,8 @@ const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
   'leader-lease': inSafeRun((scene) => isLeaseRead(scene, true)),
   'lease-renewal': has('read-check', ({ needs, mode }, { config }) => needs === 'quorum' && mode !== 'quorum' && config.leaseMicros > 0),
   'lease-transfer': inSafeRun(has('transfer', ({ stage }, { config }) => stage === 'sent' && config.leaseMicros > 0)),
-  'lease-grant': isHeldByLease,
-  'lease-restart': (scene) =>
-    isHeldByLease(scene) &&
-    scene.run.events
-      .slice(0, scene.count)
-      .some(({ input, at }) => scene.event.at - at <= scene.config.leaseMicros && restarts(input, scene.event.actor)),
+  'lease-grant': isHeldByLease(false),
+  'lease-restart': isHeldByLease(true),
   'single-change': inSafeRun(
     has('joint', ({ leader, old, members }, scene) => {
       const [before, ...others] = memberListsOf(scene.previous.node(leader));

@@ -103,6 +103,34 @@ export const MEMBERSHIP_CHECKS: Checks<keyof MembershipClaims> = {
     ensure(claim.why === null || isObstacle(claim.why, claim.node, claim.members, now), `the reason is not “${claim.why}”`);
     ensure(isAtStage(claim, now), `the node’s state does not fit the stage “${claim.stage}”`);
   },
+  'learner-progress'(claim, scene) {
+    const now = scene.eventOf(claim, claim.leader);
+    ensureEqual(claim.commitIndex, now.node(claim.leader).commitIndex, 'commit index');
+    ensureList(claim.nodes, 'nodes');
+    const [old] = memberListsOf(now.previous.node(claim.leader)).slice(-1);
+    const requested = scene.siblings('change').flatMap(({ members }) => members);
+    for (const node of claim.nodes.map((id) => now.node(id))) {
+      ensure(requested.includes(node.id) && !old!.includes(node.id), `the change does not add n${node.id}`);
+      const hasEntry = (slot: number): boolean => {
+        const stored = now.isRaft ? voteOf(node, slot) : undefined;
+        const matches =
+          stored !== undefined && (isEqual(stored, voteOf(now.node(claim.leader), slot)) || now.isChosen({ ...stored, slot }));
+        return matches || knowsChosen(node, slot);
+      };
+      const firstMissing = range(1, claim.commitIndex).find((slot) => !hasEntry(slot)) ?? claim.commitIndex + 1;
+      ensureEqual(claim.copied, firstMissing - 1, `entries of n${node.id}`);
+    }
+  },
+  'prepare-new-members'(claim, scene) {
+    const now = scene.eventOf(claim, claim.leader);
+    const leader = now.node(claim.leader);
+    ensure(hasRole(leader, 'leader'), 'the node does not lead');
+    ensure(now.ensureAllSent(claim.messages, (m) => m.message.type === 'Prepare' && m.to !== leader.id).length > 0, 'it sends no Prepare');
+    const newest = electoratesOf(leader, 'election').at(-1)!;
+    ensureSameSet(claim.members, newest.members, 'members');
+    const nodes = [...countedReplies({ node: leader.id, ballot: leader.ballot, slot: null }, now).keys()];
+    ensure(!isQuorum({ nodes, electorates: [newest] }), 'it has their promises');
+  },
   'unaware-of-removal'(claim, scene) {
     const [node, leader] = [scene.node(claim.node), scene.node(claim.leader)];
     scene.ensureSupport(claim);

@@ -52,6 +52,13 @@ export function refusesRequest(scene: Scene): boolean {
   return scene.responsesTo(from).some((m) => isRefusal(m) || isOutdated(m) || isRemovalNotice(m));
 }
 
+/** The scenes in which the member, while it was running, has handled a request of the round. */
+export function handlingsOf(round: Round, member: NodeId, scene: Scene): Scene[] {
+  const { isRequest } = exchangeOf(round, scene);
+  const requests = scene.sent(round.node, member).filter((m) => isRequest(m.message) && scene.fateOf(m) === 'handled');
+  return requests.map((m) => scene.after(m.handledIn!)).filter(({ event }) => event.before[member - 1]!.status === 'up');
+}
+
 export function startsCampaign({ before, after }: RunEvent, node: NodeId): boolean {
   const [was, is] = [before[node - 1], after[node - 1]];
   return (
@@ -188,3 +195,6 @@ function ensureRefused(reason: MissingReply['reason'], messages: readonly Messag
       `a lease bound n${node}`,
     );
 }
+
+export const restarts = (input: Scene['event']['input'], node: number): boolean =>
+  input?.kind === 'power-failure' || ((input?.kind === 'restart' || input?.kind === 'free-disk') && input.node === node);

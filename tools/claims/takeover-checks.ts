@@ -101,6 +101,15 @@ export const TAKEOVER_CHECKS: Checks<keyof TakeoverClaims> = {
       'the rejected vote is for no other entry in the slot',
     );
   },
+  'adopted-status'(claim, scene) {
+    const now = scene.eventOf(claim, claim.leader);
+    const entries = [...claim.chosen, ...claim.open].sort((a, b) => a.slot - b.slot);
+    ensureEqual(entries, scene.siblings('adopt')[0]?.entries, 'adopted entries');
+    for (const adopted of entries) {
+      ensureEqual(claim.chosen.includes(adopted), now.isChosen(adopted), `whether slot ${adopted.slot} is chosen`);
+      ensure(!knowsChosen(now.node(claim.leader), adopted.slot), `the leader knows that slot ${adopted.slot} is chosen`);
+    }
+  },
   'late-promise'(claim, scene) {
     const now = scene.eventOf(claim);
     const { from, to, message } = now.ensureHandled([claim.message]);

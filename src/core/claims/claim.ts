@@ -11,9 +11,10 @@ import type { Vocabulary, Wording, Wordings } from './parts.ts';
 import { RUN_WORDINGS, type RunClaims } from './run-claims.ts';
 import { STATE_WORDINGS, type StateClaims } from './state-claims.ts';
 import { TAKEOVER_WORDINGS, type TakeoverClaims } from './takeover-claims.ts';
+import { ROUND_WORDINGS, type RoundClaims } from './round-claims.ts';
 
 export interface ClaimFields
-  extends FaultClaims, ElectionClaims, TakeoverClaims, LogClaims, ClientClaims, MembershipClaims, RunClaims, StateClaims {
+  extends FaultClaims, ElectionClaims, RoundClaims, TakeoverClaims, LogClaims, ClientClaims, MembershipClaims, RunClaims, StateClaims {
   idea: { name: IdeaName };
 }
 
@@ -30,6 +31,7 @@ export type Claim<K extends ClaimKind = ClaimKind> = {
 const WORDINGS: Wordings<ClaimFields> = {
   ...FAULT_WORDINGS,
   ...ELECTION_WORDINGS,
+  ...ROUND_WORDINGS,
   ...TAKEOVER_WORDINGS,
   ...LOG_WORDINGS,
   ...CLIENT_WORDINGS,

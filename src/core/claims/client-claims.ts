@@ -61,6 +61,8 @@ export interface ClientClaims {
   'proposed-again': ClientCommand & { leader: NodeId; slot: Slot };
   /** The node applies a slot with a command that it has applied before, and does not execute the command again. */
   'duplicate-skipped': ClientCommand & { node: NodeId; slot: Slot };
+  /** The client sent this write only to the leader. It is chosen in `slot`, and the client hears of its success, `micros` later. */
+  'routine-write': ClientCommand & { leader: NodeId; slot: Slot; micros: Micros };
   /** The client receives the result, `micros` after its first request and after this many timeouts. */
   answered: ClientCommand & { result: OperationResult; micros: Micros; timeouts: number; message: MessageRef };
   /**
@@ -83,7 +85,7 @@ const queueReasons = (): Readonly<Record<QueueReason, string>> => ({
   'no-leader': 'it is not the leader yet',
   learning: 'it must first complete the log of earlier leaders',
   batch: 'it is collecting a batch',
-  basic: `a ${phrase('ballot:attempt')} carries only one command in Basic Paxos mode`,
+  basic: `a ${phrase('ballot:attempt')} carries only one new command in Basic Paxos mode`,
   membership: 'a membership change is in progress',
   transfer: 'it is transferring the leadership',
 });
@@ -161,6 +163,12 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
   }),
   'duplicate-skipped': (claim, t) => ({
     text: `The log has ${nameCommand(claim)} a second time ${inSlots([claim.slot], t)}, and n${claim.node} does not execute it again.`,
+  }),
+  'routine-write': ({ client, operation, leader, slot, micros }, t) => ({
+    label: 'Write',
+    text: `${formatClientAndVerb(client, 'sends', 'send')} ${nameOperation(operation)} to n${leader}. It is ${t.chosen} ${inSlots([slot], t)}, and done after ${formatDuration(micros)}.`,
+    nodes: [leader],
+    slots: [slot],
   }),
   answered: ({ client, operation, result, micros, timeouts, message }) => ({
     label: 'Reply',

@@ -35,6 +35,11 @@ export type VoteRefusal =
   | { readonly reason: 'voted'; readonly votedFor: NodeId; readonly ballot: Ballot }
   | { readonly reason: 'log'; readonly own: LogEnd; readonly candidates: LogEnd };
 
+interface LeaseKnowledge {
+  /** Set if the reason is a lease. It is true if the node only assumes one, because it has restarted, and false if it has granted one. */
+  readonly isLeaseAssumed?: boolean;
+}
+
 export interface ElectionClaims {
   /** The node starts a pre-vote. */
   'pre-vote': { node: NodeId; occasion: Occasion; messages: readonly MessageRef[] };
@@ -47,13 +52,13 @@ export interface ElectionClaims {
   /** The node starts an election. The trigger is `forced` if an input fires its timer, and `basic` for a request in Basic Paxos mode. */
   campaign: { node: NodeId; ballot: Ballot; trigger: ElectionTrigger };
   /** The node has an occasion to start an election, and starts none. The reason is null unless it is one of these. */
-  'no-campaign': { node: NodeId; occasion: Occasion; reason: 'leader' | 'not-member' | 'witness' | 'lease' | null };
-  /** These nodes are up, and are candidates with these ballots. */
+  'no-campaign': { node: NodeId; occasion: Occasion; reason: 'leader' | 'not-member' | 'witness' | 'lease' | null } & LeaseKnowledge;
+  /** These nodes are up, and are candidates with these ballots. For each, a quorum has supported it or has not refused it yet. */
   rival: { rivals: readonly { readonly node: NodeId; readonly ballot: Ballot }[] };
   /** The candidate sends these requests. A Prepare covers `firstSlot` and all later slots. A RequestVote reports `logEnd`. */
   'election-request': { node: NodeId; ballot: Ballot; messages: readonly MessageRef[]; firstSlot?: Slot; logEnd?: LogEnd };
   /** The node refuses the candidate's request, which it handles in this event. */
-  'vote-refused': { node: NodeId; candidate: NodeId; isPreVote: boolean; messages: readonly MessageRef[] } & VoteRefusal;
+  'vote-refused': { node: NodeId; candidate: NodeId; isPreVote: boolean; messages: readonly MessageRef[] } & VoteRefusal & LeaseKnowledge;
   /** No node that is up leads or is a candidate. */
   'no-leader-now': { node: NodeId };
   /** A candidate in `ballot` handles a promise for an earlier ballot, and ignores it or, by a rule switch, counts it. */
@@ -90,6 +95,11 @@ export interface ElectionClaims {
     seen: Ballot | null;
     messages: readonly MessageRef[];
   };
+  /**
+   * The leader steps down for the node's ballot, although it reaches a quorum and no other node leads in a higher ballot. In the claim's
+   * first event, the node started an election above the leader's ballot, while the link from the leader was cut.
+   */
+  disrupted: { node: NodeId; leader: NodeId };
   /** The node has resumed from a pause at this instant, in the claim's first event. */
   'just-resumed': { node: NodeId };
   /** The node reaches the members of `tally` for a write, in the sense of `reach`, and they are a quorum. */
@@ -140,8 +150,10 @@ const NO_CAMPAIGN_REASONS = {
   leader: 'it is already the leader',
   'not-member': 'it is not a member',
   witness: 'it is a witness',
-  lease: 'it may have granted a lease that has not expired',
 } as const;
+
+const describeLease = ({ isLeaseAssumed }: LeaseKnowledge): string =>
+  isLeaseAssumed === true ? 'it may have granted a lease before its restart' : 'it has granted a lease that has not expired';
 
 const stepDownReasons = perVocabulary(() => ({
   'no-quorum': 'it has not heard from a quorum in time',
@@ -177,9 +189,9 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     text: `n${node} ${TRIGGERS[trigger]} an election ${inBallot(ballot, t)}.`,
     nodes: [node],
   }),
-  'no-campaign': ({ node, occasion, reason }) => ({
+  'no-campaign': ({ node, occasion, reason, ...lease }) => ({
     label: reason === 'lease' ? 'Lease' : 'No election',
-    text: `n${node} ${occasion === null ? '' : `${OCCASIONS[occasion]}, but `}${occasion === 'asked' ? 'does not' : 'starts no election'}${reason === null ? '' : `, because ${NO_CAMPAIGN_REASONS[reason]}`}.`,
+    text: `n${node} ${occasion === null ? '' : `${OCCASIONS[occasion]}, but `}${occasion === 'asked' ? 'does not' : 'starts no election'}${reason === null ? '' : `, because ${reason === 'lease' ? describeLease(lease) : NO_CAMPAIGN_REASONS[reason]}`}.`,
     nodes: [node],
   }),
   rival: ({ rivals }, t) => ({
@@ -199,7 +211,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
   }),
   'vote-refused'(claim, t) {
     const { node, candidate } = claim;
-    const refuses = `n${node} refuses the request of n${candidate} for a ${claim.isPreVote ? 'pre-vote' : t.promise}`;
+    const refuses = `n${node} ${claim.isPreVote ? 'says no to the pre-vote of' : t.refuses} n${candidate}`;
     const shown = { label: 'Refused', nodes: [node, candidate], messages: draw(claim.messages, 'sent') };
     if (claim.reason === 'higher-ballot') return { ...shown, text: `${refuses}, because it has ${t.bound(nameBallot(claim.ballot, t))}.` };
     if (claim.reason === 'voted')
@@ -211,7 +223,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
       return {
         ...shown,
         text: [
-          `${refuses} after comparing logs.`,
+          `${refuses}, after comparing their logs.`,
           `Its own log ${nameLogEnd(claim.own)}, and that of n${candidate} ${nameLogEnd(claim.candidates)}.`,
         ],
         slots: [claim.own.index],
@@ -219,7 +231,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     const reason = {
       leads: 'it is the leader',
       heard: `it has heard from ${t.contact} within its election timeout`,
-      lease: NO_CAMPAIGN_REASONS.lease,
+      lease: describeLease(claim),
       'not-member': `n${candidate} is not a member`,
     }[claim.reason];
     return { ...shown, text: `${refuses}, because ${reason}.` };
@@ -266,13 +278,17 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     messages: draw(messages, 'arrived'),
     captions: { [node]: 'stepped down' },
   }),
+  disrupted: ({ node, leader }, t) => ({
+    text: `n${node} raised its ${t.ballot} while it was cut off, and now deposes n${leader}, which can still reach a quorum.`,
+    nodes: [node],
+  }),
   'just-resumed': ({ node }) => ({ text: `n${node} sent and handled nothing during its pause, and its timer is now overdue.` }),
   reconnected: ({ node }) => ({ text: `n${node} can reach a quorum at this moment, but has not heard from one yet.` }),
   'asked-again': ({ message: { from, type } }) => ({ text: `n${from} had to send its ${type} more than once.` }),
   'lease-over': ({ node }) => ({ text: `The lease that held n${node} back has ended.` }),
   abdicate: ({ node, ballot }, t) => ({
     label: 'Done',
-    text: `n${node} gives up ${nameBallot(ballot, t)}, because in Basic Paxos each command needs a new ${phrase('ballot')}.`,
+    text: `n${node} gives up ${nameBallot(ballot, t)}, because Basic Paxos has no stable leader.`,
     nodes: [node],
   }),
   'two-leaders': ({ leader, ballot, old, oldBallot }, t) => ({

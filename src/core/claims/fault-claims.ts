@@ -6,6 +6,7 @@ import {
   pluralize,
   formatAddress,
   isClient,
+  groupBy,
   type Micros,
   type NodeId,
   type Slot,
@@ -225,9 +226,12 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   dropped({ messages }) {
     const first = messages[0]!;
     const type = messages.every((m) => m.type === first.type) ? `${first.type} ` : '';
+    const routes = [...groupBy(messages, (m) => m.from)].map(
+      ([from, sent]) => `from ${formatNodeNames([from])} to ${formatNodeNames([...new Set(sent.map((m) => m.to))])}`,
+    );
     return {
       label: 'Lost',
-      text: `The network loses ${messages.length === 1 ? nameMessage(first) : `${messages.length} ${type}messages, to ${formatNodeNames([...new Set(messages.map((m) => m.to))])}`}.`,
+      text: `The network loses ${messages.length === 1 ? nameMessage(first) : `${messages.length} ${type}messages, ${routes.join(', and ')}`}.`,
       slots: [...new Set(messages.map((m) => m.slot))].filter((slot) => slot > 0),
       messages: draw(messages, 'lost'),
     };

@@ -5,7 +5,7 @@ import { phrase, byVocabulary, articleAOr, explainSingleNumberBallots } from '..
 
 export const IDEAS = {
   /** The run is in Basic Paxos mode. */
-  basic: () => `This run uses Basic Paxos: it has no stable leader, and each command needs a ${phrase('ballot')} of its own.`,
+  basic: () => `This run uses Basic Paxos: it has no stable leader, so a node needs a new ${phrase('ballot')} for each new command.`,
   /** A leader proposes or resends an entry, in a run with thrifty quorums. */
   thrifty: () => `${articleAOr('The')} thrifty leader asks only a quorum at first, and the other members if a reply is late.`,
   /** A standing loss of heartbeats begins. */
@@ -22,8 +22,11 @@ export const IDEAS = {
   'lost-commit-index': (t) =>
     `${articleAOr('The')} restarted node does not know whether the last entries on its disk are ${t.chosen}, and must find that out.`,
   /** A node starts a pre-vote. */
-  'pre-vote': () => `${articleAOr('The')} pre-vote binds no node, so it disturbs no leader if it fails.`,
-  /** A node's election timer fires, and it starts an election. */
+  'pre-vote': () => 'It first asks the others, “Would you elect me?” If too few say yes, it starts no election.',
+  /** A node that timed out while it could not reach a quorum deposes a leader, in a run without pre-vote. */
+  'no-pre-vote': (t) =>
+    `Pre-vote is off in this run. With it, a node that times out raises its ${t.ballot} only if a quorum would elect it.`,
+  /** A follower's election timer fires, and it starts an election. No running leader reaches a quorum. */
   timeout: () => 'Each node waits a random time for a leader, so one usually starts before the others.',
   /** A Multi-Paxos node starts an election. */
   ballot: () =>
@@ -60,8 +63,7 @@ export const IDEAS = {
   /** A Raft leader appends a new entry, in a run with the consistency check. */
   'log-matching': () => `${articleAOr('Each')} follower accepts an entry only if its log matches the leader’s log just before that entry.`,
   /** A new Raft leader appends its no-op, in a run without the switch `commit-earlier-terms`. */
-  'own-term': () =>
-    `${articleAOr('The')} leader counts copies only for entries of its own term, and the no-op gives it one without waiting for a client.`,
+  'own-term': () => `${articleAOr('The')} new leader must first commit one entry of its own term. The no-op is that entry.`,
   /** A Raft entry of an earlier term is committed together with a later entry of the leader's term, in a safe run. */
   'commit-prefix': () => 'Committing an entry of the leader’s own term also commits all entries before it.',
   /** A Raft leader appends a configuration that is not joint and follows one that is not joint, in a safe run. */
@@ -106,7 +108,7 @@ export const IDEAS = {
   'lease-transfer': () => `${articleAOr('The')} leader gives up its lease in a transfer, so the successor need not wait for it to end.`,
   /** A lease keeps a node from starting or supporting an election. */
   'lease-grant': () => `${articleAOr('Each')} node grants the leader a lease each time that it answers a heartbeat.`,
-  /** The same, for a node that has restarted within the last lease period. */
+  /** The same, for a node that only assumes the lease, because it has restarted. */
   'lease-restart': () => `${articleAOr('The')} restarted node has forgotten its leases, so it must assume that it has just granted one.`,
   /** There are two leaders, in a safe run with leases. */
   'old-lease': () =>

@@ -159,7 +159,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   }),
   'accept-refused': ({ message, promised }, t) => ({
     label: 'Refused',
-    text: `n${message.to} refuses the Accept of n${message.from}, because it has promised the higher ${nameBallot(promised, t)}.`,
+    text: `n${message.to} rejects the Accept of n${message.from}, because it has promised the higher ${nameBallot(promised, t)}.`,
     nodes: [message.to],
     slots: [message.slot],
     messages: draw([message], 'arrived'),

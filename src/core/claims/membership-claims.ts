@@ -46,6 +46,10 @@ const because = (why: Obstacle | null): string => (why === null ? '' : `, becaus
 export interface MembershipClaims {
   /** The node reports this stage of a change to `members`. In the stage `done`, it has committed the configuration. */
   change: { node: NodeId; stage: ChangeStage; members: readonly NodeId[]; why: Obstacle | null };
+  /** The change adds these nodes. Of the entries up to the leader's commit index, each has the first `copied`, and not the next. */
+  'learner-progress': { leader: NodeId; nodes: readonly NodeId[]; copied: Slot; commitIndex: Slot };
+  /** The Multi-Paxos leader sends these Prepare messages. The promises that it has counted are no quorum of its newest `members`. */
+  'prepare-new-members': { leader: NodeId; members: readonly NodeId[]; messages: readonly MessageRef[] };
   /** The node is a member of its own configuration, and not among the `members` of `leader`, which is up and has a higher commit index. */
   'unaware-of-removal': { node: NodeId; leader: NodeId; members: readonly NodeId[] };
   /** The node handles this message in this event. */
@@ -80,7 +84,7 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
       cancelled: ['No change', `n${node} cancels the change of the members.`],
       'not-cancelled': ['No effect', `n${node} has no change that it can still cancel.`],
       aborted: ['No change', `n${node} gives up the change to ${names}.`],
-      'caught-up': ['Caught up', `The change may begin, now that every node that it adds has caught up with the log of n${node}.`],
+      'caught-up': ['Close enough', `The change may begin: n${node} finds that the log of each new node is close enough to its own.`],
       holding: ['Hold', `The change uses the stop-the-world method, so n${node} holds back commands until it is in effect.`],
       resumed: ['Resume', `n${node} no longer holds back commands.`],
       promises: ['New quorum', `n${node} has promises from a quorum of ${names}, so it may propose in their slots.`],
@@ -90,6 +94,22 @@ export const MEMBERSHIP_WORDINGS: Wordings<MembershipClaims> = {
     const [label, text] = stages[stage];
     return { label, text, nodes: [node] };
   },
+  'learner-progress': ({ leader, nodes, copied, commitIndex }, t) => ({
+    text:
+      copied === commitIndex
+        ? `${nodesAndVerb(nodes, 'has', 'have')} every entry that n${leader} knows to be ${t.chosen}.`
+        : `${nodesAndVerb(nodes, 'has', 'have')} ${copied} of the ${commitIndex} entries that n${leader} knows to be ${t.chosen}, and can copy the rest during the change.`,
+    nodes,
+  }),
+  'prepare-new-members': ({ leader, members, messages }) => ({
+    label: 'Prepare',
+    text: [
+      `n${leader} sends Prepare to ${formatNodeNames(messages.map((m) => m.to))}, although it already leads.`,
+      `It needs promises from a quorum of ${formatNodeNames(members)} before it may propose in their slots.`,
+    ],
+    nodes: [leader],
+    messages: draw(messages, 'sent'),
+  }),
   'unaware-of-removal': ({ node, leader, members }) => ({
     text: `n${node} does not know that its removal has taken effect: the leader n${leader} counts only ${formatNodeNames(members)} as members.`,
   }),

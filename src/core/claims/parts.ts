@@ -127,6 +127,8 @@ export interface StepWords {
   readonly contact: string;
   /** "appends" */
   readonly proposes: string;
+  /** What a node does to a candidate that it does not support: "does not vote for". */
+  readonly refuses: string;
   /** What an election's supporters did for `candidate`: "voted for n1 in term 2". */
   readonly supported: (candidate: string, ballot: string) => string;
   /** What a node has done that binds it to a ballot: "moved to term 2". */

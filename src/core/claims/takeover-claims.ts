@@ -25,6 +25,8 @@ export interface TakeoverClaims {
   adopt: Phase1 & { entries: readonly SlotEntry[] };
   /** In one slot, `nodes` reported the `adopted` vote. `rejected` is a reported vote for another entry. */
   'adopted-vote': { adopted: SlotVote; nodes: readonly NodeId[]; rejected: (SlotVote & { readonly node: NodeId }) | null };
+  /** Of the entries that the leader adopts, those in `chosen` are chosen, and those in `open` are not. It knows none of them as chosen. */
+  'adopted-status': { leader: NodeId; chosen: readonly SlotEntry[]; open: readonly SlotEntry[] };
   /** The leader handles this promise in this event, and was elected without it. */
   'late-promise': { message: MessageRef };
   /** The entry is chosen in the slot. The leader, which now proposes it there, had no vote for it there and did not know it as chosen. */
@@ -58,6 +60,11 @@ function drawPhase1(phase1: Phase1, adopted: readonly SlotEntry[], filled: reado
   };
 }
 
+const describeFreeChoice = ({ leader, firstSlot }: Phase1): string =>
+  firstSlot === 1
+    ? `The promises report no ${phrase('votes')}, so n${leader} may propose anything.`
+    : `The promises report no ${phrase('votes')} after slot ${firstSlot - 1}, so n${leader} may propose anything there.`;
+
 export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
   reports(claim, t) {
     const { promises, chosenUpTo } = claim;
@@ -66,10 +73,7 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
     const reported = [...(slots.length === 0 ? [] : [`${phrase('votes')} ${inSlots(slots, t)}`]), ...chosen];
     return {
       ...drawPhase1(claim, [], []),
-      text:
-        reported.length === 0
-          ? `No promise reports ${phrase('a vote')} from slot ${claim.firstSlot} on.`
-          : `The promises report ${reported.join(', and ')}.`,
+      text: reported.length === 0 ? describeFreeChoice(claim) : `The promises report ${reported.join(', and ')}.`,
       slots,
     };
   },
@@ -85,6 +89,18 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
     const order = compareBallots(adopted.ballot, rejected.ballot);
     const ballot = `the ${order > 0 ? 'lower' : order < 0 ? 'higher' : 'same'} ${phrase('ballot:attempt')} ${formatBallot(rejected.ballot)}`;
     return { text: `${reported}, and n${rejected.node} reported ${nameEntry(rejected.entry)} from ${ballot}.` };
+  },
+  'adopted-status'({ leader, chosen, open }, t) {
+    const all = chosen.length + open.length === 2 ? 'both' : 'all of them';
+    if (open.length === 0)
+      return { text: `These values are already chosen, but n${leader} has not learned that, so it proposes ${all} again.` };
+    if (chosen.length === 0)
+      return { text: `None of these values is chosen yet, but n${leader} does not know that, so it proposes ${all}.` };
+    const name = (entries: readonly SlotEntry[]): string =>
+      `${nameEntries(entries)} ${inSlots(slotsOf(entries), t)} ${agree(entries, 'is', 'are')}`;
+    return {
+      text: `In fact ${name(chosen)} already chosen, and ${name(open)} not. n${leader} has not learned that, so it proposes ${all}.`,
+    };
   },
   'late-promise': ({ message }) => ({
     text: `The promise of n${message.from} arrives only now, after the election, but n${message.to} has not used that slot yet.`,

@@ -60,6 +60,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   'pre-vote': ({ node, messages }) => at(node, 'pre-vote', { ask: formatNodeNames(messages.map((m) => m.to)) }),
   campaign: ({ node, ballot }) => at(node, 'campaign', { ballot: formatBallot(ballot) }),
   'election-request': ({ messages }) => general('vote', `The rule at each node, when ${messages[0]!.type} arrives`),
+  promise: ({ message }) => at(message.to, 'vote', { grant: formatBallot(message.ballot!) }),
   'vote-refused'(claim) {
     if (claim.isPreVote) return at(claim.node, 'pre-vote', { refuse: `n${claim.candidate}` });
     if (claim.reason === 'lease') return at(claim.node, 'lease', { refuse: `n${claim.candidate}` });
@@ -123,6 +124,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
       : at(node, 'read', isStale ? { stale: '' } : { confirm: by === 'quorum' && '', answer: by !== null && '' }),
 
   change: ({ node }) => at(node, 'change'),
+  'prepare-new-members': ({ leader }) => at(leader, 'change'),
   'takes-effect': ({ from }) => general('change', 'The rule at each node', { effect: `slot ${from}` }),
   window: ({ leader, slots }, t) => at(leader, 'change', { fill: nameSlots(slots, t) }),
   'in-effect': ({ node, members }) => at(node, 'change', { effect: formatNodeNames(members) }),

@@ -4,7 +4,7 @@ import { NO_BALLOT, sameBallot, type Ballot } from '../../consensus/index.ts';
 import type { ClaimFields } from '../claims/claim.ts';
 import type { ElectionTrigger, Occasion, VoteRefusal } from '../claims/election-claims.ts';
 import { isQuorum, makeTally, membersOf, type Round } from '../claims/parts.ts';
-import { isConfiguredWitness, isUnsafeConfig, nodeStateReaderOf } from '../sim/index.ts';
+import { isConfiguredWitness, isUnsafeConfig, nodeStateReaderOf, localTime } from '../sim/index.ts';
 import { claimRetryBehind } from './client-steps.ts';
 import { claimFenced, claimReach, claimUnawareOfRemoval, reachOf, runningLeaders } from './connectivity.ts';
 import {
@@ -20,6 +20,7 @@ import {
 } from './step-context.ts';
 import { claimMissing, electoratesOf, findMissingReplies, findReplies, messageTypesOf } from './waits.ts';
 import { isCatchUpOf, isCommandTopic, isElectionTopic } from './memory-keys.ts';
+import { explainDisruption, findRivals, forgetIsolatedCampaigns, rememberIsolatedCampaign } from './rivalry.ts';
 
 function occasionOf({ record: { happening } }: StepContext): Occasion {
   if (happening.kind === 'timer') return 'timeout';
@@ -76,11 +77,13 @@ export function explainCampaign(c: StepContext, ballot: Ballot, trigger: Electio
   const node = record.actor;
   const canWin = isQuorum(reachOf(c, node));
   closeCampaign(c, node);
+  if (!canWin) rememberIsolatedCampaign(c, ballot);
   // A node can repeat its election forever if it has no quorum, or if the others follow a leader that it does not hear.
   const isFutile = !canWin || runningLeaders(world).some((leader) => isQuorum(reachOf(c, leader)));
   if (isFutile && !memory.takeTopic({ kind: 'futile-election', node: canWin ? node : null }) && record.happening.kind !== 'input')
     return [];
   const election = memory.electionOf(node);
+  election.shownBallots.push(ballot);
   election.unsentBallot = ballot;
   election.showsOutcome = true;
   election.showsRefusal = true;
@@ -95,25 +98,29 @@ export function explainCampaign(c: StepContext, ballot: Ballot, trigger: Electio
   const granted = wasRefused ? deliveredMessages(c).map((message) => claim(c, 'pre-vote-granted', { message })) : [];
   const situation = [...repeated, ...granted, ...(trigger === 'request' ? claimRetryBehind(c) : []), ...explainSituation(c, node)];
   if (situation.length > 0) return [campaign, ...situation];
-  const rivals = world.nodes
-    .filter((n) => n.id !== node && n.status === 'up' && n.node.role === 'candidate')
-    .map((n) => ({ node: n.id, ballot: ballotOf(world, n.id) }));
-  const isTimeout = trigger === 'timeout' && occasionOf(c) === 'timeout';
+  const rivals = findRivals(c);
+  // Random timeouts do not explain a node that campaigns again, or against a running leader.
+  const isFirstAttempt = !isFutile && memory.roleBefore(node) === undefined;
+  const isTimeout = trigger === 'timeout' && occasionOf(c) === 'timeout' && (isBasicRun || isFirstAttempt);
   if (rivals.length === 0) return [campaign, ...idea(c, isBasicRun ? 'basic-timeout' : 'timeout', isTimeout), ...idea(c, basics)];
   return [campaign, claim(c, 'rival', { rivals }), ...idea(c, 'rivals', !isUnsafeConfig(world.config))];
 }
 
-function explainLease(c: StepContext): Claims {
-  const sinceRestart = c.world.now - (c.memory.restarts.get(c.record.actor)?.at ?? -Infinity);
-  return idea(c, sinceRestart <= c.world.config.leaseMicros ? 'lease-restart' : 'lease-grant');
+/** Whether the acting node has restarted so recently that it must assume a lease which it does not remember. */
+function assumesLease({ world, record }: StepContext): boolean {
+  const { node, clock } = world.node(record.actor);
+  return 'barredUntil' in node && localTime(clock, world.now) < node.barredUntil;
 }
+
+const explainLease = (c: StepContext): Claims => idea(c, assumesLease(c) ? 'lease-restart' : 'lease-grant');
 
 export function explainNoCampaign(c: StepContext, isBoundByLease = false): Claims {
   const { id, node } = c.world.node(c.record.actor);
   const isMember = membersOf(c.protocol.electorates(c, id, 'phase1')).includes(id);
   const others = !isMember ? 'not-member' : isConfiguredWitness(c.world.config, id) ? 'witness' : null;
   const reason = isBoundByLease ? 'lease' : node.role === 'leader' ? 'leader' : others;
-  return [claim(c, 'no-campaign', { node: id, occasion: occasionOf(c), reason }), ...(isBoundByLease ? explainLease(c) : [])];
+  const lease = isBoundByLease && { isLeaseAssumed: assumesLease(c) };
+  return [claim(c, 'no-campaign', { node: id, occasion: occasionOf(c), reason, ...lease }), ...(isBoundByLease ? explainLease(c) : [])];
 }
 
 /** Explains the first requests of a candidate whose campaign had a step, unless it has given up while they waited for fsync. */
@@ -156,7 +163,14 @@ export function explainRefusal(c: StepContext, candidate: NodeId, isPreVote: boo
   if (isPreVote) election.wasPreVoteRefused = true;
   const isOutdated = refusal.reason === 'heard' && c.world.nodes.every((n) => n.status !== 'up' || n.node.role === 'follower');
   return [
-    claim(c, 'vote-refused', { node, candidate, isPreVote, messages, ...refusal }),
+    claim(c, 'vote-refused', {
+      node,
+      candidate,
+      isPreVote,
+      messages,
+      ...refusal,
+      ...(refusal.reason === 'lease' && { isLeaseAssumed: assumesLease(c) }),
+    }),
     ...(isOutdated ? [claim(c, 'no-leader-now', { node })] : []),
     ...(refusal.reason === 'lease' ? explainLease(c) : []),
   ];
@@ -170,6 +184,7 @@ export function explainElected(c: StepContext, ballot: Ballot, quorum: readonly 
   c.memory.electionOf(leader).awaitsSuccessor = false;
   if (c.protocol.modes(c.world.config).isBasic) c.memory.expect({ kind: 'next-command' });
   closeCampaign(c, leader);
+  forgetIsolatedCampaigns(c, ballot);
   const { replies, events } = findReplies(c, round);
   const isLate = (from: NodeId): boolean => !quorum.includes(from) && !c.world.isCut(from, leader);
   const late = onePerLink(
@@ -247,6 +262,7 @@ export function explainStepDown(c: StepContext, fields: Omit<ClaimFields['step-d
     fields.why === 'no-quorum' && resumed === null && isQuorum(reachOf(c, node, 'write')) && runningLeaders(c.world).length === 0;
   return [
     claim(c, 'step-down', { node, ...fields, messages: fields.seen === null ? [] : deliveredMessages(c) }),
+    ...(fields.was === 'leader' && fields.seen !== null ? explainDisruption(c, fields.ballot, fields.seen) : []),
     ...(resumed === null ? [] : [claim(c, 'just-resumed', { node }, [resumed, c.record.number])]),
     ...(isReconnected ? [claim(c, 'reconnected', { node, tally: reachOf(c, node, 'write') })] : []),
   ];

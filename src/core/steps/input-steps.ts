@@ -19,6 +19,7 @@ import { claim, deliveredMessages, idea, toMessageRef, isKnownAsChosen, type Cla
 import { isHandled, type FinishedMessage } from './step-memory.ts';
 import { messageTypesOf, tallyOpenRound, withExpectedReplies } from './waits.ts';
 import { isOfKind } from './memory-keys.ts';
+import { claimUnneededReply } from './unneeded-reply.ts';
 
 /** Returns the input's own step, which precedes those of the node's notes. `before` is the configuration before the input. */
 export function explainInput(c: StepContext, input: SimulationInput, before: WorldConfig): Claims {
@@ -295,7 +296,10 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
   const outcome = OUTCOMES.find(([kind]) => notes.some((n) => n.kind === kind) && isExcluded[kind] !== true)?.[1] ?? null;
   const isCurrent = round !== null && compareBallots(round.ballot, nodeStateReaderOf(world).promised(world.node(message.to).node)) >= 0;
   const isAccepted = outcome === 'voted' || outcome === 'promised' || (outcome === null && isRequestOf('replication') && isCurrent);
-  return [claim(c, 'handled', { message, action, outcome: isAccepted && record.written.length === 0 ? 'repeated' : outcome })];
+  return [
+    claim(c, 'handled', { message, action, outcome: isAccepted && record.written.length === 0 ? 'repeated' : outcome }),
+    ...claimUnneededReply(c, happening.flight),
+  ];
 }
 
 const OUTCOMES = [

@@ -9,7 +9,8 @@ export type Topic = Readonly<
   // Elections. All nodes that cannot reach a quorum share one topic, whose `node` is null.
   | { kind: 'pre-vote' | 'futile-election'; node: NodeId | null }
   | { kind: 'election-blocked-by-lease' | 'old-promise' }
-  | { kind: 'adoption' | 'rejection'; ballot: Ballot }
+  | { kind: 'adoption' | 'promise'; ballot: Ballot }
+  | { kind: 'rejection'; request: 'Prepare' | 'Accept'; ballot: Ballot }
   | { kind: 'recovery'; node: NodeId; ballot: Ballot }
   // Replication.
   | { kind: 'gap' | 'lease-wait' }
@@ -49,6 +50,8 @@ export type Milestone = Readonly<
   | { kind: 'first-vote' | 'first-choice' | 'first-apply' }
   | { kind: 'quorum'; electorates: readonly Electorate[] }
   | { kind: 'configuration-chosen' | 'configuration-applied' | 'configuration-in-effect'; slot: Slot }
+  | { kind: 'round-rejected'; ballot: Ballot }
+  | { kind: 'prepare-new-members'; ballot: Ballot; slot: Slot }
   | { kind: 'split-vote'; term: number }
   | { kind: 'mismatch'; node: NodeId; slot: Slot; entryTerm: number | null; term: number }
 >;

@@ -57,8 +57,9 @@ export function buildBoardFrame(
   const position = { event, index: stepIndex };
   const searchEvents = world.config.clients > 0 ? 0 : NEIGHBOR_SEARCH_EVENTS;
   const earlier = steps?.upTo(position, MAX_NEIGHBORS + 1, searchEvents) ?? [];
-  const recentStep = earlier.at(-1) ?? null;
-  const step = recentStep?.event === event ? earlier.pop()! : null;
+  const recentStep = steps?.upTo(position, 1, searchEvents, 'all')[0] ?? null;
+  const step = recentStep?.event === event ? recentStep : null;
+  if (step !== null && step.foldedInto === undefined) earlier.pop();
   const later = steps?.after(position, MAX_NEIGHBORS, searchEvents) ?? [];
   const { last, commitIndex } = frameBuilderOf(world).extent(world);
   const columns = keptColumns ?? {
@@ -83,9 +84,9 @@ export function buildBoardFrame(
   };
 }
 
-export function toMarker({ event, index, at, kind, label, headline, episode, claims }: Step): StepMarker {
+export function toMarker({ event, index, at, kind, label, headline, episode, foldedInto, claims }: Step): StepMarker {
   const [operation, ...others] = operationsOf(claims[0]!);
-  const marker = { event, index, at, kind, label, headline, episode };
+  const marker = { event, index, at, kind, label, headline, episode, ...(foldedInto !== undefined && { foldedInto }) };
   return operation === undefined || others.length > 0 ? marker : { ...marker, command: formatShortOperation(operation) };
 }
 

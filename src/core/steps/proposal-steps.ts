@@ -194,6 +194,10 @@ function finishApplied({ record, memory }: StepContext): boolean {
   return finished.some((p) => p.isLearned);
 }
 
+/** Whether the steps follow a command that the acting leader has proposed, and does not know to be chosen. */
+const awaitsCommand = ({ memory, record }: StepContext): boolean =>
+  memory.followed.some((p) => p.leader === record.actor && !p.isLearned && commandsOf(p.entries).length > 0);
+
 /** Call when the acting leader learns of these choices from a quorum. They get a step if they complete or unblock a followed proposal. */
 export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly SlotEntry[]): Claim[][] {
   const { world, memory, record, protocol } = c;
@@ -216,8 +220,10 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
   const isChosen = entries.every((e) => isReallyChosen(c, { ...e, ballot }));
   if (!isChosen) for (const { slot } of entries) memory.expect({ kind: 'late-choice', slot });
   const applied = slotsOf(record.notes.filter(isApplyNote));
+  // The first full explanation belongs to a command, if one follows close behind a no-op.
+  const isBrief = entries.every(({ entry }) => entry.type === 'noop') && awaitsCommand(c);
   // Applying gets a step of its own only the first time, and a sentence of its own only if it covers other slots.
-  const isFirst = isApplied && memory.takeMilestone({ kind: 'first-apply' });
+  const isFirst = isApplied && !isBrief && memory.takeMilestone({ kind: 'first-apply' });
   const isMerged = isApplied && !isFirst && applied.join() === slotsOf(entries).join();
   const chosenAt = (slot: Slot): EventNumber | undefined => c.checks.chosen(slot)?.event;
   const isPrefix =
@@ -225,10 +231,11 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
     entries.some(({ slot }) => isFromEarlierBallot(c, slot, ballot) && chosenAt(slot) === chosenAt(slots.at(-1)!));
   const restartedAt = memory.restarts.get(leader)?.event ?? -Infinity;
   const events = reported.flatMap((p) => p.choices.splice(0).map(({ event }) => event));
+  const round = { node: leader, ballot, slot: slots.at(-1)! };
   const learned = [
     claim(c, 'learned', { leader, entries, isChosen, replies: isMerged ? sentReplies(c) : null }, events),
     ...claimConflict(c, entries),
-    ...(isChosen ? explainQuorum : explainFalseQuorum)(c, { node: leader, ballot, slot: slots.at(-1)! }),
+    ...(isChosen ? explainQuorum(c, round, isBrief) : explainFalseQuorum(c, round)),
     ...idea(c, 'rebuild', isApplied && entries.some(({ slot }) => (chosenAt(slot) ?? Infinity) < restartedAt)),
     ...idea(c, 'commit-prefix', isPrefix && !isUnsafeConfig(world.config)),
   ];
@@ -283,10 +290,12 @@ function isChangeChosen({ world, checks }: StepContext, round: Round): boolean {
   return false;
 }
 
-function explainQuorum(c: StepContext, round: Round): Claims {
+function explainQuorum(c: StepContext, round: Round, isBrief: boolean): Claims {
   const { world, memory } = c;
   const { tally, replies, events } = findReplies(c, round);
   if (!isQuorum(tally)) return [];
+  const acknowledged = claim(c, 'acknowledged', { ...round, tally, replies }, events);
+  if (isBrief) return [{ ...acknowledged, isImplied: true }];
   const obstructed = findMissingReplies(c, round, tally).filter(({ missing: { node, reason } }) =>
     reason === 'fsync' ? memory.takeExpected({ kind: 'slow-disk', node }) !== null : reason !== 'in-flight' && !reason.startsWith('refus'),
   );
@@ -295,7 +304,6 @@ function explainQuorum(c: StepContext, round: Round): Claims {
   );
   const absent = news.length > 0 ? obstructed : [];
   const isStable = !isUnsafeConfig(world.config) && memory.configurations.every((k) => k.slot === 0) && tally.electorates.length === 1;
-  const acknowledged = claim(c, 'acknowledged', { ...round, tally, replies }, events);
   // The board shows who acknowledged. The sentence comes again only when the members have changed.
   const isNew =
     memory.takeMilestone({ kind: 'quorum', electorates: tally.electorates }) ||

@@ -14,7 +14,7 @@ export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent
   return {
     claims,
     kind: claims[0]!.kind,
-    label: wordings[0]!.label ?? '',
+    label: wordings.find((_, i) => claims[i]!.isImplied !== true)?.label ?? '',
     headline: headline!,
     sentences,
     nodes: [...new Set(wordings.flatMap((w) => w.nodes ?? []))],

@@ -70,12 +70,12 @@ export class StepDetector {
   summary: Step | null = null;
   /** Whether the run has had a summary at any time, which a later input would have prevented. */
   hasEverSettled = false;
+  readonly vocabulary: Vocabulary;
   private readonly moment: Moment;
   private readonly chapterEnds: readonly EventNumber[];
   /** The run cannot settle before its last input or the end of its last chapter. */
   private readonly lastPlannedEvent: EventNumber;
   private readonly base: Omit<StepContext, 'record'>;
-  private readonly vocabulary: Vocabulary;
   private config: WorldConfig;
   private episode = NORMAL_OPERATION;
   private last: Position;

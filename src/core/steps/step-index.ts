@@ -10,6 +10,7 @@ import { TOPIC_INTERVAL_EVENTS } from './step-memory.ts';
 import { narrateSteps, type Narration } from './story/narrate.ts';
 import { countAppliedInputs, findRunningScript } from '../history/running-script.ts';
 import { actionStartOf } from '../history/branch.ts';
+import { foldRoutineWrites } from './routine-writes.ts';
 
 /** Detection starts this many events before a block, to learn which proposals and topics are in progress. */
 const WARM_UP_EVENTS = TOPIC_INTERVAL_EVENTS;
@@ -20,6 +21,13 @@ export interface StepSource {
   /** Returns a private copy of the state after `event` events, or of the last executed state if the run has not come that far. */
   momentAt(event: EventNumber): Moment;
 }
+
+/** The `main` steps leave out the parts of routine writes. */
+export type StepDetail = 'main' | 'all';
+
+/** A list that ends before a routine write does shows the write's parts. */
+const isListed = ({ foldedInto }: Step, detail: StepDetail, end: EventNumber = Infinity): boolean =>
+  detail === 'all' || foldedInto === undefined || foldedInto > end;
 
 interface Block {
   readonly steps: readonly Step[];
@@ -52,31 +60,31 @@ export class StepIndex {
   }
 
   /** Returns the first `count` steps after the position. Once a step is found, the search ends about `maxEvents` events away. */
-  after(position: StepPosition, count: number, maxEvents = Infinity): Step[] {
+  after(position: StepPosition, count: number, maxEvents = Infinity, detail: StepDetail = 'main'): Step[] {
     const steps: Step[] = [];
     for (let n = blockOf(position.event); steps.length < count; n = this.nextBlock(n)) {
       const block = this.block(n);
-      steps.push(...block.steps.filter((step) => compareStepPositions(step, position) > 0));
+      steps.push(...block.steps.filter((step) => compareStepPositions(step, position) > 0 && isListed(step, detail)));
       if (block.isLast || block.isSettled || (steps.length > 0 && n >= blockOf(position.event + maxEvents))) break;
     }
     return steps.slice(0, count);
   }
 
   /** Returns the last `count` steps at or before the position, in order. `maxEvents` limits the search as in `after`. */
-  upTo(position: StepPosition, count: number, maxEvents = Infinity): Step[] {
+  upTo(position: StepPosition, count: number, maxEvents = Infinity, detail: StepDetail = 'main'): Step[] {
     const steps: Step[] = [];
     for (let n = blockOf(position.event); n >= 0 && steps.length < count; n = this.previousBlock(n)) {
-      steps.unshift(...this.block(n).steps.filter((step) => compareStepPositions(step, position) <= 0));
+      steps.unshift(...this.block(n).steps.filter((step) => compareStepPositions(step, position) <= 0 && isListed(step, detail)));
       if (steps.some(({ event }) => event < position.event) && n <= blockOf(position.event - maxEvents)) break;
     }
     return steps.slice(-count);
   }
 
   /** Yields the steps from event `from` through event `to`. */
-  *between(from: EventNumber, to: EventNumber): Generator<Step> {
+  *between(from: EventNumber, to: EventNumber, detail: StepDetail = 'main'): Generator<Step> {
     for (let n = blockOf(from); n <= blockOf(to); n++) {
       const block = this.block(n);
-      yield* block.steps.filter((step) => step.event >= from && step.event <= to);
+      yield* block.steps.filter((step) => step.event >= from && step.event <= to && isListed(step, detail, to));
       if (block.isLast) return;
     }
   }
@@ -140,7 +148,8 @@ function detectBlock(source: StepSource, n: number, narration: Narration | undef
   if (hasBrokenRule) addSkippedRule(source, detector, moment, n);
   const detected = [...detector.steps, ...(isSettled ? [summary] : [])];
   const steps = narration === undefined ? detected : narrateSteps(narration, detected, source, moment.world.config);
-  return { steps: steps.filter(({ event }) => (event > first || n === 0) && event <= last), isLast, isSettled, isFinal };
+  const isInBlock = ({ event }: Step): boolean => (event > first || n === 0) && event <= last;
+  return { steps: foldRoutineWrites(steps, source.journal, detector.vocabulary, isInBlock).filter(isInBlock), isLast, isSettled, isFinal };
 }
 
 // The moment at which a missing rule mattered is known only from the violation, which can lie in the next block.

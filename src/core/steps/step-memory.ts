@@ -47,6 +47,15 @@ export interface FollowedProposal {
   readonly choices: { readonly slot: Slot; readonly event: EventNumber }[];
 }
 
+interface IsolatedCampaign {
+  readonly event: EventNumber;
+  readonly ballot: Ballot;
+  /** The nodes whose messages could not reach the candidate. */
+  readonly cutFrom: readonly NodeId[];
+  /** Whether the node's own timer started it, so that a pre-vote could have come first. */
+  readonly isTimeout: boolean;
+}
+
 /** What the steps have shown of one node's attempts to become the leader. */
 export interface ElectionRecord {
   /** The event of the node's last pre-vote, if it had no step. */
@@ -55,6 +64,10 @@ export interface ElectionRecord {
   wasPreVoteRefused: boolean;
   /** The event in which a lease kept the node from campaigning, until a step reports the node's next attempt. */
   blockedByLease: EventNumber | null;
+  /** The ballots of the campaigns that had a step. */
+  readonly shownBallots: Ballot[];
+  /** The last campaign that the node began without a quorum in reach, until any node is elected in that ballot or a higher one. */
+  isolatedCampaign: IsolatedCampaign | null;
   /** The ballot of a campaign that had a step, while its requests wait for fsync. */
   unsentBallot: Ballot | null;
   /** Whether the next refusal gets a step. The step of a pre-vote or a campaign sets this. */
@@ -73,6 +86,8 @@ const makeElectionRecord = (): ElectionRecord => ({
   unshownPreVote: null,
   wasPreVoteRefused: false,
   blockedByLease: null,
+  shownBallots: [],
+  isolatedCampaign: null,
   unsentBallot: null,
   showsRefusal: false,
   showsOutcome: false,

@@ -15,6 +15,54 @@ const textOf = (steps: readonly Step[]): string => steps.map((s) => [s.headline,
 /** Each run's text must contain `tells` in this order, and must not match `omits`. */
 const STORIES: Record<string, { tells: string[]; omits?: RegExp }> = {
   'basic-paxos': { tells: ['This run uses Basic Paxos', 'n1 gives up ballot 1.n1'], omits: /heartbeats|not the leader/ },
+  'duplicate-replies': {
+    tells: [
+      'duplicated Promise from n2 and ignores it. n1 already has this reply from n2, and each node counts only once',
+      'duplicated Accepted from n2 and ignores it. n1 already has this reply from n2',
+      'An earlier Reply has already given you the result',
+      'n1 already knows that slot 1 is chosen',
+    ],
+  },
+  'granted-lease': {
+    tells: ['does not, because it has granted a lease', 'n3 says no to the pre-vote of n2, because it has granted a lease'],
+    omits: /may have granted/,
+  },
+  'learner-behind': { tells: ['is close enough to its own. n4 has 3 of the 5 entries', 'n4 catches up'], omits: /has caught up/ },
+  'prepare-new-members': {
+    tells: [
+      'n4 has every entry',
+      'n1 sends Prepare to n4 and n5, although it already leads',
+      'n1 has promises from a quorum of n2, n4 and n5',
+    ],
+  },
+  'raft-no-op-first': {
+    tells: ['a no-op at index 1 is committed, and applies it.\n', 'have acknowledged index 2. The quorum of any later'],
+  },
+  'raft-returning-node': {
+    tells: [
+      'RequestVote messages, from n1 to n4, and from n2 to n3.',
+      'n2 does not vote for n1',
+      'n3 times out and starts an election in term 2. n2 is also a candidate',
+      'n4 raised its term while it was cut off, and now deposes n2',
+      'Pre-vote is off',
+    ],
+    omits: /term 2\. n1 is also|n4 is also a candidate|term 5\. Each node waits/,
+  },
+  'rejected-accept': {
+    tells: [
+      'The promises report no votes, so n1 may propose anything.',
+      'n1 steps down',
+      'Its Promise reports its vote in slot 1: x=red.',
+      'n2 promises n3 to reject anything below ballot 2.n3. Its Promise reports no votes.',
+      'n2 rejects the Accept of n1, because it has promised the higher ballot 2.n3.',
+      'n2 and n3 have now rejected this Accept',
+    ],
+    omits: /each command needs/,
+  },
+  'rejected-prepare': { tells: ['n2 rejects the Prepare of n5, because it has promised ballot 3.n1.', 'have now rejected this Prepare'] },
+  'returning-node': { tells: ['n4 raised its ballot while it was cut off, and now deposes n3', 'Pre-vote is off'], omits: /deposes n1/ },
+  'routine-writes': { tells: ['n1 proposes a=1', 'You send b=2 to n1. It is chosen in slot 2'], omits: /proposes [bcd]=/ },
+  'several-adoptions': { tells: ['n5 reported c=3', 'reported d=4', 'd=4 in slot 4 is already chosen, and c=3 in slot 3 is not.'] },
   'flexible-quorums': {
     tells: ['a Phase 2 quorum (2 of the 6 members)', 'for a Phase 1 quorum (5 of the 6 members), so no leader'],
     omits: /majority/,
@@ -93,16 +141,31 @@ describe.each(Object.entries(STORIES))('the run %s', (name, { tells, omits }) =>
   });
 });
 
-it('repeats an earlier explanation, apart from names and numbers, in under 10% of the steps', { tags: ['slow'] }, () => {
-  const pattern = (sentence: string): string => sentence.replace(/\w+=\w+|n\d+|[\d.–]+/g, '#').replace(/#(, #)*( and #)?/g, '#');
-  const repeats = Object.keys(STORIES).flatMap((name) => {
-    const said = new Set<string>();
-    return stepsOf(name).map(({ sentences }) => {
-      const patterns = sentences.map(pattern);
-      const isRepeat = patterns.length > 0 && patterns.every((p) => said.has(p));
-      for (const p of patterns) said.add(p);
-      return isRepeat;
-    });
+/** For each step of a run, whether earlier steps have had all of these texts, apart from names and numbers. */
+function findRepeats(name: string, textsOf: (step: Step) => readonly string[]): boolean[] {
+  const toPattern = (text: string): string => text.replace(/\w+=\w+|n\d+|[\d.–]+/g, '#').replace(/#(, #)*( and #)?/g, '#');
+  const seen = new Set<string>();
+  return stepsOf(name).map((step) => {
+    const patterns = textsOf(step).map(toPattern);
+    const isRepeat = patterns.length > 0 && patterns.every((pattern) => seen.has(pattern));
+    for (const pattern of patterns) seen.add(pattern);
+    return isRepeat;
   });
-  expect(repeats.filter(Boolean).length / repeats.length).toBeLessThan(0.1);
+}
+
+describe('repetition', () => {
+  const explanationOf = ({ sentences }: Step): readonly string[] => sentences;
+  const wholeTextOf = ({ headline, sentences }: Step): readonly string[] => [headline, ...sentences];
+
+  it.each([
+    ['the explanation', 10, explanationOf],
+    ['the whole text', 28, wholeTextOf],
+  ])('of %s affects under %d percent of the steps', { tags: ['slow'] }, (_part, percent, textsOf) => {
+    const repeats = Object.keys(STORIES).flatMap((name) => findRepeats(name, textsOf));
+    expect((100 * repeats.filter(Boolean).length) / repeats.length).toBeLessThan(percent);
+  });
+
+  it('costs one step for each further routine write', () => {
+    expect(findRepeats('routine-writes', wholeTextOf).filter(Boolean)).toHaveLength(2);
+  });
 });

@@ -134,6 +134,12 @@ export function findReplies(c: StepContext, round: Round): RoundReplies {
   };
 }
 
+/** Returns the round's requests that `node` has handled, as far as the memory reaches. */
+export const findHandledRequests = ({ memory, protocol }: StepContext, round: Round, node: NodeId): FinishedMessage<AnyProtocol>[] =>
+  memory.messages.filter(
+    ({ flight: f, fate }) => fate !== 'lost' && f.from === round.node && f.to === node && protocol.roleIn(round, f.message) === 'request',
+  );
+
 /** Returns the established reasons for the members that are not in the tally. */
 export const findMissingReplies = (c: StepContext, round: Round, { nodes, electorates }: Tally): Finding[] =>
   membersOf(electorates).flatMap((node) => (nodes.includes(node) ? [] : (findMissingReply(c, exchangeOf(c, round), node) ?? [])));

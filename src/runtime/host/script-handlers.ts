@@ -76,7 +76,7 @@ async function showCause(context: HandlerContext, run: LiveRun): Promise<void> {
   const { timeline, steps } = run;
   const start = timeline.shown.event;
   steps.select({ event: start, index: LAST_STEP_INDEX });
-  const first = context.playhead.playing ? undefined : steps.next();
+  const first = context.playhead.playing ? undefined : steps.next('all');
   run.advanceTo(first?.event ?? start + 1);
   steps.select(first === undefined ? null : { event: first.event, index: first.index }, start);
   context.playhead.set(timeline.shown.at);

@@ -2,7 +2,7 @@
 import type { EventNumber } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
-import { StepIndex, type StepSource } from '../../core/steps/step-index.ts';
+import { StepIndex, type StepSource, type StepDetail } from '../../core/steps/step-index.ts';
 import { findNarration, type Narration } from '../../core/steps/story/narrate.ts';
 import type { Inquiry } from '../../core/steps/why/inquiry.ts';
 import { LAST_STEP_INDEX, type Step, type StepPosition } from '../../core/view/board/step.ts';
@@ -70,8 +70,8 @@ export class StepCursor {
     return buildMotion(this.steps().source, move.from, move.to, board);
   }
 
-  next(): Step | undefined {
-    return this.index.after(this.position, 1)[0];
+  next(detail: StepDetail = 'main'): Step | undefined {
+    return this.index.after(this.position, 1, Infinity, detail)[0];
   }
 
   previous(): Step | undefined {
@@ -80,22 +80,24 @@ export class StepCursor {
   }
 
   between(from: EventNumber, to: EventNumber): StepMarker[] {
-    return [...this.index.between(from, Math.min(to, from + MAX_LISTED_EVENTS))].map(toMarker);
+    return [...this.index.between(from, Math.min(to, from + MAX_LISTED_EVENTS), 'all')].map(toMarker);
   }
 
   /** Returns the steps from event `from` through the displayed position. */
   passedSince(from: EventNumber): Step[] {
     const { position } = this;
-    return [...this.index.between(from, position.event)].filter((step) => step.event < position.event || step.index <= position.index);
+    return [...this.index.between(from, position.event, 'all')].filter(
+      (step) => step.event < position.event || step.index <= position.index,
+    );
   }
 
   upcoming(count: number): readonly Step[] {
-    return this.index.after(this.position, count);
+    return this.index.after(this.position, count, Infinity, 'all');
   }
 
   /** Whether no step other than a summary follows the displayed event, up to `end`. */
   isIdleUntil(end: EventNumber): boolean {
-    const later = this.index.after({ event: this.position.event, index: LAST_STEP_INDEX }, 3);
+    const later = this.index.after({ event: this.position.event, index: LAST_STEP_INDEX }, 3, Infinity, 'all');
     return later.every(({ kind, event }) => kind === 'summary' || event > end);
   }
 
@@ -107,7 +109,7 @@ export class StepCursor {
   /** Returns how long the automatic speed shows the displayed state. */
   screenSeconds(): number {
     const { source, index } = this.steps();
-    const [[step], next] = [index.upTo(this.position, 1), this.next()];
+    const [[step], next] = [index.upTo(this.position, 1, Infinity, 'all'), this.next('all')];
     if (step === undefined || next === undefined) return idleSeconds(this.timeline.shown, source);
     if (this.passage?.step !== step) this.passage = { step, seconds: planPassage(source, step, next) };
     return this.passage.seconds[this.position.event - step.event] ?? 0;

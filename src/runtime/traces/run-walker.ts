@@ -56,7 +56,7 @@ function makeCursorAt(title: string, course: FlattenedRun, moment: Moment): RunC
       const frame = buildViewFrame(world, { firstSlot: null, slots: MAX_LOG_SLOTS }, checks, describeLatestEvent(moment), { violation });
       return { ...frame, nextAt: moment.nextAt(journal) };
     },
-    steps: (from, to) => loadSteps().index.between(from, Math.min(to, end)),
+    steps: (from, to) => loadSteps().index.between(from, Math.min(to, end), 'all'),
     board(view, stepIndex, log) {
       const { source, index } = loadSteps();
       return buildBoardFrame(moment, source, stepIndex === null ? null : index, { view, stepIndex: stepIndex ?? 0, log });

@@ -8,7 +8,7 @@ import type { LogViewport } from '../project-log.ts';
 import type { SpaceTimeData } from '../space-time/model.ts';
 import type { StoryFrame } from './story-frame.ts';
 
-export type StepMarker = Pick<Step, 'event' | 'index' | 'at' | 'kind' | 'label' | 'headline' | 'episode'> & {
+export type StepMarker = Pick<Step, 'event' | 'index' | 'at' | 'kind' | 'label' | 'headline' | 'episode' | 'foldedInto'> & {
   /** The command that the step is about, such as `x=1`, if there is exactly one. It tells apart steps with the same label. */
   readonly command?: string;
 };

@@ -33,7 +33,7 @@ type NodeCaptions = Readonly<Partial<Record<NodeId, string>>>;
 /** Everything but `claims` is derived from the claims, by `renderStep`. */
 export interface StepContent {
   readonly claims: readonly Claim[];
-  /** The kind of the first claim, which is the headline. */
+  /** The kind of the first claim, which is the headline unless it is implied. */
   readonly kind: ClaimKind;
   /** One to three words, for the step's marker. */
   readonly label: string;
@@ -57,6 +57,8 @@ export interface Step extends StepContent, StepPosition {
   readonly at: Micros;
   /** The name of the part of the run to which the step belongs, such as `Failover`. */
   readonly episode: string;
+  /** Set for a part of a routine write, to the event of the step that sums it up. Next and Back pass over such a step. */
+  readonly foldedInto?: EventNumber;
 }
 
 /** Whether the step only summarizes a stretch of the run. */
@@ -84,4 +86,5 @@ export const readingSeconds = (texts: readonly string[]): number =>
   Math.round(Math.min(MAX_READING_SECONDS, Math.max(MIN_READING_SECONDS, 1 + texts.join(' ').length / CHARACTERS_PER_SECOND)));
 
 /** Returns how long automatic playback shows a step. Routine steps pass quickly. */
-export const stepSeconds = (step: StepContent): number => (isRoutineStep(step) ? 1.5 : readingSeconds([step.headline, ...step.sentences]));
+export const stepSeconds = (step: StepContent & Pick<Step, 'foldedInto'>): number =>
+  isRoutineStep(step) || step.foldedInto !== undefined ? 1.5 : readingSeconds([step.headline, ...step.sentences]);

@@ -41,9 +41,14 @@ export function listLectureItems<T extends StepMarker>(
   steps: readonly T[],
   bookmarks: readonly Bookmark[],
   audience: SlidesAudience,
+  { captions }: SlideEdits = NO_SLIDE_EDITS,
 ): SequenceItem<Bookmark, T>[] {
+  // A part of a routine write gets a slide only if the teacher has added something to it, or the lecture ends within the write.
+  const isShown = (item: SequenceItem<Bookmark, T>): boolean =>
+    item.step?.foldedInto === undefined || item.step.foldedInto > steps.at(-1)!.event || item.stop !== null || slideKeyOf(item) in captions;
+  const items = attachStops(steps, bookmarks).filter(isShown);
   let followsQuestion = false;
-  return attachStops(steps, bookmarks).filter(({ stop }) => {
+  return items.filter(({ stop }) => {
     const asks = stop?.question !== undefined;
     const showsOutcome = followsQuestion && !asks;
     if (stop !== null) followsQuestion = asks;
@@ -58,7 +63,7 @@ export function listLecturePauses(
   audience: SlidesAudience,
   edits = NO_SLIDE_EDITS,
 ): LecturePause[] {
-  const items = listLectureItems(steps, bookmarks, audience);
+  const items = listLectureItems(steps, bookmarks, audience, edits);
   const isSkipped = items.map((item) => edits.skipped.includes(slideKeyOf(item)));
   return items.flatMap((item, i) => {
     if (isSkipped[i]) return [];

@@ -119,7 +119,12 @@ export function SlideList({ settings }: { readonly settings: ExportSettings }) {
   if (steps.length > MAX_EXPORTED_STEPS)
     return <p role="alert">{`These events have more than ${MAX_EXPORTED_STEPS} steps. Choose fewer events.`}</p>;
   const isInRange = ({ event }: Bookmark): boolean => content === 'bookmarks' || (event >= range.from && event <= range.to);
-  const items = listLectureItems(steps, content === 'steps' ? [] : bookmarks.filter(isInRange), effectiveSlidesAudience(settings));
+  const items = listLectureItems(
+    steps,
+    content === 'steps' ? [] : bookmarks.filter(isInRange),
+    effectiveSlidesAudience(settings),
+    settings.edits,
+  );
   const keys = items.map(slideKeyOf);
   const focused = items[keys.indexOf(focusedKey)] ?? items[0];
   if (focused === undefined) return <p role="alert">These events have no steps. Choose more events.</p>;

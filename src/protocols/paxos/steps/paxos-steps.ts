@@ -15,7 +15,7 @@ import {
   explainStepDown,
   explainTwoLeaders,
 } from '../../../core/steps/election-steps.ts';
-import { explainVote, findFollowed } from '../../../core/steps/proposal-steps.ts';
+import { explainVote } from '../../../core/steps/proposal-steps.ts';
 import {
   claim,
   deliveredMessages,
@@ -28,8 +28,8 @@ import {
   type ProtocolSteps,
   type StepContext,
 } from '../../../core/steps/step-context.ts';
-import { compareBallots, configurationForSlot, sameBallot } from '../../../consensus/index.ts';
-import { activeConfigurations, requiredVotes } from '../algorithm/configuration.ts';
+import { compareBallots, configurationForSlot, sameBallot, type Ballot } from '../../../consensus/index.ts';
+import { activeConfigurations, requiredVotes, isQuorum } from '../algorithm/configuration.ts';
 import type { PaxosDecision } from '../algorithm/effects.ts';
 import { collectConfigurations } from '../presentation/paxos-extent.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
@@ -44,6 +44,8 @@ import {
 } from './log-steps.ts';
 import { explainLead, explainRecovery } from './takeover-steps.ts';
 import { PAXOS_CAPTIONS } from './story-captions.ts';
+import { claimPromise, explainPromise, explainRejection } from './acceptor-steps.ts';
+import { claimLearnerProgress } from '../../../core/steps/learner-progress.ts';
 
 type Context = StepContext<MultiPaxos>;
 type Note<K extends PaxosDecision['kind']> = NoteOfKind<MultiPaxos, K>;
@@ -72,8 +74,10 @@ function findSteps(c: Context, note: PaxosDecision): readonly Claims[] {
       return explainProposals(c, note);
     case 'vote':
       return note.again || (note.ballot.node === c.record.actor && c.world.nodes.length > 1) ? [] : [explainVote(c, toSlotVote(note))];
+    case 'promise':
+      return [explainPromise(c, note)];
     case 'refuse':
-      return [explainRefusedAccept(c, note)];
+      return [explainRejection(c, note)];
     case 'count':
       return note.count >= note.needed && !notes.some((n) => n.kind === 'chosen') ? [explainLeaseWait(c, note.ballot, note.slot)] : [];
     case 'chosen': {
@@ -150,19 +154,15 @@ function explainDeposed(c: Context, { ballot, seen, was, why }: Note<'step-down'
   const { memory, record } = c;
   const isOutranked = why === 'higher-ballot';
   const claims = explainStepDown(c, { was, ballot, why, seen: isOutranked ? seen : null });
-  if (!isOutranked || claims.length === 0 || was === 'leader') return claims;
+  if (!isOutranked || claims.length === 0) return claims;
+  const withPromise = claims.length === 1 ? [...claims, ...claimPromise(c)] : claims;
+  if (was === 'leader') return withPromise;
   memory.electionOf(record.actor).displacedBy.set(seen.node, record.number);
   const { displacedBy } = memory.electionOf(seen.node);
   const earlier = displacedBy.get(record.actor) ?? null;
   displacedBy.delete(record.actor);
   const isLivelock = earlier !== null && record.notes.some((n) => n.kind === 'back-off') && memory.takeIdea('livelock');
-  return isLivelock ? [...claims, claim(c, 'idea', { name: 'livelock' }, [earlier, record.number])] : claims;
-}
-
-function explainRefusedAccept(c: Context, { what, ballot, promised, slot }: Note<'refuse'>): Claims {
-  const [message] = deliveredMessages(c);
-  if (what !== 'Accept' || message === undefined || findFollowed(c, ballot, slot!) === undefined) return [];
-  return c.memory.takeTopic({ kind: 'rejection', ballot }) ? [claim(c, 'accept-refused', { message, promised })] : [];
+  return isLivelock ? [...claims, claim(c, 'idea', { name: 'livelock' }, [earlier, record.number])] : withPromise;
 }
 
 const previousMembers = ({ memory }: Context, from: number): readonly NodeId[] | undefined =>
@@ -199,7 +199,8 @@ function explainChange(c: Context, { stage: reported, members }: Note<'membershi
   // A leader that has been removed takes no more commands.
   if (stage === 'resumed' && !c.memory.configurations.at(-1)!.members.includes(node)) return [];
   const why = stage === 'refused' && c.world.node(node).node.role !== 'leader' ? 'not-leader' : null;
-  return explainChangeStage(c, { stage, members, why });
+  const claims = explainChangeStage(c, { stage, members, why });
+  return stage === 'caught-up' && claims.length > 0 ? [...claims, ...claimLearnerProgress(c, members)] : claims;
 }
 
 function explainTransfer(c: Context, { stage, to, why: reason }: Note<'transfer'>): Claims {
@@ -214,10 +215,23 @@ function explainTransfer(c: Context, { stage, to, why: reason }: Note<'transfer'
   ];
 }
 
+/** Explains the Prepare of a node that leads already, but lacks promises from the next members (rule M4). */
+function explainNewMembersPrepare(c: Context, ballot: Ballot): Claims {
+  const { id: leader, node } = c.world.node(c.record.actor);
+  if (node.leadership === null || !sameBallot(node.ballot, ballot)) return [];
+  const configuration = activeConfigurations(node).at(-1)!;
+  const { members, slot } = configuration;
+  if (slot === 0 || isQuorum(node, configuration, node.leadership.promised, 'phase1')) return [];
+  const messages = sentMessages(c, (f) => f.message.type === 'Prepare');
+  const isNew = messages.length > 0 && c.memory.takeMilestone({ kind: 'prepare-new-members', ballot, slot });
+  return isNew ? [claim(c, 'prepare-new-members', { leader, members, messages })] : [];
+}
+
 function findElectionRequest(c: Context): Claims {
   const prepare = c.record.sent.find((f) => f.message.type === 'Prepare' && f.sentBy === c.record.number)?.message;
-  const claims = prepare?.type === 'Prepare' ? explainElectionRequest(c, prepare.ballot, { firstSlot: prepare.firstSlot }) : [];
-  return claims.length === 0 ? [] : [...claims, ...idea(c, 'prepare')];
+  if (prepare?.type !== 'Prepare') return [];
+  const claims = explainElectionRequest(c, prepare.ballot, { firstSlot: prepare.firstSlot });
+  return claims.length === 0 ? explainNewMembersPrepare(c, prepare.ballot) : [...claims, ...idea(c, 'prepare')];
 }
 
 export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
@@ -264,6 +278,7 @@ export const PAXOS_STEPS: ProtocolSteps<MultiPaxos> = {
   words: {
     contact: 'a leader or a candidate',
     proposes: 'proposes',
+    refuses: 'rejects the Prepare of',
     supported: (_, ballot) => `promised ${ballot}`,
     bound: (ballot) => `promised ${ballot}`,
   },

@@ -118,15 +118,34 @@ function explainAdoption(
   };
   const shown = adopted.find(rivalOf) ?? adopted.find((p) => isNews(p) && chosenAt(p) !== null) ?? adopted.find(isNews) ?? adopted[0]!;
   const { slot, entry } = shown;
-  const rejected = rivalOf(shown) ?? null;
-  const nodes = reportsIn(phase1, slot).flatMap((v) => (sameBallot(v.ballot, shown.from!) && sameEntry(v.entry, entry) ? [v.node] : []));
-  if (nodes.length === 0) return [];
-  const vote = claim(c, 'adopted-vote', { adopted: { slot, entry, ballot: shown.from! }, nodes, rejected }, events);
-  if (late !== null && nodes.join() === String(late.from)) return [vote, claim(c, 'late-promise', { message: late })];
-  if (rejected !== null) return [vote, ...idea(c, 'highest-ballot', isSafe && compareBallots(shown.from!, rejected.ballot) > 0)];
+  const claimSource = (p: Proposal): Claims => {
+    const nodes = reportsIn(phase1, p.slot).flatMap((v) => (sameBallot(v.ballot, p.from!) && sameEntry(v.entry, p.entry) ? [v.node] : []));
+    const fields = { adopted: { ...toSlotEntry(p), ballot: p.from! }, nodes, rejected: rivalOf(p) ?? null };
+    return nodes.length === 0 ? [] : [claim(c, 'adopted-vote', fields, events)];
+  };
+  const [vote] = claimSource(shown);
+  if (vote?.kind !== 'adopted-vote') return [];
+  if (late !== null && vote.nodes.join() === String(late.from)) return [vote, claim(c, 'late-promise', { message: late })];
+  const { rejected } = vote;
+  const rule = idea(c, 'highest-ballot', isSafe && rejected !== null && compareBallots(shown.from!, rejected.ballot) > 0);
+  if (rule.length > 0) return [vote, ...rule];
   const chosenEvent = chosenAt(shown);
-  if (isNews(shown) && chosenEvent !== null) return [vote, claim(c, 'never-seen', { leader, slot, entry }, [chosenEvent, ...events])];
-  return [vote, ...idea(c, 'adopt', isSafe && c.record.notes.some((n) => n.kind === 'lead'))];
+  const chosen = adopted.filter((p) => chosenAt(p) !== null);
+  const status = isSafe && adopted.length > 1 ? claimAdoptedStatus(c, adopted, chosen) : [];
+  const isMixed = status.length > 0 && chosen.length < adopted.length;
+  if (rejected === null && isNews(shown) && chosenEvent !== null && !isMixed)
+    return [vote, claim(c, 'never-seen', { leader, slot, entry }, [chosenEvent, ...events])];
+  if (status.length > 0) return [...(adopted.length === 2 ? adopted.flatMap(claimSource) : [vote]), ...status];
+  return [vote, ...idea(c, 'adopt', isSafe && rejected === null && c.record.notes.some((n) => n.kind === 'lead'))];
+}
+
+/** Says which of the adopted entries are chosen already, unless a truncated log leaves that open, or the leader knows it. */
+function claimAdoptedStatus(c: Context, adopted: readonly Proposal[], chosen: readonly Proposal[]): Claims {
+  const { id: leader, node } = c.world.node(c.record.actor);
+  const floor = Math.max(...c.world.nodes.map((n) => n.node.log.floor));
+  if (adopted.some(({ slot }) => slot <= floor || node.log.chosen(slot) !== undefined)) return [];
+  const open = adopted.filter((p) => !chosen.includes(p));
+  return [claim(c, 'adopted-status', { leader, chosen: chosen.map(toSlotEntry), open: open.map(toSlotEntry) })];
 }
 
 function explainGap(c: Context, phase1: Phase1, { slot, ballot }: Proposal): Claims {

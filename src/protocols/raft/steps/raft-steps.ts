@@ -28,6 +28,7 @@ import type { Raft } from '../simulation/raft.ts';
 import { explainForgottenVote, explainVoteDecision, findElectionRequest } from './election-steps.ts';
 import { explainCommit, explainCopiedEntries, explainMismatch, explainOwnEntries, explainResends } from './log-steps.ts';
 import { RAFT_CAPTIONS } from './story-captions.ts';
+import { claimLearnerProgress } from '../../../core/steps/learner-progress.ts';
 
 type Context = StepContext<Raft>;
 type Note<K extends RaftDecision['kind']> = NoteOfKind<Raft, K>;
@@ -70,7 +71,7 @@ function findSteps(c: Context, note: RaftDecision): readonly Claims[] {
     case 'read':
       return [explainRead(c, note)];
     case 'change':
-      return [explainChangeStage(c, { stage: note.stage, members: note.members, why: note.refusal ?? null })];
+      return [explainChange(c, note)];
     case 'hand-over': {
       const messages = sentMessages(c, (f) => f.message.type === 'TimeoutNow' && note.stage === 'sent');
       const why = note.stage === 'timed-out' ? 'too-slow' : (note.refusal ?? null);
@@ -85,6 +86,14 @@ function findSteps(c: Context, note: RaftDecision): readonly Claims[] {
     default:
       return [];
   }
+}
+
+function explainChange(c: Context, { stage, members, refusal }: Note<'change'>): Claims {
+  const claims = explainChangeStage(c, { stage, members, why: refusal ?? null });
+  if (stage !== 'caught-up' || claims.length === 0) return claims;
+  const { log, commitIndex } = c.world.node(c.record.actor).node;
+  const added = members.filter((id) => !log.configurationAt(commitIndex).members.includes(id));
+  return added.length === 0 ? [] : [...claims, ...claimLearnerProgress(c, added)];
 }
 
 function explainResignation(c: Context, { term, why }: Note<'resign'>): Claims {
@@ -142,6 +151,7 @@ export const RAFT_STEPS: ProtocolSteps<Raft> = {
   words: {
     contact: 'a leader',
     proposes: 'appends',
+    refuses: 'does not vote for',
     supported: (candidate, term) => `voted for ${candidate} in ${term}`,
     bound: (term) => `moved to ${term}`,
   },

@@ -1,0 +1,88 @@
+// Claims about single messages of a round: what an acceptor promises and rejects, and why a reply changes nothing.
+import { formatAddress, phrase, type NodeId, type Slot } from '../../base/index.ts';
+import { formatBallot, type Ballot } from '../../consensus/index.ts';
+import {
+  captionAll,
+  draw,
+  inSlots,
+  nameBallot,
+  nameEntries,
+  nameSlots,
+  nodesAndVerb,
+  slotsOf,
+  type MessageRef,
+  type Round,
+  type SlotVote,
+  type Tally,
+  type Vocabulary,
+  type Wordings,
+} from './parts.ts';
+
+/**
+ * The receiver no longer runs the reply's ballot (`left-ballot`), has handled the sender's reply before (`duplicate`), knew the slot to be
+ * `chosen`, or was `elected` already. A client has had the command `answered`.
+ */
+export type UnneededReason = 'left-ballot' | 'duplicate' | 'chosen' | 'elected' | 'answered';
+
+export interface RoundClaims {
+  /** The receiver of this Prepare raises its promise. Its Promise reports `votes`, and that the log is chosen up to `chosenUpTo`. */
+  promise: { message: MessageRef; firstSlot: Slot; votes: readonly SlotVote[]; chosenUpTo: Slot };
+  /**
+   * The node's new promise is above this ballot, and its previous one was not. The ballot's owner still runs it, or a Prepare or Accept
+   * of it is on its way to the node.
+   */
+  'promise-excludes': { node: NodeId; ballot: Ballot };
+  /** The members in `tally` have rejected the round's request and have granted no copy of it. The other members are no quorum. */
+  'round-rejected': Round & { tally: Tally };
+  /** The receiver handles this reply, which changes nothing. */
+  'reply-unneeded': { message: MessageRef; reason: UnneededReason };
+}
+
+function describeReport({ firstSlot, votes, chosenUpTo }: RoundClaims['promise'], t: Vocabulary): string {
+  const open = votes.filter(({ slot }) => slot > chosenUpTo);
+  const noun = open.length === 1 ? phrase('vote') : phrase('votes');
+  const parts = [
+    ...(chosenUpTo >= firstSlot ? [`that the log is chosen up to slot ${chosenUpTo}`] : []),
+    ...(open.length > 0 ? [`its ${noun} ${inSlots(slotsOf(open), t)}: ${nameEntries(open)}`] : []),
+  ];
+  return parts.length > 0 ? parts.join(', and ') : `no ${phrase('votes')}${firstSlot === 1 ? '' : ` after slot ${firstSlot - 1}`}`;
+}
+
+function describeUnneeded({ message: { from, to, ballot, slot }, reason }: RoundClaims['reply-unneeded'], t: Vocabulary): string {
+  switch (reason) {
+    case 'left-ballot':
+      return `That reply is for ${nameBallot(ballot!, t)}, which n${to} no longer uses to lead or to campaign.`;
+    case 'duplicate':
+      return `n${to} already has this reply from n${from}, and each node counts only once toward a quorum.`;
+    case 'chosen':
+      return `n${to} already knows that ${nameSlots([slot], t)} is ${t.chosen}, so it needs no more replies.`;
+    case 'elected':
+      return `n${to} has already won that election.`;
+    case 'answered':
+      return `An earlier Reply has already given ${formatAddress(to)} the result, so this one changes nothing.`;
+  }
+}
+
+export const ROUND_WORDINGS: Wordings<RoundClaims> = {
+  promise(claim, t) {
+    const { from, to, ballot } = claim.message;
+    return {
+      label: 'New promise',
+      text: [
+        `n${to} promises n${from} to reject anything below ${nameBallot(ballot!, t)}.`,
+        `Its Promise reports ${describeReport(claim, t)}.`,
+      ],
+      nodes: [to],
+      slots: slotsOf(claim.votes),
+      messages: draw([claim.message], 'arrived'),
+    };
+  },
+  'promise-excludes': ({ node, ballot }) => ({
+    text: `From now on, n${node} must reject what n${ballot.node} sends ${phrase('in ballot')} ${formatBallot(ballot)}.`,
+  }),
+  'round-rejected': ({ node, slot, tally }) => ({
+    text: `${nodesAndVerb(tally.nodes, 'has', 'have')} now rejected this ${slot === null ? 'Prepare' : 'Accept'}, so too few members are left for a quorum.`,
+    captions: captionAll(tally.nodes, `rejects n${node}`),
+  }),
+  'reply-unneeded': (claim, t) => ({ text: describeUnneeded(claim, t) }),
+};

@@ -1,0 +1,59 @@
+// How the elections of different nodes interfere: candidates that compete, and a returning node that deposes a leader.
+import type { NodeId } from '../../base/index.ts';
+import { compareBallots, sameBallot, type Ballot } from '../../consensus/index.ts';
+import type { ClaimFields } from '../claims/claim.ts';
+import { isQuorum, makeTally, type Round } from '../claims/parts.ts';
+import { reaches, reachOf } from './connectivity.ts';
+import { ballotOf, claim, idea, type Claims, type StepContext } from './step-context.ts';
+import { electoratesOf, findHandledRequests } from './waits.ts';
+
+/** Whether the members that have supported the election, or still could, are a quorum. */
+function canStillWin(c: StepContext, round: Round): boolean {
+  const maySupport = (member: NodeId): boolean => {
+    const fates = findHandledRequests(c, round, member).map(({ fate }) => fate);
+    if (member === round.node || fates.includes('handled')) return true;
+    const refuses = fates.length > 0 || c.protocol.refuses(c.world.node(member).node, round);
+    return !refuses && reaches(c.world, round.node, member, 'election');
+  };
+  return isQuorum(makeTally(electoratesOf(c, round), maySupport));
+}
+
+/** Returns the running candidates, other than the acting node, that have not lost yet. */
+export const findRivals = (c: StepContext): ClaimFields['rival']['rivals'] =>
+  c.world.nodes
+    .filter((n) => n.id !== c.record.actor && n.status === 'up' && n.node.role === 'candidate')
+    .map((n) => ({ node: n.id, ballot: ballotOf(c.world, n.id) }))
+    .filter((rival) => canStillWin(c, { ...rival, slot: null }));
+
+/** Call when the acting node starts an election without a quorum in reach. */
+export function rememberIsolatedCampaign({ world, record, memory }: StepContext, ballot: Ballot): void {
+  const cutFrom = world.nodes.map((n) => n.id).filter((id) => world.isCut(id, record.actor));
+  const isTimeout = record.happening.kind === 'timer';
+  memory.electionOf(record.actor).isolatedCampaign = { event: record.number, ballot, cutFrom, isTimeout };
+}
+
+/** Call when a node is elected. A leader that steps down after that has a successor, so earlier campaigns are not the cause. */
+export function forgetIsolatedCampaigns({ world, memory }: StepContext, elected: Ballot): void {
+  for (const { id } of world.nodes) {
+    const election = memory.electionOf(id);
+    if (election.isolatedCampaign !== null && compareBallots(election.isolatedCampaign.ballot, elected) <= 0)
+      election.isolatedCampaign = null;
+  }
+}
+
+/** Explains that the acting leader of `ballot` steps down only because a node that was cut off has come back with the ballot `seen`. */
+export function explainDisruption(c: StepContext, ballot: Ballot, seen: Ballot): Claims {
+  const { world, memory, record } = c;
+  const leader = record.actor;
+  const isOutranked = world.nodes.some((n) => n.node.role === 'leader' && compareBallots(ballotOf(world, n.id), ballot) > 0);
+  if (isOutranked || !isQuorum(reachOf(c, leader, 'write'))) return [];
+  for (const { id: node } of world.nodes) {
+    const campaign = memory.electionOf(node).isolatedCampaign;
+    if (campaign === null || !campaign.cutFrom.includes(leader) || world.isCut(node, leader)) continue;
+    if (compareBallots(campaign.ballot, ballot) <= 0 || !sameBallot(ballotOf(world, node), seen)) continue;
+    const { preVote, election } = world.config;
+    const isAvoidable = campaign.isTimeout && !preVote && election !== 'basic' && election !== 'ble';
+    return [claim(c, 'disrupted', { node, leader }, [campaign.event, record.number]), ...idea(c, 'no-pre-vote', isAvoidable)];
+  }
+  return [];
+}
