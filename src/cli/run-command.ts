@@ -93,7 +93,7 @@ export async function recordScenarioTrace(
     missed = e.checks?.missed ?? null;
     tip = world.events;
     if (tip % DIGEST_INTERVAL === 0) digests.push({ event: tip, digest: world.digest() });
-    if (violation !== null && !continuesPastViolation(journal, violation)) break;
+    if (violation !== null && !continuesPastViolation(journal)) break;
     if (tip >= MAX_EVENTS || (tip >= course.events && (world.nextAt() ?? Infinity) > (until ?? 0))) break;
     if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
@@ -115,8 +115,7 @@ function* stepsOf(walker: RunCursor): Generator<Step> {
     yield { record, world: walker.moment.world, violation: walker.moment.violation };
 }
 
-const continuesPastViolation = (journal: readonly InputJournalEntry[], { event }: Violation): boolean =>
-  journal.some((j) => j.input.kind === 'go-on' && j.event > event);
+const continuesPastViolation = (journal: readonly InputJournalEntry[]): boolean => journal.some((j) => j.input.kind === 'go-on');
 
 /** Writes the scenario as text or JSON, including its engine version. */
 export async function scenarioCommand({ files, json, out }: CommandOptions<'scenario'>): Promise<ExitCode> {

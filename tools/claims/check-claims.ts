@@ -18,9 +18,13 @@ import { STATE_CHECKS } from './state-checks.ts';
 import { TAKEOVER_CHECKS } from './takeover-checks.ts';
 import { ROUND_CHECKS } from './round-checks.ts';
 import { RIVALRY_CHECKS } from './rivalry-checks.ts';
+import { DISK_CHECKS } from './disk-checks.ts';
+import { LOSS_CHECKS } from './loss-checks.ts';
 
 const CHECKS: Checks<ClaimKind> = {
   ...FAULT_CHECKS,
+  ...DISK_CHECKS,
+  ...LOSS_CHECKS,
   ...ELECTION_CHECKS,
   ...ROUND_CHECKS,
   ...RIVALRY_CHECKS,

@@ -5,7 +5,7 @@ import type { DiskRow } from '../../src/core/sim/inputs.ts';
 import type { AnyWorld } from '../../src/core/sim/world.ts';
 import type { Ballot } from '../../src/consensus/ballot.ts';
 import { ensure, range } from './ensure.ts';
-import { knownEntryOf, memberListsOf, quorumSizeOf, termBallot, viewNode, voteOf, type NodeView } from './nodes.ts';
+import { knownEntryOf, memberListsOf, quorumSizeOf, syncedRecordsOf, termBallot, viewNode, voteOf, type NodeView } from './nodes.ts';
 
 /** The event number of whatever the disks held when the run began. */
 export const BEFORE_START = -1;
@@ -29,6 +29,13 @@ export function voteInRecord(record: DiskRow['record']): SlotVote | null {
 }
 
 const keyOf = ({ slot, ballot, entry }: SlotVote): string => `${slot} ${ballot.round} ${ballot.node} ${JSON.stringify(entry)}`;
+
+/** Whether a Raft server's disk shows that it wrote the entry after it had left the entry's term. */
+function isLateCopy(node: NodeView, { slot, ballot }: SlotVote): boolean {
+  const records = syncedRecordsOf(node);
+  const position = records.findLastIndex((record) => voteInRecord(record)?.slot === slot);
+  return records.slice(0, position).some((record) => record.type === 'term' && record.term > ballot.round);
+}
 
 export class Choices {
   private readonly proposals = new Map<string, Proposal>();
@@ -99,7 +106,8 @@ export class Choices {
       const vote = voteOf(node, slot);
       const known = knownEntryOf(node, slot);
       const proposalOf = (v: SlotVote): Proposal => this.find(v) ?? this.add(v, node, BEFORE_START);
-      if (vote !== undefined) this.count(proposalOf({ slot, ...vote }), node.id, BEFORE_START);
+      const proposal = vote && proposalOf({ slot, ...vote });
+      if (proposal !== undefined && !isLateCopy(node, proposal)) this.count(proposal, node.id, BEFORE_START);
       const ballot: Ballot = vote?.ballot ?? termBallot(0);
       if (known !== undefined) this.choose(proposalOf({ slot, ballot, entry: known }), BEFORE_START);
     }

@@ -20,10 +20,10 @@ import {
 } from './nodes.ts';
 import { concernsExchange, ensureMissingReply, type Exchange } from './rounds.ts';
 import type { Message } from './run-record.ts';
-import { ballotOf, supportsChoice, typeOf, type Checks, type Scene } from './scene.ts';
+import { ballotOf, supportsChoice, typeOf, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 import { proposalsOf } from './takeover-checks.ts';
 
-const isSameCommand = (a: CommandId, b: CommandId): boolean => a.session === b.session && a.sequence === b.sequence;
+export const isSameCommand = (a: CommandId, b: CommandId): boolean => a.session === b.session && a.sequence === b.sequence;
 const isAbout = (m: AnyMessage, type: string, command: CommandId): boolean =>
   m.type === type && 'session' in m && isSameCommand(m, command);
 
@@ -148,6 +148,23 @@ export const CLIENT_CHECKS: Checks<keyof ClientClaims> = {
     const isSent = event.messages.some((m) => requests.includes(m) && m.to === claim.node);
     ensure(isSent && event.number > requests[0]!.sentIn, 'the event sends no retry to the node');
   },
+  'retry-arrives'(claim, scene) {
+    const { requests } = scene.command(claim);
+    const request = scene.eventOf(claim).ensureHandled([claim.message]);
+    ensure(requests.includes(request) && request.sentIn > requests[0]!.sentIn, 'the message is no retry of the command');
+  },
+  'duplicate-request'(claim, scene) {
+    const now = ensureHandlesRequest(claim, scene);
+    const { client } = now.command(claim);
+    now.ensureHandled([claim.message]);
+    ensure(!now.responsesTo(client).some((m) => 'session' in m && isSameCommand(m, claim)), 'the node answers');
+    ensure(!votesWrittenIn(now.event).some(({ entry }) => hasCommand(entry, claim)), 'the node proposes the command');
+    const node = now.previous.node(claim.node);
+    ensureEqual(claim.isOutdated, hasApplied(node, { ...claim, sequence: claim.sequence + 1 }), 'has applied a later command');
+    const isQueued = (node.paxos?.queue ?? node.raft?.leadership?.queue ?? []).some((q) => isSameCommand(q, claim));
+    const isProposed = now.run.choices.all().some((p) => p.proposedIn < now.count && hasCommand(p.entry, claim));
+    ensure(claim.isOutdated || isQueued || isProposed, 'the command is not in progress');
+  },
   logged(claim, scene) {
     scene.command(claim);
     const chosen = scene.run.choices.chosen(claim.slot, scene.count).filter((p) => hasCommand(p.entry, claim));
@@ -269,18 +286,6 @@ export const CLIENT_CHECKS: Checks<keyof ClientClaims> = {
     ensureEqual(claim.result, answer.result, 'result');
     ensureEqual(claim.micros, event.at - scene.run.events[requests[0]!.sentIn]!.at, 'duration');
     ensureEqual(claim.timeouts, timeouts.length, 'timeouts');
-  },
-  'stale-read'(claim, scene) {
-    const [read, write] = [scene.command(claim.read), scene.command(claim.write)];
-    ensure(read.operation.op === 'get' && write.operation.op !== 'get' && read.operation.key === write.operation.key, 'the keys differ');
-    ensure(read.answer !== null && scene.isAnswered(read), 'the read has no reply');
-    ensure(write.answer !== null && write.answer.event < read.requests[0]!.sentIn, 'the write was not acknowledged before the read');
-    ensureSameSet(claim.events, [write.answer.event, read.answer.event], 'events');
-    ensure(write.answer.result.ok !== false, 'the write changed nothing');
-    ensure(write.answer.result.version > read.answer.result.version, 'the read returns that version or a later one');
-    const { message } = read.answer.reply;
-    const slots = scene.run.choices.all().flatMap((p) => (hasCommand(p.entry, write) && scene.isChosen(p) ? [p.slot] : []));
-    ensure(slots.length > 0 && 'appliedIndex' in message && Math.min(...slots) > message.appliedIndex, 'the node had applied the write');
   },
   'state-current'(claim, scene) {
     const { appliedIndex, status } = scene.node(claim.node);

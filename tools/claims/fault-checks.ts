@@ -4,11 +4,9 @@ import type { FaultClaims, Goal } from '../../src/core/claims/fault-claims.ts';
 import type { Electorate, MessageRef } from '../../src/core/claims/parts.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual } from './ensure.ts';
 import {
-  diskRowsOf,
   electoratesOf,
   hasRole,
   hasSwitch,
-  isAlive,
   isQuorum,
   isWitness,
   membersOf,
@@ -55,18 +53,6 @@ function ensureNoWriteCompletes(scene: Scene, node?: NodeId): void {
     const { requests, operation } = scene.run.command(handled.message)!;
     ensure(operation.op === 'get' || requests[0]!.sentIn < scene.count, `a later write completes in event ${number}`);
   }
-}
-
-const intactRowsOf = (node: NodeView): Set<number> => new Set(diskRowsOf(node).flatMap((row) => (row.flaw === 'torn' ? [] : [row.lsn])));
-
-/** With a failed battery, the write cache also has records that were reported as synced. */
-function countLostRecords(id: NodeId, scene: Scene): number {
-  const before = scene.previous.node(id);
-  const { durable, batteryFailed } = before.sim.disk;
-  const kept = intactRowsOf(scene.node(id));
-  const written = scene.event.actor === id ? scene.event.written : [];
-  const cached = diskRowsOf(before).slice(batteryFailed && scene.event.input !== null ? 0 : durable);
-  return [...cached, ...written].filter((row) => !kept.has(row.lsn)).length;
 }
 
 const syncMicrosOf = ({ config }: Scene, node: NodeId): number => config.nodeSyncMicros[node - 1] ?? config.syncMicros;
@@ -146,47 +132,11 @@ export const FAULT_CHECKS: Checks<Exclude<keyof FaultClaims, 'resent-copy'>> = {
     const isForNode = ['campaign', 'election-timer', 'transfer', 'reconfigure', 'cancel-reconfigure'].includes(happening.input.kind);
     ensure(claim.why !== null || isForNode, 'the simulator applies the input');
   },
-  crash(claim, scene) {
-    const now = scene.eventOf(claim, claim.node);
-    const [before, after] = [now.previous.node(claim.node), now.node(claim.node)];
-    const isFull = after.status === 'damaged' && after.sim.disk.full && now.event.worldNotes.some((note) => note.kind === 'disk-full');
-    ensureEqual(claim.cause, now.event.input?.kind === 'crash' ? 'crash' : isFull ? 'disk-full' : null, 'cause');
-    ensureEqual(claim.wasLeader, hasRole(before, 'leader'), 'was the leader');
-    ensureEqual(claim.lostRecords, countLostRecords(claim.node, now), 'lost unsynced records');
-  },
-  'records-kept'(claim, scene) {
-    const now = scene.eventOf(claim, claim.node);
-    const before = now.previous.node(claim.node);
-    ensure(now.event.input?.kind === 'crash' && claim.records > 0, 'the event is no crash that keeps a record');
-    const kept = intactRowsOf(now.node(claim.node));
-    ensureEqual(
-      claim.records,
-      diskRowsOf(before)
-        .slice(before.sim.disk.durable)
-        .filter((row) => kept.has(row.lsn)).length,
-      'kept records',
-    );
-  },
-  'records-lost'(claim, scene) {
-    const now = scene.eventOf(claim);
-    ensureList(claim.nodes, 'nodes');
-    for (const id of claim.nodes) ensure(countLostRecords(id, now) > 0, `n${id} loses no unsynced record`);
-  },
   unfinished(claim, scene) {
     const { previous } = scene.eventOf(claim, claim.node);
     const { ballot } = previous.node(claim.node);
     ensureList(claim.slots, 'slots');
     for (const slot of claim.slots) ensure(isRunning({ node: claim.node, ballot, slot }, previous), `slot ${slot} had no open proposal`);
-  },
-  restart(claim, scene) {
-    const now = scene.eventOf(claim);
-    const { input, actor, before } = now.event;
-    const isOwn = actor === claim.node && (input?.kind === 'restart' || input?.kind === 'free-disk') && !isAlive(before[actor - 1]!);
-    ensure(isOwn || input?.kind === 'power-failure', 'the node does not start in this event');
-    const node = now.node(claim.node);
-    ensureEqual(claim.isDamaged, node.status === 'damaged', 'damaged');
-    ensureEqual([claim.ballot, claim.lastSlot], [node.promised, node.state.log.last()], 'ballot and last slot');
-    ensure(claim.isDamaged || hasRole(node, 'follower'), 'the node is no follower');
   },
   reach(claim, scene) {
     const { tally, isLeader, goal } = claim;

@@ -8,6 +8,7 @@ import { electoratesOf, hasRole, hasSwitch, isAbove, isAlive, memberListsOf } fr
 import { startsCampaign, restarts } from './rounds.ts';
 import type { RunEvent } from './run-record.ts';
 import { ballotOf, includesEntry, typeOf, type Checks, type Scene } from './scene.ts';
+import { checkpointIn } from './executions.ts';
 
 type Condition = (scene: Scene) => boolean;
 
@@ -21,6 +22,13 @@ const inSafeRun =
   (condition: Condition): Condition =>
   (scene) =>
     scene.isSafe && condition(scene);
+
+const rebuildsState = (hasCheckpoint: boolean): Condition =>
+  has(
+    'learned',
+    ({ leader }, scene) =>
+      scene.past.some(({ input }) => restarts(input, leader)) && hasCheckpoint === (checkpointIn(scene.node(leader).state) !== undefined),
+  );
 
 const reportedIn = ({ promises }: Phase1, slot: number): SlotVote[] => promises.flatMap((p) => p.votes.filter((v) => v.slot === slot));
 
@@ -178,7 +186,9 @@ const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
   'log-read': has('propose', ({ entries }) =>
     entries.some(({ entry }) => entry.type === 'commands' && entry.commands.some((c) => c.operation.op === 'get')),
   ),
-  rebuild: has('learned', ({ leader }, { run, count }) => run.events.slice(0, count).some(({ input }) => restarts(input, leader))),
+  rebuild: rebuildsState(false),
+  'rebuild-from-checkpoint': rebuildsState(true),
+  'failed-fsync': has('crash', ({ cause }) => cause === 'sync-failed'),
   'old-lease': inSafeRun(has('two-leaders', (_, { config }) => config.leaseMicros > 0)),
   'follower-lease': inSafeRun((scene) => isLeaseRead(scene, false)),
 };

@@ -12,8 +12,10 @@ export interface PlantedError {
 }
 
 const NODE_FIELDS =
-  'node nodes leader candidate to from old members voters votedFor earlier holders client down knownBy witnesses behind stopped'.split(' ');
-const SLOT_FIELDS = 'slot slots firstSlot lastSlot first last upTo chosenUpTo index open chosen waited later'.split(' ');
+  'node nodes leader candidate to from old members voters votedFor earlier holders client down knownBy witnesses behind stopped rejectedBy'.split(
+    ' ',
+  );
+const SLOT_FIELDS = 'slot slots firstSlot lastSlot first last upTo chosenUpTo index open chosen waited later checkpoint'.split(' ');
 const BALLOT_FIELDS = 'ballot oldBallot seen promised term leadersTerm'.split(' ');
 const VALUE_FIELDS = 'entry operation result values'.split(' ');
 
@@ -22,7 +24,7 @@ const OBSTACLES = 'not-leader transfer membership same-members no-members leads 
 
 /** The alternative causes or states of a field, by `kind field` or by field alone. Bars separate groups that have different fields. */
 const CAUSES: Readonly<Record<string, string>> = {
-  'missing.reason': 'in-flight held lost was-down | fsync down damaged paused cut cut-back refused lease',
+  'missing.reason': 'in-flight held lost was-down | fsync down damaged paused cut cut-back refused lease erased',
   'wait.reason':
     'down paused damaged replay cpu fsync election quorum own-term entries commit-index gap queue read-quorum timeout witness lease back-off',
   'message-lost why': LOSSES,
@@ -40,7 +42,8 @@ const CAUSES: Readonly<Record<string, string>> = {
   outcome: 'ignored repeated refused promised voted counted',
   by: 'quorum lease nothing',
   needs: 'quorum lease',
-  cause: 'crash disk-full',
+  cause: 'crash disk-full sync-failed',
+  'entry-erased cause': 'unsynced false-sync wipe damage',
   action: 'delay hold duplicate',
   role: 'leader candidate follower',
   was: 'leader candidate',

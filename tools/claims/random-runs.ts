@@ -157,6 +157,7 @@ function randomUserActions(s: RandomStream, world: AnyWorld): SimulationInput[] 
       { kind: 'power-failure' },
       { kind: 'cancel-reconfigure' },
       { kind: 'fill-disk', node },
+      { kind: 'fail-sync', node },
       { kind: 'lose-disk', node },
     ]),
   ];

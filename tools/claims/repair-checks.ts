@@ -1,16 +1,14 @@
 // Checks of the claims about catching up, replaced entries and checkpoints.
-import type { Slot } from '../../src/base/units.ts';
-import type { DiskRow } from '../../src/core/sim/inputs.ts';
-import type { StateMachineDump } from '../../src/consensus/state-machine.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range } from './ensure.ts';
 import { isAbove, knownEntryOf, knowsChosen, syncedRecordsOf, voteOf } from './nodes.ts';
 import { refusesRequest } from './rounds.ts';
 import { entriesIn, includesEntry, votesWrittenIn, type Checks } from './scene.ts';
+import { checkpointIn } from './executions.ts';
 
 export type RepairKind =
   | 'catch-up-request'
   | 'entry-missed'
-  | 'entry-lost'
+  | 'commit-heard'
   | 'not-asked'
   | 'entry-refused'
   | 'needs-checkpoint'
@@ -25,12 +23,6 @@ export type RepairKind =
   | 'checkpoint'
   | 'checkpoint-sent'
   | 'checkpoint-installed';
-
-/** The checkpoint in a disk record or a message. */
-function checkpointIn(holder: object): { readonly index: Slot; readonly state: StateMachineDump } | undefined {
-  const record = holder as DiskRow['record'];
-  return 'checkpoint' in record ? record.checkpoint : 'snapshot' in record ? record.snapshot : undefined;
-}
 
 export const REPAIR_CHECKS: Checks<RepairKind> = {
   'catch-up-request'(claim, scene) {
@@ -56,10 +48,14 @@ export const REPAIR_CHECKS: Checks<RepairKind> = {
     ensure(loss !== null && loss.event < scene.count && (wasDown ? 'down' : loss.why) === claim.why, `loss: found ${JSON.stringify(loss)}`);
     scene.ensureSupport(claim, ({ number }) => number === loss.event);
   },
-  'entry-lost'(claim, scene) {
-    scene.ensureSupport(claim);
-    const [before, after] = [scene.previous, scene].map((s) => voteOf(s.node(claim.node), claim.slot));
-    ensure(isEqual(before?.entry, claim.entry) && after === undefined, 'the node does not lose that entry');
+  'commit-heard'(claim, scene) {
+    const { from, message } = scene.eventOf(claim).ensureHandled([claim.message]);
+    ensure('commitIndex' in message && message.commitIndex >= claim.slot, 'the message has no such commit index');
+    ensure(
+      entriesIn(message).every(({ slot }) => slot !== claim.slot),
+      'the message has the entry',
+    );
+    ensureEqual(claim.isSenderDown, scene.node(from).status === 'crashed', 'the sender is down');
   },
   'not-asked'(claim, scene) {
     const { node, slot } = claim;
@@ -89,7 +85,8 @@ export const REPAIR_CHECKS: Checks<RepairKind> = {
     const node = scene.node(claim.node);
     scene.ensureSupport(claim, (event) => event.actor === node.id && includesEntry(votesWrittenIn(event), claim));
     ensureEqual({ ballot, entry }, voteOf(node, slot), 'vote');
-    ensure(isAbove(node.promised, ballot) && !knowsChosen(node, slot), 'the node has promised no higher ballot, or knows the slot');
+    const isOutdated = isAbove(node.promised, ballot) || isAbove(node.paxos!.leaderBallot, ballot);
+    ensure(isOutdated && !knowsChosen(node, slot), 'the node knows no higher ballot, or knows the slot');
   },
   'catch-up'(claim, scene) {
     const now = scene.eventOf(claim, claim.node);

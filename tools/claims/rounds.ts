@@ -6,6 +6,9 @@ import { ensure, ensureEqual, reject } from './ensure.ts';
 import { electoratesOf, hasRole, hasSwitch, isAbove, isBoundByLease, isSameBallot, knownEntryOf } from './nodes.ts';
 import type { Message, RunEvent } from './run-record.ts';
 import { ballotOf, entriesIn, typeOf, type Scene } from './scene.ts';
+import type { DiskRow } from '../../src/core/sim/inputs.ts';
+import { voteInRecord } from './choices.ts';
+import { findErasure } from './disk-checks.ts';
 
 /** The requests of `asker` and the replies that it waits for. */
 export interface Exchange {
@@ -15,6 +18,8 @@ export interface Exchange {
   readonly isRequest: (m: AnyMessage) => boolean;
   /** Whether the message is a positive reply. */
   readonly isReply: (m: AnyMessage) => boolean;
+  /** Whether the row is the vote that the requests ask for, if they ask for one. */
+  readonly isVote?: (row: DiskRow) => boolean;
 }
 
 export function exchangeOf({ node: asker, ballot, slot }: Round, { isRaft }: Scene): Exchange {
@@ -29,6 +34,10 @@ export function exchangeOf({ node: asker, ballot, slot }: Round, { isRaft }: Sce
     asker,
     requestType,
     replyTypes: [isRaft ? 'AppendReply' : 'Accepted'],
+    isVote({ record }) {
+      const vote = voteInRecord(record);
+      return vote?.slot === slot && isSameBallot(vote.ballot, ballot);
+    },
     isRequest: (m) =>
       m.type === 'InstallSnapshot'
         ? isOwn(m, m.type) && m.snapshot.index >= slot
@@ -124,7 +133,7 @@ export function canArrive(m: Message, scene: Scene): boolean {
 const CONNECTIVITY_INPUTS = 'crash restart pause resume power-failure partition isolate cut mend heal drop-every stop-dropping'.split(' ');
 
 export const changesConnectivity = ({ input, worldNotes }: RunEvent): boolean =>
-  CONNECTIVITY_INPUTS.includes(input?.kind ?? '') || worldNotes.some((note) => note.kind === 'disk-full');
+  CONNECTIVITY_INPUTS.includes(input?.kind ?? '') || worldNotes.some((note) => note.kind === 'crashed');
 
 /** Whether the event sends, handles, loses or manipulates one of the exchange's messages, or can have stopped one. */
 export function concernsExchange({ asker, isRequest, isReply }: Exchange, event: RunEvent): boolean {
@@ -170,6 +179,10 @@ export function ensureMissingReply(missing: MissingReply, exchange: Exchange, sc
   if (missing.reason === 'cut') return ensure(scene.world.isCut(asker, node), `the link to n${node} is not cut`);
   if (missing.reason === 'cut-back')
     return ensure(scene.world.isCut(node, asker) && !scene.world.isCut(asker, node), 'another link is cut');
+  if (missing.reason === 'erased') {
+    const { causes } = findErasure(node, (row) => exchange.isVote?.(row) === true, scene);
+    return ensure(causes.includes('unsynced') || causes.includes('false-sync'), `n${node} lost the entry in another way`);
+  }
   ensureRefused(missing.reason, messages, node, scene);
 }
 

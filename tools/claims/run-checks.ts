@@ -1,26 +1,30 @@
 // Checks of the claims about the run as a whole.
-import type { Slot } from '../../src/base/units.ts';
 import type { RunClaims } from '../../src/core/claims/run-claims.ts';
-import type { AnyMessage, Violation } from '../../src/core/sim/events.ts';
-import type { Entry } from '../../src/consensus/entry.ts';
-import { hasCommand } from './client-checks.ts';
+import type { Violation } from '../../src/core/sim/events.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet } from './ensure.ts';
-import { hasRole, isAbove, isWitness, knownEntryOf, quorumsIntersect, repliesBeforeSync, valuesOf, voteOf } from './nodes.ts';
+import {
+  electoratesOf,
+  hasRole,
+  isAbove,
+  isQuorum,
+  isWitness,
+  quorumsIntersect,
+  repliesBeforeSync,
+  valuesOf,
+  type NodeView,
+} from './nodes.ts';
 import type { Checks, Scene } from './scene.ts';
 
-/** The invariants of both protocols that judge a reply to a client. */
-const REPLY_INVARIANTS: readonly string[] = ['I8', 'I9', 'I10', 'I11'];
-
-function violationOf(claim: { readonly events: readonly number[] }, scene: Scene): Violation {
+export function violationOf(claim: { readonly events: readonly number[] }, scene: Scene): Violation {
   const { violation } = scene.run;
   ensure(violation?.event === scene.eventOf(claim).event.number, 'the event violates no invariant');
   return violation;
 }
 
-const entriesInSlot = (slot: Slot, scene: Scene): (Entry | undefined)[] => [
-  ...scene.run.choices.chosen(slot, scene.count).map((p) => p.entry),
-  ...scene.nodes.flatMap((n) => [voteOf(n, slot)?.entry, knownEntryOf(n, slot)]),
-];
+function isFenced(leader: NodeView, scene: Scene): boolean {
+  const nodes = scene.nodes.filter((n) => !isAbove(n.promised, leader.ballot)).map((n) => n.id);
+  return !isQuorum({ nodes, electorates: electoratesOf(leader, 'proposal', leader.commitIndex + 1) });
+}
 
 export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
   conditions(claim, scene) {
@@ -82,7 +86,11 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
       );
     const leaders = scene.nodes.filter((n) => n.status === 'up' && hasRole(n, 'leader'));
     const highest = leaders.find((n) => leaders.every((other) => !isAbove(other.ballot, n.ballot)));
-    ensureEqual(claim.leader, highest === undefined ? null : { node: highest.id, ballot: highest.ballot }, 'leader');
+    ensureEqual(
+      claim.leader,
+      highest === undefined || isFenced(highest, scene) ? null : { node: highest.id, ballot: highest.ballot },
+      'leader',
+    );
     if (claim.endsChapter === true) return; // The next chapter may follow at once.
     const change = scene.undisturbedFuture.find(
       ({ before, after, decided }) => decided.length > 0 || after.some((n, i) => hasRole(n, 'leader') !== hasRole(before[i], 'leader')),
@@ -121,42 +129,4 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
     ensureEqual([invariant, slot, events], [run.violation.invariant, run.violation.slot, [run.violation.event]], 'violation');
   },
   violation: (claim, scene) => ensureEqual(claim.violation, violationOf(claim, scene), 'violation'),
-  'reply-at-risk'(claim, scene) {
-    const { slot } = violationOf(claim, scene);
-    scene.command(claim);
-    const isReply = ({ message: m }: { message: AnyMessage }): boolean =>
-      m.type === 'Reply' && m.session === claim.session && m.sequence === claim.sequence;
-    ensure(claim.operation.op !== 'get' && scene.world.flights().some(isReply), 'no reply to that write is in flight');
-    ensure(
-      slot !== null && scene.run.choices.inSlot(slot).some((p) => hasCommand(p.entry, claim)),
-      'the command was not proposed in the slot',
-    );
-  },
-  'acknowledged-at-risk'(claim, scene) {
-    const { slot } = violationOf({ events: claim.events.slice(-1) }, scene);
-    const command = scene.command(claim);
-    scene.ensureSupport(claim, ({ number }) => number === command.answer?.event);
-    ensure(scene.isAnswered(command), 'the client has no reply');
-    ensure(command.operation.op !== 'get', 'the command is no write');
-
-    ensure(
-      slot !== null && scene.run.choices.inSlot(slot).some((p) => hasCommand(p.entry, claim)),
-      'the command was not proposed in the slot',
-    );
-  },
-  'wrong-reply'(claim, scene) {
-    const { invariant } = violationOf(claim, scene);
-    const { session, sequence } = scene.command(claim);
-    const isReply = scene.event.messages.some(({ message: m }) => m.type === 'Reply' && m.session === session && m.sequence === sequence);
-    ensure(isReply, 'the event sends no reply to the command');
-    ensure(REPLY_INVARIANTS.includes(invariant), `${invariant} is not about replies`);
-  },
-  'no-loss-yet'(claim, scene) {
-    const { slot } = violationOf(claim, scene);
-    ensureEqual(claim.slot, slot, 'slot');
-    if (slot === null) return;
-    const entries = entriesInSlot(slot, scene);
-    const answered = [...scene.run.commands.values()].find((c) => scene.isAnswered(c) && entries.some((entry) => hasCommand(entry, c)));
-    ensure(answered === undefined, `client ${answered?.client} has a reply for the slot`);
-  },
 };

@@ -9,6 +9,7 @@ import type { CommandId, OperationResult } from '../../src/consensus/entry.ts';
 import { BEFORE_START, Choices, voteInRecord } from './choices.ts';
 import { range } from './ensure.ts';
 import { hasRole, knownEntryOf, summarize, viewNode, type NodeSummary } from './nodes.ts';
+import { Executions } from './executions.ts';
 
 export interface Message extends Pick<AnyInFlightMessage, 'id' | 'from' | 'to' | 'message' | 'fate' | 'copyOf'> {
   readonly sentIn: EventNumber;
@@ -49,6 +50,7 @@ export class RunRecord {
   readonly messages = new Map<number, Message>();
   readonly commands = new Map<string, CommandRecord>();
   readonly choices: Choices;
+  readonly executions = new Executions();
   readonly violation: Violation | null;
   private readonly links = new Map<string, Message[]>();
   private readonly states = new Map<EventNumber, AnyWorld>();
@@ -111,6 +113,7 @@ export class RunRecord {
     const after = world.nodes.map((n, i) => (n.id === actor || input !== null ? summarize(n) : before[i]!));
     const isNode = actor >= 1 && actor <= world.nodes.length;
     if (isNode) this.choices.observe(actor, record.written, number);
+    this.executions.observe(record, world);
     const decided = isNode ? this.findDecided(record, world, before[actor - 1]) : [];
     const event = {
       ...record,

@@ -12,9 +12,22 @@ import { RUN_WORDINGS, type RunClaims } from './run-claims.ts';
 import { STATE_WORDINGS, type StateClaims } from './state-claims.ts';
 import { TAKEOVER_WORDINGS, type TakeoverClaims } from './takeover-claims.ts';
 import { ROUND_WORDINGS, type RoundClaims } from './round-claims.ts';
+import { DISK_WORDINGS, type DiskClaims } from './disk-claims.ts';
+import { LOSS_WORDINGS, type LossClaims } from './loss-claims.ts';
 
 export interface ClaimFields
-  extends FaultClaims, ElectionClaims, RoundClaims, TakeoverClaims, LogClaims, ClientClaims, MembershipClaims, RunClaims, StateClaims {
+  extends
+    FaultClaims,
+    DiskClaims,
+    LossClaims,
+    ElectionClaims,
+    RoundClaims,
+    TakeoverClaims,
+    LogClaims,
+    ClientClaims,
+    MembershipClaims,
+    RunClaims,
+    StateClaims {
   idea: { name: IdeaName };
 }
 
@@ -30,6 +43,8 @@ export type Claim<K extends ClaimKind = ClaimKind> = {
 
 const WORDINGS: Wordings<ClaimFields> = {
   ...FAULT_WORDINGS,
+  ...DISK_WORDINGS,
+  ...LOSS_WORDINGS,
   ...ELECTION_WORDINGS,
   ...ROUND_WORDINGS,
   ...TAKEOVER_WORDINGS,

@@ -47,6 +47,13 @@ export interface ClientClaims {
   'retry-at-leader': SentCommand;
   /** In the claim's event, the user sent the command to this node, and not for the first time. */
   'from-retry': ClientCommand & { node: NodeId };
+  /** The receiver handles this request, which is not the user's first for the command. */
+  'retry-arrives': SentCommand;
+  /**
+   * The node handles this request, and neither proposes nor answers it. If `isOutdated`, it has applied a later command of the session.
+   * Otherwise it has queued or proposed the command before.
+   */
+  'duplicate-request': SentCommand & { node: NodeId; isOutdated: boolean };
   /** The entry that is chosen in the slot contains the command. */
   logged: ClientCommand & { slot: Slot };
   /** The node answers a new or queued request with a Redirect that names `leader`, or no leader if that is 0. */
@@ -65,11 +72,6 @@ export interface ClientClaims {
   'routine-write': ClientCommand & { leader: NodeId; slot: Slot; micros: Micros };
   /** The client receives the result, `micros` after its first request and after this many timeouts. */
   answered: ClientCommand & { result: OperationResult; micros: Micros; timeouts: number; message: MessageRef };
-  /**
-   * Before `read` was first sent, `write` to the same key was acknowledged, with a higher version than the read returns. It is
-   * chosen in a slot that the replying node had not applied.
-   */
-  'stale-read': { read: ClientCommand; write: ClientCommand };
   /** This write to the key of a read is chosen in `slot`, which the node has not applied. */
   'unapplied-write': { node: NodeId; slot: Slot; operation: Operation };
   /** The node has applied every slot that is chosen. */
@@ -130,7 +132,27 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
   }),
   retry: ({ commands }) => wordRequests(commands, 'Retry', (what, to) => `You have no reply in time, and send ${what} again, to ${to}.`),
   'retry-at-leader': (command) => wordRequests([command], 'Retry', (what, to) => `You try again, and send ${what} to ${to}.`),
-  'from-retry': ({ node }) => ({ text: `Your last retry went to n${node}.` }),
+  'from-retry': ({ node }) => ({ text: `The previous attempt had gone to n${node}.` }),
+  'retry-arrives': (claim) => ({
+    label: 'Retry',
+    text: `You have sent ${nameWithMode(claim)} again, and it now reaches n${claim.message.to}.`,
+    nodes: [claim.message.to],
+    messages: draw([claim.message], 'arrived'),
+  }),
+  'duplicate-request': (claim) => ({
+    label: 'Duplicate',
+    text: claim.isOutdated
+      ? [
+          `n${claim.node} discards an old request for ${nameCommand(claim)}, and sends no reply.`,
+          'It has already applied a later command of that session, so the client no longer waits for this one.',
+        ]
+      : [
+          `n${claim.node} recognizes a second request for ${nameCommand(claim)} by its sequence number.`,
+          'The command is already in progress, so this copy does not enter the log.',
+        ],
+    nodes: [claim.node],
+    messages: draw([claim.message], 'arrived'),
+  }),
   logged: ({ slot }, t) => ({ text: `It was ${t.chosen} ${inSlots([slot], t)}.`, slots: [slot] }),
   redirect: (claim) => ({
     label: 'Redirect',
@@ -175,7 +197,6 @@ export const CLIENT_WORDINGS: Wordings<ClientClaims> = {
     text: `${formatClientAndVerb(client, 'hears', 'hear')} from n${message.from} that ${describeResult(operation, result)}, after ${formatDuration(micros)}${timeouts === 0 ? '' : ` and ${pluralize(timeouts, 'timeout')}`}.`,
     messages: draw([message], 'arrived'),
   }),
-  'stale-read': ({ write }) => ({ text: `That is stale: ${nameCommand(write)} had been acknowledged before the read began.` }),
   'unapplied-write': ({ node, slot, operation }, t) => ({
     text: `That state is out of date: n${node} has not applied ${nameOperation(operation)}, which is ${t.chosen} ${inSlots([slot], t)}.`,
     slots: [slot],

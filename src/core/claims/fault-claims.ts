@@ -11,7 +11,6 @@ import {
   type NodeId,
   type Slot,
 } from '../../base/index.ts';
-import type { Ballot } from '../../consensus/index.ts';
 import { describeAppliedInput } from '../narration/describe-input.ts';
 import { formatClientAndVerb, formatNodeNames } from '../narration/narration-helpers.ts';
 import type { InFlightMessageAction, SimulationInput } from '../sim/types.ts';
@@ -19,7 +18,6 @@ import {
   isQuorum,
   describeShortfall,
   draw,
-  nameBallot,
   nameMessage,
   nameQuorum,
   nameSlots,
@@ -40,16 +38,8 @@ export interface FaultClaims {
   input: { input: SimulationInput };
   /** The simulator rejects the event's input for this reason, or (null) the node that gets it reports nothing. */
   'input-refused': { why: string | null };
-  /** The node stops, in a crash or because its disk is full, and loses `lostRecords` records from its write cache. */
-  crash: { node: NodeId; wasLeader: boolean; cause: 'crash' | 'disk-full'; lostRecords: number };
-  /** The crash leaves this many records on the node's disk that no sync had covered. */
-  'records-kept': { node: NodeId; records: number };
-  /** The event crashes these nodes, and each loses at least one record from its write cache. */
-  'records-lost': { nodes: readonly NodeId[] };
   /** The node had proposed in these slots as the leader, and had not learned that they are chosen. */
   unfinished: { node: NodeId; slots: readonly Slot[] };
-  /** The node starts from its disk, which has this promise or term, and a log up to `lastSlot`. A damaged node takes no part. */
-  restart: { node: NodeId; ballot: Ballot; lastSlot: Slot; isDamaged: boolean };
   /**
    * `tally` has the members that are up and with which `node` can exchange messages, itself included: neither direction is cut, and no
    * standing loss drops the requests or replies that `goal` needs. An election needs those of Phase 1, a write those of replication, and
@@ -156,36 +146,10 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     nodes: 'node' in input ? [input.node] : [],
   }),
   'input-refused': ({ why }) => ({ label: 'No effect', text: ['The action changes nothing.', ...(why === null ? [] : [why])] }),
-  crash: ({ node, wasLeader, cause, lostRecords }) => ({
-    label: cause === 'disk-full' ? 'Disk full' : wasLeader ? 'Leader crashes' : 'Crash',
-    text: [
-      `${wasLeader ? 'The leader ' : ''}n${node} ${cause === 'crash' ? 'crashes' : 'stops, because its disk is full'}.`,
-      ...(lostRecords === 0
-        ? []
-        : [`It loses ${pluralize(lostRecords, 'record')} that ${lostRecords === 1 ? 'was' : 'were'} only in its write cache.`]),
-    ],
-    nodes: [node],
-  }),
-  'records-kept': ({ records }) => ({ text: `By chance, ${pluralize(records, 'record')} reached its disk without an fsync.` }),
-  'records-lost': ({ nodes }) => ({
-    text: `${nodesAndVerb(nodes, 'loses', 'lose')} records that were only in the write cache.`,
-    nodes,
-  }),
   unfinished: ({ node, slots }, t) => ({
     text: `n${node} had not yet learned the outcome of its ${slots.length === 1 ? 'entry' : 'entries'} for ${nameSlots(slots, t)}.`,
     slots,
   }),
-  restart({ node, ballot, lastSlot, isDamaged }, t) {
-    const kept = [ballot.round > 0 && nameBallot(ballot, t), lastSlot > 0 && `a log up to ${t.slot} ${lastSlot}`].filter(Boolean);
-    return {
-      label: 'Restart',
-      text: isDamaged
-        ? [`n${node} restarts, but cannot trust its disk.`, `It may have forgotten a ${t.promise} or an entry, so it takes no part.`]
-        : `n${node} restarts as a follower, with ${kept.length === 0 ? 'an empty log' : `${kept.join(' and ')} from its disk`}.`,
-      nodes: [node],
-      captions: { [node]: isDamaged ? 'disk damaged' : 'replays its log' },
-    };
-  },
   reach({ node, isLeader, goal, tally }, t) {
     const others = tally.nodes.filter((n) => n !== node);
     const subject = `${isLeader ? 'The leader ' : ''}n${node}`;
@@ -220,7 +184,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   'quorum-fsync': ({ micros, before, tally }) => ({
     text:
       micros === before
-        ? `A write waits only for the fastest quorum, and ${nodesAndVerb(tally.nodes, 'still syncs', 'still sync')} within ${formatDuration(micros)}.`
+        ? `A write waits only for the fastest quorum, so it takes as long as before: ${nodesAndVerb(tally.nodes, 'syncs', 'sync')} within ${formatDuration(micros)}.`
         : `A write waits for the fsync of a quorum, which now takes about ${formatDuration(micros)} instead of ${formatDuration(before)}.`,
   }),
   dropped({ messages }) {

@@ -75,6 +75,10 @@ export const IDEAS = {
   'log-read': () => 'This read goes through the log, which orders it with the writes.',
   /** A leader that has restarted learns of chosen entries. */
   rebuild: () => `${articleAOr('The')} restart erases a node’s state, so the node rebuilds it by applying its log again.`,
+  /** The same, for a leader that has a checkpoint. */
+  'rebuild-from-checkpoint': (t) => `After a restart, a node rebuilds its state from its ${t.checkpoint} and the entries after it.`,
+  /** A node stops because its fsync fails. */
+  'failed-fsync': () => 'Trying again would be unsafe: a second fsync can report success for data that the first has discarded.',
   /** A reply is held until a sync. */
   fsync: () => 'Until fsync returns, a crash could erase the record, so the acknowledgment must wait.',
   /** An acknowledgment is sent before its record is synced. */

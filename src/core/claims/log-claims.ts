@@ -93,6 +93,8 @@ export interface LogClaims {
   resend: { leader: NodeId; slots: readonly Slot[]; isRepeat: boolean; messages: readonly MessageRef[] };
   /** The node asks `from` for the chosen entries from `first` to `last`. */
   'catch-up-request': { node: NodeId; from: NodeId; first: Slot; last: Slot; messages: readonly MessageRef[] };
+  /** The receiver has handled this message, whose commit index is at least `slot`. `isSenderDown` if its sender is now crashed. */
+  'commit-heard': { message: MessageRef; slot: Slot; isSenderDown: boolean };
   /** This message, with an entry or a part of a checkpoint, did not reach its receiver. `down` takes precedence. */
   'entry-missed': { message: MessageRef; why: LossReason };
   /** The node is not one of the members that decide the slot, and no Accept for it was sent to the node. */
@@ -101,7 +103,7 @@ export interface LogClaims {
   'entry-refused': { message: MessageRef; slot: Slot };
   /** The leader has truncated its log beyond the end of the node's log. */
   'needs-checkpoint': { node: NodeId; leader: NodeId };
-  /** The node has this vote, from a ballot below the one that it has promised, and does not know what is chosen in the slot. */
+  /** The node has this vote, from a ballot below its promise or its leader's ballot, and does not know what is chosen in the slot. */
   'vote-unconfirmed': SlotVote & { node: NodeId };
   /** The node gets these entries from a message: chosen entries in Multi-Paxos, and the leader's entries in Raft. */
   'catch-up': { node: NodeId; entries: readonly SlotEntry[]; messages: readonly MessageRef[] };
@@ -109,8 +111,6 @@ export interface LogClaims {
   replaced: { node: NodeId; old: SlotVote; entry: SlotEntry['entry']; messages: readonly MessageRef[] };
   /** A Raft server deletes this many entries after one that conflicts with the leader's. */
   'suffix-deleted': { node: NodeId; count: number };
-  /** The node had this entry in the slot before the event, and has none there now. */
-  'entry-lost': SlotEntry & { node: NodeId };
   /** The entry is not the one that is chosen in the slot, if any is. `isSafe` if no rule is switched off. */
   'not-chosen': SlotEntry & { isSafe: boolean };
   /** A Raft server refuses its leader's message, because it has no entry at `slot` (`term` is null) or one of this other term. */
@@ -277,6 +277,11 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     messages: draw(messages, 'sent'),
     captions: { [node]: 'behind' },
   }),
+  'commit-heard': ({ message: { type, from, to }, slot, isSenderDown }) => ({
+    text: isSenderDown
+      ? `Before n${from} crashed, it sent the ${type} that told n${to} that slot ${slot} is chosen. n${to} does not know of the crash.`
+      : `The ${type} from n${from} said that slot ${slot} is chosen, but not which entry.`,
+  }),
   'entry-missed'({ message: { type, slot, from, to }, why }) {
     const what = type === 'Accept' ? `the Accept for slot ${slot}` : `an ${type} from n${from}`;
     return {
@@ -310,11 +315,6 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   }),
   'suffix-deleted': ({ node, count }) => ({
     text: `A conflict discards the rest of the log, so n${node} also deletes the ${count === 1 ? 'entry' : `${count} entries`} after it.`,
-  }),
-  'entry-lost': ({ node, slot, entry }, t) => ({
-    text: `n${node} loses ${nameEntry(entry)} ${inSlots([slot], t)}, which was only in its write cache.`,
-    nodes: [node],
-    slots: [slot],
   }),
   'not-chosen': ({ slot, entry, isSafe }, t) => ({
     text: `${isSafe ? 'That is safe, because ' : 'In this case, '}${nameEntry(entry).replace(/^a /, 'that ')} was never ${t.chosen} ${inSlots([slot], t)}.`,

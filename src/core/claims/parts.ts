@@ -114,9 +114,9 @@ export type MissingReply = { readonly node: NodeId } & (
    * `fsync`: the reply is held until a sync. `down`: the node is crashed. `damaged`: it takes no part, because of its disk. `cut`: the link
    * to the node is cut. `cut-back`: only the link from the node is cut. `refused` and
    * `lease`: the node refused the last request that it handled, in the second case because of a lease.
-   * `refusal-lost`: it refused, and the message that says so was lost.
+   * `refusal-lost`: it refused, and the message that says so was lost. `erased`: it wrote the round's entry, and lost it in a crash.
    */
-  | { readonly reason: 'fsync' | 'down' | 'damaged' | 'paused' | 'cut' | 'cut-back' | 'refused' | 'refusal-lost' | 'lease' }
+  | { readonly reason: 'fsync' | 'down' | 'damaged' | 'paused' | 'cut' | 'cut-back' | 'refused' | 'refusal-lost' | 'lease' | 'erased' }
 );
 
 export const isOnItsWay = ({ reason }: MissingReply): boolean => reason === 'in-flight' || reason === 'held' || reason === 'fsync';
@@ -290,6 +290,7 @@ const NODE_STATES = {
   cut: ['is cut off', 'are cut off', ''],
   refused: ['has refused the request', 'have refused the request', 'refused'],
   'refusal-lost': ['sent a refusal that was lost', 'sent refusals that were lost', 'refusal lost'],
+  erased: ['lost the entry in a crash', 'lost the entry in a crash', 'entry lost'],
   lease: ['is bound by a lease', 'are bound by a lease', 'bound by a lease'],
 } as const;
 

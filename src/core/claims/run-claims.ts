@@ -2,7 +2,6 @@
 import { formatDuration, formatWordList, pluralize, byVocabulary, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import type { Ballot } from '../../consensus/index.ts';
 import { lowercaseFirst } from '../narration/describe-input.ts';
-import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { describeRuleSwitch, type Violation } from '../sim/index.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
 import {
@@ -10,7 +9,6 @@ import {
   inSlots,
   draw,
   nameMessage,
-  nameOperation,
   nodesAndVerb,
   sentenceCase,
   inBallot,
@@ -41,7 +39,10 @@ export interface RunClaims {
   routine: { slots: readonly Slot[]; commands: number; isChosen: boolean };
   /** This much time has passed since the claim's first event. */
   'time-passes': { micros: Micros };
-  /** The run has no later input, unless `endsChapter`. `leader` is the leader with the highest ballot among the nodes that are up. */
+  /**
+   * The run has no later input, unless `endsChapter`. `leader` is the leader with the highest ballot among the nodes that are up. It is null
+   * if so many members are bound to a higher ballot that this node has no quorum left.
+   */
   summary: { leader: { readonly node: NodeId; readonly ballot: Ballot } | null; endsChapter?: true };
   /** These nodes are up and have applied exactly the log up to `slot`. `values` are all their keys, or null if they are not shown. */
   agreed: { nodes: readonly NodeId[]; slot: Slot; values: readonly (readonly [string, string])[] | null };
@@ -66,14 +67,6 @@ export interface RunClaims {
   };
   /** The invariant checks report this violation in this event. */
   violation: { violation: Violation };
-  /** The client has received a reply for this write, which was proposed in the slot of the violation. */
-  'acknowledged-at-risk': ClientCommand;
-  /** A reply to this write, which was proposed in the slot of the violation, is in flight. */
-  'reply-at-risk': ClientCommand;
-  /** The event of the violation sends the reply to this command, and the violated invariant is about replies. */
-  'wrong-reply': ClientCommand;
-  /** No client has a reply for a command that is chosen or in any node's log in the slot of the violation, or the violation has no slot. */
-  'no-loss-yet': { slot: Slot | null };
 }
 
 const UNSAFE_SETTINGS = {
@@ -157,18 +150,5 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
     ),
     nodes,
     slots: slot === null ? [] : [slot],
-  }),
-  'acknowledged-at-risk': ({ client, operation }) => ({
-    text: `${formatClientAndVerb(client, 'was', 'were')} told that ${nameOperation(operation)} is done, and that is no longer guaranteed.`,
-  }),
-  'reply-at-risk': (command) => ({
-    text: `A reply that ${nameCommand(command)} is done is already on its way, and is no longer guaranteed to be true.`,
-  }),
-  'wrong-reply': (command) => ({ text: `The reply to ${nameCommand(command)} cannot be trusted.` }),
-  'no-loss-yet': ({ slot }, t) => ({
-    text:
-      slot === null
-        ? 'The run stops here, before this can affect a reply.'
-        : `No client has been told yet that a write ${inSlots([slot], t)} is done, so none has lost one so far.`,
   }),
 };

@@ -9,12 +9,12 @@ import {
   type ClientId,
   type Slot,
 } from '../../base/index.ts';
-import { formatCommandId, formatShortEntry, type Entry, type ReadMode } from '../../consensus/index.ts';
+import { formatCommandId, formatShortEntry, type CommandId, type Entry, type ReadMode } from '../../consensus/index.ts';
 import type { DescribedEvent, EventFilterCategory } from './described-event.ts';
 import { ProtocolRegistry, type HasProtocolName } from '../sim/protocol-registry.ts';
 import type { MessageKind } from '../sim/messages/spec.ts';
 import { logEntryInMessage, messageKindOf, messageSlotOf, messageSpecOf, type AnyMessageType } from '../sim/messages/table.ts';
-import type { AnyMessage, AnyProtocol, EventRecord, EventTrigger, Flight, World } from '../sim/types.ts';
+import type { AnyEventRecord, AnyMessage, AnyProtocol, EventRecord, EventTrigger, Flight, World } from '../sim/types.ts';
 
 export interface NarrationContext<P extends AnyProtocol> {
   readonly record: EventRecord<P>;
@@ -148,3 +148,10 @@ export const READ_MODE_LABELS: Readonly<Record<ReadMode, string>> = {
 export const PROTOCOL_NARRATORS = new ProtocolRegistry<ProtocolNarrator<AnyProtocol>>('narrator');
 
 export const narratorOf = ({ protocol }: HasProtocolName): ProtocolNarrator<AnyProtocol> => PROTOCOL_NARRATORS.get(protocol);
+
+/** Whether the event sends a Reply to the command. */
+export const repliesTo = ({ sent }: AnyEventRecord, { session, sequence }: CommandId): boolean =>
+  sent.some(({ message }) => message.type === 'Reply' && message.session === session && message.sequence === sequence);
+
+export const describeOutdatedRequest = (command: string): string =>
+  `discards the old request ${command} without a reply, because it has applied a later command of that session`;

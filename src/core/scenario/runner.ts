@@ -57,7 +57,7 @@ export class ScenarioRunner {
     this.journal.push({ event: this.world.events, at, input });
     const record = this.world.apply(input, at);
     this.observe(record);
-    this.continuedPastViolation ||= input.kind === 'go-on' && this.violation !== null;
+    this.continuedPastViolation ||= input.kind === 'go-on';
     return record.worldNotes.find((n) => n.kind === 'refused')?.why ?? null;
   }
 

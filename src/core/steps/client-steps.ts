@@ -1,7 +1,7 @@
 // Follows each of the user's commands until the user knows its result, and explains reads that bypass the log.
 import { USER_CLIENT_ID, type NodeId, type Slot, type EventNumber } from '../../base/index.ts';
 import { sameBallot, type CommonNodeDecision, type Command, type CommandId } from '../../consensus/index.ts';
-import type { QueueReason } from '../claims/client-claims.ts';
+import type { QueueReason, SentCommand } from '../claims/client-claims.ts';
 import { isQuorum, type ClientCommand } from '../claims/parts.ts';
 import {
   isHeartbeat,
@@ -9,9 +9,8 @@ import {
   nodeStateReaderOf,
   type AnyInFlightMessage,
   type AnyMessage,
-  type AnyProtocol,
   type AnyWorld,
-  type SimulatorNote,
+  type Violation,
 } from '../sim/index.ts';
 import { claimOutranked, claimReach, reachOf, runningLeaders } from './connectivity.ts';
 import {
@@ -27,6 +26,9 @@ import {
   type StepContext,
 } from './step-context.ts';
 import { explainWait, findMissingReply, tallyOpenRound, type Exchange } from './waits.ts';
+import { factsOf, hasAcknowledgment, type CommandRecord } from './commands/facts.ts';
+import { findMissedWrite } from './commands/missed-writes.ts';
+import { claimMissedWrite, claimPastViolation } from './loss-steps.ts';
 
 /** Returns the command, if its client still waits for it. */
 export function findPendingCommand(world: AnyWorld, { session, sequence }: CommandId): ClientCommand | null {
@@ -109,23 +111,33 @@ const applies = ({ record }: StepContext, command: CommandId): boolean =>
   commandsOf(record.notes.filter(isApplyNote)).some((x) => isSameCommand(x, command));
 
 /** Says how the command came to the node, if no step has shown that. */
-function claimUnshownRetry(c: StepContext, command: ClientCommand, node = c.record.actor): Claims {
+function claimUnshownRetry(c: StepContext, command: ClientCommand, node: NodeId): Claims {
   const sent = c.memory.takeExpected({ kind: 'unshown-request', command, node });
   return sent === null ? [] : [claim(c, 'from-retry', { ...command, node }, [sent])];
 }
 
-/** Says that the request which the event delivers is a retry, if no step has shown that. */
-export function claimRetryBehind(c: StepContext): Claims {
-  const message = c.record.happening.kind === 'deliver' ? c.record.happening.flight.message : null;
-  const command = message?.type === 'Request' ? findUserCommand(c.world, message) : null;
-  return command === null ? [] : claimUnshownRetry(c, command);
+/** Returns the request of the user that the event delivers, even if the user no longer waits for its reply. */
+function findDeliveredRequest({ record: { happening }, world }: StepContext): SentCommand | null {
+  if (happening.kind !== 'deliver' || happening.flight.from !== USER_CLIENT_ID || happening.flight.message.type !== 'Request') return null;
+  const { session, sequence, operation } = happening.flight.message;
+  const command = findPendingCommand(world, { session, sequence }) ?? { client: USER_CLIENT_ID, session, sequence, operation };
+  return { ...command, message: toMessageRef(happening.flight) };
+}
+
+/** Call for an event that has steps. If a retry that no step has shown causes them, this step comes first. */
+export function explainRetryArrival(c: StepContext): Claims {
+  const { happening, actor: node } = c.record;
+  const command = findDeliveredRequest(c);
+  if (command === null || happening.kind !== 'deliver') return [];
+  const sent = c.memory.takeExpected({ kind: 'unshown-request', command, node });
+  return sent === happening.flight.sentBy ? [claim(c, 'retry-arrives', command)] : [];
 }
 
 /** Returns the steps for what a client does in the event, and for the redirects that a node sends to the user. */
-export function findClientSteps(c: StepContext): Claims[] {
+export function findClientSteps(c: StepContext, violation: Violation | null): Claims[] {
   const { record, world, memory } = c;
   const { happening } = record;
-  const steps = record.worldNotes.flatMap((n) => (n.kind === 'answered' ? [explainAnswer(c, n)] : []));
+  const steps = record.worldNotes.flatMap((n) => (n.kind === 'answered' ? [explainAnswer(c, n, violation)] : []));
   for (const flight of record.sent) {
     const { message: m } = flight;
     if (flight.to !== USER_CLIENT_ID && flight.from !== USER_CLIENT_ID) continue;
@@ -133,7 +145,7 @@ export function findClientSteps(c: StepContext): Claims[] {
     if (command === null) continue;
     const message = toMessageRef(flight);
     if (m.type === 'Redirect' && memory.takeTopic({ kind: 'redirect', command, leader: m.leader })) {
-      steps.push([claim(c, 'redirect', { ...command, node: flight.from, leader: m.leader, message }), ...claimUnshownRetry(c, command)]);
+      steps.push([claim(c, 'redirect', { ...command, node: flight.from, leader: m.leader, message })]);
       memory.expect({ kind: 'announced-request', command, node: m.leader });
     }
     const leads = (node: NodeId): boolean => world.node(node).node.role === 'leader' || memory.roleBefore(node)?.role === 'leader';
@@ -146,7 +158,7 @@ export function findClientSteps(c: StepContext): Claims[] {
     memory.takeExpected({ kind: 'unshown-request', command, node: flight.to });
     if (happening.kind === 'client' && happening.what === 'timeout' && memory.takeTopic({ kind: 'retry', command })) {
       const reply = world.flights().find((f) => f.message.type === 'Reply' && isFor(f.message, command));
-      const target = reply?.from ?? memory.targets.get(command.session)!;
+      const target = reply?.from ?? c.history.command(command)!.sent.at(-2)!.to;
       const reason = [...claimUnshownRetry(c, command, target), ...explainUnanswered({ ...c, ignoresSent: true }, command, target)];
       const isDeduplicated = (m.mode === 'log' || m.operation.op !== 'get') && !world.config.switches.includes('no-dedup');
       steps.push([
@@ -180,30 +192,28 @@ function findChosenCommand({ checks }: StepContext, above: Slot, matches: (comma
 }
 
 /** Says where a command was chosen, if no step has shown its proposal. */
-function claimLogged(c: StepContext, command: ClientCommand, appliedIndex: Slot): Claims {
+function claimLogged(c: StepContext, { command, entries }: CommandRecord): Claims {
   if (c.memory.takeExpected({ kind: 'reply', command }) !== null) return [];
-  const found = findChosenCommand(c, Math.max(0, appliedIndex - MAX_SEARCHED_SLOTS), (x) => isSameCommand(x, command));
-  return found === null ? [] : [claim(c, 'logged', { ...command, slot: found.slot }, [found.event])];
+  const choices = entries.flatMap((entry) => factsOf(entry, 'chosen').map(({ event }) => ({ slot: entry.slot, event })));
+  const [first] = choices.sort((a, b) => a.slot - b.slot);
+  return first === undefined ? [] : [claim(c, 'logged', { ...command, slot: first.slot }, [first.event])];
 }
 
-function explainAnswer(c: StepContext, note: Extract<SimulatorNote<AnyProtocol>, { kind: 'answered' }>): Claims {
-  const { client, session, sequence, operation, result, afterMicros: micros } = note;
-  if (c.record.happening.kind !== 'deliver' || (client !== USER_CLIENT_ID && operation.op !== 'get')) return [];
-  const read = { client, session, sequence, operation };
-  const newest =
-    operation.op === 'get' ? c.memory.writes.findLast((w) => w.operation.key === operation.key && w.at < c.record.at - micros) : undefined;
-  const { message: reply } = c.record.happening.flight;
-  const isStale =
-    newest !== undefined &&
-    reply.type === 'Reply' &&
-    newest.version > result.version &&
-    findChosenCommand(c, reply.appliedIndex, (x) => isSameCommand(x, newest)) !== null;
-  if (client !== USER_CLIENT_ID && !(isStale && c.memory.takeTopic({ kind: 'background-stale-read' }))) return [];
-  const timeouts = c.world.session(session)!.attempt - 1;
-  const answered = claim(c, 'answered', { ...read, result, micros, timeouts, message: toMessageRef(c.record.happening.flight) });
-  if (!isStale) return [answered, ...(reply.type === 'Reply' ? claimLogged(c, read, reply.appliedIndex) : [])];
-  const write = { client: newest.client, session: newest.session, sequence: newest.sequence, operation: newest.operation };
-  return [answered, claim(c, 'stale-read', { read, write }, [newest.event, c.record.number])];
+function explainAnswer(c: StepContext, id: CommandId, violation: Violation | null): Claims {
+  const { history, memory, world } = c;
+  const { happening } = c.record;
+  const record = history.command(id);
+  if (!hasAcknowledgment(record) || happening.kind !== 'deliver' || happening.flight.message.type !== 'Reply') return [];
+  const { command, acknowledgment } = record;
+  const write = findMissedWrite(history, record);
+  if (command.client !== USER_CLIENT_ID && (write === undefined || !memory.takeTopic({ kind: 'background-stale-read' }))) return [];
+  const { result, at, sentAt } = acknowledgment;
+  const timeouts = world.session(command.session)!.attempt - 1;
+  const answered = claim(c, 'answered', { ...command, result, micros: at - sentAt, timeouts, message: toMessageRef(happening.flight) });
+  if (write !== undefined) return [answered, claimMissedWrite(c, command, write, happening.flight.message.appliedIndex)];
+  // The violation may have lost a write that is older than the history.
+  const isUncertain = violation !== null && history.start > 0 && command.operation.op === 'get';
+  return [answered, ...(isUncertain ? [claimPastViolation(c, violation)] : claimLogged(c, record))];
 }
 
 /** Says why the acting node queues the command, if that is established. */
@@ -213,20 +223,31 @@ export function claimQueuedCommand(c: StepContext, command: ClientCommand, repor
   return why === null ? [] : [claim(c, 'queued', { ...command, node, why })];
 }
 
-/** Explains why a node queues a command of the user, or answers it without executing it. */
+/** Explains why a node queues a command of the user, or does not execute a repeated request. */
 export function explainRequestNote(c: StepContext, note: Extract<CommonNodeDecision, { kind: 'queue' | 'known' }>): Claims {
+  if (note.kind === 'known') return explainRepeatedRequest(c, note.why === 'answered');
   const command = findUserCommand(c.world, note);
-  const node = c.record.actor;
   if (command === null) return [];
-  if (note.kind === 'queue') {
-    const queued = claimQueuedCommand(c, command, note.why);
-    return queued.length > 0 && c.memory.takeTopic({ kind: 'queued-command', command })
-      ? [...queued, ...claimUnshownRetry(c, command)]
-      : [];
+  const queued = claimQueuedCommand(c, command, note.why);
+  return queued.length > 0 && c.memory.takeTopic({ kind: 'queued-command', command }) ? queued : [];
+}
+
+function explainRepeatedRequest(c: StepContext, isApplied: boolean): Claims {
+  const { memory, world, record } = c;
+  const node = record.actor;
+  const command = findDeliveredRequest(c);
+  if (command === null) return [];
+  const { id } = command.message;
+  const isDuplicated = memory.messages.some(({ flight }) => flight.copyOf === id || (flight.id === id && flight.copyOf !== undefined));
+  const isOrdinaryRetry = !isDuplicated && !memory.watched.has(id);
+  const [reply] = sentMessages(c, (f) => f.message.type === 'Reply' && isFor(f.message, command));
+  if (reply !== undefined) {
+    const matters = !isOrdinaryRetry || findPendingCommand(world, command) !== null;
+    const isNew = isApplied && matters && memory.takeTopic({ kind: 'stored-reply', command });
+    return isNew ? [claim(c, 'stored-reply', { ...command, node, message: reply })] : [];
   }
-  const [message] = sentMessages(c, (f) => f.message.type === 'Reply' && isFor(f.message, command));
-  const isNew = note.why === 'answered' && message !== undefined && c.memory.takeTopic({ kind: 'stored-reply', command });
-  return isNew ? [claim(c, 'stored-reply', { ...command, node, message }), ...claimUnshownRetry(c, command)] : [];
+  const isNew = (isApplied || !isOrdinaryRetry) && memory.takeTopic({ kind: 'duplicate-request', command });
+  return isNew ? [claim(c, 'duplicate-request', { ...command, node, isOutdated: isApplied })] : [];
 }
 
 const READ_CHECKS = ['quorum', 'lease', 'nothing'] as const;

@@ -5,7 +5,6 @@ import type { ClaimFields } from '../claims/claim.ts';
 import type { ElectionTrigger, Occasion, VoteRefusal } from '../claims/election-claims.ts';
 import { isQuorum, makeTally, membersOf, type Round } from '../claims/parts.ts';
 import { isConfiguredWitness, isUnsafeConfig, nodeStateReaderOf, localTime } from '../sim/index.ts';
-import { claimRetryBehind } from './client-steps.ts';
 import { claimFenced, claimReach, claimUnawareOfRemoval, reachOf, runningLeaders } from './connectivity.ts';
 import {
   claim,
@@ -96,7 +95,7 @@ export function explainCampaign(c: StepContext, ballot: Ballot, trigger: Electio
   const repeated = asked !== null && trigger === 'pre-vote' ? [claim(c, 'pre-vote-before', { node }, [asked])] : [];
   const wasRefused = wasPreVoteRefused && trigger === 'pre-vote' && asked === null;
   const granted = wasRefused ? deliveredMessages(c).map((message) => claim(c, 'pre-vote-granted', { message })) : [];
-  const situation = [...repeated, ...granted, ...(trigger === 'request' ? claimRetryBehind(c) : []), ...explainSituation(c, node)];
+  const situation = [...repeated, ...granted, ...explainSituation(c, node)];
   if (situation.length > 0) return [campaign, ...situation];
   const rivals = findRivals(c);
   // Random timeouts do not explain a node that campaigns again, or against a running leader.

@@ -1,8 +1,8 @@
 // Steps for the user's actions. Each says what the action changes, or that it changes nothing.
-import type { Micros, NodeId, Slot } from '../../base/index.ts';
-import { compareBallots, NO_BALLOT, sameBallot, sameEntry } from '../../consensus/index.ts';
-import type { Claim, ClaimKind } from '../claims/claim.ts';
-import { isQuorum, makeTally, membersOf, type SlotVote } from '../claims/parts.ts';
+import type { Micros, NodeId } from '../../base/index.ts';
+import { compareBallots } from '../../consensus/index.ts';
+import type { ClaimKind } from '../claims/claim.ts';
+import { isQuorum, makeTally, membersOf } from '../claims/parts.ts';
 import {
   isUnsafeConfig,
   nodeStateReaderOf,
@@ -13,13 +13,14 @@ import {
 } from '../sim/index.ts';
 import type { StepContent } from '../view/board/step.ts';
 import { explainLostClientMessage, explainRequest } from './client-steps.ts';
-import { claimOutranked, claimUnawareOfRemoval, explainConnectivity, explainLag, runningLeaders } from './connectivity.ts';
+import { claimOutranked, explainConnectivity, explainLag, runningLeaders } from './connectivity.ts';
 import { explainNoCampaign } from './election-steps.ts';
-import { claim, deliveredMessages, idea, toMessageRef, isKnownAsChosen, type Claims, type StepContext } from './step-context.ts';
+import { claim, deliveredMessages, idea, toMessageRef, type Claims, type StepContext } from './step-context.ts';
 import { isHandled, type FinishedMessage } from './step-memory.ts';
 import { messageTypesOf, tallyOpenRound, withExpectedReplies } from './waits.ts';
 import { isOfKind } from './memory-keys.ts';
 import { claimUnneededReply } from './unneeded-reply.ts';
+import { explainCrash, explainPowerFailure, explainRestart } from './disk-steps.ts';
 
 /** Returns the input's own step, which precedes those of the node's notes. `before` is the configuration before the input. */
 export function explainInput(c: StepContext, input: SimulationInput, before: WorldConfig): Claims {
@@ -89,13 +90,11 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
       const outranked = claimOutranked(c, input.node);
       return [action, ...(outranked.length > 0 ? outranked : [...explainConnectivity(c), ...explainLag(c)])];
     }
-    case 'power-failure': {
-      for (const { id } of world.nodes) memory.restarts.set(id, { event: record.number, at: world.now });
-      const nodes = record.worldNotes.flatMap((n) => (n.kind === 'crashed' && n.lost.length > 0 ? [n.node] : []));
-      const losses = nodes.length === 0 ? [] : [findLostEntry(c, nodes) ?? claim(c, 'records-lost', { nodes })];
-      const hasOpenSlots = world.nodes.some((n) => n.node.commitIndex < n.node.log.last());
-      return [action, ...losses, ...idea(c, 'lost-commit-index', hasOpenSlots)];
-    }
+    case 'power-failure':
+      return [action, ...explainPowerFailure(c)];
+    case 'fail-sync':
+      memory.expect({ kind: 'next-command' });
+      return [action];
     case 'add-node':
       return [claim(c, 'node-added', { node: world.nodes.length })];
     case 'heal':
@@ -112,72 +111,11 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
   }
 }
 
-/** Names the entry, if one node has lost exactly one in a power failure. */
-function findLostEntry(c: StepContext, [id, ...others]: readonly NodeId[]): Claim | null {
-  const { node } = c.world.node(id!);
-  const isGone = ({ slot }: SlotVote): boolean => slot > Math.max(node.log.last(), node.log.floor);
-  const [lost, ...more] = c.memory.votesBefore(id!).filter(isGone);
-  return lost === undefined || others.length + more.length > 0
-    ? null
-    : claim(c, 'entry-lost', { node: id!, slot: lost.slot, entry: lost.entry });
-}
-
 /** Whether a node that could otherwise campaign has ignored the request to do so. Only a lease makes it do that without a note. */
 function isHeldByLease(c: StepContext): boolean {
   const { id, status, node } = c.world.node(c.record.actor);
   const mayLead = membersOf(c.protocol.electorates(c, id, 'phase1')).includes(id) && node.role !== 'leader';
   return c.protocol.choosesPrefix && c.world.config.leaseMicros > 0 && status === 'up' && c.record.worldNotes.length === 0 && mayLead;
-}
-
-export function explainCrash(c: StepContext, id: NodeId, cause: 'crash' | 'disk-full'): Claims {
-  const { record, world, memory } = c;
-  memory.electionOf(id).awaitsSuccessor = false;
-  const wasLeader = memory.roleBefore(id)?.role === 'leader';
-  const lostRecords = record.worldNotes.flatMap((n) => (n.kind === 'crashed' ? n.lost : [])).length;
-  const { node } = world.node(id);
-  const reader = nodeStateReaderOf(world);
-  const open = wasLeader && cause === 'crash' ? Math.max(0, node.log.last() - node.commitIndex) : 0;
-  const isOwn = (slot: Slot): boolean => sameBallot(reader.vote(node, slot)?.ballot ?? NO_BALLOT, memory.roleBefore(id)!.ballot);
-  const slots = Array.from({ length: open }, (_, i) => node.commitIndex + 1 + i).filter(
-    (slot) => reader.chosen(node, slot) === undefined && isOwn(slot),
-  );
-  const connectivity = explainConnectivity(c);
-  const hasQuorum = connectivity[0]?.kind !== 'no-quorum';
-  if (!wasLeader) memory.expect({ kind: 'next-command' });
-  const silence = idea(c, 'silent-leader', wasLeader && hasQuorum && world.nodes.length > 1 && !c.protocol.modes(world.config).isBasic);
-  const unfinished = slots.length > 0 ? [claim(c, 'unfinished', { node: id, slots })] : [];
-  const votes = slots.flatMap((slot) => {
-    const [chosen, { ballot, entry }] = [c.checks.chosen(slot), reader.vote(node, slot)!];
-    const isChosen = chosen !== undefined && sameEntry(chosen.entry, entry) && sameBallot(chosen.ballot ?? ballot, ballot);
-    return isChosen && !isKnownAsChosen(world, slot) ? [{ slot, ballot, entry }] : [];
-  });
-  const choiceEvents = votes.map(({ slot }) => c.checks.chosen(slot)!.event);
-  const kept = cause === 'crash' && !world.config.battery ? memory.unsyncedBefore(id) - lostRecords : 0;
-  return [
-    claim(c, 'crash', { node: id, wasLeader, cause, lostRecords }),
-    ...(kept > 0 && lostRecords === 0 ? [claim(c, 'records-kept', { node: id, records: kept })] : []),
-    ...unfinished,
-    ...(votes.length > 0 ? [claim(c, 'chosen-unknown', { votes, isEarlier: true }, choiceEvents)] : []),
-    ...(silence.length > 0 ? silence : connectivity),
-    ...idea(c, 'crash', cause === 'crash' && unfinished.length === 0 && lostRecords === 0),
-  ];
-}
-
-function explainRestart(c: StepContext, id: NodeId): Claims {
-  const { node } = c.world.node(id);
-  const ballot = nodeStateReaderOf(c.world).promised(node);
-  c.memory.restarts.set(id, { event: c.record.number, at: c.world.now });
-  const restart = claim(c, 'restart', { node: id, ballot, lastSlot: node.log.last(), isDamaged: node.damage !== null });
-  if (node.damage !== null) return [restart];
-  // That the others were a quorum anyway is no consequence of the restart.
-  const needsNode = (x: Claim): boolean =>
-    x.kind !== 'connected' || !isQuorum({ ...x.tally, nodes: x.tally.nodes.filter((n) => n !== id) });
-  const news = [...claimUnawareOfRemoval(c, id), ...explainLag(c, id)];
-  return [
-    restart,
-    ...(news.length > 0 ? news : explainConnectivity(c).filter(needsNode)),
-    ...idea(c, 'lost-commit-index', node.commitIndex < node.log.last()),
-  ];
 }
 
 function explainDiskSpeed(c: StepContext, before: WorldConfig): Claims {
@@ -258,7 +196,9 @@ const SINGLE_MESSAGE_STEPS: ReadonlySet<ClaimKind> = new Set([
 /** Makes sure that a step follows if the message that this step sends is lost, unless the step has said so already. */
 export function watchSentMessage({ memory }: Pick<StepContext, 'memory'>, { kind, claims, messages = [] }: StepContent): void {
   const sent = messages.filter((m) => m.fate === 'sent');
-  const isForetold = kind === 'request' && claims.some((claim) => claim.kind === 'unanswered');
+  const isForetold = claims.some((claim) =>
+    claim.kind === 'commit-heard' ? claim.isSenderDown : kind === 'request' && claim.kind === 'unanswered',
+  );
   if (sent.length === 1 && SINGLE_MESSAGE_STEPS.has(kind) && !isForetold) memory.expect({ kind: 'message-loss', messageId: sent[0]!.id });
 }
 
@@ -271,8 +211,9 @@ export function explainWatchedMessage(c: StepContext, isExplained: boolean): Cla
       memory.watched.delete(happening.flight.id) ||
       memory.takeExpected({ kind: 'message-loss', messageId: happening.flight.id }) !== null ||
       (happening.why === 'standing-loss' && memory.takeExpected({ kind: 'standing-loss' }) !== null);
-    // The request for missing entries is repeated, which then needs a step too.
-    if (isWatched) memory.forgetTopics(isOfKind('catch-up', 'catch-up-after-loss', 'catch-up-by-checkpoint', 'checkpoint-offer'));
+    // The request for missing entries is repeated, which then needs a step too, unless it will fail in the same way.
+    if (isWatched && (happening.why === 'loss' || happening.why === 'hand'))
+      memory.forgetTopics(isOfKind('catch-up', 'catch-up-after-loss', 'catch-up-by-checkpoint', 'checkpoint-offer'));
     return isWatched ? [claim(c, 'message-lost', { message: toMessageRef(happening.flight), why: happening.why })] : [];
   }
   if (happening.kind !== 'deliver' || !isHandled(record)) return [];

@@ -16,17 +16,17 @@ export type Topic = Readonly<
   | { kind: 'gap' | 'lease-wait' }
   | { kind: 'resend'; node: NodeId }
   | { kind: 'absent-member'; node: NodeId; reason: MissingReply['reason'] }
-  | { kind: 'replaced-vote'; node: NodeId; ballot: Ballot }
+  | { kind: 'replaced-vote' | 'accepted-without-vote'; node: NodeId; ballot: Ballot }
   // The repair of a log, and checkpoints.
   | { kind: 'catch-up'; node: NodeId; reason: ClaimKind | null; configurationCount: number }
-  | { kind: 'catch-up-after-loss' | 'checkpoint' }
+  | { kind: 'catch-up-after-loss' | 'checkpoint' | 'checkpoint-delay' }
   | { kind: 'catch-up-by-checkpoint' | 'checkpoint-offer' | 'checkpoint-install'; node: NodeId; slot: Slot }
   | { kind: 'mismatch'; node: NodeId; isLogShort: boolean }
   // Membership.
   | { kind: 'change-stage'; node: NodeId; stage: ClaimFields['change']['stage'] }
   | { kind: 'window'; node: NodeId; slot: Slot }
   // One command of the user.
-  | { kind: 'retry' | 'queued-command' | 'stored-reply' | 'read-check' | 'read'; command: CommandId }
+  | { kind: 'retry' | 'queued-command' | 'stored-reply' | 'duplicate-request' | 'read-check' | 'read'; command: CommandId }
   | { kind: 'redirect' | 'request-to-leader'; command: CommandId; leader: NodeId }
   // The reads of all other clients.
   | { kind: 'background-stale-read' | 'background-read-check' }
@@ -52,6 +52,8 @@ export type Milestone = Readonly<
   | { kind: 'configuration-chosen' | 'configuration-applied' | 'configuration-in-effect'; slot: Slot }
   | { kind: 'round-rejected'; ballot: Ballot }
   | { kind: 'prepare-new-members'; ballot: Ballot; slot: Slot }
+  | { kind: 'write-lost'; command: CommandId }
+  | { kind: 'too-few-copies'; slot: Slot; ballot: Ballot }
   | { kind: 'split-vote'; term: number }
   | { kind: 'mismatch'; node: NodeId; slot: Slot; entryTerm: number | null; term: number }
 >;

@@ -1,7 +1,7 @@
 // Follows selected proposals from the leader's first message until they are applied, and explains the repair of a log. All other
 // proposals are routine.
 import { USER_CLIENT_ID, type NodeId, type Slot, type EventNumber } from '../../base/index.ts';
-import { sameBallot, clientOfSession, sameEntry, type Ballot, type Command, type Entry } from '../../consensus/index.ts';
+import { sameBallot, clientOfSession, sameEntry, type Ballot, type Entry } from '../../consensus/index.ts';
 import type { Claim } from '../claims/claim.ts';
 import { isQuorum, makeTally, membersOf, slotsOf, type MessageRef, type Round, type SlotEntry, type SlotVote } from '../claims/parts.ts';
 import { findChosenByQuorum, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyInFlightMessage } from '../sim/index.ts';
@@ -23,6 +23,7 @@ import {
 } from './step-context.ts';
 import type { FollowedProposal } from './step-memory.ts';
 import { claimMissing, electoratesOf, explainWait, findMissingReplies, findReplies, queuedAt, tallyOpenRound } from './waits.ts';
+import { explainReplaced } from './erasure-steps.ts';
 
 /** Limits the steps of a burst of commands, which would otherwise interleave. */
 const MAX_FOLLOWED = 6;
@@ -77,9 +78,9 @@ function claimProposedAgain(c: StepContext, proposed: SlotEntry): Claims {
   const { id: leader, node } = c.world.node(c.record.actor);
   const [command, ...others] = commandsOf([proposed]);
   if (command === undefined || others.length > 0) return [];
-  const isSame = (x: Command): boolean => isSameCommand(x, command);
-  const earlier = c.memory.followed.flatMap((p) => (p.leader === leader ? p.entries : []));
-  const slot = earlier.find((e) => e.slot < proposed.slot && e.slot > node.appliedIndex && commandsOf([e]).some(isSame))?.slot;
+  const isOpenCopy = ({ slot, entry }: SlotEntry): boolean =>
+    slot < proposed.slot && slot > node.appliedIndex && sameEntry(nodeStateReaderOf(c.world).vote(node, slot)?.entry ?? ABSENT, entry);
+  const slot = c.history.command(command)?.entries.find(isOpenCopy)?.slot;
   return slot === undefined ? [] : [claim(c, 'proposed-again', { ...command, client: clientOfSession(command.session), leader, slot })];
 }
 
@@ -90,9 +91,9 @@ function isLeading({ world }: StepContext, { leader, ballot }: Pick<FollowedProp
 
 /** Explains a vote that replaces another entry, and the first vote for a followed proposal. */
 export function explainVote(c: StepContext, vote: SlotVote): Claims {
-  const { record, world, memory } = c;
+  const { record, world } = c;
   const node = record.actor;
-  const replaced = memory.replaced.find(({ old }) => old.slot === vote.slot);
+  const replaced = c.history.replacements.find(({ old }) => old.slot === vote.slot);
   if (replaced !== undefined) return explainReplaced(c, replaced.old, replaced.entry);
   const proposal = findFollowed(c, vote.ballot, vote.slot);
   if (proposal?.showsVote !== true || record.written.length === 0) return [];
@@ -102,19 +103,6 @@ export function explainVote(c: StepContext, vote: SlotVote): Claims {
   const coversVote = sync !== null && sync.upTo >= record.written[0]!.lsn;
   const micros = waits && coversVote ? sync.dueAt - world.now : null;
   return [claim(c, 'vote', { ...vote, node, waits, micros, messages: deliveredMessages(c) }), ...idea(c, waits ? 'fsync' : 'no-fsync')];
-}
-
-export function explainReplaced(c: StepContext, old: SlotVote, entry: Entry): Claims {
-  const { slot } = old;
-  const chosen = c.checks.chosen(slot);
-  const isSafe = !isUnsafeConfig(c.world.config);
-  const wasChosen = chosen !== undefined && sameEntry(chosen.entry, old.entry);
-  // A late proposal can replace a vote for the chosen entry. That is harmless, and too subtle for a step.
-  if ((wasChosen && isSafe) || !c.memory.takeTopic({ kind: 'replaced-vote', node: c.record.actor, ballot: old.ballot })) return [];
-  const replacement = claim(c, 'replaced', { node: c.record.actor, old, entry, messages: deliveredMessages(c) });
-  if (wasChosen) return [replacement, claim(c, 'chosen', { slot, entry: old.entry }, [chosen.event])];
-  const isKnown = chosen !== undefined || slot > Math.max(...c.world.nodes.map((n) => n.node.log.floor));
-  return [replacement, ...(isKnown ? [claim(c, 'not-chosen', { slot, entry: old.entry, isSafe })] : [])];
 }
 
 /** Returns the votes whose sync in this event makes their entries chosen, one for each slot. */
@@ -236,7 +224,11 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
     claim(c, 'learned', { leader, entries, isChosen, replies: isMerged ? sentReplies(c) : null }, events),
     ...claimConflict(c, entries),
     ...(isChosen ? explainQuorum(c, round, isBrief) : explainFalseQuorum(c, round)),
-    ...idea(c, 'rebuild', isApplied && entries.some(({ slot }) => (chosenAt(slot) ?? Infinity) < restartedAt)),
+    ...idea(
+      c,
+      nodeStateReaderOf(world).checkpoint(node) === null ? 'rebuild' : 'rebuild-from-checkpoint',
+      isApplied && entries.some(({ slot }) => (chosenAt(slot) ?? Infinity) < restartedAt),
+    ),
     ...idea(c, 'commit-prefix', isPrefix && !isUnsafeConfig(world.config)),
   ];
   if (!isApplied) return [learned];

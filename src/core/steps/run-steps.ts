@@ -1,10 +1,10 @@
 // The steps about a run as a whole: its start, a violation, and the summary of a run that has settled.
 import { USER_CLIENT_ID, type EventNumber } from '../../base/index.ts';
-import { clientOfSession, type Command } from '../../consensus/index.ts';
 import { membersOf } from '../claims/parts.ts';
 import {
   configuredQuorumSize,
   describeUnsafeQuorums,
+  highestLogSlot,
   isConfiguredWitness,
   nodeStateReaderOf,
   repliesBeforeSync,
@@ -14,12 +14,10 @@ import {
 } from '../sim/index.ts';
 import { findPendingCommand } from './client-steps.ts';
 import { shownValues } from './common-note-steps.ts';
-import { explainConnectivity, findNodeWithQuorum, runningLeaders } from './connectivity.ts';
-import { claim, isSameCommand, ballotOf, type Claims, type StepContext } from './step-context.ts';
+import { claimFenced, explainConnectivity, findNodeWithQuorum, runningLeaders } from './connectivity.ts';
+import { claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
 import { DEFAULT_PROTOCOL } from '../sim/protocol-registry.ts';
-
-/** The invariants that judge a reply. */
-const REPLY_INVARIANTS: ReadonlySet<string> = new Set(['I8', 'I9', 'I10', 'I11']);
+import { claimHarm, claimPastViolation } from './loss-steps.ts';
 
 function claimUnsafe(config: WorldConfig, events: readonly EventNumber[]): Claims {
   const causes = [
@@ -31,8 +29,16 @@ function claimUnsafe(config: WorldConfig, events: readonly EventNumber[]): Claim
   return causes.length === 0 ? [] : [{ kind: 'unsafe', protocol, causes, isBrief: events.length > 0, events }];
 }
 
+function claimInitialDisks(world: AnyWorld): Claims {
+  if (world.header.disks === undefined) return [];
+  const lastSlot = highestLogSlot(world);
+  const used = world.nodes.filter(({ node }) => (lastSlot > 0 ? node.log.last() : nodeStateReaderOf(world).promised(node).round) > 0);
+  return used.length === 0 ? [] : [{ kind: 'initial-disks', nodes: used.map(({ id }) => id), lastSlot, events: [] }];
+}
+
 /** Names the settings that explain later steps. No event supports these claims. */
-export function explainStart({ config, nodes }: AnyWorld, protocol: StepContext['protocol']): Claims {
+export function explainStart(world: AnyWorld, protocol: StepContext['protocol']): Claims {
+  const { config, nodes } = world;
   const { isBasic, hasWitnesses } = protocol.modes(config);
   const { members } = nodes[0]!.node.settings;
   const { lossPpm, duplicatePpm, clients } = config;
@@ -48,6 +54,7 @@ export function explainStart({ config, nodes }: AnyWorld, protocol: StepContext[
   return [
     { kind: 'start', nodes: nodes.length, members: members.length, election, write, isBasic, events: [] },
     ...(isPlain ? [] : [{ kind: 'conditions', lossPpm, duplicatePpm, clients, disks, witnesses, hasLeases, events: [] } as const]),
+    ...claimInitialDisks(world),
     ...claimUnsafe(config, []),
   ];
 }
@@ -55,38 +62,13 @@ export function explainStart({ config, nodes }: AnyWorld, protocol: StepContext[
 export const explainViolation = (c: StepContext, violation: Violation): Claims => [
   claim(c, 'violation', { violation }),
   ...claimUnsafe(c.world.config, [c.record.number]),
-  ...explainClientLoss(c, violation),
+  claimHarm(c, violation),
 ];
-
-function explainClientLoss(c: StepContext, { invariant, slot }: Violation): Claims {
-  const { world, record, checks, memory } = c;
-  const [replied] = record.sent.flatMap(({ message: m }) => (m.type === 'Reply' ? (findPendingCommand(world, m) ?? []) : []));
-  if (replied !== undefined && REPLY_INVARIANTS.has(invariant)) return [claim(c, 'wrong-reply', replied)];
-  if (slot === null) return REPLY_INVARIANTS.has(invariant) ? [] : [claim(c, 'no-loss-yet', { slot })];
-  const reader = nodeStateReaderOf(world);
-  const entries = [
-    checks.chosen(slot)?.entry,
-    ...world.nodes.flatMap((n) => [reader.vote(n.node, slot)?.entry, reader.chosen(n.node, slot)]),
-    ...memory.replaced.filter(({ old }) => old.slot === slot).map(({ old }) => old.entry),
-  ];
-  const isAcknowledged = (command: Command): boolean => {
-    const session = world.session(command.session);
-    return session !== undefined && session.sequence >= command.sequence && findPendingCommand(world, command) === null;
-  };
-  const commands = entries.flatMap((entry) => (entry?.type === 'commands' ? entry.commands : []));
-  const command = commands.find((x) => x.operation.op !== 'get' && isAcknowledged(x));
-  if (command !== undefined) return [claim(c, 'acknowledged-at-risk', { ...command, client: clientOfSession(command.session) })];
-  const isAnswered = (x: Command): boolean =>
-    x.operation.op !== 'get' && world.flights().some(({ message: m }) => m.type === 'Reply' && isSameCommand(m, x));
-  const answered = commands.find(isAnswered);
-  if (answered !== undefined) return [claim(c, 'reply-at-risk', { ...answered, client: clientOfSession(answered.session) })];
-  const isUncertain = world.nodes.some((n) => n.node.log.floor >= slot) || commands.some(isAcknowledged);
-  return isUncertain || REPLY_INVARIANTS.has(invariant) ? [] : [claim(c, 'no-loss-yet', { slot })];
-}
 
 export function summarizeRun(c: StepContext, violation: Violation | null, endsChapter = false): Claims {
   const { world } = c;
   const [leader] = runningLeaders(world);
+  const fenced = leader === undefined ? [] : claimFenced(c, leader, false);
   const running = world.nodes.filter((n) => n.status === 'up');
   const slot = Math.max(0, ...running.map((n) => n.node.appliedIndex));
   const current = running.filter((n) => n.node.appliedIndex === slot);
@@ -100,11 +82,12 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
   );
   return [
     claim(c, 'summary', {
-      leader: leader === undefined ? null : { node: leader, ballot: ballotOf(world, leader) },
+      leader: leader === undefined || fenced.length > 0 ? null : { node: leader, ballot: ballotOf(world, leader) },
       ...(endsChapter && { endsChapter }),
     }),
+    ...fenced,
     claim(c, 'agreed', { nodes: current.map((n) => n.id), slot, values }),
-    ...(violation === null ? [] : [claim(c, 'went-on', { invariant: violation.invariant, slot: violation.slot }, [violation.event])]),
+    ...(violation === null ? [] : [claimPastViolation(c, violation)]),
     ...(behind.length + stopped.length === 0 ? [] : [claim(c, 'not-current', { behind, stopped })]),
     ...(commands.length === 0 ? [] : [claim(c, 'pending', { commands })]),
     ...(findNodeWithQuorum(c) === null ? explainConnectivity(c) : []),

@@ -33,6 +33,7 @@ import {
 } from '../sim/index.ts';
 import { ProtocolRegistry, type HasProtocolName } from '../sim/protocol-registry.ts';
 import type { StoryCaptions } from './story/caption.ts';
+import type { CommandHistory } from './commands/command-history.ts';
 
 export type Claims = readonly Claim[];
 
@@ -42,6 +43,7 @@ export interface StepContext<P extends AnyProtocol = AnyProtocol> {
   readonly world: World<P>;
   readonly checks: InvariantChecks;
   readonly memory: StepMemory<P>;
+  readonly history: CommandHistory;
   readonly protocol: ProtocolSteps<P>;
   /** Set to explain a wait as it was before the event sent its messages. */
   readonly ignoresSent?: true;
@@ -84,7 +86,7 @@ export function claim<K extends ClaimKind>(
   fields: ClaimFields[K],
   events: readonly EventNumber[] = [],
 ): Claim {
-  // What the initial disks held has no event.
+  // What the initial disks held, or what precedes the history, has no event.
   const known = events.filter((event) => event >= 0);
   const support = known.length === 0 ? [record.number] : [...new Set(known)].sort((a, b) => a - b);
   return { kind, ...fields, events: support } as unknown as Claim;

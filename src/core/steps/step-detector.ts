@@ -15,16 +15,19 @@ import {
   type WorldConfig,
 } from '../sim/index.ts';
 import type { Step, StepContent } from '../view/board/step.ts';
-import { findClientSteps } from './client-steps.ts';
+import { explainRetryArrival, findClientSteps } from './client-steps.ts';
 import { explainConnectivity, findNodeWithQuorum } from './connectivity.ts';
 import { explainFirstPromise, explainFollowing } from './election-steps.ts';
-import { claimQueued, explainCrash, explainDropped, explainInput, explainWatchedMessage, watchSentMessage } from './input-steps.ts';
+import { claimQueued, explainDropped, explainInput, explainWatchedMessage, watchSentMessage } from './input-steps.ts';
 import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyChosen } from './proposal-steps.ts';
 import { renderStep } from './render-step.ts';
 import { explainStart, explainViolation, summarizeRun } from './run-steps.ts';
 import { StepMemory } from './step-memory.ts';
 import { episodeOf, NORMAL_OPERATION } from './episodes.ts';
 import { listChapterEnds } from './story/progress.ts';
+import { CommandHistory } from './commands/command-history.ts';
+import { explainCheckpointDelay, explainCrash, explainFailedSync } from './disk-steps.ts';
+import { explainNewLoss } from './loss-steps.ts';
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
 const ROUTINE_INTERVAL_EVENTS = 512;
@@ -52,7 +55,7 @@ const DETAILS: ReadonlySet<Claim['kind']> = new Set([
   'agreed',
 ]);
 /** The steps that set the scene for an event's decision. */
-const CAUSES: ReadonlySet<Claim['kind']> = new Set(['input', 'routine', 'handled', 'restart', 'elected', 'two-leaders']);
+const CAUSES: ReadonlySet<Claim['kind']> = new Set(['input', 'routine', 'handled', 'retry-arrives', 'restart', 'elected', 'two-leaders']);
 
 type Position = Pick<Step, 'event' | 'at'>;
 
@@ -94,7 +97,13 @@ export class StepDetector {
     this.moment = moment;
     this.chapterEnds = listChapterEnds(journal);
     this.lastPlannedEvent = Math.max(journal.at(-1)?.event ?? -1, ...this.chapterEnds);
-    this.base = { world, checks, protocol, memory: new StepMemory(world, protocol.configurations(world)) };
+    this.base = {
+      world,
+      checks,
+      protocol,
+      memory: new StepMemory(world, protocol.configurations(world)),
+      history: new CommandHistory(world, checks),
+    };
     this.vocabulary = { ...protocolUiTextsOf(world.config), ...protocol.words, terms: termsOf(world.config) };
     this.config = world.config;
     this.last = this.lastActivity = this.position();
@@ -105,16 +114,19 @@ export class StepDetector {
   }
 
   observe(record: AnyEventRecord): void {
-    const { world, checks, protocol, memory } = this.base;
-    const c = { world, checks, protocol, memory, record };
+    const { world, checks, protocol, memory, history } = this.base;
+    const c = { world, checks, protocol, memory, history, record };
     // In a power failure all nodes report events, and the input's step covers them.
     const events = record.noteActors === null ? nodeStateReaderOf(world).common(record).notes : [];
     memory.observe(record, events);
+    history.observe(record, events);
     this.countRoutine(c, events);
-    const found = this.findSteps(c).filter((claims) => claims.length > 0);
     const { violation } = this.moment;
-    if (violation?.event === record.number) found.push(explainViolation(c, violation));
-    else if (this.chapterEnds.includes(world.events)) found.push(summarizeRun(c, violation, true));
+    const violates = violation?.event === record.number;
+    const found = this.findSteps(c).filter((claims) => claims.length > 0);
+    const harm = violates ? explainViolation(c, violation) : explainNewLoss(c);
+    if (harm.length > 0) found.push(harm);
+    if (!violates && this.chapterEnds.includes(world.events)) found.push(summarizeRun(c, violation, true));
     memory.finishEvent(record);
     this.config = world.config;
     if (found.length === 0) return this.observeRoutine(c);
@@ -152,14 +164,17 @@ export class StepDetector {
       return [headlines.filter((h) => h.kind === 'propose' && h.messages.length > 0), explainCrash(c, actor, 'disk-full')];
     }
     const steps: Claims[] = happening.kind === 'input' ? [explainInput(c, happening.input, this.config), this.joinDropped(c)] : [];
+    if (happening.kind === 'sync') steps.push(explainFailedSync(c));
     steps.push(explainFollowing(c));
     if (record.noteActors === null) for (const note of record.notes) steps.push(...protocol.findSteps(c, note));
     if (happening.kind === 'sync') steps.push(this.joinUnknownChoices(c), isUnsafeConfig(c.world.config) ? explainLateChoice(c) : []);
     if (record.sent.length > 0) steps.push(protocol.findElectionRequest(c));
-    steps.push(...findClientSteps(c));
+    if (record.held > 0) steps.push(explainCheckpointDelay(c));
+    steps.push(...findClientSteps(c, this.moment.violation));
     const first = steps.findIndex((claims) => claims.length > 0);
     if (first >= 0) steps[first] = [...steps[first]!, ...claimQueued(c)];
     const watched = explainWatchedMessage(c, first >= 0);
+    if (first >= 0 && watched.length === 0) steps.unshift(explainRetryArrival(c));
     return [watched.length > 0 ? watched : explainFirstPromise(c), ...steps];
   }
 

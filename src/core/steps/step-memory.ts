@@ -1,8 +1,8 @@
-// The recent past that steps need and the state does not have: what became of each message, earlier roles and votes, and what has been
+// The recent past that steps need and the state does not have: what became of each message, earlier roles, and what has been
 // explained.
-import type { Address, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/index.ts';
-import { sameEntry, type Ballot, type Entry, type Configuration } from '../../consensus/index.ts';
-import type { ClientCommand, LossReason, SlotEntry, SlotVote } from '../claims/parts.ts';
+import type { Address, EventNumber, Micros, NodeId, Slot } from '../../base/index.ts';
+import { type Ballot, type Configuration } from '../../consensus/index.ts';
+import type { LossReason, SlotEntry } from '../claims/parts.ts';
 import {
   isHeartbeat,
   nodeStateReaderOf,
@@ -19,20 +19,12 @@ import { RecordMap } from './record-map.ts';
 
 /** A topic that repeats by itself, such as a resend on a lossy network, is new again after this many events without it. */
 export const TOPIC_INTERVAL_EVENTS = 1024;
-/** Limits the open slots of a node whose votes are remembered. */
-const MAX_REMEMBERED_VOTES = 256;
 
 export interface FinishedMessage<P extends AnyProtocol> {
   readonly flight: Flight<P>;
   readonly event: EventNumber;
   readonly fate: 'handled' | 'refused' | 'lease' | 'lost';
   readonly lossReason?: LossReason;
-}
-
-export interface AcknowledgedWrite extends ClientCommand {
-  readonly version: number;
-  readonly event: EventNumber;
-  readonly at: Micros;
 }
 
 /** Entries that a leader proposed in one event, and that the steps follow until they are applied. */
@@ -103,23 +95,18 @@ export const isHandled = ({ happening, worldNotes }: EventRecord<AnyProtocol>): 
 export class StepMemory<P extends AnyProtocol> {
   /** Oldest first, without heartbeats. */
   readonly messages: FinishedMessage<P>[] = [];
-  readonly writes: AcknowledgedWrite[] = [];
   /** Sorted by their first slot. */
   readonly configurations: Configuration[];
-  /** The votes that the current event has replaced with another entry. */
-  replaced: { readonly old: SlotVote; readonly entry: Entry }[] = [];
   followed: FollowedProposal[] = [];
   /** The messages in flight whose delivery the user has changed, by ID. */
   readonly watched = new Map<number, InFlightMessageAction['kind']>();
   /** Whether a step has reported that the last membership change is complete. */
   isChangeReported = false;
   readonly restarts = new Map<NodeId, { readonly event: EventNumber; readonly at: Micros }>();
-  /** Where each session's request went before the current event. */
-  readonly targets = new Map<SessionId, NodeId>();
+  /** The last message with a commit index that each node has handled, which can be a heartbeat. */
+  readonly commitAnnouncements = new Map<NodeId, FinishedMessage<P>>();
   /** Each node's role before the current event, with the ballot of a candidate or leader. */
   private readonly roles = new Map<NodeId, { readonly role: 'candidate' | 'leader'; readonly ballot: Ballot }>();
-  private readonly unsynced = new Map<NodeId, number>();
-  private readonly votes = new Map<NodeId, Map<Slot, SlotVote>>();
   private readonly elections = new Map<NodeId, ElectionRecord>();
   private readonly topics = new RecordMap<Topic, EventNumber>();
   private readonly milestones = new RecordMap<Milestone, true>();
@@ -131,13 +118,12 @@ export class StepMemory<P extends AnyProtocol> {
   constructor(world: World<P>, configurations: readonly Configuration[]) {
     this.world = world;
     this.configurations = [...configurations];
-    for (const { id } of world.nodes) this.rereadNode(id);
-    for (const { id, to } of world.sessions) this.targets.set(id, to);
+    for (const { id } of world.nodes) this.rereadRole(id);
   }
 
   /** Call for every event, before its steps are found. `events` are those of the acting node. */
   observe(record: EventRecord<P>, events: readonly NodeEvent[]): void {
-    const { number: event, at, actor, happening, worldNotes, written } = record;
+    const { number: event, actor, happening, worldNotes } = record;
     // The consequences of an input are explained even if the same topic came up just before.
     if (happening.kind === 'input' && happening.input.kind === 'command')
       this.forgetTopics(isOfKind('resend', 'gap', 'lease-wait', 'rejection'));
@@ -158,34 +144,15 @@ export class StepMemory<P extends AnyProtocol> {
       if (n.kind === 'deferred' && happening.kind === 'deliver') this.expect({ kind: 'queued-message', messageId: happening.flight.id });
       if (n.kind === 'dropped')
         this.addMessage({ flight: n.flight, event, fate: 'lost', lossReason: this.isStopped(n.flight.to) ? 'down' : 'hand' });
-      if (n.kind !== 'answered' || n.operation.op === 'get' || n.result.ok === false) continue;
-      const { client, session, sequence, operation } = n;
-      this.writes.push({ client, session, sequence, operation, version: n.result.version, event, at });
     }
     for (const e of events)
       if (e.kind === 'configured' && this.configurations.every((known) => known.from < e.from)) this.configurations.push(e);
-    if (this.replaced.length > 0) this.replaced = [];
-    for (const row of written) this.addVote(actor, nodeStateReaderOf(this.world).voteIn(row.record));
   }
 
   /** Call for every event, after its steps are found. */
-  finishEvent({ actor, happening, notes, worldNotes, written }: EventRecord<P>): void {
-    for (const n of worldNotes) if (n.kind === 'invoke') this.targets.set(n.session, n.to);
-    if (happening.kind === 'input') for (const { id } of this.world.nodes) this.rereadNode(id);
-    else if (this.replaced.length > 0 || this.hasShorterLog(actor, written.length) || notes.some((n) => n.kind === 'install'))
-      this.rereadNode(actor);
+  finishEvent({ actor, happening, notes }: EventRecord<P>): void {
+    if (happening.kind === 'input') for (const { id } of this.world.nodes) this.rereadRole(id);
     else if (notes.length > 0 || this.roles.has(actor)) this.rereadRole(actor);
-    if (written.length > 0 || happening.kind === 'sync') this.rereadDisk(actor);
-  }
-
-  /** The node's votes above its commit index, before the current event. */
-  votesBefore(node: NodeId): readonly SlotVote[] {
-    return [...(this.votes.get(node)?.values() ?? [])];
-  }
-
-  /** The number of the node's records that no sync had covered before the current event. */
-  unsyncedBefore(node: NodeId): number {
-    return this.unsynced.get(node) ?? 0;
   }
 
   roleBefore(node: NodeId): { readonly role: 'candidate' | 'leader'; readonly ballot: Ballot } | undefined {
@@ -239,37 +206,7 @@ export class StepMemory<P extends AnyProtocol> {
 
   private addMessage(message: FinishedMessage<P>): void {
     if (!isHeartbeat(message.flight.message)) this.messages.push(message);
-  }
-
-  private addVote(node: NodeId, vote: SlotVote | null): void {
-    const votes = this.votes.get(node);
-    if (vote === null || votes === undefined) return;
-    const old = votes.get(vote.slot);
-    if (old !== undefined && !sameEntry(old.entry, vote.entry))
-      this.replaced.push({ old: { slot: old.slot, ballot: old.ballot, entry: old.entry }, entry: vote.entry });
-    votes.set(vote.slot, vote);
-  }
-
-  /** Whether a write has deleted the entry after the node's last one, which Raft can do. */
-  private hasShorterLog(id: NodeId, written: number): boolean {
-    return written > 0 && this.votes.get(id)?.has(this.world.node(id).node.log.last() + 1) === true;
-  }
-
-  private rereadNode(id: NodeId): void {
-    const { node } = this.world.node(id);
-    const votes = new Map<Slot, SlotVote>();
-    for (let slot = node.commitIndex + 1; slot <= Math.min(node.log.last(), node.commitIndex + MAX_REMEMBERED_VOTES); slot++) {
-      const vote = nodeStateReaderOf(this.world).vote(node, slot);
-      if (vote !== undefined) votes.set(slot, { ...vote, slot });
-    }
-    this.votes.set(id, votes);
-    this.rereadRole(id);
-    this.rereadDisk(id);
-  }
-
-  private rereadDisk(id: NodeId): void {
-    const { rows, durable } = this.world.node(id).disk;
-    this.unsynced.set(id, rows.length - durable);
+    if (message.fate === 'handled' && 'commitIndex' in message.flight.message) this.commitAnnouncements.set(message.flight.to, message);
   }
 
   private rereadRole(id: NodeId): void {

@@ -22,6 +22,8 @@ import {
 } from '../sim/index.ts';
 import { claim, onePerLink, toMessageRef, type Claims, type StepContext } from './step-context.ts';
 import type { FinishedMessage } from './step-memory.ts';
+import { sameBallot } from '../../consensus/index.ts';
+import { findErasure, type FactOfKind } from './commands/facts.ts';
 
 /** The requests of `asker` and the replies to them. */
 export interface Exchange {
@@ -29,6 +31,8 @@ export interface Exchange {
   readonly types: { readonly request: AnyMessageType; readonly reply: AnyMessageType };
   readonly roleOf: (message: AnyMessage) => 'request' | 'reply' | null;
 }
+
+const CRASH_ERASURES: readonly FactOfKind<'erased'>['cause'][] = ['unsynced', 'false-sync', 'crash'];
 
 interface Finding {
   readonly missing: MissingReply;
@@ -142,7 +146,18 @@ export const findHandledRequests = ({ memory, protocol }: StepContext, round: Ro
 
 /** Returns the established reasons for the members that are not in the tally. */
 export const findMissingReplies = (c: StepContext, round: Round, { nodes, electorates }: Tally): Finding[] =>
-  membersOf(electorates).flatMap((node) => (nodes.includes(node) ? [] : (findMissingReply(c, exchangeOf(c, round), node) ?? [])));
+  membersOf(electorates).flatMap((node) => (nodes.includes(node) ? [] : (findMissingVote(c, round, node) ?? [])));
+
+/** If a running node has lost the round's entry in a crash, that is the reason, and not the copies that it missed while it was down. */
+function findMissingVote(c: StepContext, round: Round, node: NodeId): Finding | null {
+  const finding = findMissingReply(c, exchangeOf(c, round), node);
+  if (round.slot === null || (finding !== null && finding.missing.reason !== 'was-down')) return finding;
+  const erasure = c.history
+    .entriesInSlot(round.slot)
+    .flatMap((entry) => findErasure(entry, node) ?? [])
+    .find(({ ballot, cause }) => ballot !== null && sameBallot(ballot, round.ballot) && CRASH_ERASURES.includes(cause));
+  return erasure === undefined ? finding : { missing: { node, reason: 'erased' }, event: erasure.event };
+}
 
 export function claimMissing(c: StepContext, kind: 'missing' | 'not-awaited', round: Round, findings: readonly Finding[]): Claims {
   const events = findings.map((f) => f.event ?? c.record.number);

@@ -9,6 +9,7 @@ import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld, type NodeEvent }
 import type { Step } from '../../view/board/step.ts';
 import type { StepIndex, StepSource } from '../step-index.ts';
 import { StepMemory } from '../step-memory.ts';
+import { CommandHistory } from '../commands/command-history.ts';
 
 const LOOK_BACK_EVENTS = 4096;
 /** The replay around an earlier event covers this many events on each side. */
@@ -63,28 +64,30 @@ export function replay(inquiry: Inquiry, watch: Watcher, anchor?: EventNumber): 
   const { moment: present, source } = inquiry;
   const protocol = protocolStepsOf(present.world.config);
   const found: Cause[] = [];
-  const scan = (from: EventNumber, to: EventNumber): StepContext['memory'] => {
+  const scan = (from: EventNumber, to: EventNumber): Pick<StepContext, 'memory' | 'history'> => {
     const moment = source.momentAt(Math.max(0, from));
     const { world, checks } = moment;
     const memory = new StepMemory(world, protocol.configurations(world));
+    const history = new CommandHistory(world, checks);
     while (moment.event < to) {
       const record = moment.step(source.journal)!;
       const events = record.noteActors === null ? nodeStateReaderOf(world).common(record).notes : [];
       memory.observe(record, events);
+      history.observe(record, events);
       // A node that stops on a full disk reports decisions that never take effect.
       const isVoid = record.worldNotes.some((n) => n.kind === 'disk-full');
-      for (const claims of isVoid ? [] : watch({ record, world, checks, memory, protocol }, events))
+      for (const claims of isVoid ? [] : watch({ record, world, checks, memory, history, protocol }, events))
         if (claims.length > 0) found.push({ event: moment.event, at: moment.at, claims });
       memory.finishEvent(record);
     }
-    return memory;
+    return { memory, history };
   };
   const recent = present.event - LOOK_BACK_EVENTS;
   const isFar = anchor !== undefined && anchor + ANCHOR_EVENTS < recent;
   if (isFar) scan(anchor - ANCHOR_EVENTS, anchor + ANCHOR_EVENTS);
-  const memory = scan(isFar ? recent : Math.min(recent, (anchor ?? Infinity) - ANCHOR_EVENTS), present.event);
+  const { memory, history } = scan(isFar ? recent : Math.min(recent, (anchor ?? Infinity) - ANCHOR_EVENTS), present.event);
   const record = { ...present.record, ...NO_EFFECTS, number: present.event - 1 } as AnyEventRecord;
-  const c: StepContext = { record, world: present.world, checks: present.checks, memory, protocol };
+  const c: StepContext = { record, world: present.world, checks: present.checks, memory, history, protocol };
   const last = (...kinds: readonly Claim['kind'][]): Cause | undefined => found.findLast((f) => kinds.includes(f.claims[0]!.kind));
   return { c, found, last };
 }
@@ -112,7 +115,12 @@ export function findStop(inquiry: Inquiry, node: NodeId): Cause | undefined {
     status === 'paused'
       ? c.kind === 'input' && c.input.kind === 'pause' && c.input.node === node
       : ((c.kind === 'crash' || c.kind === 'restart') && c.node === node) || (c.kind === 'input' && c.input.kind === 'power-failure');
-  if (status === 'damaged' && disk.full) return lastCauseIn(recentSteps(inquiry), isStop);
+  // A full disk or a failed sync stops a node some time after its input.
+  const lastFault = source.journal.findLast(
+    ({ event, input }) => event < moment.event && (input.kind === 'crash' || input.kind === 'fail-sync') && input.node === node,
+  );
+  const stoppedItself = status === 'damaged' ? disk.full : status === 'crashed' && lastFault?.input.kind === 'fail-sync';
+  if (stoppedItself) return lastCauseIn(recentSteps(inquiry), isStop);
   const kind = { paused: 'pause', crashed: 'crash', damaged: 'restart' }[status];
   const inputs = source.journal.filter(
     ({ event, input }) =>

@@ -3,35 +3,25 @@ import type { ClientId } from '../../../base/index.ts';
 import type { CommandId } from '../../../consensus/index.ts';
 import { isOnItsWay, type ClientCommand } from '../../claims/parts.ts';
 import type { NodeEvent } from '../../sim/types.ts';
-import { claimRetry, claimQueuedCommand, explainUnanswered } from '../client-steps.ts';
+import { claimRetry, claimQueuedCommand, explainUnanswered, findPendingCommand } from '../client-steps.ts';
 import { claimOutranked, runningLeaders } from '../connectivity.ts';
 import { claim, toMessageRef, isSameCommand, type Claims, type StepContext } from '../step-context.ts';
 import { replay, type Findings, type Inquiry, type RecentCommand } from './inquiry.ts';
 import { claimWait, explainLeadership } from './why-node.ts';
 import { claimProposal } from './why-slot.ts';
+import { claimIfLost } from '../loss-steps.ts';
 
 const MAX_ANSWERED_COMMANDS = 4;
 
 /** Returns the commands without a reply and the last few with one, oldest first. */
 function listCommands(inquiry: Inquiry, client: ClientId): RecentCommand[] {
-  const commands = new Map<string, RecentCommand>();
-  // A session remembers only its last command.
-  replay(inquiry, ({ record, world }) => {
-    for (const n of record.worldNotes) {
-      const session = n.kind === 'answered' ? world.session(n.session) : undefined;
-      if (n.kind !== 'answered' || session?.client !== client) continue;
-      const { sequence, afterMicros: micros } = n;
-      const since = record.at - micros;
-      commands.set(`${n.session} ${sequence}`, { client, session: n.session, sequence, operation: session.last!.operation, since, micros });
-    }
-    return [];
+  const { history, world } = replay(inquiry, () => []).c;
+  const known = history.commands().flatMap(({ command, acknowledgment }): RecentCommand[] => {
+    if (command.client !== client) return [];
+    if (acknowledgment !== null) return [{ ...command, since: acknowledgment.sentAt, micros: acknowledgment.at - acknowledgment.sentAt }];
+    return findPendingCommand(world, command) === null ? [] : [{ ...command, since: world.session(command.session)!.since, micros: null }];
   });
-  for (const { client: owner, id: session, sequence, operation, last, since } of inquiry.moment.world.sessions) {
-    if (owner !== client || (operation === null && last === null)) continue;
-    const micros = operation === null ? last!.afterMicros : null;
-    commands.set(`${session} ${sequence}`, { client, session, sequence, operation: operation ?? last!.operation, since, micros });
-  }
-  const all = [...commands.values()].sort((a, b) => a.since - b.since);
+  const all = known.sort((a, b) => a.since - b.since);
   const answered = all.filter((x) => x.micros !== null).slice(-MAX_ANSWERED_COMMANDS);
   return all.filter((x) => x.micros === null || answered.includes(x));
 }
@@ -50,14 +40,14 @@ function explainCommand(inquiry: Inquiry, { since, micros, ...command }: RecentC
   const { c, last } = replay(inquiry, (past, events) => watchCommand(past, events, command), sent?.event);
   if (micros !== null)
     return {
-      claims: [claim(c, 'replied', { ...command, micros })],
+      claims: [claim(c, 'replied', { ...command, micros }), ...claimIfLost(c, command)],
       causes: [last('sent'), last('propose'), last('stored-reply'), last('answered')],
     };
   const session = c.world.session(command.session)!;
   const { to } = session;
   const isRedirecting = c.world.flights().some(({ message: m }) => m.type === 'Redirect' && isSameCommand(m, command));
   // After a redirect that names no leader, the client waits for its own timer before it sends to the next node.
-  const isAsked = !isRedirecting && c.memory.targets.get(session.id) === to;
+  const isAsked = !isRedirecting && c.history.command(command)!.sent.at(-1)?.to === to;
   // A lease that blocked the request may have expired since, so only the node's current wait names one.
   const unanswered = isAsked
     ? explainUnanswered(c, command, to).filter((r) => r.kind !== 'unanswered' || r.missing.reason !== 'lease')

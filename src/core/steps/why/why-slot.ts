@@ -11,6 +11,7 @@ import { claim, deliveredMessages, toMessageRef, ballotOf, type Claims, type Ste
 import { explainWait, findReplies, tallyOpenRound } from '../waits.ts';
 import { findStop, lastCauseIn, replay, type Cause, type Findings, type Inquiry } from './inquiry.ts';
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
+import { claimErased } from '../erasure-steps.ts';
 
 export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): Findings {
   const chosen = inquiry.moment.checks.chosen(slot);
@@ -27,10 +28,15 @@ export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): 
       (entry === undefined || sameEntry(p.entries[0]!.entry, entry)),
   );
   const origin = proposal && addStepClaims(inquiry, proposal, slot);
+  const isUnused = cells.every((x) => x.kind === 'no-entry' && !x.isTruncated);
   if (cell === null) {
     const isTruncated = chosen === undefined && cells.some((x) => x.kind === 'no-entry' && x.isTruncated);
     if (isTruncated) return { claims: cells.filter((x) => x.kind === 'no-entry' && x.isTruncated).slice(0, 1), causes: [] };
-    const state = [claimOutcome(c, cells, slot), ...(chosen === undefined ? groupVotes(cells) : groupConflicts(cells))];
+    // The checks forget a choice once every node has truncated it, and those disks can be lost afterwards.
+    const mayBeForgotten = isUnused && chosen === undefined && slot <= c.checks.lastChosen();
+    const erased = isUnused ? c.world.nodes.flatMap(({ id }) => claimErased(c, id, slot)).slice(0, 1) : [];
+    if (mayBeForgotten) return { claims: [claim(c, 'unused', { slot }), ...erased], causes: [origin] };
+    const state = [claimOutcome(c, cells, slot), ...erased, ...(chosen === undefined ? groupVotes(cells) : groupConflicts(cells))];
     return { claims: [...state, ...explainOpenSlot(c, cells, slot)], causes: [origin, choice] };
   }
   const stop = findStop(inquiry, node!);
@@ -43,13 +49,13 @@ export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): 
   }
   if (cell.kind === 'no-entry' && cell.isTruncated) return { claims: [cell], causes: [last('checkpoint', 'checkpoint-installed')] };
   const isVote = ({ claims: [h] }: Cause): boolean => h?.kind === 'handled' && h.outcome === 'voted';
-  const delivery = cell.kind === 'stored' ? found.findLast(isVote) : last('handled', 'message-lost', 'dropped');
-  const isUnused = cells.every((x) => x.kind === 'no-entry' && !x.isTruncated);
+  const erased = cell.kind === 'no-entry' ? claimErased(c, cell.node, slot) : [];
+  const delivery = cell.kind === 'stored' || erased.length > 0 ? found.findLast(isVote) : last('handled', 'message-lost', 'dropped');
   const outcome =
     chosen === undefined && (isUnused || cells.some((x) => x.kind === 'no-entry' && x.isTruncated)) ? [] : [claimOutcome(c, cells, slot)];
   const lag = chosen === undefined || stopped.length > 0 ? [] : explainUnawareness(c, node!, slot, cell.kind === 'stored');
   return {
-    claims: [cell, ...stopped, ...outcome, ...lag, ...(stopped.length > 0 ? [] : explainOpenSlot(c, cells, slot))],
+    claims: [cell, ...erased, ...stopped, ...outcome, ...lag, ...(stopped.length > 0 ? [] : explainOpenSlot(c, cells, slot))],
     causes: [origin, delivery && addStepClaims(inquiry, delivery, slot), stop],
   };
 }

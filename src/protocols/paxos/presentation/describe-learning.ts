@@ -22,6 +22,8 @@ import {
 } from './narration.ts';
 import {
   actorSentence,
+  describeOutdatedRequest,
+  repliesTo,
   firstCommandName,
   fixedSentence,
   formatEntryPhrase,
@@ -107,13 +109,14 @@ export const LEARNING_DESCRIBERS = {
     });
   },
 
-  known([n]) {
+  known([n], c) {
     const command = formatCommandId(n.session, n.sequence);
     const own = formatPossessive(clientOfSession(n.session));
+    const repeated = repliesTo(c.record, n)
+      ? `has already applied ${command}, so it resends the stored reply.`
+      : `${describeOutdatedRequest(command)}.`;
     const predicate =
-      n.why === 'answered'
-        ? `has already applied ${command}, so it resends the stored reply.`
-        : `has already queued or proposed ${command}, so ${own} retry waits for the same reply.`;
+      n.why === 'answered' ? repeated : `has already queued or proposed ${command}, so ${own} retry waits for the same reply.`;
     return actorSentence(predicate, { weight: 45, rules: ['S2'], topics: ['client'], interest: 'notable', command });
   },
 

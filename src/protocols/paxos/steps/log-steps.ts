@@ -1,11 +1,10 @@
 // Steps of Phase 2 and of learning: proposals, gaps, waits for leases, and catch-up.
-import type { Slot } from '../../../base/index.ts';
+import type { NodeId, Slot } from '../../../base/index.ts';
 import { isQuorum, makeTally, membersOf, slotsOf } from '../../../core/claims/parts.ts';
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
 import {
   explainLearned,
   explainProposal,
-  explainReplaced,
   explainResend,
   findFollowed,
   followOpenRound,
@@ -17,6 +16,7 @@ import {
   deliveredMessages,
   idea,
   sentMessages,
+  toMessageRef,
   type Claims,
   type NoteOfKind,
   type StepContext,
@@ -26,6 +26,8 @@ import { compareBallots, sameBallot, sameEntry, nodeBit, type Ballot } from '../
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { toSlotEntry } from './takeover-steps.ts';
 import type { Topic } from '../../../core/steps/memory-keys.ts';
+import { claimErased, explainReplaced } from '../../../core/steps/erasure-steps.ts';
+import { runningLeaders } from '../../../core/steps/connectivity.ts';
 
 type Context = StepContext<MultiPaxos>;
 type Note<K extends MultiPaxos['note']['kind']> = NoteOfKind<MultiPaxos, K>;
@@ -110,9 +112,9 @@ export function explainCatchUpRequest(c: Context, { from, fromSlot: first, upTo:
     ? { kind: 'catch-up-after-loss' }
     : { kind: 'catch-up', node, reason: reason[0]?.kind ?? null, configurationCount: c.memory.configurations.length };
   // A vote in the current ballot needs no copy: the next commit index confirms it.
-  const { log, promised } = c.world.node(node).node;
-  const vote = log.vote(first);
-  if (first === last && vote !== undefined && sameBallot(vote.ballot, promised)) return [];
+  const state = c.world.node(node).node;
+  const vote = state.log.vote(first);
+  if (first === last && vote !== undefined && sameBallot(vote.ballot, newestBallotOf(state))) return [];
   // The answer will be a checkpoint, which gets a step.
   const { floor } = c.world.node(from).node.log;
   const needsCheckpoint = floor >= first && c.memory.takeTopic({ kind: 'catch-up-by-checkpoint', node, slot: floor });
@@ -122,7 +124,34 @@ export function explainCatchUpRequest(c: Context, { from, fromSlot: first, upTo:
   const told = deliveredMessages(c).flatMap((message) =>
     message.type === 'Members' || (message.type === 'Promise' && message.from === from) ? [claim(c, 'informed-by', { message })] : [],
   );
-  return [claim(c, 'catch-up-request', { node, from, first, last, messages }), ...told, ...reason];
+  const needsCause = told.length === 0 && (vote !== undefined || c.world.node(from).status === 'crashed');
+  return [
+    claim(c, 'catch-up-request', { node, from, first, last, messages }),
+    ...(needsCause ? claimCommitHeard(c, from, first) : told),
+    ...reason,
+  ];
+}
+
+/** A heartbeat tells a node its leader's ballot, but does not raise its promise. */
+const newestBallotOf = ({ promised, leaderBallot }: MultiPaxos['node']): Ballot =>
+  compareBallots(leaderBallot, promised) > 0 ? leaderBallot : promised;
+
+/** Names the message from which the acting node knows that the slot is chosen, if `sender` sent it. */
+function claimCommitHeard(c: Context, sender: NodeId, slot: Slot): Claims {
+  const heard = c.memory.commitAnnouncements.get(c.record.actor);
+  if (heard?.flight.from !== sender || !('commitIndex' in heard.flight.message) || heard.flight.message.commitIndex < slot) return [];
+  const isSenderDown = c.world.node(sender).status === 'crashed';
+  return [claim(c, 'commit-heard', { message: toMessageRef(heard.flight), slot, isSenderDown }, [heard.event])];
+}
+
+/** Explains an Accept for a truncated slot (rule A6), unless it is an ordinary repetition by the current leader. */
+export function explainTruncatedVote(c: Context, { slot, ballot, entry }: Note<'vote'>): Claims {
+  const [message] = deliveredMessages(c);
+  if (message === undefined) return [];
+  const isRoutine =
+    runningLeaders(c.world)[0] === message.from && findFollowed(c, ballot, slot) === undefined && !c.memory.watched.has(message.id);
+  if (isRoutine || !c.memory.takeTopic({ kind: 'accepted-without-vote', node: message.to, ballot })) return [];
+  return [claim(c, 'accepted-without-vote', { message, entry })];
 }
 
 /** Says why the acting node does not know what is chosen in the slot, if that is established. */
@@ -130,9 +159,11 @@ function explainUnknownSlot(c: Context, slot: Slot): Claims {
   const { id, node } = c.world.node(c.record.actor);
   const vote = node.log.vote(slot);
   if (vote !== undefined)
-    return compareBallots(vote.ballot, node.promised) < 0
+    return compareBallots(vote.ballot, newestBallotOf(node)) < 0
       ? [claim(c, 'vote-unconfirmed', { node: id, slot, ballot: vote.ballot, entry: vote.entry })]
       : [];
+  const erased = claimErased(c, id, slot);
+  if (erased.length > 0) return erased;
   const last = c.memory.messages.findLast(({ flight: { to, message: m } }) => to === id && m.type === 'Accept' && m.slot === slot);
   const isMember = membersOf(c.protocol.electorates(c, id, 'phase2', slot)).includes(id);
   const isKnown = c.memory.configurations[0]!.from <= slot;

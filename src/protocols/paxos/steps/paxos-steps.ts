@@ -40,6 +40,7 @@ import {
   explainLeaseWait,
   explainNewProposals,
   explainQuorumChoices,
+  explainTruncatedVote,
   explainWindow,
 } from './log-steps.ts';
 import { explainLead, explainRecovery } from './takeover-steps.ts';
@@ -73,6 +74,7 @@ function findSteps(c: Context, note: PaxosDecision): readonly Claims[] {
     case 'propose':
       return explainProposals(c, note);
     case 'vote':
+      if (note.isTruncated === true) return [explainTruncatedVote(c, note)];
       return note.again || (note.ballot.node === c.record.actor && c.world.nodes.length > 1) ? [] : [explainVote(c, toSlotVote(note))];
     case 'promise':
       return [explainPromise(c, note)];

@@ -12,6 +12,8 @@ import {
 } from './describe-raft-election.ts';
 import {
   actorSentence,
+  describeOutdatedRequest,
+  repliesTo,
   eventFilterForMessage,
   eventFilterForMessageType,
   firstCommandName,
@@ -69,7 +71,8 @@ const SINGLE_NOTE_DESCRIBERS = {
     const waiting = `${pluralize(n.length, 'request is', 'requests are')} waiting`;
     return requestSentence(n, 'client', 'RL1', (id) => `queues ${id}, because ${reason}. ${waiting}`);
   },
-  known: (n) => {
+  known: (n, { record }) => {
+    if (n.why === 'answered' && !repliesTo(record, n)) return requestSentence(n, 'client', 'RQ2', describeOutdatedRequest);
     const verb = n.why === 'answered' ? 'applied' : 'received';
     return requestSentence(n, 'client', 'RQ2', (id) => `has already ${verb} ${id}, so it does not append it again`);
   },

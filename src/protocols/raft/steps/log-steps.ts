@@ -23,6 +23,7 @@ import {
 import { claimMissed } from '../../../core/steps/waits.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { Raft } from '../simulation/raft.ts';
+import { claimErased } from '../../../core/steps/erasure-steps.ts';
 
 type Context = StepContext<Raft>;
 type Note<K extends Raft['note']['kind']> = NoteOfKind<Raft, K>;
@@ -113,6 +114,8 @@ function explainShortLog(c: Context): Claims | null {
   const carriesSlot = ({ to, message: m }: Flight<Raft>): boolean =>
     to === id && m.type === 'AppendEntries' && m.prevIndex < slot && slot <= m.prevIndex + m.entries.length;
   if (c.world.flights().some((f) => f.fate === 'arrive' && f.waits !== true && carriesSlot(f))) return null;
+  const erased = claimErased(c, id, slot);
+  if (erased.length > 0) return erased;
   const copies = c.memory.messages.filter(({ flight }) => carriesSlot(flight));
   const last = copies.at(-1);
   const first = copies.find((m) => m.fate === 'lost');

@@ -1,0 +1,195 @@
+// Claims about what a disk has, loses and waits for: crashes, restarts, failed syncs, and the copies of an entry.
+import { formatDuration, formatWordList, phrase, pluralize, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import type { Ballot } from '../../consensus/index.ts';
+import { formatNodeNames } from '../narration/narration-helpers.ts';
+import {
+  agree,
+  draw,
+  inSlots,
+  nameBallot,
+  nameEntries,
+  nameEntry,
+  nameSlots,
+  nodesAndVerb,
+  slotsOf,
+  type MessageRef,
+  type SlotEntry,
+  type SlotVote,
+  type Vocabulary,
+  type Wordings,
+} from './parts.ts';
+
+/**
+ * How a disk lost a record. `unsynced`: the node stopped before a sync covered it. `false-sync`: the node stopped after a sync had
+ * reported it as durable. `crash`: one of those two. `wipe` and `damage` are the inputs `lose-disk` and `damage`.
+ */
+export type ErasureCause = 'unsynced' | 'false-sync' | 'crash' | 'wipe' | 'damage';
+
+/** The contents of some disk records. */
+export interface RecordSummary {
+  /** In slot order, each once. */
+  readonly entries: readonly SlotEntry[];
+  /** The highest ballot of the records that have only a promise, or in Raft only a term and a vote. */
+  readonly promised: Ballot | null;
+  /** The slot of the newest checkpoint, or 0. */
+  readonly checkpoint: Slot;
+}
+
+/** The records that a crash erases. `includesSynced` if a sync had reported one of them as durable. */
+export type LostRecords = RecordSummary & { readonly includesSynced: boolean };
+
+export interface DiskClaims {
+  /** Before the first event, these nodes have a log, the longest up to `lastSlot`. If that is 0, they have only a promise or a term. */
+  'initial-disks': { nodes: readonly NodeId[]; lastSlot: Slot };
+  /** The node stops, in a crash or because a write or a sync fails, and loses `lostRecords` records. */
+  crash: { node: NodeId; wasLeader: boolean; cause: 'crash' | 'disk-full' | 'sync-failed'; lostRecords: number; lost: LostRecords };
+  /** The crash leaves this many records on the node's disk that no sync had covered. */
+  'records-kept': { node: NodeId; records: number };
+  /** The event crashes all nodes, and these lose records. `lost` is their union. `isSameForAll` if each node loses all of that. */
+  'records-lost': { nodes: readonly NodeId[]; lost: LostRecords; isSameForAll: boolean };
+  /** The node's sync of these records fails. It syncs again, and treats them as durable. */
+  'sync-retried': { node: NodeId; records: RecordSummary };
+  /**
+   * The node starts from its disk, which has this promise or term, a checkpoint of that slot (or 0), and a log up to `lastSlot`. A damaged
+   * node takes no part.
+   */
+  restart: { node: NodeId; ballot: Ballot; checkpoint: Slot; lastSlot: Slot; isDamaged: boolean };
+  /** The event restarts all nodes. These are up and have a checkpoint. `slots` are the slots of those checkpoints, each once. */
+  'checkpoints-loaded': { nodes: readonly NodeId[]; slots: readonly Slot[] };
+  /** The node had the entry on its disk, and lost it in this way. It has not written it again. */
+  'entry-erased': SlotEntry & { node: NodeId; cause: ErasureCause };
+  /**
+   * Exactly these nodes have ever synced a vote for the entry in this run, and it is not chosen. If `isSpread`, they are a quorum, but not
+   * in one ballot: Multi-Paxos votes have several ballots, and Raft copies were made after the entry's term. The nodes of `rejectedBy`
+   * got the entry when they were bound to a higher ballot.
+   */
+  'too-few-copies': SlotVote & { nodes: readonly NodeId[]; isSpread: boolean; rejectedBy: readonly NodeId[] };
+  /** The node writes a vote and holds its reply. Its running sync ends in `micros`, and covers a checkpoint but no vote. */
+  'checkpoint-delay': SlotEntry & { node: NodeId; micros: Micros; messages: readonly MessageRef[] };
+  /** The receiver answers this Accept with Accepted, and writes no vote, because it has truncated the slot. */
+  'accepted-without-vote': { message: MessageRef; entry: SlotEntry['entry'] };
+}
+
+/** A ballot without an owner is a Raft term. */
+const isTerm = ({ node }: Ballot): boolean => node === 0;
+
+const nameCheckpoint = (slot: Slot, t: Vocabulary): string => `the ${t.checkpoint} of ${nameSlots([slot], t)}`;
+
+function nameRecords({ entries, promised, checkpoint }: RecordSummary, t: Vocabulary): string {
+  const parts = [
+    ...(promised === null ? [] : [`the ${isTerm(promised) ? 'term and vote record' : 'promise'} for ${nameBallot(promised, t)}`]),
+    ...(checkpoint === 0 ? [] : [nameCheckpoint(checkpoint, t)]),
+    ...(entries.length === 0 ? [] : [`${nameEntries(entries)} ${inSlots([...new Set(slotsOf(entries))], t)}`]),
+  ];
+  return parts.join(', and ');
+}
+
+const isSingleRecord = ({ entries, promised, checkpoint }: RecordSummary): boolean =>
+  entries.length + Number(promised !== null) + Number(checkpoint > 0) === 1;
+
+function describeLostRecords(lost: LostRecords, t: Vocabulary): string {
+  const isSingle = isSingleRecord(lost);
+  return lost.includesSynced
+    ? `${nameRecords(lost, t)}, ${isSingle ? 'although fsync had reported it' : 'including data that fsync had reported'} as durable`
+    : `${nameRecords(lost, t)}, which ${isSingle ? 'was' : 'were'} only in the write cache`;
+}
+
+const STOPS = {
+  crash: { label: 'Crash', predicate: 'crashes' },
+  'disk-full': { label: 'Disk full', predicate: 'stops, because its disk is full' },
+  'sync-failed': { label: 'fsync fails', predicate: 'stops, because its fsync returns an error' },
+} as const;
+
+const ERASURES: Readonly<Record<ErasureCause, string>> = {
+  unsynced: 'went down before fsync and lost it',
+  'false-sync': 'lost it in a crash, although fsync had reported it as durable',
+  crash: 'lost it in a crash',
+  wipe: 'lost it when its disk was wiped',
+  damage: 'that record was corrupted',
+};
+
+export const DISK_WORDINGS: Wordings<DiskClaims> = {
+  'initial-disks': ({ nodes, lastSlot }, t) => ({
+    text:
+      lastSlot === 0
+        ? `${nodesAndVerb(nodes, 'has', 'have')} already ${t.bound(t.terms.ballot.withArticle)}.`
+        : `${nodesAndVerb(nodes, 'already has a log on disk, which', 'already have logs on disk, and the longest')} ends at ${nameSlots([lastSlot], t)}.`,
+  }),
+  crash: ({ node, wasLeader, cause, lostRecords, lost }, t) => ({
+    label: cause === 'crash' && wasLeader ? 'Leader crashes' : STOPS[cause].label,
+    text: [
+      `${wasLeader ? 'The leader ' : ''}n${node} ${STOPS[cause].predicate}.`,
+      ...(lostRecords === 0 ? [] : [`It loses ${describeLostRecords(lost, t)}.`]),
+    ],
+    nodes: [node],
+    slots: slotsOf(lost.entries),
+  }),
+  'records-kept': ({ records }) => ({ text: `By chance, ${pluralize(records, 'record')} reached its disk without an fsync.` }),
+  'records-lost': ({ nodes, lost, isSameForAll }, t) => ({
+    text: `${isSameForAll ? '' : 'Between them, '}${nodesAndVerb(nodes, 'loses', 'lose')} ${describeLostRecords(lost, t)}.`,
+    nodes,
+    slots: slotsOf(lost.entries),
+  }),
+  'sync-retried': ({ node, records }, t) => ({
+    label: 'fsync fails',
+    text: [
+      `The fsync of n${node} returns an error, and n${node} tries again.`,
+      `The second fsync reports success, but ${nameRecords(records, t)} never reached the disk.`,
+    ],
+    nodes: [node],
+    slots: slotsOf(records.entries),
+    captions: { [node]: 'not on disk' },
+  }),
+  restart({ node, ballot, checkpoint, lastSlot, isDamaged }, t) {
+    const kept = [
+      ...(ballot.round === 0 ? [] : [nameBallot(ballot, t)]),
+      ...(checkpoint === 0 ? [] : [nameCheckpoint(checkpoint, t)]),
+      ...(lastSlot <= checkpoint ? [] : [`${checkpoint === 0 ? 'a log' : 'the later log'} up to ${nameSlots([lastSlot], t)}`]),
+    ];
+    return {
+      label: 'Restart',
+      text: isDamaged
+        ? [`n${node} restarts, but cannot trust its disk.`, `It may have forgotten a ${t.promise} or an entry, so it takes no part.`]
+        : `n${node} restarts as a follower, with ${kept.length === 0 ? 'an empty log' : `${formatWordList(kept)} from its disk`}.`,
+      nodes: [node],
+      captions: { [node]: isDamaged ? 'disk damaged' : checkpoint === 0 ? 'replays its log' : `loads ${t.checkpoint}` },
+    };
+  },
+  'checkpoints-loaded': ({ nodes, slots }, t) => ({
+    text: `${nodesAndVerb(nodes, `loads its ${t.checkpoint}`, `load their ${t.terms.checkpoint.plural}`)} of ${nameSlots(slots, t)}.`,
+  }),
+  'entry-erased': ({ node, slot, entry, cause }, t) => ({
+    text: `n${node} had written ${nameEntry(entry)} ${inSlots([slot], t)}, but ${ERASURES[cause]}.`,
+  }),
+  'too-few-copies'({ ballot, nodes, isSpread, rejectedBy }, t) {
+    const names = formatNodeNames(nodes);
+    if (isSpread && isTerm(ballot))
+      return { text: `It reached ${names}, a majority, but too late: only copies made during its own ${nameBallot(ballot, t)} count.` };
+    if (isSpread)
+      return { text: `${names}, a quorum, ${phrase('voted for')} it, but not ${phrase('in:ballot')} the same ${phrase('ballot')}.` };
+    const copies = nodes.length === 0 ? 'No node had it on disk yet' : `Only ${names} had it on disk, which is not a quorum`;
+    const rejection = `; ${formatNodeNames(rejectedBy)} rejected it because ${agree(rejectedBy, 'it', 'they')} had ${t.bound(`a higher ${t.ballot}`)}`;
+    return { text: `${copies}${rejectedBy.length === 0 ? '' : rejection}.` };
+  },
+  'checkpoint-delay': ({ node, slot, entry, micros, messages }, t) => ({
+    label: 'Disk busy',
+    text: [
+      `n${node} writes ${nameEntry(entry)}, but its disk is still syncing a ${t.checkpoint}.`,
+      `The disk runs one fsync at a time, so the entry waits ${formatDuration(micros)} before its own fsync can begin.`,
+    ],
+    nodes: [node],
+    slots: [slot],
+    messages: draw(messages, 'arrived'),
+    captions: { [node]: 'disk busy' },
+  }),
+  'accepted-without-vote': ({ message, entry }) => ({
+    label: 'Already chosen',
+    text: [
+      `n${message.to} answers the Accept for ${nameEntry(entry)} with Accepted, but stores no ${phrase('vote')}.`,
+      `Its checkpoint covers slot ${message.slot}, so it treats that slot as chosen already and keeps no entry there.`,
+    ],
+    nodes: [message.to],
+    slots: [message.slot],
+    messages: draw([message], 'arrived'),
+  }),
+};

@@ -1,0 +1,80 @@
+// Claims about what the clients have lost. A write is acknowledged if its client has received a reply, other than that a compare-and-set
+// failed. A disk has a write if an intact record has it, synced or not: an entry that no later record replaces, or a checkpoint.
+import { formatWordList, pluralize, type NodeId, type Slot } from '../../base/index.ts';
+import type { Operation } from '../../consensus/index.ts';
+import { formatClientAndVerb } from '../narration/narration-helpers.ts';
+import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
+import { agree, nameOperation, sentenceCase, type ClientCommand, type Wordings } from './parts.ts';
+
+export interface LossClaims {
+  /** These writes are acknowledged, and no disk, no running node and no message has them. Others may be lost too. */
+  'write-lost': { writes: readonly ClientCommand[] };
+  /**
+   * The event violates an invariant, and this write is acknowledged. It was proposed in the slot of the violation, or a node of the
+   * violation has lost a copy of it, or no disk has it.
+   */
+  'acknowledged-at-risk': ClientCommand;
+  /** As `acknowledged-at-risk`, but the first reply is still in flight. */
+  'reply-at-risk': ClientCommand;
+  /** The event of the violation sends the reply to this command, and the violated invariant is about replies. */
+  'wrong-reply': ClientCommand;
+  /** The node executes this write in the slot, on a state that already includes it. `overwritten` is the last write to its key, if named. */
+  'executed-again': ClientCommand & { node: NodeId; slot: Slot; overwritten: Operation | null };
+  /** A disk has every acknowledged write. If `isNoneAcknowledged`, there is no such write. `slot` is that of the event's violation. */
+  'no-loss-yet': { slot: Slot | null; isNoneAcknowledged: boolean };
+  /** A client has received a reply. The claim leaves open whether an acknowledged write is lost. */
+  'loss-unknown': object;
+  /**
+   * `write` was acknowledged before `command` to the same key was first sent. The result that the client now receives comes from a state
+   * without the write, or with the value of a command that was acknowledged before the write was sent. `isLost` is as in `write-lost`.
+   */
+  'missed-write': { command: ClientCommand; write: ClientCommand; isLost: boolean };
+  /** As `missed-write`, for a write that is chosen in a slot which the replying node had not applied. */
+  'stale-read': { read: ClientCommand; write: ClientCommand };
+}
+
+/** `You were told that x=1 and y=2 are done`. The writes belong to one client. */
+function describeAcknowledgment(writes: readonly ClientCommand[]): string {
+  const operations = writes.map(({ operation }) => nameOperation(operation));
+  return `${formatClientAndVerb(writes[0]!.client, 'was', 'were')} told that ${formatWordList(operations)} ${agree(writes, 'is', 'are')} done`;
+}
+
+export const LOSS_WORDINGS: Wordings<LossClaims> = {
+  'write-lost'({ writes }) {
+    const named = writes.filter(({ client }) => client === writes[0]!.client).slice(0, MAX_NAMED_COMMANDS);
+    const others = writes.length - named.length;
+    return {
+      label: 'Write lost',
+      text: [
+        `${describeAcknowledgment(named)}, but no disk has ${agree(named, 'it now: the write is', 'them now: the writes are')} lost.`,
+        ...(others === 0 ? [] : [`At least ${pluralize(others, 'more acknowledged write is', 'more acknowledged writes are')} lost too.`]),
+      ],
+    };
+  },
+  'acknowledged-at-risk': (write) => ({ text: `${describeAcknowledgment([write])}, and that is no longer guaranteed.` }),
+  'reply-at-risk': (write) => ({
+    text: `The reply that ${nameCommand(write)} is done is already on its way, and is no longer guaranteed to be true.`,
+  }),
+  'wrong-reply': (command) => ({ text: `The reply to ${nameCommand(command)} cannot be trusted.` }),
+  'executed-again': (claim) => ({
+    text: sentenceCase(
+      `${nameCommand(claim)} runs again${claim.overwritten === null ? ', although it must run only once' : ` and overwrites ${nameOperation(claim.overwritten)}`}.`,
+    ),
+  }),
+  'no-loss-yet': ({ isNoneAcknowledged }) => ({
+    text: isNoneAcknowledged
+      ? 'No client has been told yet that a write is done, so none has lost one so far.'
+      : 'So far, every write that was acknowledged to a client is still stored on at least one node.',
+  }),
+  'loss-unknown': () => ({
+    label: 'Possible loss',
+    text: 'An earlier acknowledged write may be lost: Synod cannot confirm that the disks still have all of them.',
+  }),
+  'missed-write': ({ command, write, isLost }) => ({
+    text: [
+      `That result misses ${nameCommand(write)}, which was acknowledged before this ${command.operation.op === 'get' ? 'read' : 'command'} began.`,
+      ...(isLost ? ['No disk has that write: it is lost.'] : []),
+    ],
+  }),
+  'stale-read': ({ write }) => ({ text: `That is stale: ${nameCommand(write)} had been acknowledged before the read began.` }),
+};

@@ -1,0 +1,155 @@
+// Steps in which a node stops or restarts, and in which its disk fails or delays it.
+import type { NodeId, Slot } from '../../base/index.ts';
+import { compareBallots, NO_BALLOT, sameBallot, sameEntry } from '../../consensus/index.ts';
+import type { Claim, ClaimFields } from '../claims/claim.ts';
+import type { LostRecords, RecordSummary } from '../claims/disk-claims.ts';
+import { isQuorum, type SlotEntry } from '../claims/parts.ts';
+import { diskRowsBetween } from '../sim/disk.ts';
+import { nodeStateReaderOf, type AnyWorld, type DiskRow } from '../sim/index.ts';
+import { factsOf } from './commands/facts.ts';
+import { contentsOf, type DiskLoss } from './commands/log-tracker.ts';
+import { claimUnawareOfRemoval, explainConnectivity, explainLag, reachOf } from './connectivity.ts';
+import { findFollowed } from './proposal-steps.ts';
+import { claim, deliveredMessages, idea, isKnownAsChosen, type Claims, type StepContext } from './step-context.ts';
+
+function summarizeRecords(world: AnyWorld, rows: readonly DiskRow[]): RecordSummary {
+  const entries: SlotEntry[] = [];
+  let promised: RecordSummary['promised'] = null;
+  let checkpoint: Slot = 0;
+  for (const row of rows) {
+    const { stored, promise, checkpoint: saved } = contentsOf(world, row);
+    if (stored !== undefined) {
+      const { slot, entry } = stored;
+      if (!entries.some((known) => known.slot === slot && sameEntry(known.entry, entry))) entries.push({ slot, entry });
+    } else if (saved !== undefined) checkpoint = Math.max(checkpoint, saved.index);
+    else if (promise !== undefined && compareBallots(promise.ballot, promised ?? NO_BALLOT) >= 0) promised = promise.ballot;
+  }
+  return { entries: entries.sort((a, b) => a.slot - b.slot), promised, checkpoint };
+}
+
+function summarizeLosses(world: AnyWorld, losses: readonly DiskLoss[]): LostRecords {
+  const rows = losses.flatMap((loss) => loss.rows);
+  return { ...summarizeRecords(world, rows), includesSynced: losses.some(({ cause }) => cause === 'false-sync') };
+}
+
+const checkpointSlotOf = (world: AnyWorld, id: NodeId): Slot => nodeStateReaderOf(world).checkpoint(world.node(id).node)?.index ?? 0;
+
+export function explainCrash(c: StepContext, id: NodeId, cause: ClaimFields['crash']['cause']): Claims {
+  const { world, memory, history } = c;
+  memory.electionOf(id).awaitsSuccessor = false;
+  const wasLeader = memory.roleBefore(id)?.role === 'leader';
+  const loss = history.diskLosses.find((candidate) => candidate.node === id)!;
+  const lostRecords = loss.rows.length;
+  const { node } = world.node(id);
+  const reader = nodeStateReaderOf(world);
+  const open = wasLeader && cause === 'crash' ? Math.max(0, node.log.last() - node.commitIndex) : 0;
+  const isOwn = (slot: Slot): boolean => sameBallot(reader.vote(node, slot)?.ballot ?? NO_BALLOT, memory.roleBefore(id)!.ballot);
+  const slots = Array.from({ length: open }, (_, i) => node.commitIndex + 1 + i).filter(
+    (slot) => reader.chosen(node, slot) === undefined && isOwn(slot),
+  );
+  const connectivity = explainConnectivity(c);
+  const hasQuorum = connectivity[0]?.kind !== 'no-quorum';
+  if (!wasLeader) memory.expect({ kind: 'next-command' });
+  const reason = idea(c, 'failed-fsync', cause === 'sync-failed');
+  const silence = idea(
+    c,
+    'silent-leader',
+    wasLeader && reason.length === 0 && hasQuorum && world.nodes.length > 1 && !c.protocol.modes(world.config).isBasic,
+  );
+  const unfinished = slots.length > 0 ? [claim(c, 'unfinished', { node: id, slots })] : [];
+  const votes = slots.flatMap((slot) => {
+    const [chosen, { ballot, entry }] = [c.checks.chosen(slot), reader.vote(node, slot)!];
+    const isChosen = chosen !== undefined && sameEntry(chosen.entry, entry) && sameBallot(chosen.ballot ?? ballot, ballot);
+    return isChosen && !isKnownAsChosen(world, slot) ? [{ slot, ballot, entry }] : [];
+  });
+  const choiceEvents = votes.map(({ slot }) => c.checks.chosen(slot)!.event);
+  const kept = world.config.battery ? 0 : loss.keptUnsynced;
+  return [
+    claim(c, 'crash', { node: id, wasLeader, cause, lostRecords, lost: summarizeLosses(world, [loss]) }),
+    ...(kept > 0 && lostRecords === 0 ? [claim(c, 'records-kept', { node: id, records: kept })] : []),
+    ...unfinished,
+    ...(votes.length > 0 ? [claim(c, 'chosen-unknown', { votes, isEarlier: true }, choiceEvents)] : []),
+    ...reason,
+    ...(reason.length > 0 && hasQuorum ? [] : silence.length > 0 ? silence : connectivity),
+    ...idea(c, 'crash', cause === 'crash' && unfinished.length === 0 && lostRecords === 0),
+  ];
+}
+
+export function explainRestart(c: StepContext, id: NodeId): Claims {
+  const { node } = c.world.node(id);
+  const ballot = nodeStateReaderOf(c.world).promised(node);
+  c.memory.restarts.set(id, { event: c.record.number, at: c.world.now });
+  const restart = claim(c, 'restart', {
+    node: id,
+    ballot,
+    checkpoint: checkpointSlotOf(c.world, id),
+    lastSlot: node.log.last(),
+    isDamaged: node.damage !== null,
+  });
+  if (node.damage !== null) return [restart];
+  // That the others were a quorum anyway is no consequence of the restart.
+  const needsNode = (x: Claim): boolean =>
+    x.kind !== 'connected' || !isQuorum({ ...x.tally, nodes: x.tally.nodes.filter((n) => n !== id) });
+  const news = [...claimUnawareOfRemoval(c, id), ...explainLag(c, id)];
+  return [
+    restart,
+    ...(news.length > 0 ? news : explainConnectivity(c).filter(needsNode)),
+    ...idea(c, 'lost-commit-index', node.commitIndex < node.log.last()),
+  ];
+}
+
+export function explainPowerFailure(c: StepContext): Claims {
+  const { world, memory, record } = c;
+  for (const { id } of world.nodes) memory.restarts.set(id, { event: record.number, at: world.now });
+  const nodes = world.nodes.filter(({ id, status }) => status === 'up' && checkpointSlotOf(world, id) > 0).map(({ id }) => id);
+  const slots = [...new Set(nodes.map((id) => checkpointSlotOf(world, id)))].sort((a, b) => a - b);
+  const hasOpenSlots = world.nodes.some((n) => n.node.commitIndex < n.node.log.last());
+  return [
+    ...claimLostRecords(c),
+    ...(nodes.length === 0 ? [] : [claim(c, 'checkpoints-loaded', { nodes, slots })]),
+    ...idea(c, 'lost-commit-index', hasOpenSlots),
+  ];
+}
+
+function claimLostRecords(c: StepContext): Claims {
+  const losses = c.history.diskLosses.filter(({ rows }) => rows.length > 0);
+  if (losses.length === 0) return [];
+  const lost = summarizeLosses(c.world, losses);
+  const isSameForAll = losses.every(({ rows }) => {
+    const { entries, promised, checkpoint } = summarizeRecords(c.world, rows);
+    return (
+      entries.length === lost.entries.length &&
+      checkpoint === lost.checkpoint &&
+      sameBallot(promised ?? NO_BALLOT, lost.promised ?? NO_BALLOT)
+    );
+  });
+  return [claim(c, 'records-lost', { nodes: losses.map(({ node }) => node), lost, isSameForAll })];
+}
+
+/** Explains a sync that returns an error, if the event has one. */
+export function explainFailedSync(c: StepContext): Claims {
+  const failure = c.record.worldNotes.find((note) => note.kind === 'sync-failed');
+  if (failure === undefined) return [];
+  const { node, lsns, isRetried } = failure;
+  if (!isRetried) return explainCrash(c, node, 'sync-failed');
+  const { disk } = c.world.node(node);
+  const rows = diskRowsBetween(disk, disk.durable - lsns.length, disk.durable);
+  return [claim(c, 'sync-retried', { node, records: summarizeRecords(c.world, rows) })];
+}
+
+/** Explains that a followed proposal waits for the fsync of a checkpoint, once its leader has no quorum without such a disk. */
+export function explainCheckpointDelay(c: StepContext): Claims {
+  const { world, record, history, memory } = c;
+  if (memory.followed.length === 0 || record.noteActors !== null) return [];
+  const node = record.actor;
+  const [vote] = record.written.flatMap((row) => nodeStateReaderOf(world).voteIn(row.record) ?? []);
+  const proposal = vote && findFollowed(c, vote.ballot, vote.slot);
+  if (vote?.entry.type !== 'commands' || proposal === undefined || c.checks.chosen(vote.slot) !== undefined) return [];
+  const delayed = factsOf(history.addEntry(vote), 'written').filter((fact) => fact.waitsForCheckpoint);
+  if (delayed.at(-1)?.event !== record.number) return [];
+  const reached = reachOf(c, proposal.leader, 'write');
+  const others = reached.nodes.filter((id) => delayed.every((fact) => fact.node !== id));
+  if (isQuorum({ ...reached, nodes: others }) || !memory.takeTopic({ kind: 'checkpoint-delay' })) return [];
+  const micros = world.node(node).disk.sync!.dueAt - world.now;
+  return [claim(c, 'checkpoint-delay', { node, slot: vote.slot, entry: vote.entry, micros, messages: deliveredMessages(c) })];
+}
