@@ -168,6 +168,13 @@ const RETURN_TYPE_RULE = {
   }),
 };
 
+const LIVE_WORDING_RULE = {
+  create: (context) => ({
+    'CallExpression[callee.name=/^(phrase|byVocabulary|articleAOr)$/]:not(:function *)': (node) =>
+      context.report({ node, message: 'A module constant would keep its words when the notation changes. Use a function or perVocabulary.' }),
+  }),
+};
+
 export default tseslint.config(
   { ignores: ['dist/', 'lib/', 'node_modules/', 'test-results/', 'playwright-report/', '**/*.mjs', '*.js', '**/*.frozen.js'] },
   ...tseslint.configs.recommended,
@@ -190,8 +197,8 @@ export default tseslint.config(
   {
     files: ['**/*.{ts,tsx}'],
     ignores: TESTS,
-    plugins: { synod: { rules: { 'return-type': RETURN_TYPE_RULE } } },
-    rules: { 'max-lines': ['error', 400], 'max-lines-per-function': ['error', 100], 'synod/return-type': 'error' },
+    plugins: { synod: { rules: { 'return-type': RETURN_TYPE_RULE, 'live-wording': LIVE_WORDING_RULE } } },
+    rules: { 'max-lines': ['error', 400], 'max-lines-per-function': ['error', 100], 'synod/return-type': 'error', 'synod/live-wording': 'error' },
   },
   {
     files: ['src/**/*.{ts,tsx}'],

@@ -1,7 +1,7 @@
 // The course's notation, in every panel and dialog, and for the recipient of a file.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { findDefaultNotation } from '../src/base/notation/testing.ts';
+import { findDefaultNotation, KEPT_ELEMENTS } from '../src/base/notation/testing.ts';
 import { expect, test, type LabPage } from './lab.ts';
 
 const FAILOVER = `
@@ -36,18 +36,22 @@ const COMMANDS = [
   'Grade submissions…',
 ];
 
-/** Includes labels, tooltips and the text that style sheets generate. Sentences about Raft keep their words. */
+/** Includes labels, tooltips and the text that style sheets generate. */
 async function expectConverted(page: Page, place: string): Promise<void> {
   await page.waitForLoadState('networkidle');
-  const texts = await page.evaluate(() =>
-    [...document.body.querySelectorAll(':not(script, style, textarea, code)')].flatMap((element) => [
-      ...[...element.childNodes].flatMap((child) => (child.nodeType === Node.TEXT_NODE ? child.textContent! : [])),
-      ...['title', 'aria-label', 'aria-valuetext', 'placeholder'].map((name) => element.getAttribute(name) ?? ''),
-      ...['::before', '::after'].map((part) => getComputedStyle(element, part).content),
-      element instanceof HTMLInputElement && element.type === 'text' ? element.value : '',
-    ]),
+  const texts = await page.evaluate(
+    (kept) =>
+      [...document.body.querySelectorAll('*')]
+        .filter((element) => element.closest(kept) === null)
+        .flatMap((element) => [
+          ...[...element.childNodes].flatMap((child) => (child.nodeType === Node.TEXT_NODE ? child.textContent! : [])),
+          ...['title', 'aria-label', 'aria-valuetext', 'placeholder'].map((name) => element.getAttribute(name) ?? ''),
+          ...['::before', '::after'].map((part) => getComputedStyle(element, part).content),
+          element instanceof HTMLInputElement && element.type === 'text' ? element.value : '',
+        ]),
+    KEPT_ELEMENTS,
   );
-  expect.soft(findDefaultNotation(texts.filter((text) => !/Raft|\bterm\b/.test(text))), place).toEqual([]);
+  expect.soft(findDefaultNotation(texts), place).toEqual([]);
 }
 
 async function chooseCourseNotation(lab: LabPage, page: Page): Promise<void> {
@@ -86,6 +90,17 @@ test('no panel or dialog shows the default notation, and the digest stays', asyn
     await expect(page.getByRole('dialog')).toHaveCount(0);
   }
   expect((await lab.digest()).digest).toBe(digest);
+});
+
+test('the table of corresponding terms has the course’s words for Multi-Paxos, and Raft’s own', async ({ lab, page }) => {
+  await lab.openWorld(FAILOVER);
+  await chooseCourseNotation(lab, page);
+  await lab.command('Compare…');
+  await page.getByRole('radio', { name: 'Terms and rules' }).click();
+  const cellsOf = (text: RegExp) => page.locator('.protocols-report tr').filter({ hasText: text }).locator('th, td');
+  await expect(cellsOf(/^promise/)).toHaveText(['promise', 'vote', /A Raft vote carries no entries\.$/]);
+  await expect(cellsOf(/^proposal number/)).toHaveText(['proposal number', 'term', /^A proposal number belongs to one node/]);
+  await expect(page.getByRole('dialog')).toContainText('Each server has one vote per term. If the votes are split');
 });
 
 test('the notation survives a reload, and reaches a figure and the projector', async ({ lab, page }) => {

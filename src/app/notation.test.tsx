@@ -5,13 +5,14 @@ import { act, fireEvent, screen } from '@testing-library/react';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bookmarkCurrentEvent } from '../features/bookmarks/state/bookmarks.ts';
 import { featureRegistry, type DialogName, type DrawerName } from '../ui/state/feature-registry.ts';
-import { COURSE_NOTATION, findDefaultNotation } from '../base/notation/testing.ts';
+import { COURSE_NOTATION, findDefaultNotation, KEPT_ELEMENTS } from '../base/notation/testing.ts';
 import { setCurrentNotation, printNotation, USER_CLIENT_ID } from '../base/index.ts';
 import { engine } from '../ui/state/engine-client.ts';
 import { chooseNotation, setCourseNotation } from '../ui/state/notation.ts';
 import { useRunState } from '../ui/state/run-state.ts';
 import { useUiState, PANELS, type UiState, type SelectedItem } from '../ui/state/ui-state.ts';
 import { closePage, currentFrame, openScenario, renderPage, settle, waitForFrame } from './page-testing.tsx';
+import { findBuiltInScenario } from '../core/scenario/built-in-scenarios.ts';
 
 const SCENARIO = 'cluster 5 clients=0\ntimeout n5\nrun until leader n5\ncommand v=add to n5\nrun until acknowledged 1';
 
@@ -78,19 +79,21 @@ it('does not convert the user’s own text', async () => {
 });
 
 describe('nothing is in the default notation', () => {
-  /** The user guide and the lessons keep their wording, the dialog shows the choices, and the comparison has a column about Raft. */
+  /** The user guide, the lessons and the specification keep their wording, the dialog shows the choices, and the comparison has a column about Raft. */
   const EXEMPT: readonly (DialogName | DrawerName)[] = ['user-guide', 'lessons', 'appearance', 'raft'];
   const ATTRIBUTES = ['title', 'aria-label', 'aria-valuetext', 'placeholder', 'data-ballot', 'data-names', 'value'];
 
   async function expectConverted(state: Partial<UiState>): Promise<void> {
     await show({ view: 'panels', selection: null, ...state });
-    const texts = [...document.body.querySelectorAll(':not(textarea, code, .lesson-markdown *)')].flatMap((element) => [
-      ...[...element.childNodes].flatMap((child) => (child.nodeType === Node.TEXT_NODE ? child.textContent! : [])),
-      ...ATTRIBUTES.map((name) =>
-        element.matches('button, option, [type=radio]') && name === 'value' ? '' : (element.getAttribute(name) ?? ''),
-      ),
-    ]);
-    expect(findDefaultNotation(texts.filter((text) => !/Raft|\bterm\b/.test(text)))).toEqual([]);
+    const texts = [...document.body.querySelectorAll('*')]
+      .filter((element) => element.closest(KEPT_ELEMENTS) === null)
+      .flatMap((element) => [
+        ...[...element.childNodes].flatMap((child) => (child.nodeType === Node.TEXT_NODE ? child.textContent! : [])),
+        ...ATTRIBUTES.map((name) =>
+          element.matches('button, option, [type=radio]') && name === 'value' ? '' : (element.getAttribute(name) ?? ''),
+        ),
+      ]);
+    expect(findDefaultNotation(texts)).toEqual([]);
   }
 
   beforeAll(async () => {
@@ -125,6 +128,39 @@ describe('nothing is in the default notation', () => {
     ];
     for (const selection of selections) await expectConverted({ selection, closed: [] });
   });
+});
+
+it('words a stored violation and its step again when the notation changes', async () => {
+  act(() => chooseNotation(''));
+  await openScenario(`${findBuiltInScenario('own-value')!.text}\nrun until violation`);
+  await show({ view: 'guided' });
+  const describeViolation = (): string =>
+    JSON.stringify([currentFrame().violation!.facts, currentFrame().sentence, currentFrame().board!.recentStep!.sentences]);
+  const original = describeViolation();
+  expect(original).toContain('ballot');
+  act(() => chooseNotation('words=proposal'));
+  await settle();
+  expect(describeViolation()).toContain('proposal number');
+  expect(describeViolation()).not.toMatch(/ballot|vote/);
+  act(() => chooseNotation(''));
+  await settle();
+  expect(describeViolation()).toBe(original);
+});
+
+it('keeps a key and a value that look like a node and a ballot, in all panels and in the saved file', async () => {
+  await openScenario(`notation names=Ann,Bob ballots=25\n${SCENARIO}\ncommand n2=7.n1 to n5\nrun 50ms\ncommand n2? to n5\nrun 50ms`);
+  const selections: SelectedItem[] = [
+    { kind: 'node', node: 5 },
+    { kind: 'slot', slot: 2, node: 5 },
+    { kind: 'client', client: USER_CLIENT_ID },
+  ];
+  for (const selection of selections) {
+    await show({ view: 'panels', drawer: 'clients', closed: [], selection });
+    expect(mainText()).toContain('n2=7.n1');
+    expect(document.body.innerHTML.match(/.{0,60}(7\.Ann|=71|(is|got|to) 71\b|Bob[?=]|(read|read of|key) Bob|\u2060)/g)).toBeNull();
+  }
+  expect((await engine.request('save')).text).not.toMatch(/\p{Cf}/u);
+  await show({ selection: null });
 });
 
 it('prefers the run’s notation to the user’s, and the user’s to the course’s', async () => {

@@ -6,9 +6,10 @@ import type { ProgressReporter } from './progress-reporter.ts';
 import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import type { ChunkedTask } from '../runtime/engines/engine.ts';
 import { rejectInputAsOutput, resolveLinks, type FormatTest } from './input-protection.ts';
+import { removeGuards } from '../base/index.ts';
 
 /** Messages quote the user's files, so control characters are replaced. */
-export const printStderr = (line: string): boolean => process.stderr.write(`${sanitizeForTerminal(line)}\n`);
+export const printStderr = (line: string): boolean => process.stderr.write(`${sanitizeForTerminal(removeGuards(line))}\n`);
 export const printStdout = (line: string): boolean => process.stdout.write(`${sanitizeForTerminal(line)}\n`);
 export const printJson = (value: unknown): boolean => process.stdout.write(`${JSON.stringify(value)}\n`);
 

@@ -1,6 +1,6 @@
 // `synod run` executes a scenario and writes its trace. `synod scenario` converts a scenario between text and JSON.
 import { printRunNotation } from './run-notation.ts';
-import { formatDigest, ok, errorResult, type Result } from '../base/index.ts';
+import { formatDigest, ok, errorResult, notate, type Result } from '../base/index.ts';
 import { chooseEngine, unknownEngineError, type EngineChoice } from '../runtime/engines/choose-engine.ts';
 import type { TraceOperationInput, RunCursor } from '../runtime/engines/engine.ts';
 import { loadEngine } from '../runtime/engines/load.ts';
@@ -37,7 +37,7 @@ type Step = RunCursor['moment'] & { readonly record: AnyEventRecord; readonly ch
 /** Executes a scenario, continues to `--until`, and writes the trace. */
 export async function runCommand({ files, seed, until, out, progress }: CommandOptions<'run'>): Promise<ExitCode> {
   const printed: string[] = [];
-  const options = { seed: seed ?? undefined, print: (line: string) => printed.push(line) };
+  const options = { seed: seed ?? undefined, print: (line: string) => printed.push(notate(line)) };
   const choice = await engineForScenario(readTraceSource(files[0]!, null, ['scenario']), options).catch((error: unknown) => {
     printed.forEach(printStderr);
     throw error;
@@ -50,8 +50,9 @@ export async function runCommand({ files, seed, until, out, progress }: CommandO
   printed.forEach(printStderr);
   printStderr(`${title}: ${last?.event ?? 0} events, digest ${last === undefined ? 'none' : formatDigest(last.digest)}`);
   faults.notices.forEach(printStderr);
-  if (missed !== null) printStderr(`${formatViolationLine(missed)}\n${formatViolationCause(describeMissedViolation(choice.engine))}`);
-  if (violation !== null) printStderr(formatViolationLine(violation));
+  if (missed !== null)
+    printStderr(`${notate(formatViolationLine(missed))}\n${formatViolationCause(describeMissedViolation(choice.engine))}`);
+  if (violation !== null) printStderr(notate(formatViolationLine(violation)));
   if (faults.violationCause !== null) printStderr(formatViolationCause(faults.violationCause));
   return violation === null && missed === null ? EXIT_CODES.success : EXIT_CODES.problemFound;
 }

@@ -1,6 +1,5 @@
 // Combines the notation of a trace or scenario with that of `--notation`, which takes precedence.
 import { currentNotation, printNotation, setCurrentNotation } from '../base/index.ts';
-import { notationForProtocol } from '../core/sim/protocol-catalog.ts';
 import { isFrozenEngine } from '../core/sim/engines.ts';
 import { readTrace, writeTrace } from '../core/trace/trace-file.ts';
 import { readRunSettings } from '../runtime/traces/open-source.ts';
@@ -11,7 +10,7 @@ export const printRunNotation = (text: string): string => printNotation({ ...rea
 /** Makes the combined notation the current one. An invalid file has none, and the command reports its error. */
 export function applyRunNotation(text: string): void {
   const run = readRunSettings(text);
-  if (run !== null) setCurrentNotation(notationForProtocol({ ...run.notation, ...currentNotation() }, run.config.protocol));
+  if (run !== null) setCurrentNotation({ ...run.notation, ...currentNotation() });
 }
 
 /** Returns a trace with the combined notation. Without `--notation`, the text stays as it is. */

@@ -45,3 +45,13 @@ it.each(['multi-paxos', 'raft'])('names an added node in a Mermaid diagram of %s
   expect(out).toContain('participant n4 as S4\n  Note over n4: is added, with an empty disk');
   expect(out.match(/n\d(?=: restarts)/g)).toEqual(['n2']);
 });
+
+it('keeps a key and a value in the steps, explains single numbers, and prints JSON in the default notation', async () => {
+  const scenario = 'cluster 3 clients=0\ntimeout n1\nrun 100ms\ncommand vote=n2 to n1\nrun 100ms\ncommand vote? to n1\nrun 100ms';
+  const show = async (...options: string[]): Promise<string> => (await runCli(['show', '-', '--steps', ...options], scenario)).out;
+  const notation = ['--notation', 'names=A ballots=25 words=proposal'];
+  const steps = await show(...notation);
+  expect(steps).toContain('You hear from A that vote is n2');
+  expect(steps).toContain('The last digit of a proposal number is its node (A has 1, B has 2, and so on)');
+  expect(await show('--json', ...notation)).toBe(await show('--json'));
+});

@@ -1,5 +1,5 @@
 // `synod table`: answers the usual questions about a table of logs, or about the logs at an event of a run.
-import { notate, notationOf, type Notation } from '../base/index.ts';
+import { notate, notationOf, explainSingleNumberBallots, currentNotation, setCurrentNotation, type Notation } from '../base/index.ts';
 import { drainGenerator } from '../core/history/searching.ts';
 import type { LogTable } from '../core/table/log-table.ts';
 import { runToTable, scenarioToTable } from '../core/scenario/run-table.ts';
@@ -9,7 +9,7 @@ import { withNotationLine } from '../core/table/table-notation.ts';
 import {
   describeAssumedProtocol,
   describeReading,
-  printMarkdownTable,
+  printDisplayedTable,
   type PastedTable,
   type TableReading,
 } from '../core/table/table-text.ts';
@@ -17,7 +17,7 @@ import { answerMessageRows } from '../features/log-table/model/messages/message-
 import { readMessageRows, type MessageRows } from '../features/log-table/model/messages/message-rows.ts';
 import { printMessageRows } from '../features/log-table/model/messages/print-messages.ts';
 import { readTableFile } from '../features/log-table/state/read-table-file.ts';
-import { notationForProtocol, protocolUiTextsOf } from '../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf } from '../core/sim/protocol-catalog.ts';
 import { tableSolverOf } from '../core/table/table-solver.ts';
 import type { TraceOperationInput } from '../runtime/engines/engine.ts';
 import { isTraceText } from '../runtime/engines/trace-engine.ts';
@@ -45,9 +45,10 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
   const { title } = protocolUiTextsOf({ protocol });
   if (options.protocol !== null && options.protocol !== protocol)
     throw new UserFacingError(`${options.files[0]!} is for ${title}; expected --protocol ${protocol}, or no --protocol.`);
+  setCurrentNotation(options.json ? {} : { ...typed, ...options.notation });
   const answers = table === null ? answerMessageRows(messages) : answerTable(table, tableSolverOf(table));
   const print = (notation: Notation): string =>
-    table === null ? printMessageRows(messages, notation) : printMarkdownTable(table, notation);
+    table === null ? printMessageRows(messages, notation) : printDisplayedTable(table, notation);
   const scenarioOf = ({ verdict, claim, scenario }: TableFinding): string | null => {
     if (table === null) return scenario ? withNotationLine(scenario, typed) : null;
     return verdict === 'yes' ? tableSolverOf(table).demonstrate(table, claim) : null;
@@ -56,8 +57,12 @@ export async function tableCommand(options: CommandOptions<'table'>): Promise<Ex
     const withRuns = answers.map((answer) => ({ ...answer, findings: answer.findings.map((f) => ({ ...f, scenario: scenarioOf(f) })) }));
     printJson({ protocol, table: print({}), reading, answers: withRuns });
   } else {
-    const notation = notationForProtocol({ ...typed, ...options.notation }, protocol);
-    const lines = [title, '', ...print(notation).trimEnd().split('\n'), ...answerLines(answers).map((line) => notate(line, notation))];
+    const hasOwners = table?.rows.some((row) =>
+      [row.promised, ...row.entries.map((e) => e?.ballot)].some((ballot) => (ballot?.node ?? 0) > 0),
+    );
+    const form = hasOwners === true ? explainSingleNumberBallots() : null;
+    const sentences = [...(form === null ? [] : ['', form]), ...answerLines(answers)];
+    const lines = [title, '', ...print(currentNotation()).trimEnd().split('\n'), ...sentences.map((line) => notate(line))];
     printStdout(lines.join('\n'));
   }
   return answers[0]!.findings[0]!.verdict === 'no' ? EXIT_CODES.problemFound : EXIT_CODES.success;

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { loadAndSetUpScenario } from '../core/scenario/open-scenario.ts';
 import { runCli } from './testing.ts';
+import { listNotations } from '../base/notation/testing.ts';
+import { printNotation } from '../base/index.ts';
 
 const table = (input: string, ...options: readonly string[]): ReturnType<typeof runCli> => runCli(['table', '-', ...options], input);
 
@@ -102,4 +104,22 @@ it.each(['n1,1.1 a,1.1 b\nn2,1.1 a,\nn3,,', '1 2\n1 3\n1'])('gives each "yes" in
   expect(answers.map((answer) => answer.question)).toEqual(['possible', 'chosen', 'elected', 'proposed', 'lost']);
   for (const { verdict, scenario } of answers.flatMap((answer) => answer.findings))
     expect(scenario !== null && loadAndSetUpScenario(scenario).ok).toBe(verdict === 'yes');
+});
+
+const AMBIGUOUS_VALUES = 'node,promised,1,2,3,4\nA,3.1,3.1 n2,2.2 2.n1,2.2 vote,2.2 ballot\nB,3.1,3.1 n2,,,\nC,3.1,,,,';
+
+it.each(listNotations().map(printNotation))('keeps values that look like nodes, ballots or terms under %s', async (line) => {
+  const { out } = await table(AMBIGUOUS_VALUES, '--notation', line);
+  for (const text of ['slot 1 (n2)', 'slot 2–4 (2.n1, vote, ballot)', ' n2 in slot 1, all ']) expect(out).toContain(text);
+});
+
+it('prints the same single numbers in the table and the answers, and says how they are formed', async () => {
+  const { out } = await table(AMBIGUOUS_VALUES, '--notation', 'ballots=25 words=proposal');
+  expect(out).toMatch(/^\| A +\| 31 +\| 31 n2 +\| 22 2\.n1 /m);
+  expect(out).toContain('The last digit of a proposal number is its node (A has 1, B has 2, and so on)');
+  expect(out).toContain('accepted n2 in slot 1, all with proposal number 31.');
+});
+
+it('prints the same JSON in every notation', async () => {
+  expect(await table(AMBIGUOUS_VALUES, '--json', '--notation', 'names=S1 words=proposal')).toEqual(await table(AMBIGUOUS_VALUES, '--json'));
 });

@@ -9,6 +9,7 @@ import { makeRunFormatTest, readTraceSource, withEngineVersion } from './files.t
 import { printStderr, printStdout, streamEngineTask, writeOutput } from './output.ts';
 import { withProgress, runEngineTask } from './progress-reporter.ts';
 import { migrateTrace } from '../runtime/traces/migrate.ts';
+import { setCurrentNotation } from '../base/index.ts';
 
 /** `synod verify`: replays traces and compares digests. A mismatched or unreadable trace does not stop the rest. */
 export async function verifyCommand({ files, progress }: CommandOptions<'verify'>): Promise<ExitCode> {
@@ -37,7 +38,8 @@ export async function showCommand({ files, events, steps, json, branch, out, pro
   if (json && !steps) throw new UsageError('Found --json without --steps; show prints only its steps as JSON.');
   const source = await withEngineVersion(readTraceSource(files[0]!, branch));
   if (json && isFrozenEngine(source.engine)) throw new UserFacingError(`This run uses engine ${source.engine}, which has no steps.`);
-  applyRunNotation(source.text);
+  if (json) setCurrentNotation({});
+  else applyRunNotation(source.text);
   const traces = await loadTraceOperations(source);
   const shown = await withProgress('show', progress, (reporter) =>
     streamEngineTask(out, traces.show(source, { events, steps, json }), reporter),

@@ -1,5 +1,5 @@
 // Immutable log entries and their short text forms.
-import { assert, assertNever, formatAddress, truncateText, type NodeId, type SessionId } from '../base/index.ts';
+import { assert, assertNever, formatAddress, truncateText, verbatimCommand, type NodeId, type SessionId } from '../base/index.ts';
 
 export type Operation =
   | { readonly op: 'put'; readonly key: string; readonly value: string }
@@ -64,8 +64,8 @@ export function formatSession(session: SessionId): string {
   return nth === 0 ? formatAddress(clientOfSession(session)) : `${formatAddress(clientOfSession(session))}/${nth + 1}`;
 }
 
-/** Formats an operation as `x=4` (put), `x?` (get), `del x`, or `x=4 if v2` (compare-and-set). */
-export function formatOperation(o: Operation): string {
+/** Spells an operation for a file or a comparison, as `x=4` (put), `x?` (get), `del x`, or `x=4 if v2` (compare-and-set). */
+export function spellOperation(o: Operation): string {
   switch (o.op) {
     case 'put':
       return `${o.key}=${o.value}`;
@@ -81,14 +81,14 @@ export function formatOperation(o: Operation): string {
 }
 
 /**
- * Formats an entry: `x=4`, `x=4 +2` (batch of three), `∅` (no-op), `{n1 n2 n3}` (configuration), `{n1 n2}+{n3 n4}` (joint configuration).
+ * Spells an entry: `x=4`, `x=4 +2` (batch of three), `∅` (no-op), `{n1 n2 n3}` (configuration), `{n1 n2}+{n3 n4}` (joint configuration).
  */
-export function formatEntry(entry: Entry): string {
+export function spellEntry(entry: Entry): string {
   switch (entry.type) {
     case 'noop':
       return '∅';
     case 'commands': {
-      const first = formatOperation(entry.commands[0]!.operation);
+      const first = spellOperation(entry.commands[0]!.operation);
       return entry.commands.length === 1 ? first : `${first} +${entry.commands.length - 1}`;
     }
     case 'configuration':
@@ -100,12 +100,24 @@ export function formatEntry(entry: Entry): string {
   }
 }
 
+/** Formats an operation for display. No notation converts its key or its value. */
+export const formatOperation = (operation: Operation): string => verbatimCommand(spellOperation(operation));
+
+/** Formats an item of a node's state for display, as `x=4`. */
+export const formatStateItem = (key: string, value: string): string => formatOperation({ op: 'put', key, value });
+
+/** Prepares a result of `spellEntry` for display. Only a configuration is in braces and has no `=`. */
+export const protectEntryText = (text: string): string => (/^\{[^=]*[}…]$/.test(text) ? text : verbatimCommand(text));
+
+/** Formats an entry for display. A notation converts the members of a configuration, but no key or value. */
+export const formatEntry = (entry: Entry): string => protectEntryText(spellEntry(entry));
+
 /** Compares entries by value. Checks identity first, because entries are usually shared. */
 export function sameEntry(a: Entry, b: Entry): boolean {
   if (a === b) return true;
   if (a.type === 'noop' || b.type === 'noop') return a.type === b.type;
   if (a.type === 'configuration' || b.type === 'configuration')
-    return a.type === 'configuration' && b.type === 'configuration' && a.after === b.after && formatEntry(a) === formatEntry(b);
+    return a.type === 'configuration' && b.type === 'configuration' && a.after === b.after && spellEntry(a) === spellEntry(b);
   return (
     a.commands.length === b.commands.length &&
     a.commands.every((c, i) => {
@@ -126,9 +138,9 @@ const MAX_ENTRY_CHARS = 28;
 const clip = (text: string): string => truncateText(text, MAX_ENTRY_CHARS);
 
 /** Formats an entry, truncated to 28 characters. */
-export const formatShortEntry = (entry: Entry): string => clip(formatEntry(entry));
+export const formatShortEntry = (entry: Entry): string => protectEntryText(clip(spellEntry(entry)));
 
-export const formatShortOperation = (operation: Operation): string => clip(formatOperation(operation));
+export const formatShortOperation = (operation: Operation): string => verbatimCommand(clip(spellOperation(operation)));
 
 /** Formats a command's identifier, such as `c1#7`. */
 export const formatCommandId = (session: SessionId, sequence: number): string => `${formatSession(session)}#${sequence}`;

@@ -12,6 +12,8 @@ import {
   formatBallotIn,
   MAX_NODE_NAME_LENGTH,
   NOTATION_CHOICES,
+  phrase,
+  withNotation,
   type Notation,
 } from '../../base/index.ts';
 import { Button } from '../../ui/kit/Button.tsx';
@@ -22,7 +24,7 @@ import { chooseNotation, useNotation } from '../../ui/state/notation.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 
-const EXAMPLE = 'n2 votes for v=add in ballot 2.n5.';
+const writeExample = (): string => notate(`n2 ${phrase('votes for')} v=add ${phrase('in ballot')} 2.n5.`);
 const NAME_CHOICES = ['n1', 'S1', 'A'];
 const FIRST_LIST = 'Ann,Bob,Cy,Dee,Eve';
 
@@ -65,11 +67,11 @@ export function NotationForm() {
         <Segmented<typeof notation.words>
           label="Words for Paxos"
           value={notation.words}
-          options={{ ballot: verbatim('Ballot, vote'), proposal: 'Proposal number, accepted value' }}
+          options={{ ballot: 'Ballot, vote', proposal: 'Proposal number, accepted value' }}
           onChange={(words) => change({ words })}
         />
         <p className="kit-sentence">
-          Example: <b>{verbatim(notate(EXAMPLE, notation))}</b>
+          Example: <b>{verbatim(withNotation(notation, writeExample))}</b>
           {isSuspended ? ' This built-in lesson keeps its own notation.' : ' Saved files, links and exports keep the notation.'}
         </p>
         <div className="kit-actions">

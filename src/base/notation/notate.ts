@@ -1,15 +1,11 @@
-// Applies a notation to text. All code writes the default notation (`n5`, `2.n5`, `v=add`, “ballot”), and text is converted once, where it
-// is displayed: in the JSX runtime, in `textShape`, in `notateDocument` and in the CLI's output.
+// Applies a notation to names, ballots and plain values. All code writes `n5`, `2.n5` and `v=add`, and text is converted once, where it is
+// displayed: in the JSX runtime, in `textShape`, in `notateDocument` and in the CLI's output. Words are never converted (see phrases.ts).
 import type { NodeId } from '../units.ts';
 import { isDefaultNotation, longestNameLength, nodeNameIn, parseNodeName, type Notation } from './notation.ts';
-import { toProposalWords } from './proposal-words.ts';
 
-/** `keepsWords` turns off the choice of words, for text about Raft and for scenario syntax. */
-export type AppliedNotation = Notation & { readonly keepsWords?: boolean };
+let current: Notation = {};
 
-let current: AppliedNotation = {};
-
-/** The notation of this thread. The page, a job and a CLI command set it for what they display. */
+/** The notation of this thread. The page sets its own and that of its workers, and a CLI command sets it for what it displays. */
 export const currentNotation = (): Notation => current;
 
 export function setCurrentNotation(notation: Notation): void {
@@ -49,34 +45,32 @@ export function parseBallotIn(notation: Notation, word: string): { readonly roun
 const GUARD = '\u2060';
 
 /** Protects text that a user wrote, or that is already converted, from the next `notate`. Use the result only for display. */
-export const verbatim = (text: string): string =>
-  isDefaultNotation(current) ? text : text.replace(/n(?=\d)|v(?==)|[Bb](?=allot)|[Vv](?=ot[ei])/g, `$&${GUARD}`);
+export const verbatim = (text: string): string => (isDefaultNotation(current) ? text : text.replace(/n(?=\d)|v(?==)/g, `$&${GUARD}`));
+
+/** Protects the key and the value of a command. The key of a plain value stays unprotected, so that `notate` can omit it. */
+export const verbatimCommand = (text: string): string => (text.startsWith('v=') ? `v=${verbatim(text.slice(2))}` : verbatim(text));
+
+/** Undoes `verbatim`, for text that is stored in the default notation. */
+export const removeGuards = (text: string): string => text.replaceAll(GUARD, '');
 
 /** A node or a ballot, unless it is part of a longer word or is the key or the value of a command. */
 const NODE_OR_BALLOT = /(?<![\p{L}\d_=])(?:(\d+)\.)?n([1-9]\d?)(?![\p{L}\d_=])/gu;
 /** The key of a plain value. It stays in a compare-and-set, and before a value that could be mistaken for something else. */
-const PLAIN_VALUE_KEY = /(?<![\p{L}\d_=-])v=(?=[^\s=])(?!\S+ if |n\d|no-?op|[Bb]allot|[Vv]ot[ei])/gu;
+const PLAIN_VALUE_KEY = /(?<![\p{L}\d_=-])v=(?=[^\s=])(?!\S+ if |(?:\d+\.)?n\u2060?\d|no-?op)/gu;
 
 /** The input that an error message quotes. */
 const QUOTED_INPUT = /((?<=\b[Ff]ound [^“.;]{0,30})“[^”]*”|“[^“”]*”(?=: found))/;
 
 /** Converts text from the default notation. */
 export function notate(text: string, notation = current): string {
-  if (isDefaultNotation(notation)) return text.replaceAll(GUARD, '');
+  if (isDefaultNotation(notation)) return removeGuards(text);
   const parts = text.includes('“') ? text.split(QUOTED_INPUT) : [text];
-  return parts
-    .map((part, i) => (i % 2 === 0 ? convert(part, notation) : part))
-    .join('')
-    .replaceAll(GUARD, '');
+  return removeGuards(parts.map((part, i) => (i % 2 === 0 ? convert(part, notation) : part)).join(''));
 }
 
-function convert(text: string, notation: AppliedNotation): string {
-  const worded = notation.words === 'proposal' && notation.keepsWords !== true ? toProposalWords(text) : text;
-  const named = worded.replace(NODE_OR_BALLOT, (_, round: string | undefined, node: string) =>
+function convert(text: string, notation: Notation): string {
+  const named = text.replace(NODE_OR_BALLOT, (_, round: string | undefined, node: string) =>
     round === undefined ? nodeNameIn(notation, Number(node)) : formatBallotIn(notation, Number(round), Number(node)),
   );
   return notation.values === 'plain' ? named.replace(PLAIN_VALUE_KEY, '') : named;
 }
-
-/** Converts scenario syntax, whose keywords have no other form. */
-export const notateSyntax = (text: string): string => notate(text, { ...current, keepsWords: true });

@@ -64,13 +64,8 @@ describe('notate', () => {
     expect(withNotation(COURSE, () => notate(`n1: ${verbatim(text)}`))).toBe(`S1: ${text}`);
   });
 
-  it.each([
-    ['It adopts the value of the highest-ballot vote.', 'It adopts the value of the highest-numbered proposal.'],
-    ['V has 3 votes, but not 3 in the same ballot.', 'V has 3 acceptances, but not 3 with the same proposal number.'],
-  ])('rewrites the exam’s sentence “%s”', (text, expected) => expect(notate(text, COURSE)).toBe(expected));
-
-  it('keeps Raft’s words', () => {
-    expect(notate('n1 votes for n2', { ...COURSE, keepsWords: true })).toBe('S1 votes for S2');
+  it('converts no words', () => {
+    expect(notate('n1 votes for n2 in a ballot', COURSE)).toBe('S1 votes for S2 in a ballot');
   });
 
   it('keeps ballots unique and ordered as one number', () => {

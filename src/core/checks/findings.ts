@@ -1,6 +1,6 @@
 // Formatting helpers for violations. A violation is written for students: one summary sentence, then the two
 // conflicting facts.
-import { formatEventNumber, formatWordList, formatAddress, type EventNumber, type NodeId, type Slot } from '../../base/index.ts';
+import { formatEventNumber, formatWordList, formatAddress, verbatim, type EventNumber, type NodeId, type Slot } from '../../base/index.ts';
 import type { Ballot, OperationResult } from '../../consensus/index.ts';
 import type { Violation } from '../sim/types.ts';
 
@@ -50,7 +50,7 @@ export const formatEventPrefix = (event: EventNumber): string => (event < 0 ? 'B
 
 /** Formats a result as `version 3`, `version 3, value 4` or `version 2, failed`. */
 export function formatOperationResult(r: OperationResult): string {
-  const value = r.value === undefined ? '' : `, value ${r.value}`;
+  const value = r.value === undefined ? '' : `, value ${verbatim(r.value)}`;
   const taken = r.ok === undefined ? '' : r.ok ? ', succeeded' : ', failed';
   return `version ${r.version}${value}${taken}`;
 }

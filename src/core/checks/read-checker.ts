@@ -2,7 +2,7 @@
 // older than any state returned before the request was sent. (The full linearizability check is in `linearizability/` and runs on demand.)
 // I11: no read is confirmed under a lease after the members that granted it, or later members, have elected another node
 // with a higher ballot.
-import { phrase, type EventNumber, type NodeId, type SessionId, type Slot } from '../../base/index.ts';
+import { phrase, verbatim, type EventNumber, type NodeId, type SessionId, type Slot } from '../../base/index.ts';
 import {
   compareBallots,
   formatBallot,
@@ -148,8 +148,8 @@ export class ReadChecker {
     const describeReply = (): string =>
       `${formatEventPrefix(event)} n${node} answers ${formatCommandId(m.session, m.sequence)} with ${formatOperationResult(m.result)}, from its state at ${position} ${m.appliedIndex}.`;
     if (shown !== 'forgotten' && !matchesState(m.result, shown)) {
-      const state = shown?.value === undefined ? 'absent' : `${shown.value}, version ${shown.version}`;
-      const fact = `After ${position} ${m.appliedIndex}, ${key} is ${state}.`;
+      const state = shown?.value === undefined ? 'absent' : `${verbatim(shown.value)}, version ${shown.version}`;
+      const fact = `After ${position} ${m.appliedIndex}, ${verbatim(key)} is ${state}.`;
       return makeInvariantFinding('I10', [node], m.appliedIndex, IMPOSSIBLE_READ, describeReply(), fact);
     }
     if (m.mode === 'stale' || since === undefined || m.appliedIndex >= since.state.slot || m.result.version >= since.state.version)
@@ -158,7 +158,7 @@ export class ReadChecker {
     const isExempt = this.asReleased ? shown === 'forgotten' : m.result.version === 0 && findDeleteSince(list, since) !== undefined;
     if (isExempt) return null;
     const { value, version, slot } = since.state;
-    const seen = value === undefined ? `that ${key} is deleted` : `version ${version} of ${key}`;
+    const seen = value === undefined ? `that ${verbatim(key)} is deleted` : `version ${version} of ${verbatim(key)}`;
     const fact = `${formatEventPrefix(since.event)} a client saw ${seen} (${position} ${slot}).`;
     return makeInvariantFinding('I10', [node], slot, STALE_READ, fact, describeReply());
   }

@@ -18,7 +18,7 @@ import {
 import {
   formatBallot,
   formatShortOperation,
-  formatOperation,
+  formatStateItem,
   type Ballot,
   type Vote,
   type ReadMode,
@@ -235,7 +235,7 @@ export const captionAll = (nodes: readonly NodeId[], caption: string): NonNullab
 /** Returns `lead` followed by the keys and values, such as `x=1 and y=2`, or '' if there are no values to show. */
 export function describeValues(values: readonly (readonly [string, string])[] | null, lead: string): string {
   if (values === null || values.length === 0) return '';
-  const items = values.map(([key, value]) => formatOperation({ op: 'put', key, value }));
+  const items = values.map(([key, value]) => formatStateItem(key, value));
   // Among other keys, a plain value keeps its key.
   return `${lead} ${items.length === 1 ? items[0]! : verbatim(formatWordList(items))}`;
 }

@@ -1,7 +1,7 @@
 // A run with its full history: the latest state, the displayed state, branches and snapshots. An input at the latest event extends the
 // branch, and an input in the past forks it. Every state is derived by replaying the inputs. Synchronous and free of I/O: the caller
 // persists an input between `act` and `forward`.
-import { assert, errorMessageOf, errorResult, ok, type Result, type EventNumber, type Micros } from '../../base/index.ts';
+import { assert, errorMessageOf, errorResult, ok, withNotation, type Result, type EventNumber, type Micros } from '../../base/index.ts';
 import type { Violation, AnyEventRecord, SimulationInput, InputJournalEntry, RunHeader } from '../sim/types.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { makeRunAnnotations, type Bookmark } from './run-annotations.ts';
@@ -391,7 +391,8 @@ export class Timeline {
   }
 
   private nameOf(action: SimulationInput, without: boolean): string {
-    const name = this.options.describeAction?.(action, protocolUiTextsOf(this.header.config));
+    // The name is stored, so it has the default notation.
+    const name = withNotation({}, () => this.options.describeAction?.(action, protocolUiTextsOf(this.header.config)));
     if (name === undefined) return `Branch ${this.branches.next}`;
     return without ? `Without “${name}”` : name;
   }

@@ -1,5 +1,5 @@
 // Describes the trace events that the simulator emits: client requests and replies, and external events on nodes and disks.
-import { formatExactDuration, pluralize, formatPossessive, formatAddress, USER_CLIENT_ID } from '../../base/index.ts';
+import { formatExactDuration, pluralize, formatPossessive, formatAddress, USER_CLIENT_ID, verbatim } from '../../base/index.ts';
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../consensus/index.ts';
 import type { SimulatorNote, AnyProtocol } from '../sim/types.ts';
 import { describeInput, lowercaseFirst } from './describe-input.ts';
@@ -151,14 +151,14 @@ function describeClientResult(o: Operation, r: OperationResult): string {
       return `${what} is done, version ${r.version}`;
     case 'get':
       return r.value === undefined
-        ? `${o.key} is absent`
+        ? `${verbatim(o.key)} is absent`
         : `${formatShortOperation({ op: 'put', key: o.key, value: r.value })}, version ${r.version}`;
     case 'delete':
-      return r.ok === true ? `${o.key} is deleted` : `${o.key} was absent`;
+      return r.ok === true ? `${verbatim(o.key)} is deleted` : `${verbatim(o.key)} was absent`;
     case 'cas':
       return r.ok === true
         ? `${formatShortOperation({ op: 'put', key: o.key, value: o.value })} is done, version ${r.version}`
-        : `the compare-and-set failed, because ${o.key} is at version ${r.version}, not ${o.expect}`;
+        : `the compare-and-set failed, because ${verbatim(o.key)} is at version ${r.version}, not ${o.expect}`;
   }
 }
 

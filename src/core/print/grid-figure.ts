@@ -1,5 +1,5 @@
 // Draws logs, or a table of logs, as a grid for print: a row for each node and a column for each slot. Slots that do not fit continue below.
-import { notate } from '../../base/index.ts';
+import { notate, verbatim } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { formatBallot, type Ballot } from '../../consensus/index.ts';
 import type { LogTable, TableEntry, TableRow } from '../table/log-table.ts';
@@ -211,7 +211,7 @@ export function drawLogTableFigure(table: LogTable): VectorImage {
   ].filter(({ read }) => table.rows.some((row) => read(row) !== '?'));
   const entryLines = ({ ballot, value }: TableEntry): { readonly text: string; readonly detail: string } =>
     hasValues
-      ? { text: value ?? '?', detail: hasTerms ? formatBallot(ballot) : formatRound(ballot) }
+      ? { text: verbatim(value ?? '?'), detail: hasTerms ? formatBallot(ballot) : formatRound(ballot) }
       : { text: formatRound(ballot), detail: '' };
   const rows = table.rows.map((row, i) => ({
     labels: [`n${i + 1}`, ...columns.map(({ read }) => read(row))],

@@ -2,6 +2,7 @@
 import { ok, errorResult, type Result } from '../../base/index.ts';
 import { loadTextFiles, orderTextFiles } from '../../base/text-files.ts';
 import { FIRST_VISIT_FILES, toBuiltInScenario, type BuiltInScenario } from './first-visit-scenarios.ts';
+import { makeWordingLookup } from '../../base/notation/marked-text.ts';
 
 export { DEFAULT_SCENARIO, type BuiltInScenario } from './first-visit-scenarios.ts';
 
@@ -61,6 +62,9 @@ const OTHER_FILES = loadTextFiles(import.meta.url, './built-in/*.txt', () =>
 export const BUILT_IN_SCENARIOS: readonly BuiltInScenario[] = orderTextFiles(new Map([...FIRST_VISIT_FILES, ...OTHER_FILES]), ORDER).map(
   ([id, text]) => toBuiltInScenario(id, text),
 );
+
+/** Returns the title, the description or a suggestion of a built-in scenario in the current vocabulary. */
+export const wordScenarioText = makeWordingLookup([...FIRST_VISIT_FILES.values(), ...OTHER_FILES.values()]);
 
 export const findBuiltInScenario = (id: string): BuiltInScenario | undefined => BUILT_IN_SCENARIOS.find((scenario) => scenario.id === id);
 

@@ -11,7 +11,7 @@ import {
   type Notation,
 } from '../../base/index.ts';
 import { nearestWord } from '../../base/nearest-word.ts';
-import { formatBallot, formatOperation } from '../../consensus/index.ts';
+import { formatBallot, spellOperation } from '../../consensus/index.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { EVENT_CONDITIONS, type EventCondition, type EventConditionName } from './occurrences.ts';
 import { printMessagePattern, parseMessagePattern } from './message-pattern.ts';
@@ -177,7 +177,7 @@ function consumeLogTerms(words: TokenReader): number[] {
 function consumeContent(words: TokenReader): string | null {
   const next = words.peek();
   if (next === undefined || isConnective(next) || ['everywhere', 'on', 'in'].includes(next)) return null;
-  return words.takeIf(NO_OP_KEYWORD) || words.takeIf('noop') ? NO_OP_KEYWORD : formatOperation(readOperation(words));
+  return words.takeIf(NO_OP_KEYWORD) || words.takeIf('noop') ? NO_OP_KEYWORD : spellOperation(readOperation(words));
 }
 
 function consumeWhere(words: TokenReader): ConditionNodeSelector {

@@ -2,7 +2,7 @@
 // condition holds as long as it is true; an occurrence holds only right after the event that caused it. Conditions are outside the protocol
 // and can inspect everything, including every node's disk.
 import { assertNever, type Address, type EventNumber, type NodeId, type Slot } from '../../base/index.ts';
-import { formatOperation, sameBallot, type Entry, type Vote, type Ballot } from '../../consensus/index.ts';
+import { spellOperation, sameBallot, type Entry, type Vote, type Ballot } from '../../consensus/index.ts';
 import type { Violation, AnyEventRecord, AnyProtocol, AnySimNode, AnyWorld } from '../sim/types.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 import { holdsLease, nodeStateReaderOf, type MembershipStatus, type NodeStateReader } from '../sim/reader.ts';
@@ -138,7 +138,7 @@ export function conditionHolds(
       return world.sessions.reduce((sum, s) => sum + s.acknowledged, 0) >= c.count;
     case 'acknowledged-operation':
       // Match by word prefix: `x=4` also matches `x=4 if v2`.
-      return world.sessions.some((s) => s.last !== null && `${formatOperation(s.last.operation)} `.startsWith(`${c.operation} `));
+      return world.sessions.some((s) => s.last !== null && `${spellOperation(s.last.operation)} `.startsWith(`${c.operation} `));
     case 'unknown-outcome':
       return world.sessions.some((s) => s.state === 'unknown' && (c.client ?? s.client) === s.client);
     case 'checkpoint':
@@ -202,7 +202,7 @@ function isChosenInFact(world: AnyWorld, c: ContentFilter & { readonly slot: Slo
 
 function matchesContent(entry: Entry, { content }: ContentFilter): boolean {
   if (content === null) return true;
-  if (entry.type === 'commands') return entry.commands.some((c) => formatOperation(c.operation) === content);
+  if (entry.type === 'commands') return entry.commands.some((c) => spellOperation(c.operation) === content);
   return entry.type === 'noop' && content === NO_OP_KEYWORD;
 }
 

@@ -7,9 +7,10 @@ import {
   pluralize,
   formatInteger,
   formatAddress,
+  verbatimCommand,
   type Address,
 } from '../../base/index.ts';
-import { formatBallot } from '../../consensus/index.ts';
+import { formatBallot, protectEntryText } from '../../consensus/index.ts';
 import type { ProtocolUiStrings } from '../sim/protocol-texts.ts';
 import type { ScenarioCondition, ConditionNodeSelector } from './condition.ts';
 import { CLIENT_EVENTS, type EventCondition } from './occurrences.ts';
@@ -30,7 +31,7 @@ const describeScope = (where: ConditionNodeSelector): string =>
   where === 'somewhere' ? 'a running node' : where === 'everywhere' ? 'every running node' : formatAddress(where);
 const describeChosen = (content: string | null, slot: number, t: ProtocolUiStrings): string =>
   content === null ? `${t.slot} ${slot} is ${t.chosen}` : `${describeContent(content)} is ${t.chosen} ${t.inSlot} ${slot}`;
-const describeContent = (content: string): string => (content === 'no-op' ? 'a no-op' : content);
+const describeContent = (content: string): string => (content === 'no-op' ? 'a no-op' : protectEntryText(content));
 
 function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
   const describePart = (part: ScenarioCondition): string => describeClause(part, t);
@@ -79,7 +80,7 @@ function describeClause(c: ScenarioCondition, t: ProtocolUiStrings): string {
     case 'acknowledged':
       return `clients have received at least ${pluralize(c.count, 'reply', 'replies')}`;
     case 'acknowledged-operation':
-      return `a client has received the reply to ${c.operation}`;
+      return `a client has received the reply to ${verbatimCommand(c.operation)}`;
     case 'unknown-outcome':
       return `${describeActor(c.client, 'a client')} does not know the outcome of its command`;
     case 'checkpoint':

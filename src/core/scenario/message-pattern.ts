@@ -1,7 +1,7 @@
 // Message patterns, such as `Accept 14 n1 -> n3`, `Accept 7..19`, `Promise 3.n2`, `Request x=4` and `any from n1`. An omitted field matches
 // anything.
 import { formatAddress, type Address, type Slot } from '../../base/index.ts';
-import { formatBallot, sameBallot, formatEntry, formatOperation, type Ballot } from '../../consensus/index.ts';
+import { formatBallot, sameBallot, spellEntry, spellOperation, type Ballot } from '../../consensus/index.ts';
 import {
   logEntryInMessage,
   MESSAGE_TYPES,
@@ -99,7 +99,7 @@ const isArrow = (word = ''): boolean => ARROWS.includes(word);
 const takeEndpoint = (words: TokenReader): Address | null => (words.takeIf('any') ? null : words.address());
 
 function takeContent(words: TokenReader): string {
-  const noOp = formatEntry({ type: 'noop' });
+  const noOp = spellEntry({ type: 'noop' });
   if ([noOp, NO_OP_KEYWORD, 'noop'].some((word) => words.takeIf(word))) return noOp;
   if (words.peek()!.startsWith('{'))
     return readMemberSets(words, 2)
@@ -125,8 +125,8 @@ const isWithin = (slot: Slot, first: Slot, last: Slot): boolean => first <= slot
 
 function contentOf(m: AnyMessage): string {
   const entry = logEntryInMessage(m);
-  if (entry !== undefined) return formatEntry(entry);
-  return m.type === 'Request' ? formatOperation(m.operation) : '';
+  if (entry !== undefined) return spellEntry(entry);
+  return m.type === 'Request' ? spellOperation(m.operation) : '';
 }
 
 export function printMessagePattern(p: MessagePattern): string {

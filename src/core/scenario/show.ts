@@ -1,6 +1,6 @@
 // Implements the `show` scenario directive: formats the current simulation state as text, without modifying it.
 import { maxOf, assertNever, formatAddress, notate, type NodeId } from '../../base/index.ts';
-import { formatBallot, formatEntry, formatOperation, formatSession } from '../../consensus/index.ts';
+import { formatBallot, formatEntry, formatOperation, formatSession, formatStateItem } from '../../consensus/index.ts';
 import {
   findChosenByQuorum,
   isConfiguredWitness,
@@ -144,6 +144,6 @@ function showSession(s: AnyWorld['sessions'][number]): string {
 function showState(world: AnyWorld, n: AnySimNode): string {
   if (n.status === 'crashed' || n.status === 'damaged') return `n${n.id} ${n.status}`;
   if (isConfiguredWitness(world.config, n.id)) return `n${n.id} is a witness: no state`;
-  const items = n.node.machine.contents().map(([key, value, version]) => `${key}=${value} v${version}`);
+  const items = n.node.machine.contents().map(([key, value, version]) => `${formatStateItem(key, value)} v${version}`);
   return `n${n.id} at ${n.node.appliedIndex}: ${items.length === 0 ? 'empty' : items.join(', ')}`;
 }

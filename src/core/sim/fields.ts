@@ -43,7 +43,7 @@ const CLUSTER_FIELDS = fieldGroup('cluster', {
     option: 'election',
     label: 'Election',
     description:
-      'Eager: a follower starts an election when it times out. Lazy: the first request starts Phase 1. Basic: every command runs both phases. BLE (ballot leader election): the quorum-connected node with the highest ballot leads.',
+      'Eager: a follower starts an election when it times out. Lazy: the first request starts Phase 1. Basic: every command runs both phases. BLE (ballot leader election): the highest-ranked node that can reach a quorum leads.',
     live: false,
   },
   electionTimeoutMicros: {

@@ -1,6 +1,6 @@
-// The protocols' texts, capabilities and data formats. Every thread has them for all protocols from its start, so a module may read them
-// while it loads.
-import { currentNotation, notate, verbatim, type AppliedNotation, type Notation, type Terms } from '../../base/index.ts';
+// The protocols' texts, capabilities and data formats. Every thread has them for all protocols from its start, so a module may read the
+// capabilities and formats while it loads. The texts depend on the current notation.
+import { currentNotation, type Notation, type Terms } from '../../base/index.ts';
 import type { ConfigFieldName } from './fields.ts';
 import type { MessageSpec } from './messages/spec.ts';
 import type { AnyMessageType } from './messages/table.ts';
@@ -28,7 +28,7 @@ export const protocolHelpOf = (source?: HasProtocolName): ProtocolHelp => PROTOC
 
 export const protocolUiTextsOf = (source?: HasProtocolName): ProtocolUiStrings => protocolInfoOf(source).texts;
 
-/** Returns the protocol's terms in a notation. The engine worker has no notation, so it should send data for the page to put into words. */
+/** Returns the protocol's terms in a notation. */
 export function termsOf(source?: HasProtocolName, notation: Notation = currentNotation()): Terms {
   const { terms, proposalTerms = terms } = protocolInfoOf(source);
   return notation.words === 'proposal' ? proposalTerms : terms;
@@ -39,12 +39,3 @@ export const messageTypesWithRole = (role: MessageRole): readonly AnyMessageType
 
 export const protocolUsesSetting = (source: HasProtocolName, name: ConfigFieldName): boolean =>
   protocolInfoOf(source).ownSettings.includes(name) || !PROTOCOL_DEFINITIONS.values().some(({ info }) => info.ownSettings.includes(name));
-
-export const notationForProtocol = (notation: Notation, protocol: ProtocolName | undefined): AppliedNotation => ({
-  ...notation,
-  keepsWords: protocolInfoOf({ protocol }).proposalTerms === undefined,
-});
-
-/** Converts a text about a protocol that may differ from the open run's. */
-export const notateAbout = (protocol: ProtocolName | undefined, text: string): string =>
-  verbatim(notate(text, notationForProtocol(currentNotation(), protocol)));

@@ -15,7 +15,7 @@ import {
   type Slot,
   type Notation,
 } from '../../base/index.ts';
-import { raftTermToBallot, formatOperation, type Ballot, type Operation } from '../../consensus/index.ts';
+import { raftTermToBallot, spellOperation, type Ballot, type Operation } from '../../consensus/index.ts';
 
 /** Thrown for invalid scenario text. The message gives the found and the expected text. */
 export class ParseError extends Error {
@@ -242,7 +242,7 @@ export function tryReadOperationText(words: TokenReader): string | null {
   if (/^.+(=|\?$)/.test(word) && words.peek(1) !== 'if') return words.take(EXPECTED_OPERATION);
   const isPlain =
     words.notation.values === 'plain' && isPlainValue(word) && !/^\d+$/.test(word) && parseNodeName(word, words.notation) === null;
-  return isPlain || /^(get|del|delete)$|=|×$/.test(word) ? formatOperation(readOperation(words)) : null;
+  return isPlain || /^(get|del|delete)$|=|×$/.test(word) ? spellOperation(readOperation(words)) : null;
 }
 
 /** Reads `{n1 n2 n4}`, or the two sets of a joint configuration, `{n1 n2}+{n3 n4}`. The nodes need not exist yet. */

@@ -1,5 +1,5 @@
 // Answers the five usual questions about a table of logs. Each answer lists the claims that a solver decided, with their reasons.
-import { capitalize, formatNodeList, type NodeId, type Slot } from '../../base/index.ts';
+import { capitalize, formatNodeList, verbatim, type NodeId, type Slot } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
 import { compareBallots } from '../../consensus/index.ts';
 import { hasTerms, type LogTable, type TableEntry } from './log-table.ts';
@@ -33,7 +33,8 @@ export interface TableAnswer {
 type SlotQuestion = 'chosen' | 'proposed' | 'lost';
 
 /** Returns the five answers, or only the first if the table is impossible. */
-export function answerTable(table: LogTable, solver: TableSolver): readonly TableAnswer[] {
+export function answerTable(given: LogTable, solver: TableSolver): readonly TableAnswer[] {
+  const table = protectValues(given);
   const claim = { kind: 'possible' } as const;
   const decision = solver.decide(table, claim);
   const outcome = describeVerdict(decision, 'Possible', 'Impossible');
@@ -49,6 +50,12 @@ export function answerTable(table: LogTable, solver: TableSolver): readonly Tabl
   if (decision.verdict === 'no') return [possible];
   const about = (question: SlotQuestion): TableAnswer => answerSlotQuestion(table, solver, question);
   return [possible, about('chosen'), answerElection(table, solver), about('proposed'), about('lost')];
+}
+
+/** The solvers compare values and copy them into their reasons, so this keeps a notation from converting a value in any answer. */
+function protectValues(table: LogTable): LogTable {
+  const protect = (entry: TableEntry | null): TableEntry | null => (entry?.value ? { ...entry, value: verbatim(entry.value) } : entry);
+  return { ...table, rows: table.rows.map((row) => ({ ...row, entries: row.entries.map(protect) })) };
 }
 
 function describeVerdict({ verdict, dependsOnHistory, dependsOnVariant }: TableDecision, yes: string, no: string): string {

@@ -162,12 +162,15 @@ function parseVoteCell(text: string, voter: NodeId, nodes: number, notation: Not
 
 const formatEntryCell = ({ ballot, value }: TableEntry): string => `${formatTableBallot(ballot)}${value === null ? '' : ` ${value}`}`;
 
-/** Writes the ballots and votes of the cells in a notation. A ballot as one number would lose its owner, so the owner stays apart. */
+/** The notation for cells that are read again. A ballot as one number would lose its owner, so the owner stays apart. */
+export const toEditableNotation = (notation: Notation): Notation =>
+  notation.ballots === '25' ? { ...notation, ballots: '2.5' } : notation;
+
+/** Writes the ballots and votes of the cells in a notation. */
 export function notateCells(grid: TableGrid, notation: Notation): TableGrid {
-  const inCells: Notation = notation.ballots === '25' ? { ...notation, ballots: '2.5' } : notation;
   return {
     ...grid,
-    cells: grid.cells.map((row) => row.map((cell) => cell.replace(/^(\d+\.)?n\d+(?= |$)/, (text) => notate(text, inCells)))),
+    cells: grid.cells.map((row) => row.map((cell) => cell.replace(/^(\d+\.)?n\d+(?= |$)/, (text) => notate(text, notation)))),
   };
 }
 

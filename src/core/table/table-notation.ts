@@ -1,7 +1,5 @@
 // Keeps the notation in which a table was typed. The table, its answers and its scenarios use the default notation until they are displayed.
 import { currentNotation, maxOf, nodeNamesToField, printNotation, type NodeId, type Notation } from '../../base/index.ts';
-import { notationForProtocol } from '../sim/protocol-catalog.ts';
-import { DEFAULT_PROTOCOL, type HasProtocolName } from '../sim/protocol-registry.ts';
 
 export interface NamedNode {
   readonly name: string;
@@ -22,8 +20,7 @@ export function namesToNotation(names: readonly string[]): Notation {
 }
 
 /** The table's own notation wins over that of the course. */
-export const displayNotationOf = ({ notation, protocol }: HasProtocolName & { readonly notation?: Notation }): Notation =>
-  notationForProtocol({ ...currentNotation(), ...notation }, protocol ?? DEFAULT_PROTOCOL);
+export const displayNotationOf = ({ notation }: { readonly notation?: Notation }): Notation => ({ ...currentNotation(), ...notation });
 
 /** Makes the run of a scenario use the notation. */
 export const withNotationLine = (scenario: string, notation: Notation): string =>

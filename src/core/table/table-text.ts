@@ -24,6 +24,7 @@ import {
   splitEntryCell,
   stateColumnsOf,
   tableToGrid,
+  toEditableNotation,
   type TableGrid,
 } from './table-grid.ts';
 import { listTypedNames, namesToNotation, type NamedNode } from './table-notation.ts';
@@ -258,7 +259,11 @@ function detectTerms(columns: readonly Column[], logs: Logs, printedTerms: boole
 }
 
 /** Prints a table with aligned columns. `readTableText` reads the result as the same table. */
-export function printMarkdownTable(table: LogTable, notation: Notation = {}): string {
+export const printMarkdownTable = (table: LogTable, notation: Notation = {}): string =>
+  printDisplayedTable(table, toEditableNotation(notation));
+
+/** Prints a table with its ballots exactly as the answers in that notation have them. */
+export function printDisplayedTable(table: LogTable, notation: Notation): string {
   const { cells } = notateCells(tableToGrid(table), notation);
   const state = stateColumnsOf(table).length;
   const headings = ['Node', ...cells[0]!.map((_, i) => (i < state ? columnHeading(table, i) : String(i - state + 1)))];

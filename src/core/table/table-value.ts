@@ -1,11 +1,11 @@
 // Converts between the values and ballots of a table and their text. Textbooks write a value as one word, such as `x`. A run stores that
 // value as the command `v=x`.
-import { NO_BALLOT, formatEntry, formatOperation, NOOP, type Ballot, type Entry, type Operation } from '../../consensus/index.ts';
+import { NO_BALLOT, spellEntry, spellOperation, NOOP, type Ballot, type Entry, type Operation } from '../../consensus/index.ts';
 import { NO_OP_KEYWORD, readOperation, TokenReader, tryParse, BARE_VALUE_KEY } from '../syntax/token-reader.ts';
 import type { TableEntry } from './log-table.ts';
 
 const BARE_VALUE = /^[^\s=]{0,39}[^\s=,]$/;
-const NO_OP_SPELLINGS = [NO_OP_KEYWORD, 'noop', formatEntry(NOOP)];
+const NO_OP_SPELLINGS = [NO_OP_KEYWORD, 'noop', spellEntry(NOOP)];
 
 /** Parses a value: a command, a single word, or a no-op (null). Returns undefined if the text is none of these. */
 function parseOperation(text: string): Operation | null | undefined {
@@ -19,10 +19,10 @@ function parseOperation(text: string): Operation | null | undefined {
 /** Returns the shortest text of an operation, or of a no-op (null). */
 export function operationToValue(operation: Operation | null): string {
   if (operation === null) return NO_OP_KEYWORD;
-  const command = formatOperation(operation);
+  const command = spellOperation(operation);
   if (operation.op !== 'put' || operation.key !== BARE_VALUE_KEY) return command;
   const bare = parseOperation(operation.value);
-  return bare !== null && bare !== undefined && formatOperation(bare) === command ? operation.value : command;
+  return bare !== null && bare !== undefined && spellOperation(bare) === command ? operation.value : command;
 }
 
 /** Returns the one spelling that a table uses for a value, or null if the text is not a value. */
@@ -43,7 +43,7 @@ export function entryOperation({ ballot, value }: TableEntry): Operation | null 
 /** Returns an entry's command as scenario lines write it, for example after `expect chosen 1`. */
 export function entryCommandText(entry: TableEntry): string {
   const operation = entryOperation(entry);
-  return operation === null ? NO_OP_KEYWORD : formatOperation(operation);
+  return operation === null ? NO_OP_KEYWORD : spellOperation(operation);
 }
 
 /** Returns the value of a log entry. A batch has the value of its first command, and a configuration counts as a no-op. */

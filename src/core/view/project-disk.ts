@@ -1,6 +1,6 @@
 // Builds the contents of a disk for display, by comparing its synced rows with all of its rows.
 import type { Slot } from '../../base/index.ts';
-import { NO_BALLOT, sameBallot, sameEntry } from '../../consensus/index.ts';
+import { NO_BALLOT, sameBallot, sameEntry, formatStateItem } from '../../consensus/index.ts';
 import { hasOnlyDisk, nodeStateReaderOf, type AnySimNode, type AnyWorld, type DiskRow } from '../sim/index.ts';
 import type { DiskCell, DiskContents, StoredPromise } from './disk-contents.ts';
 import { DiskScan } from './disk-scan.ts';
@@ -12,7 +12,7 @@ const MAX_CHECKPOINT_VALUES = 8;
 
 export function toCheckpointContents({ index, state }: NonNullable<RecordContents['checkpoint']>, isUnsynced: boolean): CheckpointContents {
   const items = state.items.filter(([, value]) => value !== null);
-  const values = items.slice(0, MAX_CHECKPOINT_VALUES).map(([key, value]) => `${key}=${value}`);
+  const values = items.slice(0, MAX_CHECKPOINT_VALUES).map(([key, value]) => formatStateItem(key, value!));
   return { index, values, keyCount: items.length, isUnsynced };
 }
 

@@ -1,6 +1,6 @@
 // Builds the view data for renderers and panels. Runs up to 60 times per second, so its cost must depend on visible content, not log
 // length. Never mutates the simulation.
-import { isClient, USER_CLIENT_ID, type ClientId, type Micros, type NodeId } from '../../base/index.ts';
+import { isClient, USER_CLIENT_ID, verbatim, type ClientId, type Micros, type NodeId } from '../../base/index.ts';
 import { formatOperation, formatSession, type Operation, type OperationResult } from '../../consensus/index.ts';
 import { MAX_KEPT_ANSWERS, type ClientAnswer, type SimClientSession } from '../sim/clients.ts';
 import { networkMessageTypesOf, type AnyWorld, type ChosenValueLookup, type Violation } from '../sim/index.ts';
@@ -18,9 +18,9 @@ import { protocolHelpOf } from '../sim/protocol-catalog.ts';
 function describeKvResultForUser(o: Operation, r: OperationResult): string {
   switch (o.op) {
     case 'get':
-      return r.value === undefined ? `${o.key} is absent` : `${o.key} is ${r.value}, version ${r.version}`;
+      return r.value === undefined ? `${verbatim(o.key)} is absent` : `${verbatim(o.key)} is ${verbatim(r.value)}, version ${r.version}`;
     case 'delete':
-      return r.ok === true ? `${o.key} is deleted` : `${o.key} was already absent`;
+      return r.ok === true ? `${verbatim(o.key)} is deleted` : `${verbatim(o.key)} was already absent`;
     case 'put':
     case 'cas':
       return `${formatOperation(o)}: ${describeOperationResult(r)}`;
@@ -114,7 +114,11 @@ function listShownSessions(world: AnyWorld): SimClientSession[] {
 
 function projectAnswer(client: ClientId, { operation, result, afterMicros }: ClientAnswer, since: Micros): AnswerViewModel {
   const outcome =
-    operation.op === 'get' ? `got ${result.value ?? 'nothing'}` : operation.op === 'cas' && result.ok === false ? 'failed' : 'done';
+    operation.op === 'get'
+      ? `got ${verbatim(result.value ?? 'nothing')}`
+      : operation.op === 'cas' && result.ok === false
+        ? 'failed'
+        : 'done';
   return { client, operation: formatOperation(operation), since, micros: afterMicros, outcome };
 }
 

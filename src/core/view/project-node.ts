@@ -1,7 +1,7 @@
 // Builds the display data for one node and its disk. A crashed node shows only its disk state.
 import { formatDuration } from '../../base/index.ts';
 import { protocolUiTextsOf } from '../sim/protocol-catalog.ts';
-import { NO_BALLOT } from '../../consensus/index.ts';
+import { NO_BALLOT, formatStateItem } from '../../consensus/index.ts';
 import type { StateMachine } from '../../consensus/state-machine.ts';
 import { wordWait, type Wait } from '../claims/wait-claims.ts';
 import type { DiskRecordViewModel, DiskViewModel, Frame, NodeViewModel } from './frame.ts';
@@ -70,7 +70,7 @@ export function findWait(world: AnyWorld, n: AnySimNode): Wait | null {
 function projectValues(items: ReturnType<StateMachine['contents']>, userKeys: readonly string[]): NonNullable<NodeViewModel['values']> {
   const rank = (key: string): number => (items.length >= MAX_VALUES ? userKeys.lastIndexOf(key) : 0);
   const first = items.toSorted(([a], [b]) => rank(b) - rank(a)).slice(0, MAX_VALUES);
-  return { first: first.map(([key, value]) => `${key}=${value}`), count: items.length };
+  return { first: first.map(([key, value]) => formatStateItem(key, value)), count: items.length };
 }
 
 function projectDisk(world: AnyWorld, n: AnySimNode): DiskViewModel {

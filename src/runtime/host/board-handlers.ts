@@ -14,6 +14,8 @@ export const boardHandlers = {
     context.sender.changed(false);
   },
 
+  'display-notation': (context, { notation }) => context.sender.setNotation(notation),
+
   'frame-at': (context, { event, view, stepIndex, log }) =>
     queueQuery(context, ({ steps }) => steps.frameAt(event, { view, stepIndex, log })),
 

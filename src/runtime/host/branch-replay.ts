@@ -4,6 +4,7 @@ import { Moment } from '../../core/history/moment.ts';
 import type { AnyEventRecord, InputJournalEntry } from '../../core/sim/types.ts';
 import { queueQuery, type HandlerContext } from './handler-context.ts';
 import type { LiveRun } from './live-run.ts';
+import { currentNotation, printNotation } from '../../base/index.ts';
 
 export interface ReplayObserver {
   /** True if the observer needs no more events, so the replay can stop early. */
@@ -27,9 +28,9 @@ export class BranchReplay<Observer extends ReplayObserver> {
   /** Cached replay state. Null while a request is using it, so that two requests never share it. */
   private cached: ReplayProgress<Observer> | null = null;
 
-  /** Passes every event of the branch to the observer. A different `queryKey` restarts the replay with a new observer. */
+  /** Passes every event of the branch to the observer. A different `queryKey` or notation restarts the replay with a new observer. */
   async toTip(context: HandlerContext, makeObserver: () => Observer, queryKey = ''): Promise<ReplayProgress<Observer>> {
-    const progress = await queueQuery(context, (run) => this.take(run, makeObserver, queryKey));
+    const progress = await queueQuery(context, (run) => this.take(run, makeObserver, `${printNotation(currentNotation())} ${queryKey}`));
     const { moment, observer, journal, tip } = progress;
     const slice = context.queue.slice();
     while (moment.event < tip && observer.finished !== true) {

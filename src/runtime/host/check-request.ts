@@ -214,6 +214,8 @@ const requestSchema = v.variant('type', [
   }),
   withoutFields('undo'),
   withFields('about', { title: runTitle, author: authorSchema, notes: runNotesSchema }),
+  // Sets the notation for which the worker writes its sentences.
+  withFields('display-notation', { notation: notationSchema }),
   // Replaces the run's notation. An empty line removes it.
   withFields('notation', { notation: notationSchema }),
   // Adds a bookmark, or replaces the text of the bookmark at that event.

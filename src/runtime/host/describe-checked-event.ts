@@ -5,7 +5,7 @@ import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import { invariantNameOf } from '../../core/view/labels.ts';
 
 /** Describes an event, including any invariant violation found at it. `moment` is the state just after the event. */
-export function describeEventWithViolation(record: AnyEventRecord, moment: Moment): DescribedEvent {
+export function describeEventWithViolation(record: AnyEventRecord, moment: Pick<Moment, 'world' | 'violation'>): DescribedEvent {
   const described = describeEvent(record, moment.world);
   const { violation } = moment;
   if (violation === null || violation.event !== record.number) return described;
@@ -19,5 +19,5 @@ export function describeEventWithViolation(record: AnyEventRecord, moment: Momen
 }
 
 /** The sentence that a frame shows for the state's latest event. */
-export const describeLatestEvent = (moment: Moment): string =>
+export const describeLatestEvent = (moment: Pick<Moment, 'record' | 'world' | 'violation'>): string =>
   moment.record === null ? 'Nothing has happened yet.' : describeEventWithViolation(moment.record, moment).text;

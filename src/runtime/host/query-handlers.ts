@@ -1,6 +1,6 @@
 // Read-only handlers for events, slots, stored rows, recoveries, metrics, the digest, the client history, assignments and the space-time
 // diagram. Events are recovered by replay.
-import { formatAddress, formatDigest, notate, notationOf, titleToFileName, type NodeId, type Notation } from '../../base/index.ts';
+import { formatAddress, formatDigest, notate, titleToFileName, removeGuards, type NodeId } from '../../base/index.ts';
 import { describeClientOperation, formatClientResult, type NonLinearizableWindow } from '../../core/checks/linearizability/check.ts';
 import type { ClientOperation } from '../../core/checks/linearizability/client-history.ts';
 import { checkTimelineLinearizable } from '../../core/history/client-log.ts';
@@ -15,7 +15,6 @@ import { nodeStateReaderOf, type AnyEventRecord, type AnyWorld } from '../../cor
 import { writeTrace } from '../../core/trace/trace-writer.ts';
 import { digestAfterReplay, truncatedRunDigests, truncateRun } from '../../core/trace/truncate-run.ts';
 import { toMessageFrame } from '../../core/view/project-flight.ts';
-import { notationForProtocol } from '../../core/sim/protocol-catalog.ts';
 import { clientOfSession, formatCommandId, formatOperation } from '../../consensus/entry.ts';
 import { protocolPresentationOf } from '../../core/trace/protocol-presentation.ts';
 import { loadProtocols } from '../engines/load-protocols.ts';
@@ -72,7 +71,7 @@ export const queryHandlers = {
   /** Finds events that match a filter, newest first. */
   'find-events': (context, { filter, before, limit }) =>
     queueQuery(context, async ({ timeline: t }) => {
-      const match = makeEventMatcher(filter, notationForProtocol(notationOf(t.annotations.notation), t.header.config.protocol));
+      const match = makeEventMatcher(filter);
       const until = context.deps.now() + SEARCH_BUDGET_MS;
       const requestsAtStart = context.interactiveRequests;
       const found: DescribedEvent[] = [];
@@ -213,7 +212,7 @@ export const queryHandlers = {
 } satisfies Partial<RequestHandlerMap>;
 
 // Returns a function that describes an event if it matches the filter. The actor is checked first because describing an event is expensive.
-function makeEventMatcher(filter: EventFilter, notation: Notation): (record: AnyEventRecord, moment: Moment) => DescribedEvent | null {
+function makeEventMatcher(filter: EventFilter): (record: AnyEventRecord, moment: Moment) => DescribedEvent | null {
   const text = filter.text.trim().toLowerCase();
   const contains = (description: string): boolean => description.toLowerCase().includes(text);
   return (record, moment) => {
@@ -221,7 +220,7 @@ function makeEventMatcher(filter: EventFilter, notation: Notation): (record: Any
     const d = describeEventWithViolation(record, moment);
     if (filter.notableOnly && d.interest === 'routine') return null;
     if (filter.topics.length > 0 && !d.topics.some((t) => filter.topics.includes(t))) return null;
-    if (text !== '' && !contains(d.text) && !contains(notate(d.text, notation)) && d.command.toLowerCase() !== text) return null;
+    if (text !== '' && !contains(removeGuards(d.text)) && !contains(notate(d.text)) && d.command.toLowerCase() !== text) return null;
     return d;
   };
 }

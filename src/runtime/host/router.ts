@@ -69,8 +69,8 @@ class EngineRouter {
   private home = '';
   /** Messages buffered while the router handles a request, such as switching to another engine version. */
   private bufferedMessages: unknown[] | null = null;
-  /** Latest log viewport and playback speed requests, resent when the router switches to another engine version. */
-  private readonly viewRequests = new Map<'view' | 'speed', EngineRequest>();
+  /** Latest log viewport, playback speed and notation requests, resent when the router switches to another engine version. */
+  private readonly viewRequests = new Map<'view' | 'speed' | 'notation', EngineRequest>();
 
   constructor(deps: EngineHostDeps) {
     this.deps = deps;
@@ -111,6 +111,7 @@ class EngineRouter {
 
   private rememberViewRequest(message: Message): void {
     if (message.type === 'view') this.viewRequests.set('view', { ...message, firstSlot: null });
+    if (message.type === 'display-notation') this.viewRequests.set('notation', message);
     if (message.type === 'speed' || message.type === 'play') this.viewRequests.set('speed', { type: 'speed', speed: message.speed });
   }
 

@@ -1,5 +1,5 @@
 // The steps of the open run's current branch, and which of the displayed event's steps is selected.
-import type { EventNumber } from '../../base/units.ts';
+import { currentNotation, printNotation, type EventNumber } from '../../base/index.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { StepIndex, type StepSource, type StepDetail } from '../../core/steps/step-index.ts';
@@ -15,6 +15,7 @@ import { idleSeconds, planPassage } from '../../core/steps/pace.ts';
 import type { InputJournalEntry } from '../../core/sim/types.ts';
 import { buildStoryFrame } from '../../core/steps/story/project-story.ts';
 import { isStoryRun } from '../../core/steps/story/progress.ts';
+import { rewordViolations } from './reword-violations.ts';
 
 export type BoardOptions = Omit<BoardRequest, 'stepIndex'> & { readonly onlyAtSteps: boolean };
 
@@ -25,6 +26,8 @@ interface BranchSteps {
   readonly branch: Branch;
   /** A new action changes the last input, even if it replaces pending inputs. */
   readonly lastInput: InputJournalEntry | undefined;
+  /** The notation for which the steps are worded. */
+  readonly notation: string;
   readonly narration: Narration | undefined;
   readonly source: StepSource;
   readonly index: StepIndex;
@@ -130,7 +133,7 @@ export class StepCursor {
     const { source, index } = this.steps();
     const moment = source.momentAt(event);
     const frame = buildViewFrame(moment.world, { firstSlot: null, slots: 1 }, moment.checks, '', { violation: moment.violation });
-    return { ...frame, board: buildBoardFrame(moment, source, index, request) };
+    return { ...frame, ...rewordViolations(this.timeline, moment), board: buildBoardFrame(moment, source, index, request) };
   }
 
   inquiry(): Inquiry {
@@ -142,9 +145,18 @@ export class StepCursor {
   private steps(): BranchSteps {
     const { timeline } = this;
     const { current: branch } = timeline;
-    if (this.cache?.branch === branch && this.cache.lastInput === branch.journal.at(-1)) return this.cache;
+    const notation = printNotation(currentNotation());
+    if (this.cache?.branch === branch && this.cache.notation === notation && this.cache.lastInput === branch.journal.at(-1))
+      return this.cache;
     const source = { journal: branch.journal, momentAt: (event: EventNumber) => timeline.momentAt(Math.min(event, timeline.tipEvent)) };
     const narration = findNarration(timeline.annotations.title, branch.journal);
-    return (this.cache = { branch, lastInput: branch.journal.at(-1), narration, source, index: new StepIndex(source, narration) });
+    return (this.cache = {
+      branch,
+      lastInput: branch.journal.at(-1),
+      notation,
+      narration,
+      source,
+      index: new StepIndex(source, narration),
+    });
   }
 }

@@ -1,10 +1,26 @@
 // Collects each branch's timeline markers and leader spans as events occur. Both are bounded: the least important markers are dropped
 // first, and their number is reported.
-import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
+import {
+  isDefaultNotation,
+  byVocabulary,
+  currentNotation,
+  withNotation,
+  removeGuards,
+  type EventNumber,
+  type Micros,
+  type NodeId,
+  type Notation,
+} from '../../base/index.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { formatBallot } from '../../consensus/ballot.ts';
-import { nodeStateReaderOf, type AnyEventRecord, type NodeEvent, type NormalizedEventRecord } from '../../core/sim/index.ts';
+import {
+  nodeStateReaderOf,
+  type Violation,
+  type AnyEventRecord,
+  type NodeEvent,
+  type NormalizedEventRecord,
+} from '../../core/sim/index.ts';
 import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { timelineMarkersOf } from '../../core/narration/timeline-markers.ts';
 import type { LeaderSpan, RunViewModel } from './protocol.ts';
@@ -36,8 +52,14 @@ interface OpenLeaderSpan extends LeaderSpan {
   readonly toEvent: EventNumber | null;
 }
 
+/** A marker outlives the current notation, so it has both wordings, and its keys and values are protected. */
+interface StoredMarker extends TimelineMarker {
+  /** Absent if `text` serves both vocabularies. */
+  readonly proposalText?: string;
+}
+
 interface BranchTimelineMarkers {
-  marks: TimelineMarker[];
+  marks: StoredMarker[];
   omitted: number;
   leaderSpans: OpenLeaderSpan[];
 }
@@ -50,7 +72,7 @@ export class TimelineMarkerCollector implements TimelineObserver {
     const violated = moment.violation !== null && moment.violation.event === record.number;
     if (!violated && !mayMark(record)) return;
     const track = this.of(branch);
-    track.marks.push(...timelineMarkersOf(event, moment.world));
+    track.marks.push(...makeStoredMarkers(event, moment));
     if (violated) track.marks.push(violationMark(event, moment));
     if (track.marks.length > MAX_MARKS) dropMarkers(track);
     updateLeaderSpans(track, record);
@@ -83,9 +105,14 @@ export class TimelineMarkerCollector implements TimelineObserver {
     this.branches.set(branch.id, saved as BranchTimelineMarkers);
   }
 
-  frameOf(branch: Branch): Pick<RunViewModel, 'marks' | 'marksOmitted' | 'leaderSpans'> {
+  /** `violation` is the branch's violation in the current notation. */
+  frameOf(branch: Branch, violation: Violation | null = null): Pick<RunViewModel, 'marks' | 'marksOmitted' | 'leaderSpans'> {
     const { marks, omitted, leaderSpans } = this.of(branch);
-    return { marks, marksOmitted: omitted, leaderSpans: leaderSpans.map(({ from, to, node, ballot }) => ({ from, to, node, ballot })) };
+    return {
+      marks: marks.map((mark) => toDisplayedMarker(mark, violation)),
+      marksOmitted: omitted,
+      leaderSpans: leaderSpans.map(({ from, to, node, ballot }) => ({ from, to, node, ballot })),
+    };
   }
 }
 
@@ -106,9 +133,24 @@ function mayMark({ happening, notes, worldNotes }: NormalizedEventRecord): boole
   return worldNotes.some((n) => n.kind === 'crashed' || n.kind === 'dropped');
 }
 
+function makeStoredMarkers(event: AnyEventRecord, { world }: Moment): StoredMarker[] {
+  // Any notation but the default protects keys and values.
+  const writeWith = (words: Required<Notation>['words']): readonly TimelineMarker[] =>
+    withNotation({ names: 'S1', words }, () => timelineMarkersOf(event, world));
+  const proposalTexts = writeWith('proposal').map(({ text }) => text);
+  return writeWith('ballot').map((mark, i) => (mark.text === proposalTexts[i] ? mark : { ...mark, proposalText: proposalTexts[i]! }));
+}
+
+function toDisplayedMarker({ proposalText, ...mark }: StoredMarker, violation: Violation | null): TimelineMarker {
+  if (mark.kind === 'violation' && violation !== null) return { ...mark, text: describeViolation(violation) };
+  const text = byVocabulary(mark.text, proposalText ?? mark.text);
+  return { ...mark, text: isDefaultNotation(currentNotation()) ? removeGuards(text) : text };
+}
+
+const describeViolation = ({ invariant, says }: Violation): string => `${invariantNameOf(invariant)} is violated: ${says}`;
+
 function violationMark({ number, at, actor }: AnyEventRecord, moment: Moment): TimelineMarker {
-  const { invariant, says } = moment.violation!;
-  return { event: number, at, kind: 'violation', actor, text: `${invariantNameOf(invariant)} is violated: ${says}` };
+  return { event: number, at, kind: 'violation', actor, text: describeViolation(moment.violation!) };
 }
 
 // Drops the older half of the timeline markers of the least important kind.

@@ -1,6 +1,6 @@
 // Pushes view data, run updates and notices to the page. During playback, view data is built only after the page paints the previous one,
 // so a slow page gets fewer updates, never stale ones. A message is sent only after the state it describes is stored.
-import { type Micros } from '../../base/units.ts';
+import { DEFAULT_NOTATION, setCurrentNotation, printNotation, notationOf, type Micros } from '../../base/index.ts';
 import { computeRecentMetrics } from '../../core/metrics/counters.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Frame } from '../../core/view/frame.ts';
@@ -20,6 +20,7 @@ import { ENGINE_VERSION } from '../../core/sim/engines.ts';
 import type { EngineHostDeps } from './handler-context.ts';
 import type { LogViewport } from '../../core/view/project-log.ts';
 import type { Playhead } from './playhead.ts';
+import { rewordViolations } from './reword-violations.ts';
 
 /** Summarizes a timeline branch for the page: its fork point, its last event and the input that made it diverge. */
 const summarizeBranchForUi = (t: Timeline, b: Branch): BranchViewModel => ({
@@ -56,6 +57,7 @@ export class PageUpdateSender {
   private run: LiveRun | null = null;
   /** The known faults of the open run that the page has been told about. */
   private readonly announcedFaults = new Set<KnownFault>();
+  private notationLine = printNotation(DEFAULT_NOTATION);
   private frameDue = false;
   private unpainted = false;
   /** Set while outgoing messages wait for the state they describe to be stored. */
@@ -74,6 +76,15 @@ export class PageUpdateSender {
   show(run: LiveRun): void {
     this.run = run;
     this.announcedFaults.clear();
+    // The page learns of the run's own notation only with the first frame, which should already have it.
+    this.setNotation(printNotation({ ...notationOf(this.notationLine), ...notationOf(run.timeline.annotations.notation) }));
+  }
+
+  /** Sets the notation of this thread, and sends the view again if it has changed. */
+  setNotation(line: string): void {
+    setCurrentNotation(notationOf(line));
+    if (line !== this.notationLine) this.changed(true);
+    this.notationLine = line;
   }
 
   notice(notice: Notice): void {
@@ -183,10 +194,11 @@ export class PageUpdateSender {
   }
 
   /** Describes the faults up to the displayed event. `notices` is empty unless one of the faults is new to the page. */
-  private engineFaultsOf({ header, current, shown }: Timeline): EngineFaultReport {
+  private engineFaultsOf(timeline: Timeline): EngineFaultReport {
+    const { header, current, shown } = timeline;
     const { knownFaults } = shown.world;
     const report = describeEngineFaults(header.config.engine, { header, journal: current.journal }, shown.violation, knownFaults);
-    const { missed } = shown.checks;
+    const missed = rewordViolations(timeline, shown).missedViolation;
     const violationCause =
       report.violationCause ?? (missed ? `${formatViolationLine(missed)} ${describeMissedViolation(header.config.engine)}` : null);
     const announced = this.announcedFaults.size;
@@ -204,7 +216,9 @@ const knownFaultNotice = (notices: readonly string[]): Notice => ({
 
 export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
   const { shown } = t;
-  const { world, violation } = shown;
+  const { world, record } = shown;
+  const violations = rewordViolations(t, shown);
+  const { violation } = violations;
   const { answers, before, changedAt, ...counted } = shown.counters;
   const counters = {
     ...counted,
@@ -212,8 +226,13 @@ export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
     recent: computeRecentMetrics({ answers }, world.now),
     before: computeRecentMetrics({ answers: before }, changedAt),
   };
-  const sentence = describeLatestEvent(shown);
-  return { ...buildViewFrame(world, view, shown.checks, sentence, { violation, counters }), nextAt: t.nextAt(), wentOn: shown.wentOn };
+  const sentence = describeLatestEvent({ record, world, violation });
+  return {
+    ...buildViewFrame(world, view, shown.checks, sentence, { violation, counters }),
+    ...violations,
+    nextAt: t.nextAt(),
+    wentOn: shown.wentOn,
+  };
 }
 
 const clampToFrame = (frame: Frame, at: Micros): Micros => Math.max(frame.at, Math.min(at, frame.nextAt ?? at));
@@ -232,7 +251,7 @@ function runFrame({ timeline: t, watch, recorder, isStory }: LiveRun): RunViewMo
     tipEvent: t.tipEvent,
     tipAt: t.live.at,
     branches: [...t.branches.all()].map((b) => summarizeBranchForUi(t, b)),
-    ...watch.frameOf(t.current),
+    ...watch.frameOf(t.current, rewordViolations(t, t.live).violation),
     storage: recorder.state(),
     readOnly: recorder.readOnly,
     canUndo: t.lastAction().length > 0,

@@ -27,7 +27,11 @@ export function* describeRunAsText(source: TraceOperationInput, options: ShowTra
   let missed: Violation | null = null;
   let different: number | null = null;
   let last: AnyWorld | null = null;
-  const toPart = (text: string): ExportChunk => ({ text: json ? '' : notate(text), done: last?.events ?? 0, total: course.events });
+  const toPart = (text: string): ExportChunk => ({
+    text: json ? '' : sanitizeForTerminal(notate(text)),
+    done: last?.events ?? 0,
+    total: course.events,
+  });
   yield toPart(verbatim(sanitizeForTerminal(formatHeader(opened))));
   if (steps) yield* describeSteps(course, json);
   for (const { record, world, violation, checks } of executeBranchOrThrow(course)) {
@@ -36,11 +40,9 @@ export function* describeRunAsText(source: TraceOperationInput, options: ShowTra
     missed = checks.missed ?? null;
     if (different === null && hasDigestMismatch(digests, world)) different = world.events;
     const { text, interest } = describeEvent(record, world);
-    yield toPart(
-      events || (interest === 'landmark' && !steps) ? `${world.events} ${printTimeInMillis(record.at)} ${sanitizeForTerminal(text)}\n` : '',
-    );
+    yield toPart(events || (interest === 'landmark' && !steps) ? `${world.events} ${printTimeInMillis(record.at)} ${text}\n` : '');
   }
-  for (const line of printed) yield toPart(`${sanitizeForTerminal(line)}\n`);
+  for (const line of printed) yield toPart(`${line}\n`);
   if (last !== null) for (const line of formatWorldState('nodes', last, [])) yield toPart(`${line}\n`);
   if (missed !== null)
     yield toPart(`${formatViolationLine(missed)}\n${formatViolationCause(describeMissedViolation(course.header.config.engine))}\n`);

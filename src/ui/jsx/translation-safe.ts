@@ -3,7 +3,7 @@
 // element, so this module gives every other text an element of its own. It also marks code and identifiers as not translatable,
 // and converts text to the current notation where it reaches an element.
 import { createElement, Fragment, isValidElement, type ElementType, type FunctionComponent, type ReactNode } from 'react';
-import { currentNotation, isDefaultNotation, notate, notateSyntax } from '../../base/index.ts';
+import { currentNotation, isDefaultNotation, notate } from '../../base/index.ts';
 
 export interface ElementProps {
   readonly children?: ReactNode;
@@ -101,11 +101,10 @@ const DISPLAYED_PROPS = ['children', 'title', 'placeholder', 'aria-label', 'aria
 /** Radix's components are objects. They create their elements without this runtime, so their text is converted here. */
 const isDisplayed = (type: ElementType): boolean => (typeof type === 'string' ? type !== 'textarea' : typeof type === 'object');
 
-function notateProps(type: ElementType, props: ElementProps): ElementProps {
+function notateProps(props: ElementProps): ElementProps {
   if (isDefaultNotation(currentNotation())) return props;
-  const convert = typeof type === 'string' && CODE_TAGS.test(type) ? notateSyntax : notate;
   const notated: Record<string, unknown> = { ...props };
-  for (const name of DISPLAYED_PROPS) if (typeof notated[name] === 'string') notated[name] = convert(notated[name]);
+  for (const name of DISPLAYED_PROPS) if (typeof notated[name] === 'string') notated[name] = notate(notated[name]);
   return notated;
 }
 
@@ -114,7 +113,7 @@ export function toTranslationSafeProps(type: ElementType, props: ElementProps): 
   const children = toSafeChildren(type, props.children);
   const safeProps = children === props.children ? props : { ...props, children };
   const isUntranslatable = typeof type === 'string' && props.translate === undefined && isCode(type, props.className, children);
-  const shownProps = isDisplayed(type) ? notateProps(type, safeProps) : safeProps;
+  const shownProps = isDisplayed(type) ? notateProps(safeProps) : safeProps;
   return isUntranslatable ? { ...shownProps, translate: 'no' } : shownProps;
 }
 

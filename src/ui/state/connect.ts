@@ -19,6 +19,7 @@ import { reconcileSpeed } from './speed.ts';
 import { updateMotion } from './step-motion.ts';
 import { getEngineStartOptions, rememberOpenRun } from './tab-state.ts';
 import { useUiState } from './ui-state.ts';
+import { sendNotationToWorker } from './notation.ts';
 
 /** Starts this window's render loop. `painted` is called when a view update is on screen and the worker may send the next. */
 export function startRenderLoop(painted: () => void): void {
@@ -54,6 +55,7 @@ export function connectEngine(makeWorker: () => WorkerLike, fallback: FallbackRu
       ...getEngineStartOptions(useRunState.getState().run, currentPlaybackPosition()),
     }))
     .catch(() => undefined);
+  sendNotationToWorker();
   // The first frame then includes the board, so the page does not render a frame without its step.
   engine.request('board', buildBoardRequest(useUiState.getState(), useRunState.getState())).catch(() => undefined);
   return started;

@@ -1,11 +1,17 @@
 // Decides which notation the page displays: the open run's, then the user's, then the course's.
 import { create } from 'zustand';
-import { DEFAULT_NOTATION, isDefaultNotation, notationOf, printNotation, setCurrentNotation, type Notation } from '../../base/index.ts';
-import { notationForProtocol } from '../../core/sim/protocol-catalog.ts';
+import {
+  DEFAULT_NOTATION,
+  isDefaultNotation,
+  notationOf,
+  printNotation,
+  setCurrentNotation,
+  currentNotation,
+  type Notation,
+} from '../../base/index.ts';
 import { engine } from './engine-client.ts';
 import { isOnFrozenEngine, useRunState } from './run-state.ts';
 import { useUiState } from './ui-state.ts';
-import { DEFAULT_PROTOCOL } from '../../core/sim/protocol-registry.ts';
 
 interface NotationState {
   /** The default of a published course. */
@@ -14,7 +20,7 @@ interface NotationState {
   readonly isSuspended: boolean;
   /** The combined choices of the run, the user and the course, as a complete line. */
   readonly chosen: string;
-  /** Changes whenever the current notation does. That differs from `chosen` in Raft and in a built-in lesson. */
+  /** The current notation, which differs from `chosen` in a built-in lesson. */
   readonly displayed: string;
 }
 
@@ -36,25 +42,35 @@ function storeInRun(notation: string): void {
   if (canEdit) engine.request('notation', { notation }).catch(() => undefined);
 }
 
+/** The engine worker chooses the words of steps and events, so it needs the current notation from its start. */
+export function sendNotationToWorker(): void {
+  if (useUiState.getState().lecture === 'projector') return;
+  const notation = printNotation({ ...DEFAULT_NOTATION, ...currentNotation() });
+  engine.request('display-notation', { notation }).catch(() => undefined);
+}
+
+/** Calls `listener` after each change of the current notation, so that a feature can renew the sentences that it keeps. */
+export function onNotationChange(listener: () => void): void {
+  useNotation.subscribe((now, before) => now.displayed !== before.displayed && listener());
+}
+
 /** Keeps the current notation up to date. The open run stores any notation but the default, so that its files and links have it. */
 export function watchNotation(): void {
   let lastInputs = '';
   const update = (): void => {
-    const { run, frame } = useRunState.getState();
+    const { run, engine: status } = useRunState.getState();
     const { course, isSuspended } = useNotation.getState();
     const { notation: own } = useUiState.getState();
-    const protocol = frame?.config.protocol ?? DEFAULT_PROTOCOL;
-    const inputs = JSON.stringify([run?.session, run?.notation, own, course, isSuspended, protocol]);
+    const inputs = JSON.stringify([run?.session, run?.notation, own, course, isSuspended, status]);
     if (inputs === lastInputs) return;
     lastInputs = inputs;
     const notation = { ...DEFAULT_NOTATION, ...course, ...notationOf(own), ...notationOf(run?.notation) };
-    const displayed = isSuspended ? DEFAULT_NOTATION : notationForProtocol(notation, protocol);
+    const displayed = isSuspended ? DEFAULT_NOTATION : notation;
     const chosen = printNotation(notation);
     setCurrentNotation(displayed);
-    useNotation.setState({
-      chosen,
-      displayed: isDefaultNotation(displayed) ? DEFAULT_LINE : `${chosen} ${notation.words === 'ballot' || protocol}`,
-    });
+    // The worker comes first, so that the queries of the views that render again are answered in the new notation.
+    if (status === 'ready') sendNotationToWorker();
+    useNotation.setState({ chosen, displayed: printNotation(displayed) });
     if (!isDefaultNotation(notation) && chosen !== run?.notation) storeInRun(chosen);
   };
   for (const store of [useRunState, useUiState, useNotation]) store.subscribe(update);

@@ -8,6 +8,7 @@ import { latestSimFrame } from './frame-source.ts';
 import { currentBranchKey, useRunState, type RunState } from './run-state.ts';
 import { moveInSequence } from './step-playback.ts';
 import { pausePlayback, togglePlay } from './playback.ts';
+import { onNotationChange } from './notation.ts';
 
 export interface OpenQuestion {
   readonly question: WhyQuestion;
@@ -51,6 +52,9 @@ export async function visitCause({ event, index }: StepPosition): Promise<void> 
 export async function returnToQuestion({ position }: OpenQuestion): Promise<void> {
   if (await moveInSequence(position)) setAway(false);
 }
+
+// The answer has the words of the earlier notation.
+onNotationChange(() => useWhyQuestion.setState({ open: null }));
 
 const positionKeyOf = ({ frame }: RunState): string => `${frame?.event} ${frame?.board?.step?.index ?? 0}`;
 

@@ -1,5 +1,5 @@
 // Display specs for client messages, which all protocols share.
-import { formatAddress, pluralize } from '../../../base/index.ts';
+import { formatAddress, pluralize, verbatim } from '../../../base/index.ts';
 import {
   formatCommandId,
   formatOperation,
@@ -30,7 +30,10 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
     isReply: true,
     label: (m) => replyText(m.result),
     name: (m) => `Reply (${formatCommandId(m.session, m.sequence)})`,
-    detail: (m) => ({ kind: 'result', value: m.result.value === undefined ? replyText(m.result).toLowerCase() : `got ${m.result.value}` }),
+    detail: (m) => ({
+      kind: 'result',
+      value: m.result.value === undefined ? replyText(m.result).toLowerCase() : `got ${verbatim(m.result.value)}`,
+    }),
     line: (m) =>
       `Reply ${formatCommandId(m.session, m.sequence)} ${printOperationResult(m.result)}${modeSuffix(m.mode)}${m.behind === 0 ? '' : `, ${m.behind} behind`}`,
     fields: (m) => [
@@ -83,13 +86,13 @@ function replyText({ value, version, ok }: OperationResult): string {
 /** Describes a result when the operation that produced it is not known. */
 export function describeOperationResult(r: OperationResult): string {
   if (r.ok === false) return r.version === 0 ? 'refused: the key is absent' : `refused: the key is at version ${r.version}`;
-  if (r.value !== undefined) return `${r.value}, version ${r.version}`;
+  if (r.value !== undefined) return `${verbatim(r.value)}, version ${r.version}`;
   return r.version === 0 ? 'the key is absent' : `done, version ${r.version}`;
 }
 
 /** Formats a result compactly: `v2`, `4 v2`, `no effect, v2`, `absent`. */
 export function printOperationResult(r: OperationResult): string {
   const version = r.version === 0 ? 'absent' : `v${r.version}`;
-  if (r.value !== undefined) return `${r.value} ${version}`;
+  if (r.value !== undefined) return `${verbatim(r.value)} ${version}`;
   return r.ok === false ? `no effect, ${version}` : version;
 }

@@ -1,6 +1,14 @@
 // A message's content, as typed fields. The board builds a message's label from these, whether it is in flight or part of a step.
-import type { NodeId, Slot } from '../../../base/index.ts';
-import { formatShortEntry, formatShortOperation, type Ballot, type Entry, type Operation, type Vote } from '../../../consensus/index.ts';
+import { verbatim, type NodeId, type Slot } from '../../../base/index.ts';
+import {
+  formatShortEntry,
+  formatShortOperation,
+  formatStateItem,
+  type Ballot,
+  type Entry,
+  type Operation,
+  type Vote,
+} from '../../../consensus/index.ts';
 import type { StateMachineDump } from '../../../consensus/state-machine.ts';
 
 export interface CarriedEntry {
@@ -34,7 +42,7 @@ const MAX_LISTED = 3;
 const MAX_CHECKPOINT_KEYS = 6;
 
 export const operationValue = (operation: Operation): string =>
-  operation.op === 'get' ? `read ${operation.key}` : formatShortOperation(operation);
+  operation.op === 'get' ? `read ${verbatim(operation.key)}` : formatShortOperation(operation);
 
 function entryValue(entry: Entry): string {
   if (entry.type === 'noop') return 'no-op';
@@ -54,5 +62,5 @@ export function votesDetail(votes: readonly (Vote & { readonly slot: Slot })[]):
 
 export function checkpointDetail({ index, state }: { readonly index: Slot; readonly state: StateMachineDump }): MessageDetail {
   const items = state.items.length > MAX_CHECKPOINT_KEYS ? [] : state.items;
-  return { kind: 'checkpoint', slot: index, values: items.flatMap(([key, value]) => (value === null ? [] : `${key}=${value}`)) };
+  return { kind: 'checkpoint', slot: index, values: items.flatMap(([key, value]) => (value === null ? [] : formatStateItem(key, value))) };
 }

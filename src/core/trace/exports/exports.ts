@@ -1,5 +1,5 @@
 // Entry point for all text exports. Output is generated lazily in chunks, so the caller can pause, report progress or cancel.
-import type { EventNumber, Micros } from '../../../base/index.ts';
+import { currentNotation, withNotation, type EventNumber, type Micros } from '../../../base/index.ts';
 import { nodeStateReaderOf, type AnyProtocol, type RunHeader } from '../../sim/index.ts';
 import { ChromeTraceWriter } from './chrome.ts';
 import { makeHistoryWriter } from './client-history.ts';
@@ -34,6 +34,9 @@ const DEFAULT_INTERVAL_MICROS: Micros = 100_000;
 const CHUNK_EVENTS = 200;
 const CHUNK_CHARACTERS = 32_768;
 
+/** The formats that people read. The others are data for programs, and always have the default notation. */
+const DISPLAYED_FORMATS: readonly ExportId[] = ['mermaid', 'shiviz', 'chrome'];
+
 type WriterFactory<E extends ExportEvent> = (header: RunHeader, options: ExportOptions) => ExportWriter<E>;
 
 /** Export writers that need only event records, not simulation state, and so work with every engine version. */
@@ -63,8 +66,12 @@ export const findExportFormat = (id: string): (ExportFormat & { readonly id: Exp
  * Exports a flattened branch in the given format, in chunks that each take a few milliseconds.
  * @throws AssertionFailure if the journal is inconsistent.
  */
-export const exportFlattenedRun = (run: FlattenedRun, id: ExportId, options: ExportOptions = {}): Generator<ExportChunk> =>
-  writeInChunks(WRITERS[id](run.header, options), replayFlattenedRun(run), run.events);
+export function* exportFlattenedRun(run: FlattenedRun, id: ExportId, options: ExportOptions = {}): Generator<ExportChunk> {
+  const notation = DISPLAYED_FORMATS.includes(id) ? currentNotation() : {};
+  const chunks = writeInChunks(WRITERS[id](run.header, options), replayFlattenedRun(run), run.events);
+  const writeNext = (): IteratorResult<ExportChunk> => withNotation(notation, () => chunks.next());
+  for (let next = writeNext(); next.done !== true; next = writeNext()) yield next.value;
+}
 
 /** Like `exportFlattenedRun`, but for `total` events supplied by another engine. */
 export const exportFromEvents = (

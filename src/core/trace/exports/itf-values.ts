@@ -1,7 +1,7 @@
 // Encodes values in the Informal Trace Format (Apalache ADR-015; see docs/reference/exports.md). Encoders return JSON text rather than
 // objects, so that states can reuse unchanged strings.
 import { formatAddress, type Address, type NodeId } from '../../../base/index.ts';
-import { formatEntry, formatOperation, formatSession, type Entry } from '../../../consensus/index.ts';
+import { spellEntry, spellOperation, formatSession, type Entry } from '../../../consensus/index.ts';
 import type { AnyInFlightMessage, EventRecord, Flight, AnySimNode, World, AnyProtocol } from '../../sim/types.ts';
 
 export const itfInt = (n: number): string => `{"#bigint":"${n}"}`;
@@ -20,8 +20,8 @@ export const itfRecord = (fields: Readonly<Record<string, string>>): string =>
 /** Encodes an entry as a string that identifies it uniquely. */
 export function itfEntry(e: Entry): string {
   if (e.type === 'noop') return itfString('no-op');
-  if (e.type === 'configuration') return itfString(formatEntry(e));
-  return itfString(e.commands.map((c) => `${formatSession(c.session)}#${c.sequence} ${formatOperation(c.operation)}`).join('; '));
+  if (e.type === 'configuration') return itfString(spellEntry(e));
+  return itfString(e.commands.map((c) => `${formatSession(c.session)}#${c.sequence} ${spellOperation(c.operation)}`).join('; '));
 }
 
 /** Encodes a message as a variant whose tag is the message type. Its fields are `from` and `to`, followed by `fields`. */

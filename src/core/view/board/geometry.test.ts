@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { notate, withNotation, type Notation } from '../../../base/index.ts';
 import { formatBallot } from '../../../consensus/index.ts';
-import { notationForProtocol } from '../../sim/protocol-catalog.ts';
 import { openSteppedScenario } from '../../steps/testing.ts';
 import type { CenteredBox, ImageShape } from '../drawing/shapes.ts';
 import { ANCHOR_SHARES, estimateTextWidth } from '../drawing/text-width.ts';
@@ -106,9 +105,9 @@ describe.each(['multi-paxos', 'raft'] as const)('a failover in %s', (protocol) =
     const kinds = scenes.map(({ step }) => step!.kind);
     expect(kinds).toEqual(expect.arrayContaining(['elected', 'checkpoint-installed', ...(protocol === 'raft' ? [] : ['fill'])]));
     const problems = Object.entries(SCREENS).flatMap(([screen, area]) =>
-      NOTATIONS.flatMap((notation) =>
-        withNotation(notationForProtocol(notation, protocol), () => scenes.flatMap((scene) => findProblems(scene, area))),
-      ).map((problem) => `${screen}, ${problem}`),
+      NOTATIONS.flatMap((notation) => withNotation(notation, () => scenes.flatMap((scene) => findProblems(scene, area)))).map(
+        (problem) => `${screen}, ${problem}`,
+      ),
     );
     expect(problems).toEqual([]);
   });

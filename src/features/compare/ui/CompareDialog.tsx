@@ -36,7 +36,6 @@ import { RegionEditor } from '../../../ui/panels/regions/RegionEditor.tsx';
 import { MIN_SEEDS } from '../../../core/metrics/seed-statistics.ts';
 import { TableHead, TextList } from '../../../ui/kit/Lists.tsx';
 import { formatTime, pluralize, phrase, perVocabulary } from '../../../base/index.ts';
-import { notateAbout } from '../../../core/sim/protocol-catalog.ts';
 import { measureProtocolDifferences, type ProtocolDifferenceMetric } from './topic-measurements.ts';
 import { protocolDifferences, type ProtocolDifferenceName } from './comparison-topics.ts';
 import './compare.css';
@@ -233,11 +232,7 @@ const terminologyRows = perVocabulary((): readonly (readonly [paxos: string, raf
 const makeTerminologyTable = (): ComparisonTable => ({
   title: 'Corresponding terms',
   head: ['Multi-Paxos', 'Raft', 'Difference'],
-  rows: terminologyRows().map(([paxos, raft, difference]) => [
-    { text: notateAbout('multi-paxos', paxos) },
-    { text: notateAbout('raft', raft) },
-    { text: difference },
-  ]),
+  rows: terminologyRows().map(([paxos, raft, difference]) => [{ text: paxos }, { text: raft }, { text: difference }]),
 });
 
 // Compares the rules of Multi-Paxos and Raft, with measurements if the current run uses Multi-Paxos. On narrow pages CSS displays the rows
@@ -279,7 +274,7 @@ function RuleRow({ name, measured }: { readonly name: ProtocolDifferenceName; re
         {topic.title}
       </th>
       <td role="cell" data-column="Multi-Paxos">
-        <p>{notateAbout('multi-paxos', topic.paxos)}</p>
+        <p>{topic.paxos}</p>
         {measured !== undefined && (
           <p className="raft-figure" data-seen={measured.figure !== null || undefined}>
             <b>{measured.figure ?? 'Not seen yet.'} </b>
@@ -288,7 +283,7 @@ function RuleRow({ name, measured }: { readonly name: ProtocolDifferenceName; re
         )}
       </td>
       <td role="cell" data-column="Raft">
-        <p>{notateAbout('raft', topic.raft)}</p>
+        <p>{topic.raft}</p>
         <p className="raft-rule">{topic.source}</p>
       </td>
     </tr>

@@ -1,5 +1,5 @@
 // Lays out an exam as two print documents: the sheets for students, and the answer key.
-import { currentNotation, isDefaultNotation, maxOf, pluralize, printNotation, verbatim, withNotation } from '../../../base/index.ts';
+import { currentNotation, isDefaultNotation, maxOf, pluralize, printNotation, verbatim } from '../../../base/index.ts';
 import {
   boldText,
   notateDocument,
@@ -11,10 +11,10 @@ import {
   type PrintText,
 } from '../../../core/print/document.ts';
 import { drawLogTableFigure } from '../../../core/print/grid-figure.ts';
-import { notationForProtocol, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { examTitleOf, formatQuestionSettings, showsOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
-import { correctOptionOf, describeMisconception, notateQuestion, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
+import { correctOptionOf, describeMisconception, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
 import { formatAlternatives } from './sampling.ts';
 
 /** The number of ruled lines for a written answer. */
@@ -52,7 +52,7 @@ export function buildExamSheets(request: ExamRequest, variants: readonly ExamVar
       heading(1, verbatim(title)),
       { kind: 'fields', labels: ['Name', 'Student ID'] },
       paragraph(labeled(`Variant ${index + 1}${describePoints(request, request.questions)}.`, describeTask(request))),
-      ...questions.map(notateQuestion).map((question, i) => group([...renderQuestion(request, question, i), ...answerSpace(i)])),
+      ...questions.map((question, i) => group([...renderQuestion(request, question, i), ...answerSpace(i)])),
     ],
   }));
   return notateDocument({ title, paper: request.paper, duplex: request.duplex, sections });
@@ -67,16 +67,15 @@ function renderQuestion(request: ExamRequest, question: ExamQuestion, index: num
     paragraph(question.setup),
     {
       kind: 'sideFigure',
-      image: withNotation(notationForProtocol(currentNotation(), settings.protocol), () => drawLogTableFigure(question.table)),
+      image: drawLogTableFigure(question.table),
       blocks: [paragraph(settings.isOpen === true ? question.openPrompt : question.prompt), ...(showsOptions(settings) ? [options] : [])],
     },
   ];
 }
 
 /** The first section is for the teacher. Each further section solves one variant, and can be given to students after the exam. */
-export function buildAnswerKey(request: ExamRequest, generated: readonly ExamVariant[]): PrintDocument {
+export function buildAnswerKey(request: ExamRequest, variants: readonly ExamVariant[]): PrintDocument {
   const title = `${examTitleOf(request)}: answer key`;
-  const variants = generated.map((questions) => questions.map(notateQuestion));
   const solutions = variants.map((questions, index): PrintSection => ({
     header: title,
     footer: `Variant ${index + 1}`,

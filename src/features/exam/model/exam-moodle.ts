@@ -12,7 +12,7 @@ import type { LogTable } from '../../../core/table/log-table.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 import { examTitleOf, showsOptions, type ExamRequest, type QuestionSettings } from './exam-request.ts';
 import type { ExamVariant } from './exam.ts';
-import { correctOptionOf, describeWrongOption, notateQuestion, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
+import { correctOptionOf, describeWrongOption, SOLUTION_HEADINGS, topicTitleOf, type ExamQuestion } from './question.ts';
 import { toTableGrid } from './table-grid.ts';
 
 const toHtml = (text: string): string => escapeXml(notate(text));
@@ -32,7 +32,7 @@ export function renderExamMoodleXml(request: ExamRequest, variants: readonly Exa
     );
     const questions = variants.map((variant, i) => {
       const id = allocateId(`exam-q${index + 1}-v${i + 1}`);
-      return renderQuestion(notateQuestion(variant[index]!), settings, id, `${name}, variant ${pad(i + 1, variants.length)}`);
+      return renderQuestion(variant[index]!, settings, id, `${name}, variant ${pad(i + 1, variants.length)}`);
     });
     const path = [examName, `${name}: ${topicTitleOf(settings)} (${settings.difficulty})`];
     return renderMoodleCategory(path, info) + questions.join('');

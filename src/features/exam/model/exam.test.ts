@@ -155,10 +155,10 @@ describe('edition 2', () => {
   ];
   const request: ExamRequest = { ...REQUEST, title: 'n1 ballot quiz', edition: 2, questions, variants: 2 };
   const variants = [...generateVariants(request)];
-  const printAll = (): string[] => [
-    toLatex(buildExamSheets(request, variants)),
-    toLatex(buildAnswerKey(request, variants)),
-    renderExamMoodleXml(request, variants),
+  const printAll = (printed = variants): string[] => [
+    toLatex(buildExamSheets(request, printed)),
+    toLatex(buildAnswerKey(request, printed)),
+    renderExamMoodleXml(request, printed),
   ];
 
   it('changes only the question that is redrawn, removed or given another misconception', () => {
@@ -207,7 +207,7 @@ describe('edition 2', () => {
   });
 
   it('applies the notation to every format, but not to the title or to Raft’s votes', () => {
-    const texts = withNotation({ names: 'S1', ballots: '2.5', words: 'proposal' }, printAll);
+    const texts = withNotation({ names: 'S1', ballots: '2.5', words: 'proposal' }, () => printAll([...generateVariants(request)]));
     for (const text of texts) {
       expect(text).toContain('n1 ballot quiz');
       expect(text).toMatch(/S3[^]*proposal number/);
@@ -215,5 +215,21 @@ describe('edition 2', () => {
     }
     expect(texts[0]).not.toMatch(/\bvote/);
     expect(texts[1]).toContain('A candidate needs the votes of a majority');
+  });
+});
+
+describe.each([1, 2] as const)('with ballots as one number, edition %i', (edition) => {
+  const kinds = listQuestionKinds().filter(({ protocol, difficulty }) => protocol === 'multi-paxos' && difficulty === 'medium');
+  const contentOf = ({ table, correctIndex, options }: ExamQuestion): unknown => [
+    table,
+    correctIndex,
+    options.map(({ text }) => text.match(/\d+/g)),
+  ];
+
+  it.each(kinds)('asks the same $topic question, and says how a number is formed', { tags: ['slow'] }, (kind) => {
+    const generate = (): ExamQuestion => generatePracticeQuestion(kind, 5, edition);
+    const question = withNotation({ names: 'A', ballots: '25', words: 'proposal' }, generate);
+    expect(contentOf(question)).toEqual(contentOf(generate()));
+    expect(question.setup).toContain('The last digit of a proposal number is its node');
   });
 });

@@ -1,7 +1,7 @@
 // A generated multiple-choice question about a table of logs.
 import type { LogTable } from '../../../core/table/log-table.ts';
 import type { TableClaim } from '../../../core/table/table-solver.ts';
-import { notateAbout, protocolNames } from '../../../core/sim/protocol-catalog.ts';
+import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
 import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
 
 export const QUESTION_TOPICS = ['possible', 'chosen', 'elected', 'proposed', 'lost'] as const;
@@ -123,18 +123,3 @@ export const listQuestionKinds = (): QuestionKind[] =>
 
 export const topicAfter = (topic: QuestionTopic): QuestionTopic =>
   QUESTION_TOPICS[(QUESTION_TOPICS.indexOf(topic) + 1) % QUESTION_TOPICS.length]!;
-
-/**
- * Applies the current notation. An exam can mix protocols, so each question decides whether the choice of words applies. The result is only
- * for display: its texts are protected from a second conversion, until `notate` removes the protection.
- */
-export function notateQuestion(question: ExamQuestion): ExamQuestion {
-  const notateTexts = <T>(value: T): T => {
-    if (typeof value === 'string') return notateAbout(question.kind.protocol, value) as T;
-    if (Array.isArray(value)) return value.map(notateTexts) as T;
-    if (typeof value !== 'object' || value === null) return value;
-    const isData = (key: string): boolean => key === 'kind' || key === 'table';
-    return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, isData(key) ? field : notateTexts(field)])) as T;
-  };
-  return notateTexts(question);
-}

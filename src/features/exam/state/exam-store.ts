@@ -24,6 +24,7 @@ import type { ExamVariant } from '../model/exam.ts';
 import { LATEST_QUESTION_EDITION, QUESTION_DIFFICULTIES, QUESTION_EDITIONS, QUESTION_TOPICS } from '../model/question.ts';
 import { listRecipes, sortByUse } from '../model/recipes.ts';
 import { randomSeed } from './random-seed.ts';
+import { onNotationChange } from '../../../ui/state/notation.ts';
 
 interface ExamState {
   readonly request: ExamRequest;
@@ -114,6 +115,10 @@ export function refreshExamPreview(): void {
     (error) => useExamStore.setState({ preview: [], isPreviewStale: false, error }),
   );
 }
+
+onNotationChange(() => {
+  if (useExamStore.getState().preview.length > 0) refreshExamPreview();
+});
 
 /** Cancels a running save, whose file would no longer match the form. */
 export function changeExamRequest(change: Partial<ExamRequest>): void {

@@ -22,6 +22,7 @@ import {
 } from '../model/question.ts';
 import { randomSeed } from './random-seed.ts';
 import { DEFAULT_PROTOCOL, type ProtocolName } from '../../../core/sim/protocol-registry.ts';
+import { onNotationChange } from '../../../ui/state/notation.ts';
 
 export interface QuestionFilter {
   readonly protocol: ProtocolName;
@@ -63,6 +64,15 @@ export const formatQuestionFragment = ({ kind, seed, edition }: PracticeQuestion
 function loadQuestion(id: PracticeQuestionId): void {
   useQuestionStore.setState({ id, ...UNANSWERED });
   useDialogFragments.setState({ question: formatQuestionFragment(id) });
+  generateQuestion(id);
+}
+
+onNotationChange(() => {
+  const { id } = useQuestionStore.getState();
+  if (id !== null) generateQuestion(id);
+});
+
+function generateQuestion(id: PracticeQuestionId): void {
   void tasks.run(
     async ({ signal }) => useQuestionStore.setState({ question: await runJob('createPracticeQuestion', id, { signal }) }),
     (error) => useQuestionStore.setState({ error }),

@@ -3,7 +3,6 @@ import { Download, Plus, Shuffle, Trash2, Undo2 } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
 import { pluralize } from '../../../base/index.ts';
 import { optionLabel } from '../../../core/print/document.ts';
-import { notateAbout } from '../../../core/sim/protocol-catalog.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Segmented, Select, ToggleSwitch, type ChoiceOption } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../../ui/kit/Field.tsx';
@@ -22,7 +21,6 @@ import {
 } from '../model/exam-request.ts';
 import {
   MAX_QUESTION_SEED,
-  notateQuestion,
   topicAfter,
   type ExamQuestion,
   type QuestionDifficulty,
@@ -266,9 +264,7 @@ function ExamPreview() {
           <article key={index} className="kit-form" aria-label={`Question ${index + 1}`}>
             <QuestionControls index={index} settings={settings} />
             {question === undefined && isStale && <p className="kit-note">Generating the question…</p>}
-            {question !== undefined && (
-              <PreviewedQuestion question={notateQuestion(question)} settings={settings} showAnswer={showAnswers} />
-            )}
+            {question !== undefined && <PreviewedQuestion question={question} settings={settings} showAnswer={showAnswers} />}
           </article>
         );
       })}
@@ -278,12 +274,12 @@ function ExamPreview() {
 
 function QuestionControls({ index, settings }: { readonly index: number; readonly settings: QuestionSettings }) {
   const edition = useExamStore((state) => state.request.edition);
-  const { protocol, topic, target, draw = 1, points = 1, isOpen = false } = settings;
+  const { topic, target, draw = 1, points = 1, isOpen = false } = settings;
   const change = (fields: Partial<QuestionSettings>): void => changeExamQuestion(index, fields);
   const name = `question ${index + 1}`;
   const targets = listRecipes(settings, edition).map((recipe) => ({
     value: recipe.target,
-    label: notateAbout(protocol, beliefOf(recipe)),
+    label: beliefOf(recipe),
   }));
   return (
     <div className="kit-stack">

@@ -9,7 +9,7 @@ import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { TranslatableText } from '../../../ui/kit/TranslatableText.tsx';
 import { copyShareLink } from '../../../ui/state/share.ts';
-import { describeWrongOption, notateQuestion, topicTitleOf, type ExamQuestion } from '../model/question.ts';
+import { describeWrongOption, topicTitleOf, type ExamQuestion } from '../model/question.ts';
 import {
   changeQuestionFilter,
   checkAnswer,
@@ -44,7 +44,7 @@ export function QuestionDialog() {
           </div>
         )}
         {question === null && error === '' && <p className="kit-note">Generating a question…</p>}
-        {question !== null && <AnswerForm question={notateQuestion(question)} />}
+        {question !== null && <AnswerForm question={question} />}
         {error !== '' && <p role="alert">{error}</p>}
       </div>
     </Dialog>

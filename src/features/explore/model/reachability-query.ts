@@ -4,7 +4,7 @@ import type { AnyWorld } from '../../../core/sim/types.ts';
 import type { ActionEffect, ExplorerStateSpace } from './state-space.ts';
 import type { ExplorerState } from './visited-states.ts';
 import { NO_OP_KEYWORD } from '../../../core/syntax/token-reader.ts';
-import { formatEntry, formatOperation, NOOP } from '../../../consensus/index.ts';
+import { spellEntry, spellOperation, NOOP } from '../../../consensus/index.ts';
 import { listKnownOperations, makeExplorerCommand } from './requests.ts';
 
 /** Evaluates a scenario condition, such as "can n3 still become leader?", on explored states. */
@@ -49,7 +49,7 @@ export class ReachabilityQuery {
   needsOtherCommand(world: AnyWorld): boolean {
     const operations = listKnownOperations(world);
     for (let nth = 1; nth <= MAX_FAULT_COUNT; nth++) operations.push(makeExplorerCommand(nth));
-    const known = new Set([NO_OP_KEYWORD, formatEntry(NOOP), ...operations.map(formatOperation)]);
+    const known = new Set([NO_OP_KEYWORD, spellEntry(NOOP), ...operations.map(spellOperation)]);
     return termsOf(this.condition).some(
       (c) => (c.kind === 'moment' && c.moment.name === 'read') || !known.has(contentOf(c) ?? NO_OP_KEYWORD),
     );

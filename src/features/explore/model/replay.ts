@@ -1,7 +1,7 @@
 // Replays an explorer path in the real simulator using ordinary inputs: holding and delivering messages and stalling disks at valid times.
 // A finding is reported only if the replay reproduces it.
 import type { EventNumber, Micros, NodeId } from '../../../base/index.ts';
-import { formatEntry } from '../../../consensus/index.ts';
+import { spellEntry } from '../../../consensus/index.ts';
 import { conditionHolds } from '../../../core/scenario/condition.ts';
 import {
   localTime,
@@ -147,7 +147,7 @@ class PathReplayer {
     if (outcome.kind === 'violation') return this.violation?.invariant === outcome.violation.invariant;
     if (outcome.kind === 'condition') return this.hasQueryHeld;
     const choice = this.checks.chosen(outcome.slot);
-    return choice !== undefined && formatEntry(choice.entry) === outcome.entry;
+    return choice !== undefined && spellEntry(choice.entry) === outcome.entry;
   }
 
   // Resumes a paused node for its next action.

@@ -1,7 +1,7 @@
 // Represents the parts of a cluster state as integers. Nodes, clients, messages and check states are interned separately, so the engine
 // computes an action's effect on a part only once, however many states share it.
 import { isClient, type NodeId, type Slot } from '../../../base/index.ts';
-import { formatEntry } from '../../../consensus/index.ts';
+import { spellEntry } from '../../../consensus/index.ts';
 import type { InvariantChecks, Violation, AnySimNode, AnyWorld, WorldConfig } from '../../../core/sim/types.ts';
 import { modelCheckerAdapterFor, type ExplorationScope, type StateAbstraction } from '../../../core/search/protocol-search.ts';
 import type { SimClientSession } from '../../../core/sim/clients.ts';
@@ -264,7 +264,7 @@ export class ExplorerStateSpace {
     const chosen: (readonly [Slot, string])[] = [];
     for (let slot = this.openFrom; slot <= checks.lastChosen(); slot++) {
       const choice = checks.chosen(slot);
-      if (choice !== undefined) chosen.push([slot, formatEntry(choice.entry)]);
+      if (choice !== undefined) chosen.push([slot, spellEntry(choice.entry)]);
     }
     return this.checkStates.intern(this.keys.checksKey(checks, violation), { checks, violation, chosen });
   }

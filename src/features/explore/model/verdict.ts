@@ -13,6 +13,7 @@ import {
 import type { ProtocolUiStrings } from '../../../core/sim/protocol-texts.ts';
 import type { ExplorationLimitation, ExplorationResult } from './explore.ts';
 import type { ExplorerOutcome } from './findings.ts';
+import { protectEntryText } from '../../../consensus/index.ts';
 
 export interface SearchCoverage extends Pick<ExplorationResult, 'bounds' | 'cutBy' | 'limitations' | 'alreadyChosen' | 'unconfirmed'> {
   /** Null while the search is running. */
@@ -75,7 +76,7 @@ const suffix = ({ end }: SearchCoverage): string => (end === 'every' ? ' within 
 export function describeUnconfirmedOutcome(outcome: ExplorerOutcome, t: ProtocolUiStrings): string {
   const name =
     outcome.kind === 'chosen'
-      ? `${outcome.entry} in ${t.slot} ${outcome.slot}`
+      ? `${protectEntryText(outcome.entry)} in ${t.slot} ${outcome.slot}`
       : outcome.kind === 'violation'
         ? `a violation of ${outcome.violation.invariant}`
         : 'the condition';

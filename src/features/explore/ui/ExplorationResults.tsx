@@ -2,7 +2,7 @@
 // as a branch.
 import { Download, OctagonAlert, Play } from 'lucide-react';
 import { useState } from 'react';
-import { capitalize, formatInteger, formatTime, pluralize } from '../../../base/index.ts';
+import { capitalize, formatInteger, formatTime, pluralize, removeGuards } from '../../../base/index.ts';
 import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
@@ -22,6 +22,7 @@ import {
 } from '../model/verdict.ts';
 import { playExploredPath, raiseExplorationBound, type ExplorationStart, type ExplorationState } from '../state/exploration.ts';
 import { invariantNameOf } from '../../../core/view/labels.ts';
+import { protectEntryText } from '../../../consensus/index.ts';
 
 /** A link can ask for any slot bound. */
 const MAX_LISTED_SLOTS = 1_000;
@@ -130,18 +131,18 @@ function ResultItem({ path: { what, steps, replayed, scenario }, subject }: { re
     what.kind === 'violation'
       ? `${invariantNameOf(invariant)} is violated`
       : what.kind === 'chosen'
-        ? `${subject}: ${what.entry}`
+        ? `${subject}: ${protectEntryText(what.entry)}`
         : subject;
   const playAsBranch = async (): Promise<void> => {
     setBusy(true);
-    if (await playExploredPath(replayed, name)) closeDrawerOnPhone();
+    if (await playExploredPath(replayed, removeGuards(name))) closeDrawerOnPhone();
     setBusy(false);
   };
   return (
     <li className="explore-leaf">
       <div className="explore-leaf-head">
         <span className="explore-what">
-          {what.kind === 'chosen' && <span className="explore-entry mono">{what.entry}</span>}
+          {what.kind === 'chosen' && <span className="explore-entry mono">{protectEntryText(what.entry)}</span>}
           {what.kind === 'condition' && 'Yes'}
           {what.kind === 'violation' && (
             <span className="explore-broken">

@@ -2,7 +2,7 @@
 //
 // A step's title and text usually state the answer to the previous question, and the introduction summarizes the answers. A worksheet
 // therefore prints none of them, except for the text that the lesson player shows before the first question.
-import { withNotation, currentNotation } from '../../../base/index.ts';
+import { withNotation, currentNotation, type Notation } from '../../../base/index.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import type { BoardView } from '../../../core/history/run-annotations.ts';
 import { defaultFigureSlots, drawRunFigure, hasFigureData } from '../../../core/print/run-figure.ts';
@@ -13,7 +13,6 @@ import { boardLogOf } from '../../../core/view/board/log-content.ts';
 import type { VectorImage } from '../../../core/view/drawing/shapes.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { buildViewFrame } from '../../../core/view/project-frame.ts';
-import { notationForProtocol } from '../../../core/sim/protocol-catalog.ts';
 import { declaredNotation } from '../../lessons/model/lesson-scenarios.ts';
 import { optionDisplayOrder, type Lesson, type LessonQuestion, type LessonStop } from '../../lessons/model/lesson.ts';
 import { lastLessonStopPerRun, visitLessonStops } from '../../lessons/model/stop-scenario.ts';
@@ -136,10 +135,13 @@ export function drawQuestionFigure(
     slots: defaultFigureSlots(log, focus, count),
     hidesBallots: lesson.hidesBallots === true,
   } as const;
-  // A lesson's text is printed as it was written, so a text with default node names needs figures in the default notation.
+  return withNotation(figureNotationOf(lesson), () => drawRunFigure(frame, options));
+}
+
+/** A lesson's text is printed as it was written, so a text with default node names needs figures in the default notation. */
+function figureNotationOf(lesson: Lesson): Notation {
   const hasDefaultNames = lesson.stops.some(({ prose, question }) => /\bn[1-9]\b/.test([...prose, question?.ask].join(' ')));
-  const notation = { ...(hasDefaultNames ? {} : currentNotation()), ...declaredNotation(lesson.scenario.split('\n')) };
-  return withNotation(notationForProtocol(notation, frame.config.protocol), () => drawRunFigure(frame, options));
+  return { ...(hasDefaultNames ? {} : currentNotation()), ...declaredNotation(lesson.scenario.split('\n')) };
 }
 
 /** Returns a frame for each step of a lesson, in order. */
@@ -150,7 +152,8 @@ const FRAME_SLOTS = 16;
 export function* generateLessonFrames(lesson: Lesson): Generator<Frame> {
   let index = 0;
   for (const last of lastLessonStopPerRun(lesson))
-    for (const script of visitLessonStops(lesson, index, last)) yield captureFrame(script, lesson.stops[index++]!);
+    for (const script of visitLessonStops(lesson, index, last))
+      yield withNotation(figureNotationOf(lesson), () => captureFrame(script, lesson.stops[index++]!));
 }
 
 function captureFrame({ runner }: ScenarioInterpreter, step: LessonStop): Frame {

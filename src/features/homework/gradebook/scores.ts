@@ -1,9 +1,9 @@
 // Turns the grades of a class into points, for the page and the CLI.
-import { currentNotation, formatWordList, notate, notationOf } from '../../../base/index.ts';
+import { currentNotation, formatWordList, notate, notationOf, withNotation } from '../../../base/index.ts';
 import { LIVE_SETTINGS } from '../../../core/scenario/allowed-actions.ts';
 import { pointsOfGoal, SOLVER_NAMES, type SolverId } from '../../../core/scenario/assignment.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { notationForProtocol, protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
 import type { TraceGrade } from '../../../runtime/engines/engine.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { describeGoal } from '../model/describe-goal.ts';
@@ -107,16 +107,16 @@ export function scoreClass(inputs: readonly ScoreInput[], assignment: GradingCri
   });
 }
 
-/** Converts a text for a file. The assignment's notation takes precedence over that of the open run. */
-export const inNotationOf = ({ notation }: GradingCriteria, protocol: ProtocolName, text: string): string =>
-  notate(text, notationForProtocol({ ...currentNotation(), ...notationOf(notation) }, protocol));
+/** Writes a text for a file. The assignment's notation takes precedence over that of the open run. */
+export const inNotationOf = ({ notation }: GradingCriteria, write: () => string): string =>
+  withNotation({ ...currentNotation(), ...notationOf(notation) }, () => notate(write()));
 
 /** The goals of a grade have the node names and values of the student's variant. */
 function describeGoalPoints(assignment: GradingCriteria, { grade, protocol = DEFAULT_PROTOCOL }: ScoreInput): readonly string[] {
   const lines = grade.goals.map(({ goal, event }, i) => {
     const max = pointsOfGoal(assignment, i);
     const result = event === null ? `0 of ${max} (not reached)` : `${max} of ${max}`;
-    return `Goal ${i + 1}: ${result}. ${inNotationOf(assignment, protocol, describeGoal(goal, protocolUiTextsOf({ protocol })))}.`;
+    return `Goal ${i + 1}: ${result}. ${inNotationOf(assignment, () => describeGoal(goal, protocolUiTextsOf({ protocol })))}.`;
   });
   return grade.forbiddenAction === undefined ? lines : [...lines, grade.forbiddenAction];
 }

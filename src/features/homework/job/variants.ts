@@ -13,7 +13,7 @@ import { initialMembers } from '../../../core/sim/config.ts';
 import { BARE_VALUE_KEY } from '../../../core/syntax/token-reader.ts';
 import { writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
 import { digestAfterReplay, truncatedRunDigests } from '../../../core/trace/truncate-run.ts';
-import { formatOperation } from '../../../consensus/index.ts';
+import { spellOperation } from '../../../consensus/index.ts';
 import { UserFacingError } from '../../../runtime/host/rejected-error.ts';
 import { readChallengeStartState, type ChallengeStart } from '../../../runtime/traces/grade.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
@@ -95,7 +95,7 @@ export interface GoalCommands {
 
 export function classifyGoalCommands(assignment: GradableAssignment, start: ChallengeStart): GoalCommands {
   const keys = listRenamedKeys(assignment, start);
-  const alreadySent = new Set(listStartOperations(start).map(formatOperation));
+  const alreadySent = new Set(listStartOperations(start).map(spellOperation));
   return {
     varyingCommands: listGoalCommands(assignment).filter((command) => keys.has(keyOf(command)) && !alreadySent.has(command)),
     simulatedKeys: listSimulatedKeys(start),

@@ -7,8 +7,8 @@ import { isOnCurrentBranchPath } from '../../../ui/state/bookmark-queries.ts';
 import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { setSequenceGuide } from '../../../ui/state/sequence-guide.ts';
 import { watchRun } from '../../../ui/state/watch-run.ts';
-import { BUILT_IN_ASSIGNMENTS } from '../model/assignments.ts';
-import { errorMessageOf, formatTime, formatWordList, notateSyntax, pluralize, verbatim } from '../../../base/index.ts';
+import { wordAssignmentText } from '../model/assignments.ts';
+import { errorMessageOf, formatTime, formatWordList, pluralize } from '../../../base/index.ts';
 import { describeAllowed } from '../../../core/scenario/allowed-actions.ts';
 import { parseAssignment, SOLVER_NAMES, pointsOfGoal, type HomeworkAssignment } from '../../../core/scenario/assignment.ts';
 import { setAssignmentPanelOpen, useAssignmentBookmark } from '../state/active-assignment.ts';
@@ -134,10 +134,6 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
     return (
       <StudentIdForm title={bookmark.title} kind={assignment.studentIdKind} current={run.student} onCancel={() => setAsksForId(false)} />
     );
-  // Variants rename the nodes in every assignment's text, and so does the notation. A teacher's other words stay.
-  const isBuiltIn =
-    assignment.variants?.startsWith('built-in:') === true || BUILT_IN_ASSIGNMENTS.some(({ title }) => title === bookmark.title);
-  const display = (text: string): string => (isBuiltIn ? text : verbatim(notateSyntax(text)));
   const submit = async (event: SyntheticEvent): Promise<void> => {
     event.preventDefault();
     if (author.trim() === '') return setNameError('Enter your name. It is saved in the submission.');
@@ -159,7 +155,7 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
         )}
         {assignment.question !== '' && (
           <p className="assignment-question" dir="auto">
-            {display(assignment.question)}
+            {wordAssignmentText(assignment.question)}
           </p>
         )}
         {isOffBranch && (
@@ -175,7 +171,7 @@ function AssignmentForm({ run, bookmark, assignment, progress }: OpenAssignmentP
           <FeatureSlot slot="PathItemEnd" kind="Assignment" name={bookmark.title} />
         )}
         <AssignmentRules assignment={assignment} isReviewing={isReviewing} />
-        {!isReviewing && <Hints hints={(assignment.hints ?? []).map(display)} />}
+        {!isReviewing && <Hints hints={(assignment.hints ?? []).map(wordAssignmentText)} />}
         <TextArea
           label={isReviewing ? 'Student’s answer' : answerPoints > 0 ? `Your answer (${formatPoints(answerPoints)})` : 'Your answer'}
           rows={4}

@@ -6,7 +6,6 @@ import { feedbackOf, inNotationOf } from '../gradebook/scores.ts';
 import type { GradingCriteria } from '../job/grading.ts';
 import { describeGradingGoals, type GradeRow } from './grade-rows.ts';
 import { toReleasedWording } from './released-goal-headings.ts';
-import { DEFAULT_PROTOCOL } from '../../../core/sim/protocol-registry.ts';
 
 const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
 
@@ -21,9 +20,8 @@ type Column = readonly [heading: string, cellOf: (row: GradeRow) => CsvCell | un
 
 export function formatGradesCsv(rows: readonly GradeRow[], assignment: GradingCriteria, decimals: CsvDecimalStyle): string {
   const { goals, answerPoints = 0 } = assignment;
-  const descriptions = describeGradingGoals(goals, rows, isReleasedAssignmentFormat(assignment) ? toReleasedWording : undefined);
-  const protocol = rows.find((row) => row.graded?.protocol !== undefined)?.graded?.protocol ?? DEFAULT_PROTOCOL;
-  const goalHeadings = descriptions.map((text) => inNotationOf(assignment, protocol, text));
+  const reword = isReleasedAssignmentFormat(assignment) ? toReleasedWording : undefined;
+  const goalHeadings = goals.map((_, i) => inNotationOf(assignment, () => describeGradingGoals(goals, rows, reword)[i]!));
   const millisOf = (at: number | null = null): number | null => (at === null ? null : at / 1000);
   const columns: readonly Column[] = [
     ['student', (r) => r.name],

@@ -1,6 +1,6 @@
 // The learning path: the course's lessons, each followed by the exercises and assignments that practice it.
 import { assert, verbatim } from '../../../base/index.ts';
-import { BUILT_IN_ASSIGNMENTS, type BuiltInAssignment } from '../../homework/model/assignments.ts';
+import { BUILT_IN_ASSIGNMENTS, wordAssignmentText, type BuiltInAssignment } from '../../homework/model/assignments.ts';
 import { COURSE_UNITS, type Lesson } from '../../lessons/model/index.ts';
 import { PRACTICE_LEVELS, type PracticeLevel } from '../../practice/model/exercise.ts';
 
@@ -53,7 +53,15 @@ const PRACTICE_ITEMS: readonly PathItem[] = [
   }),
   ...BUILT_IN_ASSIGNMENTS.map((assignment): PathItem => {
     const { id, title, description } = assignment;
-    return { kind: 'Assignment', id: `assignment:${id}`, title, description, assignment };
+    return {
+      kind: 'Assignment',
+      id: `assignment:${id}`,
+      title,
+      get description(): string {
+        return wordAssignmentText(description);
+      },
+      assignment,
+    };
   }),
 ];
 

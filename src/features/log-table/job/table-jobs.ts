@@ -17,8 +17,15 @@ import type { MessageRows } from '../model/messages/message-rows.ts';
 
 export type TableSubject = LogTable | MessageRows;
 
-export const solveTable = (subject: TableSubject): readonly TableAnswer[] =>
-  'ballots' in subject ? answerMessageRows(subject) : answerTable(subject, tableSolverOf(subject));
+/** `notation` is the one in which the answers will be displayed. */
+export const solveTable = ({
+  subject,
+  notation,
+}: {
+  readonly subject: TableSubject;
+  readonly notation: Notation;
+}): readonly TableAnswer[] =>
+  withNotation(notation, () => ('ballots' in subject ? answerMessageRows(subject) : answerTable(subject, tableSolverOf(subject))));
 
 /** Returns a scenario that shows the claim happening. */
 export function demonstrateTableClaim({ table, claim }: { readonly table: LogTable; readonly claim: TableClaim }): string {

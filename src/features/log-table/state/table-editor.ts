@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { create } from 'zustand';
 import { currentNotation, errorMessageOf, NOTATION_CHOICES } from '../../../base/index.ts';
 import { MAX_TABLE_NODES } from '../../../core/table/log-table.ts';
-import { notateCells, tableToGrid, type TableGrid } from '../../../core/table/table-grid.ts';
+import { notateCells, tableToGrid, toEditableNotation, type TableGrid } from '../../../core/table/table-grid.ts';
 import { displayNotationOf, namesToNotation } from '../../../core/table/table-notation.ts';
 import { describeAssumedProtocol, type TableReading } from '../../../core/table/table-text.ts';
 import { protocolNames } from '../../../core/sim/protocol-catalog.ts';
@@ -152,7 +152,7 @@ export function showTableInput(input: TableInput): void {
   if ('messageText' in input) return replaceGrid(makeEmptyGrid(DEFAULT_PROTOCOL), null, input.messageText);
   const { reading, notation, cellError, fitsBothProtocols } = input;
   const grid = withCurrentNames({ ...input.grid, notation });
-  replaceGrid(notateCells(grid, displayNotationOf(grid)), reading);
+  replaceGrid(notateCells(grid, toEditableNotation(displayNotationOf(grid))), reading);
   if (cellError !== null) showTableMessage(cellError, true);
   else if (fitsBothProtocols) showTableMessage(describeAssumedProtocol(grid));
 }
@@ -167,7 +167,7 @@ export async function importRunLogs(): Promise<void> {
     const rules = config.switches.length === 0 ? '' : ' The run has rules turned off, but the answers assume all rules.';
     const { names = 'n1', ballots = '2.n5', values = 'commands' } = currentNotation();
     const notation = { names, ballots, values };
-    replaceGrid(notateCells({ ...tableToGrid(table), notation }, notation), null);
+    replaceGrid(notateCells({ ...tableToGrid(table), notation }, toEditableNotation(notation)), null);
     showTableMessage(`The table shows the records that are synced to disk at the playhead.${rules}`);
   } catch (error) {
     showTableMessage(errorMessageOf(error), true);

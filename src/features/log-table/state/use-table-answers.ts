@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { errorMessageOf } from '../../../base/index.ts';
+import { errorMessageOf, printNotation, notationOf, type Notation } from '../../../base/index.ts';
 import type { TableAnswer } from '../../../core/table/table-answers.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import type { TableSubject } from '../job/table-jobs.ts';
@@ -14,13 +14,14 @@ interface SolvedTable {
 const TYPING_PAUSE_MS = 200;
 
 /** Solves the table in a worker after each change. Until the worker replies, returns the result for the previous table. */
-export function useTableAnswers(subject: TableSubject | null): SolvedTable | null {
+export function useTableAnswers(subject: TableSubject | null, notation: Notation): SolvedTable | null {
   const [solved, setSolved] = useState<SolvedTable | null>(null);
+  const notationLine = printNotation(notation);
   useEffect(() => {
     if (subject === null) return undefined;
     const controller = new AbortController();
     const solve = (): void =>
-      void runJob('solveTable', subject, { signal: controller.signal }).then(
+      void runJob('solveTable', { subject, notation: notationOf(notationLine) }, { signal: controller.signal }).then(
         (answers) => setSolved({ subject, answers, error: '' }),
         (error: unknown) => controller.signal.aborted || setSolved({ subject, answers: [], error: errorMessageOf(error) }),
       );
@@ -29,6 +30,6 @@ export function useTableAnswers(subject: TableSubject | null): SolvedTable | nul
       clearTimeout(timer);
       controller.abort();
     };
-  }, [subject]);
+  }, [subject, notationLine]);
   return subject === null ? null : solved;
 }

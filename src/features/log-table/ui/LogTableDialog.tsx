@@ -52,11 +52,11 @@ export function LogTableDialog() {
   const read = useMemo(() => (messageText?.trim() ? readMessageRows(messageText) : null), [messageText]);
   const messages = read?.ok === true ? read.value : null;
   const subject = messages ?? table;
-  const solved = useTableAnswers(maySolve ? subject : null);
+  const [ownNotation, reading] = [messages?.notation ?? grid.notation ?? {}, messages?.reading ?? gridReading];
+  const notation = displayNotationOf({ notation: ownNotation });
+  const solved = useTableAnswers(maySolve ? subject : null, notation);
   const possibility = solved?.subject === subject ? solved?.answers[0] : undefined;
   const finding = possibility?.findings[0];
-  const [ownNotation, reading] = [messages?.notation ?? grid.notation ?? {}, messages?.reading ?? gridReading];
-  const notation = displayNotationOf({ protocol: grid.protocol, notation: ownNotation });
   useEffect(() => adoptRunProtocol(), []);
   useEffect(listenForPastedTables, []);
   const askForAnswers = async (): Promise<void> => {
@@ -200,8 +200,9 @@ function CellHint({ grid }: { readonly grid: TableGrid }) {
   ) : (
     <>
       Write each {phrase('vote')} as a {phrase('ballot')} and a value, such as <code>3 x</code>, or <code>3.1 x</code> for round 3 of{' '}
-      {displaySentence('n1', displayNotationOf(grid))}. An empty Promised cell means unknown. Write <code>none</code> if a node has promised
-      nothing.
+      {displaySentence('n1', displayNotationOf(grid))}
+      {displayNotationOf(grid).ballots === '25' && ', which the answers write as 31'}. An empty Promised cell means unknown. Write{' '}
+      <code>none</code> if a node has promised nothing.
       {quorums.length > 0 && ` The table uses the run’s settings ${quorums.join(', ')}.`}
     </>
   );

@@ -175,6 +175,6 @@ it('edits rows of messages as text, and returns to the grid', async () => {
 it.each(TABLE_EXAMPLES.filter(({ title }) => !title.includes('messages')))('has the possible example “$title”', async ({ text }) => {
   const table = tableFromText(text);
   expect(table.rows.length).toBe(text.startsWith('leader') ? 7 : 5);
-  expect(solveTable(table)[0]!.summary).toBe('Yes.');
+  expect(solveTable({ subject: table, notation: {} })[0]!.summary).toBe('Yes.');
   expect(await (await exportTableFigure({ table, format: 'tex', notation: {} })).text()).toContain('\\begin{tikzpicture}');
 });

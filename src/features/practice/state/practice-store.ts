@@ -31,6 +31,7 @@ import { seekToEvent } from '../../../ui/state/actions.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { loadReleasedAlgorithms } from '../../../runtime/engines/load-released.ts';
 import { loadProtocols } from '../../../runtime/engines/load-protocols.ts';
+import { onNotationChange } from '../../../ui/state/notation.ts';
 
 export interface PracticeState {
   /** Null if no exercise has been started. */
@@ -61,6 +62,11 @@ export const formatExerciseFragment = ({ level, seed, edition }: PracticeExercis
 
 usePracticeStore.subscribe(({ exercise }, before) => {
   if (exercise !== before.exercise) useDialogFragments.setState({ exercise: exercise === null ? null : formatExerciseFragment(exercise) });
+});
+
+onNotationChange(() => {
+  const { exercise } = usePracticeStore.getState();
+  if (exercise !== null) usePracticeStore.setState({ exercise: makeExercise(exercise.level, exercise.seed, exercise.edition) });
 });
 
 export const randomExerciseSeed = (): number => 1 + Math.floor(Math.random() * MAX_EXERCISE_SEED);

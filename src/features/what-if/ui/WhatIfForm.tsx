@@ -2,7 +2,7 @@
 // their conditions.
 import { useState } from 'react';
 import { ChevronRight, Pencil, Undo2 } from 'lucide-react';
-import { formatTime, currentNotation, notateSyntax } from '../../../base/index.ts';
+import { formatTime, currentNotation, notate } from '../../../base/index.ts';
 import {
   CONFIG_FIELDS,
   DEFAULT_CONFIG,
@@ -186,7 +186,7 @@ function ActionList() {
                   icon={Pencil}
                   label={`Edit the trigger of “${action.description}”`}
                   disabled={busy}
-                  onClick={() => setCondition(i, notateSyntax(action.when))}
+                  onClick={() => setCondition(i, notate(action.when))}
                 />
               </span>
             ) : (
@@ -209,7 +209,7 @@ function CustomCondition({ action, index }: { readonly action: ScriptActionDescr
       <TextField
         label={`Trigger of “${action.description}”`}
         bare
-        autoFocus={first === notateSyntax(action.when)}
+        autoFocus={first === notate(action.when)}
         placeholder="acknowledged 3"
         value={text}
         disabled={busy}

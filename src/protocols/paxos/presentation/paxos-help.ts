@@ -102,7 +102,7 @@ const PAXOS_LIMITATIONS: ProtocolLimitations = {
 /** For each rule switch, a real system that had the bug, or a way in which it arises. Claims about systems need a published source. */
 const paxosRealWorldBugs = perVocabulary((): Readonly<Record<PaxosRuleSwitch, string>> => ({
   'promise-before-sync':
-    'etcd has a flag, --unsafe-no-fsync, that disables fsync for its log. With that flag, a crash can make a node forget its vote in an election.',
+    'etcd has a flag, --unsafe-no-fsync, that disables fsync for its log. With that flag, a crash can make a node forget its vote in a Raft election.',
   'vote-before-sync':
     'NATS JetStream, by default, acknowledged a write immediately and called fsync every two minutes (Jepsen on NATS 2.12.1, 2025). ZooKeeper does not wait for the fsync either with forceSync=no, which its manual calls unsafe.',
   'own-value':

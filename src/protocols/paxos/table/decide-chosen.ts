@@ -14,7 +14,7 @@ import {
   type TableModel,
 } from './table-model.ts';
 import { countNodes, listNodes, nodesWhere, type NodeSet } from './node-sets.ts';
-import { describeBallot, describeOverwrittenVotes, describeQuorum, describeVotes, formatNodeSet } from './phrases.ts';
+import { describeBallot, describeOverwrittenVotes, describeQuorum, describeVotes, formatNodeSet, describeProposer } from './phrases.ts';
 import { decideSlotHistory, type SearchBudget, type SlotConstraints, type SlotHistory, type SlotProposal } from './slot-history.ts';
 import { budgetForClaim, decideTableHistory } from './table-history.ts';
 import { phrase, byVocabulary } from '../../../base/index.ts';
@@ -35,7 +35,7 @@ export function decideChosen(model: TableModel, votes: SlotVotes, value: string,
   if (visible !== undefined) {
     const voters = votersAt(votes, visible);
     return yes(
-      `A ${describeQuorum(model, 2)} (${formatNodeSet(voters)}) ${phrase('voted for')} ${value} ${phrase('in:ballot')} slot ${votes.slot}, all in ${describeBallot(model, visible)}.`,
+      `A ${describeQuorum(model, 2)} (${formatNodeSet(voters)}) ${phrase('voted for')} ${value} in slot ${votes.slot}, all ${phrase('in:ballot')} ${describeBallot(model, visible)}.`,
       listNodes(voters),
     );
   }
@@ -135,7 +135,7 @@ function explainNeverChosen(model: TableModel, votes: SlotVotes, value: string):
       ? ''
       : ` Once a value is chosen, every higher ${byVocabulary('ballot proposes', 'proposal has')} that value, so no lower ${phrase('ballot:attempt')} chose ${value}.`;
   return no(
-    `In slot ${slot}, ${describeBallot(model, other)} proposed ${valueAt(votes, other)!}, not ${value}.${lowerBallots} ${higherBallots}.`,
+    `In slot ${slot}, ${describeProposer(model, other)} proposed ${valueAt(votes, other)!}, not ${value}.${lowerBallots} ${higherBallots}.`,
     listNodes(voters | votersAt(votes, other)),
   );
 }

@@ -11,7 +11,15 @@ import {
   type TableDecision,
 } from '../../../core/table/table-solver.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
-import { describeBallot, describeOverwrittenVotes, describeQuorum, describeVotes, formatNodeSet, highestVoteRule } from './phrases.ts';
+import {
+  describeBallot,
+  describeOverwrittenVotes,
+  describeQuorum,
+  describeVotes,
+  formatNodeSet,
+  highestVoteRule,
+  describeProposer,
+} from './phrases.ts';
 import { decideSlotHistory, proposalFilterOf, type SearchBudget } from './slot-history.ts';
 import { distinctSlots, findTableHistory, type TableHistory } from './table-history.ts';
 import {
@@ -210,7 +218,7 @@ function explainForbiddenProposal(model: TableModel, votes: SlotVotes, rank: Ran
   const earlier = nodesWhere(votes.ranks, (r) => r !== NO_RANK && r < rank && valueAt(votes, r) !== value);
   const reporters = earlier & model.ballots[rank]!.eligible;
   return no(
-    `In slot ${votes.slot}, ${describeBallot(model, rank)} cannot have proposed ${value}. Every ${describeQuorum(model, 1)} that can have ` +
+    `In slot ${votes.slot}, ${describeProposer(model, rank)} cannot have proposed ${value}. Every ${describeQuorum(model, 1)} that can have ` +
       `promised this ${phrase('ballot')} reports ${byVocabulary('a vote for another value', 'another accepted value')}: ${describeVotes(model, votes, reporters)}. ${highestVoteRule()}`,
     listNodes(reporters),
   );

@@ -1,5 +1,5 @@
 // Phrases that the solver's reasons share.
-import { formatNodeList, formatWordList, majorityOf, phrase } from '../../../base/index.ts';
+import { formatNodeList, formatWordList, majorityOf, phrase, byVocabulary } from '../../../base/index.ts';
 import { formatTableBallot } from '../../../core/table/table-value.ts';
 import { valueAt, votedRanks, votersAt, type Rank, type SlotVotes, type TableModel } from './table-model.ts';
 import { listNodes, type NodeSet } from './node-sets.ts';
@@ -25,7 +25,9 @@ export function describeQuorum({ nodes, quorum1, quorum2 }: TableModel, phase: 1
 export function describeVotes(model: TableModel, votes: SlotVotes, nodes: NodeSet): string {
   const ranks = votedRanks(votes).filter((rank) => (votersAt(votes, rank) & nodes) !== 0);
   return formatWordList(
-    ranks.map((r) => `${valueAt(votes, r)!} in ${describeBallot(model, r)} (${formatNodeSet(votersAt(votes, r) & nodes)})`),
+    ranks.map(
+      (r) => `${valueAt(votes, r)!} ${phrase('in:ballot')} ${describeBallot(model, r)} (${formatNodeSet(votersAt(votes, r) & nodes)})`,
+    ),
   );
 }
 
@@ -39,3 +41,7 @@ export function describeOverwrittenVotes(model: TableModel, votes: SlotVotes, hi
   });
   return phrases.length === 0 ? null : phrases.join(', and ');
 }
+
+/** Names a ballot as the subject of “proposes”, which a number cannot be. */
+export const describeProposer = (model: TableModel, rank: Rank): string =>
+  `${byVocabulary('', 'the leader with ')}${describeBallot(model, rank)}`;

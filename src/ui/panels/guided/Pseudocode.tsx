@@ -1,6 +1,5 @@
 // The rule of a step as pseudocode, with the executed lines and their actual values. A line that safety depends on can be broken.
 import { useState } from 'react';
-import { notate } from '../../../base/index.ts';
 import { relatedRuleOfStep, ruleOfStep, type StepRule } from '../../../core/rules/rule-of-step.ts';
 import { Button } from '../../kit/Button.tsx';
 import { FeatureSlot } from '../../kit/FeatureSlot.tsx';
@@ -48,11 +47,11 @@ function RuleLines({ rule: { title, codes, heading, lines }, isReadOnly }: { rea
       <div className="pseudocode-title">
         <TranslatableText text={title} />
       </div>
-      <code>{notate(heading)}</code>
+      <code>{heading}</code>
       <ol>
         {lines.map(({ code, values, isRemoved, ruleSwitch }) => (
           <li key={code} data-taken={values !== null || undefined}>
-            <code>{isRemoved ? <del>{code}</del> : notate(code)}</code>
+            <code>{isRemoved ? <del>{code}</del> : code}</code>
             {values !== null && <span className="unseen"> (executed) </span>}
             {values !== null && values !== '' && <b translate="no">{values}</b>}
             {isRemoved && <i>removed in this run</i>}

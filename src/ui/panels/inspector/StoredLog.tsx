@@ -6,7 +6,7 @@ import { engine } from '../../state/engine-client.ts';
 import { useFrozenEngine, useRunState } from '../../state/run-state.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { ToolButton } from '../../kit/Button.tsx';
-import { formatInteger, formatNodeList, pluralize } from '../../../base/index.ts';
+import { formatInteger, formatNodeList, pluralize, verbatim } from '../../../base/index.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { useLatestReply } from '../../state/use-reply.ts';
 import { TableHead } from '../../kit/Lists.tsx';
@@ -64,7 +64,7 @@ function Table({ rows, node }: { readonly rows: StoredRows; readonly node: numbe
         {rows.map((r) => (
           <tr key={r.lsn} data-synced={r.synced}>
             <td className="mono">{r.lsn}</td>
-            <td title={formatStoredLogRow(r.text) === r.text ? undefined : r.text}>
+            <td title={formatStoredLogRow(r.text) === verbatim(r.text) ? undefined : verbatim(r.text)}>
               {formatStoredLogRow(r.text)}
               {!r.synced && <span className="inspector-unsynced">written, not synced</span>}
             </td>
@@ -124,10 +124,10 @@ interface StoredCheckpoint {
 
 /** Summarizes a stored checkpoint row, which is too long to read, keeping any "torn" or "damaged" suffix. Other rows are unchanged. */
 export function formatStoredLogRow(text: string): string {
-  if (!text.includes('"type":"checkpoint"')) return text;
+  if (!text.includes('"type":"checkpoint"')) return verbatim(text);
   const flaw = / (torn|damaged)$/.exec(text)?.[1];
   const row = parse(flaw === undefined ? text : text.slice(0, -flaw.length - 1));
-  return row === null ? text : summarizeCheckpoint(row) + (flaw === undefined ? '' : ` It is ${flaw}.`);
+  return row === null ? verbatim(text) : summarizeCheckpoint(row) + (flaw === undefined ? '' : ` It is ${flaw}.`);
 }
 
 function parse(text: string): StoredCheckpoint | null {

@@ -2,7 +2,7 @@
 import { notate } from '../../../base/index.ts';
 import { parseInlineMarkdown } from '../../../core/markdown/markup.ts';
 import { Markup } from '../../kit/Markup.tsx';
-import { protocolHelpOf } from '../../../core/sim/protocol-catalog.ts';
+import { protocolHelpOf, termsOf } from '../../../core/sim/protocol-catalog.ts';
 import { parseSpecRules } from './rules.ts';
 import './rules.css';
 import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
@@ -14,6 +14,7 @@ export function RuleText({ code, protocol }: { readonly code: string; readonly p
   const check = protocolHelpOf({ protocol }).checkTitles[code];
   const rule = RULES.get(`./${protocolHelpOf({ protocol }).specFile}`)?.get(code) ?? (check && { code, about: 'Invariant', text: check });
   if (!rule) return null;
+  const hasOtherWords = termsOf({ protocol }) !== termsOf({ protocol }, {}) && /ballot|(?<!-)vote/i.test(rule.text);
   return (
     <section className="rule">
       <h3>
@@ -22,6 +23,11 @@ export function RuleText({ code, protocol }: { readonly code: string; readonly p
       <p>
         <Markup nodes={parseInlineMarkdown(notate(rule.text))} />
       </p>
+      {hasOtherWords && (
+        <p className="kit-note">
+          The specification says “ballot” for a proposal number, and “vote” for an acceptance or an accepted value.
+        </p>
+      )}
     </section>
   );
 }

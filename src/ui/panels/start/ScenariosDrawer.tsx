@@ -2,8 +2,7 @@
 import { useState } from 'react';
 import { Play, RotateCcw, SlidersHorizontal, Table2 } from 'lucide-react';
 import { pluralize } from '../../../base/index.ts';
-import { notateAbout, protocolNames } from '../../../core/sim/protocol-catalog.ts';
-import { BUILT_IN_SCENARIOS, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
+import { BUILT_IN_SCENARIOS, wordScenarioText, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { openScenarioPaused } from '../../state/open-run.ts';
 import { openDialog, openDrawer } from '../../state/ui-state.ts';
@@ -79,15 +78,14 @@ interface ScenarioRowProps {
 }
 
 function ScenarioRow({ scenario, current, showDescription }: ScenarioRowProps) {
-  const protocol = protocolNames().find((name) => scenario.text.includes(`protocol=${name}`));
   const open = async (): Promise<void> => {
     const opened = await openScenarioPaused(scenario.title, scenario.text);
     if (opened.ok) closeDrawerOnPhone();
   };
   return (
     <ListCard
-      title={notateAbout(protocol, scenario.title)}
-      description={notateAbout(protocol, scenario.description)}
+      title={wordScenarioText(scenario.title)}
+      description={wordScenarioText(scenario.description)}
       status={current && <span className="kit-current-badge">open</span>}
       isCompact={!current && !showDescription}
       isCurrent={current}
@@ -105,7 +103,7 @@ function ScenarioSuggestions({ scenario, onRestart }: { readonly scenario: Built
       {scenario.suggestions.length > 0 && (
         <>
           <h4>Things to try</h4>
-          <TextList as="ol" items={scenario.suggestions} />
+          <TextList as="ol" items={scenario.suggestions.map(wordScenarioText)} />
         </>
       )}
       <div className="scenario-actions">

@@ -1,11 +1,11 @@
 import { groupBy } from '../../../base/index.ts';
-import type { BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
+import { wordScenarioText, type BuiltInScenario } from '../../../core/scenario/built-in-scenarios.ts';
 import { rankMatches, type Searchable } from '../../../core/text-search/rank-matches.ts';
 
 export const toSearchableScenario = ({ id, title, group, description, suggestions }: BuiltInScenario): Searchable => ({
-  title,
+  title: wordScenarioText(title),
   keywords: id,
-  description,
+  description: wordScenarioText(description),
   details: [group, ...suggestions].join(' '),
 });
 

@@ -1,5 +1,5 @@
 // Answers the questions about rows of received messages: whether they are possible, what is chosen, and what a proposer may propose.
-import { formatNodeList, formatWordList, majorityOf, phrase, byVocabulary } from '../../../../base/index.ts';
+import { formatNodeList, formatWordList, majorityOf, phrase, byVocabulary, verbatim } from '../../../../base/index.ts';
 import { MAX_TOTAL_NODES } from '../../../../core/sim/node-limits.ts';
 import type { TableAnswer, TableFinding } from '../../../../core/table/table-answers.ts';
 import { dependsOnHistory, formatNodesWithVerb, no, undecided, yes, type TableDecision } from '../../../../core/table/table-solver.ts';
@@ -78,8 +78,8 @@ class MessageSolver {
     const { node, text, outcome, promised } = wrong;
     const cause =
       outcome === 'rejected'
-        ? `must reject ${text}, because it has promised ${this.name(promised)}`
-        : `cannot reject ${text}, because it has promised no higher ${phrase('ballot')}`;
+        ? `must reject ${verbatim(text)}, because it has promised ${this.name(promised)}`
+        : `cannot reject ${verbatim(text)}, because it has promised no higher ${phrase('ballot')}`;
     return no(`n${node} ${cause}.`, [node]);
   }
 
@@ -90,7 +90,7 @@ class MessageSolver {
       const [first, second] = [accepts.find((d) => d.value === value), accepts.find((d) => d.value !== null && d.value !== value)];
       if (second !== undefined)
         return no(
-          `n${first!.node} receives ${first!.text} and n${second.node} receives ${second.text}. A ${phrase('ballot')} has one proposer, which proposes only one value.`,
+          `n${first!.node} receives ${verbatim(first!.text)} and n${second.node} receives ${verbatim(second.text)}. A ${phrase('ballot')} has one proposer, which proposes only one value.`,
           nodesOf([first!, second]),
         );
       const promisers = nodesOf(selectByOutcome(this.deliveries, 'promised', rank));
@@ -122,9 +122,11 @@ class MessageSolver {
       const { node, text, value } = blocked.find(({ kind }) => kind === 'decided')!;
       const isChosen = chosenRanks(this.messages, this.deliveries).some((chosen) => values[chosen] === value);
       const cause = isChosen
-        ? `before a majority can have ${phrase('voted for')} ${value!}`
-        : `but no majority ${phrase('votes for')} ${value!} ${phrase('in:ballot')} one ${phrase('ballot')}`;
-      return no(`n${node} receives ${text}${isChosen ? '' : ','} ${cause}. Only a chosen value is announced.${anyValues}`, [node]);
+        ? `before a majority can have ${phrase('voted for')} ${verbatim(value!)}`
+        : `but no majority ${phrase('votes for')} ${verbatim(value!)} ${phrase('in:ballot')} one ${phrase('ballot')}`;
+      return no(`n${node} receives ${verbatim(text)}${isChosen ? '' : ','} ${cause}. Only a chosen value is announced.${anyValues}`, [
+        node,
+      ]);
     }
     const promises = selectByOutcome(this.deliveries, 'promised', rank);
     const rejected = this.deliveries.filter((d) => d.rank <= rank && (d.kind === 'accept' || d.rank === rank));
@@ -145,7 +147,7 @@ class MessageSolver {
         const voters = nodesOf(selectByOutcome(this.deliveries, 'voted', rank));
         const values = [...new Set(histories.map((history) => history.values[rank]!))];
         const isOpen = values.length > 1 || rankOfFreeValue(values[0]!) !== undefined;
-        const subject = isOpen ? `the value of ${this.name(rank)}` : `${values[0]!} in ${this.name(rank)}`;
+        const subject = isOpen ? `the value of ${this.name(rank)}` : `${verbatim(values[0]!)} ${phrase('in:ballot')} ${this.name(rank)}`;
         const claim = { kind: 'chosen', node: voters[0] ?? 0, slot: 1 } as const;
         const who = voters.length === 0 ? 'No acceptor' : `Only ${formatNodeList(voters)}`;
         if (voters.length < this.majority)
@@ -253,7 +255,7 @@ class MessageSolver {
 
   private nameValue(value: string): string {
     const origin = rankOfFreeValue(value);
-    return origin === undefined ? value : `the value of ${this.name(origin)}`;
+    return origin === undefined ? verbatim(value) : `the value of ${this.name(origin)}`;
   }
 }
 

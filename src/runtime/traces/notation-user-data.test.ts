@@ -1,0 +1,63 @@
+// No notation converts a user's key or value. The oracle is the same run with neutral words of the same length and order.
+import { describe, expect, it } from 'vitest';
+import { withNotation, type Notation } from '../../base/index.ts';
+import { listNotations } from '../../base/notation/testing.ts';
+import { EXPORT_FORMATS } from '../../core/trace/exports/formats.ts';
+import { currentTraceOperations } from './current-traces.ts';
+import { collectTexts, joinChunks } from './notation-testing.ts';
+
+const ITEMS = ['n2=2.n1', 'vote=ballot', 'ballot=n2', 'v=vote'];
+
+const toNeutral = (text: string): string =>
+  text
+    .replace(/n(?=\d)/g, 'o')
+    .replaceAll('vote', 'vxte')
+    .replaceAll('ballot', 'bxllot');
+const fromNeutral = (text: string): string =>
+  text
+    .replace(/\bo(?=\d)/g, 'n')
+    .replaceAll('vx', 'vo')
+    .replaceAll('bx', 'ba');
+
+function writeScenario(protocol: string, spell: (command: string) => string): string {
+  const commands = [...ITEMS, 'n2?', 'ballot?', 'del n1', 'n1?'].map(
+    (command) => `command ${spell(command)} to n1\nrun 80ms\nexpect acknowledged ${spell(command)}`,
+  );
+  const start = [`cluster 3 clients=0 protocol=${protocol}`, 'timeout n1', 'run until leader n1'];
+  const end = ['show log', 'show state', 'checkpoint n1', 'run 40ms'];
+  return [...start, ...commands, ...end].join('\n');
+}
+
+const toLines = (texts: readonly string[]): string[] => texts.flatMap((text) => text.split('\n'));
+
+describe.each(['multi-paxos', 'raft'])('in %s', (protocol) => {
+  const [real, neutral] = [writeScenario(protocol, (command) => command), writeScenario(protocol, toNeutral)];
+  const write = (text: string, format: string): string =>
+    joinChunks(currentTraceOperations.write({ name: 'A run', text }, { format, every: 100_000 }));
+
+  function expectUnchanged(notation: Notation, render: (text: string) => readonly string[]): void {
+    const [found, expected] = withNotation(notation, () => [render(real), render(neutral).map(fromNeutral)]);
+    expect(found.join(' ')).toContain('n2 is 2.n1');
+    expect(toLines(found)).toEqual(toLines(expected));
+  }
+
+  it.each(listNotations())(
+    'steps, events, the state and exports keep keys and values under %o',
+    { tags: [protocol === 'raft' ? 'soak' : 'slow'] },
+    (notation) =>
+      expectUnchanged(notation, (text) => [
+        ...[true, false].map((steps) => joinChunks(currentTraceOperations.show({ name: 'A run', text }, { steps, events: !steps }))),
+        ...['mermaid', 'shiviz', 'chrome'].map((format) => write(text, format)),
+      ]),
+  );
+
+  const lettered: Notation = { names: 'A', ballots: '25', values: 'plain', words: 'proposal' };
+
+  it('the board, figures, pseudocode and answers to “Why?” keep keys and values', { tags: ['slow'] }, () =>
+    expectUnchanged(lettered, collectTexts),
+  );
+
+  it.each(EXPORT_FORMATS)('the export $id has no invisible characters', ({ id }) => {
+    expect(withNotation(lettered, () => write(real, id))).not.toMatch(/\p{Cf}/u);
+  });
+});
