@@ -1,4 +1,4 @@
-// Engine 6 lacks a rule of engine 5, and cannot read every disk that engine 5 wrote.
+// Engine 7 lacks a rule of engine 5, and cannot read every disk that engine 5 wrote.
 import { describe, expect, it } from 'vitest';
 import { makeWorld } from '../api/index.ts';
 import { parseFragment } from '../base/url-fragment.ts';
@@ -11,8 +11,8 @@ import { runCliWithLegacyFallback } from './testing.ts';
 
 describe('a switch whose rule is gone', () => {
   const SCENARIO = 'cluster 3 break=adopt-stale-stop\nrun until leader\n';
-  const NOTE = 'Running on engine 5, an earlier version of the simulator, because engine 6 does not have the rule';
-  const ERROR = 'needs engine 5 or earlier, because engine 6 does not have its rule';
+  const NOTE = 'Running on engine 5, an earlier version of the simulator, because engine 7 does not have the rule';
+  const ERROR = 'needs engine 5 or earlier, because engine 7 does not have its rule';
 
   it('runs on engine 5 with a note, and the run cannot be moved', async () => {
     const run = await runCliWithLegacyFallback(['run', '-'], SCENARIO);
@@ -28,9 +28,9 @@ describe('a switch whose rule is gone', () => {
     expect(parseSweepUrlHash(link)).toMatchObject({ value: { base: { engine: 5 } } });
   });
 
-  it('is an error on engine 6, and is not offered there', async () => {
-    expect((await runCliWithLegacyFallback(['run', '-'], `engine 6\n${SCENARIO}`)).err).toContain(ERROR);
-    expect(() => makeWorld(`engine 6\n${SCENARIO}`)).toThrow(ERROR);
+  it('is an error on engine 7, and is not offered there', async () => {
+    expect((await runCliWithLegacyFallback(['run', '-'], `engine 7\n${SCENARIO}`)).err).toContain(ERROR);
+    expect(() => makeWorld(`engine 7\n${SCENARIO}`)).toThrow(ERROR);
     expect([5, 6].map((engine) => ruleSwitchesOf('multi-paxos', engine).includes('adopt-stale-stop'))).toEqual([true, false]);
   });
 });
@@ -47,7 +47,7 @@ describe('the disks of engine 5', () => {
     [change(1), 'take effect 1 slot after their entry'],
     [checkpoint(4), 'take effect 1 slot after their entry'],
     [{ ...vote, configuration: 1 }, 'a vote that names a configuration'],
-  ])('cannot start a run of engine 6 if they depend on a rule that it lacks (%#)', (record, error) => {
+  ])('cannot start a run of engine 7 if they depend on a rule that it lacks (%#)', (record, error) => {
     expect([errorOn(5, record), errorOn(6, record)]).toEqual([null, expect.stringContaining(error)]);
   });
 

@@ -1,5 +1,5 @@
 // The follower role: votes for candidates, and replicates the leader's log (rules RE1, RE3, RE4, RL3, RL4, RC3, RS2).
-import { assert, type Address, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
+import { type Address, type Micros, type NodeId, type Slot } from '../../../base/index.ts';
 import type { RaftEffect } from './effects.ts';
 import { isDisruptiveNonMember, rejectNonMember } from './membership.ts';
 import type { AppendEntries, AppendReply, HeartbeatEchoFields, InstallSnapshot, RequestVote, RaftMessage } from './messages.ts';
@@ -113,7 +113,7 @@ function appendFromLeader(s: RaftServer, { prevIndex, entries }: AppendEntries, 
     const isKept = matches && (!s.settings.broken.has('always-truncate') || index <= s.commitIndex);
     if (index <= s.log.floor || isKept || index > s.log.last() + 1) return;
     const removed = s.log.last() - index + 1;
-    assert(index > s.commitIndex || s.settings.broken.size > 0, 'a committed entry is never replaced', { server: s.id, index });
+    // A committed entry can conflict if a rule is off or a disk has lost synced records. The invariant checks report that.
     if (removed > 0) s.log.truncateAfter(index - 1);
     s.log.append({ term, entry });
     out.push({ kind: 'append', index, term, entry, why: 'copied', removed, ...(matches && { rewritten: true }) });

@@ -12,10 +12,10 @@ import { hasNetworkFault } from '../../../core/view/describe-cluster.ts';
 import { formatStandingLoss, type StandingLoss } from '../../../core/sim/standing-loss.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import { capitalize, formatDuration, formatNodeList } from '../../../base/index.ts';
-import { findCheckpointEngineError, isFrozenEngine } from '../../../core/sim/engines.ts';
+import { findCheckpointEngineError } from '../../../core/sim/engines.ts';
 import { DISK_FIELDS } from '../../../core/sim/disk-fields.ts';
 import { findPartitionSides } from '../controls/cuts.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { isOnFrozenEngine } from '../../state/run-state.ts';
 
 export function clusterActionForCommand(command: CommandId, target?: number, look?: MenuAction['look']): MenuAction {
   const { label, icon, tooltip = label, needs, run } = getCommand(command);
@@ -135,8 +135,8 @@ export const getDiskActions = (node: NodeViewModel): readonly MenuAction[] => [
     needs: 'disks',
     run: () => sendSimInput({ kind: 'stall', node: node.id, micros: STALL_MICROS }),
   },
-  failSync(node),
   fillOrFreeDisk(node),
+  failSync(node),
   ...(node.disk.battery === 'works' ? [failBattery(node)] : []),
   loseDisk(node),
 ];
@@ -196,9 +196,7 @@ export function failSync({ id, disk }: NodeViewModel): MenuAction {
     needs: 'disks',
     run: () => sendSimInput({ kind: 'fail-sync', node: id }),
   };
-  const { earlierEngine } = useRunState.getState();
-  if (earlierEngine !== null && isFrozenEngine(earlierEngine))
-    return disableAction(action, `An fsync cannot fail on engine ${earlierEngine}.`);
+  if (isOnFrozenEngine()) return disableAction(action, 'An fsync cannot fail on this run’s engine.');
   return disk.failsNextSync ? disableAction(action, 'The current or next fsync will fail.') : action;
 }
 

@@ -23,8 +23,8 @@ export function listDiskFaults(node: NodeViewModel): readonly MenuAction[] {
   };
   const crashAtWrite = { ...clusterActionForCommand('crashWrite', id, 'danger'), label: 'Crash at a write' };
   return [
-    failSync(node),
     fillOrFreeDisk(node),
+    failSync(node),
     failBattery(node),
     status === 'crashed' ? clusterActionForCommand('restart', id, 'primary') : crash,
     status === 'up' ? crashAtWrite : disableAction(crashAtWrite, `${formatAddress(id)} is not running.`),

@@ -86,6 +86,15 @@ describe('disk faults', () => {
     expect(formatRecordLabel({ lsn: 1, text: '{"type":"identity","node":1,"incarnation":1}' })).toBe('1: identity');
   });
 
+  test('offers to fail an fsync, until one is about to fail', () => {
+    const world = startWorld();
+    const isDisabled = (): boolean =>
+      listDiskFaults(frameOf(world).nodes[1]!).find(({ label }) => label === 'Fail fsync')!.disabled === true;
+    expect(isDisabled()).toBe(false);
+    world.apply({ kind: 'fail-sync', node: 2 }, world.now);
+    expect(isDisabled()).toBe(true);
+  });
+
   test('offers to free a full disk', () => {
     const world = startWorld();
     world.apply({ kind: 'fill-disk', node: 2 }, world.now);
