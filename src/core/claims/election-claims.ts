@@ -12,6 +12,7 @@ import {
   nameQuorum,
   nodesAndVerb,
   inBallot,
+  nameOtherBallot,
   type MessageRef,
   type Tally,
   type Wordings,
@@ -162,7 +163,8 @@ const stepDownReasons = perVocabulary(() => ({
   'higher-ballot': 'it is outranked',
 }));
 
-const nameLogEnd = ({ index, term }: LogEnd): string => (index === 0 ? 'is empty' : `ends at index ${index} in term ${term}`);
+const nameLogEnd = ({ index, term }: LogEnd, hidesTerm = false): string =>
+  index === 0 ? 'is empty' : `ends at index ${index}${hidesTerm ? '' : ` in term ${term}`}`;
 const nameCandidate = (voter: NodeId, candidate: NodeId): string => (candidate === voter ? 'itself' : `n${candidate}`);
 
 export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
@@ -205,7 +207,9 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     label: messages[0]!.type,
     text:
       `n${node} sends ${messages[0]!.type} to ${formatNodeNames(messages.map((m) => m.to))}` +
-      (logEnd === undefined ? `, for ${t.slot} ${firstSlot!} and all later slots.` : `, and reports that its log ${nameLogEnd(logEnd)}.`),
+      (logEnd === undefined
+        ? `, for ${t.slot} ${firstSlot!} and all later slots.`
+        : `, and reports that its log ${nameLogEnd(logEnd, t.hidesBallots)}.`),
     nodes: [node],
     messages: draw(messages, 'sent'),
   }),
@@ -237,10 +241,10 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     return { ...shown, text: `${refuses}, because ${reason}.` };
   },
   'no-leader-now': ({ node }) => ({ text: `In fact no running node leads any more, but n${node} cannot know that.` }),
-  'old-promise': ({ message, ballot, isCounted }) => ({
+  'old-promise': ({ message, ballot, isCounted }, t) => ({
     label: 'Old promise',
     text: [
-      `n${message.to} ${isCounted ? 'counts' : 'ignores'} a promise from n${message.from} for its earlier ${phrase('ballot')} ${formatBallot(message.ballot!)}.`,
+      `n${message.to} ${isCounted ? 'counts' : 'ignores'} a promise from n${message.from} for its earlier ${t.hidesBallots ? t.ballot : nameBallot(message.ballot!, t)}.`,
       `That promise says nothing about ${phrase('votes:short')} that n${message.from} has ${byVocabulary('cast', 'accepted')} since, which ${phrase('ballot:attempt')} ${formatBallot(ballot)} must know.`,
     ],
     nodes: [message.to],
@@ -273,7 +277,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
         },
   'step-down': ({ node, was, why, seen, messages }, t) => ({
     label: 'Step down',
-    text: `n${node} ${was === 'leader' ? 'steps down as leader' : 'abandons its election'}, because ${seen === null ? stepDownReasons()[why] : `it learns of the higher ${nameBallot(seen, t)}${messages.length === 0 ? '' : ` from the ${messages[0]!.type} of n${messages[0]!.from}`}`}.`,
+    text: `n${node} ${was === 'leader' ? 'steps down as leader' : 'abandons its election'}, because ${seen === null ? stepDownReasons()[why] : `it learns of ${nameOtherBallot('higher', seen, t)}${messages.length === 0 ? '' : ` from the ${messages[0]!.type} of n${messages[0]!.from}`}`}.`,
     nodes: [node],
     messages: draw(messages, 'arrived'),
     captions: { [node]: 'stepped down' },
@@ -297,7 +301,7 @@ export const ELECTION_WORDINGS: Wordings<ElectionClaims> = {
     nodes: [leader, old],
   }),
   outranked: ({ node, leader, ballot }, t) => ({
-    text: `n${node} does not know that n${leader} leads ${t.terms.ballotPreposition} the higher ${nameBallot(ballot, t)}.`,
+    text: `n${node} does not know that n${leader} leads ${t.terms.ballotPreposition} ${nameOtherBallot('higher', ballot, t)}.`,
   }),
   fenced: ({ old, tally, isSafe }, t) => ({
     text: `${isSafe ? 'That is safe: ' : ''}${nodesAndVerb(tally.nodes, 'has', 'have')} ${t.bound(`a higher ${t.ballot}${isSafe ? '' : ` than that of n${old}, which still acts as a leader`}`)}${isSafe ? `, and without ${agree(tally.nodes, 'it', 'them')} n${old} cannot get a new entry ${t.chosen}` : ''}.`,

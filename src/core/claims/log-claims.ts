@@ -22,6 +22,7 @@ import {
   sentenceCase,
   slotsOf,
   wordMissingReplies,
+  nameOtherBallot,
   type LossReason,
   type MessageRef,
   type MissingReply,
@@ -159,7 +160,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   }),
   'accept-refused': ({ message, promised }, t) => ({
     label: 'Refused',
-    text: `n${message.to} rejects the Accept of n${message.from}, because it has promised the higher ${nameBallot(promised, t)}.`,
+    text: `n${message.to} rejects the Accept of n${message.from}, because it has promised ${nameOtherBallot('higher', promised, t)}.`,
     nodes: [message.to],
     slots: [message.slot],
     messages: draw([message], 'arrived'),
@@ -296,7 +297,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     text: `n${leader} has truncated the entries that n${node} lacks, so n${node} needs a ${t.checkpoint}.`,
   }),
   'vote-unconfirmed': ({ node, slot, ballot, entry }, t) => ({
-    text: `n${node} ${phrase('voted for')} ${nameEntry(entry)} in slot ${slot}, but ${t.terms.ballotPreposition} the earlier ${nameBallot(ballot, t)}, so it cannot tell whether that is the chosen entry.`,
+    text: `n${node} ${phrase('voted for')} ${nameEntry(entry)} in slot ${slot}, but ${t.terms.ballotPreposition} ${nameOtherBallot('earlier', ballot, t)}, so it cannot tell whether that is the chosen entry.`,
   }),
   'catch-up': ({ node, entries, messages }, t) => ({
     label: 'Catch up',

@@ -135,7 +135,11 @@ export interface StepWords {
   readonly bound: (ballot: string) => string;
 }
 
-export type Vocabulary = ProtocolUiStrings & StepWords & { readonly terms: Terms };
+export interface Vocabulary extends ProtocolUiStrings, StepWords {
+  readonly terms: Terms;
+  /** Leaves out the numbers of ballots and terms, for the first lessons. */
+  readonly hidesBallots?: true;
+}
 
 /** A message to draw. `late` marks one that is still in flight and that the step's decision did not wait for. */
 export interface DrawnMessage {
@@ -176,7 +180,14 @@ export const agree = (subjects: readonly unknown[], singular: string, plural: st
 export const nodesAndVerb = (nodes: readonly Address[], singular: string, plural: string): string =>
   `${formatNodeNames(nodes)} ${agree(nodes, singular, plural)}`;
 
-export const nameBallot = (ballot: Ballot, t: Vocabulary): string => t.nameBallot(formatBallot(ballot));
+export const nameBallot = (ballot: Ballot, t: Vocabulary): string =>
+  t.hidesBallots ? t.terms.ballot.withArticle : t.nameBallot(formatBallot(ballot));
+
+/** `the higher ballot 2.n1`, or `a higher ballot` without its number. */
+export function nameOtherBallot(order: 'higher' | 'earlier', ballot: Ballot, t: Vocabulary): string {
+  if (t.hidesBallots) return `${order === 'higher' ? 'a' : 'an'} ${order} ${t.ballot}`;
+  return `the ${order} ${nameBallot(ballot, t)}`;
+}
 
 /** `in ballot 2.n1`, `with proposal number 2.n1` or `in term 2`. */
 export const inBallot = (ballot: Ballot, t: Vocabulary): string => `${t.terms.ballotPreposition} ${nameBallot(ballot, t)}`;

@@ -16,6 +16,7 @@ export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent
     kind: claims[0]!.kind,
     label: wordings.find((_, i) => claims[i]!.isImplied !== true)?.label ?? '',
     headline: headline!,
+    headlineWithoutBallots: wordHeadline(claims, { ...t, hidesBallots: true }),
     sentences,
     nodes: [...new Set(wordings.flatMap((w) => w.nodes ?? []))],
     slots: [...new Set(wordings.flatMap((w) => w.slots ?? []))],
@@ -23,6 +24,14 @@ export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent
     captions: Object.fromEntries(wordings.flatMap((w) => Object.entries(w.captions ?? {}))),
     ...(takeover !== undefined && { takeover: toTakeover(takeover) }),
   };
+}
+
+function wordHeadline(claims: readonly Claim[], t: Vocabulary): string {
+  for (const claim of claims) {
+    const [sentence] = claim.isImplied === true ? [] : [wordClaim(claim, t).text].flat();
+    if (sentence !== undefined) return sentence;
+  }
+  return '';
 }
 
 function toStepMessage({ message: { type: _type, slot: _slot, ballot, content, ...route }, fate }: DrawnMessage): StepMessage {

@@ -41,9 +41,6 @@ function listMentions(part: unknown, outerBallot: Ballot | null = null): readonl
   return [...Object.values<unknown>({ ...part }), ...terms].flatMap((field) => listMentions(field, ballot));
 }
 
-export const ballotsOfClaims = (claims: readonly Claim[]): readonly Ballot[] =>
-  listMentions(claims).flatMap((mention) => (mention.kind === 'ballot' ? mention.ballot : []));
-
 /**
  * Returns the ballot that chose a value, or else the latest in which a node has voted for it. A value such as a no-op can be in several
  * slots. The step's own slots count first, and then the last one.

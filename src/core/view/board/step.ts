@@ -38,6 +38,8 @@ export interface StepContent {
   /** One to three words, for the step's marker. */
   readonly label: string;
   readonly headline: string;
+  /** The headline for a lesson that has not introduced ballots yet. */
+  readonly headlineWithoutBallots: string;
   /** The reason and the consequence. */
   readonly sentences: readonly string[];
   readonly nodes: readonly NodeId[];

@@ -9,7 +9,7 @@ export const paxosRuleSwitches = perVocabulary(() => ({
   'skip-phase-1': 'A node that times out becomes leader immediately, without collecting promises (rule L1 off).',
   'small-quorum': `One ${phrase('vote:counted')} less than a majority counts as a quorum.`,
   'reuse-ballot': `A node sends Prepare before its ${phrase('ballot')} is on disk, so it can reuse the ${phrase('ballot')} after a restart (rule D1 off).`,
-  'ignore-promise': `An acceptor ${phrase('votes:verb')} in ${phrase('ballots')} lower than its promised ${phrase('ballot')} (rule A3 off).`,
+  'ignore-promise': `An acceptor ${phrase('votes:verb')} ${phrase('in:ballot')} ${phrase('ballots')} lower than its promised ${phrase('ballot')} (rule A3 off).`,
   'reply-early': `The leader replies to the client right after proposing, before a quorum has ${byVocabulary('voted', 'accepted the entry')} (rule D5 off).`,
   'checkpoint-past-chosen': `A checkpoint includes entries that the node ${phrase('voted for')} but does not know to be chosen (rule C1 off).`,
   'truncate-early': 'A node truncates its log before its checkpoint is on disk (rule D6 off).',

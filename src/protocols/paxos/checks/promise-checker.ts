@@ -221,7 +221,7 @@ function lostVoteFinding(node: NodeId, slot: Slot, sent: number, stored: number,
     'I4',
     [node],
     slot,
-    `n${node} crashed and lost ${phrase('a vote')} in slot ${slot} that it had already ${isOwn ? 'counted' : 'sent'}.`,
+    `n${node} crashed and lost ${phrase('a vote:counted')} in slot ${slot} that it had already ${isOwn ? 'counted' : 'sent'}.`,
     `n${node} ${isOwn ? `counted its own ${phrase('vote:counted')}` : 'sent Accepted'} for slot ${slot} ${phrase('in ballot')} ${formatEncodedBallot(sent)}.`,
     `${formatEventPrefix(event)} its disk has ${stored === 0 ? `no ${phrase('vote')} in that slot` : `only ${byVocabulary('a vote', 'a value accepted')} ${phrase('in ballot')} ${formatEncodedBallot(stored)} there`}.`,
   );

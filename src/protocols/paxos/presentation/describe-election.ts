@@ -109,7 +109,7 @@ export const ELECTION_DESCRIBERS = {
     const predicate =
       n.quorum.length === 0
         ? `becomes the leader ${phrase('of ballot')} ${ballot} without any promises, because Phase 1 is disabled.`
-        : `becomes the leader ${phrase('of ballot')} ${ballot}, with promises from a quorum (${formatNodeNames(n.quorum)}).`;
+        : `becomes the leader ${phrase('of ballot')} ${ballot}, ${byVocabulary('with', 'after')} promises from a quorum (${formatNodeNames(n.quorum)}).`;
     return actorSentence(predicate, { weight: 80, rules: ['L1'], topics: ['election', 'phase1'], interest: 'landmark' });
   },
 

@@ -98,9 +98,12 @@ export const paxosRules = perVocabulary((): RuleCatalog => ({
   },
   learn: {
     codes: ['R2'],
-    heading: `on the commit index of the leader ${byVocabulary('of a ballot', 'with a proposal number')}:`,
+    heading: `on the commit index of the leader ${byVocabulary('of a ballot', 'with number n')}:`,
     lines: {
-      outdated: [`disregard ${byVocabulary('own votes from other ballots', 'values accepted with other numbers')}`, 'believe-commit-index'],
+      outdated: [
+        `disregard ${byVocabulary('own votes from other ballots', 'values accepted with numbers other than n')}`,
+        'believe-commit-index',
+      ],
       commit: `mark own ${phrase('votes')} up to that index as chosen`,
       ask: 'ask for the entries that are still missing',
       copy: 'copy them as chosen',

@@ -53,7 +53,7 @@ export function decideChosen(model: TableModel, votes: SlotVotes, value: string,
 }
 
 const describeMissingQuorum = (model: TableModel, { slot }: SlotVotes, value: string): string =>
-  `A value is chosen when a ${describeQuorum(model, 2)} ${phrase('votes for')} it ${phrase('in:ballot')} one ${phrase('ballot')}. Slot ${slot} shows no such ${phrase('ballot')} for ${value}`;
+  `A value is chosen when a ${describeQuorum(model, 2)} ${phrase('votes for')} it ${phrase('in:ballot')} one ${phrase('ballot')}. Slot ${slot} shows no such ${phrase('ballot:attempt')} for ${value}`;
 
 const explainUnsolved = (model: TableModel, votes: SlotVotes, value: string): TableDecision =>
   undecided(
@@ -123,7 +123,7 @@ function explainNeverChosen(model: TableModel, votes: SlotVotes, value: string):
   if (other === undefined || countNodes(voters) >= model.quorum2)
     return no(
       `In slot ${slot}, the ${byVocabulary('votes for', 'acceptances of')} ${describeVotes(model, votes, voters)} do not form a ${quorum} for ${value} ${phrase('in:ballot')} one ${phrase('ballot')}. ` +
-        `No run that reaches the table has enough overwritten ${phrase('votes:counted')} to complete such a ${phrase('ballot')}.`,
+        `No run that reaches the table has enough overwritten ${phrase('votes:counted')} to complete such a ${byVocabulary('ballot', 'quorum')}.`,
       listNodes(holders),
     );
   const higherBallots =

@@ -40,8 +40,8 @@ it('colors only whole names, also where a notation makes them look like other wo
   const text = 'A vote of n1 for v=1 in slot 1 has ballot 2.n1, unlike v=12 on n12.';
   const colors = new Map(Object.entries({ n1: 'red', 'v=1': 'blue', '2.n1': 'green', 'ballot 2.n1': 'green' }));
   expect(listColored(text, colors)).toEqual(['n1: red', 'v=1: blue', 'ballot 2.n1: green']);
-  const notation = { names: 'A', ballots: '2.5', values: 'plain', words: 'proposal' } as const;
-  expect(withNotation(notation, () => listColored(text, colors))).toEqual(['A: red', '1: blue', 'proposal number 2.1: green']);
+  const notation = { names: 'A', ballots: '2.5', values: 'plain' } as const;
+  expect(withNotation(notation, () => listColored(text, colors))).toEqual(['A: red', '1: blue', 'ballot 2.1: green']);
 });
 
 it('keeps a step’s caption after the step, and adds the last event only while paused', () => {
@@ -55,7 +55,7 @@ it.each(['failover', 'raft-figure-7'])('names no ballot or term for beginners in
   const frames = framesOf(scenario);
   const headlines = (hidesBallots: boolean): string => frames.map((frame) => explainFrame(frame, false, { hidesBallots }).headline).join();
   expect(headlines(false)).toMatch(/(ballot|term) \d/);
-  expect(headlines(true)).not.toMatch(/(ballot|term) \d/);
+  expect(headlines(true)).not.toMatch(/(ballot|term) \d|(higher|earlier) a /);
 });
 
 it('names the leader once during fast playback, and says how to get the steps back', () => {

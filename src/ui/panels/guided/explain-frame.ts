@@ -1,6 +1,4 @@
-import { formatBallot } from '../../../consensus/index.ts';
-import { protocolUiTextsOf } from '../../../core/sim/protocol-catalog.ts';
-import { ballotsOfClaims, findNameColors, type NameColors } from '../../../core/view/board/caption-colors.ts';
+import { findNameColors, type NameColors } from '../../../core/view/board/caption-colors.ts';
 import type { Step } from '../../../core/view/board/step.ts';
 import { describeLeadership } from '../../../core/view/describe-cluster.ts';
 import { CSS_THEME_COLORS } from '../../../core/view/drawing/colors.ts';
@@ -47,14 +45,7 @@ export function explainFrame(
     return { headline: leadership.endsWith('.') ? leadership : `${leadership}.`, sentences: [formatSimulationStatus(frame, playing)] };
   }
   const colors = findNameColors(step.claims, frame, CSS_THEME_COLORS);
-  if (hidesBallots) return { headline: headlineWithoutBallots(step, frame), sentences: [], colors };
+  if (hidesBallots) return { headline: step.headlineWithoutBallots, sentences: [], colors };
   const { headline, sentences } = step;
   return { headline, sentences, colors, ...(!playing && frame.event > step.event && { lastEvent: formatSimulationStatus(frame, false) }) };
-}
-
-function headlineWithoutBallots({ headline, claims }: Step, { config }: Frame): string {
-  const texts = protocolUiTextsOf(config);
-  const names = ballotsOfClaims(claims).map((ballot) => texts.nameBallot(formatBallot(ballot)));
-  // The longest name goes first, because “term 1” is the start of “term 12”.
-  return names.sort((a, b) => b.length - a.length).reduce((text, name) => text.replaceAll(name, `a ${texts.ballot}`), headline);
 }

@@ -207,7 +207,7 @@ const proposedTemplate = perVocabulary(() =>
       return {
         setup: `${describeVotes(size.nodes, edition)} ${NO_LEADER}`,
         table,
-        prompt: `${articleAOr('Some')} new leader completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}, with promises from some majority. A slot is free if the leader may propose any value in it. Which outcomes are possible in slot ${slot}?`,
+        prompt: `${articleAOr('Some')} new leader completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}, ${byVocabulary('with', 'using')} promises from some majority. A slot is free if the leader may propose any value in it. Which outcomes are possible in slot ${slot}?`,
         listOf: 'outcomes',
         items: [...values, null].map(toItem),
         mistakes: {
@@ -269,7 +269,7 @@ const adoptedTemplate = perVocabulary(() =>
       return {
         setup: `${describeVotes(rows.length, request.edition)} ${NO_LEADER}`,
         table,
-        prompt: `${articleAOr('Some')} new leader completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}, with promises from some majority. In which slots is there a majority that makes it propose n${node}’s value?`,
+        prompt: `${articleAOr('Some')} new leader completes Phase 1 ${phrase('in:ballot')} a higher ${phrase('ballot')}, ${byVocabulary('with', 'using')} promises from some majority. In which slots is there a majority that makes it propose n${node}’s value?`,
         listOf: 'slots',
         items: slots.map((slot) => ({
           label: `Slot ${slot}`,
