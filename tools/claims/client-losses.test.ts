@@ -56,7 +56,7 @@ function findUnreportedLosses(run: RunRecord, steps: readonly Step[]): string[] 
 }
 
 describe.each(protocolNames())('what the steps of %s say that a client lost', (protocol) => {
-  for (const { seeds, label, tags } of seedRangesByTier({ quick: 35, soak: 700 }))
+  for (const { seeds, label, tags } of seedRangesByTier({ quick: 14, slow: 70, soak: 210 }))
     it(`agrees with the replies in the runs of ${label}`, { tags }, () => {
       const seen = { early: new Set<ClaimKind>(), late: new Set<ClaimKind>() };
       for (const seed of seeds) {

@@ -136,7 +136,8 @@ export const LOSS_CHECKS: Checks<keyof LossClaims> = {
     const position = state.findLastIndex((execution) => execution.slot === claim.slot && isSameCommand(execution, claim));
     ensure(position >= 0 && now.event.before[claim.node - 1]!.appliedIndex < claim.slot, 'the node does not execute it in this event');
     const earlier = state.slice(0, position);
-    ensure(includes(earlier, claim), 'that is its first execution');
+    const executions = earlier.filter(({ slot }) => slot === (claim.earlierSlot ?? slot));
+    ensure(includes(executions, claim), 'there is no such earlier execution');
     if (claim.overwritten !== null)
       ensureEqual(claim.overwritten, lastWriteTo(claim.operation.key, earlier)?.operation, 'overwritten write');
   },

@@ -22,8 +22,8 @@ interface Hazard {
   readonly fault: readonly SimulationInput[];
 }
 
-function listHazards(s: RandomStream, protocol: ProtocolName): Hazard[] {
-  const victims = pickRandom(s, [NODES, NODES, [1, 2], [2]]);
+function listHazards(seed: number, s: RandomStream, protocol: ProtocolName): Hazard[] {
+  const victims = seed % 4 === 0 ? pickRandom(s, [[1, 2], [2]]) : NODES;
   const each = (kind: 'crash' | 'restart' | 'lose-disk' | 'battery-failure' | 'fail-sync'): SimulationInput[] =>
     victims.map((node) => ({ kind, node }));
   const powerCut: SimulationInput[] = [{ kind: 'power-failure' }];
@@ -43,7 +43,7 @@ function listHazards(s: RandomStream, protocol: ProtocolName): Hazard[] {
 /** The hazards take turns. One seed in five has a long run. Each write of the user has a value of its own. */
 export function makeLossRun(seed: number, protocol: ProtocolName): RunToCheck {
   const s = makeRandomStream(seed, `losses ${protocol}`);
-  const hazards = listHazards(s, protocol);
+  const hazards = listHazards(seed, s, protocol);
   const { config, preparation = [], fault } = hazards[seed % hazards.length]!;
   const load = { clients: pickRandom(s, [0, 0, 2]), checkpointEvery: pickRandom(s, [0, 0, 3]), batchSize: pickRandom(s, [1, 1, 3]) };
   const header = { config: { ...DEFAULT_CONFIG, protocol, seed, nodes: NODES.length, ...load, ...config } };

@@ -15,7 +15,9 @@ const NODE_FIELDS =
   'node nodes leader candidate to from old members voters votedFor earlier holders client down knownBy witnesses behind stopped rejectedBy'.split(
     ' ',
   );
-const SLOT_FIELDS = 'slot slots firstSlot lastSlot first last upTo chosenUpTo index open chosen waited later checkpoint'.split(' ');
+const SLOT_FIELDS = 'slot slots firstSlot lastSlot first last upTo chosenUpTo index open chosen waited later earlierSlot checkpoint'.split(
+  ' ',
+);
 const BALLOT_FIELDS = 'ballot oldBallot seen promised term leadersTerm'.split(' ');
 const VALUE_FIELDS = 'entry operation result values'.split(' ');
 

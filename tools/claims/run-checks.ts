@@ -16,8 +16,9 @@ import {
 import type { Checks, Scene } from './scene.ts';
 
 export function violationOf(claim: { readonly events: readonly number[] }, scene: Scene): Violation {
-  const { violation } = scene.run;
-  ensure(violation?.event === scene.eventOf(claim).event.number, 'the event violates no invariant');
+  const { number } = scene.eventOf(claim).event;
+  const violation = [scene.run.violation, scene.run.missedViolation].find((found) => found?.event === number);
+  ensure(violation, 'the event violates no invariant');
   return violation;
 }
 
@@ -128,5 +129,12 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
     ensure(run.violation !== null && run.violation.event < count, 'the run has violated no invariant yet');
     ensureEqual([invariant, slot, events], [run.violation.invariant, run.violation.slot, [run.violation.event]], 'violation');
   },
-  violation: (claim, scene) => ensureEqual(claim.violation, violationOf(claim, scene), 'violation'),
+  violation(claim, scene) {
+    ensureEqual([claim.violation, claim.events], [scene.run.violation, [claim.violation.event]], 'violation');
+    if (claim.repeated === undefined) return;
+    const executedAgain = scene.siblings('executed-again').map((command) => scene.command(command));
+    ensure(claim.violation.invariant === 'I8' && executedAgain.includes(scene.command(claim.repeated)), 'that command is not repeated');
+  },
+  'missed-violation': ({ violation, events }, { run }) =>
+    ensureEqual([violation, events], [run.missedViolation, [violation.event]], 'violation'),
 };

@@ -52,6 +52,8 @@ export class RunRecord {
   readonly choices: Choices;
   readonly executions = new Executions();
   readonly violation: Violation | null;
+  /** A violation that does not stop the run, because its engine was released without the check. */
+  readonly missedViolation: Violation | null;
   private readonly links = new Map<string, Message[]>();
   private readonly states = new Map<EventNumber, AnyWorld>();
   /** The slots in which each Multi-Paxos node had an open proposal after its last event. */
@@ -75,6 +77,7 @@ export class RunRecord {
       if (world.events % KEPT_STATE_INTERVAL === 0) this.states.set(world.events, world.clone());
     }
     this.violation = moment.violation;
+    this.missedViolation = moment.checks.missed ?? null;
   }
 
   /** The world after `events` events. The caller must not change it. */

@@ -4,7 +4,7 @@ import { formatWordList, pluralize, type NodeId, type Slot } from '../../base/in
 import type { Operation } from '../../consensus/index.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { MAX_NAMED_COMMANDS, nameCommand } from './client-claims.ts';
-import { agree, nameOperation, sentenceCase, type ClientCommand, type Wordings } from './parts.ts';
+import { agree, inSlots, nameOperation, sentenceCase, type ClientCommand, type Wordings } from './parts.ts';
 
 export interface LossClaims {
   /** These writes are acknowledged, and no disk, no running node and no message has them. Others may be lost too. */
@@ -18,8 +18,11 @@ export interface LossClaims {
   'reply-at-risk': ClientCommand;
   /** The event of the violation sends the reply to this command, and the violated invariant is about replies. */
   'wrong-reply': ClientCommand;
-  /** The node executes this write in the slot, on a state that already includes it. `overwritten` is the last write to its key, if named. */
-  'executed-again': ClientCommand & { node: NodeId; slot: Slot; overwritten: Operation | null };
+  /**
+   * The node executes this write in `slot`, on a state that includes it from `earlierSlot`. `overwritten` is the last write to its key.
+   * Null leaves either open.
+   */
+  'executed-again': ClientCommand & { node: NodeId; slot: Slot; earlierSlot: Slot | null; overwritten: Operation | null };
   /** A disk has every acknowledged write. If `isNoneAcknowledged`, there is no such write. `slot` is that of the event's violation. */
   'no-loss-yet': { slot: Slot | null; isNoneAcknowledged: boolean };
   /** A client has received a reply. The claim leaves open whether an acknowledged write is lost. */
@@ -56,10 +59,11 @@ export const LOSS_WORDINGS: Wordings<LossClaims> = {
     text: `The reply that ${nameCommand(write)} is done is already on its way, and is no longer guaranteed to be true.`,
   }),
   'wrong-reply': (command) => ({ text: `The reply to ${nameCommand(command)} cannot be trusted.` }),
-  'executed-again': (claim) => ({
-    text: sentenceCase(
-      `${nameCommand(claim)} runs again${claim.overwritten === null ? ', although it must run only once' : ` and overwrites ${nameOperation(claim.overwritten)}`}.`,
-    ),
+  'executed-again': ({ slot, earlierSlot, overwritten, ...command }, t) => ({
+    text: [
+      sentenceCase(`${nameCommand(command)} has already run${earlierSlot === null ? '' : ` ${inSlots([earlierSlot], t)}`}.`),
+      `It runs again ${inSlots([slot], t)}${overwritten === null ? '' : `, and overwrites ${nameOperation(overwritten)}`}.`,
+    ],
   }),
   'no-loss-yet': ({ isNoneAcknowledged }) => ({
     text: isNoneAcknowledged

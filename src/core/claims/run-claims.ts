@@ -14,6 +14,7 @@ import {
   inBallot,
   type ClientCommand,
   type MessageRef,
+  type Wording,
   type Wordings,
 } from './parts.ts';
 import type { ProtocolName, AnyRuleSwitch } from '../sim/protocol-registry.ts';
@@ -65,14 +66,23 @@ export interface RunClaims {
     unsent: readonly MessageRef[];
     wouldRefuse: boolean;
   };
-  /** The invariant checks report this violation in this event. */
-  violation: { violation: Violation };
+  /** The invariant checks report this violation in this event. If it is a second execution, `repeated` is that command. */
+  violation: { violation: Violation; repeated?: ClientCommand };
+  /** The event violates an invariant that the run's engine was released without, so the run does not stop. */
+  'missed-violation': { violation: Violation };
 }
 
 const UNSAFE_SETTINGS = {
   'replies-before-sync': 'nodes reply before their records are on disk',
   'disjoint-quorums': 'its Phase 1 and Phase 2 quorums do not always intersect',
 } as const;
+
+const describeViolation = ({ says, facts }: Violation): string[] =>
+  [`Invariant violated: ${says}`, ...facts.map((fact) => fact.split(/(?<=\.) (?=[A-Z]|[nc]\d)/)[0]!)].map((sentence) =>
+    sentence.replaceAll(' ∅ ', ' a no-op '),
+  );
+
+const highlightViolation = ({ nodes, slot }: Violation): Omit<Wording, 'text'> => ({ nodes, slots: slot === null ? [] : [slot] });
 
 export const RUN_WORDINGS: Wordings<RunClaims> = {
   conditions({ lossPpm, duplicatePpm, clients, disks, witnesses, hasLeases }) {
@@ -143,12 +153,15 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
       captions: node === null ? {} : { [node]: 'skips the rule' },
     };
   },
-  violation: ({ violation: { says, facts, nodes, slot } }) => ({
+  violation: ({ violation, repeated }) => ({
+    ...highlightViolation(violation),
     label: 'Violation',
-    text: [`Invariant violated: ${says}`, ...facts.map((fact) => fact.split(/(?<=\.) (?=[A-Z]|[nc]\d)/)[0]!)].map((sentence) =>
-      sentence.replaceAll(' ∅ ', ' a no-op '),
-    ),
-    nodes,
-    slots: slot === null ? [] : [slot],
+    text:
+      repeated === undefined ? describeViolation(violation) : `Invariant violated: ${nameCommand(repeated)} takes effect a second time.`,
+  }),
+  'missed-violation': ({ violation }) => ({
+    ...highlightViolation(violation),
+    label: 'Warning',
+    text: [...describeViolation(violation), 'The run continues, because its engine was released without this check.'],
   }),
 };

@@ -4,7 +4,14 @@ import type { Command } from '../../consensus/index.ts';
 import type { Claim } from '../claims/claim.ts';
 import { nodeStateReaderOf, type Violation } from '../sim/index.ts';
 import { lastAcknowledgedSequence } from './commands/command-history.ts';
-import { factsOf, findErasure, isSuccessfulWrite, type AcknowledgedCommand, type CommandRecord } from './commands/facts.ts';
+import {
+  factsOf,
+  findErasure,
+  isSuccessfulWrite,
+  type AcknowledgedCommand,
+  type CommandRecord,
+  type EntryRecord,
+} from './commands/facts.ts';
 import { SurvivingCopies } from './commands/surviving-copies.ts';
 import { claim, commandsOf, isApplyNote, isSameCommand, type Claims, type StepContext } from './step-context.ts';
 import type { ClientCommand } from '../claims/parts.ts';
@@ -30,9 +37,8 @@ export function claimIfLost(c: StepContext, command: Command): Claims {
   return write !== undefined && new SurvivingCopies(c.world).isLost(write) ? [claimLost(c, [write])] : [];
 }
 
-/** Whether it is established that a disk has every acknowledged write of the whole run. Call only up to the first violation. */
-function areAllWritesStored({ world, history, checks }: StepContext, copies: SurvivingCopies): boolean {
-  if ((checks.missed ?? null) !== null) return false;
+/** Whether each acknowledged write of the whole run is in a log or precedes a checkpoint. After a violation, the latter proves nothing. */
+function areAllWritesStored({ world, history }: StepContext, copies: SurvivingCopies): boolean {
   return world.sessions.every((state) => {
     const { id: session } = state;
     for (let sequence = copies.lastCheckpointedSequence(session) + 1; sequence <= lastAcknowledgedSequence(state); sequence++) {
@@ -44,10 +50,10 @@ function areAllWritesStored({ world, history, checks }: StepContext, copies: Sur
   });
 }
 
-/** Returns the claim with which the step of the run's first violation ends. */
+/** Returns the claim with which the step of a violation ends. */
 export function claimHarm(c: StepContext, { invariant, slot, nodes }: Violation): Claim {
   const { world, record, history } = c;
-  const repeated = claimSecondExecution(c, invariant);
+  const repeated = invariant === 'I8' && slot !== null ? claimSecondExecution(c, slot) : undefined;
   if (repeated !== undefined) return repeated;
   if (slot !== null) addEntriesInSlot(c, slot);
   const copies = new SurvivingCopies(world);
@@ -67,8 +73,11 @@ export function claimHarm(c: StepContext, { invariant, slot, nodes }: Violation)
     if (answered === undefined || answered.command.operation.op === 'get' || history.isAcknowledged(answered.command)) continue;
     if (isInSlot(answered) || isErased(answered)) return claim(c, 'reply-at-risk', answered.command);
   }
-  if (!areAllWritesStored(c, copies)) return claim(c, 'loss-unknown', {});
-  return claim(c, 'no-loss-yet', { slot, isNoneAcknowledged: writes.length === 0 && history.start === 0 });
+  const isNoneAcknowledged = (writes.length === 0 && history.start === 0) || world.sessions.every(({ acknowledged }) => acknowledged === 0);
+  const isFirstViolation = (c.checks.missed?.event ?? record.number) === record.number;
+  return isNoneAcknowledged || (isFirstViolation && areAllWritesStored(c, copies))
+    ? claim(c, 'no-loss-yet', { slot, isNoneAcknowledged })
+    : claim(c, 'loss-unknown', {});
 }
 
 /** Completes the history with the slot's entries that the state still has, which can be of any age. */
@@ -90,20 +99,20 @@ function findExecutedWrites({ history, record }: StepContext, slot: Slot): Comma
   return null;
 }
 
-function claimSecondExecution(c: StepContext, invariant: string): Claim | undefined {
-  if (invariant !== 'I8' || c.record.noteActors !== null) return undefined;
-  for (const { slot } of c.record.notes.filter(isApplyNote)) {
-    for (const write of findExecutedWrites(c, slot) ?? []) {
-      const { command, entries } = c.history.command(write)!;
-      const appliedSlots = entries.filter((entry) => factsOf(entry, 'applied').length > 0).map((entry) => entry.slot);
-      // A reply from before the slot was chosen shows an earlier execution, even if the history does not reach it.
-      const isNewSlot = c.world.nodes.every(({ id, node }) => id === c.record.actor || node.appliedIndex < slot);
-      const wasAcknowledged = isNewSlot && c.history.isAcknowledged(write) && c.history.command(write)!.sent.length === 0;
-      if (!wasAcknowledged && !appliedSlots.some((earlier) => earlier < slot)) continue;
-      const overwritten = findPreviousWrite(c, write, slot);
-      const isOther = overwritten !== undefined && !isSameCommand(overwritten, write);
-      return claim(c, 'executed-again', { ...command, node: c.record.actor, slot, overwritten: isOther ? overwritten.operation : null });
-    }
+/** Call at a violation of I8, which the checks report when the first node applies the slot. */
+function claimSecondExecution(c: StepContext, slot: Slot): Claim | undefined {
+  const { history, record } = c;
+  if (!record.notes.some((note) => isApplyNote(note) && note.slot === slot)) return undefined;
+  for (const write of findExecutedWrites(c, slot) ?? []) {
+    const { command, entries } = history.command(write)!;
+    const hasRun = (entry: EntryRecord): boolean =>
+      factsOf(entry, 'applied').some(({ results }) => results.some((result) => isSameCommand(result, write) && !result.repeated));
+    const earlierSlot = entries.find((entry) => entry.slot < slot && hasRun(entry))?.slot ?? null;
+    // The client's reply shows an earlier execution, even if the history does not reach it.
+    if (earlierSlot === null && !history.isAcknowledged(write)) continue;
+    const previous = findPreviousWrite(c, write, slot);
+    const overwritten = previous === undefined || isSameCommand(previous, write) ? null : previous.operation;
+    return claim(c, 'executed-again', { ...command, node: record.actor, slot, earlierSlot, overwritten });
   }
   return undefined;
 }

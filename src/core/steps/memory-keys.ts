@@ -47,7 +47,7 @@ export const isCatchUpOf = (topic: Topic, node: NodeId): boolean =>
 
 /** Something that gets a step only the first time. */
 export type Milestone = Readonly<
-  | { kind: 'first-vote' | 'first-choice' | 'first-apply' }
+  | { kind: 'first-vote' | 'first-choice' | 'first-apply' | 'first-commit-index' }
   | { kind: 'quorum'; electorates: readonly Electorate[] }
   | { kind: 'configuration-chosen' | 'configuration-applied' | 'configuration-in-effect'; slot: Slot }
   | { kind: 'round-rejected'; ballot: Ballot }

@@ -17,7 +17,7 @@ import { shownValues } from './common-note-steps.ts';
 import { claimFenced, explainConnectivity, findNodeWithQuorum, runningLeaders } from './connectivity.ts';
 import { claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
 import { DEFAULT_PROTOCOL } from '../sim/protocol-registry.ts';
-import { claimHarm, claimPastViolation } from './loss-steps.ts';
+import { claimHarm, claimPastViolation, explainNewLoss } from './loss-steps.ts';
 
 function claimUnsafe(config: WorldConfig, events: readonly EventNumber[]): Claims {
   const causes = [
@@ -59,11 +59,20 @@ export function explainStart(world: AnyWorld, protocol: StepContext['protocol'])
   ];
 }
 
-export const explainViolation = (c: StepContext, violation: Violation): Claims => [
-  claim(c, 'violation', { violation }),
-  ...claimUnsafe(c.world.config, [c.record.number]),
-  claimHarm(c, violation),
-];
+/** Returns the step for what the event violates or loses. `violation` is the run's first. */
+export function explainHarm(c: StepContext, violation: Violation | null): Claims {
+  const { missed } = c.checks;
+  if (violation?.event === c.record.number) return explainViolation(c, violation);
+  return missed?.event === c.record.number
+    ? [claim(c, 'missed-violation', { violation: missed }), claimHarm(c, missed)]
+    : explainNewLoss(c);
+}
+
+function explainViolation(c: StepContext, violation: Violation): Claims {
+  const harm = claimHarm(c, violation);
+  const repeated = harm.kind === 'executed-again' ? c.history.command(harm)?.command : undefined;
+  return [claim(c, 'violation', { violation, ...(repeated && { repeated }) }), ...claimUnsafe(c.world.config, [c.record.number]), harm];
+}
 
 export function summarizeRun(c: StepContext, violation: Violation | null, endsChapter = false): Claims {
   const { world } = c;

@@ -21,13 +21,12 @@ import { explainFirstPromise, explainFollowing } from './election-steps.ts';
 import { claimQueued, explainDropped, explainInput, explainWatchedMessage, watchSentMessage } from './input-steps.ts';
 import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyChosen } from './proposal-steps.ts';
 import { renderStep } from './render-step.ts';
-import { explainStart, explainViolation, summarizeRun } from './run-steps.ts';
+import { explainHarm, explainStart, summarizeRun } from './run-steps.ts';
 import { StepMemory } from './step-memory.ts';
 import { episodeOf, NORMAL_OPERATION } from './episodes.ts';
 import { listChapterEnds } from './story/progress.ts';
 import { CommandHistory } from './commands/command-history.ts';
 import { explainCheckpointDelay, explainCrash, explainFailedSync } from './disk-steps.ts';
-import { explainNewLoss } from './loss-steps.ts';
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
 const ROUTINE_INTERVAL_EVENTS = 512;
@@ -122,11 +121,10 @@ export class StepDetector {
     history.observe(record, events);
     this.countRoutine(c, events);
     const { violation } = this.moment;
-    const violates = violation?.event === record.number;
     const found = this.findSteps(c).filter((claims) => claims.length > 0);
-    const harm = violates ? explainViolation(c, violation) : explainNewLoss(c);
+    const harm = explainHarm(c, violation);
     if (harm.length > 0) found.push(harm);
-    if (!violates && this.chapterEnds.includes(world.events)) found.push(summarizeRun(c, violation, true));
+    if (violation?.event !== record.number && this.chapterEnds.includes(world.events)) found.push(summarizeRun(c, violation, true));
     memory.finishEvent(record);
     this.config = world.config;
     if (found.length === 0) return this.observeRoutine(c);

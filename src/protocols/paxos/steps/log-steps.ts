@@ -141,6 +141,7 @@ function claimCommitHeard(c: Context, sender: NodeId, slot: Slot): Claims {
   const heard = c.memory.commitAnnouncements.get(c.record.actor);
   if (heard?.flight.from !== sender || !('commitIndex' in heard.flight.message) || heard.flight.message.commitIndex < slot) return [];
   const isSenderDown = c.world.node(sender).status === 'crashed';
+  if (!isSenderDown && !c.memory.takeMilestone({ kind: 'first-commit-index' })) return [];
   return [claim(c, 'commit-heard', { message: toMessageRef(heard.flight), slot, isSenderDown }, [heard.event])];
 }
 
