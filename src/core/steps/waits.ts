@@ -127,8 +127,11 @@ interface RoundReplies {
 /** Returns the round's replies that its node has handled, as far as the memory reaches. */
 export function findReplies(c: StepContext, round: Round): RoundReplies {
   const electorates = electoratesOf(c, round);
+  // With a rule switch, a node can use a ballot again after a restart.
+  const restart = c.memory.restarts.get(round.node)?.event ?? -1;
   const replies = c.memory.messages.filter(
-    ({ flight: f, fate }) => fate !== 'lost' && f.to === round.node && c.protocol.roleIn(round, f.message) === 'reply',
+    ({ flight: f, fate, event }) =>
+      event > restart && fate !== 'lost' && f.to === round.node && c.protocol.roleIn(round, f.message) === 'reply',
   );
   const handled = membersOf(electorates).flatMap((node) => replies.find((m) => m.flight.from === node) ?? []);
   return {
