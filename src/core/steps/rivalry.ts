@@ -2,20 +2,23 @@
 import type { NodeId } from '../../base/index.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../consensus/index.ts';
 import type { ClaimFields } from '../claims/claim.ts';
-import { isQuorum, makeTally, type Round } from '../claims/parts.ts';
+import { isQuorum, makeTally, isOnItsWay, type Round } from '../claims/parts.ts';
 import { reaches, reachOf } from './connectivity.ts';
 import { ballotOf, claim, idea, type Claims, type StepContext } from './step-context.ts';
-import { electoratesOf, findHandledRequests } from './waits.ts';
+import { findHandledRequests, findMissingReplies, tallyOpenRound } from './waits.ts';
 
 /** Whether the members that have supported the election, or still could, are a quorum. */
 function canStillWin(c: StepContext, round: Round): boolean {
-  const maySupport = (member: NodeId): boolean => {
-    const fates = findHandledRequests(c, round, member).map(({ fate }) => fate);
-    if (member === round.node || fates.includes('handled')) return true;
-    const refuses = fates.length > 0 || c.protocol.refuses(c.world.node(member).node, round);
-    return !refuses && reaches(c.world, round.node, member, 'election');
-  };
-  return isQuorum(makeTally(electoratesOf(c, round), maySupport));
+  const counted = tallyOpenRound(c, round);
+  if (counted === null) return false;
+  const replying = findMissingReplies(c, round, counted).flatMap(({ missing: m }) =>
+    isOnItsWay(m) && (!('message' in m) || m.message.to === round.node) ? [m.node] : [],
+  );
+  const isUndecided = (member: NodeId): boolean =>
+    findHandledRequests(c, round, member).length === 0 &&
+    !c.protocol.refuses(c.world.node(member).node, round) &&
+    reaches(c.world, round.node, member, 'election');
+  return isQuorum(makeTally(counted.electorates, (id) => counted.nodes.includes(id) || replying.includes(id) || isUndecided(id)));
 }
 
 /** Returns the running candidates, other than the acting node, that have not lost yet. */
@@ -50,7 +53,9 @@ export function explainDisruption(c: StepContext, ballot: Ballot, seen: Ballot):
   for (const { id: node } of world.nodes) {
     const campaign = memory.electionOf(node).isolatedCampaign;
     if (campaign === null || !campaign.cutFrom.includes(leader) || world.isCut(node, leader)) continue;
-    if (compareBallots(campaign.ballot, ballot) <= 0 || !sameBallot(ballotOf(world, node), seen)) continue;
+    // A Raft term names no owner, but its candidate keeps its role.
+    const isOwner = seen.node === node || world.node(node).node.role === 'candidate';
+    if (!isOwner || !sameBallot(ballotOf(world, node), seen) || compareBallots(campaign.ballot, ballot) <= 0) continue;
     const { preVote, election } = world.config;
     const isAvoidable = campaign.isTimeout && !preVote && election !== 'basic' && election !== 'ble';
     return [claim(c, 'disrupted', { node, leader }, [campaign.event, record.number]), ...idea(c, 'no-pre-vote', isAvoidable)];

@@ -26,3 +26,12 @@ it('marks each pause that follows skipped steps, where a video cuts', () => {
   const pauses = listLecturePauses(steps, [], 'presenter', { ...NO_SLIDE_EDITS, skipped });
   expect(pauses.map((p) => `${p.event} ${p.followsSkipped}`)).toEqual(['1 false', '7 true', '9 false']);
 });
+
+it('shows a part of a routine write only with a bookmark or a caption, or if the reply is out of range', () => {
+  const folded = steps.map((step) => (step.event < 7 ? { ...step, foldedInto: 7 } : step));
+  const captions = { [slideKeyOf(listLecturePauses(steps, [], 'presenter')[2]!)]: 'Chosen' };
+  const eventsOf = (...args: Parameters<typeof listLecturePauses>) => listLecturePauses(...args).map(({ step }) => step!.event);
+  expect(eventsOf(folded, [], 'presenter')).toEqual([7, 9]);
+  expect(eventsOf(folded, bookmarks.slice(0, 1), 'presenter', { ...NO_SLIDE_EDITS, captions })).toEqual([3, 5, 7, 9]);
+  expect(eventsOf(folded.slice(0, 2), [], 'presenter')).toEqual([1, 3]);
+});
