@@ -95,7 +95,7 @@ test('no panel or dialog shows the default notation, and the digest stays', asyn
 test('the table of corresponding terms has the course’s words for Multi-Paxos, and Raft’s own', async ({ lab, page }) => {
   await lab.openWorld(FAILOVER);
   await chooseCourseNotation(lab, page);
-  await lab.command('Compare…');
+  await page.keyboard.press('Shift+R');
   await page.getByRole('radio', { name: 'Terms and rules' }).click();
   const cellsOf = (text: RegExp) => page.locator('.protocols-report tr').filter({ hasText: text }).locator('th, td');
   await expect(cellsOf(/^promise/)).toHaveText(['promise', 'vote', /A Raft vote carries no entries\.$/]);
