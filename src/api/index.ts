@@ -111,7 +111,7 @@ export interface Message {
 }
 
 export interface Violation {
-  /** Invariant ID, from `I1` to `I13`. */
+  /** Invariant ID, from `I1` to `I14`. */
   readonly invariant: string;
   /** Number of the event that violated the invariant. */
   readonly event: number;

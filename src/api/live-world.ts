@@ -20,6 +20,7 @@ import { describeEngineFaults, describeMissedViolation } from '../core/trace/des
 import { EngineFallback, positionOf, type CallResult, type RunPosition, type WorldCall } from './engine-fallback.ts';
 import { findWarningsInBlocks } from '../core/scenario/warnings.ts';
 import { makeLinearRun } from '../core/history/run.ts';
+import { isOnlyWarning } from '../core/sim/invariant-checks.ts';
 
 /** Converts a running simulation to the public `State` type, using the same view models as the web app. */
 function buildApiClusterState(runner: ScenarioRunner): State {
@@ -128,7 +129,8 @@ export class ScriptedSimulation implements World {
 
   check(): Violation | null {
     const { runner } = this.script;
-    const found = runner.violation ?? runner.checks.missed ?? null;
+    const { missed } = runner.checks;
+    const found = runner.violation ?? (missed && !isOnlyWarning(missed) ? missed : null);
     if (found === null) return null;
     const { violationCause } = describeEngineFaults(this.engine, runner, found, runner.world.knownFaults);
     const cause = runner.violation === null ? describeMissedViolation(this.engine) : violationCause;

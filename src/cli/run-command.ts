@@ -27,6 +27,7 @@ import {
 } from '../core/trace/describe-engine-faults.ts';
 import { ENGINE_VERSION, isFrozenEngine } from '../core/sim/engines.ts';
 import { makeLinearRun } from '../core/history/run.ts';
+import { isOnlyWarning } from '../core/sim/invariant-checks.ts';
 
 /** Number of events between digests in a trace. */
 const DIGEST_INTERVAL = 500;
@@ -54,7 +55,7 @@ export async function runCommand({ files, seed, until, out, progress }: CommandO
     printStderr(`${notate(formatViolationLine(missed))}\n${formatViolationCause(describeMissedViolation(choice.engine))}`);
   if (violation !== null) printStderr(notate(formatViolationLine(violation)));
   if (faults.violationCause !== null) printStderr(formatViolationCause(faults.violationCause));
-  return violation === null && missed === null ? EXIT_CODES.success : EXIT_CODES.problemFound;
+  return violation === null && (missed === null || isOnlyWarning(missed)) ? EXIT_CODES.success : EXIT_CODES.problemFound;
 }
 
 interface ScenarioTrace {

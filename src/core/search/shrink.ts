@@ -6,6 +6,8 @@ import {
   DEFAULT_CONFIG,
   CONFIG_FIELD_NAMES,
   makeAnyWorld,
+  isOnlyWarning,
+  warningOf,
   type InvariantChecks,
   type WorldConfig,
   type AnyEventRecord,
@@ -30,7 +32,7 @@ export interface FailingRun {
 }
 
 /** Decides at which event a run fails. */
-interface RunChecks extends Pick<InvariantChecks, 'observe' | 'allFound'> {
+interface RunChecks extends Pick<InvariantChecks, 'missed' | 'observe' | 'allFound'> {
   clone(): RunChecks;
 }
 
@@ -151,7 +153,7 @@ function replayToViolation(replay: Replay, best: FailingRun, latest: EventNumber
   try {
     while (replay.world.events <= latest) {
       if (replay.step() === null) break;
-      const { violation } = replay;
+      const violation = replay.violation ?? (isOnlyWarning(best.violation) ? warningOf(replay.checks) : null);
       if (violation !== null) return violation.invariant === best.violation.invariant ? replay.found(violation) : null;
     }
   } catch (error) {

@@ -12,6 +12,8 @@ export interface InvariantChecks {
   readonly current?: InvariantChecks;
   /** The first violation, if only the current checks found it. It does not stop the run. */
   readonly missed?: Violation | null;
+  /** The check of I14 or R6, which a caller may end to save its cost. */
+  readonly recoverability?: { stop(): void };
   /** Checks the event just executed in `world` and returns the first violation, if any. */
   observe(record: AnyEventRecord, world: AnyWorld): Violation | null;
   /** Returns all violations of the last event, in the order found. */
@@ -30,6 +32,18 @@ export type ChosenValueLookup = Partial<Pick<InvariantChecks, 'chosen' | 'releas
 /** Whether the engine was released with weaker checks, on which its traces and grades depend. */
 export const hasReleasedChecks = (engine: number): boolean => engine <= 5;
 
+/** Whether a violation of I14 or R6 stops a run. Earlier engines were released without these invariants, and only report it as `missed`. */
+export const enforcesRecoverability = (engine: number): boolean => engine >= 7;
+
+const isRecoverabilityInvariant = (id: string): boolean => id === 'I14' || id === 'R6';
+
+/** Whether a missed violation is only a warning, which changes no exit code and no result of the library. */
+export const isOnlyWarning = (missed: Violation): boolean => isRecoverabilityInvariant(missed.invariant);
+
+/** Returns the missed violation if it is only a warning. */
+export const warningOf = ({ missed }: Pick<InvariantChecks, 'missed'>): Violation | null =>
+  missed && isOnlyWarning(missed) ? missed : null;
+
 /** Creates the checks for the world's protocol. Call before the world's first event. */
 export function makeInvariantChecks(world: AnyWorld): InvariantChecks {
   const simulation = protocolSimulationOf(world.config);
@@ -44,23 +58,29 @@ export function makeInvariantChecks(world: AnyWorld): InvariantChecks {
 export class ReleasedEngineChecks implements InvariantChecks {
   readonly released: InvariantChecks;
   readonly current: InvariantChecks;
-  missed: Violation | null = null;
+  private stricterViolation: Violation | null = null;
   private isViolated = false;
 
   constructor(released: InvariantChecks, current: InvariantChecks) {
     this.released = released;
     this.current = current;
+    released.recoverability?.stop();
   }
 
   get tried(): Readonly<Record<string, number>> {
-    return this.released.tried;
+    const added = Object.entries(this.current.tried).filter(([id]) => isRecoverabilityInvariant(id));
+    return { ...this.released.tried, ...Object.fromEntries(added) };
+  }
+
+  get missed(): Violation | null {
+    return this.stricterViolation ?? this.current.missed ?? null;
   }
 
   observe(record: AnyEventRecord, world: AnyWorld): Violation | null {
     const violation = this.released.observe(record, world);
     const stricter = this.current.observe(record, world);
     this.isViolated ||= violation !== null;
-    if (!this.isViolated) this.missed ??= stricter;
+    if (!this.isViolated) this.stricterViolation ??= stricter;
     return violation;
   }
 
@@ -82,7 +102,7 @@ export class ReleasedEngineChecks implements InvariantChecks {
 
   clone(): ReleasedEngineChecks {
     return Object.assign(new ReleasedEngineChecks(this.released.clone(), this.current.clone()), {
-      missed: this.missed,
+      stricterViolation: this.stricterViolation,
       isViolated: this.isViolated,
     });
   }

@@ -7,6 +7,7 @@ import { isUnsafeConfig } from '../sim/config.ts';
 import { ENGINE_VERSION, type AnyEventRecord, type Violation } from '../sim/index.ts';
 import { replayFlattenedRun, type FlattenedRun } from './exports/replay-events.ts';
 import { completeFrozenConfig } from './upgrade.ts';
+import { isOnlyWarning } from '../sim/invariant-checks.ts';
 
 /** Whether the run has a violation that no rule switch, unsafe setting or disk battery failure explains. */
 export function isUnexpectedViolation(run: Pick<FlattenedRun, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {
@@ -85,7 +86,7 @@ export function findViolationCause(run: FlattenedRun): string | null {
   if (engine === ENGINE_VERSION) return null;
   for (const { world, violation, checks } of replayFlattenedRun(run)) {
     if (violation !== null) return describeEngineFaults(engine, run, violation, world.knownFaults).violationCause;
-    if (checks.missed) return describeMissedViolation(engine);
+    if (checks.missed && !isOnlyWarning(checks.missed)) return describeMissedViolation(engine);
   }
   return null;
 }

@@ -9,6 +9,7 @@ import { ReplyChecker } from './checks/reply-checker.ts';
 import { PAXOS_TABLE_DISKS } from './simulation/table-disks.ts';
 import { MULTI_PAXOS, MultiPaxosProtocol, type MultiPaxos } from './simulation/multi-paxos.ts';
 import { PAXOS_STATE_READER } from './simulation/paxos-reader.ts';
+import { PaxosRecoverabilityChecker } from './checks/paxos-recoverability.ts';
 
 export const PAXOS_SIMULATION: ProtocolSimulation<MultiPaxos> = {
   rules: MULTI_PAXOS,
@@ -21,6 +22,7 @@ export const PAXOS_SIMULATION: ProtocolSimulation<MultiPaxos> = {
     Choices: ChosenEntryTracker,
     Memberships: MembershipTracker,
     MultiPaxosRules: MultiPaxosProtocol,
+    PaxosRecoverabilityChecker,
     Promises: AcceptorPromiseChecker,
     SlotLog,
   },

@@ -5,11 +5,12 @@ import { RAFT_STATE_READER } from './simulation/raft-reader.ts';
 import { RAFT, RaftProtocol, type Raft } from './simulation/raft.ts';
 import { RAFT_TABLE_DISKS } from './simulation/table-disks.ts';
 import { CommitTracker } from './checks/commit-tracker.ts';
+import { RaftRecoverabilityChecker } from './checks/raft-recoverability.ts';
 
 export const RAFT_SIMULATION: ProtocolSimulation<Raft> = {
   rules: RAFT,
   reader: RAFT_STATE_READER,
-  classes: { CommitTracker, RaftChecks, RaftLog, RaftRules: RaftProtocol },
+  classes: { CommitTracker, RaftChecks, RaftLog, RaftRecoverabilityChecker, RaftRules: RaftProtocol },
   makeChecks: (world, asReleased) => new RaftChecks(world, asReleased),
   tableDisks: RAFT_TABLE_DISKS,
 };

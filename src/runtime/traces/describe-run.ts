@@ -15,6 +15,7 @@ import { formatViolationLine } from '../../core/checks/findings.ts';
 import { Moment } from '../../core/history/moment.ts';
 import { sequentialStepSource, StepIndex } from '../../core/steps/step-index.ts';
 import type { Step } from '../../core/view/board/step.ts';
+import { isOnlyWarning } from '../../core/sim/invariant-checks.ts';
 
 export const formatViolationCause = (cause: string): string => `${cause} \`synod move\` replays a trace on engine ${ENGINE_VERSION}.`;
 
@@ -53,7 +54,7 @@ export function* describeRunAsText(source: TraceOperationInput, options: ShowTra
     yield toPart(
       `The digest after event ${different} differs from the file, so the replay no longer matches the saved run.${describeEngineMismatch(file!)}\n`,
     );
-  return { sound: broken === null && missed === null && different === null, faultNotices: notices };
+  return { sound: broken === null && (missed === null || isOnlyWarning(missed)) && different === null, faultNotices: notices };
 }
 
 function* describeSteps({ header, journal, events: total }: OpenedTraceOrScenario['course'], json: boolean): Generator<ExportChunk> {

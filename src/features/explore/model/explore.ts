@@ -17,6 +17,7 @@ import type { ReachabilityQuery } from './reachability-query.ts';
 import { toStartingState } from './action-executor.ts';
 import { ExplorerStateSpace, type ActionEffect } from './state-space.ts';
 import { VisitedStates, type ExplorerState } from './visited-states.ts';
+import { enforcesRecoverability, quorumSettings } from '../../../core/sim/index.ts';
 
 /** A gap in the search that no bound can close. `verdict.ts` describes each. */
 export type ExplorationLimitation = 'lease-steps' | 'workload' | 'timings' | 'battery' | 'condition' | 'new-commands' | 'coincidence';
@@ -62,13 +63,20 @@ export function* exploreStates(
   query: ReachabilityQuery | null = null,
   settings: ExplorationSettings = {},
 ): Generator<ExplorationResult, ExplorationResult, boolean | undefined> {
-  const explorer = new Explorer(world, checks.current ?? checks, bounds, query, settings.unreduced !== true);
+  const explorer = new Explorer(world, copyChecksForExploration(world, checks), bounds, query, settings.unreduced !== true);
   const statesPerYield = bounds.changes > 0 ? STATES_PER_YIELD_WITH_CHANGES : STATES_PER_YIELD;
   do {
     for (let n = 1; explorer.next(); n++)
       if (n % statesPerYield === 0 && (yield explorer.result('asked')) === true) return explorer.result('asked');
   } while (settings.raiseSlots === true && explorer.raiseSlotBoundIfNeeded());
   return explorer.result(explorer.end);
+}
+
+// The check of I14 or R6 remembers every disk, which multiplies the states of the checks. Only a witness discards entries without state.
+function copyChecksForExploration({ config }: AnyWorld, checks: InvariantChecks): InvariantChecks {
+  const copy = (checks.current ?? checks).clone();
+  if (quorumSettings(config).witnesses === 0 || !enforcesRecoverability(config.engine)) copy.recoverability?.stop();
+  return copy;
 }
 
 const CONDITION: ExplorerOutcome = { kind: 'condition' };

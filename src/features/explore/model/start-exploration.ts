@@ -15,6 +15,7 @@ import { firstUnchosenSlot, firstUncommittedSlot } from '../../../core/search/co
 import { hasLeases } from './state-space.ts';
 import { findConditionWarnings } from '../../../core/scenario/warnings.ts';
 import type { ProtocolName } from '../../../core/sim/protocol-registry.ts';
+import { enforcesRecoverability, quorumSettings } from '../../../core/sim/index.ts';
 
 export interface ExplorationSetup {
   readonly header: RunHeader;
@@ -86,6 +87,9 @@ export function* prepareExploration(setup: ExplorationSetup): Generator<EventNum
     condition: goal && printCondition(goal),
     warnings: [
       ...(checks.missed ? [`${formatViolationLine(checks.missed)} The search looks only for further violations.`] : []),
+      ...(quorumSettings(header.config).witnesses > 0 && !enforcesRecoverability(header.config.engine)
+        ? [`On engine ${header.config.engine}, the search does not check I14, which a witness can violate.`]
+        : []),
       ...(withNodes?.ok === false ? [withNodes.error] : []),
       ...(goal === null ? [] : findConditionWarnings(goal, { header, journal })),
       ...(bounds.waits > 0 && !hasLeases(header.config)

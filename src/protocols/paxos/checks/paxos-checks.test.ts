@@ -370,7 +370,7 @@ describe('I8, I9: commands and replies', () => {
 
 describe('the combined checks', () => {
   it('have titles, count their evaluations, and clone independently', () => {
-    expect(Object.keys(paxosCheckTitles())).toEqual(Array.from({ length: 13 }, (_, i) => `I${i + 1}`));
+    expect(Object.keys(paxosCheckTitles())).toEqual(Array.from({ length: 14 }, (_, i) => `I${i + 1}`));
     const t = new CheckHarness();
     t.choose(1, A);
     const copy = t.checks.clone();

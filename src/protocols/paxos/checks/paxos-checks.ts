@@ -1,4 +1,4 @@
-// Invariants I1–I13, always enabled and independent of the protocol code. They observe sent messages, writes, crashes, applied entries,
+// Invariants I1–I14, independent of the protocol code. They observe sent messages, writes, crashes, applied entries,
 // replies and disks, never a node's internal state. Amortized O(1) per event. Cloned with each saved simulation state.
 import type { EventNumber, NodeId, Slot } from '../../../base/index.ts';
 import type { PaxosDecision, PaxosDecisionOfKind } from '../algorithm/effects.ts';
@@ -22,6 +22,7 @@ import {
 } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { nodeBitmask, type Ballot, type Vote } from '../../../consensus/index.ts';
+import { PaxosRecoverabilityChecker } from './paxos-recoverability.ts';
 
 const IGNORED_COUNTS = emptyInvariantCounts();
 
@@ -39,6 +40,7 @@ export class PaxosChecks implements InvariantChecks {
   private answers = new ReplyChecker();
   private reads: ReadChecker;
   private checkpoints: CheckpointChecker;
+  recoverability: PaxosRecoverabilityChecker;
   /** Violations found in the current event. */
   private found: InvariantFinding[] = [];
   /** A violation already present on the initial disks, reported at the first event. */
@@ -53,6 +55,7 @@ export class PaxosChecks implements InvariantChecks {
       new MembershipTracker(initialMembers(world.header.config.nodes), quorumSettings(world.config), world.config.engine),
     );
     this.checkpoints = new CheckpointChecker(nodes.length);
+    this.recoverability = new PaxosRecoverabilityChecker(world);
     this.promises = new AcceptorPromiseChecker(nodes.length);
     this.applied = new ApplyChecker(nodes.length, fresh);
     const initialViolation = fresh
@@ -65,11 +68,17 @@ export class PaxosChecks implements InvariantChecks {
     return this.counts;
   }
 
+  get missed(): Violation | null {
+    return this.recoverability.missed;
+  }
+
   observe(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): Violation | null {
     if (this.found.length > 0) this.found = [];
     this.report(this.before);
     this.before = null;
     this.inspectEvent(record, world);
+    if (this.found.length > 0) this.recoverability.stop(); // I14 assumes the other invariants.
+    this.report(this.recoverability.observe(record, world, this.syncedChoices ?? this.choices, this.counts));
     return this.found.length === 0 ? null : { ...this.found[0]!, event: record.number };
   }
 
@@ -103,6 +112,7 @@ export class PaxosChecks implements InvariantChecks {
     copy.answers = this.answers.clone();
     copy.reads = this.reads.clone();
     copy.checkpoints = this.checkpoints.clone();
+    copy.recoverability = this.recoverability.clone();
     return copy;
   }
 
@@ -268,6 +278,7 @@ export class PaxosChecks implements InvariantChecks {
     const outcome = this.choices.onVote(node, ballot, slot, event, this.counts);
     if (outcome === null || 'invariant' in outcome) return outcome;
     this.answers.onChosen(outcome.entry, slot);
+    this.recoverability.scheduleCheck(slot, slot);
     return null;
   }
 }

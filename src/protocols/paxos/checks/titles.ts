@@ -1,7 +1,7 @@
 import { READ_INVARIANT_TITLE, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
 import { phrase, byVocabulary, perVocabulary } from '../../../base/index.ts';
 
-/** Titles of the Multi-Paxos invariants I1–I13, which must hold after every event. */
+/** Titles of the Multi-Paxos invariants I1–I14, which must hold after every event. */
 export const paxosCheckTitles = perVocabulary((): Readonly<Record<string, string>> => ({
   I1: 'Agreement: at most one entry is ever chosen in a slot.',
   I2: `Unique proposals: a ${phrase('ballot')} ${byVocabulary('proposes', 'is used for')} at most one entry per slot, belongs to one node, and is not reused after a restart.`,
@@ -16,6 +16,7 @@ export const paxosCheckTitles = perVocabulary((): Readonly<Record<string, string
   I11: `Exclusive leases: a node answers a read under a lease only if no other node has since been elected with a higher ${phrase('ballot')}.`,
   I12: 'Safe checkpoints: a checkpoint contains only chosen slots, and the log is truncated only after the checkpoint is on disk.',
   I13: 'Valid quorums: a quorum for a slot counts only the members for that slot.',
+  I14: 'Recoverable log: with safe settings, any Phase 1 quorum of intact disks can rebuild every chosen slot.',
 }));
 
 export const emptyInvariantCounts = (): InvariantCheckCounts => Object.fromEntries(Object.keys(paxosCheckTitles()).map((id) => [id, 0]));

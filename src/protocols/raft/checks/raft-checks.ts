@@ -1,4 +1,4 @@
-// Checks Raft's five safety properties (Figure 3 of the paper) and invariant I10 for reads, using only writes, sent messages and reported
+// Checks Raft's five safety properties (Figure 3 of the paper), R6 for disks and I10 for reads, using only writes, sent messages and reported
 // decisions, never a server's internal state. Data that grows with the run is shared between clones and discarded once every server has it
 // in a snapshot.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
@@ -20,6 +20,7 @@ import {
 } from './commit-tracker.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { makeInvariantFinding, type InvariantFinding, type InvariantCheckCounts } from '../../../core/checks/findings.ts';
+import { RaftRecoverabilityChecker } from './raft-recoverability.ts';
 
 /** An entry that leader `by` has declared committed. With a rule disabled, the declaration can be false. Immutable. */
 interface DeclaredEntry extends RaftLogEntry {
@@ -65,7 +66,7 @@ const describeEntry = ({ term, entry }: RaftLogEntry): string => `${formatEntry(
 
 /** All Raft invariant checks for one run. Create before the first event. Mutable; clone with the simulation state. */
 export class RaftChecks implements InvariantChecks {
-  private counts: InvariantCheckCounts = { R1: 0, R2: 0, R3: 0, R4: 0, R5: 0, I10: 0 };
+  private counts: InvariantCheckCounts = { R1: 0, R2: 0, R3: 0, R4: 0, R5: 0, R6: 0, I10: 0 };
   private servers: ObservedServer[];
   private elections = new ChunkedArray<ElectionResult>();
   /** `known`, `declared` and `applied` are keyed by log index. */
@@ -73,6 +74,7 @@ export class RaftChecks implements InvariantChecks {
   private declared = new ChunkedArray<DeclaredEntry>();
   private applied = new ChunkedArray<FirstApplyReport>();
   private commits: CommitTracker;
+  recoverability: RaftRecoverabilityChecker;
   /** Engine 4 checks R4 only against declared commits. */
   private checksSyncedCommits: boolean;
   private reads: ReadChecker;
@@ -85,6 +87,7 @@ export class RaftChecks implements InvariantChecks {
   constructor(world: World<Raft>, asReleased = false) {
     this.reads = new ReadChecker(asReleased);
     this.commits = new CommitTracker(world);
+    this.recoverability = new RaftRecoverabilityChecker(world);
     this.checksSyncedCommits = !asReleased || world.config.engine > 4;
     this.servers = world.nodes.map((n) => makeObservedServer(this.commits.logOf(n.id)));
     for (const { id } of world.nodes) {
@@ -99,6 +102,10 @@ export class RaftChecks implements InvariantChecks {
 
   get tried(): Readonly<Record<string, number>> {
     return this.counts;
+  }
+
+  get missed(): Violation | null {
+    return this.recoverability.missed;
   }
 
   observe(record: EventRecord<Raft>, world: World<Raft>): Violation | null {
@@ -124,6 +131,10 @@ export class RaftChecks implements InvariantChecks {
       this.commits.onDiskReplaced(n.node, world.node(n.node).disk, number);
     }
     if (this.checksSyncedCommits && this.commits.last() > committedBefore) this.checkLeadersAfter(this.commits.lastCommitTerm);
+    if (this.found.length > 0) this.recoverability.stop(); // R6 assumes the other invariants.
+    this.recoverability.scheduleCheck(committedBefore + 1, this.commits.last());
+    const unrecoverable = this.recoverability.observe(record, world, this.commits, this.counts);
+    if (unrecoverable !== null) this.found.push(unrecoverable);
     return this.found.length === 0 ? null : { ...this.found[0]!, event: number };
   }
 
@@ -158,6 +169,7 @@ export class RaftChecks implements InvariantChecks {
     copy.reads = this.reads.clone();
     copy.base = this.base;
     copy.found = this.found.slice();
+    copy.recoverability = this.recoverability.clone();
     return copy;
   }
 

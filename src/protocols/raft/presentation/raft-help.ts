@@ -36,6 +36,7 @@ const RAFT_CHECK_TITLES: Readonly<Record<string, string>> = {
   R3: 'Log Matching: if two logs have an entry with the same index and term, they are identical up to that index.',
   R4: 'Leader Completeness: a committed entry is in the log of every leader of a later term.',
   R5: 'State Machine Safety: no two servers apply different entries at the same index.',
+  R6: 'Recoverable log: with safe settings, any majority of intact disks can rebuild every committed entry.',
   I10: READ_INVARIANT_TITLE,
 };
 

@@ -37,7 +37,10 @@ export function ChecksPanel() {
       <HistoryCheck at={frame.event} />
       <Section title={violation === null ? `All ${checks.length} invariants hold` : 'All invariants'} note={pluralize(tried, 'check')}>
         <p className="kit-sentence">
-          The checks read messages, disks and replies, not a node’s memory. The run stops at the first event that violates an invariant.
+          The checks read messages, disks and replies, not a node’s memory.{' '}
+          {frame.missedViolation === undefined
+            ? 'The run stops at the first event that violates an invariant.'
+            : 'This run’s engine was released with weaker checks, and does not stop at every violation.'}
         </p>
         {/* Focusable, so that the drawer can be scrolled by keyboard. */}
         <ul className="checks" aria-label="Invariants" tabIndex={0}>
