@@ -299,6 +299,7 @@ function coverageLines(t: FuzzTotals, options: Options): string[] {
     `Coverage: ${counted.length - never} of ${counted.length} points reached.`,
     ...counted.map(([mark, n]) => `${String(n).padStart(10)}  ${mark}`),
     `Guided searches: ${t.abstractStates} abstract states, ${t.exploredStates} states explored exhaustively.`,
+    `Storage faults: ${t.storageRuns} further runs, ${t.storageEvents} events.`,
     `Option pairs: ${exercised} of ${exercised + unexercised.length} exercised.`,
     ...unexercised.map((pair) => `${'never'.padStart(10)}  ${pair}`),
   ];

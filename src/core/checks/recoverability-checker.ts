@@ -127,8 +127,9 @@ export abstract class RecoverabilityChecker<P extends AnyProtocol, Choices> {
     log.records.forget(index + 1);
   }
 
-  /** Reports the highest slot of the range that a quorum cannot rebuild. */
+  /** Reports the lowest slot of the range that a quorum cannot rebuild. */
   private checkRange(range: SlotRange, event: EventNumber, choices: Choices, counts: InvariantCheckCounts): InvariantFinding | null {
+    let lowest: { readonly quorum: number; readonly slot: Slot } | null = null;
     for (let slot = range.last; slot >= range.first; slot--) {
       if (!this.isChosen(slot, choices)) continue;
       counts[this.invariant]!++;
@@ -142,10 +143,10 @@ export abstract class RecoverabilityChecker<P extends AnyProtocol, Choices> {
         if (record === undefined || !this.holdsChosenEntry(record, slot, choices)) withoutCopy |= nodeBit(node);
       }
       const quorum = this.findQuorum(withoutCopy, slot, choices);
-      if (quorum !== 0) return this.describeViolation(quorum, slot, event, choices);
+      if (quorum !== 0) lowest = { quorum, slot };
       // If every quorum has the slot in a checkpoint, it also has the earlier slots.
       if (range.hasSameMembers && this.findQuorum(withoutCheckpoint, slot, choices) === 0) break;
     }
-    return null;
+    return lowest && this.describeViolation(lowest.quorum, lowest.slot, event, choices);
   }
 }

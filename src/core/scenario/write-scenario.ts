@@ -3,7 +3,7 @@
 import { errorResult, removeGuards, type Result } from '../../base/index.ts';
 import { isOnlyWarning, makeInvariantChecks, warningOf, type InputJournalEntry, type RunHeader, type Violation } from '../sim/index.ts';
 import { insertEngineDirective } from './engine-line.ts';
-import { loadAndSetUpScenario, type OpenedScenario } from './open-scenario.ts';
+import { loadAndSetUpScenario, type LoadedScenario } from './open-scenario.ts';
 import { printRunHeader } from './print-directive.ts';
 import { ScenarioTranscriber } from './scenario-transcriber.ts';
 import { tryParse } from '../syntax/token-reader.ts';
@@ -35,7 +35,7 @@ export function minimizedRunTitle({ header, violation }: ViolatingRun, seed: num
 }
 
 /** Returns the violation of I14 or R6 in a run of an engine that does not stop at it, if `expected` is such a violation. */
-function findWarning({ header, journal, startEvent }: OpenedScenario, expected: Violation): Violation | null {
+function findWarning({ header, journal, startEvent }: LoadedScenario, expected: Violation): Violation | null {
   if (!isOnlyWarning(expected)) return null;
   const moment = Moment.first(header);
   while (moment.event < startEvent) moment.step(journal);

@@ -65,6 +65,9 @@ export interface FuzzTotals {
   abstractStates: number;
   /** Number of states that the exhaustive explorations visited. */
   exploredStates: number;
+  /** The number of runs with storage faults, and of their events. The other counts omit them, and so stay as in earlier releases. */
+  storageRuns: number;
+  storageEvents: number;
   /** For each pair of options, the number of clusters in which one run used both options. */
   optionPairs: Record<string, number>;
   /** Count of failing seeds and the lowest such seed, keyed by invariant ID, or by the outcome kind (`stuck`, `failed` or `illegal`). */
@@ -82,6 +85,8 @@ export const emptyFuzzTotals = (): FuzzTotals => ({
   coverage: {},
   abstractStates: 0,
   exploredStates: 0,
+  storageRuns: 0,
+  storageEvents: 0,
   optionPairs: {},
   found: {},
   worst: null,
@@ -107,6 +112,12 @@ export function addContinuation(t: FuzzTotals, start: CheckedRun, o: FuzzSeedOut
   addFailure(t, o);
 }
 
+export function addStorageRun(t: FuzzTotals, o: FuzzSeedOutcome): void {
+  t.storageRuns++;
+  t.storageEvents += o.events;
+  addFailure(t, o);
+}
+
 export function addOptionPairs(t: FuzzTotals, pairs: readonly string[]): void {
   for (const pair of pairs) t.optionPairs[pair] = (t.optionPairs[pair] ?? 0) + 1;
 }
@@ -118,7 +129,8 @@ function addFailure(t: FuzzTotals, o: FuzzSeedOutcome): void {
 }
 
 export function addTotals(all: FuzzTotals, t: FuzzTotals): void {
-  for (const name of ['seeds', 'events', 'inputs', 'chosen', 'abstractStates', 'exploredStates'] as const) all[name] += t[name];
+  for (const name of ['seeds', 'events', 'inputs', 'chosen', 'abstractStates', 'exploredStates', 'storageRuns', 'storageEvents'] as const)
+    all[name] += t[name];
   for (const name of ['optionPairs', 'tried', 'coverage'] as const) add(all[name], t[name]);
   for (const [by, f] of Object.entries(t.found))
     all.found[by] = { count: (all.found[by]?.count ?? 0) + f.count, seed: Math.min(all.found[by]?.seed ?? f.seed, f.seed) };

@@ -67,7 +67,7 @@ function randomLeases(s: RandomStream, heartbeatMicros: Micros): Partial<WorldCo
 }
 
 /** Resets the settings that only other protocols have. */
-function resetForeignSettings(config: WorldConfig): WorldConfig {
+export function resetForeignSettings(config: WorldConfig): WorldConfig {
   const own = protocolInfoOf(config).ownSettings;
   const foreign = protocolNames().flatMap((protocol) => protocolInfoOf({ protocol }).ownSettings.filter((name) => !own.includes(name)));
   return { ...config, ...Object.fromEntries(foreign.map((name) => [name, DEFAULT_CONFIG[name]])) };

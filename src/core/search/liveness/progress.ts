@@ -229,19 +229,22 @@ export const requireProgressBeforeRepair = (original: CheckedRun, injectLastFaul
     injectLastFaults?.(run);
     const core = repairUntilViable(run);
     if (core === null) return;
-    const requireSolved = (findProblem: () => string | null): void => {
-      // A change that was already under way may take the quorum away.
-      const problem = waitUntilSolved(run, core, RECOVERY_TIMEOUTS, () => (hasQuorums(world, core) ? findProblem() : null));
-      if (problem !== null && findCore(world) !== null)
-        throw new StallError(`${problem} without further repairs (healthy nodes: n${core.join(' n')})`);
-    };
-    if (world.config.engine >= FIRST_ENGINE_WITH_IDLE_CHANGES) requireSolved(() => findIdleOperation(world, core));
+    if (world.config.engine >= FIRST_ENGINE_WITH_IDLE_CHANGES) requireSolved(run, core, () => findIdleOperation(world, core));
     sendTestWrite(run, core.find((id) => world.node(id).node.role === 'leader') ?? core[0]!);
-    requireSolved(() => findUnansweredRequest(world, Infinity));
+    requireSolved(run, core, () => findUnansweredRequest(world, Infinity));
   });
 
+/** Runs until `findProblem` returns null. Throws a `StallError` if that takes too long although the core can make progress. */
+export function requireSolved(run: CheckedRun, core: readonly NodeId[], findProblem: () => string | null): void {
+  const { world } = run;
+  // A change that was already under way may take the quorum away.
+  const problem = waitUntilSolved(run, core, RECOVERY_TIMEOUTS, () => (hasQuorums(world, core) ? findProblem() : null));
+  if (problem !== null && findCore(world) !== null)
+    throw new StallError(`${problem} without further repairs (healthy nodes: n${core.join(' n')})`);
+}
+
 /** Restores the links, resumes nodes, and then restarts nodes in random order. Returns the core as soon as there is one, or null if there is none. */
-function repairUntilViable(run: CheckedRun): readonly NodeId[] | null {
+export function repairUntilViable(run: CheckedRun): readonly NodeId[] | null {
   const { world } = run;
   const stream = makeRandomStream(world.config.seed, `repairs ${world.events}`);
   if (findCore(world) === null) awaitLeaderCommit(run);
