@@ -93,7 +93,7 @@ export interface ExplorationScope {
 export interface StateAbstraction<P extends AnyProtocol = AnyProtocol> {
   nodeKey(node: P['node']): object;
   messageKey(message: P['message']): object;
-  /** Whether the message, if it has no effect on the node now, also has no effect in every later state. */
+  /** Whether the message, if it has no effect on the node now, also has no effect in every later state, also if rules are switched off. */
   staysIneffective(node: SimNode<P>, message: P['message']): boolean;
 }
 
@@ -125,3 +125,7 @@ export const bugSearchAdapterOf = ({ protocol }: HasProtocolName): ProtocolVerif
   PROTOCOL_SEARCHES.get(protocol);
 
 export const modelCheckerAdapterFor = (world: AnyWorld): ModelCheckerAdapter => bugSearchAdapterOf(world.config).explorer;
+
+/** Whether a crash can lose records that the disk has reported as synced. */
+export const mayLoseSyncedRecords = ({ batteryFailed, unwritten }: SimNode<AnyProtocol>['disk']): boolean =>
+  batteryFailed || unwritten.length > 0;

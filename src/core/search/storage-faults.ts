@@ -81,7 +81,7 @@ class StorageFaultRun {
     for (let round = 1; round <= ROUNDS_PER_RUN && run.violation === null; round++) {
       if (randomChance(stream, 350_000)) this.toggleAbsentNode();
       const actor = this.runUntilStage(pickRandom(stream, STAGES));
-      if (this.world.config.battery) this.failBatteryOnCopy(actor);
+      if (this.world.config.battery && run.mustMakeProgress) this.failBatteryOnCopy(actor);
       this[pickRandom(stream, this.faults)](randomChance(stream, 700_000) ? actor : this.randomNode());
       this.repair();
       if (round === ROUNDS_PER_RUN || randomChance(stream, 250_000)) requireCheckpoints(run);
@@ -181,7 +181,7 @@ class StorageFaultRun {
   private failBatteryOnCopy(node: NodeId): void {
     const failBattery = (run: CheckedRun): void => {
       for (const kind of ['battery-failure', 'crash', 'restart'] as const) run.apply({ kind, node });
-      assertLastEntryRecovered(run.world, node);
+      assertLogRecovered(run.world, node);
       runFor(run, T);
     };
     const copy = this.run.clone();
@@ -194,9 +194,10 @@ function reachesStage({ happening, notes, sent }: AnyEventRecord, world: AnyWorl
   return notes.some((note) => (note.kind === 'checkpoint' ? note.stage : note.kind) === stage);
 }
 
-// A recovery that overlooks a gap on the disk moves the later entries to lower slots.
-function assertLastEntryRecovered(world: AnyWorld, id: NodeId): void {
+// A crash loses only the end of a log. A gap before that would make recovery fail, or move the later entries to lower slots.
+function assertLogRecovered(world: AnyWorld, id: NodeId): void {
   const { status, disk, node } = world.node(id);
+  assert(status !== 'damaged', 'a crash leaves a log from which its node can restart', { id, damage: node.damage });
   const [last] = newestRecords(disk);
   const slot = (last && nodeStateReaderOf(world).voteIn(last)?.slot) ?? 0;
   assert(status !== 'up' || slot <= node.log.last(), 'a restarted node has the last entry of its disk in the same slot', { id, slot });

@@ -267,7 +267,8 @@ function findCore(world: AnyWorld): readonly NodeId[] | null {
   const isCutFromClients = (id: NodeId): boolean => world.sessions.some((s) => world.isCut(id, s.client));
   // A node that reaches other nodes but no client can become the leader, and then no command completes.
   if (up.some((id) => isCutFromClients(id) && !isIsolated(id))) return null;
-  const healthy = up.filter((id) => intact.includes(id) && !world.node(id).disk.full && !isCutFromClients(id));
+  const canWrite = ({ disk }: AnySimNode): boolean => !disk.full && !disk.failsNextSync;
+  const healthy = up.filter((id) => intact.includes(id) && canWrite(world.node(id)) && !isCutFromClients(id));
   const joinIfConnected = (core: readonly NodeId[], id: NodeId): readonly NodeId[] =>
     core.every((other) => other !== id && areConnected(world, id, other)) ? [...core, id] : core;
   return healthy.map((first) => healthy.reduce(joinIfConnected, [first])).find((core) => hasQuorums(world, core)) ?? null;

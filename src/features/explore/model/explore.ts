@@ -44,11 +44,15 @@ export interface ExplorationResult {
   readonly unconfirmed: readonly ExplorerOutcome[];
 }
 
+/** The reductions of the state space, in the order of the documentation. */
+export const REDUCTIONS = ['merge-states', 'skip-subsumed', 'remove-obsolete', 'order-actions'] as const;
+export type Reduction = (typeof REDUCTIONS)[number];
+
 export interface ExplorationSettings {
   /** Repeats the search with a higher slot bound while that bound may hide the first open slot's entry or the query's answer. */
   readonly raiseSlots?: boolean;
-  /** Disables the state space reductions, so that tests can compare the results. */
-  readonly unreduced?: boolean;
+  /** Defaults to all. Tests compare the results with fewer. */
+  readonly reductions?: readonly Reduction[];
 }
 
 const STATES_PER_YIELD = 500;
@@ -63,7 +67,7 @@ export function* exploreStates(
   query: ReachabilityQuery | null = null,
   settings: ExplorationSettings = {},
 ): Generator<ExplorationResult, ExplorationResult, boolean | undefined> {
-  const explorer = new Explorer(world, copyChecksForExploration(world, checks), bounds, query, settings.unreduced !== true);
+  const explorer = new Explorer(world, copyChecksForExploration(world, checks), bounds, query, new Set(settings.reductions ?? REDUCTIONS));
   const statesPerYield = bounds.changes > 0 ? STATES_PER_YIELD_WITH_CHANGES : STATES_PER_YIELD;
   do {
     for (let n = 1; explorer.next(); n++)
@@ -88,8 +92,7 @@ class Explorer {
   private readonly world: AnyWorld;
   private readonly space: ExplorerStateSpace;
   private readonly findings: ExplorerFindings;
-  /** Whether the state space reductions are enabled. */
-  private readonly reduces: boolean;
+  private readonly reductions: ReadonlySet<Reduction>;
   /** The first slot that is not chosen at the start. */
   private readonly firstSlot: Slot;
   /** Null once the query is answered, which enables the reductions that the query ruled out. */
@@ -113,13 +116,23 @@ class Explorer {
   /** The index of the checks among a state's parts. */
   private readonly checksPart: number;
 
-  constructor(world: AnyWorld, checks: InvariantChecks, bounds: ExplorationBounds, query: ReachabilityQuery | null, reduces: boolean) {
+  constructor(
+    world: AnyWorld,
+    checks: InvariantChecks,
+    bounds: ExplorationBounds,
+    query: ReachabilityQuery | null,
+    reductions: ReadonlySet<Reduction>,
+  ) {
     this.world = world;
     this.bounds = bounds;
     this.query = query;
-    this.reduces = reduces;
+    this.reductions = reductions;
     this.firstSlot = firstUnchosenSlot(world, checks);
-    const options = { abstracts: reduces, readsDisks: query?.aboutDisks === true, keepsLostMessages: query?.aboutMessages === true };
+    const options = {
+      abstracts: reductions.has('merge-states'),
+      readsDisks: query?.aboutDisks === true,
+      keepsLostMessages: query?.aboutMessages === true,
+    };
     const space = (this.space = new ExplorerStateSpace(toStartingState(world), checks, bounds, options));
     this.checksPart = space.size + 1;
     const makeState = (): ExplorerState => ({ parts: space.startParts.slice(), inFlight: [], faults: 0 });
@@ -178,7 +191,7 @@ class Explorer {
   // Creates the initial state. The messages that nodes have already sent to themselves are delivered first, as in the simulator.
   private begin(): void {
     const { space, state, successor } = this;
-    this.visited = new VisitedStates(space.size + 2, this.reduces);
+    this.visited = new VisitedStates(space.size + 2, this.reductions.has('skip-subsumed'));
     [this.parents, this.labels, this.effectIds] = [[-1], [-1], [-1]];
     this.current = 0;
     this.cutBy.clear();
@@ -284,7 +297,7 @@ class Explorer {
     parts.set(state.parts);
     parts[part] = effect.after;
     parts[this.checksPart] = space.applyChecks(state.parts[this.checksPart]!, effect, parts);
-    const removesObsolete = this.reduces && query?.aboutEvents !== true && query?.aboutMessages !== true;
+    const removesObsolete = this.reductions.has('remove-obsolete') && query?.aboutEvents !== true && query?.aboutMessages !== true;
     const waits = unpackFaultCount(faults, 'waits');
     const inFlight: number[] = [];
     let consumed = act.kind === 'deliver' && !act.again ? message : -1;
@@ -301,14 +314,16 @@ class Explorer {
   private isRedundantOrder(label: number, effect: ActionEffect): boolean {
     const lastLabel = this.labels[this.current]!;
     const { space, parent, state, checksPart } = this;
-    if (!this.reduces || lastLabel < 0 || space.rankOf(lastLabel) <= space.rankOf(label) || this.needsEveryEvent(effect)) return false;
+    if (!this.reductions.has('order-actions')) return false;
+    if (lastLabel < 0 || space.rankOf(lastLabel) <= space.rankOf(label) || this.needsEveryEvent(effect)) return false;
     const action = space.acts.at(label);
     const last = space.acts.at(lastLabel);
-    if (last.part < 0 || last.part === action.part || effect.isCrash || last.act.kind === 'crash') return false;
+    const lastEffect = space.effects[this.effectIds[this.current]!];
+    if (lastEffect === undefined || last.part === action.part || effect.isCrash || lastEffect.isCrash) return false;
     if (action.message >= 0 && !parent.inFlight.includes(action.message)) return false;
     if (action.part < space.size && this.usesSlotAboveBound(effect.after)) return false; // The other order would end after this action.
     const first = space.applyChecks(parent.parts[checksPart]!, effect, parent.parts);
-    const swapped = space.applyChecks(first, space.effects[this.effectIds[this.current]!]!, state.parts);
+    const swapped = space.applyChecks(first, lastEffect, state.parts);
     return swapped === space.applyChecks(state.parts[checksPart]!, effect, state.parts) && space.checkStates.at(swapped).violation === null;
   }
 

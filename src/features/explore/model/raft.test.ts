@@ -1,14 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { RaftRuleSwitch } from '../../../protocols/raft/algorithm/settings.ts';
 import { loadAndSetUpScenario } from '../../../core/scenario/open-scenario.ts';
-import type { ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ExplorationResult } from './explore.ts';
 import { exploreScenario, momentOf } from './testing.ts';
-
-/** Builds a Raft scenario from semicolon-separated `lines`. */
-const raftScenario = (cluster: string, lines: string): string => `cluster ${cluster} protocol=raft\n${lines.replaceAll(/;\s+/g, '\n')}`;
-const elect = (n: number): string => `timeout n${n}; run until leader n${n}`;
-const WITH_LEADER = `${elect(1)}; run until applied 1 everywhere; run 15ms`;
+import { RAFT_DISABLED_RULE_CASES, raftScenario, WITH_LEADER } from './raft-testing.ts';
 
 const summarizeFindings = ({ shown }: ExplorationResult): string[] =>
   shown.map(({ what, acts }) => `${what.kind === 'chosen' ? `${what.slot} ${what.entry}` : what.kind} after ${acts.length}`).sort();
@@ -40,106 +34,19 @@ describe('exploring Raft', () => {
   });
 });
 
-type Case = readonly [cluster: string, lines: string, bounds: Partial<ExplorationBounds>, check: string, steps: number];
-
-const WITH_ISOLATED_LEADER = `${WITH_LEADER}; partition n1 | n2 n3`;
-const DISABLED_RULE_CASES: Readonly<Record<RaftRuleSwitch, Case>> = {
-  'vote-twice': ['3 exact', 'cut n1 -> n3; cut n3 -> n1; timeout n1; timeout n3', {}, 'R1', 8],
-  'any-log': [
-    '3 exact',
-    `${WITH_LEADER}; cut n1 -> n3; command x=1 to n1; run until acknowledged 1; crash n1; isolate n1`,
-    { candidacies: 1 },
-    'R4',
-    5,
-  ],
-  'longest-log-wins': [
-    '3 exact',
-    `${WITH_ISOLATED_LEADER}; command x=1 to n1; run 20ms; crash n1; ${elect(2)}; run until applied 2 on n2; crash n2; isolate n2; restart n1;
-     mend n1 -> n3; mend n3 -> n1; timeout n1 term 3`,
-    {},
-    'R4',
-    4,
-  ],
-  'forget-vote': [
-    '3 exact',
-    'cut n1 -> n3; cut n3 -> n1; timeout n1; run until sent Vote n2 -> n1; crash n2; restart n2; timeout n3',
-    {},
-    'R1',
-    5,
-  ],
-  'always-truncate': [
-    '3 exact',
-    `${WITH_LEADER}; cut n1 -> n3; command x=1 to n1; command x=2 to n1; run until in flight 1 AppendEntries 2 n1 -> n2;
-     duplicate AppendEntries 2 n1 -> n2; delay 2nd AppendEntries 2 n1 -> n2 by 50ms; run until acknowledged 2; crash n1`,
-    { candidacies: 1 },
-    'R4',
-    7,
-  ],
-  'no-consistency-check': [
-    '3 exact',
-    `${WITH_ISOLATED_LEADER}; command x=1 to n1; ${elect(2)}; run 30ms; heal; command x=2 to n2`,
-    {},
-    'R3',
-    2,
-  ],
-  'trust-heartbeat-commit': [
-    '3 exact',
-    `${WITH_ISOLATED_LEADER}; command x=1 to n1; ${elect(2)}; run until applied 2 on n2; heal; run until sent Heartbeat n2 -> n1`,
-    {},
-    'R5',
-    1,
-  ],
-  'commit-earlier-terms': [
-    '3 exact',
-    `${WITH_ISOLATED_LEADER}; command x=1 to n1; ${elect(2)}; partition n1 n3 | n2; command x=2 to n2; run until step-down n1; ${elect(1)};
-     run until synced 2 on n3; mend n2 -> n3; mend n3 -> n2; crash n2; restart n2`,
-    { candidacies: 2, slots: 3 },
-    'R4',
-    8,
-  ],
-  'read-without-quorum': [
-    '3 exact',
-    `${WITH_ISOLATED_LEADER}; ${elect(2)}; command x=1 to n2; run until acknowledged 1; command x? quorum to n1`,
-    {},
-    'I10',
-    1,
-  ],
-  'no-joint-consensus': ['3 exact', `${WITH_ISOLATED_LEADER}; reconfigure n1`, { candidacies: 1 }, 'R4', 6],
-  'overlapping-changes': ['3 exact', `${WITH_ISOLATED_LEADER}; reconfigure n1 n2; reconfigure n1`, { candidacies: 1 }, 'R4', 6],
-  'change-before-commit': [
-    '4 exact',
-    `${WITH_LEADER}; partition n1 | n2 n3 n4; reconfigure n1 n3 n4; ${elect(2)}; partition n1 n4 | n2 n3; reconfigure n2 n3 n4; run until step-down n1`,
-    { candidacies: 1 },
-    'R4',
-    6,
-  ],
-  'retry-fsync': [
-    '3 exact',
-    `${WITH_LEADER}; cut n1 -> n3; fail-sync n2; command x=1 to n1; run 50ms; isolate n1; power failure; crash n1`,
-    { candidacies: 1 },
-    'R4',
-    5,
-  ],
-  'lease-after-transfer': [
-    '3 exact lease=1s',
-    `${WITH_LEADER}; transfer to n2; run until candidate n2; partition n1 | n2 n3; run until leader n2; command x=1 to n2; run until acknowledged 1;
-     command x? leader-lease to n1`,
-    {},
-    'I10',
-    1,
-  ],
-};
-
 describe('Raft with a rule disabled', () => {
-  it.each(Object.entries(DISABLED_RULE_CASES))('%s: finds a shortest path to a violation, and none with the rule enabled', (name, c) => {
-    const [cluster, lines, bounds, check, steps] = c;
-    const scenario = raftScenario(`${cluster} break=${name}`, lines);
-    const { acts, replayed } = exploreScenario(scenario, bounds).shown.find((s) => s.what.kind === 'violation')!;
-    const moment = momentOf(scenario);
-    const opened = loadAndSetUpScenario(scenario);
-    const journal = [...(opened.ok ? opened.value.journal : []), ...replayed.journal];
-    for (let remaining = replayed.events - moment.event; remaining > 0; remaining--) moment.step(journal);
-    expect([moment.violation?.invariant, acts.length]).toEqual([check, steps]);
-    expect(exploreScenario(raftScenario(cluster, lines), bounds).end).toBe('every');
-  });
+  it.each(Object.entries(RAFT_DISABLED_RULE_CASES))(
+    '%s: finds a shortest path to a violation, and none with the rule enabled',
+    (name, c) => {
+      const [cluster, lines, bounds, check, steps] = c;
+      const scenario = raftScenario(`${cluster} break=${name}`, lines);
+      const { acts, replayed } = exploreScenario(scenario, bounds).shown.find((s) => s.what.kind === 'violation')!;
+      const moment = momentOf(scenario);
+      const opened = loadAndSetUpScenario(scenario);
+      const journal = [...(opened.ok ? opened.value.journal : []), ...replayed.journal];
+      for (let remaining = replayed.events - moment.event; remaining > 0; remaining--) moment.step(journal);
+      expect([moment.violation?.invariant, acts.length]).toEqual([check, steps]);
+      expect(exploreScenario(raftScenario(cluster, lines), bounds).end).toBe('every');
+    },
+  );
 });

@@ -18,6 +18,12 @@ const QUICK_CASES: readonly Case[] = [
   ['two candidates', '2 clients=0; timeout n1; timeout n2; command x=1 to n1', {}, 'leader n1 and candidate n2'],
   ['a new read', `2 ${PAXOS_LEADER}; command x=1 to n1`, { reads: 1 }, 'read n1 and applied 1 on n1'],
   ['Raft: a command and a crash', `3 ${RAFT_LEADER}; command x=1 to n1`, { crashes: 1, slots: 3 }, 'applied 2 on n1 and unsynced n3'],
+  [
+    'Raft: a reply from the first use of a term that its leader forgot',
+    '2 exact protocol=raft sync-policy=early sync=1s timeout=10s; timeout n1; hold next AppendReply n2 -> n1; run 1ms; crash n1 keeping 0; crash n2 keeping 0; restart n1; restart n2; run 1ms',
+    { candidacies: 1 },
+    'committed 1 on n1',
+  ],
 ];
 
 const SLOW_CASES: readonly Case[] = [
@@ -56,7 +62,7 @@ function expectSameAnswers(...[, scenario, bounds, text]: Case): void {
   if (!condition.ok) throw new Error(condition.error);
   const all = { ...ZERO_FAULT_COUNTS, slots: 1, states: 400_000, ...bounds };
   const explore = (unreduced: boolean): ExplorationResult =>
-    drainGenerator(exploreStates(world, checks, all, new ReachabilityQuery(condition.value), { unreduced }));
+    drainGenerator(exploreStates(world, checks, all, new ReachabilityQuery(condition.value), unreduced ? { reductions: [] } : {}));
   const [reduced, unreduced] = [explore(false), explore(true)];
   expect(summarize(reduced)).toEqual(summarize(unreduced));
   expect(reduced.end).not.toBe('states');

@@ -40,6 +40,7 @@ export interface ActionEffect {
   /** Effects that look the same to the checks share this ID. */
   readonly observation: number;
   readonly elapsed: ElapsedTimes;
+  /** Whether the node crashes, or stops on a disk error. The checks then read every disk. */
   readonly isCrash: boolean;
 }
 
@@ -59,10 +60,9 @@ export interface StateSpaceOptions {
   readonly keepsLostMessages: boolean;
 }
 
-const NO_ABSTRACTION: StateAbstraction = {
+const COMPLETE_KEYS: Omit<StateAbstraction, 'staysIneffective'> = {
   nodeKey: (node) => ({ ...node, settings: null }),
   messageKey: (message) => message,
-  staysIneffective: () => false,
 };
 
 /** Mutable; do not share an instance between explorations. */
@@ -102,7 +102,10 @@ export class ExplorerStateSpace {
       .map(({ from, to, message }) => ({ from, to, message }));
     const inFlight = letters.map((l) => l.message);
     const scope = (this.scope = findScope(world, letters, bounds));
-    const abstraction = options.abstracts ? modelCheckerAdapterFor(world).makeAbstraction(world, inFlight, scope) : NO_ABSTRACTION;
+    const abstraction = {
+      ...modelCheckerAdapterFor(world).makeAbstraction(world, inFlight, scope),
+      ...(!options.abstracts && COMPLETE_KEYS),
+    };
     this.abstraction = abstraction;
     this.keys = new StateKeys({ rules: world.rules, scope, abstraction, keepsHistory: options.readsDisks || !options.abstracts });
     this.executor = new ExplorerActionExecutor(world, options.keepsLostMessages);
@@ -126,7 +129,8 @@ export class ExplorerStateSpace {
       const sent = letters.map((l) => this.internMessage(l));
       const observation = this.observations.intern(this.keys.observationKey(seen), seen);
       if (list.some((other) => other.after === after && other.observation === observation)) return;
-      const effect = { id: this.effects.length, after, sent, seen, observation, elapsed, isCrash: act.kind === 'crash' };
+      const isCrash = seen.some(({ record }) => record.worldNotes.some((note) => note.kind === 'crashed'));
+      const effect = { id: this.effects.length, after, sent, seen, observation, elapsed, isCrash };
       this.effects.push(effect);
       list.push(effect);
     };

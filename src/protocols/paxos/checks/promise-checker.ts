@@ -14,6 +14,7 @@ import {
   type InvariantCheckCounts,
 } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { logFloorOf } from '../algorithm/checkpoint.ts';
 
 type Commitment = 'promise' | 'vote';
 
@@ -173,7 +174,7 @@ export interface DiskSummary {
   readonly covered: Slot;
 }
 
-/** Returns the highest promise, the highest vote per slot (both as encoded ballots) and the checkpoint index in a disk's readable rows. */
+/** Returns the highest promise, the highest vote per slot (both as encoded ballots) and the log floor in a disk's readable rows. */
 export function summarizeDisk(disk: SimDisk<MultiPaxos>): DiskSummary {
   const votes = new Map<Slot, number>();
   let promised = 0;
@@ -183,7 +184,7 @@ export function summarizeDisk(disk: SimDisk<MultiPaxos>): DiskSummary {
     const code = encodeBallot(record.ballot);
     if (code > promised) promised = code;
     if (record.type === 'vote' && (votes.get(record.slot) ?? 0) < code) votes.set(record.slot, code);
-    if (record.type === 'checkpoint') covered = Math.max(covered, record.checkpoint.index);
+    if (record.type === 'checkpoint') covered = Math.max(covered, logFloorOf(record.checkpoint));
   }
   return { promised, votes, covered };
 }

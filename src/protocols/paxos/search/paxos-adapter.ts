@@ -5,11 +5,14 @@ import { diskRecords, newestRecords } from '../../../core/sim/disk.ts';
 import type { SimNode, World } from '../../../core/sim/types.ts';
 import {
   DEADLINE_AGES,
+  mayLoseSyncedRecords,
   type ExplorationScope,
   type ModelCheckerAdapter,
   type TimestampMapper,
 } from '../../../core/search/protocol-search.ts';
 import { paxosAlgorithmOf, type MultiPaxos } from '../simulation/multi-paxos.ts';
+import { isUnsafeConfig } from '../../../core/sim/unsafe-config.ts';
+import type { Slot } from '../../../base/index.ts';
 
 interface PaxosScope extends ExplorationScope {
   /** Whether a membership change or a leadership transfer can be requested or exists anywhere in the cluster. */
@@ -20,6 +23,8 @@ interface PaxosScope extends ExplorationScope {
   readonly elections: boolean;
   /** Whether a leader can act on heartbeat acknowledgments (rules Q2, Q3, M5, M6, H1). */
   readonly acks: boolean;
+  /** Whether the run can break the protocol's rules, through a rule switch, an unsafe setting or a disk that loses synced records. */
+  readonly isUnsafe: boolean;
 }
 
 export const PAXOS_EXPLORER_ADAPTER: ModelCheckerAdapter<MultiPaxos> = {
@@ -49,7 +54,8 @@ function findScope({ config, nodes }: World<MultiPaxos>, inFlight: readonly Mess
     config.checkpointEvery > 0 ||
     inFlight.some((m) => m.type === 'InstallCheckpoint') ||
     nodes.some((n) => n.node.checkpoint ?? n.node.taking ?? n.node.installing);
-  return { ...scope, reads, checkpoints, handovers, elections, acks: scope.leases || reads || handovers };
+  const isUnsafe = isUnsafeConfig(config) || nodes.some((n) => mayLoseSyncedRecords(n.disk));
+  return { ...scope, isUnsafe, reads, checkpoints, handovers, elections, acks: scope.leases || reads || handovers };
 }
 
 function hasHandover({ node, disk }: SimNode<MultiPaxos>): boolean {
@@ -70,9 +76,12 @@ function nodeKey(node: PaxosNode, scope: PaxosScope): object {
   if (!scope.elections) key.roundSeen = 0;
   // Rule R2: the catch-up state is read by the catch-up timer, by stale reads and after a checkpoint is installed.
   if (!scope.timers && !scope.reads && !scope.checkpoints) key.behind = null;
-  // Rule L2: the order of the promises decides from which node the leader learns the chosen entries.
-  const informed = [...(node.candidacy?.promises ?? [])].filter(([, p]) => Math.max(p.chosenUpTo, p.checkpointIndex) > node.commitIndex);
-  key.candidacy = node.candidacy && [node.candidacy, informed.map(([by]) => by)];
+  // Rule L2: the order of the promises decides from which node the leader learns the chosen entries. In an unsafe run, it
+  // can also decide which vote the leader adopts, because rule L3 may be off, or one ballot may have two entries.
+  const ordered = [...(node.candidacy?.promises ?? [])].filter(
+    ([, p]) => Math.max(p.chosenUpTo, p.checkpointIndex) > node.commitIndex || (scope.isUnsafe && p.votes.length > 0),
+  );
+  key.candidacy = node.candidacy && [node.candidacy, ordered.map(([by]) => by)];
   key.leadership = node.leadership && leadershipKey(node.leadership, scope);
   return key;
 }
@@ -94,15 +103,23 @@ function staysIneffective(n: SimNode<MultiPaxos>, m: Message, scope: PaxosScope)
   const usedRound = scope.restarts ? durableRound(n) : n.node.roundSeen;
   if (m.type === 'Reject') return usedRound >= Math.max(m.refused.round, scope.elections ? m.promised.round : 0);
   if (m.type !== 'Promise' && m.type !== 'Accepted' && m.type !== 'HeartbeatAck') return false;
-  if (usedRound < m.ballot.round) return false;
+  if (usedRound < m.ballot.round || (m.type === 'Promise' && n.node.settings.broken.has('count-old-promise'))) return false;
   if (n.node.role === 'follower' || !sameBallot(n.node.ballot, m.ballot) || m.type === 'Promise') return true;
+  // A node that has forgotten a ballot and uses it again can get a reply from its first use, before it has sent the request.
+  if (n.node.leadership === null || (m.type === 'Accepted' && !hasProposed(n.node, m.slot))) return false;
   // Rule L6: even a repeated reply affects the next resend.
   return !scope.timers && (m.type === 'Accepted' || !(scope.acks || n.node.settings.checkpointPolicy === 'coordinated'));
 }
 
-// Returns a round that survives every crash, or 0 if a failed battery can lose synced records.
-function durableRound({ disk }: SimNode<MultiPaxos>): number {
-  for (const record of newestRecords(disk, disk.batteryFailed ? 0 : disk.durable)) if ('ballot' in record) return record.ballot.round;
+const hasProposed = ({ leadership, commitIndex, log }: PaxosNode, slot: Slot): boolean =>
+  leadership?.proposals.has(slot) === true || slot <= commitIndex || log.chosen(slot) !== undefined;
+
+// Returns a round that survives every crash, or 0 if the disk can lose synced records.
+function durableRound({ disk, node }: SimNode<MultiPaxos>): number {
+  // If a vote does not raise the promise, a truncation can remove the only record of its round.
+  const skipsVotes = node.settings.broken.has('vote-keeps-promise');
+  for (const record of newestRecords(disk, mayLoseSyncedRecords(disk) ? 0 : disk.durable))
+    if ('ballot' in record && !(skipsVotes && record.type === 'vote')) return record.ballot.round;
   return 0;
 }
 

@@ -5,6 +5,7 @@ import { raftAlgorithmOf, type Raft } from '../simulation/raft.ts';
 import type { SimNode } from '../../../core/sim/types.ts';
 import {
   DEADLINE_AGES,
+  mayLoseSyncedRecords,
   type ExplorationScope,
   type ModelCheckerAdapter,
   type TimestampMapper,
@@ -48,11 +49,13 @@ function serverKey(server: RaftServer, { reads, leases, timers }: ExplorationSco
 // A synced term never decreases (rules RP1, RE3). Within a term, a vote counts once and a follower's `match` never decreases (rules RE5,
 // RC1).
 function staysIneffective({ status, disk, node }: SimNode<Raft>, m: RaftMessage, scope: ExplorationScope): boolean {
-  if (status !== 'up' || (scope.restarts && (disk.durable < disk.rows.length || disk.batteryFailed))) return false;
+  if (status !== 'up' || (scope.restarts && (disk.durable < disk.rows.length || mayLoseSyncedRecords(disk)))) return false;
   // Rule RM6: a pending change can advance on any input once enough time has passed, and resets the progress of the servers that it adds.
   if (scope.changes || node.leadership?.change) return false;
   if (m.type === 'Vote') return m.election <= node.term && m.removed === undefined;
   if (m.type !== 'AppendReply') return false;
+  // A server that has forgotten a term can lead it again, and then counts the replies from its first time.
+  if (m.term === node.term && node.role === 'candidate') return false;
   return m.term < node.term || (m.refused === null && !scope.timers && !scope.leases && !scope.reads);
 }
 
