@@ -130,3 +130,33 @@ describe('a failed expect names the violation that stopped the run', () => {
     expect(() => makeWorld(`engine 6\n${golden('chosen-on-disk')}\ngo on\nexpect leader n1`)).toThrow(/does not hold at [\d.]+ ms\.$/);
   });
 });
+
+describe('a witness that discards the only second copy', () => {
+  const scenario = (engine: number): string => `engine ${engine}
+cluster 3 witnesses=1
+timeout n1
+run until leader n1
+crash n2
+run until truncated 50 on n1
+crash n3
+run 1s
+restart n3
+run 1s
+expect acknowledged 52
+`;
+  const REPORT = 'I14: The Phase 1 quorum of n2 and n3 cannot rebuild slot 1 from its disks.';
+
+  it.each(['run', 'show'])('is reported by %s on engine 6, with the released exit code', async (command) => {
+    const { code, out, err } = await runCli([command, '-'], scenario(6));
+    expect([code, out + err]).toEqual([0, expect.stringContaining(REPORT)]);
+  });
+
+  it.each([5, 6])('is shown by the checks of engine %i, and changes no condition', (engine) => {
+    const world = makeWorld(scenario(engine));
+    expect([world.is('violation'), world.check(), world.do('show checks')]).toEqual([false, null, expect.stringContaining(REPORT)]);
+  });
+
+  it('keeps that copy on engine 7', () => {
+    expect(makeWorld(scenario(7)).do('show checks')).toMatch(/no violation; tried: .* I14/);
+  });
+});

@@ -5,7 +5,7 @@ import { DEFAULT_FUZZ_OPTIONS, type FuzzOptions, type FuzzSeedOutcome } from './
 import { searchSeed } from './search-seed.ts';
 import type { RuleSwitchesByProtocol } from '../sim/protocol-registry.ts';
 
-/** Returns the failing run of a seed, whether the random run or the guided search finds it. */
+/** Returns the failing run of a seed, whichever part of the search finds it. */
 export function failingRunOf(seed: number, options: Partial<FuzzOptions>): FuzzSeedOutcome {
   const { worst } = searchSeed(seed, { ...DEFAULT_FUZZ_OPTIONS, ...options });
   assert(worst !== null, 'a known seed has a failing run', { seed });
@@ -47,7 +47,7 @@ export const PAXOS_VIOLATION_SEEDS: Readonly<Record<RuleSwitchesByProtocol['mult
   'adopt-any-vote': { any: [1], byInvariant: { I5: 1 } },
   'forget-vote-ballot': { any: [15], byInvariant: { I4: 15 } },
   'vote-keeps-promise': { any: [27], byInvariant: { I3: 27 } },
-  'retry-fsync': { any: [1], byInvariant: { I4: 1 } },
+  'retry-fsync': { any: [4], byInvariant: { I4: 4 } },
   'count-old-promise': { any: [1], byInvariant: { I5: 1 } },
 };
 
@@ -65,5 +65,5 @@ export const RAFT_VIOLATION_SEEDS: Readonly<Record<RuleSwitchesByProtocol['raft'
   'overlapping-changes': 1,
   'change-before-commit': 1,
   'lease-after-transfer': 1,
-  'retry-fsync': 1,
+  'retry-fsync': 25,
 };

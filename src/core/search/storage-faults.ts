@@ -33,7 +33,7 @@ const CHECKPOINT_SETTINGS = {
 const STAGES = ['begun', 'written', 'synced', 'saved', 'truncate', 'install'] as const;
 type CheckpointStage = (typeof STAGES)[number];
 
-const FAULTS = ['crash', 'failPower', 'failDisk', 'changeSettings', 'operate'] as const;
+const FAULTS = ['crash', 'failPower', 'failSyncs', 'blockDisk', 'changeSettings', 'operate'] as const;
 
 /** Runs the seed's run with storage faults to its end or to its first failure. */
 export function runStorageFaults(seed: number, options: FuzzOptions): FuzzSeedOutcome {
@@ -128,10 +128,16 @@ class StorageFaultRun {
     if (this.absentNode !== null) this.run.apply({ kind: 'crash', node: this.absentNode });
   }
 
-  private failDisk(node: NodeId): void {
+  /** The next fsync fails on this node and on some others. A power failure then shows what the disks have really stored. */
+  private failSyncs(node: NodeId): void {
+    for (const { id } of this.world.nodes)
+      if (id === node || randomChance(this.stream, 400_000)) this.run.apply({ kind: 'fail-sync', node: id });
+    this.runForRandomTime();
+    if (randomChance(this.stream, 500_000)) this.failPower();
+  }
+
+  private blockDisk(node: NodeId): void {
     const faults: readonly SimulationInput[] = [
-      { kind: 'fail-sync', node },
-      { kind: 'fail-sync', node },
       { kind: 'fill-disk', node },
       { kind: 'stall', node, micros: randomBetween(this.stream, T / 10, 2 * T) },
     ];

@@ -61,6 +61,7 @@ const EXPECTED_VIOLATIONS: readonly (readonly [name: PaxosRuleSwitch, rule: stri
   ['forget-sessions', 'exactly-once', 5],
   ['apply-past-gap', 'order'],
   ['no-dedup', 'exactly-once'],
+  ['retry-fsync', 'durability', 4],
   ['amnesia', 'durability', 9],
   ['read-without-quorum', 'linearizability'],
   ['lease-below-gap', 'linearizability', 1376],

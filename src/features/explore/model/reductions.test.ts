@@ -20,8 +20,8 @@ const QUICK_CASES: readonly Case[] = [
   ['Raft: a command and a crash', `3 ${RAFT_LEADER}; command x=1 to n1`, { crashes: 1, slots: 3 }, 'applied 2 on n1 and unsynced n3'],
   [
     'Raft: a reply from the first use of a term that its leader forgot',
-    '2 exact protocol=raft sync-policy=early sync=1s timeout=10s; timeout n1; hold next AppendReply n2 -> n1; run 1ms; crash n1 keeping 0; crash n2 keeping 0; restart n1; restart n2; run 1ms',
-    { candidacies: 1 },
+    '2 exact protocol=raft sync-policy=early sync=1s timeout=10s; timeout n1; hold next AppendReply n2 -> n1; run 1ms; crash n1 keeping 0; crash n2 keeping 0; restart n1; restart n2; run 1ms; timeout n1',
+    {},
     'committed 1 on n1',
   ],
 ];

@@ -19,6 +19,7 @@ import {
 import { listMembershipChanges, listReads, makeExplorerCommand } from './requests.ts';
 import { StateKeys } from './state-keys.ts';
 import { IntTupleHashSet } from './state-table.ts';
+import { withOrderedMaps } from './structural.ts';
 
 export interface ExplorerActionInfo {
   readonly act: ExplorerAction;
@@ -61,7 +62,7 @@ export interface StateSpaceOptions {
 }
 
 const COMPLETE_KEYS: Omit<StateAbstraction, 'staysIneffective'> = {
-  nodeKey: (node) => ({ ...node, settings: null }),
+  nodeKey: (node) => withOrderedMaps({ ...node, settings: null }),
   messageKey: (message) => message,
 };
 

@@ -58,3 +58,12 @@ export function structuralHash(value: unknown): number {
     }
   return hash;
 }
+
+/** Copies a plain object and its nested plain objects, with each map replaced by its entries, so that their order is compared too. */
+export function withOrderedMaps(fields: object): object {
+  const convert = (value: unknown): unknown => {
+    if (value instanceof Map) return [...(value as Map<unknown, unknown>)];
+    return value instanceof Object && value.constructor === Object ? withOrderedMaps(value) : value;
+  };
+  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, convert(value)]));
+}

@@ -12,10 +12,10 @@ const runRaftSeed = (seed: number): FuzzSeedOutcome => runFuzzSeed(seed, { ...DE
 
 describe('Raft with all rules enabled', () => {
   for (const { seeds, label, tags } of seedRangesByTier({ quick: 30, slow: 60, soak: 300 }))
-    it(`${label}: its five properties hold and are checked often, every request is answered, the replicas converge`, { tags }, () => {
+    it(`${label}: its invariants hold and are checked often, every request is answered, the replicas converge`, { tags }, () => {
       const outcomes = seeds.map((seed) => runRaftSeed(seed));
       for (const { seed, kind, why } of outcomes) expect({ seed, kind, why }).toEqual({ seed, kind: 'held', why: '' });
-      for (const id of ['R1', 'R2', 'R3', 'R4', 'R5']) {
+      for (const id of ['R1', 'R2', 'R3', 'R4', 'R5', 'R6']) {
         const checks = outcomes.reduce((sum, { tried }) => sum + (tried[id] ?? 0), 0);
         expect(checks / seeds.length, `${id}, checks per seed`).toBeGreaterThan(2);
       }
