@@ -6,6 +6,7 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { RAFT, type Raft } from '../simulation/raft.ts';
 import { makeWorldForProtocol, type World } from '../../../core/sim/world.ts';
 import { RaftChecks } from './raft-checks.ts';
+import { RaftRecoverabilityChecker } from './raft-recoverability.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { CommitTracker } from './commit-tracker.ts';
 
@@ -20,7 +21,7 @@ const config: WorldConfig = {
   readMode: 'stale',
 };
 const textOf = (checks: RaftChecks): string =>
-  serializeGraph(checks, { CommitTracker, RaftChecks, Chunked: ChunkedArray, Reads: ReadChecker });
+  serializeGraph(checks, { CommitTracker, RaftChecks, RaftRecoverabilityChecker, Chunked: ChunkedArray, Reads: ReadChecker });
 
 function runTo(index: number, world: World<Raft>, checks = new RaftChecks(world)): RaftChecks {
   while (checks.lastChosen() < index) expect(checks.observe(world.step()!, world)).toBeNull();
