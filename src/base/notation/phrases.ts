@@ -17,6 +17,8 @@ const PROPOSAL_PHRASES = {
   /** A ballot that acts, as in “another ballot has chosen x”. */
   'ballot:attempt': 'proposal',
   'ballots:attempt': 'proposals',
+  /** In pseudocode. */
+  'ballot:variable': 'n',
 
   /** A vote as it is stored or reported. */
   vote: 'accepted value',

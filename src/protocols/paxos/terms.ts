@@ -1,24 +1,19 @@
-import { makeNoun, makeVerb, type Terms } from '../../base/index.ts';
+import { makeNoun, makeVerb, phrase, withNotation, type Terms } from '../../base/index.ts';
 
-export const PAXOS_TERMS: Terms = {
-  ballot: makeNoun('a', 'ballot'),
-  ballotPreposition: 'in',
+const makeTerms = (): Terms => ({
+  ballot: makeNoun('a', phrase('ballot')),
+  ballotPreposition: phrase('in:ballot'),
   slot: makeNoun('a', 'slot'),
   slotPreposition: 'in',
-  vote: makeNoun('a', 'vote'),
-  countedVote: makeNoun('a', 'vote'),
+  vote: { singular: phrase('vote'), plural: phrase('votes'), withArticle: phrase('a vote') },
+  countedVote: { singular: phrase('vote:counted'), plural: phrase('votes:counted'), withArticle: phrase('a vote:counted') },
   promise: makeNoun('a', 'promise'),
   checkpoint: makeNoun('a', 'checkpoint'),
-  voteFor: makeVerb('vote for', 'votes for', 'voted for'),
+  voteFor: makeVerb(phrase('vote for'), phrase('votes for'), phrase('voted for')),
   choose: makeVerb('choose', 'chooses', 'chose', 'chosen'),
-};
+});
+
+export const PAXOS_TERMS = withNotation({}, makeTerms);
 
 /** The words of “Paxos Made Simple”. */
-export const PROPOSAL_TERMS: Terms = {
-  ...PAXOS_TERMS,
-  ballot: makeNoun('a', 'proposal number'),
-  ballotPreposition: 'with',
-  vote: makeNoun('an', 'accepted value'),
-  countedVote: makeNoun('an', 'acceptance'),
-  voteFor: makeVerb('accept', 'accepts', 'accepted'),
-};
+export const PROPOSAL_TERMS = withNotation({ words: 'proposal' }, makeTerms);

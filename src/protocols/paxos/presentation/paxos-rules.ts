@@ -2,8 +2,7 @@
 import { SHARED_RULES, type RuleCatalog } from '../../../core/rules/rule.ts';
 import { phrase, byVocabulary, perVocabulary } from '../../../base/index.ts';
 
-export const paxosRules = perVocabulary((): RuleCatalog => ({
-  ...SHARED_RULES,
+const electionRules = (): Pick<RuleCatalog, 'pre-vote' | 'campaign' | 'vote' | 'elect' | 'step-down' | 'take-over'> => ({
   'pre-vote': {
     codes: ['E5'],
     heading: 'before an election:',
@@ -17,17 +16,17 @@ export const paxosRules = perVocabulary((): RuleCatalog => ({
     codes: ['E1', 'D1'],
     heading: 'to start an election:',
     lines: {
-      ballot: `${byVocabulary('ballot', 'n')} ← a round above any seen; promised ← ${byVocabulary('ballot', 'n')}`,
+      ballot: `${phrase('ballot:variable')} ← a round above any seen; promised ← ${phrase('ballot:variable')}`,
       fsync: ['wait for fsync', 'reuse-ballot'],
-      send: `send Prepare(${byVocabulary('ballot', 'n')}) to the other members`,
+      send: `send Prepare(${phrase('ballot:variable')}) to the other members`,
     },
   },
   vote: {
     codes: ['A1', 'A2', 'D2'],
-    heading: `on Prepare(${byVocabulary('ballot', 'n')}):`,
+    heading: `on Prepare(${phrase('ballot:variable')}):`,
     lines: {
-      outdated: `if ${byVocabulary('ballot', 'n')} < promised: reply Reject`,
-      grant: `promised ← ${byVocabulary('ballot', 'n')}`,
+      outdated: `if ${phrase('ballot:variable')} < promised: reply Reject`,
+      grant: `promised ← ${phrase('ballot:variable')}`,
       fsync: ['wait for fsync', 'promise-before-sync'],
       reply: `reply Promise, with the ${phrase('votes')}`,
     },
@@ -61,22 +60,25 @@ export const paxosRules = perVocabulary((): RuleCatalog => ({
       fill: 'otherwise: propose a no-op',
     },
   },
+});
+
+const replicationRules = (): Pick<RuleCatalog, 'propose' | 'accept' | 'commit' | 'resend' | 'learn'> => ({
   propose: {
     codes: ['L4', 'L5', 'D5'],
     heading: 'to propose a value:',
     lines: {
       append: 'slot ← the next slot',
-      send: `send Accept(${byVocabulary('ballot', 'n')}, slot, value)`,
+      send: `send Accept(${phrase('ballot:variable')}, slot, value)`,
       reply: ['hold the client’s reply until the slot is chosen and applied', 'reply-early'],
     },
   },
   accept: {
     codes: ['A3', 'D3'],
-    heading: `on Accept(${byVocabulary('ballot', 'n')}, slot, value):`,
+    heading: `on Accept(${phrase('ballot:variable')}, slot, value):`,
     lines: {
-      outdated: [`if ${byVocabulary('ballot', 'n')} < promised: reply Reject`, 'ignore-promise'],
-      promise: [`promised ← ${byVocabulary('ballot', 'n')}`, 'vote-keeps-promise'],
-      write: `${byVocabulary('vote', 'accepted')}[slot] ← (${byVocabulary('ballot', 'n')}, value)`,
+      outdated: [`if ${phrase('ballot:variable')} < promised: reply Reject`, 'ignore-promise'],
+      promise: [`promised ← ${phrase('ballot:variable')}`, 'vote-keeps-promise'],
+      write: `${byVocabulary('vote', 'accepted')}[slot] ← (${phrase('ballot:variable')}, value)`,
       fsync: ['wait for fsync', 'vote-before-sync'],
       failure: ['if the fsync fails: stop the node', 'retry-fsync'],
       reply: 'reply Accepted',
@@ -109,6 +111,12 @@ export const paxosRules = perVocabulary((): RuleCatalog => ({
       copy: 'copy them as chosen',
     },
   },
+});
+
+const nodeRules = (): Pick<
+  RuleCatalog,
+  'apply' | 'request' | 'read' | 'lease' | 'follower-lease' | 'restart' | 'checkpoint' | 'install' | 'change' | 'transfer'
+> => ({
   apply: {
     codes: ['R3', 'R4', 'S2'],
     heading: 'for each chosen slot, in order:',
@@ -202,4 +210,11 @@ export const paxosRules = perVocabulary((): RuleCatalog => ({
     heading: 'to transfer the leadership:',
     lines: { wait: 'wait until the successor and a quorum are ready', send: 'step down, and send TakeOver' },
   },
+});
+
+export const paxosRules = perVocabulary((): RuleCatalog => ({
+  ...SHARED_RULES,
+  ...electionRules(),
+  ...replicationRules(),
+  ...nodeRules(),
 }));
