@@ -11,3 +11,10 @@ it('shows a power failure before its consequences, although they fill the limit'
   expect(steps[0]!.label).toBe('Power failure');
   expect(steps.slice(1).map(({ kind }) => kind)).toEqual(['elected', 'checkpoint-sent', 'checkpoint-installed', 'retry']);
 });
+
+it('does not let a promise displace the adoption of values', { tags: ['slow'] }, () => {
+  const [before, run] = [1, 2].map((stop) => openSteppedScenario(scenarioUpToLessonStop(getCourseLesson('retries'), stop)));
+  const steps = [...run!.index.between(before!.start + 1, run!.start)];
+  expect(steps.map(({ kind }) => kind)).toContain('promise');
+  expect(choosePassageSteps(steps, false).map(({ kind }) => kind)).toContain('adopt');
+});

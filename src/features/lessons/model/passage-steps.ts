@@ -19,7 +19,18 @@ const ORDINARY_KINDS: readonly ClaimKind[] = [
   'queued',
   'redirect',
   'input',
+  'prepare-new-members',
 ];
+
+/** An acceptor's steps come after the other unusual steps, which show their outcome. */
+const ACCEPTOR_KINDS: readonly ClaimKind[] = ['promise', 'accept-refused'];
+
+/** A lower rank is more telling. Unusual steps have a negative one. */
+function rankOf({ kind }: StepMarker): number {
+  if (ORDINARY_KINDS.includes(kind)) return ORDINARY_KINDS.indexOf(kind);
+  if (kind === 'violation') return -3;
+  return ACCEPTOR_KINDS.includes(kind) ? -1 : -2;
+}
 
 /** The steps that make sense before a course has introduced ballots and quorums. */
 const BEGINNER_KINDS: readonly ClaimKind[] = ['request', 'propose', 'applied', 'answered', 'crash', 'catch-up', 'resend'];
@@ -38,7 +49,6 @@ export function choosePassageSteps(steps: readonly StepMarker[], isForBeginners:
       step === steps.find(({ kind, label }) => kind === step.kind && (kind !== 'input' || label === step.label)) &&
       (isForBeginners ? BEGINNER_KINDS.includes(step.kind) : !isRoutineStep(step) && step.kind !== 'summary'),
   );
-  const rankOf = ({ kind }: StepMarker): number => (kind === 'violation' ? -2 : ORDINARY_KINDS.indexOf(kind));
   const others = candidates.filter((step) => !isFaultStep(step));
   const unusual = others.filter((step) => rankOf(step) < 0).length;
   const chosen = others.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, Math.min(MAX_STEPS, Math.max(USUAL_STEPS, unusual)));

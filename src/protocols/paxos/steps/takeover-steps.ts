@@ -34,8 +34,11 @@ function findPhase1({ record, world, memory }: Context, ballot: Ballot): FoundPh
   const quorum = record.notes.find((n) => n.kind === 'lead')?.quorum;
   const promised = world.node(leader).node.leadership?.promised ?? 0;
   const counted = quorum ?? world.nodes.map((n) => n.id).filter((id) => (promised & nodeBit(id)) !== 0);
+  // A rule switch lets a node use a ballot again after a restart, which has erased the earlier promises.
+  const restart = memory.restarts.get(leader)?.event ?? -1;
+  const messages = memory.messages.filter(({ event }) => event > restart);
   const found = counted.flatMap((from: NodeId) => {
-    const handled = memory.messages.find(
+    const handled = messages.find(
       ({ flight: f, fate }) =>
         fate !== 'lost' && f.from === from && f.to === leader && f.message.type === 'Promise' && sameBallot(f.message.ballot, ballot),
     );
