@@ -1,6 +1,6 @@
 // Checks of the claims about catching up, replaced entries and checkpoints.
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range } from './ensure.ts';
-import { isAbove, knownEntryOf, knowsChosen, syncedRecordsOf, voteOf } from './nodes.ts';
+import { isAbove, isWitness, knownEntryOf, knowsChosen, syncedRecordsOf, voteOf } from './nodes.ts';
 import { refusesRequest } from './rounds.ts';
 import { entriesIn, includesEntry, votesWrittenIn, type Checks } from './scene.ts';
 import { checkpointIn } from './executions.ts';
@@ -168,6 +168,7 @@ export const REPAIR_CHECKS: Checks<RepairKind> = {
     const isSaved = [now.event.handled?.message, ...now.event.written.map((row) => row.record)].some(
       (m) => m && checkpointIn(m)?.index === slot,
     );
+    ensure(!isWitness(node), 'a witness has no state to save');
     ensure(isSaved, `the event saves no checkpoint of slot ${slot}`);
     const checkpoint = syncedRecordsOf(node)
       .map(checkpointIn)
@@ -196,6 +197,7 @@ export const REPAIR_CHECKS: Checks<RepairKind> = {
     const { from, message } = now.ensureHandled(claim.messages);
     ensureEqual([claim.from, claim.slot], [from, checkpointIn(message)?.index], 'checkpoint');
     const [before, after] = [now.previous.node(claim.node), now.node(claim.node)];
+    ensureEqual(claim.isWitness, isWitness(after), 'is a witness');
     ensure(from !== claim.node && before.appliedIndex < claim.slot && after.appliedIndex >= claim.slot, 'the node does not install it');
   },
 };

@@ -101,10 +101,12 @@ export const RUN_CHECKS: Checks<Exclude<keyof RunClaims, 'rule-skipped'>> = {
   agreed(claim, scene) {
     const { nodes, slot, values } = claim;
     scene.ensureSupport(claim);
-    if (slot === 0) ensure(!scene.nodes.some((n) => n.status === 'up' && n.appliedIndex > 0), 'a running node has applied an entry');
+    if (slot === 0)
+      ensure(!scene.nodes.some((n) => n.status === 'up' && !isWitness(n) && n.appliedIndex > 0), 'a running node has applied an entry');
     else ensureList(nodes, 'nodes');
     for (const node of nodes.map((id) => scene.node(id))) {
       ensure(node.status === 'up' && node.appliedIndex === slot, `n${node.id} is ${node.status} and has applied ${node.appliedIndex}`);
+      ensure(!isWitness(node), `n${node.id} is a witness`);
       if (values !== null) ensureEqual(values, valuesOf(node), `values of n${node.id}`);
     }
   },

@@ -125,7 +125,7 @@ export interface LogClaims {
   /** The node sends `to` its checkpoint of `slot`. If `isAsked`, it handles a request of `to` for entries. */
   'checkpoint-sent': { node: NodeId; to: NodeId; slot: Slot; isAsked: boolean; messages: readonly MessageRef[] };
   /** The node installs the checkpoint of `slot` that it got from `from`. */
-  'checkpoint-installed': { node: NodeId; from: NodeId; slot: Slot; messages: readonly MessageRef[] };
+  'checkpoint-installed': { node: NodeId; from: NodeId; slot: Slot; isWitness: boolean; messages: readonly MessageRef[] };
 }
 
 const nameRound = ({ slot }: Round, t: Parameters<typeof nameSlots>[1]): string => (slot === null ? 'the election' : nameSlots([slot], t));
@@ -371,9 +371,11 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     slots: [slot],
     messages: draw(messages, 'sent'),
   }),
-  'checkpoint-installed': ({ node, from, slot, messages }, t) => ({
+  'checkpoint-installed': ({ node, from, slot, isWitness, messages }, t) => ({
     label: 'Install',
-    text: `n${node} installs the ${t.checkpoint} from n${from}, and so has the state after ${t.slot} ${slot}.`,
+    text: isWitness
+      ? `The witness n${node} learns from the checkpoint of n${from} that the log is chosen up to slot ${slot}, but gets no state.`
+      : `n${node} installs the ${t.checkpoint} from n${from}, and so has the state after ${t.slot} ${slot}.`,
     nodes: [node],
     slots: [slot],
     messages: draw(messages, 'arrived'),

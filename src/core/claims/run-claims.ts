@@ -45,7 +45,7 @@ export interface RunClaims {
    * if so many members are bound to a higher ballot that this node has no quorum left.
    */
   summary: { leader: { readonly node: NodeId; readonly ballot: Ballot } | null; endsChapter?: true };
-  /** These nodes are up and have applied exactly the log up to `slot`. `values` are all their keys, or null if they are not shown. */
+  /** These nodes are up, are no witnesses, and have applied exactly the log up to `slot`. `values` are all their keys, or null if they are not shown. */
   agreed: { nodes: readonly NodeId[]; slot: Slot; values: readonly (readonly [string, string])[] | null };
   /** The members in `behind` are up and have applied less than another node that is up. Those in `stopped` are not up. */
   'not-current': { behind: readonly NodeId[]; stopped: readonly NodeId[] };

@@ -6,7 +6,7 @@ import { isUnsafeConfig, nodeStateReaderOf, type AnyInFlightMessage, type AnySim
 import { explainRequestNote } from './client-steps.ts';
 import { explainLag } from './connectivity.ts';
 import { explainApplied } from './proposal-steps.ts';
-import { claim, deliveredMessages, idea, sentMessages, type Claims, type StepContext } from './step-context.ts';
+import { claim, deliveredMessages, idea, isWitnessNode, sentMessages, type Claims, type StepContext } from './step-context.ts';
 import { claimMissed } from './waits.ts';
 import { isCatchUpOf } from './memory-keys.ts';
 
@@ -39,6 +39,7 @@ function explainCheckpoint(c: StepContext, slot: Slot): Claims {
   const { world, record } = c;
   const checkpointOf = (n: AnySimNode) => nodeStateReaderOf(world).checkpoint(n.node);
   const own = world.node(record.actor);
+  if (isWitnessNode(c, own.id)) return [];
   const isRequested = c.memory.takeExpected({ kind: 'checkpoint', node: own.id, slot }) !== null;
   const isFirst = world.nodes.every((n) => n === own || (checkpointOf(n)?.index ?? 0) < slot);
   if (!isRequested && !(isFirst && c.memory.takeTopic({ kind: 'checkpoint' }))) return [];
@@ -85,5 +86,9 @@ export function explainInstall(c: StepContext, from: NodeId, slot: Slot): Claims
   c.memory.forgetTopics((topic) => isCatchUpOf(topic, node));
   if (c.world.node(from).node.log.last() > slot) c.memory.expect({ kind: 'repair', node, slot: slot + 1 });
   if (!c.memory.takeTopic({ kind: 'checkpoint-install', node, slot })) return [];
-  return [claim(c, 'checkpoint-installed', { node, from, slot, messages: deliveredMessages(c) }), ...idea(c, 'install')];
+  const isWitness = isWitnessNode(c, node);
+  return [
+    claim(c, 'checkpoint-installed', { node, from, slot, isWitness, messages: deliveredMessages(c) }),
+    ...idea(c, 'install', !isWitness),
+  ];
 }

@@ -5,7 +5,6 @@ import {
   configuredQuorumSize,
   describeUnsafeQuorums,
   highestLogSlot,
-  isConfiguredWitness,
   nodeStateReaderOf,
   repliesBeforeSync,
   type AnyWorld,
@@ -15,7 +14,7 @@ import {
 import { findPendingCommand } from './client-steps.ts';
 import { shownValues } from './common-note-steps.ts';
 import { claimFenced, explainConnectivity, findNodeWithQuorum, runningLeaders } from './connectivity.ts';
-import { claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
+import { claim, ballotOf, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
 import { DEFAULT_PROTOCOL } from '../sim/protocol-registry.ts';
 import { claimHarm, claimPastViolation, explainNewLoss } from './loss-steps.ts';
 
@@ -39,7 +38,7 @@ function claimInitialDisks(world: AnyWorld): Claims {
 /** Names the settings that explain later steps. No event supports these claims. */
 export function explainStart(world: AnyWorld, protocol: StepContext['protocol']): Claims {
   const { config, nodes } = world;
-  const { isBasic, hasWitnesses } = protocol.modes(config);
+  const { isBasic } = protocol.modes(config);
   const { members } = nodes[0]!.node.settings;
   const { lossPpm, duplicatePpm, clients } = config;
   const election = configuredQuorumSize(config, 'phase1', members.length);
@@ -48,7 +47,7 @@ export function explainStart(world: AnyWorld, protocol: StepContext['protocol'])
     const micros = config.nodeSyncMicros[node - 1] ?? config.syncMicros;
     return micros === config.syncMicros ? [] : [{ node, micros }];
   });
-  const witnesses = nodes.map((n) => n.id).filter((id) => hasWitnesses && isConfiguredWitness(config, id));
+  const witnesses = nodes.map((n) => n.id).filter((id) => isWitnessNode({ world, protocol }, id));
   const hasLeases = config.leaseMicros > 0;
   const isPlain = lossPpm + duplicatePpm + clients + disks.length + witnesses.length === 0 && !hasLeases;
   return [
@@ -78,11 +77,11 @@ export function summarizeRun(c: StepContext, violation: Violation | null, endsCh
   const { world } = c;
   const [leader] = runningLeaders(world);
   const fenced = leader === undefined ? [] : claimFenced(c, leader, false);
-  const running = world.nodes.filter((n) => n.status === 'up');
+  const running = world.nodes.filter((n) => n.status === 'up' && !isWitnessNode(c, n.id));
   const slot = Math.max(0, ...running.map((n) => n.node.appliedIndex));
   const current = running.filter((n) => n.node.appliedIndex === slot);
   const members = membersOf(c.protocol.electorates(c, leader ?? current[0]?.id ?? 1, 'phase1')).map((id) => world.node(id));
-  const behind = members.filter((n) => n.status === 'up' && !current.includes(n)).map((n) => n.id);
+  const behind = members.filter((n) => running.includes(n) && !current.includes(n)).map((n) => n.id);
   const stopped = members.filter((n) => n.status !== 'up').map((n) => n.id);
   const digests = new Set(current.map((n) => n.node.machine.digest()));
   const values = digests.size === 1 ? shownValues(current[0]!.node.machine.contents()) : null;

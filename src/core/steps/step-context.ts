@@ -16,6 +16,7 @@ import type { IdeaName } from '../claims/ideas.ts';
 import type { Electorate, MessageRef, Round, StepWords, SlotEntry } from '../claims/parts.ts';
 import type { StepMemory } from './step-memory.ts';
 import {
+  isConfiguredWitness,
   messageBallotOf,
   messageContentOf,
   messageSlotOf,
@@ -139,6 +140,10 @@ export const commandsOf = (entries: readonly Pick<SlotEntry, 'entry'>[]): Comman
   entries.flatMap(({ entry }) => (entry.type === 'commands' ? entry.commands : []));
 
 export const ballotOf = (world: AnyWorld, node: NodeId): Ballot => nodeStateReaderOf(world).ballot(world.node(node).node);
+
+/** A witness has no state machine, and its checkpoints have only a slot number. */
+export const isWitnessNode = ({ world: { config }, protocol }: Pick<StepContext, 'world' | 'protocol'>, node: NodeId): boolean =>
+  protocol.modes(config).hasWitnesses && isConfiguredWitness(config, node);
 
 /** Whether a node that has not crashed knows the slot to be chosen. */
 export function isKnownAsChosen(world: AnyWorld, slot: Slot): boolean {

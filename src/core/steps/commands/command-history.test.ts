@@ -7,6 +7,7 @@ import type { Step } from '../../view/board/step.ts';
 import { BLOCK_EVENTS } from '../step-detector.ts';
 import { openSteppedScenario } from '../testing.ts';
 import { answerWhy, type WhyQuestion } from '../why/answer-why.ts';
+import { describeEvent } from '../../narration/describe.ts';
 
 const read = (name: string): string => readFileSync(new URL(`../testdata/${name}.txt`, import.meta.url), 'utf8');
 const textOf = ({ headline, sentences }: Step): string => [headline, ...sentences].join(' ');
@@ -49,6 +50,21 @@ it.each(Object.entries(PHRASES))('explains the run %s', (name, phrases) => {
 it('shows the requests to a crashed node in one step', () => {
   const kinds = stepsOf(read('late-heartbeat')).map(({ kind }) => kind);
   expect(kinds.filter((kind) => kind === 'catch-up-request' || kind === 'message-lost')).toEqual(['catch-up-request']);
+});
+
+it.each(protocolNames())('describes the event in which %s discards an outdated request', (protocol) => {
+  const scenario = read('outdated-request').replace('cluster 3', `cluster 3 protocol=${protocol}`);
+  const { event } = stepsOf(scenario).find(({ kind }) => kind === 'duplicate-request')!;
+  const { record, world } = openSteppedScenario(scenario).source.momentAt(event);
+  expect(describeEvent(record!, world).text).toContain('discards the old request you#1 without a reply');
+});
+
+it('reports what a witness of engine 6 discards, and then the lost writes', () => {
+  const scenario = readFileSync(new URL('../../../protocols/testdata/witness-loses-writes.txt', import.meta.url), 'utf8');
+  const steps = stepsOf(`engine 6\n${scenario.slice(0, scenario.indexOf('restart n2'))}`);
+  const harm = steps.filter(({ kind }) => kind === 'missed-violation' || kind === 'write-lost');
+  expect(harm.map(({ kind }) => kind)).toEqual(['missed-violation', 'write-lost']);
+  expect(steps.map(textOf).join()).toMatch(/The witness n3 learns from the checkpoint .* but gets no state/);
 });
 
 it('continues past a violation that comes after “go on”', () => {

@@ -7,7 +7,7 @@ import { hasOnlyDisk, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyIn
 import { frameBuilderOf } from '../../view/protocol-view.ts';
 import { runningLeaders } from '../connectivity.ts';
 import { explainUnknownChoices, sentRequests } from '../proposal-steps.ts';
-import { claim, deliveredMessages, toMessageRef, ballotOf, type Claims, type StepContext } from '../step-context.ts';
+import { claim, deliveredMessages, toMessageRef, ballotOf, isWitnessNode, type Claims, type StepContext } from '../step-context.ts';
 import { explainWait, findReplies, tallyOpenRound } from '../waits.ts';
 import { findStop, lastCauseIn, replay, type Cause, type Findings, type Inquiry } from './inquiry.ts';
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
@@ -177,8 +177,10 @@ function watchSlot(c: StepContext, events: readonly NodeEvent[], slot: Slot, nod
       found.push([claim(c, 'handled', { message: message!, outcome: e.kind === 'vote' ? 'voted' : 'refused' })]);
     if (e.kind === 'chosen' && e.slot === slot) found.push(explainLearning(c, e));
     if (e.kind === 'installed' && e.index >= slot)
-      found.push([claim(c, 'checkpoint-installed', { node, from: e.from, slot: e.index, messages: [] })]);
-    if (e.kind === 'checkpoint' && e.stage === 'saved' && e.index >= slot)
+      found.push([
+        claim(c, 'checkpoint-installed', { node, from: e.from, slot: e.index, isWitness: isWitnessNode(c, node), messages: [] }),
+      ]);
+    if (e.kind === 'checkpoint' && e.stage === 'saved' && e.index >= slot && !isWitnessNode(c, node))
       found.push([
         claim(c, 'checkpoint', { node, slot: e.index, values: null, isTruncated: c.world.node(node).node.log.floor >= e.index }),
       ]);
