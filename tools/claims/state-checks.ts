@@ -52,7 +52,7 @@ export const STATE_CHECKS: Checks<keyof StateClaims> = {
     // A stopped node's disk can have both the entry and a checkpoint that covers it.
     const isCovered = hasLostMemory(node) && claim.slot <= node.state.log.floor;
     ensureEqual(claim.entry, knownEntryOf(isCovered ? scene.node(claim.node) : node, claim.slot), 'entry');
-    ensureEqual(claim.isChosen, scene.isChosen(claim), 'really chosen');
+    if (claim.isChosen || claim.isUncertain !== true) ensureEqual(claim.isChosen, scene.isChosen(claim), 'really chosen');
     // A crashed node has lost its state machine, and applies its chosen entries again when it restarts.
     if (!hasLostMemory(node)) ensureEqual(claim.isApplied, node.appliedIndex >= claim.slot && !isWitness(node), 'applied');
   },

@@ -26,8 +26,11 @@ export interface StateClaims {
   'no-entry': { node: NodeId; slot: Slot; isTruncated: boolean };
   /** This is the latest vote of each of these nodes in the slot, and none that runs has a chosen entry there. All have synced it, or none has. */
   stored: SlotVote & { nodes: readonly NodeId[]; isSynced: boolean };
-  /** The node treats the entry as chosen, and has applied it or not (a witness never does). `isChosen` is false if it is established that it is not chosen. */
-  known: SlotEntry & { node: NodeId; isApplied: boolean; isChosen: boolean };
+  /**
+   * The node treats the entry as chosen, and has applied it or not (a witness never does). `isChosen` tells whether the node is right,
+   * unless `isUncertain`.
+   */
+  known: SlotEntry & { node: NodeId; isApplied: boolean; isChosen: boolean; isUncertain?: true };
   /** This entry is chosen in the slot, or none is. `knownBy` are the nodes that have their memory and treat the slot as chosen. */
   outcome: { slot: Slot; entry: Entry | null; knownBy: readonly NodeId[] };
   /** No node has a vote or a chosen entry in the slot. */
@@ -67,8 +70,8 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
     nodes,
     slots: [slot],
   }),
-  known: ({ node, slot, entry, isApplied, isChosen }, t) => ({
-    text: `n${node} ${isChosen ? 'knows' : 'wrongly believes'} that ${nameEntry(entry)} is ${t.chosen} ${inSlots([slot], t)}, ${isApplied ? 'and has' : 'but has not'} applied it.`,
+  known: ({ node, slot, entry, isApplied, isChosen, isUncertain }, t) => ({
+    text: `n${node} ${isChosen ? 'knows' : isUncertain ? 'believes' : 'wrongly believes'} that ${nameEntry(entry)} is ${t.chosen} ${inSlots([slot], t)}, ${isApplied ? 'and has' : 'but has not'} applied it.`,
     nodes: [node],
     slots: [slot],
   }),

@@ -49,7 +49,10 @@ const client = (executed: RuleUse['executed']): RuleUse => general('client', 'Th
 const nameQuorumSize = ({ electorates }: Tally): string => electorates.map((e) => `${e.needed} of ${e.members.length}`).join(' and ');
 
 const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) => RuleUse } = {
-  crash: ({ node }) => fault({ crash: `n${node}` }),
+  crash: ({ node, cause }) => (cause === 'sync-failed' ? at(node, 'accept', { failure: '' }) : fault({ crash: `n${node}` })),
+  'sync-retried': ({ node }) => at(node, 'accept'),
+  'checkpoint-delay': ({ node, entry }) => at(node, 'accept', { write: nameEntry(entry), fsync: '' }),
+  'accepted-without-vote': ({ message }) => at(message.to, 'accept', { reply: '' }),
   dropped: ({ messages }) => fault({ network: `${messages.length} lost` }),
   'message-lost': () => fault({ network: '1 lost' }),
   'delivery-changed': ({ message }) => fault({ network: message.type }),
@@ -116,6 +119,7 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   answered: ({ operation }) => client({ reply: nameOperation(operation) }),
   redirect: ({ node, leader }) => at(node, 'request', { redirect: leader === 0 ? '' : `n${leader}` }),
   queued: ({ node, operation }) => at(node, 'request', { queue: nameOperation(operation) }),
+  'duplicate-request': ({ node }) => at(node, 'request'),
   'stored-reply': ({ node, operation }) => at(node, 'request', { stored: nameOperation(operation) }),
   'read-check': ({ node, needs }) => (needs === 'quorum' ? at(node, 'read', { confirm: '' }) : at(node, 'follower-lease', { ask: '' })),
   'local-read': ({ node, by, isStale }) =>

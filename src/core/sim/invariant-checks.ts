@@ -21,6 +21,8 @@ export interface InvariantChecks {
   /** The entry chosen in a slot, with its ballot or term, even if no node knows it yet. */
   chosen(slot: Slot): { readonly entry: Entry; readonly event: EventNumber; readonly ballot?: Ballot; readonly term?: number } | undefined;
   lastChosen(): Slot;
+  /** Whether the slot is chosen, but `chosen` no longer has its entry, because every node has had it in a checkpoint. */
+  isForgotten?(slot: Slot): boolean;
   /** The applied index that the node has reported since it started, or -1 if it is unknown. */
   appliedBy(node: NodeId): Slot;
   clone(): InvariantChecks;
@@ -94,6 +96,10 @@ export class ReleasedEngineChecks implements InvariantChecks {
 
   lastChosen(): Slot {
     return this.current.lastChosen();
+  }
+
+  isForgotten(slot: Slot): boolean {
+    return this.current.isForgotten?.(slot) ?? false;
   }
 
   appliedBy(node: NodeId): Slot {

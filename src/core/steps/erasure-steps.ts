@@ -4,7 +4,7 @@ import { compareBallots, raftTermToBallot, sameBallot, sameEntry, type Entry } f
 import { isQuorum, makeTally, type SlotVote } from '../claims/parts.ts';
 import { isUnsafeConfig } from '../sim/index.ts';
 import { factsOf, findErasure } from './commands/facts.ts';
-import { claim, deliveredMessages, type Claims, type StepContext } from './step-context.ts';
+import { claim, deliveredMessages, mayBeForgotten, type Claims, type StepContext } from './step-context.ts';
 
 /** Call for a node without an entry in the slot. Says how it lost the last one that it had, if a crash or a disk fault did that. */
 export function claimErased(c: StepContext, node: NodeId, slot: Slot): Claims {
@@ -30,10 +30,11 @@ export function explainReplaced(c: StepContext, old: SlotVote, entry: Entry): Cl
   return [replacement, claim(c, 'not-chosen', { slot, entry: old.entry, isSafe }), ...claimTooFewCopies(c, old)];
 }
 
-/** The checks forget truncated slots, and keep only a slot's first choice. After a violation, a later ballot can make a second one. */
-function isKnownAsNotChosen({ checks, world }: StepContext, { slot, ballot }: SlotVote): boolean {
+/** Call for a vote that is not the slot's first choice. The checks keep only that, but after a violation a later ballot can make another. */
+export function isKnownAsNotChosen(c: StepContext, { slot, ballot }: SlotVote): boolean {
+  const { checks, world } = c;
   const chosen = checks.chosen(slot);
-  if (chosen === undefined) return world.nodes.every((n) => n.node.log.floor < slot);
+  if (chosen === undefined) return !mayBeForgotten(c, slot);
   const canChooseTwice = isUnsafeConfig(world.config) || world.nodes.some((n) => n.disk.batteryFailed);
   return !canChooseTwice || compareBallots(ballot, chosen.ballot ?? raftTermToBallot(chosen.term!)) < 0;
 }

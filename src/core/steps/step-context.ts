@@ -145,6 +145,10 @@ export const ballotOf = (world: AnyWorld, node: NodeId): Ballot => nodeStateRead
 export const isWitnessNode = ({ world: { config }, protocol }: Pick<StepContext, 'world' | 'protocol'>, node: NodeId): boolean =>
   protocol.modes(config).hasWitnesses && isConfiguredWitness(config, node);
 
+/** Whether the slot can be chosen although the invariant checks have no entry for it. */
+export const mayBeForgotten = ({ checks, world }: StepContext, slot: Slot): boolean =>
+  checks.chosen(slot) === undefined && (checks.isForgotten?.(slot) === true || world.nodes.some((n) => n.node.log.floor >= slot));
+
 /** Whether a node that has not crashed knows the slot to be chosen. */
 export function isKnownAsChosen(world: AnyWorld, slot: Slot): boolean {
   const reader = nodeStateReaderOf(world);

@@ -53,7 +53,7 @@ it('shows the requests to a crashed node in one step', () => {
 });
 
 it.each(protocolNames())('describes the event in which %s discards an outdated request', (protocol) => {
-  const scenario = read('outdated-request').replace('cluster 3', `cluster 3 protocol=${protocol}`);
+  const scenario = read('outdated-request').replace('exact', `exact protocol=${protocol}`);
   const { event } = stepsOf(scenario).find(({ kind }) => kind === 'duplicate-request')!;
   const { record, world } = openSteppedScenario(scenario).source.momentAt(event);
   expect(describeEvent(record!, world).text).toContain('discards the old request you#1 without a reply');

@@ -7,11 +7,20 @@ import { hasOnlyDisk, isUnsafeConfig, nodeStateReaderOf, syncedVotes, type AnyIn
 import { frameBuilderOf } from '../../view/protocol-view.ts';
 import { runningLeaders } from '../connectivity.ts';
 import { explainUnknownChoices, sentRequests } from '../proposal-steps.ts';
-import { claim, deliveredMessages, toMessageRef, ballotOf, isWitnessNode, type Claims, type StepContext } from '../step-context.ts';
+import {
+  claim,
+  deliveredMessages,
+  toMessageRef,
+  ballotOf,
+  isWitnessNode,
+  mayBeForgotten,
+  type Claims,
+  type StepContext,
+} from '../step-context.ts';
 import { explainWait, findReplies, tallyOpenRound } from '../waits.ts';
 import { findStop, lastCauseIn, replay, type Cause, type Findings, type Inquiry } from './inquiry.ts';
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
-import { claimErased } from '../erasure-steps.ts';
+import { claimErased, isKnownAsNotChosen } from '../erasure-steps.ts';
 
 export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): Findings {
   const chosen = inquiry.moment.checks.chosen(slot);
@@ -32,10 +41,9 @@ export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): 
   if (cell === null) {
     const isTruncated = chosen === undefined && cells.some((x) => x.kind === 'no-entry' && x.isTruncated);
     if (isTruncated) return { claims: cells.filter((x) => x.kind === 'no-entry' && x.isTruncated).slice(0, 1), causes: [] };
-    // The checks forget a choice once every node has truncated it, and those disks can be lost afterwards.
-    const mayBeForgotten = isUnused && chosen === undefined && slot <= c.checks.lastChosen();
     const erased = isUnused ? c.world.nodes.flatMap(({ id }) => claimErased(c, id, slot)).slice(0, 1) : [];
-    if (mayBeForgotten) return { claims: [claim(c, 'unused', { slot }), ...erased], causes: [origin] };
+    const present = isUnused ? [claim(c, 'unused', { slot })] : cells.filter((x) => x.kind !== 'no-entry').slice(0, 1);
+    if (mayBeForgotten(c, slot)) return { claims: [...present, ...erased], causes: [origin] };
     const state = [claimOutcome(c, cells, slot), ...erased, ...(chosen === undefined ? groupVotes(cells) : groupConflicts(cells))];
     return { claims: [...state, ...explainOpenSlot(c, cells, slot)], causes: [origin, choice] };
   }
@@ -52,7 +60,9 @@ export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): 
   const erased = cell.kind === 'no-entry' ? claimErased(c, cell.node, slot) : [];
   const delivery = cell.kind === 'stored' || erased.length > 0 ? found.findLast(isVote) : last('handled', 'message-lost', 'dropped');
   const outcome =
-    chosen === undefined && (isUnused || cells.some((x) => x.kind === 'no-entry' && x.isTruncated)) ? [] : [claimOutcome(c, cells, slot)];
+    chosen === undefined && (isUnused || mayBeForgotten(c, slot) || cells.some((x) => x.kind === 'no-entry' && x.isTruncated))
+      ? []
+      : [claimOutcome(c, cells, slot)];
   const lag = chosen === undefined || stopped.length > 0 ? [] : explainUnawareness(c, node!, slot, cell.kind === 'stored');
   return {
     claims: [cell, ...erased, ...stopped, ...outcome, ...lag, ...(stopped.length > 0 ? [] : explainOpenSlot(c, cells, slot))],
@@ -73,7 +83,15 @@ function claimCell(c: StepContext, node: NodeId, slot: Slot): Claim {
   const entry = reader.chosen(n.node, slot) ?? vote!.entry;
   const chosen = c.checks.chosen(slot);
   const isChosen = chosen === undefined ? !isUnsafeConfig(c.world.config) : sameEntry(chosen.entry, entry);
-  return claim(c, 'known', { node, slot, entry, isApplied: state === 'applied', isChosen });
+  const isRefuted = vote !== undefined && sameEntry(vote.entry, entry) && isKnownAsNotChosen(c, { ...vote, slot });
+  return claim(c, 'known', {
+    node,
+    slot,
+    entry,
+    isApplied: state === 'applied',
+    isChosen,
+    ...(!isChosen && !isRefuted && { isUncertain: true }),
+  });
 }
 
 function claimOutcome(c: StepContext, cells: Claims, slot: Slot): Claim {

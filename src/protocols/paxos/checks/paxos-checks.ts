@@ -95,6 +95,10 @@ export class PaxosChecks implements InvariantChecks {
     return (this.syncedChoices ?? this.choices).last();
   }
 
+  isForgotten(slot: Slot): boolean {
+    return (this.syncedChoices ?? this.choices).isForgotten(slot);
+  }
+
   appliedBy(node: NodeId): Slot {
     return this.applied.appliedIndexOf(node);
   }
