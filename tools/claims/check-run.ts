@@ -6,6 +6,7 @@ import { USER_CLIENT_ID, type EventNumber } from '../../src/base/units.ts';
 import type { Claim } from '../../src/core/claims/claim.ts';
 import { loadAndSetUpScenario } from '../../src/core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../src/core/scenario/built-in-scenarios.ts';
+import { BLOCK_EVENTS } from '../../src/core/steps/step-detector.ts';
 import { makeSteppedRun, type SteppedRun } from '../../src/core/steps/testing.ts';
 import { answerWhy, type WhyQuestion } from '../../src/core/steps/why/answer-why.ts';
 import type { Step } from '../../src/core/view/board/step.ts';
@@ -80,6 +81,11 @@ function askWhy(record: RunRecord, { source, index }: SteppedRun, steps: readonl
     });
   });
 }
+
+export const listSteps = ({ header, journal, events }: RunToCheck): Step[] => [...makeSteppedRun(header, journal).index.between(0, events)];
+
+/** Whether the steps of the event can draw on the whole run before it. */
+export const isInFirstBlock = (event: EventNumber): boolean => event < BLOCK_EVENTS;
 
 /** Finds the steps backward from the end, as Back does after a jump, so that no block's steps can rely on an earlier search. */
 export function checkRun({ header, journal, events }: RunToCheck): RunResult {

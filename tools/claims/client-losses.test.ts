@@ -4,10 +4,9 @@ import { seedRangesByTier } from '../../src/base/tier-testing.ts';
 import { USER_CLIENT_ID } from '../../src/base/units.ts';
 import type { Claim, ClaimKind } from '../../src/core/claims/claim.ts';
 import { protocolNames } from '../../src/core/sim/protocol-catalog.ts';
-import { BLOCK_EVENTS } from '../../src/core/steps/step-detector.ts';
-import { makeSteppedRun } from '../../src/core/steps/testing.ts';
 import type { Step } from '../../src/core/view/board/step.ts';
 import { findFault } from './check-claims.ts';
+import { isInFirstBlock, listSteps } from './check-run.ts';
 import { LOSS_CHECKS, lostWrites, precedes } from './loss-checks.ts';
 import { makeLossRun } from './loss-runs.ts';
 import { RunRecord, type CommandRecord } from './run-record.ts';
@@ -41,7 +40,7 @@ function findUnreportedLosses(run: RunRecord, steps: readonly Step[]): string[] 
     if (!violates && !['crash', 'power-failure', 'lose-disk'].includes(input?.kind ?? '')) continue;
     const lostCount = violates ? 0 : lostWrites(new Scene(run, number, [])).length;
     const isNewLoss = lostWrites(new Scene(run, number + 1, [])).length > lostCount;
-    const uncertain: ClaimKind[] = number < BLOCK_EVENTS ? [] : ['loss-unknown', 'acknowledged-at-risk'];
+    const uncertain: ClaimKind[] = isInFirstBlock(number) ? [] : ['loss-unknown', 'acknowledged-at-risk'];
     if (isNewLoss && !hasClaim(steps, number, ['write-lost', ...uncertain])) omissions.push(`event ${number} loses a write`);
   }
   const commands = [...run.commands.values()];
@@ -49,7 +48,7 @@ function findUnreportedLosses(run: RunRecord, steps: readonly Step[]): string[] 
   for (const read of commands) {
     if (read.operation.op !== 'get' || read.answer === null || !missesWrite(read, commands)) continue;
     const { event } = read.answer;
-    const uncertain: ClaimKind[] = event < BLOCK_EVENTS ? [] : ['went-on'];
+    const uncertain: ClaimKind[] = isInFirstBlock(event) ? [] : ['went-on'];
     if (!hasClaim(steps, event, ['missed-write', 'stale-read', ...uncertain])) omissions.push(`the read of event ${event} misses a write`);
   }
   return omissions;
@@ -62,11 +61,11 @@ describe.each(protocolNames())('what the steps of %s say that a client lost', (p
       for (const seed of seeds) {
         const { header, journal, events } = makeLossRun(seed, protocol);
         const run = new RunRecord(header, journal, events);
-        const steps = [...makeSteppedRun(header, journal).index.between(0, events)];
+        const steps = listSteps({ header, journal, events });
         expect.soft([...findFalseStatements(run, steps), ...findUnreportedLosses(run, steps)], `seed ${seed}`).toEqual([]);
         for (const { kind, event, claims } of steps) {
           if (kind === 'violation') expect(claims.at(-1), `seed ${seed}`).toSatisfy(isAboutLoss);
-          for (const claim of claims) seen[event > BLOCK_EVENTS ? 'late' : 'early'].add(claim.kind);
+          for (const claim of claims) seen[isInFirstBlock(event) ? 'early' : 'late'].add(claim.kind);
         }
       }
       expect([...seen.early]).toEqual(expect.arrayContaining(['write-lost', 'missed-write']));

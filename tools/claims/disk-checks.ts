@@ -14,6 +14,7 @@ import {
   isAlive,
   isQuorum,
   isSameBallot,
+  isWitness,
   realElectorate,
   termBallot,
   type NodeView,
@@ -140,6 +141,7 @@ export const DISK_CHECKS: Checks<keyof DiskClaims> = {
     ensureEqual(claim.isDamaged, node.status === 'damaged', 'damaged');
     ensureEqual([claim.ballot, claim.lastSlot], [node.promised, node.state.log.last()], 'ballot and last slot');
     ensureEqual(claim.checkpoint, checkpointOnDisk(node), 'checkpoint');
+    ensureEqual(claim.isWitness, isWitness(node), 'is a witness');
     ensure(claim.isDamaged || hasRole(node, 'follower'), 'the node is no follower');
   },
   'sync-retried'(claim, scene) {

@@ -53,7 +53,7 @@ export interface DiskClaims {
    * The node starts from its disk, which has this promise or term, a checkpoint of that slot (or 0), and a log up to `lastSlot`. A damaged
    * node takes no part.
    */
-  restart: { node: NodeId; ballot: Ballot; checkpoint: Slot; lastSlot: Slot; isDamaged: boolean };
+  restart: { node: NodeId; ballot: Ballot; checkpoint: Slot; lastSlot: Slot; isDamaged: boolean; isWitness: boolean };
   /** The event restarts all nodes. These are up and have a checkpoint. `slots` are the slots of those checkpoints, each once. */
   'checkpoints-loaded': { nodes: readonly NodeId[]; slots: readonly Slot[] };
   /** The node had the entry on its disk, and lost it in this way. It has not written it again. */
@@ -140,11 +140,13 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     slots: slotsOf(records.entries),
     captions: { [node]: 'not on disk' },
   }),
-  restart({ node, ballot, checkpoint, lastSlot, isDamaged }, t) {
+  restart({ node, ballot, checkpoint, lastSlot, isDamaged, isWitness }, t) {
+    // The checkpoint of a witness need not replace its log.
+    const replaced = isWitness ? 0 : checkpoint;
     const kept = [
       ...(ballot.round === 0 ? [] : [nameBallot(ballot, t)]),
-      ...(checkpoint === 0 ? [] : [nameCheckpoint(checkpoint, t)]),
-      ...(lastSlot <= checkpoint ? [] : [`${checkpoint === 0 ? 'a log' : 'the later log'} up to ${nameSlots([lastSlot], t)}`]),
+      ...(checkpoint === 0 ? [] : [`${nameCheckpoint(checkpoint, t)}${isWitness ? ' (without state)' : ''}`]),
+      ...(lastSlot <= replaced ? [] : [`${replaced === 0 ? 'a log' : 'the later log'} up to ${nameSlots([lastSlot], t)}`]),
     ];
     return {
       label: 'Restart',

@@ -10,7 +10,7 @@ import { factsOf } from './commands/facts.ts';
 import { contentsOf, type DiskLoss } from './commands/log-tracker.ts';
 import { claimUnawareOfRemoval, explainConnectivity, explainLag, reachOf } from './connectivity.ts';
 import { findFollowed } from './proposal-steps.ts';
-import { claim, deliveredMessages, idea, isKnownAsChosen, type Claims, type StepContext } from './step-context.ts';
+import { claim, deliveredMessages, idea, isKnownAsChosen, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
 
 function summarizeRecords(world: AnyWorld, rows: readonly DiskRow[]): RecordSummary {
   const entries: SlotEntry[] = [];
@@ -85,6 +85,7 @@ export function explainRestart(c: StepContext, id: NodeId): Claims {
     checkpoint: checkpointSlotOf(c.world, id),
     lastSlot: node.log.last(),
     isDamaged: node.damage !== null,
+    isWitness: isWitnessNode(c, id),
   });
   if (node.damage !== null) return [restart];
   // That the others were a quorum anyway is no consequence of the restart.
