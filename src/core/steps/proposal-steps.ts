@@ -142,8 +142,11 @@ export function findUnknownChoices(c: StepContext): SlotVote[] {
   return isNotable ? choices : [];
 }
 
-const hasOnDisk = ({ world }: StepContext, node: NodeId, slot: Slot, ballot: Ballot): boolean =>
-  syncedVotes(world.node(node).disk, slot, nodeStateReaderOf(world)).some((v) => sameBallot(v.ballot, ballot));
+/** `entry` tells two proposals apart if a broken rule has let them share a ballot. */
+const hasOnDisk = ({ world }: StepContext, node: NodeId, slot: Slot, ballot: Ballot, entry?: Entry): boolean =>
+  syncedVotes(world.node(node).disk, slot, nodeStateReaderOf(world)).some(
+    (v) => sameBallot(v.ballot, ballot) && (entry === undefined || sameEntry(v.entry, entry)),
+  );
 
 /** Explains that the event's sync has chosen an entry which a step has shown to be treated as chosen too early. */
 export function explainLateChoice(c: StepContext): Claims {
@@ -159,7 +162,7 @@ export function explainUnknownChoices(c: StepContext, votes: readonly SlotVote[]
   const isAgreed = !c.protocol.choosesPrefix || own.every((e) => e.members.join() === world.nodes[0]!.node.settings.members.join());
   const leader = world.nodes.find((n) => isLeading(c, { leader: n.id, ballot: vote.ballot }))?.id;
   const electorates = leader === undefined ? own : electoratesOf(c, { node: leader, ballot: vote.ballot, slot: vote.slot });
-  const tally = makeTally(electorates, (id) => (isAgreed || leader !== undefined) && hasOnDisk(c, id, vote.slot, vote.ballot));
+  const tally = makeTally(electorates, (id) => (isAgreed || leader !== undefined) && hasOnDisk(c, id, vote.slot, vote.ballot, vote.entry));
   const events = votes.map(({ slot }) => checks.chosen(slot)?.event ?? c.record.number);
   const isPrefix = c.protocol.choosesPrefix && !sameBallot(votes[0]!.ballot, vote.ballot) && !isUnsafeConfig(world.config);
   return [
@@ -219,7 +222,7 @@ export function explainLearned(c: StepContext, ballot: Ballot, choices: readonly
   const isPrefix =
     protocol.choosesPrefix &&
     entries.some(({ slot }) => isFromEarlierBallot(c, slot, ballot) && chosenAt(slot) === chosenAt(slots.at(-1)!));
-  const restartedAt = memory.restarts.get(leader)?.event ?? -Infinity;
+  const restartedAt = memory.restarts.get(leader) ?? -Infinity;
   const events = reported.flatMap((p) => p.choices.splice(0).map(({ event }) => event));
   const round = { node: leader, ballot, slot: slots.at(-1)! };
   const learned = [
@@ -248,7 +251,7 @@ export function isReallyChosen(c: StepContext, { slot, entry, ballot }: SlotVote
   const chosen = checks.chosen(slot) ?? findChosenByQuorum(world, slot, checks);
   if (chosen !== null && !sameEntry(chosen.entry, entry))
     return (
-      isQuorum(makeTally(electoratesOf(c, { node: record.actor, ballot, slot }), (id) => hasOnDisk(c, id, slot, ballot))) &&
+      isQuorum(makeTally(electoratesOf(c, { node: record.actor, ballot, slot }), (id) => hasOnDisk(c, id, slot, ballot, entry))) &&
       !world.config.switches.includes('small-quorum')
     );
   // The checks forget a slot that the logs have truncated.

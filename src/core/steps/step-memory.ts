@@ -1,6 +1,6 @@
 // The recent past that steps need and the state does not have: what became of each message, earlier roles, and what has been
 // explained.
-import type { Address, EventNumber, Micros, NodeId, Slot } from '../../base/index.ts';
+import type { Address, EventNumber, NodeId, Slot } from '../../base/index.ts';
 import { type Ballot, type Configuration } from '../../consensus/index.ts';
 import type { LossReason, SlotEntry } from '../claims/parts.ts';
 import {
@@ -102,7 +102,8 @@ export class StepMemory<P extends AnyProtocol> {
   readonly watched = new Map<number, InFlightMessageAction['kind']>();
   /** Whether a step has reported that the last membership change is complete. */
   isChangeReported = false;
-  readonly restarts = new Map<NodeId, { readonly event: EventNumber; readonly at: Micros }>();
+  /** The event of each node's last restart. */
+  readonly restarts = new Map<NodeId, EventNumber>();
   /** The last message with a commit index that each node has handled, which can be a heartbeat. */
   readonly commitAnnouncements = new Map<NodeId, FinishedMessage<P>>();
   /** Each node's role before the current event, with the ballot of a candidate or leader. */

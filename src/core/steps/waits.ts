@@ -128,7 +128,7 @@ interface RoundReplies {
 export function findReplies(c: StepContext, round: Round): RoundReplies {
   const electorates = electoratesOf(c, round);
   // With a rule switch, a node can use a ballot again after a restart.
-  const restart = c.memory.restarts.get(round.node)?.event ?? -1;
+  const restart = c.memory.restarts.get(round.node) ?? -1;
   const replies = c.memory.messages.filter(
     ({ flight: f, fate, event }) =>
       event > restart && fate !== 'lost' && f.to === round.node && c.protocol.roleIn(round, f.message) === 'reply',

@@ -35,7 +35,7 @@ function findPhase1({ record, world, memory }: Context, ballot: Ballot): FoundPh
   const promised = world.node(leader).node.leadership?.promised ?? 0;
   const counted = quorum ?? world.nodes.map((n) => n.id).filter((id) => (promised & nodeBit(id)) !== 0);
   // A rule switch lets a node use a ballot again after a restart, which has erased the earlier promises.
-  const restart = memory.restarts.get(leader)?.event ?? -1;
+  const restart = memory.restarts.get(leader) ?? -1;
   const messages = memory.messages.filter(({ event }) => event > restart);
   const found = counted.flatMap((from: NodeId) => {
     const handled = messages.find(
