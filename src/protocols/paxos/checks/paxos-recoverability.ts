@@ -87,7 +87,7 @@ export class PaxosRecoverabilityChecker extends RecoverabilityChecker<MultiPaxos
     const nodes = nodesInBitmask(quorum);
     const names = formatNodesOrNobody(nodes);
     const chosen = choices.get(slot);
-    const witnessNote = (quorum & this.witnesses) === 0 ? '' : ' A witness’s checkpoint has no state.';
+    const witnessNote = (quorum & this.witnesses) === 0 ? '' : ' The checkpoint of a witness has no state.';
     return makeInvariantFinding(
       this.invariant,
       nodes,
