@@ -130,6 +130,19 @@ export class ChosenEntryTracker {
     return sameEntry(c.entry, tally.entry) ? null : twoChosenFinding(slot, c, tally, event);
   }
 
+  /** Counts a vote only for its own entry, and checks nothing. Unlike `onVote`, this stays correct after one ballot has proposed two entries. */
+  onSyncedVote(by: NodeId, vote: Vote & { readonly slot: Slot }, event: EventNumber, tried: InvariantCheckCounts): void {
+    const { slot, ballot, entry, configuration = 0 } = vote;
+    if (slot <= this.floor || this.chosen.get(slot) !== undefined || this.members.isObsolete(slot, vote)) return;
+    let tally = this.open.get(slot)?.find((t) => sameBallot(t.ballot, ballot) && sameEntry(t.entry, entry));
+    if (tally === undefined) {
+      tally = { ballot, entry, configuration, by, event, voters: 0 };
+      appendAt(this.open, slot, tally);
+    }
+    tally.voters |= 1 << by;
+    if (this.members.isQuorum(slot, tally.voters)) this.choose(slot, tally, event, tried);
+  }
+
   /** Records an entry that the initial disks show to be chosen, even though they lack a quorum of votes for it. */
   assume(slot: Slot, choice: ChosenEntry): void {
     if (this.chosen.get(slot) !== undefined) return;

@@ -419,3 +419,18 @@ it('a run that starts from disks treats a learned entry as chosen, even above ev
   const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 1 }, disks: [records.map((record, i) => ({ lsn: i + 1, record }))] });
   expect(new PaxosChecks(world).chosen(1)?.entry).toEqual(makePutEntry('x', '1'));
 });
+
+it('counts the votes for two entries of one ballot separately', () => {
+  const t = new CheckHarness();
+  const syncVote = (node: number, entry: Entry): Entry | undefined => {
+    const record: DiskRecord = { type: 'vote', ballot: makeBallot(1, 1), slot: 1, entry, commitIndex: 0 };
+    const { disk } = t.world.node(node);
+    disk.rows.push({ lsn: 2, record });
+    disk.durable++;
+    t.feed(node, { written: [record] });
+    t.feed(node, { syncedRows: 1 });
+    return t.checks.chosen(1)?.entry;
+  };
+  const [first, second] = [makePutEntry('x', '1'), makePutEntry('y', '2')];
+  expect([first, second, second, second].map((entry, i) => syncVote(i + 1, entry))).toEqual([undefined, undefined, undefined, second]);
+});

@@ -31,7 +31,10 @@ export class PaxosChecks implements InvariantChecks {
   private counts: InvariantCheckCounts = emptyInvariantCounts();
   /** The entries that the invariants treat as chosen. A vote counts once it is synced or its Accepted is sent. */
   private choices: ChosenEntryTracker;
-  /** The entries that are chosen: a copy of `choices` that counts only synced votes. Null until a node reports an unsynced vote. */
+  /**
+   * The entries that are chosen: a copy of `choices` that counts only synced votes. Null until a node reports an unsynced vote, or a ballot
+   * proposes a second entry.
+   */
   private syncedChoices: ChosenEntryTracker | null = null;
   /** Engines 4 and 5 count a vote only when its Accepted is sent. */
   private asReleased: boolean;
@@ -263,8 +266,9 @@ export class PaxosChecks implements InvariantChecks {
   }
 
   private onProposal(node: NodeId, proposal: Vote & { readonly slot: Slot }, event: EventNumber): InvariantFinding | null {
-    this.syncedChoices?.onProposal(node, proposal, event, IGNORED_COUNTS);
-    return this.choices.onProposal(node, proposal, event, this.counts);
+    const found = this.choices.onProposal(node, proposal, event, this.counts);
+    if (found?.invariant === 'I2' && !this.asReleased) this.syncedChoices ??= this.choices.clone(this.choices.memberships());
+    return found;
   }
 
   // Counts the votes in the last `rows` durable rows of the node's disk.
@@ -273,7 +277,7 @@ export class PaxosChecks implements InvariantChecks {
     for (let i = disk.durable - rows; i < disk.durable; i++) {
       const { record, flaw } = disk.rows.get(i)!;
       if (record.type !== 'vote' || flaw !== undefined) continue;
-      this.syncedChoices?.onVote(id, record.ballot, record.slot, event, IGNORED_COUNTS);
+      this.syncedChoices?.onSyncedVote(id, record, event, IGNORED_COUNTS);
       this.report(this.onVote(id, record.ballot, record.slot, event));
     }
   }
