@@ -27,6 +27,7 @@ it.each([
   ['a message that is sent before the first event', 172, 'multi-paxos'],
   ['a returning node that has promised another candidate', 57, 'multi-paxos'],
   ['a candidate that has already lost', 73, 'multi-paxos'],
+  ['a term that a full disk could not store', 115, 'raft'],
   ['a rival candidate that is no member', 88, 'raft'],
 ] as const)('the claims about %s are true', { tags: ['slow'] }, (_name, seed, protocol) => {
   expect(faultsOf(checkRun(makeRandomRun(seed, protocol)))).toEqual([]);

@@ -34,8 +34,8 @@ export type Topic = Readonly<
 >;
 
 export const isOfKind =
-  (...kinds: readonly Topic['kind'][]) =>
-  (topic: Topic): boolean =>
+  (...kinds: readonly Topic['kind'][]): ((topic: Topic) => boolean) =>
+  (topic) =>
     kinds.includes(topic.kind);
 
 export const isElectionTopic = isOfKind('pre-vote', 'futile-election', 'election-blocked-by-lease', 'old-promise');

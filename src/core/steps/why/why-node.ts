@@ -41,7 +41,10 @@ export function explainNode(inquiry: Inquiry, node: NodeId): Findings {
     const [before, ballot] = [promised, nodeStateReaderOf(past.world).promised(past.world.node(node).node)];
     promised = ballot;
     const isRaised = before !== undefined && compareBallots(ballot, before) > 0 && past.record.happening.kind === 'deliver';
-    return isRaised ? deliveredMessages(past).map((message) => [claim(past, 'promise-raised', { message, ballot })]) : [];
+    // A node that stops on a full disk keeps the ballot that it could not write.
+    return isRaised && past.world.node(node).status === 'up'
+      ? deliveredMessages(past).map((message) => [claim(past, 'promise-raised', { message, ballot })])
+      : [];
   });
   const { status, node: state } = c.world.node(node);
   const wait = claimWait(c, node);
