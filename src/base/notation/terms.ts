@@ -28,8 +28,6 @@ export interface Terms {
   readonly slotPreposition: string;
   /** A vote as it is stored or reported. Accepted value; entry. */
   readonly vote: Noun;
-  /** A vote as it is sent or counted. Acceptance; copy. */
-  readonly countedVote: Noun;
   /** Raft: vote. */
   readonly promise: Noun;
   /** Raft: snapshot. */

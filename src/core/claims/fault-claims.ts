@@ -7,6 +7,7 @@ import {
   formatAddress,
   isClient,
   groupBy,
+  articleAOr,
   type Micros,
   type NodeId,
   type Slot,
@@ -184,7 +185,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   'quorum-fsync': ({ micros, before, tally }) => ({
     text:
       micros === before
-        ? `A write waits only for the fastest quorum, so it takes as long as before: ${nodesAndVerb(tally.nodes, 'syncs', 'sync')} within ${formatDuration(micros)}.`
+        ? `${articleAOr('Each')} write waits only for the fastest quorum, so it takes as long as before: ${nodesAndVerb(tally.nodes, 'syncs', 'sync')} within ${formatDuration(micros)}.`
         : `A write waits for the fsync of a quorum, which now takes about ${formatDuration(micros)} instead of ${formatDuration(before)}.`,
   }),
   dropped({ messages }) {

@@ -6,7 +6,6 @@ const makeTerms = (): Terms => ({
   slot: makeNoun('a', 'slot'),
   slotPreposition: 'in',
   vote: { singular: phrase('vote'), plural: phrase('votes'), withArticle: phrase('a vote') },
-  countedVote: { singular: phrase('vote:counted'), plural: phrase('votes:counted'), withArticle: phrase('a vote:counted') },
   promise: makeNoun('a', 'promise'),
   checkpoint: makeNoun('a', 'checkpoint'),
   voteFor: makeVerb(phrase('vote for'), phrase('votes for'), phrase('voted for')),

@@ -6,7 +6,6 @@ export const RAFT_TERMS: Terms = {
   slot: makeNoun('an', 'index', 'indexes'),
   slotPreposition: 'at',
   vote: makeNoun('an', 'entry', 'entries'),
-  countedVote: makeNoun('a', 'copy', 'copies'),
   promise: makeNoun('a', 'vote'),
   checkpoint: makeNoun('a', 'snapshot'),
   voteFor: makeVerb('store', 'stores', 'stored'),
