@@ -119,6 +119,10 @@ export const DISK_CHECKS: Checks<keyof DiskClaims> = {
     const isSameForAll = claim.nodes.every((id) => isSummaryOf(claim.lost, lostBy(id)));
     ensureEqual(claim.isSameForAll, isSameForAll, 'all lose the same');
   },
+  'entry-lost'(claim, scene) {
+    const now = scene.eventOf(claim);
+    ensure(includesEntry(entriesInRows(rowsErasedIn(now.event, claim.node, now)), claim), 'the node does not lose that entry');
+  },
   'records-kept'(claim, scene) {
     const now = scene.eventOf(claim, claim.node);
     const before = now.previous.node(claim.node);

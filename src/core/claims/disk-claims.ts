@@ -47,6 +47,8 @@ export interface DiskClaims {
   'records-kept': { node: NodeId; records: number };
   /** The event crashes all nodes, and these lose records. `lost` is their union. `isSameForAll` if each node loses all of that. */
   'records-lost': { nodes: readonly NodeId[]; lost: LostRecords; isSameForAll: boolean };
+  /** The only entry that `records-lost` names, if one node loses it. Released JSON output has this claim. */
+  'entry-lost': SlotEntry & { node: NodeId };
   /** The node's sync of these records fails. It syncs again, and treats them as durable. */
   'sync-retried': { node: NodeId; records: RecordSummary };
   /**
@@ -130,6 +132,7 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     nodes,
     slots: slotsOf(lost.entries),
   }),
+  'entry-lost': ({ node, slot }) => ({ text: [], nodes: [node], slots: [slot] }),
   'sync-retried': ({ node, records }, t) => ({
     label: 'fsync fails',
     text: [

@@ -124,7 +124,10 @@ function claimLostRecords(c: StepContext): Claims {
       sameBallot(promised ?? NO_BALLOT, lost.promised ?? NO_BALLOT)
     );
   });
-  return [claim(c, 'records-lost', { nodes: losses.map(({ node }) => node), lost, isSameForAll })];
+  const nodes = losses.map(({ node }) => node);
+  const onlyEntry =
+    nodes.length === 1 && lost.entries.length === 1 ? [claim(c, 'entry-lost', { node: nodes[0]!, ...lost.entries[0]! })] : [];
+  return [claim(c, 'records-lost', { nodes, lost, isSameForAll }), ...onlyEntry];
 }
 
 /** Explains a sync that returns an error, if the event has one. */
