@@ -15,6 +15,7 @@ const TAKEOVER = `cluster 3 exact
 holds n1 promised 1.n1, voted 1 1.n1 x=1
 holds n2 promised 1.n1, voted 1 1.n1 x=1
 timeout n2
+command y=2 to n2
 run until leader n2`;
 const SEARCH_TIME = { timeout: 20_000 };
 

@@ -23,6 +23,7 @@ import { frameBuilderOf } from '../view/protocol-view.ts';
 import { SpaceTimeCollector } from '../view/space-time/collect.ts';
 import { initialDiagramRange } from '../view/space-time/layout.ts';
 import type { StepIndex, StepSource } from './step-index.ts';
+import { wordHeadlineInOtherVocabulary } from './render-step.ts';
 
 const MAX_NEIGHBORS = 40;
 /** Limits the search for neighboring steps, which is most of the cost of a frame. Under load, it ends with the first step found. */
@@ -73,6 +74,7 @@ export function buildBoardFrame(
   return {
     view,
     step,
+    ...(step && { headlineInOtherVocabulary: wordHeadlineInOtherVocabulary(step.claims, world.config) }),
     recentStep,
     earlier: earlier.map(toMarker),
     later: later.filter((s, i) => i === 0 || !isIdle(s) || !isIdle(later[i - 1]!)).map(toMarker),

@@ -1,9 +1,19 @@
 // Turns a step's claims into its text and highlights. It sees only the claims and the protocol's vocabulary.
+import { currentNotation, withNotation } from '../../base/index.ts';
 import { NO_BALLOT } from '../../consensus/index.ts';
 import { wordClaim, type Claim } from '../claims/claim.ts';
 import type { DrawnMessage, SlotVote, Vocabulary, Wording } from '../claims/parts.ts';
 import type { StepContent, StepMessage, Takeover } from '../view/board/step.ts';
 import { makeLogCell, toBallotViewModel } from '../view/labels.ts';
+import type { WorldConfig } from '../sim/config.ts';
+import { protocolUiTextsOf, termsOf } from '../sim/protocol-catalog.ts';
+import { protocolStepsOf } from './step-context.ts';
+
+export const vocabularyOf = (config: WorldConfig): Vocabulary => ({
+  ...protocolUiTextsOf(config),
+  ...protocolStepsOf(config).words,
+  terms: termsOf(config),
+});
 
 export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent {
   const wordings = claims.map((claim) => wordClaim(claim, t));
@@ -24,6 +34,13 @@ export function renderStep(claims: readonly Claim[], t: Vocabulary): StepContent
     captions: Object.fromEntries(wordings.flatMap((w) => Object.entries(w.captions ?? {}))),
     ...(takeover !== undefined && { takeover: toTakeover(takeover) }),
   };
+}
+
+export function wordHeadlineInOtherVocabulary(claims: readonly Claim[], config: WorldConfig): string {
+  const { words, ...notation } = currentNotation();
+  return withNotation(words === 'proposal' ? notation : { ...notation, words: 'proposal' }, () =>
+    wordHeadline(claims, vocabularyOf(config)),
+  );
 }
 
 function wordHeadline(claims: readonly Claim[], t: Vocabulary): string {

@@ -1,6 +1,5 @@
 // Groups a sequence of events into steps. Notable events become steps of their own, and everything between them is summarized as routine.
 import { USER_CLIENT_ID, type EventNumber, type Slot } from '../../base/index.ts';
-import { protocolUiTextsOf, termsOf } from '../sim/protocol-catalog.ts';
 import { protocolStepsOf, claim, ballotOf, type Claims, type StepContext } from './step-context.ts';
 import type { Claim } from '../claims/claim.ts';
 import { slotsOf, type SlotVote, type Vocabulary } from '../claims/parts.ts';
@@ -20,7 +19,7 @@ import { explainConnectivity, findNodeWithQuorum } from './connectivity.ts';
 import { explainFirstPromise, explainFollowing } from './election-steps.ts';
 import { claimQueued, explainDropped, explainInput, explainWatchedMessage, watchSentMessage } from './input-steps.ts';
 import { explainLateChoice, explainUnknownChoices, findUnknownChoices, isReallyChosen } from './proposal-steps.ts';
-import { renderStep } from './render-step.ts';
+import { renderStep, vocabularyOf } from './render-step.ts';
 import { explainHarm, explainStart, summarizeRun } from './run-steps.ts';
 import { StepMemory } from './step-memory.ts';
 import { episodeOf, NORMAL_OPERATION } from './episodes.ts';
@@ -103,7 +102,7 @@ export class StepDetector {
       memory: new StepMemory(world, protocol.configurations(world)),
       history: new CommandHistory(world, checks),
     };
-    this.vocabulary = { ...protocolUiTextsOf(world.config), ...protocol.words, terms: termsOf(world.config) };
+    this.vocabulary = vocabularyOf(world.config);
     this.config = world.config;
     this.last = this.lastActivity = this.position();
     if (world.events > 0) return;

@@ -1,12 +1,10 @@
 // Answers "Why?" about a log cell, a node or a client: claims about the present, and the earlier events that led to it.
 import type { ClientId, EventNumber, NodeId, Slot } from '../../../base/index.ts';
-import { protocolUiTextsOf, termsOf } from '../../sim/protocol-catalog.ts';
 import type { CommandId } from '../../../consensus/index.ts';
-import { protocolStepsOf } from '../step-context.ts';
 import { wordClaim, type Claim } from '../../claims/claim.ts';
 import type { MissingReply } from '../../claims/parts.ts';
 import type { Step, StepPosition } from '../../view/board/step.ts';
-import { renderStep } from '../render-step.ts';
+import { renderStep, vocabularyOf } from '../render-step.ts';
 import { findCut, findStop, type Cause, type Findings, type Inquiry } from './inquiry.ts';
 import { explainClient } from './why-client.ts';
 import { explainNode } from './why-node.ts';
@@ -28,7 +26,7 @@ export interface WhyAnswer extends Pick<Findings, 'commands'> {
 /** The node in question must exist. */
 export function answerWhy(inquiry: Inquiry, question: WhyQuestion): WhyAnswer {
   const { world, event, at } = inquiry.moment;
-  const t = { ...protocolUiTextsOf(world.config), ...protocolStepsOf(world.config).words, terms: termsOf(world.config) };
+  const t = vocabularyOf(world.config);
   const { claims, causes, commands } =
     question.kind === 'slot'
       ? explainSlot(inquiry, question.slot, question.node)

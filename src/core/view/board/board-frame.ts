@@ -24,6 +24,8 @@ export interface BoardFrame {
   readonly view: BoardView;
   /** The step that the frame shows, or null if the frame lies between two steps. */
   readonly step: Step | null;
+  /** Identifies a bookmark's title as the step's headline, even if the notation has changed since. */
+  readonly headlineInOtherVocabulary?: string;
   /** The last step at or before the displayed position. Its caption stays while the clock runs on. Null in a frame without steps. */
   readonly recentStep: Step | null;
   /** The steps before and after the displayed position, in order. Neither list includes `step`. */

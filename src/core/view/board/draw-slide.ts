@@ -159,7 +159,7 @@ const MIN_CAPTION_PREFIX = 20;
  */
 function isGeneratedCaption(title: string, { board, sentence }: Frame): boolean {
   const start = title.replace(/…$/, '');
-  return [board?.step?.headline ?? sentence, sentence]
+  return [board?.step?.headline ?? sentence, board?.headlineInOtherVocabulary ?? sentence, sentence]
     .flatMap((caption) => [caption, notate(caption)])
     .some((caption) => caption === title || (start.length >= MIN_CAPTION_PREFIX && caption.startsWith(start)));
 }
