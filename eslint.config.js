@@ -171,7 +171,10 @@ const RETURN_TYPE_RULE = {
 const LIVE_WORDING_RULE = {
   create: (context) => ({
     'CallExpression[callee.name=/^(phrase|byVocabulary|articleAOr)$/]:not(:function *)': (node) =>
-      context.report({ node, message: 'A module constant would keep its words when the notation changes. Use a function or perVocabulary.' }),
+      context.report({
+        node,
+        message: 'A module constant would keep its words when the notation changes. Use a function or perVocabulary.',
+      }),
   }),
 };
 
@@ -198,7 +201,12 @@ export default tseslint.config(
     files: ['**/*.{ts,tsx}'],
     ignores: TESTS,
     plugins: { synod: { rules: { 'return-type': RETURN_TYPE_RULE, 'live-wording': LIVE_WORDING_RULE } } },
-    rules: { 'max-lines': ['error', 400], 'max-lines-per-function': ['error', 100], 'synod/return-type': 'error', 'synod/live-wording': 'error' },
+    rules: {
+      'max-lines': ['error', 400],
+      'max-lines-per-function': ['error', 100],
+      'synod/return-type': 'error',
+      'synod/live-wording': 'error',
+    },
   },
   {
     files: ['src/**/*.{ts,tsx}'],

@@ -22,7 +22,9 @@ describe('the caption of a slide', () => {
   });
 
   it('colors names across line breaks, in the notation of the course', () => {
-    const slide = withNotation({ words: 'proposal' }, () => draw({ sentence: 'A title', reason: 'in ballot 1.n1, '.repeat(12) }));
+    const slide = withNotation({ words: 'proposal' }, () =>
+      draw({ sentence: 'A title', reason: 'with proposal number 1.n1, '.repeat(12) }),
+    );
     expect(coloredWords(slide).join(' ')).toBe('proposal number 1.n1 '.repeat(12).trim());
   });
 

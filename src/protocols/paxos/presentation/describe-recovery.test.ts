@@ -59,7 +59,7 @@ describe('[D7] recovery description', () => {
         });
         while (world.events < 500 + 40 * (seed % 13)) world.step();
         for (const inputs of [restarted(1 + (seed % 5)), [{ kind: 'power-failure' } as const]]) {
-          const { recoveries: stepsByNode } = applyAndDescribe(world, ...inputs);
+          const { record, recoveries: stepsByNode } = applyAndDescribe(world, ...inputs);
           expect(stepsByNode.size).toBeGreaterThan(0);
           for (const [id, steps] of stepsByNode) {
             const { node, disk } = world.node(id);
@@ -69,7 +69,9 @@ describe('[D7] recovery description', () => {
             const last = steps.at(-2)!.then;
             expect(last).toMatchObject({ chosenUpTo: node.commitIndex, appliedUpTo: node.appliedIndex });
             expect(last.checkpoint).toBe(node.checkpoint?.index ?? 0);
-            const records = [...diskRecords(disk)].length;
+            // A restart can finish an interrupted truncation, after it has read those records.
+            const truncated = record.worldNotes.flatMap((note) => (note.kind === 'truncated' && note.node === id ? note.lsns : []));
+            const records = [...diskRecords(disk)].length + truncated.length;
             expect(steps.filter((s) => s.lsn !== 0 && s.kind !== 'cut').length).toBe(records);
             cut += steps.filter((s) => s.kind === 'cut').length;
           }
