@@ -62,7 +62,7 @@ test('a running cluster can be placed in regions with a custom round-trip time',
   await trip.fill('400');
   await trip.press('Enter');
   await expect.poll(async () => (await lab.frame()).config.roundTrips).toBe('west-us:east-us:400ms');
-  await drawer.getByRole('button', { name: 'Increase the timeouts' }).click();
+  await drawer.getByRole('button', { name: 'Increase timeouts' }).click();
   await expect.poll(async () => (await lab.frame()).config.resendMicros).toBeGreaterThan(400_000);
   await drawer.getByRole('button', { name: 'Where should the leader be?' }).click();
   await expect(page.getByRole('dialog').getByRole('status')).toContainText('in the central region, West Europe,');

@@ -14,7 +14,7 @@ it('offers longer timeouts while the disks are too slow for an election', async 
   expect(banners.queryByText(summary)).toBeNull();
   await act(() => sendSimInputs([{ kind: 'set', field: 'syncMicros', value: 200_000 }]));
   await banners.findByText(summary);
-  fireEvent.click(banners.getByRole('button', { name: 'Increase the timeouts' }));
+  fireEvent.click(banners.getByRole('button', { name: 'Increase timeouts' }));
   await waitFor(() => expect(currentFrame().config).toMatchObject({ electionTimeoutMicros: 700_000, clientTimeoutMicros: 900_000 }));
   expect(banners.queryByText(summary)).toBeNull();
 });

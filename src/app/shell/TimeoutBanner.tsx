@@ -21,7 +21,7 @@ export function TimeoutBanner() {
       icon={TimerOff}
       title={advice.summary}
       shortTitle="Timeout too short"
-      action={canChange && { label: 'Increase the timeouts', run: increase }}
+      action={canChange && { label: 'Increase timeouts', run: increase }}
     >
       {advice.reason}
     </Banner>

@@ -140,7 +140,7 @@ function RegionControls() {
         <>
           <p className="kit-sentence">Some timeouts are too short for these distances, which can cause needless retries and elections.</p>
           <Button needs={Object.keys(longer) as ConfigFieldName[]} onClick={() => set(longer)}>
-            Increase the timeouts
+            Increase timeouts
           </Button>
         </>
       )}
