@@ -20,10 +20,12 @@ import { ROUND_CHECKS } from './round-checks.ts';
 import { RIVALRY_CHECKS } from './rivalry-checks.ts';
 import { DISK_CHECKS } from './disk-checks.ts';
 import { LOSS_CHECKS } from './loss-checks.ts';
+import { CHECKPOINT_CHECKS } from './checkpoint-checks.ts';
 
 const CHECKS: Checks<ClaimKind> = {
   ...FAULT_CHECKS,
   ...DISK_CHECKS,
+  ...CHECKPOINT_CHECKS,
   ...LOSS_CHECKS,
   ...ELECTION_CHECKS,
   ...ROUND_CHECKS,

@@ -22,6 +22,7 @@ import { concernsExchange, ensureMissingReply, type Exchange } from './rounds.ts
 import type { Message } from './run-record.ts';
 import { ballotOf, supportsChoice, typeOf, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 import { proposalsOf } from './takeover-checks.ts';
+import { ensureChosenState } from './state-checks.ts';
 
 export const isSameCommand = (a: CommandId, b: CommandId): boolean => a.session === b.session && a.sequence === b.sequence;
 const isAbout = (m: AnyMessage, type: string, command: CommandId): boolean =>
@@ -292,6 +293,7 @@ export const CLIENT_CHECKS: Checks<keyof ClientClaims> = {
     scene.ensureSupport(claim);
     const later = scene.run.choices.all().find((p) => p.slot > appliedIndex && (p.chosenIn ?? Infinity) < scene.count);
     ensure(status === 'up' && later === undefined, `the node has not applied the chosen slot ${later?.slot}`);
+    ensureChosenState(scene.node(claim.node), scene);
   },
   'read-check'(claim, scene) {
     const now = ensureHandlesRequest(claim, scene);

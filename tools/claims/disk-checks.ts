@@ -1,12 +1,13 @@
 // Checks of the claims about crashes, restarts, and the copies of an entry on the disks.
 import type { EventNumber, NodeId } from '../../src/base/units.ts';
 import type { DiskClaims, ErasureCause, RecordSummary } from '../../src/core/claims/disk-claims.ts';
-import type { SlotEntry } from '../../src/core/claims/parts.ts';
+import type { SlotEntry, SlotVote, SyncDoubts } from '../../src/core/claims/parts.ts';
 import type { DiskRow } from '../../src/core/sim/inputs.ts';
 import { voteInRecord } from './choices.ts';
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, reject } from './ensure.ts';
 import { checkpointIn } from './executions.ts';
 import {
+  canLoseSyncedRecords,
   diskRowsOf,
   electoratesOf,
   hasRole,
@@ -16,7 +17,9 @@ import {
   isSameBallot,
   isWitness,
   realElectorate,
+  syncedRecordsOf,
   termBallot,
+  writtenRecordsOf,
   type NodeView,
 } from './nodes.ts';
 import type { RunEvent } from './run-record.ts';
@@ -90,6 +93,16 @@ function everSyncedRows(node: NodeId, matches: (row: DiskRow) => boolean, scene:
 const checkpointOnDisk = (node: NodeView): number =>
   Math.max(0, ...diskRowsOf(node, node.sim.disk.durable).map(({ record }) => checkpointIn(record)?.index ?? 0));
 
+/** The claim must name each of the nodes whose synced vote is not safe on its disk. */
+export function ensureSyncDoubts(claim: SlotVote & SyncDoubts, nodes: readonly NodeId[], scene: Scene): void {
+  const { slot, ballot, entry } = claim;
+  const isVote = (record: DiskRow['record']): boolean => isEqual(voteInRecord(record), { slot, ballot, entry });
+  const unwritten = nodes.filter((id) => syncedRecordsOf(scene.node(id)).some(isVote) && !writtenRecordsOf(scene.node(id)).some(isVote));
+  const unprotected = nodes.filter((id) => scene.config.battery && scene.node(id).sim.disk.batteryFailed && !unwritten.includes(id));
+  ensureSameSet(claim.unwritten ?? [], unwritten, 'nodes with an unwritten record');
+  ensureSameSet(claim.unprotected ?? [], unprotected, 'nodes with a failed battery');
+}
+
 const idsOf = (nodes: readonly NodeView[]): NodeId[] => nodes.map(({ id }) => id);
 
 export const DISK_CHECKS: Checks<keyof DiskClaims> = {
@@ -118,6 +131,8 @@ export const DISK_CHECKS: Checks<keyof DiskClaims> = {
     ensureLostRecords(claim.lost, claim.nodes.flatMap(lostBy));
     const isSameForAll = claim.nodes.every((id) => isSummaryOf(claim.lost, lostBy(id)));
     ensureEqual(claim.isSameForAll, isSameForAll, 'all lose the same');
+    ensureSameSet(claim.byNode?.map(({ node }) => node) ?? [], isSameForAll ? [] : claim.nodes, 'nodes with their own losses');
+    for (const { node, lost } of claim.byNode ?? []) ensureLostRecords(lost, lostBy(node));
   },
   'entry-lost'(claim, scene) {
     const now = scene.eventOf(claim);
@@ -186,6 +201,8 @@ export const DISK_CHECKS: Checks<keyof DiskClaims> = {
       ? electoratesOf(scene.node(scene.event.actor), 'proposal')
       : [realElectorate(scene.config, scene.run.choices.membersFor(slot, scene.count), 'proposal')];
     ensureEqual(claim.isSpread, isQuorum({ nodes, electorates }), 'the nodes are a quorum');
+    const isSyncDoubtful = nodes.some((id) => canLoseSyncedRecords(scene.node(id), scene.config));
+    ensureEqual(claim.isSyncDoubtful === true, isSyncDoubtful, 'a sync is doubtful');
     const rejects = ({ handled, before, actor }: RunEvent): boolean =>
       handled !== null &&
       includesEntry(entriesIn(handled.message), claim) &&

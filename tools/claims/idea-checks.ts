@@ -4,7 +4,7 @@ import type { IdeaName } from '../../src/core/claims/ideas.ts';
 import type { Phase1, SlotVote } from '../../src/core/claims/parts.ts';
 import { ensure, isEqual } from './ensure.ts';
 import { reachesQuorum } from './fault-checks.ts';
-import { electoratesOf, hasRole, hasSwitch, isAbove, isAlive, memberListsOf } from './nodes.ts';
+import { electoratesOf, canLoseSyncedRecords, hasRole, hasSwitch, isAbove, memberListsOf } from './nodes.ts';
 import { startsCampaign, restarts } from './rounds.ts';
 import type { RunEvent } from './run-record.ts';
 import { ballotOf, includesEntry, typeOf, type Checks, type Scene } from './scene.ts';
@@ -63,9 +63,8 @@ const CONDITIONS: Readonly<Record<IdeaName, Condition>> = {
   basic: ({ config, isRaft }) => !isRaft && config.election === 'basic',
   thrifty: (scene) => !scene.isRaft && scene.config.thrifty && (has('propose')(scene) || has('resend')(scene)),
   'no-heartbeats': ({ event: { input } }) => input?.kind === 'drop-every' && ['Heartbeat', 'AppendEntries'].includes(input.type),
-  crash: ({ event }) =>
-    event.input?.kind === 'crash' ||
-    event.before.some((n, i) => isAlive(n) && (!isAlive(event.after[i]!) || event.input?.kind === 'power-failure')),
+  crash: (scene) =>
+    scene.event.worldNotes.some((note) => note.kind === 'crashed' && !canLoseSyncedRecords(scene.node(note.node), scene.config)),
   'silent-leader': (scene) => silencesLeader(scene) && (scene.isRaft || scene.config.election !== 'basic'),
   'lost-heartbeat': losesOnlyHeartbeats,
   'lost-message': (scene) => has('dropped')(scene) || has('message-lost')(scene),

@@ -8,7 +8,7 @@ import { voteInRecord } from './choices.ts';
 import { hasCommand, isSameCommand } from './client-checks.ts';
 import { entryInRecord, rowsErasedIn } from './disk-checks.ts';
 import { ensure, ensureEqual, ensureList } from './ensure.ts';
-import type { Execution } from './executions.ts';
+import { checkpointIn, type Execution } from './executions.ts';
 import { diskRowsOf, isAlive, type NodeView } from './nodes.ts';
 import { violationOf } from './run-checks.ts';
 import type { CommandRecord } from './run-record.ts';
@@ -31,6 +31,7 @@ function commandsOnDisk(node: NodeView, { run }: Scene): CommandId[] {
   for (const { record } of diskRowsOf(node).filter(({ flaw }) => flaw === undefined)) {
     const end = record.type === 'append' ? record.index : record.type === 'snapshot' ? record.last : Infinity;
     for (const slot of votes.keys()) if (slot > end) votes.delete(slot);
+    if (record.type === 'learned') votes.delete(record.slot);
     const vote = voteInRecord(record);
     if (vote !== null) votes.set(vote.slot, vote.entry);
     else commands.push(...commandsIn(entryInRecord(record)?.entry), ...run.executions.inCheckpoint(record));
@@ -56,7 +57,10 @@ export function lostWrites(scene: Scene): CommandRecord[] {
   return unstoredWrites(scene).filter((write) => !includes(inMemory, write) && !includes(inFlight, write));
 }
 
-function ensureLost(writes: readonly CommandRecord[], scene: Scene): void {
+function ensureLost(writes: readonly CommandRecord[], isReplaced: boolean, scene: Scene): void {
+  const rows = scene.nodes.flatMap((node) => diskRowsOf(node)).filter(({ flaw }) => flaw === undefined);
+  const hasRecord = rows.some(({ record }) => writes.some((write) => hasCommand(entryInRecord(record)?.entry, write)));
+  ensureEqual(isReplaced, hasRecord, 'a disk has a replaced record');
   const lost = lostWrites(scene);
   const executedLater = scene.nodes.flatMap(({ id }) =>
     isAlive(scene.run.events.at(-1)!.after[id - 1]!) ? scene.run.executions.onNode(id, Infinity) : [],
@@ -108,7 +112,7 @@ export const LOSS_CHECKS: Checks<keyof LossClaims> = {
     const requestIds = writes.map(({ requests }) => requests[0]!.id);
     scene.ensureSupport(claim);
     ensureList(requestIds, 'writes');
-    ensureLost(writes, scene);
+    ensureLost(writes, claim.isReplaced === true, scene);
   },
   'acknowledged-at-risk'(claim, scene) {
     ensure(isAcknowledgedWrite(scene.command(claim), scene), 'the client was not told that the write is done');
@@ -143,6 +147,9 @@ export const LOSS_CHECKS: Checks<keyof LossClaims> = {
   },
   'no-loss-yet'(claim, scene) {
     ensureEqual(claim.slot, violationOf(claim, scene).slot, 'slot');
+    const checkpoints = scene.event.written.flatMap(({ record }) => checkpointIn(record) ?? []);
+    const isPremature = checkpoints.some(({ index }) => scene.run.choices.chosen(index, scene.count).length === 0);
+    ensure(claim.isCheckpointPremature !== true || isPremature, 'the event writes no checkpoint of an unchosen slot');
     const [write] = claim.isNoneAcknowledged ? acknowledgedWrites(scene) : unstoredWrites(scene);
     ensure(write === undefined, `client ${write?.client} was told in event ${write?.answer?.event} that a write is done`);
   },
@@ -153,7 +160,7 @@ export const LOSS_CHECKS: Checks<keyof LossClaims> = {
   },
   'missed-write'(claim, scene) {
     ensureMissed(claim, claim.command, scene);
-    if (claim.isLost) ensureLost([scene.command(claim.write)], scene);
+    if (claim.isLost) ensureLost([scene.command(claim.write)], claim.isReplaced === true, scene);
   },
   'stale-read'(claim, scene) {
     ensure(claim.read.operation.op === 'get', 'the command is no read');

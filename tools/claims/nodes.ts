@@ -151,3 +151,12 @@ export function isBoundByLease(node: NodeView, candidate: NodeId, at: number): b
 
 export const valuesOf = ({ state }: NodeView): (readonly [string, string])[] =>
   state.machine.contents().map(([key, value]) => [key, value]);
+
+export const canLoseSyncedRecords = (node: NodeView, config: WorldConfig): boolean =>
+  node.sim.disk.batteryFailed || hasSwitch(config, 'retry-fsync');
+
+/** The synced records, without those that a failed fsync has discarded. */
+export const writtenRecordsOf = (node: NodeView): DiskRow['record'][] =>
+  diskRowsOf(node, node.sim.disk.durable).flatMap(({ lsn, flaw, record }) =>
+    flaw === undefined && !node.sim.disk.unwritten.includes(lsn) ? [record] : [],
+  );

@@ -44,6 +44,7 @@ import {
   type Scene,
 } from './scene.ts';
 import { proposalsOf } from './takeover-checks.ts';
+import { ensureSyncDoubts } from './disk-checks.ts';
 
 type CitedRound = Round & { readonly events: readonly number[] };
 
@@ -206,6 +207,7 @@ export const PROPOSAL_CHECKS: Checks<Exclude<keyof LogClaims, RepairKind>> = {
     const reduced = real.map((list) => list.map((e) => ({ ...e, needed: Math.max(1, e.needed - 1) })));
     ensureElectorates(tally.electorates, ...real, ...(hasSwitch(scene.config, 'small-quorum') ? reduced : []));
     ensureTally(tally, (m) => syncedRecordsOf(scene.node(m)).some((record) => isEqual(voteInRecord(record), { slot, ballot, entry })));
+    ensureSyncDoubts(claim, tally.nodes, scene);
     ensure(
       real.some((electorates) => isQuorum({ ...tally, electorates })),
       'the nodes are no quorum',

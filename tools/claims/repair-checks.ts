@@ -1,6 +1,6 @@
-// Checks of the claims about catching up, replaced entries and checkpoints.
+// Checks of the claims about catching up and replaced entries.
 import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range } from './ensure.ts';
-import { isAbove, isWitness, knownEntryOf, knowsChosen, syncedRecordsOf, voteOf } from './nodes.ts';
+import { isAbove, knownEntryOf, knowsChosen, voteOf } from './nodes.ts';
 import { refusesRequest } from './rounds.ts';
 import { entriesIn, includesEntry, votesWrittenIn, type Checks } from './scene.ts';
 import { checkpointIn } from './executions.ts';
@@ -19,10 +19,7 @@ export type RepairKind =
   | 'not-chosen'
   | 'mismatch'
   | 'truncated'
-  | 'unchecked-commit'
-  | 'checkpoint'
-  | 'checkpoint-sent'
-  | 'checkpoint-installed';
+  | 'unchecked-commit';
 
 export const REPAIR_CHECKS: Checks<RepairKind> = {
   'catch-up-request'(claim, scene) {
@@ -38,6 +35,9 @@ export const REPAIR_CHECKS: Checks<RepairKind> = {
     ensure([node.paxos?.behind?.upTo, node.paxos?.leadership?.chosenUpTo].includes(last), `the node does not ask up to slot ${last}`);
     const open = range(first, last).find((slot) => now.run.choices.chosen(slot, now.count).length === 0);
     ensure(open === undefined || !now.isSafe || now.run.header.disks !== undefined, `slot ${open} is not chosen`);
+    const floor = Math.max(...now.nodes.map(({ state }) => state.log.floor));
+    const unchosen = range(Math.max(first, floor + 1), last).find((slot) => now.run.choices.chosen(slot, now.count).length === 0);
+    if (claim.unchosen !== undefined || now.run.header.disks === undefined) ensureEqual(claim.unchosen, unchosen, 'unchosen slot');
   },
   'entry-missed'(claim, scene) {
     const { to, message, handledIn, ...fate } = scene.message(claim.message);
@@ -97,6 +97,8 @@ export const REPAIR_CHECKS: Checks<RepairKind> = {
       'slots',
     );
     const [before, after] = [now.previous.node(claim.node), now.node(claim.node)];
+    const next = after.commitIndex + 1;
+    ensureEqual(claim.gap, !now.isRaft && next < claim.entries[0]!.slot ? next : undefined, 'gap');
     for (const e of claim.entries) {
       ensure(includesEntry(entriesIn(message), e), `the message does not have that entry in slot ${e.slot}`);
       const isNew = now.isRaft ? includesEntry(votesWrittenIn(now.event), e) : !knowsChosen(before, e.slot) && knowsChosen(after, e.slot);
@@ -160,44 +162,5 @@ export const REPAIR_CHECKS: Checks<RepairKind> = {
     ensureEqual(claim.term, voteOf(now.previous.node(claim.node), slot)?.ballot.round, 'term');
     ensureEqual(claim.leadersTerm, now.after(sentIn).node(from).raft!.log.termAt(slot), 'term of the leader’s entry');
     ensure(claim.term !== claim.leadersTerm, 'the terms are the same');
-  },
-  checkpoint(claim, scene) {
-    const { slot } = claim;
-    const now = scene.eventOf(claim, claim.node);
-    const node = now.node(claim.node);
-    const isSaved = [now.event.handled?.message, ...now.event.written.map((row) => row.record)].some(
-      (m) => m && checkpointIn(m)?.index === slot,
-    );
-    ensure(!isWitness(node), 'a witness has no state to save');
-    ensure(isSaved, `the event saves no checkpoint of slot ${slot}`);
-    const checkpoint = syncedRecordsOf(node)
-      .map(checkpointIn)
-      .findLast((c) => c?.index === slot);
-    ensure(checkpoint !== undefined, 'the checkpoint is not on disk');
-    const values = checkpoint.state.items.flatMap(([key, value]) => (value === null ? [] : [[key, value]]));
-    if (claim.values !== null) ensureEqual(claim.values, values, 'values');
-    ensureEqual(claim.isTruncated, node.state.log.floor >= slot, 'truncated');
-  },
-  'checkpoint-sent'(claim, scene) {
-    const now = scene.eventOf(claim, claim.node);
-    const sent = now.ensureSent(claim.messages, ({ to, message }) => to === claim.to && checkpointIn(message)?.index === claim.slot);
-    ensure(sent.length > 0 && claim.to !== claim.node, 'the node sends no checkpoint');
-    const { state, paxos } = now.node(claim.node);
-    const floor = Math.max(state.log.floor, paxos?.installing?.index ?? 0);
-    const request = now.event.handled?.message;
-    ensure(
-      !claim.isAsked || (request?.type === 'CatchUpRequest' && now.event.handled?.from === claim.to),
-      'the node handles no such request',
-    );
-    const isNeeded = request?.type === 'CatchUpRequest' ? request.fromSlot <= floor : floor > 0;
-    ensure(isNeeded, `n${claim.node} has the entries after slot ${floor} in its log`);
-  },
-  'checkpoint-installed'(claim, scene) {
-    const now = scene.eventOf(claim, claim.node);
-    const { from, message } = now.ensureHandled(claim.messages);
-    ensureEqual([claim.from, claim.slot], [from, checkpointIn(message)?.index], 'checkpoint');
-    const [before, after] = [now.previous.node(claim.node), now.node(claim.node)];
-    ensureEqual(claim.isWitness, isWitness(after), 'is a witness');
-    ensure(from !== claim.node && before.appliedIndex < claim.slot && after.appliedIndex >= claim.slot, 'the node does not install it');
   },
 };

@@ -3,10 +3,23 @@ import type { NodeId } from '../../src/base/units.ts';
 import type { SlotVote } from '../../src/core/claims/parts.ts';
 import type { StateClaims } from '../../src/core/claims/state-claims.ts';
 import { voteInRecord } from './choices.ts';
-import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual } from './ensure.ts';
-import { diskRowsOf, hasRole, isWitness, knownEntryOf, knowsChosen, syncedRecordsOf, viewNode, voteOf, type NodeView } from './nodes.ts';
+import { ensure, ensureEqual, ensureList, ensureSameSet, isEqual, range } from './ensure.ts';
+import {
+  diskRowsOf,
+  hasRole,
+  hasSwitch,
+  isWitness,
+  knownEntryOf,
+  knowsChosen,
+  syncedRecordsOf,
+  viewNode,
+  voteOf,
+  type NodeView,
+} from './nodes.ts';
 import { includesEntry, supportsChoice, votesWrittenIn, type Checks, type Scene } from './scene.ts';
 import { isTrueWait } from './wait-checks.ts';
+import { ensureSyncDoubts } from './disk-checks.ts';
+import { StateMachine } from '../../src/consensus/state-machine.ts';
 
 const hasLostMemory = ({ status, sim }: NodeView): boolean => status === 'crashed' || (status === 'damaged' && sim.disk.full);
 
@@ -29,6 +42,18 @@ function hasSynced(node: NodeView, { slot, ballot, entry }: SlotVote, scene: Sce
   return votes.some((v) => v?.slot === slot && isEqual(v.entry, entry) && (ignoresBallot || isEqual(v.ballot, ballot)));
 }
 
+/** The node's keys must be those that the chosen entries produce. The entries in an initial checkpoint are unknown. */
+export function ensureChosenState(node: NodeView, scene: Scene): void {
+  const machine = new StateMachine();
+  for (const slot of range(1, node.appliedIndex)) {
+    const [entry, ...others] = scene.run.choices.chosen(slot, scene.count).map((proposal) => proposal.entry);
+    if (entry === undefined && scene.run.header.disks !== undefined) return;
+    ensure(entry !== undefined && others.every((other) => isEqual(other, entry)), `slot ${slot} has no single chosen entry`);
+    if (entry.type === 'commands') for (const command of entry.commands) machine.apply(command, !hasSwitch(scene.config, 'no-dedup'));
+  }
+  ensureEqual(node.state.machine.contents(), machine.contents(), 'state');
+}
+
 export const STATE_CHECKS: Checks<keyof StateClaims> = {
   'no-entry'(claim, scene) {
     const node = holdingsOf(claim.node, scene);
@@ -40,6 +65,7 @@ export const STATE_CHECKS: Checks<keyof StateClaims> = {
     const { slot, ballot, entry } = claim;
     scene.ensureSupport(claim, (event) => claim.nodes.includes(event.actor) && includesEntry(votesWrittenIn(event), claim));
     ensureList(claim.nodes, 'nodes');
+    ensureSyncDoubts(claim, claim.isSynced ? claim.nodes : [], scene);
     for (const node of claim.nodes.map((id) => holdingsOf(id, scene))) {
       ensureEqual({ ballot, entry }, voteOf(node, slot), `vote of n${node.id}`);
       ensure(hasLostMemory(node) || knownEntryOf(node, slot) === undefined, `n${node.id} knows that the slot is chosen`);

@@ -14,11 +14,13 @@ import { TAKEOVER_WORDINGS, type TakeoverClaims } from './takeover-claims.ts';
 import { ROUND_WORDINGS, type RoundClaims } from './round-claims.ts';
 import { DISK_WORDINGS, type DiskClaims } from './disk-claims.ts';
 import { LOSS_WORDINGS, type LossClaims } from './loss-claims.ts';
+import { CHECKPOINT_WORDINGS, type CheckpointClaims } from './checkpoint-claims.ts';
 
 export interface ClaimFields
   extends
     FaultClaims,
     DiskClaims,
+    CheckpointClaims,
     LossClaims,
     ElectionClaims,
     RoundClaims,
@@ -44,6 +46,7 @@ export type Claim<K extends ClaimKind = ClaimKind> = {
 const WORDINGS: Wordings<ClaimFields> = {
   ...FAULT_WORDINGS,
   ...DISK_WORDINGS,
+  ...CHECKPOINT_WORDINGS,
   ...LOSS_WORDINGS,
   ...ELECTION_WORDINGS,
   ...ROUND_WORDINGS,

@@ -74,7 +74,7 @@ export interface ClientClaims {
   answered: ClientCommand & { result: OperationResult; micros: Micros; timeouts: number; message: MessageRef };
   /** This write to the key of a read is chosen in `slot`, which the node has not applied. */
   'unapplied-write': { node: NodeId; slot: Slot; operation: Operation };
-  /** The node has applied every slot that is chosen. */
+  /** The node has applied every slot that is chosen, and has the state that the chosen entries produce. */
   'state-current': { node: NodeId };
   /** The node holds a read until a quorum confirms that it leads, or until it gets a lease. The client asked for `mode`. */
   'read-check': ClientCommand & { node: NodeId; mode: ReadMode; needs: 'quorum' | 'lease'; messages: readonly MessageRef[] };

@@ -1,5 +1,5 @@
 // Claims about what a disk has, loses and waits for: crashes, restarts, failed syncs, and the copies of an entry.
-import { formatDuration, formatWordList, phrase, pluralize, type Micros, type NodeId, type Slot } from '../../base/index.ts';
+import { formatDuration, formatWordList, groupBy, phrase, pluralize, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import type { Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
 import {
@@ -38,6 +38,11 @@ export interface RecordSummary {
 /** The records that a crash erases. `includesSynced` if a sync had reported one of them as durable. */
 export type LostRecords = RecordSummary & { readonly includesSynced: boolean };
 
+interface NodeLoss {
+  readonly node: NodeId;
+  readonly lost: LostRecords;
+}
+
 export interface DiskClaims {
   /** Before the first event, these nodes have a log, the longest up to `lastSlot`. If that is 0, they have only a promise or a term. */
   'initial-disks': { nodes: readonly NodeId[]; lastSlot: Slot };
@@ -46,7 +51,13 @@ export interface DiskClaims {
   /** The crash leaves this many records on the node's disk that no sync had covered. */
   'records-kept': { node: NodeId; records: number };
   /** The event crashes all nodes, and these lose records. `lost` is their union. `isSameForAll` if each node loses all of that. */
-  'records-lost': { nodes: readonly NodeId[]; lost: LostRecords; isSameForAll: boolean };
+  'records-lost': {
+    nodes: readonly NodeId[];
+    lost: LostRecords;
+    isSameForAll: boolean;
+    /** What each of the nodes loses, unless `isSameForAll`. */
+    byNode?: readonly NodeLoss[];
+  };
   /** The only entry that `records-lost` names, if one node loses it. Released JSON output has this claim. */
   'entry-lost': SlotEntry & { node: NodeId };
   /** The node's sync of these records fails. It syncs again, and treats them as durable. */
@@ -63,9 +74,9 @@ export interface DiskClaims {
   /**
    * Exactly these nodes have ever synced a vote for the entry in this run, and it is not chosen. If `isSpread`, they are a quorum, but not
    * in one ballot: Multi-Paxos votes have several ballots, and Raft copies were made after the entry's term. The nodes of `rejectedBy`
-   * got the entry when they were bound to a higher ballot.
+   * got the entry when they were bound to a higher ballot. `isSyncDoubtful` if one of `nodes` can lose synced records.
    */
-  'too-few-copies': SlotVote & { nodes: readonly NodeId[]; isSpread: boolean; rejectedBy: readonly NodeId[] };
+  'too-few-copies': SlotVote & { nodes: readonly NodeId[]; isSpread: boolean; rejectedBy: readonly NodeId[]; isSyncDoubtful?: true };
   /** The node writes a vote and holds its reply. Its running sync ends in `micros`, and covers a checkpoint but no vote. */
   'checkpoint-delay': SlotEntry & { node: NodeId; micros: Micros; messages: readonly MessageRef[] };
   /** The receiver answers this Accept with Accepted, and writes no vote, because it has truncated the slot. */
@@ -75,7 +86,7 @@ export interface DiskClaims {
 /** A ballot without an owner is a Raft term. */
 const isTerm = ({ node }: Ballot): boolean => node === 0;
 
-const nameCheckpoint = (slot: Slot, t: Vocabulary): string => `the ${t.checkpoint} of ${nameSlots([slot], t)}`;
+export const nameCheckpoint = (slot: Slot, t: Vocabulary): string => `the ${t.checkpoint} of ${nameSlots([slot], t)}`;
 
 function nameRecords({ entries, promised, checkpoint }: RecordSummary, t: Vocabulary): string {
   const parts = [
@@ -94,6 +105,21 @@ function describeLostRecords(lost: LostRecords, t: Vocabulary): string {
   return lost.includesSynced
     ? `${nameRecords(lost, t)}, ${isSingle ? 'although fsync had reported it' : 'including data that fsync had reported'} as durable`
     : `${nameRecords(lost, t)}, which ${isSingle ? 'was' : 'were'} only in the write cache`;
+}
+
+const MAX_NAMED_LOSSES = 3;
+
+function describeLossesByNode(losses: readonly NodeLoss[], t: Vocabulary): string {
+  const groups = [...groupBy(losses, ({ lost }) => JSON.stringify(lost)).values()];
+  const clauses = groups.slice(0, MAX_NAMED_LOSSES).map((group) => {
+    const { lost } = group[0]!;
+    const nodes = group.map(({ node }) => node);
+    const copies = `${lost.includesSynced ? '' : 'unsynced '}${nodes.length === 1 && isSingleRecord(lost) ? 'copy' : 'copies'}`;
+    return `${nodesAndVerb(nodes, 'loses its', 'lose their')} ${copies} of ${lost.includesSynced ? describeLostRecords(lost, t) : nameRecords(lost, t)}`;
+  });
+  const others = groups.slice(MAX_NAMED_LOSSES).flatMap((group) => group.map(({ node }) => node));
+  if (others.length > 0) clauses.push(`${nodesAndVerb(others, 'loses', 'lose')} records too`);
+  return `${clauses.join('; ')}.`;
 }
 
 const STOPS = {
@@ -127,8 +153,9 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
     slots: slotsOf(lost.entries),
   }),
   'records-kept': ({ records }) => ({ text: `By chance, ${pluralize(records, 'record')} reached its disk without an fsync.` }),
-  'records-lost': ({ nodes, lost, isSameForAll }, t) => ({
-    text: `${isSameForAll ? '' : 'Between them, '}${nodesAndVerb(nodes, 'loses', 'lose')} ${describeLostRecords(lost, t)}.`,
+  'records-lost': ({ nodes, lost, byNode }, t) => ({
+    text:
+      byNode !== undefined ? describeLossesByNode(byNode, t) : `${nodesAndVerb(nodes, 'loses', 'lose')} ${describeLostRecords(lost, t)}.`,
     nodes,
     slots: slotsOf(lost.entries),
   }),
@@ -166,13 +193,16 @@ export const DISK_WORDINGS: Wordings<DiskClaims> = {
   'entry-erased': ({ node, slot, entry, cause }, t) => ({
     text: `n${node} had written ${nameEntry(entry)} ${inSlots([slot], t)}, but ${ERASURES[cause]}.`,
   }),
-  'too-few-copies'({ ballot, nodes, isSpread, rejectedBy }, t) {
+  'too-few-copies'({ ballot, nodes, isSpread, rejectedBy, isSyncDoubtful }, t) {
     const names = formatNodeNames(nodes);
     if (isSpread && isTerm(ballot))
       return { text: `It reached ${names}, a majority, but too late: only copies made during its own ${nameBallot(ballot, t)} count.` };
     if (isSpread)
       return { text: `${names}, a quorum, ${phrase('voted for')} it, but not ${phrase('in:ballot')} the same ${phrase('ballot')}.` };
-    const copies = nodes.length === 0 ? 'No node had it on disk yet' : `Only ${names} had it on disk, which is not a quorum`;
+    const copies =
+      nodes.length === 0
+        ? 'No node had it on disk yet'
+        : `Only ${names} had ${isSyncDoubtful ? 'completed an fsync for it' : 'it on disk'}, which is not a quorum`;
     const rejection = `; ${formatNodeNames(rejectedBy)} rejected it because ${agree(rejectedBy, 'it', 'they')} had ${t.bound(`a higher ${t.ballot}`)}`;
     return { text: `${copies}${rejectedBy.length === 0 ? '' : rejection}.` };
   },

@@ -44,9 +44,9 @@ export interface FaultClaims {
   /**
    * `tally` has the members that are up and with which `node` can exchange messages, itself included: neither direction is cut, and no
    * standing loss drops the requests or replies that `goal` needs. An election needs those of Phase 1, a write those of replication, and
-   * a read counts no standing loss.
+   * a read counts no standing loss. `isLogRead` if the step is about a read through the log, which needs the same as a write.
    */
-  reach: { node: NodeId; isLeader: boolean; goal: Goal; tally: Tally };
+  reach: { node: NodeId; isLeader: boolean; goal: Goal; tally: Tally; isLogRead?: true };
   /** The nodes of `tally` are a quorum, and each reaches all the others, for an election and for a write. */
   connected: { tally: Tally };
   /**
@@ -140,10 +140,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   }),
   input: ({ input }, t) => ({
     label: INPUT_LABELS[input.kind] ?? 'Disk fault',
-    text: (input.kind === 'go-on' ? 'From here on, a violation does not stop the run.' : describeAppliedInput(input, t)).split(
-      /(?<=\.) (?=[A-Z])/,
-      HAS_CONSEQUENCE_CLAIMS.has(input.kind) ? 1 : 2,
-    ),
+    text: describeAppliedInput(input, t).split(/(?<=\.) (?=[A-Z])/, HAS_CONSEQUENCE_CLAIMS.has(input.kind) ? 1 : 2),
     nodes: 'node' in input ? [input.node] : [],
   }),
   'input-refused': ({ why }) => ({ label: 'No effect', text: ['The action changes nothing.', ...(why === null ? [] : [why])] }),
@@ -151,7 +148,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     text: `n${node} had not yet learned the outcome of its ${slots.length === 1 ? 'entry' : 'entries'} for ${nameSlots(slots, t)}.`,
     slots,
   }),
-  reach({ node, isLeader, goal, tally }, t) {
+  reach({ node, isLeader, goal, tally, isLogRead }, t) {
     const others = tally.nodes.filter((n) => n !== node);
     const subject = `${isLeader ? 'The leader ' : ''}n${node}`;
     if (isQuorum(tally)) {
@@ -161,7 +158,9 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
     const replies = { election: t.promises, write: 'acknowledgments', read: 'confirmations' }[goal];
     const sources = formatWordList([...(tally.nodes.includes(node) ? ['itself'] : []), ...others.map(formatAddress)]);
     const offer = sources === '' ? `no ${replies}` : `${replies} only from ${sources}, ${describeShortfall(tally, '')}`;
-    return { text: `${subject} can get ${offer}, so it cannot ${goal === 'election' ? 'win for now' : `complete a ${goal}`}.` };
+    return {
+      text: `${subject} can get ${offer}, so it cannot ${goal === 'election' ? 'win for now' : `complete a ${isLogRead ? 'read through the log' : goal}`}.`,
+    };
   },
   connected: ({ tally }) => ({
     text: `${formatNodeNames(tally.nodes)} can ${tally.nodes.length > 2 ? 'all ' : ''}exchange messages, and they are ${nameQuorum(tally.electorates)}.`,
@@ -169,7 +168,9 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   'no-quorum': ({ tally, hasLeader }) => ({
     label: 'No quorum',
     text: isQuorum(tally)
-      ? `No node can get the replies that it needs ${hasLeader ? 'to complete a new write' : 'to be elected and to lead, so no new write can complete'}.`
+      ? hasLeader
+        ? 'No node can get the replies that it needs to complete a new write.'
+        : 'No possible leader can reach a quorum, so no new write can complete.'
       : `Too few nodes are available for ${nameQuorum(tally.electorates)}, so ${tally.electorates[0]!.phase === 1 ? 'no leader can be elected, and ' : ''}no new write can complete.`,
   }),
   'losses-end': () => ({ text: 'The network also stops dropping messages by their type.' }),

@@ -10,7 +10,7 @@ export const IDEAS = {
   thrifty: () => `${articleAOr('The')} thrifty leader asks only a quorum at first, and the other members if a reply is late.`,
   /** A standing loss of heartbeats begins. */
   'no-heartbeats': () => `${articleAOr('Any')} follower that hears nothing from the leader times out, even if the leader is running.`,
-  /** A node crashes. */
+  /** A node crashes, and cannot lose synced records. */
   crash: () => `${articleAOr('Any')} crash erases a node’s memory, but not what fsync has written to its disk.`,
   /** The leader crashes or is paused, and other nodes run, outside Basic Paxos mode. */
   'silent-leader': () => 'The other nodes notice only when its heartbeats stop.',
@@ -74,7 +74,7 @@ export const IDEAS = {
   /** A leader proposes a read. */
   'log-read': () => 'This read goes through the log, which orders it with the writes.',
   /** A leader that has restarted learns of chosen entries. */
-  rebuild: () => `${articleAOr('The')} restart erases a node’s state, so the node rebuilds it by applying its log again.`,
+  rebuild: () => 'After a restart, a node rebuilds its state by applying its log again.',
   /** The same, for a leader that has a checkpoint. */
   'rebuild-from-checkpoint': (t) => `After a restart, a node rebuilds its state from its ${t.checkpoint} and the entries after it.`,
   /** A node stops because its fsync fails. */

@@ -1,4 +1,4 @@
-// Claims about the replication of the log: proposals, votes, choices, repairs and checkpoints.
+// Claims about the replication of the log: proposals, votes, choices and repairs.
 import { capitalize, formatDuration, pluralize, USER_CLIENT_ID, phrase, type Micros, type NodeId, type Slot } from '../../base/index.ts';
 import { clientOfSession, type Ballot } from '../../consensus/index.ts';
 import { formatNodeNames } from '../narration/narration-helpers.ts';
@@ -10,7 +10,7 @@ import {
   captionQuorum,
   describeQuorum,
   describeShortfall,
-  describeValues,
+  describeSyncDoubts,
   draw,
   inSlots,
   nameBallot,
@@ -29,6 +29,7 @@ import {
   type Round,
   type SlotEntry,
   type SlotVote,
+  type SyncDoubts,
   type Tally,
   type Wordings,
 } from './parts.ts';
@@ -51,9 +52,14 @@ export interface LogClaims {
   /** The receiver refuses this Accept, because it has promised this higher ballot. */
   'accept-refused': { message: MessageRef; promised: Ballot };
   /** A quorum has synced each of these votes, and no running node knows the first of them to be chosen. `isEarlier` if that is no news. */
-  'chosen-unknown': { votes: readonly SlotVote[]; isEarlier?: boolean };
-  /** The nodes of `tally` have this vote on disk, and are a quorum for its slot. */
-  'on-disk': SlotVote & { tally: Tally };
+  'chosen-unknown': {
+    votes: readonly SlotVote[];
+    isEarlier?: boolean;
+    /** Set if the step's `on-disk` claim has doubts. */
+    isSyncDoubtful?: true;
+  };
+  /** The nodes of `tally` have synced this vote, and are a quorum for its slot. */
+  'on-disk': SlotVote & SyncDoubts & { tally: Tally };
   /** The entry becomes chosen in the slot in this event. */
   'chosen-late': SlotEntry;
   /** The entry is chosen in the slot. */
@@ -92,8 +98,8 @@ export interface LogClaims {
   blocked: { node: NodeId; open: Slot };
   /** The leader sends entries for these slots some time after it proposed them. If `isRepeat`, it has sent each receiver the first before. */
   resend: { leader: NodeId; slots: readonly Slot[]; isRepeat: boolean; messages: readonly MessageRef[] };
-  /** The node asks `from` for the chosen entries from `first` to `last`. */
-  'catch-up-request': { node: NodeId; from: NodeId; first: Slot; last: Slot; messages: readonly MessageRef[] };
+  /** The node asks `from` for the chosen entries from `first` to `last`. `unchosen` is one of those slots that is not chosen. */
+  'catch-up-request': { node: NodeId; from: NodeId; first: Slot; last: Slot; unchosen?: Slot; messages: readonly MessageRef[] };
   /** The receiver has handled this message, whose commit index is at least `slot`. `isSenderDown` if its sender is now crashed. */
   'commit-heard': { message: MessageRef; slot: Slot; isSenderDown: boolean };
   /** This message, with an entry or a part of a checkpoint, did not reach its receiver. `down` takes precedence. */
@@ -106,8 +112,8 @@ export interface LogClaims {
   'needs-checkpoint': { node: NodeId; leader: NodeId };
   /** The node has this vote, from a ballot below its promise or its leader's ballot, and does not know what is chosen in the slot. */
   'vote-unconfirmed': SlotVote & { node: NodeId };
-  /** The node gets these entries from a message: chosen entries in Multi-Paxos, and the leader's entries in Raft. */
-  'catch-up': { node: NodeId; entries: readonly SlotEntry[]; messages: readonly MessageRef[] };
+  /** The node gets these entries from a message: chosen entries in Multi-Paxos, and the leader's entries in Raft. It still lacks the earlier slot `gap`. */
+  'catch-up': { node: NodeId; gap?: Slot; entries: readonly SlotEntry[]; messages: readonly MessageRef[] };
   /** The node had the vote `old`, and now has the other entry `entry` in that slot, as a vote or as a chosen entry. */
   replaced: { node: NodeId; old: SlotVote; entry: SlotEntry['entry']; messages: readonly MessageRef[] };
   /** A Raft server deletes this many entries after one that conflicts with the leader's. */
@@ -120,12 +126,6 @@ export interface LogClaims {
   truncated: { node: NodeId; slots: readonly Slot[]; messages: readonly MessageRef[] };
   /** A Raft server takes its entry of `term` as committed, although its leader has an entry of `leadersTerm` there. */
   'unchecked-commit': { node: NodeId; slot: Slot; term: number; leadersTerm: number; messages: readonly MessageRef[] };
-  /** The node's checkpoint of `slot` is on disk. `values` are the keys and values after that slot, or null if they are not shown. */
-  checkpoint: { node: NodeId; slot: Slot; values: readonly (readonly [string, string])[] | null; isTruncated: boolean };
-  /** The node sends `to` its checkpoint of `slot`. If `isAsked`, it handles a request of `to` for entries. */
-  'checkpoint-sent': { node: NodeId; to: NodeId; slot: Slot; isAsked: boolean; messages: readonly MessageRef[] };
-  /** The node installs the checkpoint of `slot` that it got from `from`. */
-  'checkpoint-installed': { node: NodeId; from: NodeId; slot: Slot; isWitness: boolean; messages: readonly MessageRef[] };
 }
 
 const nameRound = ({ slot }: Round, t: Parameters<typeof nameSlots>[1]): string => (slot === null ? 'the election' : nameSlots([slot], t));
@@ -165,20 +165,37 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     slots: [message.slot],
     messages: draw([message], 'arrived'),
   }),
-  'chosen-unknown': ({ votes, isEarlier = false }, t) => ({
-    label: 'On disk',
+  'chosen-unknown': ({ votes, isEarlier = false, isSyncDoubtful }, t) => ({
+    label: isSyncDoubtful ? capitalize(t.chosen) : 'On disk',
     text: sentenceCase(
       `${nameEntries(votes)} ${agree(votes, 'is', 'are')} ${isEarlier ? 'already' : 'now'} ${t.chosen} ${inSlots(slotsOf(votes), t)}, and no running node knows it yet.`,
     ),
     slots: slotsOf(votes),
   }),
-  'on-disk': ({ entry, ballot, tally }, t) => ({
-    text: `${formatNodeNames(tally.nodes)}, ${nameQuorum(tally.electorates)}, ${agree(tally.nodes, 'has', 'have')} ${nameEntry(entry)} from ${nameBallot(ballot, t)} on disk.`,
-    captions: captionAll(tally.nodes, `${t.shortVote} on disk`),
-  }),
+  'on-disk'(claim, t) {
+    const { entry, ballot, tally, unwritten = [], unprotected = [] } = claim;
+    const quorum = `${formatNodeNames(tally.nodes)}, ${nameQuorum(tally.electorates)}`;
+    const vote = `${nameEntry(entry)} from ${nameBallot(ballot, t)}`;
+    const doubts = describeSyncDoubts(claim);
+    const safe = tally.nodes.filter((id) => !unwritten.includes(id) && !unprotected.includes(id));
+    return {
+      text:
+        doubts === ''
+          ? `${quorum}, ${agree(tally.nodes, 'has', 'have')} ${vote} on disk.`
+          : [
+              `On ${quorum}, fsync has reported ${vote} as durable, so it counts as ${t.chosen}.`,
+              `${safe.length === 0 ? 'But' : `${nodesAndVerb(safe, 'has', 'have')} it on disk, but`} ${doubts}.`,
+            ],
+      captions: {
+        ...captionAll(safe, `${t.shortVote} on disk`),
+        ...captionAll(unwritten, 'not on disk'),
+        ...captionAll(unprotected, 'battery failed'),
+      },
+    };
+  },
   'chosen-late': ({ slot, entry }, t) => ({
     label: 'On disk',
-    text: `Only now does a quorum have ${nameEntry(entry)} on disk, which makes it ${t.chosen} ${inSlots([slot], t)}.`,
+    text: `The entry ${inSlots([slot], t)}, ${nameEntry(entry)}, is ${t.chosen} only now that a quorum has completed its fsync.`,
     slots: [slot],
   }),
   chosen: ({ slot, entry }, t) => ({ text: `But ${nameEntry(entry)} is already ${t.chosen} ${inSlots([slot], t)}.`, slots: [slot] }),
@@ -265,18 +282,21 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   }),
   resend: ({ leader, slots, isRepeat, messages }, t) => ({
     label: 'Resend',
-    text: `n${leader} ${isRepeat ? 'tries again, and ' : ''}sends ${messages[0]!.type} ${messages[0]!.type === 'Accept' ? 'for' : 'that includes'} ${nameSlots(slots, t)} to ${formatNodeNames(messages.map((m) => m.to))}.`,
+    text: `n${leader} ${isRepeat ? 'tries again, and ' : ''}sends ${messages[0]!.type} ${messages[0]!.type === 'Accept' ? 'for' : `with the ${agree(slots, 'entry', 'entries')} at`} ${nameSlots(slots, t)} to ${formatNodeNames(messages.map((m) => m.to))}.`,
     nodes: [leader],
     slots,
     messages: draw(messages, 'sent'),
   }),
-  'catch-up-request': ({ node, from, first, last, messages }) => ({
-    label: 'Behind',
-    text: `n${node} is behind, and asks n${from} for the chosen ${last > first ? `entries in slots ${first}–${last}` : `entry in slot ${first}`}.`,
+  'catch-up-request': ({ node, from, first, last, unchosen, messages }) => ({
+    label: unchosen === undefined ? 'Behind' : 'Not chosen',
+    text:
+      unchosen !== undefined
+        ? `n${node} wrongly believes that slot ${unchosen} is chosen, and asks n${from} for ${last > first ? `the entries in slots ${first}–${last}` : 'its entry'}.`
+        : `n${node} is behind, and asks n${from} for the chosen ${last > first ? `entries in slots ${first}–${last}` : `entry in slot ${first}`}.`,
     nodes: [node],
     slots: [first],
     messages: draw(messages, 'sent'),
-    captions: { [node]: 'behind' },
+    captions: { [node]: unchosen === undefined ? 'behind' : 'misinformed' },
   }),
   'commit-heard': ({ message: { type, from, to }, slot, isSenderDown }) => ({
     text: isSenderDown
@@ -299,13 +319,13 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
   'vote-unconfirmed': ({ node, slot, ballot, entry }, t) => ({
     text: `n${node} ${phrase('voted for')} ${nameEntry(entry)} in slot ${slot}, but ${t.terms.ballotPreposition} ${nameOtherBallot('earlier', ballot, t)}, so it cannot tell whether that is the chosen entry.`,
   }),
-  'catch-up': ({ node, entries, messages }, t) => ({
+  'catch-up': ({ node, entries, gap, messages }, t) => ({
     label: 'Catch up',
-    text: `n${node} catches up: it copies ${nameSlots(slotsOf(entries), t)}${messages.length === 0 ? '' : ` from n${messages[0]!.from}`}.`,
+    text: `n${node} ${gap === undefined ? 'catches up: it ' : ''}copies ${nameSlots(slotsOf(entries), t)}${messages.length === 0 ? '' : ` from n${messages[0]!.from}`}${gap === undefined ? '' : `, but cannot apply ${agree(entries, 'it', 'them')} while it lacks ${nameSlots([gap], t)}`}.`,
     nodes: [node],
     slots: slotsOf(entries),
     messages: draw(messages, 'arrived'),
-    captions: { [node]: 'catches up' },
+    captions: { [node]: gap === undefined ? 'catches up' : 'behind' },
   }),
   replaced: ({ node, old, entry, messages }, t) => ({
     label: 'Replace',
@@ -348,37 +368,5 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     nodes: [node],
     slots: [slot],
     messages: draw(messages, 'arrived'),
-  }),
-  checkpoint({ node, slot, values, isTruncated }, t) {
-    return {
-      label: capitalize(t.checkpoint),
-      text: [
-        `n${node} has applied ${t.slot} ${slot}, and saves a ${t.checkpoint} of that state${describeValues(values, ':')}.`,
-        ...(isTruncated ? [`The ${t.checkpoint} replaces the log up to there.`] : []),
-      ],
-      nodes: [node],
-      slots: [slot],
-      captions: { [node]: `${t.checkpoint} at ${slot}` },
-    };
-  },
-  'checkpoint-sent': ({ node, to, slot, isAsked, messages }, t) => ({
-    label: 'Too far behind',
-    text: [
-      `n${node} sends n${to} its ${t.checkpoint} of ${t.slot} ${slot}.`,
-      `n${to} ${isAsked ? 'has asked for' : 'needs'} entries that n${node} has only in that ${t.checkpoint}.`,
-    ],
-    nodes: [node, to],
-    slots: [slot],
-    messages: draw(messages, 'sent'),
-  }),
-  'checkpoint-installed': ({ node, from, slot, isWitness, messages }, t) => ({
-    label: 'Install',
-    text: isWitness
-      ? `The witness n${node} learns from the checkpoint of n${from} that the log is chosen up to slot ${slot}, but gets no state.`
-      : `n${node} installs the ${t.checkpoint} from n${from}, and so has the state after ${t.slot} ${slot}.`,
-    nodes: [node],
-    slots: [slot],
-    messages: draw(messages, 'arrived'),
-    captions: { [node]: `${t.checkpoint} at ${slot}` },
   }),
 };

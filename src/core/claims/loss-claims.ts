@@ -8,7 +8,11 @@ import { agree, inSlots, nameOperation, sentenceCase, type ClientCommand, type W
 
 export interface LossClaims {
   /** These writes are acknowledged, and no disk, no running node and no message has them. Others may be lost too. */
-  'write-lost': { writes: readonly ClientCommand[] };
+  'write-lost': {
+    writes: readonly ClientCommand[];
+    /** Set if a disk still has a replaced record of one of them. */
+    isReplaced?: true;
+  };
   /**
    * The event violates an invariant, and this write is acknowledged. It was proposed in the slot of the violation, or a node of the
    * violation has lost a copy of it, or no disk has it.
@@ -24,14 +28,19 @@ export interface LossClaims {
    */
   'executed-again': ClientCommand & { node: NodeId; slot: Slot; earlierSlot: Slot | null; overwritten: Operation | null };
   /** A disk has every acknowledged write. If `isNoneAcknowledged`, there is no such write. `slot` is that of the event's violation. */
-  'no-loss-yet': { slot: Slot | null; isNoneAcknowledged: boolean };
+  'no-loss-yet': {
+    slot: Slot | null;
+    isNoneAcknowledged: boolean;
+    /** Set if the event writes a checkpoint of a slot that is not chosen. */
+    isCheckpointPremature?: true;
+  };
   /** A client has received a reply. The claim leaves open whether an acknowledged write is lost. */
   'loss-unknown': object;
   /**
    * `write` was acknowledged before `command` to the same key was first sent. The result that the client now receives comes from a state
-   * without the write, or with the value of a command that was acknowledged before the write was sent. `isLost` is as in `write-lost`.
+   * without the write, or with the value of a command that was acknowledged before the write was sent. The flags are as in `write-lost`.
    */
-  'missed-write': { command: ClientCommand; write: ClientCommand; isLost: boolean };
+  'missed-write': { command: ClientCommand; write: ClientCommand; isLost: boolean; isReplaced?: true };
   /** As `missed-write`, for a write that is chosen in a slot which the replying node had not applied. */
   'stale-read': { read: ClientCommand; write: ClientCommand };
 }
@@ -43,13 +52,13 @@ function describeAcknowledgment(writes: readonly ClientCommand[]): string {
 }
 
 export const LOSS_WORDINGS: Wordings<LossClaims> = {
-  'write-lost'({ writes }) {
+  'write-lost'({ writes, isReplaced }, t) {
     const named = writes.filter(({ client }) => client === writes[0]!.client).slice(0, MAX_NAMED_COMMANDS);
     const others = writes.length - named.length;
     return {
       label: 'Write lost',
       text: [
-        `${describeAcknowledgment(named)}, but no disk has ${agree(named, 'it now: the write is', 'them now: the writes are')} lost.`,
+        `${describeAcknowledgment(named)}, but no ${isReplaced ? `log or ${t.checkpoint}` : 'disk'} has ${agree(named, 'it now: the write is', 'them now: the writes are')} lost.`,
         ...(others === 0 ? [] : [`At least ${pluralize(others, 'more acknowledged write is', 'more acknowledged writes are')} lost too.`]),
       ],
     };
@@ -65,19 +74,21 @@ export const LOSS_WORDINGS: Wordings<LossClaims> = {
       `It runs again ${inSlots([slot], t)}${overwritten === null ? '' : `, and overwrites ${nameOperation(overwritten)}`}.`,
     ],
   }),
-  'no-loss-yet': ({ isNoneAcknowledged }) => ({
-    text: isNoneAcknowledged
-      ? 'No client has been told yet that a write is done, so none has lost one so far.'
-      : 'So far, every write that was acknowledged to a client is still stored on at least one node.',
+  'no-loss-yet': ({ isNoneAcknowledged, isCheckpointPremature }, t) => ({
+    text: isCheckpointPremature
+      ? `No acknowledged write is lost so far, but a node that loads this ${t.checkpoint} can give clients wrong results.`
+      : isNoneAcknowledged
+        ? 'No client has been told yet that a write is done, so none has lost one so far.'
+        : 'So far, every write that was acknowledged to a client is still stored on at least one node.',
   }),
   'loss-unknown': () => ({
     label: 'Possible loss',
     text: 'An earlier acknowledged write may be lost: Synod cannot confirm that the disks still have all of them.',
   }),
-  'missed-write': ({ command, write, isLost }) => ({
+  'missed-write': ({ command, write, isLost, isReplaced }, t) => ({
     text: [
       `That result misses ${nameCommand(write)}, which was acknowledged before this ${command.operation.op === 'get' ? 'read' : 'command'} began.`,
-      ...(isLost ? ['No disk has that write: it is lost.'] : []),
+      ...(isLost ? [`No ${isReplaced ? `log or ${t.checkpoint}` : 'disk'} has that write: it is lost.`] : []),
     ],
   }),
   'stale-read': ({ write }) => ({ text: `That is stale: ${nameCommand(write)} had been acknowledged before the read began.` }),

@@ -84,6 +84,14 @@ export interface SlotEntry {
 
 export type SlotVote = SlotEntry & Vote;
 
+/** Of some nodes that have synced a vote, those that can still lose it in a crash. An empty list is left out. */
+export interface SyncDoubts {
+  /** A failed fsync has discarded the record. */
+  readonly unwritten?: readonly NodeId[];
+  /** The other nodes whose cache battery has failed. */
+  readonly unprotected?: readonly NodeId[];
+}
+
 export interface ClientCommand extends CommandId {
   readonly client: Address;
   readonly operation: Operation;
@@ -179,6 +187,15 @@ export const agree = (subjects: readonly unknown[], singular: string, plural: st
 /** `n1 is`, or `n1 and n2 are`. */
 export const nodesAndVerb = (nodes: readonly Address[], singular: string, plural: string): string =>
   `${formatNodeNames(nodes)} ${agree(nodes, singular, plural)}`;
+
+/** Returns a clause such as `it never reached the disk of n2`, or '' if there is no doubt. */
+export function describeSyncDoubts({ unwritten, unprotected }: SyncDoubts): string {
+  const clauses = [
+    unwritten && `it never reached the ${agree(unwritten, 'disk', 'disks')} of ${formatNodeNames(unwritten)}`,
+    unprotected && `${formatNodeNames(unprotected)} may have it only in a cache whose battery has failed`,
+  ];
+  return clauses.filter(Boolean).join(', and ');
+}
 
 export const nameBallot = (ballot: Ballot, t: Vocabulary): string =>
   t.hidesBallots ? t.terms.ballot.withArticle : t.nameBallot(formatBallot(ballot));

@@ -144,7 +144,7 @@ export const RUN_WORDINGS: Wordings<RunClaims> = {
     return {
       label: 'Missing rule',
       text: [
-        'Here the missing rule would have helped: if all nodes kept it from now on, the run would stay safe.',
+        'This event was the last chance for the missing rule to prevent the violation.',
         `Without the rule, ${lowercaseFirst(describeRuleSwitch(protocol, ruleSwitch))}`,
         ...(node === null || difference === '' ? [] : [`With the rule, n${node} would ${difference}.`]),
       ],

@@ -4,6 +4,7 @@ import type { Ballot, Entry } from '../../consensus/index.ts';
 import { formatClientAndVerb } from '../narration/narration-helpers.ts';
 import { nameCommand, type SentCommand } from './client-claims.ts';
 import {
+  describeSyncDoubts,
   inSlots,
   nameBallot,
   nameEntry,
@@ -16,6 +17,7 @@ import {
   type MessageRef,
   type SlotEntry,
   type SlotVote,
+  type SyncDoubts,
   type Wordings,
 } from './parts.ts';
 import { wordWait, type Wait } from './wait-claims.ts';
@@ -25,7 +27,7 @@ export interface StateClaims {
   /** The node has no vote in the slot and knows no chosen entry there. If `isTruncated`, its checkpoint covers the slot. */
   'no-entry': { node: NodeId; slot: Slot; isTruncated: boolean };
   /** This is the latest vote of each of these nodes in the slot, and none that runs has a chosen entry there. All have synced it, or none has. */
-  stored: SlotVote & { nodes: readonly NodeId[]; isSynced: boolean };
+  stored: SlotVote & SyncDoubts & { nodes: readonly NodeId[]; isSynced: boolean };
   /**
    * The node treats the entry as chosen, and has applied it or not (a witness never does). `isChosen` tells whether the node is right,
    * unless `isUncertain`.
@@ -65,11 +67,16 @@ export const STATE_WORDINGS: Wordings<StateClaims> = {
     nodes: [node],
     slots: [slot],
   }),
-  stored: ({ nodes, slot, entry, ballot, isSynced }, t) => ({
-    text: `${nodesAndVerb(nodes, 'has', 'have')} ${nameEntry(entry)} from ${nameBallot(ballot, t)} ${inSlots([slot], t)}, ${isSynced ? 'on disk' : 'but not yet on disk'}.`,
-    nodes,
-    slots: [slot],
-  }),
+  stored(claim, t) {
+    const { nodes, slot, entry, ballot, isSynced } = claim;
+    const doubts = describeSyncDoubts(claim);
+    const synced = doubts === '' ? 'on disk' : `and fsync has reported it as durable, but ${doubts}`;
+    return {
+      text: `${nodesAndVerb(nodes, 'has', 'have')} ${nameEntry(entry)} from ${nameBallot(ballot, t)} ${inSlots([slot], t)}, ${isSynced ? synced : 'but not yet on disk'}.`,
+      nodes,
+      slots: [slot],
+    };
+  },
   known: ({ node, slot, entry, isApplied, isChosen, isUncertain }, t) => ({
     text: `n${node} ${isChosen ? 'knows' : isUncertain ? 'believes' : 'wrongly believes'} that ${nameEntry(entry)} is ${t.chosen} ${inSlots([slot], t)}, ${isApplied ? 'and has' : 'but has not'} applied it.`,
     nodes: [node],

@@ -84,10 +84,10 @@ export const TAKEOVER_WORDINGS: Wordings<TakeoverClaims> = {
     slots: slotsOf(claim.entries),
   }),
   'adopted-vote'({ adopted, nodes, rejected }) {
-    const reported = `In slot ${adopted.slot}, ${formatNodeNames(nodes)} reported ${nameEntry(adopted.entry)} from ${phrase('ballot:attempt')} ${formatBallot(adopted.ballot)}`;
+    const reported = `In slot ${adopted.slot}, ${formatNodeNames(nodes)} reported ${nameEntry(adopted.entry)} from ${phrase('ballot')} ${formatBallot(adopted.ballot)}`;
     if (rejected === null) return { text: `${reported}.` };
     const order = compareBallots(adopted.ballot, rejected.ballot);
-    const ballot = `the ${order > 0 ? 'lower' : order < 0 ? 'higher' : 'same'} ${phrase('ballot:attempt')} ${formatBallot(rejected.ballot)}`;
+    const ballot = `the ${order > 0 ? 'lower' : order < 0 ? 'higher' : 'same'} ${phrase('ballot')} ${formatBallot(rejected.ballot)}`;
     return { text: `${reported}, and n${rejected.node} reported ${nameEntry(rejected.entry)} from ${ballot}.` };
   },
   'adopted-status'({ leader, chosen, open }, t) {

@@ -143,7 +143,7 @@ const INPUT_EFFECTS: Partial<InputTexts> = {
   heal: () => 'All links are healed.',
   'power-failure': () =>
     'The power fails. All memory, write caches and messages in flight are lost, and every node restarts from its disk.',
-  'go-on': () => 'The run continues past the violation. Later violations do not stop it.',
+  'go-on': () => 'From here on, a violation does not stop the run.',
 };
 
 /** Describes what an input does, as far as that does not depend on the state of the run. */

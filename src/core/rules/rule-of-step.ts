@@ -110,6 +110,10 @@ const RULE_USES: { readonly [K in ClaimKind]?: (claim: Claim<K>, t: Protocol) =>
   'unchecked-commit': ({ node, slot }, t) => at(node, 'learn', { commit: nameSlots([slot], t) }),
   checkpoint: ({ node, slot, isTruncated }, t) =>
     at(node, 'checkpoint', { state: `after ${nameSlots([slot], t)}`, sessions: '', fsync: '', truncate: isTruncated && '' }),
+  'checkpoint-round': ({ leader }) => at(leader, 'checkpoint'),
+  'checkpoint-round-ended': ({ leader }) => at(leader, 'checkpoint', { truncate: '' }),
+  'entry-skipped': ({ node }) => at(node, 'checkpoint'),
+  'checkpoint-withheld': ({ node }) => at(node, 'install'),
   'checkpoint-sent': ({ node, to }) => at(node, 'install', { send: `n${to}` }),
   'checkpoint-installed': ({ node, slot }, t) => at(node, 'install', { install: nameSlots([slot], t) }),
 

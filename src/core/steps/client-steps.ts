@@ -76,7 +76,12 @@ export function explainUnanswered(c: StepContext, command: ClientCommand, node: 
   const round = { node, ballot: ballotOf(c.world, node), slot };
   const tally = tallyOpenRound(c, round);
   if (tally !== null && !isQuorum(tally)) return explainWait(c, round, tally);
-  return isQuorum(reachOf(c, node)) ? [] : claimReach(c, node);
+  return isQuorum(reachOf(c, node)) ? [] : claimReachFor(c, command, node);
+}
+
+function claimReachFor(c: StepContext, { operation, mode = 'log' }: ClientCommand, leader: NodeId): Claims {
+  const isLogRead = operation.op === 'get' && mode === 'log';
+  return claimReach(c, leader).map((reach) => ({ ...reach, ...(isLogRead && { isLogRead }) }));
 }
 
 /** Explains the request of a new command of the user, and whether it can succeed. */
@@ -94,7 +99,7 @@ export function explainRequest(c: StepContext): Claims {
   if (role !== 'leader') return [request, claim(c, 'not-leader', { node: flight.to, role })];
   const outranked = claimOutranked(c, flight.to);
   if (mode !== 'log' || outranked.length > 0) return [request, ...outranked];
-  return [request, ...(isQuorum(reachOf(c, flight.to)) ? idea(c, 'leader-orders') : claimReach(c, flight.to))];
+  return [request, ...(isQuorum(reachOf(c, flight.to)) ? idea(c, 'leader-orders') : claimReachFor(c, command, flight.to))];
 }
 
 export function claimRetry(c: StepContext, command: ClientCommand): Claims {
@@ -287,7 +292,8 @@ export function explainRead(c: StepContext, note: ReadNote): Claims {
   if (!memory.takeTopic(isUsers ? { kind: 'read', command } : { kind: 'background-read', mode: reply.message.mode })) return [];
   const fields = { ...command, node, by, isStale: reply.message.mode === 'stale', message: toMessageRef(reply) };
   const isWriteToKey = ({ operation: o }: Command): boolean => o.op === 'put' && o.key === command.operation.key;
-  const isCurrent = fields.isStale && reply.message.appliedIndex >= c.checks.lastChosen();
+  // After a violation, two nodes can have different states at the same index.
+  const isCurrent = fields.isStale && !memory.isPastViolation && reply.message.appliedIndex >= c.checks.lastChosen();
   const write = fields.isStale ? findChosenCommand(c, reply.message.appliedIndex, isWriteToKey) : null;
   return [
     claim(c, 'local-read', fields, [event ?? record.number, record.number]),

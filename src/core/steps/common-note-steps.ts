@@ -2,13 +2,14 @@
 import type { NodeId, Slot } from '../../base/index.ts';
 import type { CommonNodeDecision } from '../../consensus/index.ts';
 import type { ClaimFields } from '../claims/claim.ts';
-import { isUnsafeConfig, nodeStateReaderOf, type AnyInFlightMessage, type AnySimNode } from '../sim/index.ts';
+import { isUnsafeConfig, nodeStateReaderOf, type AnySimNode } from '../sim/index.ts';
 import { explainRequestNote } from './client-steps.ts';
 import { explainLag } from './connectivity.ts';
 import { explainApplied } from './proposal-steps.ts';
 import { claim, deliveredMessages, idea, isWitnessNode, sentMessages, type Claims, type StepContext } from './step-context.ts';
 import { claimMissed } from './waits.ts';
 import { isCatchUpOf } from './memory-keys.ts';
+import { isCheckpointPart, isCheckpointUnwritten } from './checkpoint-steps.ts';
 
 export function explainCommonNote(c: StepContext, note: CommonNodeDecision): Claims {
   switch (note.kind) {
@@ -39,17 +40,18 @@ function explainCheckpoint(c: StepContext, slot: Slot): Claims {
   const { world, record } = c;
   const checkpointOf = (n: AnySimNode) => nodeStateReaderOf(world).checkpoint(n.node);
   const own = world.node(record.actor);
-  if (isWitnessNode(c, own.id)) return [];
+  if (isWitnessNode(c, own.id) || isCheckpointUnwritten(world, own.id, slot)) return [];
   const isRequested = c.memory.takeExpected({ kind: 'checkpoint', node: own.id, slot }) !== null;
   const isFirst = world.nodes.every((n) => n === own || (checkpointOf(n)?.index ?? 0) < slot);
   if (!isRequested && !(isFirst && c.memory.takeTopic({ kind: 'checkpoint' }))) return [];
   const items = checkpointOf(own)?.index === slot ? checkpointOf(own)!.state?.items : undefined;
   const fields = { node: own.id, slot, values: items === undefined ? null : shownValues(items), isTruncated: own.node.log.floor >= slot };
-  return [claim(c, 'checkpoint', fields), ...idea(c, 'checkpoint', !world.config.switches.includes('forget-sessions'))];
+  const { appliedIndex } = own.node;
+  return [
+    claim(c, 'checkpoint', { ...fields, ...(appliedIndex < slot && { appliedIndex }) }),
+    ...idea(c, 'checkpoint', !world.config.switches.includes('forget-sessions')),
+  ];
 }
-
-const isCheckpointPart = ({ message: { type } }: AnyInFlightMessage): boolean =>
-  type.startsWith('Install') && !/^Installed|Reply$/.test(type);
 
 function explainOffer(c: StepContext, to: NodeId, slot: Slot): Claims {
   const { world, record } = c;

@@ -11,6 +11,8 @@ import { contentsOf, type DiskLoss } from './commands/log-tracker.ts';
 import { claimUnawareOfRemoval, explainConnectivity, explainLag, reachOf } from './connectivity.ts';
 import { findFollowed } from './proposal-steps.ts';
 import { claim, deliveredMessages, idea, isKnownAsChosen, isWitnessNode, type Claims, type StepContext } from './step-context.ts';
+import { canLoseSyncedRows } from './sync-doubts.ts';
+import { claimInterruptedCheckpoint, claimTruncatedRecords } from './checkpoint-steps.ts';
 
 function summarizeRecords(world: AnyWorld, rows: readonly DiskRow[]): RecordSummary {
   const entries: SlotEntry[] = [];
@@ -67,11 +69,13 @@ export function explainCrash(c: StepContext, id: NodeId, cause: ClaimFields['cra
   return [
     claim(c, 'crash', { node: id, wasLeader, cause, lostRecords, lost: summarizeLosses(world, [loss]) }),
     ...(kept > 0 && lostRecords === 0 ? [claim(c, 'records-kept', { node: id, records: kept })] : []),
+    ...claimTruncatedRecords(c),
+    ...(cause === 'crash' ? claimInterruptedCheckpoint(c, loss) : []),
     ...unfinished,
     ...(votes.length > 0 ? [claim(c, 'chosen-unknown', { votes, isEarlier: true }, choiceEvents)] : []),
     ...reason,
     ...(reason.length > 0 && hasQuorum ? [] : silence.length > 0 ? silence : connectivity),
-    ...idea(c, 'crash', cause === 'crash' && unfinished.length === 0 && lostRecords === 0),
+    ...idea(c, 'crash', cause === 'crash' && unfinished.length === 0 && lostRecords === 0 && !canLoseSyncedRows(world, id)),
   ];
 }
 
@@ -107,6 +111,7 @@ export function explainPowerFailure(c: StepContext): Claims {
   const hasOpenSlots = world.nodes.some((n) => n.node.commitIndex < n.node.log.last());
   return [
     ...claimLostRecords(c),
+    ...claimTruncatedRecords(c),
     ...(nodes.length === 0 ? [] : [claim(c, 'checkpoints-loaded', { nodes, slots })]),
     ...idea(c, 'lost-commit-index', hasOpenSlots),
   ];
@@ -127,7 +132,8 @@ function claimLostRecords(c: StepContext): Claims {
   const nodes = losses.map(({ node }) => node);
   const onlyEntry =
     nodes.length === 1 && lost.entries.length === 1 ? [claim(c, 'entry-lost', { node: nodes[0]!, ...lost.entries[0]! })] : [];
-  return [claim(c, 'records-lost', { nodes, lost, isSameForAll }), ...onlyEntry];
+  const byNode = losses.map((loss) => ({ node: loss.node, lost: summarizeLosses(c.world, [loss]) }));
+  return [claim(c, 'records-lost', { nodes, lost, isSameForAll, ...(!isSameForAll && { byNode }) }), ...onlyEntry];
 }
 
 /** Explains a sync that returns an error, if the event has one. */

@@ -5,6 +5,7 @@ import { isQuorum, makeTally, type SlotVote } from '../claims/parts.ts';
 import { isUnsafeConfig } from '../sim/index.ts';
 import { factsOf, findErasure } from './commands/facts.ts';
 import { claim, deliveredMessages, mayBeForgotten, type Claims, type StepContext } from './step-context.ts';
+import { canLoseSyncedRows } from './sync-doubts.ts';
 
 /** Call for a node without an entry in the slot. Says how it lost the last one that it had, if a crash or a disk fault did that. */
 export function claimErased(c: StepContext, node: NodeId, slot: Slot): Claims {
@@ -55,7 +56,8 @@ function claimTooFewCopies(c: StepContext, vote: SlotVote): Claims {
   const hasInitialMembers = c.world.nodes.every(({ node }) => c.world.rules.membersBy(node).slot === 0);
   if (isSpread && (!hasInitialMembers || c.world.config.switches.includes('small-quorum'))) return [];
   const rejectedBy = distinctNodes(factsOf(record, 'rejected')).filter((id) => !nodes.includes(id));
-  return [claim(c, 'too-few-copies', { ...vote, nodes, isSpread, rejectedBy })];
+  const isSyncDoubtful = nodes.some((id) => canLoseSyncedRows(c.world, id));
+  return [claim(c, 'too-few-copies', { ...vote, nodes, isSpread, rejectedBy, ...(isSyncDoubtful && { isSyncDoubtful }) })];
 }
 
 const distinctNodes = (facts: readonly { readonly node: NodeId }[]): NodeId[] =>

@@ -59,9 +59,11 @@ export function explainInput(c: StepContext, input: SimulationInput, before: Wor
     case 'set':
     case 'set-node-sync':
       return input.kind === 'set' && input.field !== 'syncMicros' ? [action] : [action, ...explainDiskSpeed(c, before)];
-    case 'checkpoint':
-      memory.expect({ kind: 'checkpoint', node: input.node, slot: world.node(input.node).node.appliedIndex });
+    case 'checkpoint': {
+      const { taking, appliedIndex } = world.node(input.node).node;
+      memory.expect({ kind: 'checkpoint', node: input.node, slot: taking?.index ?? appliedIndex });
       return [action];
+    }
     case 'stall':
       memory.expect({ kind: 'next-command' });
       memory.expect({ kind: 'slow-disk', node: input.node });

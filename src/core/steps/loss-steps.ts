@@ -15,6 +15,7 @@ import {
 import { SurvivingCopies } from './commands/surviving-copies.ts';
 import { claim, commandsOf, isApplyNote, isSameCommand, type Claims, type StepContext } from './step-context.ts';
 import type { ClientCommand } from '../claims/parts.ts';
+import { contentsOf } from './commands/log-tracker.ts';
 
 /** The invariants that judge a reply. */
 const REPLY_INVARIANTS: ReadonlySet<string> = new Set(['I8', 'I9', 'I10', 'I11']);
@@ -28,7 +29,9 @@ function listAcknowledgedWrites({ history }: StepContext): CommandRecord[] {
 
 function claimLost(c: StepContext, writes: readonly CommandRecord[]): Claim {
   for (const { command } of writes) c.memory.takeMilestone({ kind: 'write-lost', command });
-  return claim(c, 'write-lost', { writes: writes.map(({ command }) => command) });
+  const copies = new SurvivingCopies(c.world);
+  const isReplaced = writes.some(({ command }) => copies.hasRecordOf(command));
+  return claim(c, 'write-lost', { writes: writes.map(({ command }) => command), ...(isReplaced && { isReplaced }) });
 }
 
 /** Says that the command is an acknowledged write that is lost, if that is established. */
@@ -75,8 +78,10 @@ export function claimHarm(c: StepContext, { invariant, slot, nodes }: Violation)
   }
   const isNoneAcknowledged = (writes.length === 0 && history.start === 0) || world.sessions.every(({ acknowledged }) => acknowledged === 0);
   const isFirstViolation = (c.checks.missed?.event ?? record.number) === record.number;
+  const isCheckpointPremature =
+    invariant === 'I12' && record.written.some((row) => world.rules.checkpointIn(row.record) > c.checks.lastChosen());
   return isNoneAcknowledged || (isFirstViolation && areAllWritesStored(c, copies))
-    ? claim(c, 'no-loss-yet', { slot, isNoneAcknowledged })
+    ? claim(c, 'no-loss-yet', { slot, isNoneAcknowledged, ...(isCheckpointPremature && { isCheckpointPremature }) })
     : claim(c, 'loss-unknown', {});
 }
 
@@ -134,13 +139,15 @@ const wasErased = ({ entries }: CommandRecord): boolean => entries.some(({ facts
 export function explainNewLoss(c: StepContext): Claims {
   const { history, world, record, memory } = c;
   const isLateReply = record.worldNotes.some((note) => note.kind === 'answered' && wasErased(history.command(note)!));
-  if (history.diskLosses.length + history.replacements.length === 0 && !isLateReply) return [];
+  // After a violation, an entry that a node copies as chosen can replace its vote for an acknowledged write.
+  const copiesEntry = memory.isPastViolation && record.written.some((row) => contentsOf(world, row).stored?.ballot === null);
+  if (history.diskLosses.length + history.replacements.length === 0 && !copiesEntry && !isLateReply) return [];
   // A checkpoint can include writes of any age.
   const losesCheckpoint = history.diskLosses.some(
     ({ rows, cause }) => cause !== 'unsynced' && rows.some((row) => world.rules.checkpointIn(row.record) > 0),
   );
   const copies = new SurvivingCopies(world);
-  const lost = listAcknowledgedWrites(c).filter((write) => (losesCheckpoint || wasErased(write)) && copies.isLost(write));
+  const lost = listAcknowledgedWrites(c).filter((write) => (losesCheckpoint || copiesEntry || wasErased(write)) && copies.isLost(write));
   const news = lost.filter(({ command }) => memory.takeMilestone({ kind: 'write-lost', command }));
   if (news.length > 0) return [claimLost(c, news)];
   const isUncertain = losesCheckpoint && lost.length === 0 && history.start > 0 && !areAllWritesStored(c, copies);
@@ -150,12 +157,14 @@ export function explainNewLoss(c: StepContext): Claims {
 /** Says that the result of `command` misses the write. The replying node had applied the log up to `appliedIndex`. */
 export function claimMissedWrite(c: StepContext, command: ClientCommand, write: AcknowledgedCommand, appliedIndex: Slot): Claim {
   const events = [write.acknowledgment.event, c.record.number];
-  const isLost = new SurvivingCopies(c.world).isLost(write);
+  const copies = new SurvivingCopies(c.world);
+  const isLost = copies.isLost(write);
+  const isReplaced = isLost && copies.hasRecordOf(write.command);
   const chosen = write.entries.filter((entry) => factsOf(entry, 'chosen').length > 0);
   const isUnapplied = chosen.length > 0 && chosen.every(({ slot }) => slot > appliedIndex);
   return isUnapplied && !isLost && command.operation.op === 'get'
     ? claim(c, 'stale-read', { read: command, write: write.command }, events)
-    : claim(c, 'missed-write', { command, write: write.command, isLost }, events);
+    : claim(c, 'missed-write', { command, write: write.command, isLost, ...(isReplaced && { isReplaced }) }, events);
 }
 
 export const claimPastViolation = (c: StepContext, { invariant, slot, event }: Violation): Claim =>

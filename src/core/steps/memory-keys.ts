@@ -19,7 +19,9 @@ export type Topic = Readonly<
   | { kind: 'replaced-vote' | 'accepted-without-vote'; node: NodeId; ballot: Ballot }
   // The repair of a log, and checkpoints.
   | { kind: 'catch-up'; node: NodeId; reason: ClaimKind | null; configurationCount: number }
-  | { kind: 'catch-up-after-loss' | 'checkpoint' | 'checkpoint-delay' }
+  | { kind: 'catch-up-after-loss' | 'checkpoint' | 'checkpoint-delay' | 'checkpoint-round' }
+  | { kind: 'checkpoint-round-ended'; isComplete: boolean }
+  | { kind: 'checkpoint-withheld'; node: NodeId }
   | { kind: 'catch-up-by-checkpoint' | 'checkpoint-offer' | 'checkpoint-install'; node: NodeId; slot: Slot }
   | { kind: 'mismatch'; node: NodeId; isLogShort: boolean }
   // Membership.
@@ -54,6 +56,7 @@ export type Milestone = Readonly<
   | { kind: 'prepare-new-members'; ballot: Ballot; slot: Slot }
   | { kind: 'write-lost'; command: CommandId }
   | { kind: 'too-few-copies'; slot: Slot; ballot: Ballot }
+  | { kind: 'entry-skipped'; node: NodeId; checkpoint: Slot }
   | { kind: 'split-vote'; term: number }
   | { kind: 'mismatch'; node: NodeId; slot: Slot; entryTerm: number | null; term: number }
 >;

@@ -24,6 +24,7 @@ import {
 import type { FollowedProposal } from './step-memory.ts';
 import { claimMissing, electoratesOf, explainWait, findMissingReplies, findReplies, queuedAt, tallyOpenRound } from './waits.ts';
 import { explainReplaced } from './erasure-steps.ts';
+import { findSyncDoubts } from './sync-doubts.ts';
 
 /** Limits the steps of a burst of commands, which would otherwise interleave. */
 const MAX_FOLLOWED = 6;
@@ -165,9 +166,11 @@ export function explainUnknownChoices(c: StepContext, votes: readonly SlotVote[]
   const tally = makeTally(electorates, (id) => (isAgreed || leader !== undefined) && hasOnDisk(c, id, vote.slot, vote.ballot, vote.entry));
   const events = votes.map(({ slot }) => checks.chosen(slot)?.event ?? c.record.number);
   const isPrefix = c.protocol.choosesPrefix && !sameBallot(votes[0]!.ballot, vote.ballot) && !isUnsafeConfig(world.config);
+  const doubts = findSyncDoubts(world, tally.nodes, vote);
+  const isSyncDoubtful = isQuorum(tally) && (doubts.unwritten ?? doubts.unprotected) !== undefined;
   return [
-    claim(c, 'chosen-unknown', { votes }, events),
-    ...(isQuorum(tally) ? [claim(c, 'on-disk', { ...vote, tally })] : []),
+    claim(c, 'chosen-unknown', { votes, ...(isSyncDoubtful && { isSyncDoubtful }) }, events),
+    ...(isQuorum(tally) ? [claim(c, 'on-disk', { ...vote, tally, ...doubts })] : []),
     ...idea(c, 'commit-prefix', isPrefix),
   ];
 }

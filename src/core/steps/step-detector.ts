@@ -26,6 +26,7 @@ import { episodeOf, NORMAL_OPERATION } from './episodes.ts';
 import { listChapterEnds } from './story/progress.ts';
 import { CommandHistory } from './commands/command-history.ts';
 import { explainCheckpointDelay, explainCrash, explainFailedSync } from './disk-steps.ts';
+import { explainSkippedEntry, recordLostCheckpoints } from './checkpoint-steps.ts';
 
 /** Routine is summarized at multiples of this event number, so that the positions do not depend on where detection started. */
 const ROUTINE_INTERVAL_EVENTS = 512;
@@ -47,13 +48,16 @@ const DETAILS: ReadonlySet<Claim['kind']> = new Set([
   'reach',
   'behind',
   'records-kept',
+  'checkpoints-loaded',
+  'checkpoint-interrupted',
+  'truncated-records-lost',
   'unfinished',
   'was-queued',
   'not-current',
   'agreed',
 ]);
-/** The steps that set the scene for an event's decision. */
-const CAUSES: ReadonlySet<Claim['kind']> = new Set(['input', 'routine', 'handled', 'retry-arrives', 'restart', 'elected', 'two-leaders']);
+/** The steps that follow all others of their event. */
+const OUTCOMES: ReadonlySet<Claim['kind']> = new Set(['violation', 'missed-violation', 'write-lost', 'loss-unknown', 'summary']);
 
 type Position = Pick<Step, 'event' | 'at'>;
 
@@ -120,6 +124,8 @@ export class StepDetector {
     history.observe(record, events);
     this.countRoutine(c, events);
     const { violation } = this.moment;
+    memory.isPastViolation = (violation ?? checks.missed ?? null) !== null;
+    recordLostCheckpoints(c);
     const found = this.findSteps(c).filter((claims) => claims.length > 0);
     const harm = explainHarm(c, violation);
     if (harm.length > 0) found.push(harm);
@@ -142,10 +148,10 @@ export class StepDetector {
     if (record !== null && this.summary === null && (violation === null || wentOn)) this.settle({ ...this.base, record });
   }
 
-  /** Adds a step for an event that has already been observed, before the first of that event's steps that a missing rule can cause. */
+  /** Adds a step for an event that has already been observed, after that event's actions and before their outcome. */
   insertStep(headline: Claim, position: Position): void {
     const { steps } = this;
-    const i = steps.findLastIndex((s) => s.event < position.event || (s.event === position.event && CAUSES.has(s.kind))) + 1;
+    const i = steps.findLastIndex((s) => s.event < position.event || (s.event === position.event && !OUTCOMES.has(s.kind))) + 1;
     const previous = steps[i - 1];
     const step = this.makeStep([headline], position, previous?.event === position.event ? previous.index + 1 : 0);
     for (let j = i; steps[j]?.event === position.event; j++) steps[j] = { ...steps[j]!, index: step.index + 1 + j - i };
@@ -167,6 +173,7 @@ export class StepDetector {
     if (happening.kind === 'sync') steps.push(this.joinUnknownChoices(c), isUnsafeConfig(c.world.config) ? explainLateChoice(c) : []);
     if (record.sent.length > 0) steps.push(protocol.findElectionRequest(c));
     if (record.held > 0) steps.push(explainCheckpointDelay(c));
+    if (c.memory.isPastViolation) steps.push(explainSkippedEntry(c));
     steps.push(...findClientSteps(c, this.moment.violation));
     const first = steps.findIndex((claims) => claims.length > 0);
     if (first >= 0) steps[first] = [...steps[first]!, ...claimQueued(c)];

@@ -102,6 +102,10 @@ export class StepMemory<P extends AnyProtocol> {
   readonly watched = new Map<number, InFlightMessageAction['kind']>();
   /** Whether a step has reported that the last membership change is complete. */
   isChangeReported = false;
+  /** Whether this event or an earlier one has violated an invariant. */
+  isPastViolation = false;
+  /** The last checkpoint that each node has lost in a crash. */
+  readonly lostCheckpoints = new Map<NodeId, { readonly slot: Slot; readonly event: EventNumber }>();
   /** The event of each node's last restart. */
   readonly restarts = new Map<NodeId, EventNumber>();
   /** The last message with a commit index that each node has handled, which can be a heartbeat. */

@@ -7,6 +7,7 @@ import { diskRowsBetween } from '../../sim/disk.ts';
 import { nodeStateReaderOf, type AnySimNode, type AnyWorld, type DiskRow } from '../../sim/index.ts';
 import { frameBuilderOf, type RecordContents } from '../../view/protocol-view.ts';
 import { BEFORE_HISTORY, type EntryFact } from './facts.ts';
+import { canLoseSyncedRows } from '../sync-doubts.ts';
 
 /** Limits the open slots whose votes are read from a node's state. */
 const MAX_OPEN_VOTES = 256;
@@ -50,7 +51,7 @@ export class LogTracker {
     this.disk = disk;
     this.unsynced = diskRowsBetween(disk, disk.durable, disk.rows.length);
     if (world.events === 0) this.reportSynced(diskRowsBetween(disk, 0, disk.durable), BEFORE_HISTORY);
-    if (status === 'crashed') this.reportErased(disk.lost, this.canLoseSyncedRows() ? 'crash' : 'unsynced', BEFORE_HISTORY);
+    if (status === 'crashed') this.reportErased(disk.lost, canLoseSyncedRows(world, node) ? 'crash' : 'unsynced', BEFORE_HISTORY);
     this.rereadVotes();
   }
 
@@ -120,10 +121,6 @@ export class LogTracker {
       hasCheckpoint ||= this.world.rules.checkpointIn(record) > 0;
     }
     return hasCheckpoint;
-  }
-
-  private canLoseSyncedRows(): boolean {
-    return this.disk.batteryFailed || this.world.config.switches.includes('retry-fsync');
   }
 
   private allRows(): DiskRow[] {

@@ -3,7 +3,7 @@ import type { SessionId, Slot } from '../../../base/index.ts';
 import type { CommandId, Entry } from '../../../consensus/index.ts';
 import type { StateMachineDump } from '../../../consensus/state-machine.ts';
 import { diskRowsBetween } from '../../sim/disk.ts';
-import { nodeStateReaderOf, type AnyMessage, type AnySimNode, type AnyWorld } from '../../sim/index.ts';
+import { nodeStateReaderOf, type AnyMessage, type AnySimNode, type AnyWorld, type DiskRow } from '../../sim/index.ts';
 import { commandsOf, isSameCommand } from '../step-context.ts';
 import { queuedAt } from '../waits.ts';
 import type { CommandRecord } from './facts.ts';
@@ -45,6 +45,12 @@ export class SurvivingCopies {
     return this.isLogged(write.command) || this.readDisks().checkpoints.some((state) => this.mayInclude(state, write));
   }
 
+  /** Whether any intact record has the command, even one that a later record replaces. */
+  hasRecordOf(command: CommandId): boolean {
+    const hasIt = (row: DiskRow): boolean => row.flaw === undefined && hasCommand(contentsOf(this.world, row).stored?.entry, command);
+    return this.world.nodes.some(({ disk }) => diskRowsBetween(disk, 0, disk.rows.length).some(hasIt));
+  }
+
   isLogged({ session, sequence }: CommandId): boolean {
     return this.readDisks().logged.get(session)?.has(sequence) === true;
   }
@@ -68,7 +74,7 @@ export class SurvivingCopies {
   private mayBeInMemory(write: CommandRecord): boolean {
     const reader = nodeStateReaderOf(this.world);
     const isInLog = ({ node }: AnySimNode): boolean =>
-      write.entries.some(({ slot }) => hasCommand(reader.vote(node, slot)?.entry, write.command));
+      write.entries.some(({ slot }) => hasCommand(reader.chosen(node, slot) ?? reader.vote(node, slot)?.entry, write.command));
     return this.runningStates.some((state) => this.mayInclude(state, write)) || this.running.some(isInLog);
   }
 
@@ -100,7 +106,7 @@ export class SurvivingCopies {
 function readDisk(world: AnyWorld, { disk }: AnySimNode): { entries: Entry[]; states: StateMachineDump[] } {
   const entries: Entry[] = [];
   const states: StateMachineDump[] = [];
-  const votedSlots = new Set<Slot>();
+  const replacedSlots = new Set<Slot>();
   let lastKeptSlot = Infinity;
   for (const row of diskRowsBetween(disk, 0, disk.rows.length).reverse()) {
     if (row.flaw !== undefined) continue;
@@ -108,8 +114,8 @@ function readDisk(world: AnyWorld, { disk }: AnySimNode): { entries: Entry[]; st
     if (checkpoint !== undefined) states.push(checkpoint.state);
     if (stored !== undefined) {
       const isLearned = stored.ballot === null;
-      if (isLearned || (stored.slot <= lastKeptSlot && !votedSlots.has(stored.slot))) entries.push(stored.entry);
-      if (!isLearned) votedSlots.add(stored.slot);
+      if (isLearned || (stored.slot <= lastKeptSlot && !replacedSlots.has(stored.slot))) entries.push(stored.entry);
+      replacedSlots.add(stored.slot);
     }
     lastKeptSlot = Math.min(lastKeptSlot, deletesAfter);
   }

@@ -21,6 +21,7 @@ import { explainWait, findReplies, tallyOpenRound } from '../waits.ts';
 import { findStop, lastCauseIn, replay, type Cause, type Findings, type Inquiry } from './inquiry.ts';
 import { claimUnreached, claimWait, explainLeadership } from './why-node.ts';
 import { claimErased, isKnownAsNotChosen } from '../erasure-steps.ts';
+import { findSyncDoubts } from '../sync-doubts.ts';
 
 export function explainSlot(inquiry: Inquiry, slot: Slot, node: NodeId | null): Findings {
   const chosen = inquiry.moment.checks.chosen(slot);
@@ -78,8 +79,11 @@ function claimCell(c: StepContext, node: NodeId, slot: Slot): Claim {
     return claim(c, 'no-entry', { node, slot, isTruncated: state === 'folded' });
   const votes = hasOnlyDisk(n) ? syncedVotes(n.disk, slot, reader) : [];
   const vote = votes.findLast((v) => formatBallot(v.ballot) === ballot?.text) ?? reader.vote(n.node, slot);
-  if (state === 'written' || state === 'voted')
-    return claim(c, 'stored', { nodes: [node], slot, ballot: vote!.ballot, entry: vote!.entry, isSynced: state === 'voted' });
+  if (state === 'written' || state === 'voted') {
+    const stored = { slot, ballot: vote!.ballot, entry: vote!.entry };
+    const isSynced = state === 'voted';
+    return claim(c, 'stored', { nodes: [node], ...stored, isSynced, ...(isSynced && findSyncDoubts(c.world, [node], stored)) });
+  }
   const entry = reader.chosen(n.node, slot) ?? vote!.entry;
   const chosen = c.checks.chosen(slot);
   const isChosen = chosen === undefined ? !isUnsafeConfig(c.world.config) : sameEntry(chosen.entry, entry);
@@ -107,7 +111,7 @@ function groupVotes(cells: Claims): Claims {
   const groups = new Map<string, Claim<'stored'>>();
   for (const cell of cells) {
     if (cell.kind !== 'stored') continue;
-    const key = JSON.stringify([cell.ballot, cell.entry, cell.isSynced]);
+    const key = JSON.stringify([cell.ballot, cell.entry, cell.isSynced, cell.unwritten, cell.unprotected]);
     groups.set(key, { ...cell, nodes: [...(groups.get(key)?.nodes ?? []), ...cell.nodes] });
   }
   return [...groups.values()];

@@ -78,7 +78,10 @@ export const ACCEPTOR_DESCRIBERS = {
     const what =
       h.kind === 'deliver' ? `${h.flight.from === h.flight.to ? 'its own' : formatPossessive(h.flight.from)} ${n.what}` : `the ${n.what}`;
     const damaged = n.why === 'damaged';
-    const predicate = `ignores ${what}, because ${ignoreReason(n, c)}.`;
+    const hasLearned = n.what === 'CatchUpReply' && n.why === 'repeated' && hasDecision(c, 'chosen');
+    const predicate = hasLearned
+      ? 'cannot advance its commit index, because it still lacks an earlier slot.'
+      : `ignores ${what}, because ${ignoreReason(n, c)}.`;
     return actorSentence(predicate, {
       weight: 30,
       rules: damaged ? ['D7', 'D8'] : n.why === 'removed' ? ['A4'] : n.why === 'witness' ? ['W3'] : n.why === 'old-members' ? ['M1'] : [],

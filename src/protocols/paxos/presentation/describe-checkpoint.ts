@@ -23,7 +23,9 @@ export const CHECKPOINT_DESCRIBERS = {
         }
         const { happening } = c.record;
         const isRequested = happening.kind === 'input' && happening.input.kind === 'checkpoint';
-        const predicate = `starts a checkpoint at slot ${n.index}, its last applied slot (${formatByteSize(n.bytes)}). ${MODE_SENTENCES[c.world.config.checkpointMode]}`;
+        const applied = actingNode(c)?.appliedIndex ?? n.index;
+        const position = applied < n.index ? `although it has applied the log only up to slot ${applied}` : 'its last applied slot';
+        const predicate = `starts a checkpoint at slot ${n.index}, ${position} (${formatByteSize(n.bytes)}). ${MODE_SENTENCES[c.world.config.checkpointMode]}`;
         return actorSentence(predicate, {
           topics: TOPICS,
           weight: 35,
@@ -50,8 +52,8 @@ export const CHECKPOINT_DESCRIBERS = {
     }
   },
 
-  'name-checkpoint'([n]) {
-    const predicate = `asks every node to take a checkpoint at slot ${n.index}.`;
+  'name-checkpoint'([n], c) {
+    const predicate = `asks every ${hasWitnesses(c) ? 'replica' : 'node'} to take a checkpoint at slot ${n.index}.`;
     return actorSentence(predicate, { topics: TOPICS, weight: 60, rules: ['C4'], interest: 'notable' });
   },
 
@@ -92,6 +94,8 @@ const MODE_SENTENCES = {
   idle: 'In idle mode, it serializes a copy of the state in the background.',
 } as const;
 
+const hasWitnesses = ({ world }: PaxosEventContext): boolean => world.config.witnesses > 0;
+
 const waitsForSync = (c: PaxosEventContext): string => (hasDecision(c, 'truncate') ? '' : ' The log is truncated only after the fsync.');
 
 function truncationReason(c: PaxosEventContext): string {
@@ -100,6 +104,7 @@ function truncationReason(c: PaxosEventContext): string {
   if (hasDecision(c, 'recover')) return 'its disk still had records that its checkpoint covers';
   if (type === 'CheckpointSaved') return 'its checkpoint is durable';
   if (type === 'Truncate') return 'the leader requested it and its own checkpoint is durable';
-  if (type === 'CheckpointDone') return 'all nodes have the checkpoint';
+  if (type === 'CheckpointDone' || type === 'HeartbeatAck') return `all ${hasWitnesses(c) ? 'replicas' : 'nodes'} have the checkpoint`;
+  if (hasWitnesses(c)) return 'the wait for the other replicas has ended, and a witness counts toward the quorum without a checkpoint';
   return 'a quorum has the checkpoint and the wait for the other nodes has ended';
 }

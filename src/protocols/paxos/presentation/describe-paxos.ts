@@ -88,7 +88,9 @@ function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: Paxos
         to,
         'checkpoint',
         ['C4', 'D6'],
-        `ignores ${peer}’s Truncate, because its log is already truncated or it has no checkpoint at slot ${m.index}`,
+        isConfiguredWitness(config, to)
+          ? `ignores ${peer}’s Truncate, because a witness truncates its log only after every replica has reported a checkpoint`
+          : `ignores ${peer}’s Truncate, because its log is already truncated or it has no checkpoint at slot ${m.index}`,
       );
     case 'Members': {
       if (m.confirms === true) return nodeSentence(to, 'membership', ['M6'], `learns that ${peer} has stored the new membership`);

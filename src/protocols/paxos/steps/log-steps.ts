@@ -15,6 +15,7 @@ import {
   claim,
   deliveredMessages,
   idea,
+  mayBeForgotten,
   sentMessages,
   toMessageRef,
   type Claims,
@@ -28,6 +29,7 @@ import { toSlotEntry } from './takeover-steps.ts';
 import type { Topic } from '../../../core/steps/memory-keys.ts';
 import { claimErased, explainReplaced } from '../../../core/steps/erasure-steps.ts';
 import { runningLeaders } from '../../../core/steps/connectivity.ts';
+import { claimErasedCheckpoint } from '../../../core/steps/checkpoint-steps.ts';
 
 type Context = StepContext<MultiPaxos>;
 type Note<K extends MultiPaxos['note']['kind']> = NoteOfKind<MultiPaxos, K>;
@@ -124,12 +126,20 @@ export function explainCatchUpRequest(c: Context, { from, fromSlot: first, upTo:
   const told = deliveredMessages(c).flatMap((message) =>
     message.type === 'Members' || (message.type === 'Promise' && message.from === from) ? [claim(c, 'informed-by', { message })] : [],
   );
+  const unchosen = findUnchosenSlot(c, first, last);
   const needsCause = told.length === 0 && (vote !== undefined || c.world.node(from).status === 'crashed');
   return [
-    claim(c, 'catch-up-request', { node, from, first, last, messages }),
+    claim(c, 'catch-up-request', { node, from, first, last, ...(unchosen !== null && { unchosen }), messages }),
     ...(needsCause ? claimCommitHeard(c, from, first) : told),
     ...reason,
   ];
+}
+
+/** Only in an unsafe run can a commit index cover a slot that is not chosen. */
+function findUnchosenSlot(c: Context, first: Slot, last: Slot): Slot | null {
+  if (!isUnsafeConfig(c.world.config) && !c.memory.isPastViolation) return null;
+  for (let slot = first; slot <= last; slot++) if (c.checks.chosen(slot) === undefined && !mayBeForgotten(c, slot)) return slot;
+  return null;
 }
 
 /** A heartbeat tells a node its leader's ballot, but does not raise its promise. */
@@ -163,8 +173,8 @@ function explainUnknownSlot(c: Context, slot: Slot): Claims {
     return compareBallots(vote.ballot, newestBallotOf(node)) < 0
       ? [claim(c, 'vote-unconfirmed', { node: id, slot, ballot: vote.ballot, entry: vote.entry })]
       : [];
-  const erased = claimErased(c, id, slot);
-  if (erased.length > 0) return erased;
+  const [erased] = [...claimErasedCheckpoint(c, id, slot), ...claimErased(c, id, slot)];
+  if (erased !== undefined) return [erased];
   const last = c.memory.messages.findLast(({ flight: { to, message: m } }) => to === id && m.type === 'Accept' && m.slot === slot);
   const isMember = membersOf(c.protocol.electorates(c, id, 'phase2', slot)).includes(id);
   const isKnown = c.memory.configurations[0]!.from <= slot;
@@ -179,6 +189,12 @@ export function explainCatchUp(c: Context, choices: readonly Note<'chosen'>[]): 
   });
   const replaced = outdated.slice(0, 1).map(({ old, entry }) => explainReplaced(c, old, entry));
   if (c.memory.takeExpected({ kind: 'catch-up', node: id }) === null) return replaced;
-  const copy = claim(c, 'catch-up', { node: id, entries: choices.map(toSlotEntry), messages: deliveredMessages(c) });
+  const gap = node.commitIndex + 1;
+  const copy = claim(c, 'catch-up', {
+    node: id,
+    entries: choices.map(toSlotEntry),
+    ...(gap < choices[0]!.slot && { gap }),
+    messages: deliveredMessages(c),
+  });
   return [[copy, ...idea(c, 'catch-up', !isUnsafeConfig(c.world.config))], ...replaced];
 }

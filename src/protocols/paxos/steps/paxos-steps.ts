@@ -47,6 +47,8 @@ import { explainLead, explainRecovery } from './takeover-steps.ts';
 import { PAXOS_CAPTIONS } from './story-captions.ts';
 import { claimPromise, explainPromise, explainRejection } from './acceptor-steps.ts';
 import { claimLearnerProgress } from '../../../core/steps/learner-progress.ts';
+import { explainWithheldCheckpoint } from '../../../core/steps/checkpoint-steps.ts';
+import { explainCheckpointRound, explainTruncation } from './checkpoint-round-steps.ts';
 
 type Context = StepContext<MultiPaxos>;
 type Note<K extends PaxosDecision['kind']> = NoteOfKind<MultiPaxos, K>;
@@ -61,8 +63,9 @@ function findSteps(c: Context, note: PaxosDecision): readonly Claims[] {
     case 'lease':
       return note.what === 'refused' && note.whose === 'leader' ? [explainLeaseBlock(c)] : [];
     case 'promised':
+      return [explainOldPromise(c, true)];
     case 'ignore':
-      return [explainOldPromise(c, note.kind === 'promised')];
+      return [note.what === 'CatchUpRequest' && note.why === 'repeated' ? explainWithheldCheckpoint(c) : explainOldPromise(c, false)];
     case 'lead':
       return [explainLead(c, note), explainTwoLeaders(c, note.ballot)];
     case 'step-down':
@@ -91,6 +94,10 @@ function findSteps(c: Context, note: PaxosDecision): readonly Claims[] {
       return note.what === 'Accept' ? [explainAcceptResend(c, note)] : [];
     case 'ask':
       return [explainCatchUpRequest(c, note)];
+    case 'name-checkpoint':
+      return [explainCheckpointRound(c, note.index)];
+    case 'truncate':
+      return [explainTruncation(c, note.index)];
     case 'install':
       return [explainInstall(c, note.from, note.index)];
     case 'read':

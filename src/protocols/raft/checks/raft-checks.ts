@@ -177,8 +177,15 @@ export class RaftChecks implements InvariantChecks {
     return this.servers[node - 1]!;
   }
 
-  private report(id: keyof typeof VIOLATION_SUMMARIES, nodes: readonly NodeId[], index: Slot | null, first: string, second: string): void {
-    this.found.push(makeInvariantFinding(id, nodes, index, VIOLATION_SUMMARIES[id], first, second));
+  private report(
+    id: keyof typeof VIOLATION_SUMMARIES,
+    nodes: readonly NodeId[],
+    index: Slot | null,
+    first: string,
+    second: string,
+    summary: string = VIOLATION_SUMMARIES[id],
+  ): void {
+    this.found.push(makeInvariantFinding(id, nodes, index, summary, first, second));
   }
 
   private onWritten({ number, actor, written, notes }: EventRecord<Raft>): void {
@@ -315,15 +322,20 @@ export class RaftChecks implements InvariantChecks {
     const missing = declared === 0 && this.checksSyncedCommits ? findMissingIndex(this.commits.entries, log, leads) : declared;
     if (missing === 0) return;
     const c = declared === 0 ? this.chosen(missing)! : this.declared.get(missing)!;
-    const who =
-      'by' in c ? `n${c.by}, the leader of term ${c.inTerm}, committed` : `In term ${c.inTerm}, a majority stored and thereby committed`;
+    const isCommitted = this.chosen(missing)?.term === c.term;
+    const action = isCommitted ? `committed ${describeEntry(c)}` : `treated ${describeEntry(c)} as committed`;
+    const commit =
+      'by' in c
+        ? `n${c.by}, the leader of term ${c.inTerm}, ${action}`
+        : `In term ${c.inTerm}, a majority stored and thereby committed ${describeEntry(c)}`;
     const own = logEntryAt(log, missing);
     this.report(
       'R4',
       'by' in c ? [c.by, node] : [node],
       missing,
-      `${who} ${describeEntry(c)} at index ${missing}.`,
+      `${commit} at index ${missing}.`,
       `n${node}, the leader of term ${leads}, has ${own === undefined ? 'no entry' : describeEntry(own)} there.`,
+      isCommitted ? VIOLATION_SUMMARIES.R4 : 'A leader lacks an entry that an earlier leader treated as committed.',
     );
   }
 

@@ -24,6 +24,7 @@ import { claimMissed } from '../../../core/steps/waits.ts';
 import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { claimErased } from '../../../core/steps/erasure-steps.ts';
+import { claimErasedCheckpoint, explainWithheldCheckpoint } from '../../../core/steps/checkpoint-steps.ts';
 
 type Context = StepContext<Raft>;
 type Note<K extends Raft['note']['kind']> = NoteOfKind<Raft, K>;
@@ -104,7 +105,17 @@ export function explainMismatch(c: Context, { prevIndex }: Note<'mismatch'>): Cl
 function explainTruncated(c: Context, leader: NodeId): Claims {
   const node = c.record.actor;
   const last = c.memory.messages.findLast(({ flight: f }) => f.from === leader && f.to === node && f.message.type === 'InstallSnapshot');
-  return [claim(c, 'needs-checkpoint', { node, leader }), ...claimMissed(c, last)];
+  const missed = claimMissed(c, last);
+  const reason = missed.length > 0 ? missed : claimErasedCheckpoint(c, node, c.world.node(node).node.log.last() + 1);
+  return [claim(c, 'needs-checkpoint', { node, leader }), ...reason];
+}
+
+/** Explains that the leader ignores a follower that has lost its snapshot in a crash. The step of a mismatch covers a lost message. */
+export function explainIgnoredReply(c: Context): Claims {
+  const [reply] = deliveredMessages(c);
+  if (reply?.type !== 'AppendReply' || c.world.node(reply.to).node.leadership?.followers.get(reply.from)?.installing !== true) return [];
+  const erased = claimErasedCheckpoint(c, reply.from, c.world.node(reply.from).node.log.last() + 1);
+  return erased.length === 0 ? [] : explainWithheldCheckpoint(c);
 }
 
 /** Says why the acting server lacks its next entry. Returns null if the current leader's messages have merely overtaken each other. */

@@ -26,7 +26,14 @@ import { raftTermToBallot } from '../../../consensus/index.ts';
 import type { RaftDecision } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { explainForgottenVote, explainVoteDecision, findElectionRequest } from './election-steps.ts';
-import { explainCommit, explainCopiedEntries, explainMismatch, explainOwnEntries, explainResends } from './log-steps.ts';
+import {
+  explainCommit,
+  explainCopiedEntries,
+  explainIgnoredReply,
+  explainMismatch,
+  explainOwnEntries,
+  explainResends,
+} from './log-steps.ts';
 import { RAFT_CAPTIONS } from './story-captions.ts';
 import { claimLearnerProgress } from '../../../core/steps/learner-progress.ts';
 
@@ -66,6 +73,8 @@ function findSteps(c: Context, note: RaftDecision): readonly Claims[] {
       const resends = groupAtFirst(notes, note, (n) => n.kind === 'resend');
       return resends.length === 0 ? [] : [explainResends(c, resends)];
     }
+    case 'ignore':
+      return [explainIgnoredReply(c)];
     case 'install':
       return [explainInstall(c, note.from, note.index)];
     case 'read':

@@ -1,0 +1,136 @@
+// Claims about checkpoints: how they are saved, coordinated, sent and lost.
+import { capitalize, phrase, type NodeId, type Slot } from '../../base/index.ts';
+import { formatNodeNames } from '../narration/narration-helpers.ts';
+import { nameCheckpoint } from './disk-claims.ts';
+import {
+  agree,
+  describeValues,
+  draw,
+  inSlots,
+  nameEntry,
+  nameSlots,
+  nodesAndVerb,
+  type MessageRef,
+  type SlotEntry,
+  type Wordings,
+} from './parts.ts';
+
+export interface CheckpointClaims {
+  /** The node's checkpoint of `slot` is on disk. `values` are the keys and values after that slot, or null if they are not shown. */
+  checkpoint: {
+    node: NodeId;
+    slot: Slot;
+    values: readonly (readonly [string, string])[] | null;
+    isTruncated: boolean;
+    /** The node's last applied slot, if that is below `slot`. */
+    appliedIndex?: Slot;
+  };
+  /** The node sends `to` its checkpoint of `slot`. If `isAsked`, it handles a request of `to` for entries. */
+  'checkpoint-sent': { node: NodeId; to: NodeId; slot: Slot; isAsked: boolean; messages: readonly MessageRef[] };
+  /** The node installs the checkpoint of `slot` that it got from `from`. */
+  'checkpoint-installed': { node: NodeId; from: NodeId; slot: Slot; isWitness: boolean; messages: readonly MessageRef[] };
+  /** The node crashes after it has begun a checkpoint of the slot, and before it has written it. */
+  'checkpoint-interrupted': { node: NodeId; slot: Slot };
+  /** In the claim's event, the node crashed and lost its checkpoint of the slot. */
+  'checkpoint-erased': { node: NodeId; slot: Slot };
+  /** These Multi-Paxos nodes lose a checkpoint in a crash, and their disks have none of the records that it covers. */
+  'truncated-records-lost': { nodes: readonly NodeId[] };
+  /** The node handles a message of `to`, which lacks the checkpoint that the node has sent it before. The node does not send it again. */
+  'checkpoint-withheld': { node: NodeId; to: NodeId; messages: readonly MessageRef[] };
+  /** The entry is chosen. The node treats the slot as applied because of its checkpoint, but its state lacks a command of the entry. */
+  'entry-skipped': SlotEntry & { node: NodeId };
+  /** The leader begins a coordinated checkpoint of the slot with these messages. */
+  'checkpoint-round': { leader: NodeId; slot: Slot; messages: readonly MessageRef[] };
+  /**
+   * The leader truncates its log up to the slot, and sends Truncate. Of the receivers, the replicas in `lacking` have not synced such a
+   * checkpoint. If there are any, `witnesses` are the witnesses that have not truncated the slot.
+   */
+  'checkpoint-round-ended': {
+    leader: NodeId;
+    slot: Slot;
+    lacking: readonly NodeId[];
+    witnesses: readonly NodeId[];
+    messages: readonly MessageRef[];
+  };
+}
+
+export const CHECKPOINT_WORDINGS: Wordings<CheckpointClaims> = {
+  checkpoint({ node, slot, values, isTruncated, appliedIndex }, t) {
+    return {
+      label: capitalize(t.checkpoint),
+      text: [
+        appliedIndex !== undefined
+          ? `n${node} has applied the log only up to ${t.slot} ${appliedIndex}, but saves a ${t.checkpoint} of ${t.slot} ${slot}${describeValues(values, ':')}.`
+          : `n${node} has applied ${t.slot} ${slot}, and saves a ${t.checkpoint} of that state${describeValues(values, ':')}.`,
+        ...(isTruncated ? [`The ${t.checkpoint} replaces the log up to there.`] : []),
+      ],
+      nodes: [node],
+      slots: [slot],
+      captions: { [node]: `${t.checkpoint} at ${slot}` },
+    };
+  },
+  'checkpoint-sent': ({ node, to, slot, isAsked, messages }, t) => ({
+    label: 'Too far behind',
+    text: [
+      `n${node} sends n${to} its ${t.checkpoint} of ${t.slot} ${slot}.`,
+      `n${to} ${isAsked ? 'has asked for' : 'needs'} entries that n${node} has only in that ${t.checkpoint}.`,
+    ],
+    nodes: [node, to],
+    slots: [slot],
+    messages: draw(messages, 'sent'),
+  }),
+  'checkpoint-installed': ({ node, from, slot, isWitness, messages }, t) => ({
+    label: 'Install',
+    text: isWitness
+      ? `The witness n${node} learns from the checkpoint of n${from} that the log is chosen up to slot ${slot}, but gets no state.`
+      : `n${node} installs the ${t.checkpoint} from n${from}, and so has the state after ${t.slot} ${slot}.`,
+    nodes: [node],
+    slots: [slot],
+    messages: draw(messages, 'arrived'),
+    captions: { [node]: `${t.checkpoint} at ${slot}` },
+  }),
+  'checkpoint-interrupted': ({ node, slot }, t) => ({
+    text: `n${node} had begun ${nameCheckpoint(slot, t)} but not written it, so that work is lost.`,
+  }),
+  'checkpoint-erased': ({ node, slot }, t) => ({ text: `n${node} had ${nameCheckpoint(slot, t)}, but lost it in a crash.` }),
+  'truncated-records-lost': ({ nodes }, t) => ({
+    text: `${nodesAndVerb(nodes, 'had already truncated its log', 'had already truncated their logs')}, so the ${t.promises} and ${phrase('votes')} that the ${t.checkpoint} replaced are gone too.`,
+  }),
+  'checkpoint-withheld': ({ node, to, messages }, t) => ({
+    label: 'Wait',
+    text: [
+      `n${to} still needs the ${t.checkpoint}, but n${node} does not send it again yet.`,
+      `n${node} assumes that its last copy is still in flight, and repeats ${t.terms.checkpoint.withArticle} only after a timeout.`,
+    ],
+    nodes: [node, to],
+    messages: draw(messages, 'arrived'),
+  }),
+  'entry-skipped': ({ node, slot, entry }, t) => ({
+    label: 'Skipped',
+    text: [
+      `n${node} skips ${nameEntry(entry)}, which is ${t.chosen} ${inSlots([slot], t)}.`,
+      `Its ${t.checkpoint} covers that ${t.slot} with another entry, so n${node} treats the ${t.slot} as applied.`,
+    ],
+    nodes: [node],
+    slots: [slot],
+  }),
+  'checkpoint-round': ({ leader, slot, messages }, t) => ({
+    label: capitalize(t.checkpoint),
+    text: `n${leader} starts a coordinated ${t.checkpoint} of ${nameSlots([slot], t)}, and asks ${formatNodeNames(messages.map(({ to }) => to))} to take one too.`,
+    nodes: [leader],
+    slots: [slot],
+    messages: draw(messages, 'sent'),
+  }),
+  'checkpoint-round-ended'({ leader, slot, lacking, witnesses, messages }, t) {
+    const text = [
+      `n${leader} ends the coordinated ${t.checkpoint}: it truncates its log up to ${nameSlots([slot], t)}, and sends Truncate.`,
+    ];
+    if (lacking.length > 0)
+      text.push(`It no longer waits for ${formatNodeNames(lacking)}, which ${agree(lacking, 'lacks', 'lack')} the ${t.checkpoint}.`);
+    if (witnesses.length > 0)
+      text.push(
+        `The ${agree(witnesses, 'witness', 'witnesses')} ${nodesAndVerb(witnesses, 'keeps its', 'keep their')} entries until every replica has the ${t.checkpoint}.`,
+      );
+    return { label: 'Truncate', text, nodes: [leader], slots: [slot], messages: draw(messages, 'sent') };
+  },
+};
