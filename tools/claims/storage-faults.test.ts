@@ -2,7 +2,6 @@
 import { expect, it } from 'vitest';
 import type { Claim, ClaimKind } from '../../src/core/claims/claim.ts';
 import { describeEvent } from '../../src/core/narration/describe.ts';
-import { openSteppedScenario } from '../../src/core/steps/testing.ts';
 import { findFault } from './check-claims.ts';
 import { checkRun, listScenarios, scenarioToRun, type RunResult } from './check-run.ts';
 
@@ -77,6 +76,6 @@ it.each([
   ['lost-checkpoint', 103, 'cannot advance its commit index'],
   ['coordinated-witness', 153, 'a witness counts toward the quorum without a checkpoint'],
 ])('in the run %s, describes event %i', (name, event, phrase) => {
-  const { record, world } = openSteppedScenario(read(name)).source.momentAt(event);
-  expect(describeEvent(record!, world).text).toContain(phrase);
+  const { record } = check(name);
+  expect(describeEvent(record.events[event - 1]!, record.stateAfter(event)).text).toContain(phrase);
 });
