@@ -3,7 +3,7 @@
 // Tests the command palette with every feature registered.
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
-import { notate, setCurrentNotation } from '../base/index.ts';
+import { setCurrentNotation } from '../base/index.ts';
 import { COURSE_NOTATION } from '../base/notation/testing.ts';
 import { rankMatches } from '../core/text-search/rank-matches.ts';
 import { listPaletteEntries } from '../features/palette/state/palette-entries.ts';
@@ -101,7 +101,7 @@ describe('the palette', { timeout: 60_000 }, () => {
   });
 
   it('keeps the wording of built-in lessons in another notation', async () => {
-    const lesson = ENTRIES.find(({ kind, description = '' }) => kind === 'Lesson' && notate(description, COURSE_NOTATION) !== description)!;
+    const lesson = ENTRIES.find(({ kind, description = '' }) => kind === 'Lesson' && /ballot|vote/.test(description))!;
     setCurrentNotation(COURSE_NOTATION);
     onTestFinished(() => setCurrentNotation({}));
     await searchFor(lesson.title);

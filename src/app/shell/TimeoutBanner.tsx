@@ -11,8 +11,10 @@ export function TimeoutBanner() {
   const config = useRunState((s) => s.frame?.config);
   const advice = config === undefined ? null : findTimeoutAdvice(config);
   const longer = advice?.longerTimeouts ?? {};
-  const fields = Object.keys(longer) as ConfigFieldName[];
-  const canChange = useLockReason(fields) === undefined && fields.length > 0;
+  // The board shows the last change, which should be that of the election timeout.
+  const others = (Object.keys(longer) as ConfigFieldName[]).filter((field) => field !== 'electionTimeoutMicros');
+  const fields = [...others, 'electionTimeoutMicros'] as const;
+  const canChange = useLockReason(fields) === undefined && 'electionTimeoutMicros' in longer;
   if (advice === null) return null;
   const increase = (): void => void sendSimInputs(fields.map((field) => ({ kind: 'set', field, value: longer[field]! })));
   return (

@@ -186,7 +186,7 @@ export const FAULT_WORDINGS: Wordings<FaultClaims> = {
   'quorum-fsync': ({ micros, before, tally }) => ({
     text:
       micros === before
-        ? `${articleAOr('Each')} write waits only for the fastest quorum, so it takes as long as before: ${nodesAndVerb(tally.nodes, 'syncs', 'sync')} within ${formatDuration(micros)}.`
+        ? `${articleAOr('Each')} write waits only for the fastest quorum, whose disks are as fast as before: ${nodesAndVerb(tally.nodes, 'syncs', 'sync')} within ${formatDuration(micros)}.`
         : `A write waits for the fsync of a quorum, which now takes about ${formatDuration(micros)} instead of ${formatDuration(before)}.`,
   }),
   dropped({ messages }) {

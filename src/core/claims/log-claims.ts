@@ -156,7 +156,7 @@ export const LOG_WORDINGS: Wordings<LogClaims> = {
     nodes: [node],
     slots: [slot],
     messages: draw(messages, 'arrived'),
-    captions: { [node]: waits ? 'waits for fsync' : 'skips fsync' },
+    captions: { [node]: waits ? 'waits for fsync' : 'does not wait' },
   }),
   'accept-refused': ({ message, promised }, t) => ({
     label: 'Refused',

@@ -115,7 +115,7 @@ function listShownSessions(world: AnyWorld): SimClientSession[] {
 function projectAnswer(client: ClientId, { operation, result, afterMicros }: ClientAnswer, since: Micros): AnswerViewModel {
   const outcome =
     operation.op === 'get'
-      ? `got ${verbatim(result.value ?? 'nothing')}`
+      ? `got ${verbatim(result.value ?? 'no value')}`
       : operation.op === 'cas' && result.ok === false
         ? 'failed'
         : 'done';

@@ -9,6 +9,7 @@ import { importWithMockNextEngine } from '../host/future-engine-testing.ts';
 import { migrateTrace } from './migrate.ts';
 import { currentTraceOperations } from './current-traces.ts';
 import { ENGINE_VERSION } from '../../core/sim/engines.ts';
+import { formatEventNumber } from '../../base/units.ts';
 
 const FROZEN = FROZEN_ENGINE_VERSIONS.at(-1)!;
 const FOLDER = new URL(`../../../compat/released/engine-${FROZEN}/`, import.meta.url);
@@ -35,7 +36,7 @@ const migrated = names.map((name) => ({ name, ...runToCompletion(migrateTrace(re
 describe('migrating a run', () => {
   it('from a frozen engine gives a valid current run and reports the differences', () => {
     for (const { name, text, parts, says } of migrated) {
-      const expectedSummary = parts === null ? 'every event is the same' : `“.+” diverges at event ${parts}`;
+      const expectedSummary = parts === null ? 'every event is the same' : `“.+” diverges at event ${formatEventNumber(parts)}`;
       expect([name, says]).toEqual([name, expect.stringMatching(new RegExp(`^On engine ${ENGINE_VERSION} ${expectedSummary}\\.`))]);
       expect([name, runToCompletion(currentTraceOperations.verify({ name, text }))]).toEqual([
         name,
