@@ -70,7 +70,7 @@ test(
 /** Rejoins the node under a new identity from the Cluster drawer (rules D8, M5). */
 async function rejoin(user: KeyboardPageDriver, lab: LabPage, node: number): Promise<void> {
   const cluster = await user.drawer(3, 'Cluster');
-  await expect(cluster.getByText(/so it cannot vote \(rule D8\)/)).toBeVisible();
+  await expect(cluster.getByText(/so it cannot participate \(rule D8\)/)).toBeVisible();
   await user.press(cluster.getByRole('button', { name: `Rejoin n${node} under a new identity` }));
   await expect.poll(async () => (await lab.frame()).nodes.length).toBe(6);
   await user.runUntil('member n6');
