@@ -1,12 +1,11 @@
 // The current engine's operations on traces. Verifying and exporting are here; the others have their own files.
 import { formatDigest } from '../../base/index.ts';
-import type { KnownFaultOccurrence } from '../../consensus/known-faults.ts';
+import { type KnownFaultOccurrence, type KnownFault } from '../../consensus/known-faults.ts';
 import { describeEngineFaults } from '../../core/trace/describe-engine-faults.ts';
 import { exportFlattenedRun, findExportFormat, type ExportChunk } from '../../core/trace/exports/exports.ts';
 import { toFlattenedRun } from '../../core/trace/exports/replay-events.ts';
 import type { TraceFile } from '../../core/trace/trace-file.ts';
 import { describeEngineMismatch } from '../../core/trace/version.ts';
-import type { KnownFault } from '../../consensus/known-faults.ts';
 import type { ChunkedTask, TraceExportOptions, TraceOperationInput, TraceOperations, TraceVerification } from '../engines/engine.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
 import { describeRunAsText } from './describe-run.ts';

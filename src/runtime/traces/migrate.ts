@@ -1,6 +1,6 @@
 // Migrates a run from an earlier engine by executing its inputs on both engines in lockstep. While the runs agree, each input keeps its event
 // number. After they diverge, it keeps its virtual time.
-import type { EventNumber } from '../../base/index.ts';
+import { formatEventNumber, type EventNumber } from '../../base/index.ts';
 import type { TraceOperationInput, TraceOperations, RunCursor, ChunkedTask } from '../engines/engine.ts';
 import { appendBookmarksToNotes, type Bookmark } from '../../core/history/run-annotations.ts';
 import { Moment } from '../../core/history/moment.ts';
@@ -10,7 +10,6 @@ import { writeTrace, type TraceDigest } from '../../core/trace/trace-file.ts';
 import { readTraceOrThrow } from './open-source.ts';
 import { findRunHeaderError } from '../../core/sim/validate-input.ts';
 import { UserFacingError } from '../host/rejected-error.ts';
-import { formatEventNumber } from '../../base/index.ts';
 
 export interface MigrationResult {
   /** Text of the migrated trace. */
