@@ -28,7 +28,7 @@ const PROPOSAL_PHRASES = {
   'vote:counted': 'acceptance',
   'votes:counted': 'acceptances',
   'a vote:counted': 'an acceptance',
-  /** Before the value: “its vote for x”. */
+  /** The noun when a value follows it, as in “its vote for x”. */
   'vote for:noun': 'acceptance of',
   /** A value together with its ballot. */
   'vote:numbered': 'accepted proposal',

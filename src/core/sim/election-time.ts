@@ -9,7 +9,7 @@ import { repliesBeforeSync } from './unsafe-config.ts';
 export interface ElectionTime {
   /** The fsync of the candidate, and then that of the node that completes its quorum. */
   readonly fsyncMicros: Micros;
-  /** The round trip to that node. */
+  /** The round trip between the candidate and the node that completes its quorum. */
   readonly networkMicros: Micros;
 }
 

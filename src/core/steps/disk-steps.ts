@@ -147,7 +147,7 @@ export function explainFailedSync(c: StepContext): Claims {
   return [claim(c, 'sync-retried', { node, records: summarizeRecords(c.world, rows) })];
 }
 
-/** Explains that a followed proposal waits for the fsync of a checkpoint, once its leader has no quorum without such a disk. */
+/** Explains that a proposal is delayed because every quorum includes a node whose disk is still syncing a checkpoint. */
 export function explainCheckpointDelay(c: StepContext): Claims {
   const { world, record, history, memory } = c;
   if (memory.followed.length === 0 || record.noteActors !== null) return [];

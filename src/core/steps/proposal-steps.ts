@@ -70,7 +70,7 @@ function claimConflict(c: StepContext, entries: readonly SlotEntry[]): Claims {
   if (!isUnsafeConfig(c.world.config)) return [];
   for (const { slot, entry } of entries) {
     const chosen = c.checks.chosen(slot);
-    // The checks count votes by ballot, so they cannot tell which entry is chosen if a node has used its ballot twice.
+    // A second entry in the same ballot is reported as a violation of invariant I2, not as a conflict with the chosen entry.
     if (chosen?.ballot !== undefined && sameBallot(chosen.ballot, ballotOf(c.world, c.record.actor))) continue;
     if (chosen !== undefined && !sameEntry(chosen.entry, entry)) return [claim(c, 'chosen', { slot, entry: chosen.entry }, [chosen.event])];
   }
